@@ -65,7 +65,6 @@ CORE_TABLE CheckRow kBatchShapeRows[] = {
                                               "position {position}: the attributes field is {attributes}."),
                           "Unknown attribute bits in the batch at position {position} of segment {segment}: the "
                           "attributes field is {attributes}."},
-              .cause = CORE_TEXT("core", "A newer message format or a third-party client."),
               .effect = BrokerEffect::LeavesIt,
               .inService = CORE_TEXT("core", "Brokers and clients use only the lowest seven bits."),
               .fix = kLogNoFix}},
@@ -102,8 +101,6 @@ CORE_TABLE CheckRow kRecordRows[] = {
                                               "at position {position}, although the CRC is valid."),
                           "Records cannot be decoded in the batch at position {position} of segment {segment}, "
                           "although the CRC is valid."},
-              .cause = CORE_TEXT("core",
-                                 "A compression bug in the client, or memory corruption before the CRC was computed."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kBatchUnreadable,
               .fix = {RepairVerb::Salvage, false,
@@ -161,7 +158,6 @@ CORE_TABLE CheckRow kRecordRows[] = {
                        "the compressed message at offset {wrapper} contains offsets {first} to {last}."),
                    "Invalid inner offsets in the batch at position {position} of segment {segment}: the compressed "
                    "message at offset {wrapper} contains offsets {first} to {last}."},
-              .cause = CORE_TEXT("core", "A bug in a client, or in a broker older than Kafka 0.10."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kBatchWrongOffsets,
               .fix = kBatchNoRepair}},
@@ -178,8 +174,8 @@ CORE_TABLE CheckRow kRecordRows[] = {
                                               "{segment}, the first at offset {offset} (position {position})."),
                           "CRC mismatch in the record at offset {offset}, inside the compressed message at position "
                           "{position} of segment {segment}."},
-              .cause = CORE_TEXT("core", "A bug or memory corruption before the records were compressed. The wrapper's "
-                                         "CRC is valid, so other replicas probably have the same bytes."),
+              .cause = CORE_TEXT("core", "The records were corrupt before they were compressed. The wrapper's CRC is "
+                                         "valid, so other replicas probably have the same bytes."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = CORE_TEXT("core", "The broker serves the record unchecked. The Java consumer fails on it "
                                              "until it seeks past that offset."),

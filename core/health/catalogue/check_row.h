@@ -224,8 +224,6 @@ std::span<const CheckRow> evidenceRows();
 /// Replace the advice of any row in the metadata log.
 extern const FindingText kCorruptMetadataLog;
 extern const FindingText kGapInMetadataLog;
-inline constexpr const char* kMetadataGapCause =
-    CORE_TEXT("core", "The metadata log was salvaged, or a segment of it was deleted.");
 inline constexpr FixSpec kMetadataGapFix{
     RepairVerb::Propose, false,
     CORE_TEXT("core", "If a change by Seglens caused the gap, undo that change. Otherwise replace these segments with "

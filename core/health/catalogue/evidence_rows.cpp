@@ -181,7 +181,6 @@ CORE_TABLE CheckRow kEvidenceRows[] = {
      .text = {.message = {CORE_TEXT("core",
                                     "Kafka 2.2 and older log a harmless \"Corrupt index found\" for {dir}. The broker "
                                     "was killed, so the index of segment {segment} still ends in preallocated zeros.")},
-              .cause = CORE_TEXT("core", "A crash, or a snapshot or copy of a running broker's disk."),
               .effect = BrokerEffect::Repairs,
               .fix = fixByStart(
                   {RepairVerb::None, false,

@@ -27,8 +27,6 @@ CORE_TABLE CheckRow kLeaderEpochRows[] = {
                                       "{offset}: from {leaderEpochBefore} at offset {offsetBefore} to {leaderEpoch}."),
                           "The leader epoch decreases in segment {segment} at offset {offset}: from "
                           "{leaderEpochBefore} at offset {offsetBefore} to {leaderEpoch}."},
-              .cause =
-                  CORE_TEXT("core", "Mixed files from two replicas, segments restored from a backup, or a bit flip."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kEpochDivergence,
               .fix = {RepairVerb::Propose, false,
@@ -46,7 +44,6 @@ CORE_TABLE CheckRow kLeaderEpochRows[] = {
      .text =
          {.message = {CORE_TEXT("core", "Implausible leader epoch {leaderEpoch} at position {batchPosition} of segment "
                                         "{segment}: the nearest known epoch is {neighbourEpoch}.")},
-          .cause = CORE_TEXT("core", "A bit flip in the batch header."),
           .effect = BrokerEffect::DoesNotNotice,
           .inService = CORE_TEXT("core", "The CRC does not cover this field, so the broker uses the wrong value."),
           .fix = {RepairVerb::PatchHeader, false,
@@ -54,8 +51,9 @@ CORE_TABLE CheckRow kLeaderEpochRows[] = {
                       "core",
                       "Set the leader epoch to that of the adjacent batches, and rebuild leader-epoch-checkpoint.")}},
      .variants = {{.variant = "inferred",
-                   .cause = CORE_TEXT("core", "A bit flip in the batch header. This is inferred, because no checksum "
-                                              "covers the leader epoch."),
+                   .cause = CORE_TEXT(
+                       "core",
+                       "The batch header is corrupt. This is inferred, because no checksum covers the leader epoch."),
                    .confirm = {CORE_TEXT("core", "Confirm on another replica or in state-change.log that the partition "
                                                  "never had leader epoch {leaderEpoch}.")}}}},
     {.info = {"lepoch-malformed", Depth::Glance, CORE_TEXT("core", "Malformed leader-epoch-checkpoint"),
@@ -66,8 +64,6 @@ CORE_TABLE CheckRow kLeaderEpochRows[] = {
                {"position", FactKind::Byte, CORE_TEXT("core", "Position")},
                {"reason", FactKind::Words}},
      .text = {.message = {CORE_TEXT("core", "leader-epoch-checkpoint is malformed at line {line}. {reason}")},
-              .cause = CORE_TEXT("core",
-                                 "A power failure (Kafka 3.7 did not flush this file), a full disk, or a manual edit."),
               .effect = BrokerEffect::DirOffline,
               .fix = kEpochRebuild},
      .variants = {kLogStopsStartup}},
@@ -79,7 +75,6 @@ CORE_TABLE CheckRow kLeaderEpochRows[] = {
      .text = {.message = {CORE_TEXT_N("core", "%n negative entries in leader-epoch-checkpoint, starting with epoch "
                                               "{epoch}, start offset {start}."),
                           "Negative entry in leader-epoch-checkpoint: epoch {epoch}, start offset {start}."},
-              .cause = CORE_TEXT("core", "The file was overwritten or edited."),
               .effect = BrokerEffect::WillNotStart,
               .fix = kEpochRebuild}},
     {.info = {"lepoch-non-monotonic", Depth::Walk, CORE_TEXT("core", "Out-of-order entries in leader-epoch-checkpoint"),
@@ -92,7 +87,6 @@ CORE_TABLE CheckRow kLeaderEpochRows[] = {
                {"batches", FactKind::Count, CORE_TEXT("core", "Batches that contradict the remaining entries")}},
      .text = {.message = {CORE_TEXT(
                   "core", "Out-of-order entries in leader-epoch-checkpoint: the broker keeps {kept} of {entries}.")},
-              .cause = CORE_TEXT("core", "The broker stopped between truncating the log and writing this file."),
               .effect = BrokerEffect::Repairs,
               .fix = {RepairVerb::LeaderEpochs, true,
                       CORE_TEXT("core", "Rewrite the file without the conflicting entries.")}},
@@ -110,8 +104,6 @@ CORE_TABLE CheckRow kLeaderEpochRows[] = {
      .facts = {kEpochOfEntry, kEpochStart, kLogEndOffset},
      .text = {.message = {CORE_TEXT(
                   "core", "Leader epoch {epoch} starts at offset {start}, beyond the log end offset {logEnd}.")},
-              .cause = CORE_TEXT("core",
-                                 "The replica became leader and received no records, or the log was truncated."),
               .effect = BrokerEffect::Repairs,
               .fix = {RepairVerb::LeaderEpochs, true,
                       CORE_TEXT("core", "Remove the entry, or let the broker drop it at startup.")}},
@@ -137,13 +129,12 @@ CORE_TABLE CheckRow kLeaderEpochRows[] = {
                                 "follower truncates to its high watermark and can diverge from the leader."),
               "health checks 8"},
      .facts = {{"newestEpoch", FactKind::Number, CORE_TEXT("core", "Latest leader epoch in the log")}},
-     .text =
-         {.message = {CORE_TEXT(
-              "core", "leader-epoch-checkpoint is missing, but the log contains leader epochs up to {newestEpoch}.")},
-          .cause = CORE_TEXT("core", "The file was deleted or emptied manually, or the message format was downgraded."),
-          .effect = BrokerEffect::DoesNotNotice,
-          .inService = kEpochDivergence,
-          .fix = {RepairVerb::LeaderEpochs, true, kEpochRebuildHow}},
+     .text = {.message = {CORE_TEXT(
+                  "core",
+                  "leader-epoch-checkpoint is missing, but the log contains leader epochs up to {newestEpoch}.")},
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = kEpochDivergence,
+              .fix = {RepairVerb::LeaderEpochs, true, kEpochRebuildHow}},
      .variants =
          {{.variant = "empty",
            .message = {CORE_TEXT(
@@ -182,7 +173,6 @@ CORE_TABLE CheckRow kLeaderEpochRows[] = {
                                       "{offset}: the batch has epoch {leaderEpoch}, but the file has epoch {epoch}."),
                           "leader-epoch-checkpoint does not match the batch at offset {offset}: the batch has epoch "
                           "{leaderEpoch}, but the file has epoch {epoch}."},
-              .cause = CORE_TEXT("core", "Mixed files from two replicas, or a corrupt file."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kEpochDivergence,
               .fix = kEpochRebuild},

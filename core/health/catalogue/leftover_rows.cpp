@@ -13,8 +13,6 @@ constexpr FactSpec kAccessUser = {"user", FactKind::Number};
 constexpr FactSpec kAccessOwner = {"owner", FactKind::Number, CORE_TEXT("core", "Owner")};
 constexpr FactSpec kAccessMode = {"mode", FactKind::Name, CORE_TEXT("core", "Permissions")};
 constexpr const char* kLeftoverLoss = CORE_TEXT("core", "Any records that exist only in these files.");
-constexpr const char* kAccessCause =
-    CORE_TEXT("core", "A tool or copy that ran as another user, or a restrictive umask.");
 constexpr FixSpec kAccessFix = {
     RepairVerb::Permissions, true,
     CORE_TEXT("core", "Restore ownership and permissions for the broker's user before startup.")};
@@ -65,7 +63,6 @@ CORE_TABLE CheckRow kLeftoverRows[] = {
                               "core",
                               "An unfinished compaction or segment split left %n .cleaned files ({allocated})."),
                           "An unfinished compaction or segment split left %n .cleaned file ({allocated})."},
-              .cause = CORE_TEXT("core", "A crash during log compaction or a segment split."),
               .effect = BrokerEffect::Repairs,
               .fix = {RepairVerb::Clean, true,
                       CORE_TEXT("core", "Delete the .cleaned files, or let startup delete them.")}}},
@@ -78,7 +75,6 @@ CORE_TABLE CheckRow kLeftoverRows[] = {
      .facts = {kLeftoverFiles, kLeftoverBytes, {"position", FactKind::Byte}, {"firstDropped", FactKind::LogOffset}},
      .text = {.message = {CORE_TEXT_N("core", "An interrupted segment swap left %n .swap files ({allocated})."),
                           "An interrupted segment swap left %n .swap file ({allocated})."},
-              .cause = CORE_TEXT("core", "A crash at the end of log compaction or a segment split."),
               .effect = BrokerEffect::Repairs,
               .fix = {RepairVerb::FinishSwap, true,
                       CORE_TEXT("core", "Complete the swap as startup would. If the .log.swap file is corrupt, keep "
@@ -98,7 +94,6 @@ CORE_TABLE CheckRow kLeftoverRows[] = {
           {.variant = "short",
            .message = {CORE_TEXT("core", "{file} is incomplete. When it replaces the original segment, the records "
                                          "from offset {firstDropped} to the end of that segment are lost.")},
-           .cause = CORE_TEXT("core", "An incomplete copy, or a file system repair that shortened the file."),
            .effect = BrokerEffect::MakesWorse,
            .fix = orIfAlone(
                {RepairVerb::Propose, false,
@@ -115,7 +110,6 @@ CORE_TABLE CheckRow kLeftoverRows[] = {
      .facts = {kAccessUser, kAccessOwner, kAccessMode},
      .text = {.message = {CORE_TEXT_N("core", "The broker's user (uid {user}) cannot read %n files, including {file}."),
                           "The broker's user (uid {user}) cannot read {file}."},
-              .cause = kAccessCause,
               .effect = BrokerEffect::DirOffline,
               .fix = kAccessFix,
               .consequence = kAccessConsequence}},
@@ -130,7 +124,6 @@ CORE_TABLE CheckRow kLeftoverRows[] = {
          {.message = {CORE_TEXT_N("core",
                                   "The broker's user (uid {user}) cannot write to %n segment files, including {file}."),
                       "The broker's user (uid {user}) cannot write to {file}."},
-          .cause = kAccessCause,
           .effect = BrokerEffect::DirOffline,
           .fix = kAccessFix,
           .consequence = kAccessConsequence}},
@@ -145,7 +138,6 @@ CORE_TABLE CheckRow kLeftoverRows[] = {
          {.message = {CORE_TEXT_N("core",
                                   "The broker's user (uid {user}) cannot write to %n index files, including {file}."),
                       "The broker's user (uid {user}) cannot write to {file}."},
-          .cause = kAccessCause,
           .effect = BrokerEffect::DirOffline,
           .inService = CORE_TEXT(
               "core", "The log directory goes offline when the broker opens the index: at startup for active "
@@ -162,7 +154,6 @@ CORE_TABLE CheckRow kLeftoverRows[] = {
      .facts = {kAccessUser, kAccessOwner, kAccessMode, {"logDirOwner", FactKind::Number}},
      .text = {.message = {CORE_TEXT("core", "The broker's user (uid {user}) cannot create files in the partition "
                                             "directory, which is owned by uid {owner}.")},
-              .cause = kAccessCause,
               .effect = BrokerEffect::DirOffline,
               .inService =
                   CORE_TEXT("core", "The log directory goes offline when the broker tries to create a file here."),
@@ -183,19 +174,15 @@ CORE_TABLE CheckRow kLeftoverRows[] = {
            .inService = CORE_TEXT(
                "core",
                "Log recovery empties the first segment that it recovers, and then the log directory goes offline.")}}},
-    {.info =
-         {"seg-deletion-interrupted", Depth::Glance, CORE_TEXT("core", "Interrupted deletion of a segment"),
-          CORE_TEXT(
-              "core",
-              "The broker deletes a segment by renaming its files to .deleted, the .log file first. If a rename fails, "
-              "the broker takes the log directory offline. If the broker has no other log directory, it stops."),
-          kLeftoverSection},
+    {.info = {"seg-deletion-interrupted", Depth::Glance, CORE_TEXT("core", "Interrupted deletion of a segment"),
+              CORE_TEXT("core", "The broker deletes a segment by renaming its files to .deleted, the .log file first. "
+                                "If a rename fails, as it does on Windows for an open file (KAFKA-1194), the broker "
+                                "takes the log directory offline. If the broker has no other log directory, it stops."),
+              kLeftoverSection},
      .explains = {{Explains::SamePartition, {.ids = "idx-orphan tmp-deleted"}}},
      .lesson = 8,
      .facts = {{"renamed", FactKind::Name}},
      .text = {.message = {CORE_TEXT("core", "{renamed} was renamed for deletion, but {file} was not.")},
-              .cause = CORE_TEXT("core", "A crash, or a file that was still open or mapped, which Windows refuses "
-                                         "to rename (KAFKA-1194)."),
               .effect = BrokerEffect::Repairs,
               .fix = fixByStart(
                   {.how = CORE_TEXT(
@@ -218,7 +205,6 @@ CORE_TABLE CheckRow kLeftoverRows[] = {
                {"bytes", FactKind::Size, CORE_TEXT("core", "Log size")},
                {"use", FactKind::Words}},
      .text = {.message = {"{use}"},
-              .cause = "",
               .fix = {.how = CORE_TEXT("core", "If the disk is too full, lower retention.ms or set retention.bytes for "
                                                "{topic}. Kafka then deletes the topic's oldest records.")}},
      .variants = {{.variant = "compacted",
@@ -280,36 +266,40 @@ CORE_TABLE CheckRow kLeftoverRows[] = {
      .facts = {{"link", FactKind::Name, CORE_TEXT("core", "Link")},
                {"target", FactKind::Words, CORE_TEXT("core", "Target")}},
      .text = {.message = {CORE_TEXT("core", "{file} is a symbolic link whose target does not exist.")},
-              .cause = CORE_TEXT("core", "The target was moved or deleted, or its volume is not mounted."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = CORE_TEXT("core", "The broker skips the link."),
               .fix = {.how = CORE_TEXT("core", "Check whether the target held data that is still needed.")}},
      .variants =
-         {{.variant = "has-records",
-           .message = {CORE_TEXT_N("core", "%n .log files are symbolic links whose targets cannot be reached. The first, "
-                                           "{link}, leads to {target}."),
-                       "{link} is a symbolic link to {target}, which cannot be reached."},
-           .effect = BrokerEffect::MakesWorse,
-           .inService = CORE_TEXT("core", "A broker that starts without them fails, or gives their offsets to new "
-                                          "records and deletes their indexes."),
-           .fix = {RepairVerb::Propose, false,
-                   CORE_TEXT("core", "Before the broker starts, mount the volume of {target}, or correct the links.")},
-           .traits = Trait::OwnBytes | Trait::ComesFirst,
-           .consequence = {CORE_TEXT("core", "Segments of {dir} are links to files that cannot be reached, so their "
-                                             "records were not read.")},
-           .steps = {{.text = CORE_TEXT("core", "Do not start the broker while these links lead nowhere."),
-                      .kind = StepSpec::Hold},
-                     kStopStep, // a running broker does not open the segments when they are back
-                     {CORE_TEXT("core", "Mount the volume of {target}, or correct the links. Remove the links only if "
-                                        "their targets are gone for good.")},
-                     kCheckStep}},
-          {.variant = "partitions",
-           .message = {CORE_TEXT_N("core", "%n partition directories are symbolic links whose targets cannot be "
-                                           "reached. The first, {link}, leads to {target}."),
-                       "{link} is a symbolic link to {target}, which cannot be reached."},
-           .inService = CORE_TEXT("core", "The broker cannot serve these partitions."),
-           .consequence = {CORE_TEXT("core", "{link} is a link to a directory that cannot be reached, so its records "
-                                             "were not read.")}}}},
+         {
+             {.variant = "has-records",
+              .message = {CORE_TEXT_N("core",
+                                      "%n .log files are symbolic links whose targets cannot be reached. The first, "
+                                      "{link}, leads to {target}."),
+                          "{link} is a symbolic link to {target}, which cannot be reached."},
+              .effect = BrokerEffect::MakesWorse,
+              .inService = CORE_TEXT("core", "A broker that starts without them fails, or gives their offsets to new "
+                                             "records and deletes their indexes."),
+              .fix = {RepairVerb::Propose, false,
+                      CORE_TEXT("core",
+                                "Before the broker starts, mount the volume of {target}, or correct the links.")},
+              .traits = Trait::OwnBytes | Trait::ComesFirst,
+              .consequence = {CORE_TEXT("core", "Segments of {dir} are links to files that cannot be reached, so their "
+                                                "records were not read.")},
+              .steps = {{.text = CORE_TEXT("core", "Do not start the broker while these links lead nowhere."),
+                         .kind = StepSpec::Hold},
+                        kStopStep, // a running broker does not open the segments when they are back
+                        {CORE_TEXT("core",
+                                   "Mount the volume of {target}, or correct the links. Remove the links only if "
+                                   "their targets are gone for good.")},
+                        kCheckStep}},
+             {.variant = "partitions",
+              .message = {CORE_TEXT_N("core", "%n partition directories are symbolic links whose targets cannot be "
+                                              "reached. The first, {link}, leads to {target}."),
+                          "{link} is a symbolic link to {target}, which cannot be reached."},
+              .inService = CORE_TEXT("core", "The broker cannot serve these partitions."),
+              .consequence = {CORE_TEXT("core",
+                                        "{link} is a link to a directory that cannot be reached, so its records "
+                                        "were not read.")}}}},
     {.info = {"fs-mtime-anomaly", Depth::Walk, CORE_TEXT("core", "Unreliable file modification times"),
               CORE_TEXT(
                   "core",
@@ -325,7 +315,6 @@ CORE_TABLE CheckRow kLeftoverRows[] = {
                    "core",
                    "%n segments expire based on file modification times that are in the future (first: {modified})."),
                "Segment {segment} expires based on a file modification time that is in the future ({modified})."},
-          .cause = CORE_TEXT("core", "The files were copied or restored without preserving modification times."),
           .effect = BrokerEffect::DoesNotNotice,
           .inService = CORE_TEXT("core", "Retention and compaction calculate the segment's age from that time."),
           .fix = {RepairVerb::ModifiedTime, false,
@@ -348,7 +337,6 @@ CORE_TABLE CheckRow kLeftoverRows[] = {
      .text = {.message = {CORE_TEXT("core",
                                     "The broker crashed or was copied while running: there is no clean shutdown file, "
                                     "and {zeroTailed} of {partitions} partitions have preallocated indexes.")},
-              .cause = CORE_TEXT("core", "A crash, or a snapshot or copy of a running broker's disk."),
               .effect = BrokerEffect::Repairs,
               .fix = {RepairVerb::HandOver, true, CORE_TEXT("core", "Log recovery deals with this.")}},
      .variants = {{.variant = "checkpoints-ahead",
@@ -382,7 +370,6 @@ CORE_TABLE CheckRow kLeftoverRows[] = {
                {"logBytes", FactKind::Size, CORE_TEXT("core", "Log size")}},
      .text = {.message = {CORE_TEXT("core",
                                     "{withoutIndex} of {logs} segments have no offset index (log size: {logBytes}).")},
-              .cause = CORE_TEXT("core", "A backup or copy that skipped the index files."),
               .effect = BrokerEffect::Repairs,
               .fix = {RepairVerb::RebuildIndexes, true, CORE_TEXT("core", "Rebuild the indexes before startup.")},
               .consequence = {CORE_TEXT("core",

@@ -84,17 +84,14 @@ constexpr FindingText kDamageNothingMissing{
 constexpr FactSpec kDamageZeroFrom{"zeroFrom", FactKind::Byte, CORE_TEXT("core", "Position of the zeros")};
 constexpr FactSpec kDamageZeroBytes{"zeroBytes", FactKind::Count, CORE_TEXT("core", "Zero bytes")};
 constexpr FactSpec kDamageZeros{"zeros", FactKind::Words};
-constexpr const char* kCauseOfZeros =
-    CORE_TEXT("core", "Pages that never reached the disk, or a copy that lost blocks.");
 constexpr FindingText kDamageHasZeros{
     .variant = "has-zeros",
     .message = {CORE_TEXT("core",
                           "Segment {segment} has {bytes} of unreadable data from position {from}, with {zeros}.")},
-    .cause = kCauseOfZeros};
+    .cause = ""};
 
 constexpr FactSpec kDamageInvalidLength{"invalidLengthAt", FactKind::Byte,
                                         CORE_TEXT("core", "Position of the invalid length")};
-constexpr const char* kCauseAtUnknownPlace = CORE_TEXT("core", "Part of the file was overwritten.");
 constexpr FindingText kDamageInSeveralPlaces{
     .variant = "several",
     .message = {
@@ -111,8 +108,8 @@ constexpr FindingText kDamageIsText{
     .cause = CORE_TEXT("core", "Another program wrote to the file, for example through a shell redirection.")};
 constexpr FindingText kDamageQuotedText{
     .variant = "quoted-text",
-    .message = {CORE_TEXT("core",
-                          "Segment {segment} has {bytes} of text at position {from}, which is no batch: \"{text}\".")}};
+    .message = {
+        CORE_TEXT("core", "Segment {segment} has {bytes} of text at position {from}, which is no batch: \"{text}\".")}};
 constexpr FindingText kDamageDumpOutput{
     .variant = "dump-output",
     .message = {CORE_TEXT("core", "Segment {segment} has {bytes} of text at position {from}. It is the output of "
@@ -140,8 +137,6 @@ CORE_TABLE CheckRow kLogRows[] = {
                {"declared", FactKind::Count}},
      .text = {.message = {CORE_TEXT(
                   "core", "Incomplete last batch in segment {segment}: {written} of {declared} bytes were written.")},
-              .cause =
-                  CORE_TEXT("core", "A crash or power failure during a write, a full disk, or an incomplete copy."),
               .fix = {RepairVerb::Truncate, true,
                       CORE_TEXT("core", "Truncate the incomplete batch and rebuild the indexes of the segment."),
                       CORE_TEXT("core", "The incomplete batch.")}},
@@ -176,7 +171,6 @@ CORE_TABLE CheckRow kLogRows[] = {
                kDamageWatermark, kDamageZeroFrom, kDamageZeroBytes, kDamageZeros},
      .text = {.message = {CORE_TEXT("core",
                                     "Segment {segment} ends in {bytes} of zeros, starting at position {from}.")},
-              .cause = CORE_TEXT("core", "log.preallocate, or a power failure before the file system wrote the data."),
               .fix = kDamageTruncate},
      .variants = {kDamageNotRecovered, kDamageRecovered, kDamageTailRecovered, kDamageMaybeRecovered,
                   kDamageTailMaybeRecovered, kLogStopsStartup, kDamageGapFollows, kDamageHasZeros}},
@@ -192,7 +186,6 @@ CORE_TABLE CheckRow kLogRows[] = {
      .facts = {kDamageFrom, kDamageBytes, kDamageExpected, kDamageNextPosition, kDamageNextOffset, kDamageLost,
                kDamageWatermark, kDamageZeroFrom, kDamageZeroBytes, kDamageZeros},
      .text = {.message = {CORE_TEXT("core", "Segment {segment} has {zeros}. The records there are lost.")},
-              .cause = kCauseOfZeros,
               .fix = kDamageSalvage},
      .variants = {kDamageNotRecovered,
                   kDamageRecovered,
@@ -224,40 +217,40 @@ CORE_TABLE CheckRow kLogRows[] = {
                kDamageZeroFrom,
                kDamageZeroBytes,
                kDamageZeros},
-     .text =
-         {.message = {CORE_TEXT_N("core", "CRC mismatch in %n batches of segment {segment}, the first at position "
-                                          "{position}: stored {storedCrc}, computed {computedCrc}."),
-                      "CRC mismatch in the batch at position {position} of segment {segment}: stored {storedCrc}, "
-                      "computed {computedCrc}."},
-          .cause = CORE_TEXT("core", "A bit flip in memory, on disk or on the network, or a partly overwritten file."),
-          .fix = orIfAlone(
-              {RepairVerb::Salvage, false,
-               CORE_TEXT("core",
-                         "Copy the partition from a replica that has these offsets and all later ones intact. If there "
-                         "is none, remove only the corrupt batches."),
-               CORE_TEXT("core", "The records of the removed batches. They leave an offset gap.")},
-              CORE_TEXT("core", "Remove the corrupt data, and keep the batches after it."))},
-     .variants = {kSingleBitFlip,
-                  kDamageNotRecovered,
-                  kDamageRecovered,
-                  kDamageTailRecovered,
-                  kDamageMaybeRecovered,
-                  kDamageTailMaybeRecovered,
-                  {.variant = "place-unknown",
-                   .message =
-                       {CORE_TEXT_N(
-                            "core",
-                            "CRC mismatch in %n batches of segment {segment}, the first at position {position}: stored "
-                            "{storedCrc}, computed {computedCrc}. Which of its bytes are wrong is unknown."),
-                        "CRC mismatch in the batch at position {position} of segment {segment}: stored {storedCrc}, "
-                        "computed {computedCrc}. Which of its bytes are wrong is unknown."},
-                   .cause = kCauseAtUnknownPlace},
-                  {.variant = "has-zeros",
-                   .message =
-                       {CORE_TEXT_N("core", "CRC mismatch in %n batches of segment {segment}, the first at position "
-                                            "{position}. They contain {zeros}."),
-                        "CRC mismatch in the batch at position {position} of segment {segment}. It contains {zeros}."},
-                   .cause = kCauseOfZeros}}},
+     .text = {.message = {CORE_TEXT_N("core", "CRC mismatch in %n batches of segment {segment}, the first at position "
+                                              "{position}: stored {storedCrc}, computed {computedCrc}."),
+                          "CRC mismatch in the batch at position {position} of segment {segment}: stored {storedCrc}, "
+                          "computed {computedCrc}."},
+              .fix = orIfAlone(
+                  {RepairVerb::Salvage, false,
+                   CORE_TEXT(
+                       "core",
+                       "Copy the partition from a replica that has these offsets and all later ones intact. If there "
+                       "is none, remove only the corrupt batches."),
+                   CORE_TEXT("core", "The records of the removed batches. They leave an offset gap.")},
+                  CORE_TEXT("core", "Remove the corrupt data, and keep the batches after it."))},
+     .variants =
+         {kSingleBitFlip,
+          kDamageNotRecovered,
+          kDamageRecovered,
+          kDamageTailRecovered,
+          kDamageMaybeRecovered,
+          kDamageTailMaybeRecovered,
+          {.variant = "place-unknown",
+           .message =
+               {CORE_TEXT_N(
+                    "core",
+                    "CRC mismatch in %n batches of segment {segment}, the first at position {position}: stored "
+                    "{storedCrc}, computed {computedCrc}. Which of its bytes are wrong is unknown."),
+                "CRC mismatch in the batch at position {position} of segment {segment}: stored {storedCrc}, "
+                "computed {computedCrc}. Which of its bytes are wrong is unknown."}},
+          {.variant = "has-zeros",
+           .message =
+               {CORE_TEXT_N(
+                    "core",
+                    "CRC mismatch in %n batches of segment {segment}, the first at position "
+                    "{position}. They contain {zeros}."),
+                "CRC mismatch in the batch at position {position} of segment {segment}. It contains {zeros}."}}}},
     {.info = {"batch-length-invalid", Depth::Walk, CORE_TEXT("core", "Corrupt batch header"),
               CORE_TEXT("core", "The length field of a batch locates the next batch. If it is wrong, the broker cannot "
                                 "find the valid batches that follow, and log recovery truncates them."),
@@ -300,7 +293,7 @@ CORE_TABLE CheckRow kLogRows[] = {
                    .message = {CORE_TEXT("core",
                                          "Unreadable data at position {from} of segment {segment}. The next "
                                          "valid batch is at position {end}. Which bytes are wrong is unknown.")},
-                   .cause = kCauseAtUnknownPlace},
+                   .cause = ""},
                   kDamageInSeveralPlaces,
                   kDamageHasZeros}},
     {.info = {"batch-length-huge", Depth::Walk, CORE_TEXT("core", "Batch length too large"),
@@ -363,7 +356,6 @@ CORE_TABLE CheckRow kLogRows[] = {
                                               "position {position}: {magic} instead of 2. The records are intact."),
                           "Invalid magic byte in the batch at position {position} of segment {segment}: {magic} "
                           "instead of 2. The records are intact."},
-              .cause = CORE_TEXT("core", "A bit flip in the magic byte."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = CORE_TEXT("core", "The broker serves the batch, and clients reject it."),
               .fix = {RepairVerb::PatchHeader, false,
@@ -387,7 +379,6 @@ CORE_TABLE CheckRow kLogRows[] = {
                                       "{batchPosition}: base offset {baseOffset} instead of {expectedBaseOffset}."),
                           "Corrupt header in the batch at position {batchPosition} of segment {segment}: base offset "
                           "{baseOffset} instead of {expectedBaseOffset}."},
-              .cause = CORE_TEXT("core", "A bit flip in the first 16 bytes of the batch."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = CORE_TEXT("core", "The CRC does not cover this field, so the broker uses the wrong value."),
               .fix = {RepairVerb::PatchHeader, false,
@@ -416,7 +407,6 @@ CORE_TABLE CheckRow kLogRows[] = {
                kDamageWatermark, kDamageLength, kDamageText, kDamageZeroFrom, kDamageZeroBytes, kDamageZeros},
      .text = {.message = {CORE_TEXT(
                   "core", "Segment {segment} ends in {bytes} of unreadable data, starting at position {from}.")},
-              .cause = CORE_TEXT("core", "The end of the file was overwritten, or contains blocks of another file."),
               .fix = orIfAlone(
                   {RepairVerb::Truncate, false,
                    CORE_TEXT("core", "Copy the partition from a replica that has these offsets and all later "
@@ -489,7 +479,6 @@ CORE_TABLE CheckRow kLogRows[] = {
      .text = {.message = {CORE_TEXT(
                   "core",
                   "Segment {segment} is too large for the broker to open: {logSize}. The limit is 2147483647 bytes.")},
-              .cause = CORE_TEXT("core", "Segment files were concatenated manually."),
               .effect = BrokerEffect::WillNotStart,
               .fix = {RepairVerb::Split, true,
                       CORE_TEXT("core",
@@ -554,7 +543,6 @@ CORE_TABLE CheckRow kLogRows[] = {
                {"previousLastOffset", FactKind::LogOffset, CORE_TEXT("core", "Last offset of the previous segment")}},
      .text = {.message = {CORE_TEXT(
                   "core", "The segment file is named {segment}, but its records start at offset {firstOffset}.")},
-              .cause = CORE_TEXT("core", "Files were renamed manually or copied from another partition."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService =
                   CORE_TEXT("core", "The broker selects segments by name, so fetches can return the wrong records."),
@@ -586,7 +574,8 @@ CORE_TABLE CheckRow kReadingRows[] = {
               .effect = BrokerEffect::LeavesIt,
               .inService = CORE_TEXT("core", "The broker gets the same error when it reads there, and can take the log "
                                              "directory offline."),
-              .fix = {.how = CORE_TEXT("core", "Copy the log directory to another disk. Follow the steps of the check.")},
+              .fix = {.how =
+                          CORE_TEXT("core", "Copy the log directory to another disk. Follow the steps of the check.")},
               .consequence = {CORE_TEXT("core", "The disk is failing, and the log directory can go offline.")}},
      .variants =
          {{.variant = "directory", .message = {CORE_TEXT("core", "The disk fails to list the directory.")}},
@@ -595,14 +584,16 @@ CORE_TABLE CheckRow kReadingRows[] = {
                                            "position {from}."),
                        "The disk fails to read {bytes} of {file} at position {from}."}},
           {.variant = "offsets",
-           .message = {CORE_TEXT_N("core", "The disk fails to read {bytes} of segment {segment} in %n places. The first "
-                                           "is at position {from}, and affects offsets {firstOffset} to {lastOffset}."),
+           .message = {CORE_TEXT_N("core",
+                                   "The disk fails to read {bytes} of segment {segment} in %n places. The first "
+                                   "is at position {from}, and affects offsets {firstOffset} to {lastOffset}."),
                        "The disk fails to read {bytes} of segment {segment} at position {from}, which affects offsets "
                        "{firstOffset} to {lastOffset}."},
            .consequence = {CORE_TEXT("core", "The disk is failing, and records of {dir} are unreadable.")}},
           {.variant = "open-end",
-           .message = {CORE_TEXT("core", "The disk fails to read {bytes} of segment {segment} at position {from}, which "
-                                         "affects any records from offset {firstOffset} on.")}}}},
+           .message = {CORE_TEXT(
+               "core", "The disk fails to read {bytes} of segment {segment} at position {from}, which "
+                       "affects any records from offset {firstOffset} on.")}}}},
     {.info = {"file-changed-while-reading", Depth::Walk, CORE_TEXT("core", "File changed while it was read"),
               CORE_TEXT(
                   "core",

@@ -119,8 +119,7 @@ CORE_TABLE CheckRow kMembershipRows[] = {
                        "and that /cluster/id in that ZooKeeper is {clusterId}.")}},
           // The node has partitions that the cluster does not know.
           {.variant = "other-data",
-           .cause = CORE_TEXT("core", "The volume of another cluster is mounted, or the node has run as a cluster of "
-                                      "its own."),
+           .cause = "",
            .fix = {RepairVerb::Propose, false, kMountOwnVolume},
            .confirm = {CORE_TEXT("core", "Confirm that node {node} is meant to join the cluster {clusterId}.")},
            .steps = {kHoldNodeWithWrongId, movingOut(MovedOut::AllOfNode, {kMountOwnVolume}), kCheckWithRightId}}}},
@@ -138,7 +137,6 @@ CORE_TABLE CheckRow kMembershipRows[] = {
                {"change", FactKind::Name}},
      .text = {.message = {CORE_TEXT("core", "The metadata records from offset {logEnd} on are missing on {nodes}. The "
                                             "copy on node {otherNode} reaches offset {otherLogEnd}.")},
-              .cause = CORE_TEXT("core", "The controllers were restored from a backup or a disk snapshot."),
               .effect = BrokerEffect::MakesWorse,
               .inService = CORE_TEXT("core", "The brokers stop serving the topics that were created since, and an "
                                              "outdated ISR can elect a replica that lacks records."),
@@ -205,8 +203,6 @@ CORE_TABLE CheckRow kMembershipRows[] = {
      .facts = {{"broker", FactKind::Words}, {"partitions", FactKind::Words}},
      .text = {.message = {CORE_TEXT("core", "The files of {broker} do not show whether it must have replicas of "
                                             "{partitions}. If it must, starting it can erase them on all brokers.")},
-              .cause = CORE_TEXT("core", "The broker has a new disk, was restored from a backup, or was down when "
-                                         "these partitions were first written."),
               .effect = BrokerEffect::LeavesIt,
               .fix = {.how = CORE_TEXT(
                           "core",
@@ -224,8 +220,6 @@ CORE_TABLE CheckRow kMembershipRows[] = {
                    .message = {CORE_TEXT("core",
                                          "The server log of {broker} shows records in {partitions}, but its log "
                                          "directories do not have them.")},
-                   .cause = CORE_TEXT("core", "The broker has a new disk or was restored from a backup, or the "
-                                              "partitions were left out of this copy."),
                    .fix = {.how = CORE_TEXT("core", "Unless the partitions were deleted, restore them from another "
                                                     "replica or a backup before the broker starts.")}},
                   // --describe shows that partitions wait for the broker, but not which log dirs it has.
@@ -233,8 +227,6 @@ CORE_TABLE CheckRow kMembershipRows[] = {
                    .message = {CORE_TEXT(
                        "core", "The only in-sync replicas of {partitions} are on {broker}, but in none of these log "
                                "directories. If it has no others, starting it erases them on all brokers.")},
-                   .cause = CORE_TEXT("core", "The broker has a new disk or was restored from a backup, or one of its "
-                                              "log directories was not provided."),
                    .fix = {.how = kCheckWithAllDisks},
                    .steps = {{.text = kCheckWithAllDisks, .kind = StepSpec::Hold}}}}},
 };

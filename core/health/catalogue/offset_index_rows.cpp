@@ -48,7 +48,6 @@ CORE_TABLE CheckRow kOffsetIndexRows[] = {
      .explains = {{Explains::SameSegment, {Trait::MissingIndex}}},
      .facts = {kIdxLogSize},
      .text = {.message = {CORE_TEXT("core", "Missing offset index: segment {segment} ({logSize}) has no .index file.")},
-              .cause = CORE_TEXT("core", "Index files were deleted or not copied, or the disk was full."),
               .effect = BrokerEffect::Repairs,
               .fix = kIdxRebuild},
      .variants = {{.variant = "empty-segment",
@@ -69,7 +68,6 @@ CORE_TABLE CheckRow kOffsetIndexRows[] = {
      .traits = Trait::DanglingEntry | Trait::OtherFiles,
      .facts = {kIdxFileSize},
      .text = {.message = {CORE_TEXT("core", "Orphaned index file: {file} has no matching .log file.")},
-              .cause = CORE_TEXT("core", "An interrupted deletion, a manually removed .log file, or a power failure."),
               .effect = BrokerEffect::Repairs,
               .fix = {RepairVerb::Clean, false,
                       CORE_TEXT("core", "Find out why the .log file is missing, then delete the index."),
@@ -83,7 +81,6 @@ CORE_TABLE CheckRow kOffsetIndexRows[] = {
      .text = {.message = {CORE_TEXT(
                   "core",
                   "Incomplete offset index in segment {segment}: its size, {fileSize}, is not a multiple of 8.")},
-              .cause = CORE_TEXT("core", "A full disk, an interrupted copy, or a file system repair."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = CORE_TEXT("core", "The broker uses the complete entries and ignores the trailing bytes."),
               .fix = kIdxRebuild}},
@@ -94,7 +91,6 @@ CORE_TABLE CheckRow kOffsetIndexRows[] = {
      .facts = {kIdxEntry, kIdxEntryOffset, kIdxEntryPosition, kIdxBaseOffset},
      .text = {.message = {CORE_TEXT("core", "Corrupt offset index: its last entry has offset {entryOffset}, but the "
                                             "segment starts at {baseOffset}.")},
-              .cause = CORE_TEXT("core", "Disk corruption, or an index from another segment."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kIdxTrusted,
               .fix = kIdxRebuild}},
@@ -107,7 +103,6 @@ CORE_TABLE CheckRow kOffsetIndexRows[] = {
      .text = {.message = {CORE_TEXT("core",
                                     "Corrupt offset index: its last entry maps base offset {baseOffset} to position "
                                     "{entryPosition}.")},
-              .cause = CORE_TEXT("core", "Disk corruption."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kIdxTrusted,
               .fix = kIdxRebuild}},
@@ -122,9 +117,6 @@ CORE_TABLE CheckRow kOffsetIndexRows[] = {
      .facts = {kIdxEntries, kIdxZeroEntries, kIdxIndexSize},
      .text = {.message = {CORE_TEXT("core", "Untrimmed offset index: the index of active segment {segment} "
                                             "({indexSize}) ends in zeros despite a clean shutdown.")},
-              .cause = CORE_TEXT(
-                  "core",
-                  "The clean shutdown file was created manually, or the index was copied from a running broker."),
               .effect = BrokerEffect::LeavesIt,
               .inService = CORE_TEXT("core", "The broker counts the zeros as entries and rolls the segment if they "
                                              "fill the index. Fetches scan this segment from the beginning."),
@@ -144,19 +136,15 @@ CORE_TABLE CheckRow kOffsetIndexRows[] = {
               kOffsetIndexSection},
      .lesson = 4,
      .facts = {kIdxEntries, kIdxZeroEntries, kIdxIndexSize},
-     .text =
-         {.message = {CORE_TEXT("core", "Untrimmed offset index: the index of rolled segment {segment} ({indexSize}) "
-                                        "ends in zeros, which slows fetches.")},
-          .cause = CORE_TEXT(
-              "core",
-              "An interrupted segment swap, a manually created clean shutdown file, or a copy from a running broker."),
-          .effect = BrokerEffect::DoesNotNotice,
-          .inService = kIdxScans,
-          .fix = kIdxRebuild},
+     .text = {.message = {CORE_TEXT("core",
+                                    "Untrimmed offset index: the index of rolled segment {segment} ({indexSize}) "
+                                    "ends in zeros, which slows fetches.")},
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = kIdxScans,
+              .fix = kIdxRebuild},
      .variants = {{.variant = "no-entries",
                    .message = {CORE_TEXT("core", "Normal: the offset index of segment {segment} is still preallocated "
                                                  "({indexSize}). The segment has too few batches to need an entry.")},
-                   .cause = "",
                    .effect = BrokerEffect::Normal}}},
     {.info = {"idx-all-zero", Depth::Walk, CORE_TEXT("core", "Offset index contains only zeros"),
               CORE_TEXT("core", "The log is large enough to need index entries, but the index has none. Fetches scan "
@@ -166,8 +154,6 @@ CORE_TABLE CheckRow kOffsetIndexRows[] = {
      .text = {.message = {CORE_TEXT(
                   "core",
                   "The offset index of segment {segment} ({indexSize}) contains only zeros, which slows fetches.")},
-              .cause = CORE_TEXT("core",
-                                 "The file system zeroed the file, or a sparse file was copied without its content."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kIdxScans,
               .fix = kIdxRebuild}},
@@ -185,8 +171,6 @@ CORE_TABLE CheckRow kOffsetIndexRows[] = {
                        "instead of increasing. %n entries are affected."),
                    "Corrupt offset index: at entry {entry}, the offsets go from {offsetBefore} to {offsetAfter} "
                    "instead of increasing."},
-              .cause = CORE_TEXT(
-                  "core", "Duplicate offsets from an old broker, mixed files from two replicas, or disk corruption."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kIdxTrusted,
               .fix = kIdxRebuild}},
@@ -210,7 +194,6 @@ CORE_TABLE CheckRow kOffsetIndexRows[] = {
                                        "{positionAfter}. %n entries are affected."),
                    "Corrupt offset index at entry {entry}: offset {offsetBefore} points to position {positionBefore}, "
                    "but the higher offset {offsetAfter} points to {positionAfter}."},
-              .cause = CORE_TEXT("core", "Disk corruption, or two concatenated index files."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kIdxTrusted,
               .fix = kIdxRebuild},
@@ -229,14 +212,10 @@ CORE_TABLE CheckRow kOffsetIndexRows[] = {
               {CORE_TEXT_N("core", "Corrupt offset index: %n entries point outside the complete batches of segment "
                                    "{segment} ({logSize})."),
                "Corrupt offset index: 1 entry points outside the complete batches of segment {segment} ({logSize})."},
-          .cause = CORE_TEXT(
-              "core", "The log was truncated (by log recovery or otherwise), or the index is from another replica."),
           .effect = BrokerEffect::DoesNotNotice,
           .inService = kIdxTrusted,
           .fix = kIdxRebuildAndRecover},
      .variants = {{.variant = "rolled",
-                   .cause = CORE_TEXT("core", "Disk corruption in the index, a shortened log, or an index from "
-                                              "another replica."),
                    .inService = CORE_TEXT(
                        "core", "A fetch that starts beyond the log continues in the next segment, if there is one."),
                    .fix = kIdxRebuild},
@@ -256,7 +235,6 @@ CORE_TABLE CheckRow kOffsetIndexRows[] = {
                                   "{segment}, where no batch starts. %n entries are affected."),
                       "Corrupt offset index: entry {entry} points to position {entryPosition} of segment {segment}, "
                       "where no batch starts."},
-          .cause = CORE_TEXT("core", "A stale index from another version of the segment, or disk corruption."),
           .effect = BrokerEffect::DoesNotNotice,
           .inService = kIdxTrusted,
           .fix = kIdxRebuild}},
@@ -275,8 +253,6 @@ CORE_TABLE CheckRow kOffsetIndexRows[] = {
                                       "{lastOffsetBefore}. %n entries are affected."),
                           "Corrupt offset index: entry {entry} sends a fetch for offset {entryOffset} to position "
                           "{entryPosition}, which is already past offset {lastOffsetBefore}."},
-              .cause = CORE_TEXT(
-                  "core", "A stale index from another version of the segment, or a bug in an old Kafka version."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kIdxTrusted,
               .fix = kIdxRebuild}},
@@ -308,7 +284,6 @@ CORE_TABLE CheckRow kOffsetIndexRows[] = {
                                               "{segment} ends at offset {lastOffset}. %n entries are affected."),
                           "Stale offset index: entry {entry} has offset {entryOffset}, but segment {segment} ends at "
                           "offset {lastOffset}."},
-              .cause = CORE_TEXT("core", "The log was truncated, but the index was not."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kIdxTrusted,
               .fix = kIdxRebuildAndRecover},
@@ -344,8 +319,7 @@ CORE_TABLE CheckRow kOffsetIndexRows[] = {
                             "although index.interval.bytes is {interval} (default). This is the first of %n gaps."),
                         "Large gap in the offset index: {stretchBytes} of segment {segment} has no index entry, "
                         "although index.interval.bytes is {interval} (default)."}},
-                  {.variant = "cut-off",
-                   .cause = CORE_TEXT("core", "A full disk or an incomplete copy truncated the index file.")},
+                  {.variant = "cut-off", .cause = ""},
                   {.variant = "as-written",
                    .message = {CORE_TEXT("core", "Normal: the offset index of segment {segment} is sparser than a "
                                                  "rebuilt one. Lookups are still correct.")},
@@ -387,7 +361,6 @@ CORE_TABLE CheckRow kOffsetIndexRows[] = {
      .facts = {kIdxLogSize, kIdxEntriesNeeded},
      .text = {.message = {CORE_TEXT("core",
                                     "Empty offset index: segment {segment} holds {logSize} but has no index entries.")},
-              .cause = CORE_TEXT("core", "A missing index was recreated as an empty file, or the index was truncated."),
               .effect = BrokerEffect::LeavesIt,
               .inService = kIdxScans,
               .fix = kIdxRebuild}},
@@ -424,8 +397,6 @@ CORE_TABLE CheckRow kOffsetIndexRows[] = {
      .facts = {kIdxFileSize, {"segmentIndexBytes", FactKind::Count, CORE_TEXT("core", "segment.index.bytes")}},
      .text = {.message = {CORE_TEXT("core", "Index too large: {file} is {fileSize}, but segment.index.bytes is "
                                             "{segmentIndexBytes}. The broker cannot resize it.")},
-              .cause = CORE_TEXT("core", "segment.index.bytes was lowered, or the clean shutdown file exists although "
-                                         "the indexes were never trimmed."),
               .effect = BrokerEffect::WillNotStart,
               .fix = {RepairVerb::Propose, false,
                       CORE_TEXT("core", "Increase segment.index.bytes, or remove the clean shutdown file so that log "

@@ -70,8 +70,6 @@ CORE_TABLE CheckRow kOffsetRows[] = {
                    "{firstOffset}, after offset {offsetBefore} was already written. %n batches are affected."),
                "Offsets go backwards in segment {segment}: the batch at position {position} starts at offset "
                "{firstOffset}, after offset {offsetBefore} was already written."},
-          .cause = CORE_TEXT("core", "An unclean leader election, a log end offset that moved backwards because of a "
-                                     "corrupt index, or mixed files from two replicas."),
           .effect = BrokerEffect::DoesNotNotice,
           .inService = CORE_TEXT("core", "Consumers can read some offsets twice."),
           .fix = orIfAlone(
@@ -121,7 +119,6 @@ CORE_TABLE CheckRow kOffsetRows[] = {
                                           "ends at the lower offset {lastOffset}. %n batches are affected."),
                       "The segment file is named {segment}, but its batch at position {position} ends at the lower "
                       "offset {lastOffset}."},
-          .cause = CORE_TEXT("core", "Files were renamed manually, or parts of two segments are mixed."),
           .effect = BrokerEffect::DoesNotNotice,
           .fix = orIfAlone(
               {RepairVerb::Propose, false,
@@ -148,7 +145,6 @@ CORE_TABLE CheckRow kOffsetRows[] = {
                        "offset {distance} exceeds 2147483647. The segment must be split before that batch."),
                    "Offset overflow in the batch at position {position} of segment {segment}: relative offset "
                    "{distance} exceeds 2147483647. The segment must be split before that batch."},
-              .cause = CORE_TEXT("core", "Kafka 0.9 to 1.1 replicated a compacted topic from scratch."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = CORE_TEXT(
                   "core", "In a compacted topic, the log cleaner cannot clean this segment until it is split."),
@@ -169,8 +165,6 @@ CORE_TABLE CheckRow kOffsetRows[] = {
      .text = {.message = {CORE_TEXT(
                   "core", "Segments overlap from offset {firstOverlap}: segment {segment} continues to offset "
                           "{lastOffset}, but a fetch at offset {firstOverlap} reads segment {nextBase}.")},
-              .cause = CORE_TEXT("core",
-                                 "An interrupted segment swap, a restored segment, or mixed files from two replicas."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = CORE_TEXT("core", "Fetches for these offsets read the later segment. A fetch that starts "
                                              "before them can return the records of the earlier one."),
@@ -205,8 +199,6 @@ CORE_TABLE CheckRow kOffsetRows[] = {
                                   "gap is {range}. Unless the topic has ever been compacted, records are lost."),
                       "Segment {segment} has an offset gap {range}. Unless the topic has "
                       "ever been compacted, records are lost."},
-          .cause =
-              CORE_TEXT("core", "Log compaction, or a batch that was removed from the log or never reached the disk."),
           .effect = BrokerEffect::DoesNotNotice,
           .inService = kGapSkipped,
           .fix = kGapRestore},
@@ -243,8 +235,6 @@ CORE_TABLE CheckRow kOffsetRows[] = {
                {"previous", FactKind::LogOffset, CORE_TEXT("core", "Previous segment")}},
      .text = {.message = {CORE_TEXT("core", "Offset gap {range} between segments {previous} and "
                                             "{segment}. Unless the topic has ever been compacted, records are lost.")},
-              .cause = CORE_TEXT("core", "A segment was deleted manually, lost its directory entry, or was truncated "
-                                         "by log recovery after its index went missing."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kGapSkipped,
               .fix = kGapRestore},
@@ -282,8 +272,6 @@ CORE_TABLE CheckRow kOffsetRows[] = {
          {kGapRange, kGapFirst, kGapLast, kGapSize, {"traces", FactKind::Count, CORE_TEXT("core", "Orphaned files")}},
      .text = {.message = {CORE_TEXT("core", "Segment {segment} is missing, which leaves an offset gap {range}. {file} "
                                             "shows that the segment existed.")},
-              .cause = CORE_TEXT("core", "The .log file was deleted manually, or lost in a power failure (Kafka before "
-                                         "3.0 did not flush the directory)."),
               .effect = BrokerEffect::MakesWorse,
               .inService = kGapSkipped,
               .fix =
@@ -296,7 +284,6 @@ CORE_TABLE CheckRow kOffsetRows[] = {
      .variants = {{.variant = "cut-off",
                    .message = {CORE_TEXT("core", "The end of segment {segment} is missing. Its indexes show records in "
                                                  "the offset gap {range}.")},
-                   .cause = CORE_TEXT("core", "An incomplete copy, or a file system repair that shortened the file."),
                    .effect = BrokerEffect::DoesNotNotice},
                   {.variant = "journal",
                    .message = {CORE_TEXT("core", "Records are still missing in the offset gap {range}, as the journal "
@@ -312,7 +299,6 @@ CORE_TABLE CheckRow kOffsetRows[] = {
      .facts = {kGapFirst, kGapLast, kGapSize, {"sum", FactKind::Words}},
      .text = {.message = {CORE_TEXT(
                   "core", "Offsets {firstMissing} to {lastMissing} are missing for an unknown reason. {sum}")},
-              .cause = CORE_TEXT("core", "Files were deleted, or left out of the copy."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kGapSkipped,
               .fix = kGapRestore}},
@@ -335,8 +321,7 @@ CORE_TABLE CheckRow kOffsetRows[] = {
                    .message = {CORE_TEXT("core",
                                          "Offsets {firstMissing} to {lastMissing} are missing, unless the topic has "
                                          "ever been compacted. The broker's file list has no segment for them.")},
-                   .cause =
-                       CORE_TEXT("core", "Log compaction, or a segment that was deleted or truncated on the broker."),
+                   .cause = "",
                    .fix = kGapUnlessCompacted.fix,
                    .traits = Trait::Unsettled | Trait::OffsetGap}}},
     {.info = {"segments-needed", Depth::Glance, CORE_TEXT("core", "Segments to request"),
@@ -392,8 +377,6 @@ CORE_TABLE CheckRow kOffsetRows[] = {
      .facts = {{"kind", FactKind::Name, CORE_TEXT("core", "Files")}},
      .text = {.message = {CORE_TEXT(
                   "core", "The archive has no {kind} files. Either they were not sent, or the broker has lost them.")},
-              .cause = CORE_TEXT(
-                  "core", "A filter such as tar --exclude left the files out, or they were deleted on the broker."),
               .fix = {.how =
                           CORE_TEXT("core", "Ask for a complete copy. If the broker does not have these files either, "
                                             "extract the archive and run the check on the extracted folder.")}},
@@ -412,8 +395,6 @@ CORE_TABLE CheckRow kOffsetRows[] = {
      .facts = {{"call", FactKind::Name}},
      .text = {.message = {CORE_TEXT("core", "No partition here has a .log file, so no records were checked. Either the "
                                             "files were not sent, or the broker has lost them.")},
-              .cause = CORE_TEXT("core", "A copy filter or .gitignore dropped *.log, or the files were mistaken for "
-                                         "application logs and deleted."),
               .fix = {.how = CORE_TEXT(
                           "core", "Copy the partitions again with their .log files. If these are also missing on the "
                                   "broker, keep it stopped and restore them from a backup or from other replicas.")}},

@@ -48,7 +48,6 @@ CORE_TABLE CheckRow kPartitionMetadataRows[] = {
      .traits = Trait::BeyondPrediction,
      .facts = {kTopicIdProposed},
      .text = {.message = {CORE_TEXT("core", "partition.metadata is missing, so the partition has no topic ID.")},
-              .cause = CORE_TEXT("core", "A crash right after topic creation, or a copy of the segment files only."),
               .effect = BrokerEffect::LeavesIt,
               .inService = CORE_TEXT("core", "A ZooKeeper broker recreates the file. Since Kafka 3.7.1, a KRaft broker "
                                              "treats the directory as a stray partition."),
@@ -69,7 +68,6 @@ CORE_TABLE CheckRow kPartitionMetadataRows[] = {
      .facts = {kTopicIdFileSize, kTopicIdLine, kTopicIdProposed},
      .text = {.message = {CORE_TEXT("core",
                                     "Incomplete partition.metadata: line {line} is missing (file size: {fileSize}).")},
-              .cause = CORE_TEXT("core", "A power failure while the file was being written."),
               .effect = BrokerEffect::WillNotStart,
               .fix = kTopicIdFix},
      .variants = {kTopicIdFromCluster, kTopicIdFromSiblings, kTopicIdFromReplicas, kTopicIdFromDescription}},
@@ -80,7 +78,6 @@ CORE_TABLE CheckRow kPartitionMetadataRows[] = {
      .facts = {kTopicIdFileSize, kTopicIdLine, {"encoding", FactKind::Words}, kTopicIdProposed},
      .text = {.message = {CORE_TEXT("core", "partition.metadata is malformed at line {line}. The broker expects a "
                                             "version of 0 or higher, followed by a valid topic ID.")},
-              .cause = CORE_TEXT("core", "A manual edit or file corruption."),
               .effect = BrokerEffect::DirOffline,
               .fix = kTopicIdFix},
      .variants = {kTopicIdFatal,
@@ -103,8 +100,6 @@ CORE_TABLE CheckRow kPartitionMetadataRows[] = {
                {"other", FactKind::Name}},
      .text = {.message = {CORE_TEXT("core", "Topic ID mismatch: partition.metadata has {topicId}, but the cluster "
                                             "metadata has {expectedTopicId} for topic {topic}.")},
-              .cause = CORE_TEXT("core", "The topic was deleted or recreated while the log directory was offline, or "
-                                         "the data comes from another cluster."),
               .effect = BrokerEffect::MakesWorse,
               .inService = CORE_TEXT("core", "The broker no longer serves these records and may delete the directory."),
               .fix = {RepairVerb::PartitionMetadata, false,
@@ -120,7 +115,6 @@ CORE_TABLE CheckRow kPartitionMetadataRows[] = {
            .message = {CORE_TEXT(
                "core",
                "The cluster metadata shows that {topic} was deleted. The broker had not removed this directory yet.")},
-           .cause = "",
            .fix = {.how = CORE_TEXT("core", "If the deletion was a mistake, copy the directory before the broker "
                                             "starts. Otherwise nothing needs to be done.")},
            .traits = Trait::Symptom,
@@ -136,8 +130,6 @@ CORE_TABLE CheckRow kPartitionMetadataRows[] = {
           {.variant = "described",
            .message = {CORE_TEXT("core", "Topic ID mismatch: partition.metadata has {topicId}, but kafka-topics shows "
                                          "{expectedTopicId} for topic {topic}.")},
-           .cause = CORE_TEXT(
-               "core", "The topic was recreated, or it lost its ID in ZooKeeper, as after a change with an old tool."),
            .inService =
                CORE_TEXT("core", "The broker does not serve a replica whose topic ID differs from the cluster's."),
            .fix = fixByRemoval(
@@ -158,7 +150,6 @@ CORE_TABLE CheckRow kPartitionMetadataRows[] = {
                                 "leftover temporary file is harmless."),
               kPartitionMetadataSection},
      .text = {.message = {CORE_TEXT("core", "Leftover temporary file {file}. The broker ignores it.")},
-              .cause = CORE_TEXT("core", "A crash while the file was being written."),
               .effect = BrokerEffect::LeavesIt,
               .inService = CORE_TEXT(
                   "core", "The broker overwrites the temporary file the next time it saves the original file."),

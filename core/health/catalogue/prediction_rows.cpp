@@ -54,8 +54,6 @@ CORE_TABLE CheckRow kPredictionRows[] = {
      .traits = Trait::OfOneStartup,
      .facts = {kPredictedReason},
      .text = {.message = {CORE_TEXT("core", "{dir} is a stray partition. {reason}")},
-              .cause = CORE_TEXT("core", "The partition was reassigned while the broker was down, or the directory "
-                                         "was copied here."),
               .effect = BrokerEffect::MakesWorse,
               .inService = CORE_TEXT(
                   "core",
@@ -79,8 +77,7 @@ const FindingText kCorruptMetadataLog = {
                       "voter's segments over the corrupt ones before any node starts. Never salvage a metadata log.")},
     .traits = Trait::HealedByQuorum};
 
-const FindingText kGapInMetadataLog = {.cause = kMetadataGapCause,
-                                       .effect = BrokerEffect::WillNotStart,
+const FindingText kGapInMetadataLog = {.effect = BrokerEffect::WillNotStart,
                                        .inService =
                                            CORE_TEXT("core", "The node fails when it replays the metadata log."),
                                        .fix = kMetadataGapFix,

@@ -62,7 +62,8 @@ CORE_TABLE CheckRow kProducerRows[] = {
           CORE_TEXT(
               "core",
               "An idempotent producer numbers its records from 0 in each partition. If a log is complete from offset 0 "
-              "and the producer starts at a higher sequence number, its earlier records are not in this log."),
+              "and the producer starts at a higher sequence number, its earlier records are not in this log. Kafka "
+              "itself allows that if the first request fails while the partition is being created (KAFKA-15591)."),
           kProducerSection},
      .facts = {kPidOffset, kPidProducerId, kPidProducerEpoch, kPidBaseSequence},
      .text =
@@ -73,9 +74,6 @@ CORE_TABLE CheckRow kProducerRows[] = {
                    "of 0. No earlier offset was deleted, so the producer's first %n records never arrived."),
                "The first batch of producer {producerId}, at offset {offset}, has sequence {baseSequence} instead of "
                "0. No earlier offset was deleted, so the producer's first record never arrived."},
-          .cause = CORE_TEXT("core",
-                             "Either the first request failed during partition creation and a later one was accepted "
-                             "(KAFKA-15591), or the log was recreated or truncated while the producer was running."),
           .effect = BrokerEffect::DoesNotNotice,
           .fix = {.how = CORE_TEXT("core", "Check the producer's log for failed sends and resend those records. To "
                                            "prevent this, create topics before their producers start.")},
@@ -94,8 +92,6 @@ CORE_TABLE CheckRow kProducerRows[] = {
                                           "offset {originalOffset}, which suggests a retry (%n batches affected)."),
                       "The batch at offset {offset} has the same CRC and timestamp as the batch at offset "
                       "{originalOffset}, which suggests a retry."},
-          .cause = CORE_TEXT("core", "A producer without idempotence resent a request, or the application sent "
-                                     "identical records with the same timestamp."),
           .effect = BrokerEffect::DoesNotNotice,
           .inService = kPidServed,
           .fix = {.how = CORE_TEXT(
@@ -141,7 +137,6 @@ CORE_TABLE CheckRow kProducerRows[] = {
                                               "to {producerEpoch} at offset {offset} (%n batches affected)."),
                           "The epoch of producer {producerId} decreases from {producerEpochBefore} to {producerEpoch} "
                           "at offset {offset}."},
-              .cause = CORE_TEXT("core", "A transaction coordinator bug, or mixed files from two replicas."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kPidServed,
               .fix = {RepairVerb::Propose, false,
@@ -196,7 +191,6 @@ CORE_TABLE CheckRow kProducerRows[] = {
                        "offset {firstOffset} (%n batches affected). Log recovery of this segment would fail."),
                    "Non-transactional batch at offset {offset}: producer {producerId} has an open transaction from "
                    "offset {firstOffset}. Log recovery of this segment would fail."},
-              .cause = CORE_TEXT("core", "Two producers with the same ID, or mixed files from two replicas."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kPidServed,
               .fix = orIfAlone(
@@ -224,7 +218,6 @@ CORE_TABLE CheckRow kProducerRows[] = {
                {"lost", FactKind::Words},
                {"proof", FactKind::Words}},
      .text = {.message = {CORE_TEXT_N("core", "{lost} %n transactions are affected."), "{lost}"},
-              .cause = CORE_TEXT("core", "A disk fault, a power failure or deleted files."),
               .effect = BrokerEffect::DoesNotNotice,
               .fix = orIfAlone(
                   {RepairVerb::Salvage, false,
@@ -268,8 +261,6 @@ CORE_TABLE CheckRow kProducerRows[] = {
                            "read_committed consumers stop at offset {lastStableOffset}. %n producers are affected."),
                "Producer {producerId} (epoch {producerEpoch}) left a transaction open for {age}, so read_committed "
                "consumers stop at offset {lastStableOffset}."},
-          .cause =
-              CORE_TEXT("core", "A lost transaction marker, or a batch that arrived after its transaction had ended."),
           .effect = BrokerEffect::LeavesIt,
           .fix = {RepairVerb::Propose, false,
                   CORE_TEXT("core",

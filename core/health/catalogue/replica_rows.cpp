@@ -46,7 +46,6 @@ constexpr FixSpec kRestorePartlyFix{
 constexpr const char* kIfElected =
     CORE_TEXT("core", "If {broker} is elected, the other replicas truncate to the end of its log.");
 
-constexpr const char* kUncleanEnd = CORE_TEXT("core", "A power failure, or files copied from a running broker.");
 constexpr StepSpec kConfirmAbsence{
     CORE_TEXT("core", "Confirm that {dir} is missing on {broker} too, and not only in this copy.")};
 
@@ -217,7 +216,6 @@ CORE_TABLE CheckRow kReplicaRows[] = {
                {"clockLead", FactKind::Duration, CORE_TEXT("core", "The broker's clock was ahead by")},
                {"stuck", FactKind::Words}},
      .text = {.message = {CORE_TEXT("core", "{damage} {intact}")},
-              .cause = CORE_TEXT("core", "A disk fault, a power failure or deleted files."),
               .effect = BrokerEffect::LeavesIt,
               .inService = CORE_TEXT("core", "Replication never repairs this, and the brokers do not notice it."),
               .fix = kRestoreFix},
@@ -241,8 +239,6 @@ CORE_TABLE CheckRow kReplicaRows[] = {
            .consequence = {CORE_TEXT(
                "core", "Consumers of {dir} cannot read offset {offset} whenever {broker} is the leader.")}},
           {.variant = "foreign",
-           .cause =
-               CORE_TEXT("core", "The disk wrote a page to the wrong file, or a file was copied to the wrong place."),
            .inService = CORE_TEXT(
                "core",
                "Valid batches from another log have replaced the original ones, and the brokers do not notice it."),
@@ -289,7 +285,6 @@ CORE_TABLE CheckRow kReplicaRows[] = {
                            "Consumers miss up to %n record of {dir} whenever {broker} is the leader."}},
           // The replica lacks its oldest records. The next four variants replace the cause, by EarlyDeletion::Cause.
           {.variant = "beginning",
-           .cause = CORE_TEXT("core", "The oldest segments were deleted by hand."),
            .inService = CORE_TEXT("core", "Once {broker} becomes the leader, the other replicas adopt its log start "
                                           "offset and delete their copies, which makes the loss permanent."),
            .traits = Trait::SpreadsIfLeader},
@@ -297,13 +292,10 @@ CORE_TABLE CheckRow kReplicaRows[] = {
            .cause = CORE_TEXT("core", "File timestamps show that the clock of {broker} was {clockLead} ahead, so "
                                       "retention deleted records that have not expired."),
            .steps = {kStopStep, kCorrectClock, kRepairStep, kCheckStep}},
-          {.variant = "not-due",
-           .cause = CORE_TEXT("core", "The records have not expired. Retention on {broker} ran with an incorrect clock "
-                                      "or different settings, or its oldest segments were deleted by hand."),
-           .steps = {kStopStep, kCompareClocks, kRepairStep, kCheckStep}},
+          {.variant = "not-due", .steps = {kStopStep, kCompareClocks, kRepairStep, kCheckStep}},
           {.variant = "never-expires",
-           .cause = CORE_TEXT("core", "The oldest segments were deleted by hand or left out of a copy. Kafka never "
-                                      "deletes the first segment of a topic that is only compacted.")},
+           .cause = CORE_TEXT("core", "The oldest segments were removed outside Kafka, which never deletes the first "
+                                      "segment of a topic that is only compacted.")},
           {.variant = "adopted-start",
            .cause = CORE_TEXT("core", "This replica adopted the log start offset of a leader that lacked the records, "
                                       "and then deleted its own copy.")},
@@ -364,16 +356,15 @@ CORE_TABLE CheckRow kReplicaRows[] = {
                                           "replica with a stuck one would lose all later records.")},
           kAskOthersVariant,
           // The replica lacks only its end after a crash, and another replica has that end.
-          {.variant = "unclean-end", .cause = kUncleanEnd},
+          {.variant = "unclean-end"},
           // The same, but no replica has the end. A copy of running brokers looks alike.
           {.variant = "copied-or-lost",
-           .cause = kUncleanEnd,
            .confirm = {CORE_TEXT("core", "Confirm that the brokers were stopped when these files were copied. If not, "
                                          "check the brokers themselves instead.")}},
           // Some records are lost for good, but the consequence is about the quorum or an election.
           {.variant = "partly", .fix = kRestorePartlyFix},
           // The first damage is corrupt bytes, so deleted files are no likely cause.
-          {.variant = "corrupt-bytes", .cause = CORE_TEXT("core", "A disk fault or a power failure.")},
+          {.variant = "corrupt-bytes"},
           // Added to "follower" if some of the records are only in tiered storage.
           {.variant = "follower-tiered",
            .inService = CORE_TEXT(
@@ -410,7 +401,6 @@ CORE_TABLE CheckRow kReplicaRows[] = {
                {"highWatermark", FactKind::LogOffset, CORE_TEXT("core", "High watermark")}},
      .text = {.message = {CORE_TEXT(
                   "core", "The directory is missing on {broker}, and with it the records at {offsets}. {intact}")},
-              .cause = CORE_TEXT("core", "The directory was moved away, or the disk was replaced."),
               .effect = BrokerEffect::LeavesIt,
               .inService = CORE_TEXT("core", "This replica cannot be elected until it has caught up."),
               .fix = {.how = CORE_TEXT(
@@ -648,7 +638,6 @@ CORE_TABLE CheckRow kReplicaRows[] = {
                {"clusterId", FactKind::Name, CORE_TEXT("core", "Cluster ID")}},
      .text = {.message = {CORE_TEXT_N("core", "{folder} is empty, and the metadata assigns %n replicas to {broker}."),
                           "{folder} is empty, and the metadata assigns %n replica to {broker}."},
-              .cause = CORE_TEXT("core", "The volume is not mounted, or the disk was replaced."),
               .effect = BrokerEffect::LeavesIt,
               .inService = CORE_TEXT(
                   "core",
@@ -743,7 +732,6 @@ CORE_TABLE CheckRow kReplicaRows[] = {
          {.message = {CORE_TEXT(
               "core",
               "The replica on {broker} lags behind {other}: its log end offset is {logEnd} instead of {otherLogEnd}.")},
-          .cause = CORE_TEXT("core", "This broker was out of sync, or was stopped or copied earlier."),
           .effect = BrokerEffect::LeavesIt,
           .inService = CORE_TEXT("core", "The lag is safe if {broker} is not in the ISR. To find out, add the output "
                                          "of kafka-topics.sh --describe to the check."),
@@ -782,7 +770,6 @@ CORE_TABLE CheckRow kReplicaRows[] = {
                "core", "This replica was elected while it was out of sync, and nothing has been written since.")},
           // The broker crashed, and may have lost acknowledged records that were not flushed.
           {.variant = "power-loss",
-           .cause = kUncleanEnd,
            .confirm = {CORE_TEXT("core", "Confirm that these are the files that the brokers will use, and not "
                                          "copies from brokers that still run. Ignore this warning if only the "
                                          "processes were killed and all producers use acks=all.")}},
@@ -810,8 +797,6 @@ CORE_TABLE CheckRow kReplicaRows[] = {
               "core",
               "The records at {offsets} are missing on {broker}, unless they were deleted on purpose. They have not "
               "expired. They are still on {holder}, which may have been out of sync when they were deleted.")},
-          .cause = CORE_TEXT("core", "A DeleteRecords request or a temporary reduction in retention. Otherwise, an "
-                                     "incorrect clock or deleted files."),
           .effect = BrokerEffect::LeavesIt,
           .inService = CORE_TEXT("core", "Once {broker} becomes the leader, the other replicas adopt its log start "
                                          "offset and delete their copies."),
@@ -853,8 +838,6 @@ CORE_TABLE CheckRow kReplicaRows[] = {
                {"keys", FactKind::Words},
                {"offset", FactKind::LogOffset, CORE_TEXT("core", "First difference")}},
      .text = {.message = {CORE_TEXT("core", "The replica on {broker} differs from {other} at offset {offset}.")},
-              .cause =
-                  CORE_TEXT("core", "A leader change before all records were replicated, or an incomplete restore."),
               .effect = BrokerEffect::LeavesIt,
               .fix = {.how = CORE_TEXT("core", "Back up both replicas before starting the brokers. Run seglens compare "
                                                "on them to see which one to keep.")},
@@ -907,7 +890,6 @@ CORE_TABLE CheckRow kReplicaRows[] = {
           kElectableVariant,
           // The diverged replica can be elected, and the others would then discard committed records.
           {.variant = "follow",
-           .cause = CORE_TEXT("core", "This replica missed an election, or was restored from an old copy."),
            .fix = {RepairVerb::Restore, false,
                    CORE_TEXT("core", "Replace the end of this replica with the records of the newer leader epoch."),
                    CORE_TEXT("core", "The records that only {broker} has, starting at offset {offset}.")},
@@ -916,7 +898,7 @@ CORE_TABLE CheckRow kReplicaRows[] = {
            .message = {CORE_TEXT("core", "This replica has {keys} that the other replicas have deleted.")},
            .cause = CORE_TEXT(
                "core",
-               "This replica was offline for longer than delete.retention.ms, or was restored from an old copy."),
+               "This replica missed the tombstones, which the other replicas removed after delete.retention.ms."),
            .inService = CORE_TEXT("core", "The others have removed the tombstones, so replication never repairs this."),
            .fix = kReplaceWholeFix,
            .consequence = {CORE_TEXT("core", "Deleted keys of {dir} reappear whenever {broker} is the leader.")}},

@@ -50,7 +50,6 @@ CORE_TABLE CheckRow kRootRows[] = {
                {"fileSize", FactKind::Size, CORE_TEXT("core", "File size")},
                {"reason", FactKind::Words}},
      .text = {.message = {CORE_TEXT("core", "{file} is malformed at line {line}. {reason}")},
-              .cause = CORE_TEXT("core", "A power failure or a manual edit."),
               .effect = BrokerEffect::DirOffline,
               .fix = {RepairVerb::Checkpoint, false, CORE_TEXT("core", "Recreate the recovery point checkpoint."),
                       CORE_TEXT(
@@ -86,7 +85,6 @@ CORE_TABLE CheckRow kRootRows[] = {
      .traits = Trait::OtherFiles | Trait::Routine,
      .facts = {kRootPartition, kRootLogEnd},
      .text = {.message = {CORE_TEXT("core", "{file} has no entry for {partition}, so the broker uses offset 0.")},
-              .cause = CORE_TEXT("core", "The partition is new, or the previous startup did not finish."),
               .effect = BrokerEffect::Normal,
               .inService = CORE_TEXT("core", "The broker adds the entry at the next checkpoint.")}},
     {.info = {"ck-rp-beyond-leo", Depth::Glance, CORE_TEXT("core", "Recovery point beyond the log end offset"),
@@ -101,8 +99,6 @@ CORE_TABLE CheckRow kRootRows[] = {
      .text =
          {.message = {CORE_TEXT("core", "Flushed records are missing from {partition}: the recovery point is "
                                         "{recoveryPoint}, but the log end offset is {logEnd}.")},
-          .cause = CORE_TEXT("core", "The end of the log was lost or truncated, or older segments were restored with a "
-                                     "newer checkpoint file."),
           .effect = BrokerEffect::DoesNotNotice,
           .inService = CORE_TEXT(
               "core",
@@ -121,7 +117,6 @@ CORE_TABLE CheckRow kRootRows[] = {
      .facts = {kRootPartition, kRootLogEnd, kRootRecoveryPoint},
      .text = {.message = {CORE_TEXT("core", "Segment {segment} of {partition} is corrupt, but log recovery skips it "
                                             "because it is below recovery point {recoveryPoint}.")},
-              .cause = CORE_TEXT("core", "A disk error or a manual change after the segment was flushed."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = CORE_TEXT("core", "The broker keeps serving the corrupt segment."),
               .fix = {RepairVerb::HandOver, true,
@@ -140,7 +135,6 @@ CORE_TABLE CheckRow kRootRows[] = {
                {"missing", FactKind::Count}},
      .text = {.message = {CORE_TEXT("core", "Acknowledged records are missing from {partition}: the high watermark is "
                                             "{highWatermark}, but the log end offset is {logEnd} ({missing} behind).")},
-              .cause = CORE_TEXT("core", "The end of the log was lost or truncated, or the newest segment is missing."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = CORE_TEXT("core", "The broker lowers the high watermark to the log end offset. If this "
                                              "replica becomes leader, its followers truncate the missing records too."),
@@ -163,8 +157,6 @@ CORE_TABLE CheckRow kRootRows[] = {
      .facts = {kRootPartition, kRootLogEnd},
      .text = {.message = {CORE_TEXT(
                   "core", "The checkpointed high watermark of {partition} is 0, but the log end offset is {logEnd}.")},
-              .cause = CORE_TEXT("core", "The checkpoint file was lost or not copied, or has not been written since "
-                                         "the first records were committed."),
               .effect = BrokerEffect::LeavesIt,
               .inService =
                   CORE_TEXT("core", "The high watermark stays at the log start offset until the leader advances it."),
@@ -184,8 +176,6 @@ CORE_TABLE CheckRow kRootRows[] = {
      .facts = {kRootLogEnd, {"snapshotOffset", FactKind::LogOffset, CORE_TEXT("core", "Snapshot offset")}},
      .text = {.message = {CORE_TEXT("core", "The metadata log is behind its snapshot: the log end offset is {logEnd}, "
                                             "but {file} ends at offset {snapshotOffset}.")},
-              .cause = CORE_TEXT("core", "A crash after a snapshot download, or log segments that were truncated, "
-                                         "deleted or restored from an old copy."),
               .effect = BrokerEffect::Repairs,
               .inService = CORE_TEXT("core", "The node continues from the snapshot at offset {snapshotOffset}. Any "
                                              "later metadata has to come from the quorum."),
@@ -208,7 +198,6 @@ CORE_TABLE CheckRow kRootRows[] = {
                {"logStart", FactKind::LogOffset, CORE_TEXT("core", "Log start offset")}},
      .text = {.message = {CORE_TEXT("core", "The cleaner checkpoint of {partition} is out of range: {cleanerOffset} is "
                                             "not between log start offset {logStart} and log end offset {logEnd}.")},
-              .cause = CORE_TEXT("core", "The log was truncated or restored, or its oldest records were deleted."),
               .effect = BrokerEffect::LeavesIt,
               .inService =
                   CORE_TEXT("core", "The log cleaner compacts the whole log again, from the log start offset."),
@@ -223,8 +212,9 @@ CORE_TABLE CheckRow kRootRows[] = {
                {"cleanedTo", FactKind::LogOffset}},
      .text = {.message = {CORE_TEXT("core", "{file} still lists {topicPartition} at offset {cleanerOffset}, but the "
                                             "partition is in {other} and was compacted up to offset {cleanedTo}.")},
-              .cause = CORE_TEXT("core", "The partition was moved between disks by hand, or by Kafka before 2.7 "
-                                         "(KAFKA-8362)."),
+              .cause = CORE_TEXT(
+                  "core",
+                  "The partition was moved between disks. Kafka before 2.7 leaves this entry behind (KAFKA-8362)."),
               .effect = BrokerEffect::LeavesIt,
               .fix = {RepairVerb::Checkpoint, true,
                       CORE_TEXT("core", "Remove the entries of moved partitions from cleaner-offset-checkpoint.")}},
@@ -251,7 +241,6 @@ CORE_TABLE CheckRow kRootRows[] = {
               kRootSection},
      .traits = Trait::Routine,
      .text = {.message = {CORE_TEXT("core", "Leftover temporary file {file}. The broker ignores it.")},
-              .cause = CORE_TEXT("core", "A crash while the file was being written."),
               .effect = BrokerEffect::LeavesIt,
               .inService = CORE_TEXT(
                   "core", "The broker overwrites the temporary file the next time it saves the original file."),
@@ -272,9 +261,6 @@ CORE_TABLE CheckRow kRootRows[] = {
      .text = {.message = {CORE_TEXT(
                   "core",
                   "The clean shutdown file is present, but the active segment of {partition} ends in corrupt data.")},
-              .cause =
-                  CORE_TEXT("core", "Files were changed or restored after shutdown, or the clean shutdown file was "
-                                    "created by hand. Alternatively, Kafka 2.7 or older stopped while loading logs."),
               .effect = BrokerEffect::DoesNotNotice,
               .fix = {RepairVerb::HandOver, true,
                       CORE_TEXT("core",
@@ -336,7 +322,6 @@ CORE_TABLE CheckRow kRootRows[] = {
      .traits = Trait::BeyondPrediction | Trait::Routine,
      .text = {.message = {CORE_TEXT("core",
                                     "meta.properties is missing, so the log directory has no cluster ID or node ID.")},
-              .cause = CORE_TEXT("core", "The wrong volume is mounted, or the file was not copied."),
               .effect = BrokerEffect::WillNotStart,
               .fix = {RepairVerb::Propose, false,
                       CORE_TEXT("core", "Restore the file. Never reformat a log directory that contains data.")}},
@@ -358,7 +343,6 @@ CORE_TABLE CheckRow kRootRows[] = {
      .text = {.message = {CORE_TEXT(
                   "core",
                   "Inconsistent {key} in meta.properties: {here} in this log directory, but {there} in {other}.")},
-              .cause = CORE_TEXT("core", "Volumes were swapped, or a log directory was copied from another broker."),
               .effect = BrokerEffect::WillNotStart,
               .fix = {RepairVerb::Propose, false,
                       CORE_TEXT("core", "Mount each volume on the broker that it belongs to. Edit meta.properties only "
@@ -371,16 +355,12 @@ CORE_TABLE CheckRow kRootRows[] = {
            .message = {CORE_TEXT(
                "core",
                "Inconsistent cluster.id in meta.properties: {here} in this log directory, but {there} in {other}.")},
-           .cause = CORE_TEXT(
-               "core", "A volume is left over from another cluster, or one disk was formatted with a new cluster ID."),
            .consequence = {CORE_TEXT(
                "core", "The broker will not start, because its log directories belong to different clusters.")}},
           {.variant = "configured",
            .title = CORE_TEXT("core", "Log directory belongs to another broker"),
            .message = {CORE_TEXT(
                "core", "meta.properties has node ID {here}, but the broker is configured with {configured}.")},
-           .cause =
-               CORE_TEXT("core", "node.id or broker.id was changed, or the volume is mounted on the wrong broker."),
            .fix = {RepairVerb::Propose, false,
                    CORE_TEXT("core", "Set {settings}, or mount the volume of broker {configured}.")},
            .consequence = {CORE_TEXT(
@@ -412,7 +392,6 @@ CORE_TABLE CheckRow kRootRows[] = {
                {"formerName", FactKind::Name, CORE_TEXT("core", "Former name")}},
      .text = {.message = {CORE_TEXT("core",
                                     "{file} is not a valid partition directory name (expected TOPIC-PARTITION).")},
-              .cause = CORE_TEXT("core", "The log directory is the root of a file system, or contains a backup."),
               .effect = BrokerEffect::WillNotStart,
               .fix = {RepairVerb::Names, false,
                       CORE_TEXT("core", "Move the directory out of the log directory, or move Kafka's data into a "
@@ -450,7 +429,6 @@ CORE_TABLE CheckRow kRootRows[] = {
            .steps = kOwnDirectorySteps},
           {.variant = "container",
            .message = {CORE_TEXT("core", "{file} contains a log directory or partitions, which were not checked.")},
-           .cause = CORE_TEXT("core", "The path you opened is above the log directory, or contains a backup."),
            .fix = {RepairVerb::Propose, false,
                    CORE_TEXT("core", "Open {logDir} to check it. If that is the broker's log directory, leave it in "
                                      "place and point log.dirs to it: one log directory must not contain another.")}},
@@ -469,8 +447,6 @@ CORE_TABLE CheckRow kRootRows[] = {
                {"topicIdHere", FactKind::Name, CORE_TEXT("core", "Topic ID")},
                {"topicIdThere", FactKind::Name, CORE_TEXT("core", "Topic ID of the duplicate")}},
      .text = {.message = {CORE_TEXT("core", "Duplicate log directories for {topicPartition}: this one and {other}.")},
-              .cause = CORE_TEXT(
-                  "core", "A disk failed during a replica move, log.dirs was changed, or the directory was copied."),
               .effect = BrokerEffect::WillNotStart,
               .fix = fixByRemoval(
                   {RepairVerb::Propose, false,
@@ -528,9 +504,6 @@ CORE_TABLE CheckRow kRootRows[] = {
      .facts = {kRootNested, kRootTopicPartition, kRootTopicId, kRootDirBytes, kRootLogEnd},
      .text =
          {.message = {CORE_TEXT("core", "The broker marked this replica of {topicPartition} as stray ({allocated}).")},
-          .cause = CORE_TEXT(
-              "core",
-              "The topic was deleted, recreated or reassigned while the broker was down, or the topic ID was lost."),
           .effect = BrokerEffect::LeavesIt,
           .inService = CORE_TEXT("core", "The broker does not serve these records, and retention never deletes them."),
           .fix = fixByRemoval(
@@ -540,25 +513,27 @@ CORE_TABLE CheckRow kRootRows[] = {
           .consequence = {CORE_TEXT("core", "The broker does not serve the records in {dir}.")}},
      .variants = {kRootHoldsPartitions}},
     {.info = {"dir-stray-has-records", Depth::Glance, CORE_TEXT("core", "Records that only a stray replica has"),
-              CORE_TEXT("core", "The broker renamed a partition's directory to -stray, although the partition still "
-                                "belongs to it. The partition then begins empty, and no replica serves the old records."),
+              CORE_TEXT("core",
+                        "The broker renamed a partition's directory to -stray, although the partition still "
+                        "belongs to it. The partition then begins empty, and no replica serves the old records."),
               kRootSection},
      .traits = Trait::BeyondPrediction | Trait::OtherFiles,
      .explains = {{Explains::SamePartition, {Trait::BeyondLogEnd, "group-offset-beyond-end replica-absent"}}},
      .facts = {{"stray", FactKind::Name, CORE_TEXT("core", "Stray directory")},
                {"firstOffset", FactKind::LogOffset, CORE_TEXT("core", "First offset")},
                {"lastOffset", FactKind::LogOffset, CORE_TEXT("core", "Last offset")}},
-     .text = {.message = {CORE_TEXT("core", "{stray} has offsets {firstOffset} to {lastOffset}, and no replica of {dir} "
-                                            "has these records.")},
-              .cause = CORE_TEXT("core", "The broker started while the cluster metadata did not assign the partition "
-                                         "to it."),
-              .effect = BrokerEffect::LeavesIt,
-              .inService = CORE_TEXT("core", "The broker does not serve them, and gives their offsets to new records."),
-              .fix = {RepairVerb::Propose, false,
-                      CORE_TEXT("core", "Do not delete {stray}. Follow the steps of the check to get its records back.")},
-              .consequence = {CORE_TEXT_N("core", "Up to %n records of {dir} are not served. They are in a -stray "
-                                                  "directory, and can be recovered."),
-                              "%n record of {dir} is not served. It is in a -stray directory, and can be recovered."}},
+     .text =
+         {.message = {CORE_TEXT("core", "{stray} has offsets {firstOffset} to {lastOffset}, and no replica of {dir} "
+                                        "has these records.")},
+          .cause = CORE_TEXT("core", "The broker started while the cluster metadata did not assign the partition "
+                                     "to it."),
+          .effect = BrokerEffect::LeavesIt,
+          .inService = CORE_TEXT("core", "The broker does not serve them, and gives their offsets to new records."),
+          .fix = {RepairVerb::Propose, false,
+                  CORE_TEXT("core", "Do not delete {stray}. Follow the steps of the check to get its records back.")},
+          .consequence = {CORE_TEXT_N("core", "Up to %n records of {dir} are not served. They are in a -stray "
+                                              "directory, and can be recovered."),
+                          "%n record of {dir} is not served. It is in a -stray directory, and can be recovered."}},
      .variants = {{.variant = "no-topic-id",
                    .cause = CORE_TEXT("core", "The directory had no partition.metadata when the broker started.")},
                   {.variant = "put-back", .effect = BrokerEffect::MakesWorse, .traits = Trait::ComesFirst}}},
@@ -574,15 +549,12 @@ CORE_TABLE CheckRow kRootRows[] = {
                {"firstMissing", FactKind::LogOffset, CORE_TEXT("core", "First missing offset")},
                {"lastMissing", FactKind::LogOffset, CORE_TEXT("core", "Last missing offset")}},
      .text = {.message = {CORE_TEXT("core", "The partition directory has no .log file.")},
-              .cause = CORE_TEXT("core", "The partition was just created, or its files were deleted or not copied."),
               .effect = BrokerEffect::LeavesIt,
               .inService = CORE_TEXT("core", "The replica continues with an empty log at offset {logStart}."),
               .fix = {.how = CORE_TEXT("core", "If the partition had data, restore it before startup.")}},
      .variants = {{.variant = "lost",
                    .message = {CORE_TEXT("core", "All .log files are missing. The remaining files show that the log "
                                                  "held offsets {firstMissing} to at least {lastMissing}.")},
-                   .cause = CORE_TEXT("core", "The files were mistaken for application logs and deleted, or a copy "
-                                              "filter or .gitignore dropped *.log."),
                    .fix = orIfAlone(
                        {RepairVerb::Propose, false,
                         CORE_TEXT("core", "If only your copy lacks the .log files, copy them too. Otherwise restore "

@@ -33,7 +33,6 @@ CORE_TABLE CheckRow kSegmentSetRows[] = {
                {"logStart", FactKind::LogOffset}},
      .text = {.message = {CORE_TEXT("core", "Earlier segments are missing: the first segment starts at offset "
                                             "{firstBase}, above the high watermark {highWatermark}.")},
-              .cause = CORE_TEXT("core", "The first segments were deleted manually."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = CORE_TEXT("core", "This broker cannot serve offsets below {firstBase}."),
               .fix = orIfAlone(
@@ -119,7 +118,6 @@ CORE_TABLE CheckRow kSegmentSetRows[] = {
                                           "the high watermark is {expected}."),
                       "%n acknowledged record is missing: the log end offset is {logEnd}, but the high watermark is "
                       "{expected}."},
-          .cause = CORE_TEXT("core", "The last segment was lost or deleted, or older files were restored."),
           .effect = BrokerEffect::DoesNotNotice,
           .inService = CORE_TEXT("core", "If this replica becomes leader, it reuses offsets starting at {logEnd}, and "
                                          "any followers truncate their logs to match."),
@@ -213,7 +211,7 @@ CORE_TABLE CheckRow kSegmentSetRows[] = {
      .variants = {{.variant = "emptied",
                    .message = {CORE_TEXT("core", "{files}, although other files show that offsets {firstMissing} to "
                                                  "{lastMissing} were written.")},
-                   .cause = CORE_TEXT("core", "A tool that rotates or truncates *.log files, or an incomplete copy."),
+                   .cause = "",
                    .effect = BrokerEffect::DoesNotNotice,
                    .inService = CORE_TEXT("core", "Consumers skip the missing offsets without an error."),
                    .fix = orIfAlone(
@@ -242,8 +240,9 @@ CORE_TABLE CheckRow kSegmentSetRows[] = {
                                      "has these offsets."),
                            CORE_TEXT("core", "The missing records, but only if no replica or backup has them.")}}}},
     {.info = {"seg-rotated", Depth::Glance, CORE_TEXT("core", "Segment emptied by log rotation"),
-              CORE_TEXT("core", "A tool such as logrotate took a segment for an application's log, and moved its batches "
-                                "into a copy such as .log.1.gz. The broker ignores that copy."),
+              CORE_TEXT("core",
+                        "A tool such as logrotate took a segment for an application's log, and moved its batches "
+                        "into a copy such as .log.1.gz. The broker ignores that copy."),
               "health checks 6"},
      .traits = Trait::TitleNamesSegment | Trait::BeyondPrediction | Trait::DependsOnSettings,
      .explains = {{Explains::SameSegment,
@@ -273,32 +272,45 @@ CORE_TABLE CheckRow kSegmentSetRows[] = {
                    .inService = CORE_TEXT("core", "The broker does not read rotated copies, and can give their offsets "
                                                   "to new records.")}}},
     {.info = {"seg-rotated-differs", Depth::Glance, CORE_TEXT("core", "Records that only a rotated copy has"),
-              CORE_TEXT("core", "A rotated copy such as .log.1 has records that the log lacks, and that cannot be put back into it. The broker ignores that copy."),
+              CORE_TEXT("core", "A rotated copy such as .log.1 has records that the log lacks, and that cannot be put "
+                                "back into it. The broker ignores that copy."),
               "health checks 6"},
      .traits = Trait::OtherFiles,
      .facts = {{"firstOffset", FactKind::LogOffset, CORE_TEXT("core", "First offset")}},
-     .text = {.message = {CORE_TEXT("core", "{file} has records that the log lacks. At offset {firstOffset}, the log has a different batch.")},
-              .cause = CORE_TEXT("core", "Log rotation emptied the segment, and after a restart the broker gave its offsets to new records. Or the file is a copy of another log."),
+     .text = {.message = {CORE_TEXT(
+                  "core",
+                  "{file} has records that the log lacks. At offset {firstOffset}, the log has a different batch.")},
               .effect = BrokerEffect::LeavesIt,
-              .fix = {RepairVerb::Propose, false, CORE_TEXT("core", "Export the records of {file} with seglens records, and then move the file out of the log directory.")},
+              .fix = {RepairVerb::Propose, false,
+                      CORE_TEXT("core", "Export the records of {file} with seglens records, and then move the file out "
+                                        "of the log directory.")},
               .consequence = {CORE_TEXT("core", "A rotated copy in {dir} has records that the broker does not serve.")},
               .steps = {{.text = CORE_TEXT("core", "Export the records of {file}."),
                          .command = "seglens records {filePath} --jsonl --payload base64 > {dir}-{file}.jsonl",
                          .kind = StepSpec::Export},
-                        {.text = CORE_TEXT("core", "Move {file} out of the log directory, and keep it. Produce those of its records again that you still need.")},
+                        {.text = CORE_TEXT("core", "Move {file} out of the log directory, and keep it. Produce those "
+                                                   "of its records again that you still need.")},
                         kCheckStep}},
      .variants = {{.variant = "contradicted",
-                   .message = {CORE_TEXT("core", "{file} has records from offset {firstOffset} on that the log lacks. Another copy, an index or the leader epochs contradict them, so they are not restored.")}}}},
+                   .message = {CORE_TEXT(
+                       "core", "{file} has records from offset {firstOffset} on that the log lacks. Another copy, an "
+                               "index or the leader epochs contradict them, so they are not restored.")}}}},
     {.info = {"seg-rotated-unread", Depth::Glance, CORE_TEXT("core", "Rotated copy that could not be read"),
-              CORE_TEXT("core", "A compressed copy such as .log.1.gz is corrupt, or too large to be unpacked during a check. It may have records that the log lacks."),
+              CORE_TEXT("core", "A compressed copy such as .log.1.gz is corrupt, or too large to be unpacked during a "
+                                "check. It may have records that the log lacks."),
               "health checks 6"},
      .traits = Trait::OtherFiles,
-     .text = {.message = {CORE_TEXT("core", "{file} could not be unpacked to its end, because it is corrupt or too large.")},
+     .text = {.message = {CORE_TEXT("core",
+                                    "{file} could not be unpacked to its end, because it is corrupt or too large.")},
               .cause = CORE_TEXT("core", "A tool such as logrotate rotates *.log files in the log directory. Exclude "
                                          "that directory, or it will happen again."),
               .effect = BrokerEffect::LeavesIt,
-              .fix = {RepairVerb::Propose, false, CORE_TEXT("core", "Unpack {file} in its place, and check again. If that fails, first run any repair that restores records from it. Then move it out of the log directory, and keep it.")},
-              .consequence = {CORE_TEXT("core", "A rotated copy in {dir} could not be read, and may have records that the log lacks.")}}},
+              .fix = {RepairVerb::Propose, false,
+                      CORE_TEXT("core",
+                                "Unpack {file} in its place, and check again. If that fails, first run any repair that "
+                                "restores records from it. Then move it out of the log directory, and keep it.")},
+              .consequence = {CORE_TEXT(
+                  "core", "A rotated copy in {dir} could not be read, and may have records that the log lacks.")}}},
     {.info = {"seg-empty-only", Depth::Glance, CORE_TEXT("core", "Empty partition"),
               CORE_TEXT("core", "The only segment of the partition is empty. Its base offset is the log end offset."),
               "health checks 6"},
@@ -320,7 +332,6 @@ CORE_TABLE CheckRow kSegmentSetRows[] = {
                {"canonicalName", FactKind::Name, CORE_TEXT("core", "Expected file name")}},
      .text = {.message = {CORE_TEXT("core", "{file} is not a valid segment file name (expected {canonicalName}). The "
                                             "broker does not read its data.")},
-              .cause = CORE_TEXT("core", "A backup or editor file in the partition directory, or a manual rename."),
               .effect = BrokerEffect::LeavesIt,
               .fix = {RepairVerb::Names, false,
                       CORE_TEXT("core", "Move files that do not belong to Kafka out of the directory, and pad short "
@@ -368,8 +379,6 @@ CORE_TABLE CheckRow kSegmentSetRows[] = {
      .facts = {kLogEndOffset, kSegmentSetLogStart},
      .text = {.message = {CORE_TEXT("core", "Log start offset {logStart} in log-start-offset-checkpoint is beyond the "
                                             "log end offset {logEnd}. The broker treats all records as deleted.")},
-              .cause = CORE_TEXT(
-                  "core", "Segments were deleted or restored from an older copy without updating the checkpoint."),
               .effect = BrokerEffect::MakesWorse,
               .fix = {RepairVerb::Checkpoint, false,
                       CORE_TEXT("core", "Before starting the broker, lower or remove the partition's entry in "
@@ -387,7 +396,6 @@ CORE_TABLE CheckRow kSegmentSetRows[] = {
                   "core", "The topic is tiered (local.retention.ms={localRetentionMs}, "
                           "local.retention.bytes={localRetentionBytes}). Segment {segment} exceeds local retention, "
                           "but stays until offsets {firstNotUploaded} to {lastOffset} are uploaded.")},
-              .cause = CORE_TEXT("core", "Uploads are pending or failing, or an open transaction holds them back."),
               .effect = BrokerEffect::LeavesIt,
               .fix = {RepairVerb::Propose, false,
                       CORE_TEXT("core", "Do not delete the segment. If it stays, look for RemoteLogManager errors in "

@@ -28,8 +28,6 @@ CORE_TABLE CheckRow kSnapshotRows[] = {
          {.message = {CORE_TEXT(
               "core",
               "Corrupt producer snapshot: {file} fails its CRC check (stored {storedCrc}, computed {computedCrc}).")},
-          .cause = CORE_TEXT(
-              "core", "Disk corruption or a power failure. Before Kafka 2.8, snapshots were not flushed to disk."),
           .effect = BrokerEffect::Repairs,
           .inService = CORE_TEXT("core", "The broker deletes a corrupt snapshot when it tries to load it."),
           .fix = kPsnapRebuild},
@@ -59,7 +57,6 @@ CORE_TABLE CheckRow kSnapshotRows[] = {
      .facts = {{"logEnd", FactKind::LogOffset, CORE_TEXT("core", "Log end offset")}},
      .text = {.message = {CORE_TEXT(
                   "core", "Producer snapshot {file} is beyond log end offset {logEnd}, so the log used to be longer.")},
-              .cause = CORE_TEXT("core", "The log was truncated, or its last segment was lost."),
               .effect = BrokerEffect::Repairs,
               .fix = {.how = CORE_TEXT("core", "Nothing to do.")}}},
     {.info = {"psnap-below-start", Depth::Glance, CORE_TEXT("core", "Obsolete producer snapshot"),
@@ -89,7 +86,6 @@ CORE_TABLE CheckRow kSnapshotRows[] = {
      .text = {.message = {CORE_TEXT_N("core", "Missing producer snapshot: segment {segment} has none, although an "
                                               "earlier segment does (%n segments affected)."),
                           "Missing producer snapshot: segment {segment} has none, although an earlier segment does."},
-              .cause = CORE_TEXT("core", "An upgrade from a Kafka version before 2.8, or a deleted file."),
               .effect = BrokerEffect::LeavesIt,
               .inService =
                   CORE_TEXT("core", "Rebuilding producer state can take longer, and tiered storage uploads can fail."),
@@ -112,7 +108,6 @@ CORE_TABLE CheckRow kSnapshotRows[] = {
      .text =
          {.message = {CORE_TEXT("core", "No usable producer snapshot after a clean shutdown. Producer state would be "
                                         "lost (producers: {producers}, open transactions: {openTransactions}).")},
-          .cause = CORE_TEXT("core", "The snapshots were deleted or not copied."),
           .effect = BrokerEffect::MakesWorse,
           .inService = CORE_TEXT(
               "core",
@@ -149,7 +144,6 @@ CORE_TABLE CheckRow kSnapshotRows[] = {
      .text = {.message = {CORE_TEXT_N("core", "Producer snapshot {file} does not match the log for producer "
                                               "{producerId} (%n producers affected)."),
                           "Producer snapshot {file} does not match the log for producer {producerId}."},
-              .cause = CORE_TEXT("core", "Mixed files from two replicas, or a broker bug."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = CORE_TEXT(
                   "core", "If the broker loads this snapshot, it can reject valid batches or accept duplicates."),
@@ -187,8 +181,6 @@ CORE_TABLE CheckRow kSnapshotRows[] = {
                            "at offset {firstOffset}, below log start offset {logStart} (%n producers affected)."),
                "Stale open transaction in {file}: producer {producerId} (epoch {producerEpoch}) started it at offset "
                "{firstOffset}, below log start offset {logStart}."},
-          .cause = CORE_TEXT(
-              "core", "A bug in an old Kafka version, or retention deleted the records of a hanging transaction."),
           .effect = BrokerEffect::LeavesIt,
           .inService = CORE_TEXT("core", "read_committed consumers and log compaction stop at the log start offset."),
           .fix = kPsnapRebuild,

@@ -175,7 +175,6 @@ CORE_TABLE CheckRow kStartupRows[] = {
      .facts = {{"name", FactKind::Name}, {"topicId", FactKind::Name}},
      .text =
          {.message = {kNodeFileCorrupt},
-          .cause = CORE_TEXT("core", "A power failure, a disk error or a faulty copy."),
           .effect = BrokerEffect::WillNotStart,
           .fix =
               {RepairVerb::Propose, false,
@@ -197,7 +196,6 @@ CORE_TABLE CheckRow kStartupRows[] = {
           // partition.metadata of the metadata log has the wrong topic ID.
           {.variant = "topic-id",
            .message = {kMetadataTopicIdWrong},
-           .cause = CORE_TEXT("core", "The file was edited or copied from another partition."),
            .fix =
                {RepairVerb::Propose, false,
                 CORE_TEXT(
@@ -225,10 +223,7 @@ CORE_TABLE CheckRow kStartupRows[] = {
      .traits = Trait::HealedByQuorum,
      .explains = {{Explains::SamePartition, {Trait::OffsetGap}}},
      .facts = {{"offset", FactKind::LogOffset, CORE_TEXT("core", "First missing offset")}},
-     .text = {.message = {kMetadataLogGap},
-              .cause = kMetadataGapCause,
-              .effect = BrokerEffect::WillNotStart,
-              .fix = kMetadataGapFix}},
+     .text = {.message = {kMetadataLogGap}, .effect = BrokerEffect::WillNotStart, .fix = kMetadataGapFix}},
     {.info = {"kraft-topics-lost", Depth::Walk, CORE_TEXT("core", "Metadata log is corrupt on all voters"),
               CORE_TEXT("core", "Log recovery truncates the metadata log at its first corrupt batch. If no voter has "
                                 "that batch intact, the cluster forgets all topics that were created later."),
@@ -300,8 +295,6 @@ CORE_TABLE CheckRow kStartupRows[] = {
                {"snapshotOffset", FactKind::LogOffset}},
      .text =
          {.message = {CORE_TEXT("core", "__cluster_metadata-0 has indexes or producer snapshots, but no .log file.")},
-          .cause = CORE_TEXT("core", "The files were mistaken for application logs and deleted, or a copy "
-                                     "filter or .gitignore dropped *.log."),
           .effect = BrokerEffect::MakesWorse,
           .inService = CORE_TEXT("core", "Unless other controllers have the metadata, the node forgets its topics. "
                                          "It stops serving their partitions, and can delete them."),
@@ -491,7 +484,6 @@ CORE_TABLE CheckRow kStartupRows[] = {
      .facts = {{"node"}, {"epoch"}},
      .text = {.message = {CORE_TEXT(
                   "core", "Node {node} was the last leader of the metadata quorum, but has no quorum-state file.")},
-              .cause = CORE_TEXT("core", "The disk was replaced, or the file was removed."),
               .effect = BrokerEffect::LeavesIt,
               .fix = {.how = kOtherVotersFirst},
               .consequence = {CORE_TEXT("core", "Node {node} can fail to start if it starts before the other voters.")},
@@ -571,8 +563,6 @@ CORE_TABLE CheckRow kStartupRows[] = {
      .text = {.message = {CORE_TEXT("core",
                                     "Node {node} is registered with metadata.version up to {level}, which blocks "
                                     "an upgrade to {newestLevel}.")},
-              .cause = CORE_TEXT("core",
-                                 "A rolling upgrade is unfinished, or a node was removed without being unregistered."),
               .effect = BrokerEffect::LeavesIt,
               .inService = CORE_TEXT("core", "The controller rejects a higher metadata.version."),
               .fix = {RepairVerb::Propose, false,
@@ -601,7 +591,6 @@ CORE_TABLE CheckRow kStartupRows[] = {
               kNodeSection},
      .traits = Trait::DecidedByPrediction,
      .text = {.message = {CORE_TEXT("core", "This Kafka version rejects the log directory's meta.properties.")},
-              .cause = CORE_TEXT("core", "The file is corrupt, was edited, or is from another Kafka version."),
               .effect = BrokerEffect::WillNotStart,
               .fix = {RepairVerb::Propose, false,
                       CORE_TEXT("core",
@@ -610,7 +599,6 @@ CORE_TABLE CheckRow kStartupRows[] = {
          {// meta.properties is blank.
           {.variant = "empty",
            .message = {kBlankMeta},
-           .cause = CORE_TEXT("core", "A full disk or a power failure while the file was being written."),
            .fix = {RepairVerb::Propose, false,
                    CORE_TEXT("core",
                              "For KRaft, write version=1, this node's node.id and the other nodes' cluster.id "

@@ -212,8 +212,6 @@ CORE_TABLE CheckRow kSymptomRows[] = {
                {"command", FactKind::Name, CORE_TEXT("core", "Command")}},
      .text = {.message = {CORE_TEXT("core", "Group {group} has processed {bytes} of {dir}, but Kafka Streams has not "
                                             "purged those records, and retention never deletes them.")},
-              .cause = CORE_TEXT("core", "The application lacks the Delete permission on the topic, or its "
-                                         "DeleteRecords requests fail."),
               .fix = {.how = CORE_TEXT(
                           "core",
                           "Give the application the Delete permission on its repartition topics. To free the space "

@@ -26,8 +26,6 @@ constexpr const char* kTidxTrusted = CORE_TEXT("core", "Timestamp lookups use th
 constexpr const char* kTidxUsesFileTime = CORE_TEXT(
     "core",
     "Retention and timestamp lookups use the modification time of the .log file as the segment's largest timestamp.");
-constexpr const char* kTidxRace = CORE_TEXT(
-    "core", "A race condition fixed in Kafka 4.0.1 and 4.1.0 (KAFKA-19407), or a mix of files from two replicas.");
 constexpr Sentence kTidxZeros = {CORE_TEXT("core", "The time index of segment {segment} ends in zeros, which the "
                                                    "broker reads as 1970. Timestamp lookups can skip the segment.")};
 
@@ -77,7 +75,6 @@ CORE_TABLE CheckRow kTimeIndexRows[] = {
      .facts = {kTidxMaxTimestamp, kTidxLogModified, kTidxRetention},
      .text = {.message = {CORE_TEXT("core", "Missing time index: segment {segment} has no .timeindex file, although it "
                                             "has a record from {maxTimestamp}.")},
-              .cause = CORE_TEXT("core", "Index files were deleted or not copied."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kTidxUsesFileTime,
               .fix = {RepairVerb::RebuildIndexes, true,
@@ -118,7 +115,6 @@ CORE_TABLE CheckRow kTimeIndexRows[] = {
      .text = {.message = {CORE_TEXT(
                   "core",
                   "Incomplete time index in segment {segment}: its size, {fileSize}, is not a multiple of 12.")},
-              .cause = CORE_TEXT("core", "A full disk or an interrupted copy."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = CORE_TEXT("core", "The broker uses the complete entries and ignores the trailing bytes."),
               .fix = kTidxRebuild}},
@@ -132,9 +128,6 @@ CORE_TABLE CheckRow kTimeIndexRows[] = {
      .lesson = 4,
      .facts = {kTidxEntries, kTidxZeroEntries, {"indexSize", FactKind::Size}},
      .text = {.message = kTidxZeros,
-              .cause = CORE_TEXT(
-                  "core",
-                  "The clean shutdown file was created manually, or the index was copied from a running broker."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kTidxTrusted,
               .fix = {RepairVerb::RebuildIndexes, true,
@@ -157,12 +150,8 @@ CORE_TABLE CheckRow kTimeIndexRows[] = {
      .explains = {{Explains::SameSegment, {.ids = "idx-zero-tail-inactive idx-all-zero"}}},
      .lesson = 4,
      .facts = {kTidxEntries, kTidxZeroEntries},
-     .text = {.message = kTidxZeros,
-              .cause = CORE_TEXT("core", "A manually created clean shutdown file, an interrupted segment swap, or a "
-                                         "crash after the recovery point had passed the segment."),
-              .effect = BrokerEffect::DoesNotNotice,
-              .inService = kTidxTrusted,
-              .fix = kTidxRebuild},
+     .text =
+         {.message = kTidxZeros, .effect = BrokerEffect::DoesNotNotice, .inService = kTidxTrusted, .fix = kTidxRebuild},
      .variants = {kTidxZerosExpired}},
     {.info = {"tidx-last-ts-below-first", Depth::Walk, CORE_TEXT("core", "Time index ends before its first timestamp"),
               CORE_TEXT("core", "Timestamps in a time index must increase. Retention and timestamp lookups treat the "
@@ -172,21 +161,21 @@ CORE_TABLE CheckRow kTimeIndexRows[] = {
          {kTidxEntry, kTidxEntryTimestamp, kTidxEntryOffset, kTidxMaxTimestamp, {"firstTimestamp", FactKind::Time}},
      .text = {.message = {CORE_TEXT("core", "Corrupt time index in segment {segment}: its last timestamp, "
                                             "{entryTimestamp}, is earlier than its first, {firstTimestamp}.")},
-              .cause = CORE_TEXT("core", "Disk corruption."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kTidxTrusted,
               .fix = kTidxRebuild},
      .variants = {kTidxDeletedEarly, kTidxDeletedLate}},
     {.info = {"tidx-ts-not-increasing", Depth::Walk, CORE_TEXT("core", "Timestamps out of order in the time index"),
-              CORE_TEXT("core", "Timestamp lookups use binary search, which needs increasing timestamps. Otherwise "
-                                "they can return wrong offsets."),
+              CORE_TEXT(
+                  "core",
+                  "Timestamp lookups use binary search, which needs increasing timestamps. Otherwise they can return "
+                  "wrong offsets. A race condition before Kafka 4.0.1 can write such entries (KAFKA-19407)."),
               kTimeIndexSection},
      .traits = Trait::OwnBytes,
      .facts = {kTidxEntry, kTidxEntryTimestamp, kTidxEntryOffset},
      .text = {.message = {CORE_TEXT_N("core", "Corrupt time index: the timestamp of entry {entry}, {entryTimestamp}, "
                                               "is out of order. %n entries are affected."),
                           "Corrupt time index: the timestamp of entry {entry}, {entryTimestamp}, is out of order."},
-              .cause = kTidxRace,
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kTidxTrusted,
               .fix = kTidxRebuild}},
@@ -204,7 +193,6 @@ CORE_TABLE CheckRow kTimeIndexRows[] = {
                   {CORE_TEXT_N("core", "Corrupt time index: at entry {entry}, the offsets go back from {offsetBefore} "
                                        "to {offsetAfter}. %n entries are affected."),
                    "Corrupt time index: at entry {entry}, the offsets go back from {offsetBefore} to {offsetAfter}."},
-              .cause = kTidxRace,
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kTidxTrusted,
               .fix = kTidxRebuild},
@@ -220,7 +208,6 @@ CORE_TABLE CheckRow kTimeIndexRows[] = {
                   {CORE_TEXT_N("core", "Corrupt time index: entry {entry} has offset {entryOffset}, but the segment "
                                        "starts at {segment}. %n entries are affected."),
                    "Corrupt time index: entry {entry} has offset {entryOffset}, but the segment starts at {segment}."},
-              .cause = CORE_TEXT("core", "Disk corruption, or an index from another segment."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kTidxTrusted,
               .fix = kTidxRebuild}},
@@ -234,7 +221,6 @@ CORE_TABLE CheckRow kTimeIndexRows[] = {
          {.message = {CORE_TEXT_N("core", "Stale time index: entry {entry} has offset {entryOffset}, which is not in "
                                           "segment {segment}. %n entries are affected."),
                       "Stale time index: entry {entry} has offset {entryOffset}, which is not in segment {segment}."},
-          .cause = CORE_TEXT("core", "The index predates a truncation or log compaction."),
           .effect = BrokerEffect::DoesNotNotice,
           .inService = kTidxTrusted,
           .fix = kTidxRebuild}},
@@ -254,7 +240,6 @@ CORE_TABLE CheckRow kTimeIndexRows[] = {
                        "but the largest timestamp up to that point is {logTimestamp}. %n entries are affected."),
                    "Time index mismatch: entry {entry} has timestamp {entryTimestamp} for offset {entryOffset}, but "
                    "the largest timestamp up to that point is {logTimestamp}."},
-              .cause = CORE_TEXT("core", "A stale index from another version of the segment, or an edited log."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kTidxTrusted,
               .fix = kTidxRebuild},
@@ -270,7 +255,6 @@ CORE_TABLE CheckRow kTimeIndexRows[] = {
      .facts = {kTidxEntry, kTidxEntryTimestamp, kTidxEntryOffset, kTidxMaxTimestamp},
      .text = {.message = {CORE_TEXT("core", "The time index of segment {segment} ends too early. It ends at "
                                             "{entryTimestamp}, but the largest record timestamp is {maxTimestamp}.")},
-              .cause = CORE_TEXT("core", "The last entry was lost in a crash, or the index is older than the log."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kTidxTrusted,
               .fix = kTidxRebuild},
@@ -282,7 +266,6 @@ CORE_TABLE CheckRow kTimeIndexRows[] = {
      .facts = {kTidxEntry, kTidxEntryTimestamp, kTidxEntryOffset, kTidxMaxTimestamp},
      .text = {.message = {CORE_TEXT("core", "The time index of segment {segment} ends too late. It ends at "
                                             "{entryTimestamp}, but the largest record timestamp is {maxTimestamp}.")},
-              .cause = CORE_TEXT("core", "The log was truncated without its index, or the index is corrupt."),
               .effect = BrokerEffect::LeavesIt,
               .fix = kTidxRebuild},
      .variants = {kTidxNoTimestamps, kTidxDeletedLate}},

@@ -108,7 +108,6 @@ CORE_TABLE CheckRow kTimestampRows[] = {
                                       "newest record (offset {offset}) has timestamp {maxTimestamp}."),
                           "Segment {segment} is past the retention time. Its newest record (offset {offset}) has "
                           "timestamp {maxTimestamp}."},
-              .cause = CORE_TEXT("core", "Old data, or records replayed with their original timestamps."),
               .effect = BrokerEffect::LeavesIt,
               .fix = {RepairVerb::Propose, false,
                       CORE_TEXT("core", "To keep the records, increase retention.ms before starting the broker.")},

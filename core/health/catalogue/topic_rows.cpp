@@ -67,8 +67,6 @@ CORE_TABLE CheckRow kTopicRows[] = {
      .verify = kTopicVerifyGroup,
      .text = {.message = {CORE_TEXT("core", "Group {group} committed offset {committedOffset}, but {dir} ends at "
                                             "{logEnd}. The log was probably truncated after the commit.")},
-              .cause = CORE_TEXT("core",
-                                 "An unclean leader election, lost unflushed data, or a restore from an older copy."),
               .inService = kTopicResets,
               .fix = {.how = CORE_TEXT("core", "Stop the group and reset it to the first record that it has not "
                                                "processed (kafka-consumer-groups.sh --reset-offsets).")},
@@ -87,15 +85,12 @@ CORE_TABLE CheckRow kTopicRows[] = {
            .message = {CORE_TEXT(
                "core",
                "Group {group} committed offset {committedOffset}, but this replica of {dir} ends at {logEnd}.")},
-           .cause = CORE_TEXT("core", "A lagging follower, files copied from a running broker, or lost records."),
            .fix = {.how = CORE_TEXT("core",
                                     "Reset the group only if the leader's log also ends below {committedOffset}.")}},
           // This is the only replica, it was closed cleanly, and the commit is not known to be a consumer's.
           {.variant = "set-by-hand",
            .message = {CORE_TEXT("core", "Group {group} committed offset {committedOffset}, but the only replica of "
-                                         "{dir} ends at {logEnd}. Reset the group, or it can skip new records.")},
-           .cause =
-               CORE_TEXT("core", "The offset was set by hand or copied from another cluster, or records were lost.")},
+                                         "{dir} ends at {logEnd}. Reset the group, or it can skip new records.")}},
           // Unlike a consumer, a share group does not fall back to auto.offset.reset.
           {.variant = "share",
            .message = {CORE_TEXT("core", "Share group {group} has reached offset {committedOffset}, but {dir} ends at "
@@ -155,7 +150,6 @@ CORE_TABLE CheckRow kTopicRows[] = {
      .text = {.message = {CORE_TEXT("core",
                                     "Group {group} is stuck there, at offset {committedOffset}. The first valid "
                                     "offset after the corrupt data is {nextGoodOffset}.")},
-              .cause = "",
               .fix = {.how = CORE_TEXT("core", "Repair the partition. The group then continues by itself.")}},
      .variants =
          {// The batch only has a wrong CRC, so the broker can find the offset after it.
@@ -182,7 +176,6 @@ CORE_TABLE CheckRow kTopicRows[] = {
                {"corruptOffset", FactKind::LogOffset, CORE_TEXT("core", "First corrupt offset")}},
      .text = {.message = {CORE_TEXT("core", "Group {group} may be stuck at offset {committedOffset}, because a fetch "
                                             "from there includes the corrupt data at offset {corruptOffset}.")},
-              .cause = "",
               .fix = {.how = CORE_TEXT("core", "Repair the partition. The group then continues by itself.")}}},
     {.info = {"group-offsets-expired", Depth::Walk, CORE_TEXT("core", "Expired group offsets"),
               CORE_TEXT("core", "The coordinator removes the offsets of an inactive group after "
@@ -492,8 +485,7 @@ CORE_TABLE CheckRow kTopicRows[] = {
            .message = {CORE_TEXT(
                "core", "The partition has {records} records for {keys} keys. The log cleaner has probably stopped: it "
                        "is at offset {offset}, although compaction has been due since {cleanableAt}.")},
-           .cause = CORE_TEXT("core", "The cleaner thread died or marked the partition uncleanable. Alternatively, "
-                                      "these records arrived recently with old timestamps."),
+           .cause = "",
            .fix = fixByStart(
                {.how = CORE_TEXT(
                     "core", "Fix the cause, then restart the broker to restart the log cleaner. If the "
@@ -505,7 +497,7 @@ CORE_TABLE CheckRow kTopicRows[] = {
            .message = {CORE_TEXT(
                "core", "The partition has {records} records for {keys} keys. The log cleaner is still at offset "
                        "{offset}, although {segments} segments have rolled since compaction became due.")},
-           .cause = CORE_TEXT("core", "The cleaner thread died, is disabled, or marked the partition uncleanable.")},
+           .cause = ""},
           // Added if the cause makes this a problem, not a note.
           {.variant = "grows",
            .consequence = {CORE_TEXT("core", "{dir} keeps growing because it is no longer compacted.")}},

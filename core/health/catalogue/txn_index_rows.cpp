@@ -32,7 +32,6 @@ CORE_TABLE CheckRow kTxnIndexRows[] = {
      .text = {.message = {CORE_TEXT(
                   "core",
                   "Incomplete transaction index in segment {segment}: its size, {fileSize}, is not a multiple of 34.")},
-              .cause = CORE_TEXT("core", "A full disk or an interrupted copy."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kXidxTrusted,
               .fix = kXidxRebuild},
@@ -54,7 +53,6 @@ CORE_TABLE CheckRow kTxnIndexRows[] = {
                   {CORE_TEXT_N("core", "Corrupt transaction index in segment {segment}: entry {entry} has version "
                                        "{version} instead of 0. %n entries are affected."),
                    "Corrupt transaction index in segment {segment}: entry {entry} has version {version} instead of 0."},
-              .cause = CORE_TEXT("core", "Disk corruption, or entries appended after an incomplete entry."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kXidxTrusted,
               .fix = kXidxRebuild},
@@ -69,7 +67,6 @@ CORE_TABLE CheckRow kTxnIndexRows[] = {
                                               "but the segment starts at {segment}. %n entries are affected."),
                           "Corrupt transaction index: entry {entry} ends at offset {lastOffset}, but the segment "
                           "starts at {segment}."},
-              .cause = CORE_TEXT("core", "Disk corruption, or an index from another segment."),
               .effect = BrokerEffect::Repairs,
               .fix = kXidxRebuild},
      .variants = {{.variant = "corrupt-log", .effect = BrokerEffect::MakesWorse}}},
@@ -90,7 +87,6 @@ CORE_TABLE CheckRow kTxnIndexRows[] = {
                                "from {offsetBefore} to {offsetAfter} instead of increasing. %n entries are affected."),
                    "Corrupt transaction index in segment {segment}: at entry {entry}, the last offsets go from "
                    "{offsetBefore} to {offsetAfter} instead of increasing."},
-              .cause = CORE_TEXT("core", "Interrupted log recovery, or disk corruption."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kXidxTrusted,
               .fix = kXidxRebuild}},
@@ -105,7 +101,6 @@ CORE_TABLE CheckRow kTxnIndexRows[] = {
                                   "{firstOffset}, but ends at the lower offset {lastOffset}. %n entries are affected."),
                       "Corrupt transaction index in segment {segment}: entry {entry} starts at offset "
                       "{firstOffset}, but ends at the lower offset {lastOffset}."},
-          .cause = CORE_TEXT("core", "Disk corruption."),
           .effect = BrokerEffect::DoesNotNotice,
           .inService = kXidxTrusted,
           .fix = kXidxRebuild}},
@@ -124,7 +119,6 @@ CORE_TABLE CheckRow kTxnIndexRows[] = {
                                               "entries are affected."),
                           "Wrong transaction index: entry {entry} lists an abort at offset {lastOffset}, but producer "
                           "{producerId} has no ABORT marker there."},
-              .cause = CORE_TEXT("core", "The index predates a truncation or belongs to another log."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kXidxTrusted,
               .fix = kXidxRebuild},
@@ -150,8 +144,6 @@ CORE_TABLE CheckRow kTxnIndexRows[] = {
                                           "(first: producer {producerId}, offsets {firstOffset} to {markerOffset})."),
                       "The transaction index of segment {segment} lacks 1 aborted transaction (producer {producerId}, "
                       "offsets {firstOffset} to {markerOffset})."},
-          .cause = CORE_TEXT("core",
-                             "The .txnindex file was deleted, not copied, or rewritten incorrectly by log compaction."),
           .effect = BrokerEffect::DoesNotNotice,
           .inService = kXidxTrusted,
           .fix = kXidxRebuild},
@@ -190,7 +182,6 @@ CORE_TABLE CheckRow kTxnIndexRows[] = {
                                   "{lastStableOffset} instead of {expectedLastStableOffset}. %n entries are affected."),
                       "Wrong transaction index in segment {segment}: entry {entry} has last stable offset "
                       "{lastStableOffset} instead of {expectedLastStableOffset}."},
-          .cause = CORE_TEXT("core", "A bug in an old Kafka version, or disk corruption."),
           .effect = BrokerEffect::DoesNotNotice,
           .inService = kXidxTrusted,
           .fix = kXidxRebuild}},
@@ -210,7 +201,6 @@ CORE_TABLE CheckRow kTxnIndexRows[] = {
                                       "{segment} has no offset above {segmentLastOffset}. %n entries are affected."),
                           "Stale transaction index: entry {entry} has offset {lastOffset}, but segment {segment} has "
                           "no offset above {segmentLastOffset}."},
-              .cause = CORE_TEXT("core", "The log was truncated, but the index was not."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kXidxTrusted,
               .fix = kXidxRebuild}},

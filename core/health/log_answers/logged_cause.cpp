@@ -51,7 +51,7 @@ const LogQuote* quoteOfAct(const BrokerAct& act, const LogMatch& match, const Fi
 
 void takeCauseFromLog(Finding& finding, const Case& subject)
 {
-    if (finding.cause.empty() || finding.harmless || subject.evidence().stories.empty()) {
+    if (finding.harmless || subject.evidence().stories.empty()) {
         return;
     }
     const LogStory* const story =

@@ -183,10 +183,8 @@ CORE_TABLE LogMessage kDirectoryMessages[] = {
      .versions = "0.8+",
      .findings = {.ids = "ck-malformed lepoch-malformed lepoch-negative"},
      .title = CORE_TEXT("core", "A checkpoint file cannot be read"),
-     .meaning = CORE_TEXT(
-         "core",
-         "A checkpoint file is malformed, typically after a power failure or a manual edit. Depending on the file and "
-         "the Kafka version, the log directory goes offline, startup fails or the checkpoint is ignored."),
+     .meaning = CORE_TEXT("core", "A checkpoint file is malformed. Depending on the file and the Kafka version, the "
+                                  "log directory goes offline, startup fails or the checkpoint is ignored."),
      .fix = kFixRepair,
      .impact = Impact::Problem,
      .runEffect = RunEffect::Lasting},

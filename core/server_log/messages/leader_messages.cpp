@@ -72,9 +72,8 @@ CORE_TABLE LogMessage kLeaderMessages[] = {
      .versions = "0.8.2–2.0",
      .findings = {.traits = Trait::Replicas},
      .title = CORE_TEXT("core", "The follower has records that its leader has lost"),
-     .meaning =
-         CORE_TEXT("core", "The leader came back with a shorter log, typically after a power failure. The follower "
-                           "stops instead of discarding records, and may have the only remaining copy."),
+     .meaning = CORE_TEXT("core", "The leader came back with a shorter log. The follower stops instead of discarding "
+                                  "records, and may have the only remaining copy."),
      .fix = CORE_TEXT(
          "core",
          "Back up the follower's partition directory, stop the leader, and check both brokers' log directories "
