@@ -98,11 +98,7 @@ struct CaseIncident {
     std::size_t index = 0;                  // in Assessment::incidents
     /// Set if it stands for all that is wrong only if the broker crashed (source_question.h): the title in that case.
     Text ifCrashed = {};
-    /// Set if it differs from `title`: the title for a list of incidents, where each names its own loss. The first
-    /// `title` must stand alone, so it also names the losses of the others (loss_headline.h).
-    Text titleInList = {};
 
-    const Text& listedTitle() const { return titleInList.empty() ? title : titleInList; }
     bool asksForSource() const { return !ifCrashed.empty(); }
 };
 

@@ -4,7 +4,7 @@
 //   2. from failed writes to a full disk, between a log message and the finding that confirms it, and from an unclean
 //      election to the replica that diverged,
 //   3. from all problems of a log dir to a finding that must be dealt with first.
-// The incidents are then ranked, since the first one becomes the headline.
+// The incidents then get their harm, which puts them in order (problem_order.h).
 
 #include "core/health/incident.h"
 
@@ -14,13 +14,13 @@
 #include <tuple>
 
 #include "core/base/escape.h"
-#include "core/fetch/fetch_effect.h"
 #include "core/health/catalogue/finding_sets.h"
-#include "core/health/catalogue/manual_fixes.h"
 #include "core/health/catalogue/named_facts.h"
 #include "core/health/catalogue/own_tail_advice.h"
 #include "core/health/check.h"
 #include "core/health/consumer_effects.h"
+#include "core/health/harm_of_finding.h"
+#include "core/health/problem_order.h"
 #include "core/io/path.h"
 
 namespace core {
@@ -59,6 +59,12 @@ bool quotesOneElection(const Finding& finding)
     return occurrences && occurrences->number == 1;
 }
 
+bool isExplainedByCopy(const Incident& incident, std::span<const Finding> findings)
+{
+    const auto isOwnProblem = [&](std::size_t i) { return isProblem(findings[i]) && !findings[i].assumes.crash; };
+    return !isOwnProblem(incident.cause) && std::ranges::none_of(incident.related, isOwnProblem);
+}
+
 class IncidentBuilder {
 public:
     explicit IncidentBuilder(std::span<const Finding> findings)
@@ -93,25 +99,10 @@ public:
             }
             addToIncident(all[at->second], i);
         }
-
-        // A full disk leads, because no other problem can be repaired before there is room.
-        // Otherwise the worst comes first, and of two that are equally bad, the proven one. Then corruption leads
-        // because it is the likeliest reason for the call, and root files come last because they usually follow from a
-        // partition. A problem that ends by itself yields even to an inference.
-        std::ranges::stable_sort(all, {}, [this](const Incident& incident) {
-            const Finding& cause = findings_[incident.cause];
-            const bool ofProblem = incident.kind == Incident::Kind::Problem;
-            const bool endsByItself = incident.severity == Severity::Degraded && needsNoAction(findings_[incident.fix]);
-            const bool isLikelyComplaint =
-                ofProblem ? cause.has(Trait::CorruptLog | Trait::CorruptHeader) : cause.has(Trait::Symptom);
-            const bool isProblemOfRoot = ofProblem && cause.dir.empty();
-            return std::tuple(incident.kind, !cause.has(Trait::ComesFirst), !isFullDiskProblem(cause), endsByItself,
-                              incident.severity, cause.inferred, !isLikelyComplaint, isProblemOfRoot);
-        });
-        putInLogOrder(all);
-        putLargestSkipFirst(all);
-        putHoldsBeforeOutages(all);
-        return all;
+        for (Incident& incident : all) {
+            weigh(incident);
+        }
+        return inOrder(std::move(all));
     }
 
 private:
@@ -163,83 +154,41 @@ private:
         }
     }
 
-    /// Where a proven problem lies in its log. Nothing for one that stops the broker, which must stay ahead.
-    std::optional<Offset> placeInLog(const Incident& incident) const
+    void weigh(Incident& incident) const
     {
         const Finding& cause = findings_[incident.cause];
-        if (incident.kind != Incident::Kind::Problem || isWorseThan(incident.severity, Severity::Loss) ||
-            cause.inferred || cause.cost.records > 0 ||
-            !cause.has(Trait::CorruptLog | Trait::CorruptHeader | Trait::OffsetGap)) {
-            return std::nullopt;
+        if (incident.kind != Incident::Kind::Problem) {
+            return;
         }
-        if (const std::optional<TextArg> first = cause.evidence.find("firstMissing")) {
-            return Offset{first->number};
-        }
-        return cause.places.empty() || !cause.places.front().offset ? cause.segment : cause.places.front().offset;
-    }
+        incident.harm = harmOfProblem(cause);
+        incident.isQuestion = questionAbout(cause.assumes) != nullptr || isExplainedByCopy(incident, findings_);
 
-    /// Reorders the incidents of each damaged replica among the ranks that they hold: first the earliest corruption,
-    /// at which consumers stop, and then the others by offset.
-    void putInLogOrder(std::vector<Incident>& all) const
-    {
-        std::map<std::pair<std::size_t, std::string_view>, std::vector<std::size_t>> ranks;
-        for (std::size_t i = 0; i < all.size(); ++i) {
-            if (placeInLog(all[i])) {
-                ranks[{findings_[all[i].cause].logDir, findings_[all[i].cause].dir}].push_back(i);
-            }
+        // What only waits for the cause does not follow from it, and the headline does not tell of it.
+        if (cause.has(Trait::ComesFirst) && incident.harm.kind <= ProblemHarm::Outage) {
+            return;
         }
-
-        for (const auto& [replica, taken] : ranks) {
-            std::vector<Incident> own;
-            std::ranges::transform(taken, std::back_inserter(own), [&all](std::size_t i) { return all[i]; });
-            std::ranges::stable_sort(own, {}, [this](const Incident& each) { return placeInLog(each); });
-            const auto stop = std::ranges::find_if(
-                own, [this](const Incident& each) { return findings_[each.cause].has(Trait::CorruptLog); });
-            if (stop != own.end()) {
-                std::rotate(own.begin(), stop, stop + 1);
-            }
-            for (std::size_t i = 0; i < taken.size(); ++i) {
-                all[taken[i]] = std::move(own[i]);
+        for (const std::size_t i : incident.related) {
+            const WeighedHarm other = isProblem(findings_[i]) ? harmOfProblem(findings_[i]) : WeighedHarm();
+            const bool isSameButMore = other.kind == incident.harm.kind && other.records > incident.harm.records;
+            if (other.kind < incident.harm.kind || isSameButMore) {
+                incident.harm = other;
             }
         }
     }
 
-    /// Of the wrong offset indexes that make consumers skip records, the one that skips most takes the first rank.
-    void putLargestSkipFirst(std::vector<Incident>& all) const
+    /// An answer shows the repeats of a problem as one, so the first of them is ranked by the records of all.
+    std::vector<Incident> inOrder(std::vector<Incident> all) const
     {
-        const auto skipped = [this](const Incident& incident) -> std::int64_t {
-            const Finding& cause = findings_[incident.cause];
-            if (incident.severity != Severity::Wrong || cause.consumers == nullptr || !cause.has(Trait::OffsetIndex)) {
-                return 0;
+        const auto isEarlier = [this](const Incident& a, const Incident& b) { return comesBefore(a, b, findings_); };
+        std::ranges::stable_sort(all, isEarlier);
+        for (const Repeats& repeats : repeatsOf(all, findings_)) {
+            Incident& first = all[static_cast<std::size_t>(repeats.front() - all.data())];
+            for (const Incident* const repeat : std::span(repeats).subspan(1)) {
+                addHarmOfRepeat(first, repeat->harm);
             }
-            return cause.consumers->total(FetchEffect::Kind::Skips).value_or(FetchEffect()).records;
-        };
-        const auto first = std::ranges::find_if(all, [&skipped](const Incident& each) { return skipped(each) > 0; });
-        if (first != all.end()) {
-            const auto largest = std::ranges::max_element(first, all.end(), {}, skipped);
-            std::rotate(first, largest, largest + 1);
         }
-    }
-
-    /// A partition without a leader makes the reader want to start the broker that is down. So such an outage moves
-    /// behind the last problem whose steps forbid a start, or in which an election loses records, even if that one is
-    /// milder or only inferred.
-    void putHoldsBeforeOutages(std::vector<Incident>& all) const
-    {
-        const auto forbidsStart = [this](const Incident& each) {
-            const Finding& fix = findings_[each.fix];
-            const bool listsHold = fix.stepsFrom != nullptr &&
-                                   std::ranges::count(fix.stepsFrom->steps, StepSpec::Hold, &StepSpec::kind) > 0;
-            const bool losesByElection = fix.has(Trait::Replicas) && isAtLeast(fix.severity, Severity::Loss);
-            return each.kind == Incident::Kind::Problem && (listsHold || losesByElection);
-        };
-        const auto isNoOutage = [this](const Incident& each) {
-            const Finding& cause = findings_[each.cause];
-            const bool isLoggedSymptom = cause.has(Trait::Logged) && each.severity == Severity::Degraded;
-            return !kWaitsForBrokers.contains(cause.id) && !isLoggedSymptom;
-        };
-        const auto afterLastHold = std::find_if(all.rbegin(), all.rend(), forbidsStart).base();
-        std::stable_partition(all.begin(), afterLastHold, isNoOutage);
+        std::ranges::stable_sort(all, isEarlier);
+        return all;
     }
 
     /// Log dir, partition, segment or first missing offset, and file. The parts that a scope ignores are left empty.
@@ -507,10 +456,24 @@ std::vector<Incident> incidentsOf(std::span<const Finding> findings)
     return IncidentBuilder(findings).incidents();
 }
 
+void blameCorruptLeaders(std::vector<Incident>& incidents, std::span<const Finding> findings)
+{
+    for (Incident& incident : incidents) {
+        const Finding& follower = findings[incident.cause];
+        const auto damage = std::ranges::find_if(incident.related, [&](std::size_t i) {
+            return isProblem(findings[i]) && findings[i].has(Trait::CorruptLog) &&
+                   findings[i].logDir != follower.logDir;
+        });
+        if (corruptOffsetAheadOf(follower) && damage != incident.related.end()) {
+            std::swap(incident.cause, *damage); // the fix stays with the replicas
+        }
+    }
+}
+
 std::vector<Repeats> repeatsOf(std::span<const Incident> incidents, std::span<const Finding> findings)
 {
     std::vector<Repeats> all;
-    std::map<std::tuple<Severity, BrokerEffect, RowText, RowText, std::string, bool>, std::size_t> known;
+    std::map<std::tuple<Severity, ProblemHarm, BrokerEffect, RowText, RowText, std::string, bool>, std::size_t> known;
     for (const Incident& incident : incidents) {
         const Finding& cause = findings[incident.cause];
         const Finding& fix = findings[incident.fix];
@@ -520,12 +483,11 @@ std::vector<Repeats> repeatsOf(std::span<const Incident> incidents, std::span<co
         const std::string message = need.empty() ? subjectOfOwnFix(cause) : need;
         const std::uint8_t variant = need.empty() ? cause.sentenceVariant : 0;
 
-        // What a copy explains goes into the one question, and the same fault elsewhere is a problem of its own.
-        const auto isOwnProblem = [&](std::size_t i) { return isProblem(findings[i]) && !findings[i].copyExplains; };
-        const bool isCertain = isOwnProblem(incident.cause) || std::ranges::any_of(incident.related, isOwnProblem);
-        const auto [at, isNew] = known.try_emplace({incident.severity, cause.effect, wordingOf(cause, variant),
-                                                    wordingOf(fix, fix.fixVariant), message, isCertain},
-                                                   all.size());
+        // The same fault is a problem of its own where it is no question.
+        const auto [at, isNew] =
+            known.try_emplace({incident.severity, incident.harm.kind, cause.effect, wordingOf(cause, variant),
+                               wordingOf(fix, fix.fixVariant), message, incident.isQuestion},
+                              all.size());
         if (isNew) {
             all.emplace_back();
         }

@@ -21,10 +21,15 @@ struct Incident {
     std::size_t cause = 0;
     std::size_t fix = 0;                   // the finding whose fix comes first
     std::vector<std::size_t> related = {}; // the other findings, worst first
+    WeighedHarm harm = {};                 // the worst of its findings; in the first of its repeats, with their records
+    bool isQuestion = false;               // it rests on an assumption
 };
 
-/// Worst first. Every finding that is not harmless belongs to exactly one incident.
+/// In the order of problem_order.h. Every finding that is not harmless belongs to exactly one incident.
 std::vector<Incident> incidentsOf(std::span<const Finding> findings);
+
+/// Makes the leader's corrupt batch the cause of the incident of a follower that stands before it.
+void blameCorruptLeaders(std::vector<Incident>& incidents, std::span<const Finding> findings);
 
 /// Incidents that differ only in their location and numbers.
 using Repeats = std::vector<const Incident*>;

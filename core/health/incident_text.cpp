@@ -1,5 +1,6 @@
 // Words the top of each problem in an answer: incidentTitle() gives the headline, and incidentReasons() the sentences
-// below it. consequenceOf() has the order in which the possible headlines are tried.
+// below it. consequenceOf() has the order in which the possible headlines are tried. verdict/problem_words.h adds the
+// records that the problem costs.
 //
 // An incident is the findings that have one cause. Its `cause`, `fix` and `related` are indexes of findings, and
 // Repeats are the same incident in several places. Of a finding, `sentence` says what was found, `broker` what the
@@ -14,14 +15,13 @@
 #include <set>
 
 #include "core/base/kafka_names.h"
+#include "core/base/paragraph.h"
 #include "core/fetch/effect_text.h"
 #include "core/health/catalogue/finding_draft.h"
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/catalogue/named_facts.h"
 #include "core/health/catalogue/records_aside_sets.h"
 #include "core/health/consumer_effects.h"
-#include "core/health/model/loss_words.h"
-#include "core/health/title_in_case.h"
 #include "core/health/verdict.h"
 #include "core/io/path.h"
 
@@ -203,7 +203,10 @@ std::optional<Text> familyTitle(const Finding& cause)
         return gapTitle(cause);
     }
     if (cause.effect == BrokerEffect::Repairs) {
-        return boundText({CORE_TEXT("core", "The next startup has to repair {dir}.")}, cause);
+        return boundText({cause.isOfRunningBroker
+                              ? CORE_TEXT("core", "After a crash or restart, the broker has to repair {dir}.")
+                              : CORE_TEXT("core", "The next startup has to repair {dir}.")},
+                         cause);
     }
     if (cause.has(Trait::PartitionMetadata) && cause.effect == BrokerEffect::MakesWorse) {
         return boundText({CORE_TEXT("core", "The broker will stop serving the records of {dir}.")}, cause);
@@ -234,82 +237,22 @@ std::optional<Text> familyTitle(const Finding& cause)
     // An index that can lose records later may stop consumers already.
     const std::optional<Text> effect = misleadsFetches(cause) ? simulatedIndexTitle(cause) : std::nullopt;
     if (general && effect) {
-        return sentence(CORE_TEXT("core", "%1 %2"), {arg::text(*general), arg::text(*effect)});
+        return sentence(CORE_TEXT("core", "%1 %2"), {arg::text(*effect), arg::text(*general)});
     }
     return general;
 }
 
-/// What log recovery discards of the cause's partition. The title of an incident about replicas, about a broker that
-/// fails, or about topics that vanish has another outcome to tell.
-std::int64_t discardedByRecovery(const FindingAt& at, const Incident& incident)
-{
-    const Finding& cause = at(incident.cause);
-    if (!isProblem(cause) || stopsStartup(cause.effect) || cause.has(Trait::Replicas) ||
-        kTopicsVanish.contains(cause.id)) {
-        return 0;
-    }
-    std::uint64_t discarded = cause.cost.records;
-    for (const std::size_t i : incident.related) {
-        discarded += at(i).partition() == cause.partition() ? at(i).cost.records : 0;
-    }
-    return static_cast<std::int64_t>(std::min<std::uint64_t>(discarded, INT64_MAX));
-}
-
-/// Whether the records that the cause misses are none of those that a start discards. The offsets of a corrupt batch
-/// can count as both.
-bool discardsOtherRecordsThanMissing(const FindingAt& at, const Incident& incident)
-{
-    const Finding& cause = at(incident.cause);
-    const auto isCorruption = [&](std::size_t i) { return at(i).has(Trait::CorruptLog); };
-    return cause.evidence.find("missingOffsets") && !isCorruption(incident.cause) &&
-           std::ranges::none_of(incident.related, isCorruption);
-}
-
-/// Follows a sentence about missing records, and names an offset index if that is the reason.
-Text furtherDiscardSentence(const FindingAt& at, const Incident& incident, std::int64_t discarded)
-{
-    // A broker that trusts a stale index derives too low a log end offset. That discards records without a truncation.
-    const auto misleadsBroker = [&](std::size_t i) {
-        return at(i).has(Trait::OffsetIndex) && at(i).effect == BrokerEffect::MakesWorse;
-    };
-    const auto truncates = [&](std::size_t i) { return at(i).cost.truncates; };
-    const bool isTruncated = truncates(incident.cause) || std::ranges::any_of(incident.related, truncates);
-    if (isTruncated || std::ranges::none_of(incident.related, misleadsBroker)) {
-        return {{CORE_TEXT_N("core", "The next startup also discards %n records that are still on disk."),
-                 "The next startup also discards %n record that is still on disk."},
-                {},
-                discarded};
-    }
-    return {{CORE_TEXT_N("core", "The next startup also discards %n records that are still on disk, because an offset "
-                                 "index does not match the log."),
-             "The next startup also discards %n record that is still on disk, because an offset index does not match "
-             "the log."},
-            {},
-            discarded};
-}
-
-Sentence patternOfRecoveryDiscard(const PartitionLoss* loss)
-{
-    return loss != nullptr ? recoveryDiscardPattern(loss->cause, loss->discardsAtMost)
-                           : recoveryDiscardPattern(PartitionLoss::Cause::Recovery, /*isUpperBound=*/false);
-}
-
-std::optional<Text> consequenceOf(const FindingAt& at, const Incident& incident, const Loss& ofCase)
+std::optional<Text> consequenceOf(const FindingAt& at, const Incident& incident)
 {
     const Finding& cause = at(incident.cause);
     const TextArg partition = arg::path(std::string(partitionNameOf(cause)));
-    std::optional<Text> own = catalogueTitleWithEffects(at, incident, cause);
-
-    // The worst outcome leads.
-    if (const std::int64_t discarded = discardedByRecovery(at, incident); discarded > 0) {
-        // Missing records come first, because the discard would otherwise seem to be a part of them.
-        if (own && discardsOtherRecordsThanMissing(at, incident)) {
-            return sentence(CORE_TEXT("core", "%1 %2"),
-                            {arg::text(*own), arg::text(furtherDiscardSentence(at, incident, discarded))});
-        }
-        const Text discard{patternOfRecoveryDiscard(ofCase.find(lastName(cause.partition()))), {partition}, discarded};
-        return own ? sentence(CORE_TEXT("core", "%1 %2"), {arg::text(discard), arg::text(*own)}) : discard;
+    if (const std::optional<Offset> corrupt = corruptOffsetAheadOf(at(incident.fix))) {
+        return followedBy(sentence(CORE_TEXT("core", "Followers of %1 cannot get past the corrupt batch at offset %2."),
+                                   {partition, arg::offset(corrupt->value)}),
+                          catalogueTitle(at(incident.fix)).value_or(Text()));
     }
+
+    std::optional<Text> own = catalogueTitleWithEffects(at, incident, cause);
     if (own || !isProblem(cause)) {
         return own;
     }
@@ -411,11 +354,6 @@ std::optional<Text> boundText(Sentence pattern, const Finding& finding)
 
 Text incidentTitle(const FindingAt& at, const Repeats& repeats)
 {
-    return incidentTitleInCase(at, repeats, /*ofCase=*/{});
-}
-
-Text incidentTitleInCase(const FindingAt& at, const Repeats& repeats, const Loss& ofCase)
-{
     const Finding& cause = at(repeats.front()->cause);
     std::set<std::string_view> others;
     std::set<std::optional<Offset>> segments;
@@ -426,7 +364,7 @@ Text incidentTitleInCase(const FindingAt& at, const Repeats& repeats, const Loss
     others.erase(partitionNameOf(cause));
     others.erase("");
 
-    std::optional<Text> title = consequenceOf(at, *repeats.front(), ofCase);
+    std::optional<Text> title = consequenceOf(at, *repeats.front());
     if (!title) {
         Problem problem = problemAt(cause, {});
         problem.dir = partitionNameOf(cause);
@@ -453,18 +391,6 @@ bool countsAtMost(const Finding& finding)
 {
     // The catalogue names the variants whose title says "up to" after the one that they qualify, as in "gap-at-most".
     return finding.titleFrom != nullptr && std::string_view(finding.titleFrom->variant).ends_with("-at-most");
-}
-
-std::int64_t discardedByElection(const Finding& finding)
-{
-    // The count in the title of such a finding is the number of discarded records.
-    const std::optional<TextArg> records = finding.facts.find(kPluralFact);
-    return records && finding.has(Trait::DiscardsIfElected | Trait::DiscardsOwnRecords) ? records->number : 0;
-}
-
-std::int64_t discardInTitle(const FindingAt& at, const Incident& incident)
-{
-    return std::max(discardedByElection(at(incident.cause)), discardedByRecovery(at, incident));
 }
 
 bool namesWhoIsAffected(const Finding& related)

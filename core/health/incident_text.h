@@ -24,10 +24,6 @@ std::vector<Text> incidentReasons(const FindingAt& at, const Incident& incident,
 
 /// Whether the number in the finding's title is only an upper bound, as for the offsets of a compacted log.
 bool countsAtMost(const Finding& finding);
-/// The number of records that a start of the cluster discards according to this finding about replicas, or 0.
-std::int64_t discardedByElection(const Finding& finding);
-/// The number of records that a start discards according to the incident's own title, or 0 if that names none.
-std::int64_t discardInTitle(const FindingAt& at, const Incident& incident);
 
 /// A finding about a group or topic that follows from another one. Its sentence and steps join that one's incident.
 bool namesWhoIsAffected(const Finding& related);

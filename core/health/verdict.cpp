@@ -256,6 +256,7 @@ Verdict verdictOf(std::span<const Finding> findings, const StartOutlook& outlook
 {
     Verdict verdict;
     verdict.incidents = incidentsOf(findings);
+    blameCorruptLeaders(verdict.incidents, findings);
     const bool anyProblem = std::ranges::any_of(findings, isProblem);
     verdict.complete = coverage.isComplete() && (anyProblem || std::ranges::none_of(findings, isUnsettled));
     verdict.notChecked = notCheckedOf(coverage);

@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "core/health/permission/permission_words.h"
+#include "core/health/problem_order.h"
 #include "core/report/ticket/follow_up_section.h"
 #include "core/report/ticket/report_question.h"
 #include "core/report/ticket/report_words.h"
@@ -41,7 +42,7 @@ void addProblems(FrontPage& page, const ClusterReport& report)
         if (page.incidents.empty()) {
             page.causes = causeChainOf(report.assessment, incident);
         }
-        page.incidents.push_back({.severity = incident.first.severity,
+        page.incidents.push_back({.first = incident.first,
                                   .title = incident.title,
                                   .proof = incident.why.empty() ? Text() : incident.why.front(),
                                   .inferred = incident.inferred});
@@ -71,6 +72,7 @@ void addAnswer(FrontPage& page, const ClusterReport& report)
     addProblems(page, report);
     addRecordsAtRisk(page, report);
     page.steps = report.assessment.steps;
+    page.safeStart = permissionBelowSteps(report.assessment);
     addCoverage(page, report);
     page.deletions = report.assessment.deletions;
 
@@ -127,7 +129,7 @@ private:
                            .text = fromResult(report_.sources[incident.first.cause].title),
                            .style = std::string(severityName(severity)),
                            .level = 2,
-                           .badge = translated(severityTitle(severity)),
+                           .badge = translated(labelOf(incident.first).badge),
                            .id = incidentAnchor(incident.index),
                            .folded = !isOnFrontPage});
         blocks_.push_back({.kind = Kind::Aside, .text = cause.id});

@@ -57,6 +57,8 @@ struct HostIncident {
     /// The cause, which carries the fix of the incident, and then the related problems. An incident has at least one.
     std::vector<Finding> findings = {};
     Severity severity = Severity::Info;
+    WeighedHarm harm = {};
+    bool isQuestion = false;
     std::string title = {}; // of the cause
     std::string path = {};  // of the file or directory of the cause
 

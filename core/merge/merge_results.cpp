@@ -107,8 +107,9 @@ void withdrawQuestionIfCrashed(HostResult& result)
     }
     for (HostIncident& incident : result.incidents) {
         for (Finding& finding : incident.findings) {
-            finding.copyExplains = false;
+            finding.assumes.crash = false;
         }
+        incident.isQuestion = questionAbout(incident.cause().assumes) != nullptr;
     }
 }
 

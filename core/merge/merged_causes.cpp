@@ -1,6 +1,7 @@
 // One fault often shows on many hosts and in thousands of partitions, and the report must stay readable.
 //
-//   1. Incidents with the same severity, finding ID, title and kind of fix become one MergedCause. The first one gives
+//   1. Incidents with the same severity, harm, finding ID, title and kind of fix become one MergedCause. The first one
+//   gives
 //      the texts, and the others count as its repeats.
 //   2. Callers attach advice to a cause, or name the hosts that must repair it.
 //   3. finish() sorts the causes, and returns their work.
@@ -15,6 +16,7 @@
 #include "core/health/catalogue/manual_fixes.h"
 #include "core/health/consumer_effects.h"
 #include "core/health/incident_text.h"
+#include "core/health/problem_order.h"
 #include "core/steps/procedure/cluster_words.h"
 
 namespace core {
@@ -38,31 +40,6 @@ Actions mergeAgainProcedure(Severity severity)
     return {reminder, Action{.kind = StepSpec::Check}};
 }
 
-/// The order of causes in the report. The members are compared one after the other, and the lesser rank comes first.
-struct MergedCauseRank {
-    bool isNote = false;
-    bool canWait = false; // false for a cause that the others must wait for, such as an interrupted repair
-    bool endsByItself = false;
-    Severity severity = Severity::Info;
-    bool inferred = false;
-    std::ptrdiff_t minusHosts = 0; // negated, so that the cause on more hosts comes first
-
-    // NOLINTNEXTLINE(modernize-use-nullptr): it mistakes the 0 of the generated comparison for a pointer
-    friend auto operator<=>(const MergedCauseRank&, const MergedCauseRank&) = default;
-};
-
-MergedCauseRank rankOf(const MergedCause& cause, std::span<const Finding> findings)
-{
-    const Incident& first = cause.incident.first;
-    const Finding& finding = findings[first.cause];
-    return {.isNote = first.kind != Incident::Kind::Problem,
-            .canWait = !finding.has(Trait::ComesFirst),
-            .endsByItself = first.severity == Severity::Degraded && needsNoAction(finding),
-            .severity = first.severity,
-            .inferred = cause.incident.inferred,
-            .minusHosts = -std::ssize(cause.lastFindingOnHost)};
-}
-
 /// A problem that ends by itself has no step, so its reasons say that. Those from a host's result may do so already.
 void sayWhyNoStep(CaseIncident& incident, const Finding& cause)
 {
@@ -79,7 +56,12 @@ MergedCause newCause(const HostIncident& incident, std::size_t causeIndex, bool 
     // An incident of the report is titled by its consequence. HostIncident::title only names the kind of finding.
     return {.incident = {.title = incident.consequence,
                          .inferred = incident.cause().inferred,
-                         .first = {.kind = kind, .severity = incident.severity, .cause = causeIndex, .fix = causeIndex},
+                         .first = {.kind = kind,
+                                   .severity = incident.severity,
+                                   .cause = causeIndex,
+                                   .fix = causeIndex,
+                                   .harm = {incident.harm.kind},
+                                   .isQuestion = incident.isQuestion},
                          .why = incident.why},
             .fromComparison = fromComparison};
 }
@@ -100,6 +82,8 @@ MergedCause& MergedCauses::addCompared(const std::vector<Finding>& findings, con
     // It gets no consequence yet: describeRepeats() words that for all its partitions together.
     HostIncident compared{.findings = {cause},
                           .severity = incident.severity,
+                          .harm = incident.harm,
+                          .isQuestion = incident.isQuestion,
                           .title = checkRow(cause.id).info.title,
                           .path = cause.dir,
                           .why = incidentReasons(findingAt, incident, incidentTitle(findingAt, {&incident}))};
@@ -118,6 +102,7 @@ MergedCause& MergedCauses::add(HostIncident incident, bool fromComparison)
     std::vector<Finding>& kept = report_.assessment.findings;
     const TextArg message = factOf(incident.cause(), "message").value_or(TextArg());
     const auto [entry, isNewCause] = causes_.try_emplace({.severity = incident.severity,
+                                                          .harm = incident.harm.kind,
                                                           .id = incident.cause().id,
                                                           .title = incident.title,
                                                           .fixVariant = incident.cause().fixVariant,
@@ -126,6 +111,8 @@ MergedCause& MergedCauses::add(HostIncident incident, bool fromComparison)
     if (isNewCause) {
         cause = newCause(incident, kept.size(), fromComparison);
     }
+    addHarmOfRepeat(cause.incident.first, incident.harm);
+    cause.incident.first.isQuestion = cause.incident.first.isQuestion && incident.isQuestion;
 
     // An incident of the comparison has findings on several hosts, and each counts for its own. In a merged report,
     // Finding::input is the index of the host, and `report_.sources` has one entry for each finding in `kept`.
@@ -204,8 +191,9 @@ std::vector<MergedCause*> MergedCauses::inReportOrder()
     for (auto& [key, cause] : causes_) {
         ordered.push_back(&cause);
     }
-    std::ranges::stable_sort(ordered, {},
-                             [this](const MergedCause* cause) { return rankOf(*cause, report_.assessment.findings); });
+    std::ranges::stable_sort(ordered, [this](const MergedCause* one, const MergedCause* other) {
+        return comesBefore(one->incident.first, other->incident.first, report_.assessment.findings);
+    });
     return ordered;
 }
 

@@ -63,6 +63,7 @@ private:
     /// Incidents with the same key are repeats of one cause.
     struct Key {
         Severity severity = Severity::Info;
+        ProblemHarm harm = ProblemHarm::Other;
         std::string id;
         std::string title;
         std::uint8_t fixVariant = 0;

@@ -113,7 +113,7 @@ private:
         reportReplicas(partition_, comparison_, words, [this](std::size_t replica, Finding finding) {
             finding.logDir = static_cast<std::uint32_t>(partition_.replicas[replica].logDir);
             finding.input = static_cast<std::uint32_t>(logDirOfReplica(replica).host);
-            finding.copyExplains = mayResultFromCopy(finding) && hasOnlyEffectsOfCopy(replica);
+            finding.assumes.crash = mayResultFromCopy(finding) && hasOnlyEffectsOfCopy(replica);
             findings_.push_back(std::move(finding));
         });
         if (findings_.empty()) {
@@ -126,7 +126,7 @@ private:
     {
         std::set<std::size_t> questionedLogDirs;
         for (const Finding& finding : findings_) {
-            if (finding.copyExplains) {
+            if (finding.assumes.crash) {
                 questionedLogDirs.insert(finding.logDir);
             }
         }
@@ -171,7 +171,7 @@ private:
         }
 
         bool hasExplainedFinding = false;
-        const auto isOwnProblem = [](const Finding& each) { return isProblem(each) && !each.copyExplains; };
+        const auto isOwnProblem = [](const Finding& each) { return isProblem(each) && !each.assumes.crash; };
         for (const auto& [incident, onReplica] : localIncidents_.on(partition_.name, partition_.replicas)) {
             if (onReplica->logDir != state.logDir) {
                 continue;

@@ -16,6 +16,7 @@
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/catalogue/manual_fixes.h"
 #include "core/health/catalogue/stored_wording.h"
+#include "core/health/harm_of_finding.h"
 #include "core/health/incident.h"
 #include "core/io/path.h"
 #include "core/merge/misplaced_quotes.h"
@@ -200,6 +201,7 @@ HostIncident unlistedIncident(const HostSummary& summary, const std::string& id,
     finding.repair.how = storedSentence(summary.action);
     return {.findings = {finding},
             .severity = severity,
+            .harm = harmOfProblem(finding),
             .adviceOfFix = checkForAdviceOn(finding),
             .need = HostIncident::Need::Unknown};
 }
@@ -239,7 +241,7 @@ void ResultFindings::add(const JsonNode& json, Severity severity)
     if (kLostLeaderEpochs.contains(finding.id) && textOf(json["effect"]) == "makes-worse") {
         finding.variantTraits = Trait::OutlivesFetching;
     }
-    finding.copyExplains = isTrue(json["copyExplains"]);
+    finding.assumes.crash = isTrue(json["copyExplains"]);
     finding.consumers = storedConsumerEffects(json["consumers"]);
 
     // Of an absent replica, only its finding has the high watermark, which is the only measure of what it held.
@@ -309,6 +311,8 @@ void ResultFindings::addIncidentTexts(const JsonNode& incident)
     // An inferred cause is one that the files do not prove. The report ranks it below proven ones of its severity.
     findings_[cause].inferred = textOf(incident["certainty"]) == "inferred";
 
+    takeHarm(incident, cause);
+
     HostIncident& described = incidentOfCause_[cause];
     // The "title" of an incident says what follows from it, whereas that of a finding names its kind.
     // The merge asks about the source once for all hosts, so it takes the title without the host's own question.
@@ -341,6 +345,26 @@ void ResultFindings::addIncidentTexts(const JsonNode& incident)
     }
 }
 
+/// A result of an earlier version has neither, and its findings then get the harm that their kind suggests.
+void ResultFindings::takeHarm(const JsonNode& incident, std::size_t cause)
+{
+    const std::optional<ProblemHarm> harm = parseHarm(textOf(incident["harm"]));
+    for (const JsonNode& each : elementsOf(incident["findings"])) {
+        const auto found = indexAtPosition_.find(naturalOf(each).value_or(-1));
+        if (harm && found != indexAtPosition_.end()) {
+            const std::int64_t records = found->second == cause ? naturalOf(incident["harmedRecords"]).value_or(0) : 0;
+            findings_[found->second].storedHarm = {*harm, records};
+        }
+    }
+
+    for (const JsonNode& name : elementsOf(incident["assumes"])) {
+        const auto row = std::ranges::find(assumptionRows(), textOf(name), &AssumptionRow::name);
+        if (row != assumptionRows().end() && row->question != nullptr) {
+            findings_[cause].assumes.*row->holds = true;
+        }
+    }
+}
+
 std::vector<HostIncident> ResultFindings::intoIncidents(const HostSummary& summary,
                                                         const std::string& worstFindingId) &&
 {
@@ -352,6 +376,8 @@ std::vector<HostIncident> ResultFindings::intoIncidents(const HostSummary& summa
         }
         HostIncident& incident = incidents.emplace_back(std::move(incidentOfCause_[group.cause]));
         incident.severity = group.severity;
+        incident.harm = group.harm;
+        incident.isQuestion = group.isQuestion;
         // The first finding speaks for the incident. So the cause gets the repair of `group.fix`, the finding whose fix
         // comes first, which may be another one.
         incident.findings.push_back(findings_[group.cause]);

@@ -28,6 +28,7 @@ public:
     std::vector<HostIncident> intoIncidents(const HostSummary& summary, const std::string& worstFindingId) &&;
 
 private:
+    void takeHarm(const JsonNode& incident, std::size_t cause);
     std::uint32_t numberOfLogDir(const std::string& path);
     Finding withStoredFacts(std::size_t index) const;
 

@@ -211,7 +211,7 @@ void concludeAssessment(const Case& subject, const AssessOptions& options, Asses
     assessment.startPermission = judgeStartWithHold(assessment, findingBehindHold(procedures.ofProblems, assessment));
     wordProcedures(assessment, procedures, options);
 
-    if (std::ranges::any_of(assessment.findings, &Finding::copyExplains)) {
+    if (std::ranges::any_of(assessment.findings, assumesCrash)) {
         askForSource(assessment, brokerNamerOf(subject));
     }
     followSteps(assessment);

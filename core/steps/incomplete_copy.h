@@ -1,6 +1,5 @@
 #pragma once
-// A clean shutdown leaves every file whole. Files that are cut off and missing beside its marker are therefore more
-// likely a copy that broke off than damage. Nothing proves that, so the findings and their repairs stay.
+// Nothing proves that a copy broke off, so the findings and their repairs stay, behind a step that settles it.
 
 #include "core/health/assessment.h"
 #include "core/steps/procedure/procedure.h"

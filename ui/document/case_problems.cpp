@@ -14,7 +14,7 @@ std::vector<CaseProblem> problemsOfCase(const core::Assessment& whole)
         if (incident.first.kind != core::Incident::Kind::Problem) {
             continue;
         }
-        CaseProblem problem{.title = incident.listedTitle(),
+        CaseProblem problem{.title = incident.title,
                             .severity = incident.first.severity,
                             .holds = core::holdsOfIncident(whole, incident.first)};
         for (const std::size_t number : incident.findings) {

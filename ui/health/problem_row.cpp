@@ -256,7 +256,7 @@ FixWords fixText(const core::Finding& finding, const core::AccountRange* range, 
 
 core::ConsumerEffects effectsInRange(const core::Finding& finding, const core::AccountRange* range)
 {
-    if (finding.consumers == nullptr || finding.copyExplains) { // the broker may not have these bytes
+    if (finding.consumers == nullptr || finding.assumes.crash) { // the broker may not have these bytes
         return {};
     }
     core::ConsumerEffects here = *finding.consumers;

@@ -18,6 +18,7 @@
 
 #include "core/health/incident_text.h"
 #include "core/health/model/log_answer.h"
+#include "core/health/problem_order.h"
 #include "core/health/replicas/replica_findings.h"
 #include "core/health/replicas/replica_survey.h"
 #include "core/io/path.h"
@@ -46,25 +47,6 @@ namespace {
 
 constexpr int kIncidentIndent = 43;
 
-QString severityCaption(core::Severity severity)
-{
-    switch (severity) {
-    case core::Severity::Fatal:
-        return IncidentCard::tr("FATAL");
-    case core::Severity::Offline:
-        return IncidentCard::tr("OFFLINE");
-    case core::Severity::Loss:
-        return IncidentCard::tr("DATA LOSS");
-    case core::Severity::Wrong:
-        return IncidentCard::tr("WRONG RESULTS");
-    case core::Severity::Degraded:
-        return IncidentCard::tr("DEGRADED");
-    case core::Severity::Info:
-        return IncidentCard::tr("NOTE");
-    }
-    return {};
-}
-
 /// The part of a card that is always shown.
 class IncidentHeader : public QAbstractButton {
 public:
@@ -72,9 +54,9 @@ public:
         : QAbstractButton(parent)
         , look_(lookOf(incident.first.severity))
     {
-        const QString severity = severityCaption(incident.first.severity);
-        QLabel* const caption =
-            plainLabel(incident.inferred ? IncidentCard::tr("%1 (inferred)").arg(severity) : severity, this);
+        const QString banner = localized(core::labelOf(incident.first).banner);
+        const bool saysInferred = incident.inferred && !incident.first.isQuestion;
+        QLabel* const caption = plainLabel(saysInferred ? IncidentCard::tr("%1 (inferred)").arg(banner) : banner, this);
         setInk(caption, Tints::current().foreground(look_));
         caption->setFont(bold(smallFont()));
         QLabel* const title = plainLabel(localized(incident.title), this);
@@ -92,7 +74,8 @@ public:
         setFocusPolicy(Qt::TabFocus);
         setAccessibleName(caption->text() + u' ' + title->text());
         // The glyph is enough for a mild incident that the files prove.
-        caption->setVisible(core::isWorseThan(incident.first.severity, core::Severity::Degraded) || incident.inferred);
+        caption->setVisible(incident.first.harm.kind != core::ProblemHarm::Other || incident.inferred ||
+                            incident.first.isQuestion);
     }
 
 protected:

@@ -178,7 +178,11 @@ void IncidentList::addPermission()
         return;
     }
 
-    const core::StartState state = assessment_->startPermission.state();
+    addPermissionRow(sentences, assessment_->startPermission.state());
+}
+
+void IncidentList::addPermissionRow(const std::vector<core::Text>& sentences, core::StartState state)
+{
     auto* const sign = new QLabel(content_);
     sign->setPixmap(glyph(lookOfPermission(state), scaled(16), devicePixelRatioF()));
     QLabel* const text = plainLabel(localizedAll(sentences).join(u'\n'), content_);
@@ -248,6 +252,9 @@ void IncidentList::addProblems(const Incidents& problems, const Incidents& notes
     const std::span<const core::CaseIncident* const> shown = addFirstCards(problems);
     if (oneList_) {
         addProcedure(shown);
+    }
+    if (const core::Text safeStart = core::permissionBelowSteps(*assessment_); !safeStart.empty()) {
+        addPermissionRow({safeStart}, core::StartState::Safe);
     }
     if (!context_.document.isAssessed()) {
         addSection()->addWidget(plainLabel(tr("Simulating the repairs…"), content_));
@@ -401,7 +408,7 @@ void IncidentList::addProcedure(std::span<const core::CaseIncident* const> incid
                    step.incidents.end();
     });
     QBoxLayout* const section = addSection();
-    QLabel* const title = plainLabel(localized(core::titleOfSteps(steps)), content_);
+    QLabel* const title = plainLabel(localized(core::listingOf(steps).title()), content_);
     title->setFont(headlineFont());
     section->addWidget(title);
     section->addWidget(new StepList(context_, assessment_, steps, nullptr, content_));

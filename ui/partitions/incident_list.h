@@ -34,6 +34,7 @@ private:
     void takeAssessment();
     void replaceContent();
     void addPermission();
+    void addPermissionRow(const std::vector<core::Text>& sentences, core::StartState state);
     void addAnswers();
     void addLeadingNote(const Incidents& notes);
     void addProblems(const Incidents& problems, const Incidents& notes);

@@ -38,7 +38,7 @@ namespace {
 
 constexpr int kWidestButtonBesideText = 220;
 
-QLabel* stepNumber(int number, QWidget* parent)
+QLabel* stepNumber(const QString& number, QWidget* parent)
 {
     const Tints tints = Tints::current();
     const int side = scaled(24);
@@ -48,12 +48,11 @@ QLabel* stepNumber(int number, QWidget* parent)
     QPainter painter(&disc);
     const QRectF box(0, 0, side, side);
     drawRounded(&painter, box, Qt::NoPen, tints.background(Look::Info), side / 2.0);
-    drawElided(&painter, box, QString::number(number), bold(secondaryFont()), tints.color(Tint::Text),
-               Qt::AlignHCenter);
+    drawElided(&painter, box, number, bold(secondaryFont()), tints.color(Tint::Text), Qt::AlignHCenter);
     painter.end();
     auto* const label = new QLabel(parent);
     label->setPixmap(disc);
-    label->setAccessibleName(QString::number(number));
+    label->setAccessibleName(number);
     label->setFixedSize(side, scaled(28));
     return label;
 }
@@ -113,35 +112,38 @@ StepList::StepList(const ViewContext& context, SharedAssessment assessment, std:
         needy_ = partitionsNeedingReplica(*assessment_);
     }
 
-    if (const core::Text setUp = core::setUpOf(steps); !setUp.empty()) {
-        column->addWidget(plainLabel(localized(setUp), this));
+    const core::StepListing listing = core::listingOf(steps);
+    // The list of a single incident has no heading above it.
+    if (incident != nullptr && !listing.condition.empty()) {
+        addHeading(*column, listing.title());
+    }
+    if (!listing.setUp.empty()) {
+        column->addWidget(plainLabel(localized(listing.setUp), this));
     }
 
-    int number = 0;
-    for (auto step = steps.begin(); step != steps.end();) {
-        // The same step in several places is worded once.
-        const auto next = std::find_if(step + 1, steps.end(), [step](const core::Step& each) {
-            return each.text != step->text || each.note != step->note || each.loses != step->loses ||
-                   each.repair != step->repair || each.host != step->host;
-        });
-        if (const core::Text host = core::hostHeadingAt(steps, static_cast<std::size_t>(step - steps.begin()));
-            !host.empty()) {
-            QLabel* const heading = plainLabel(localized(host), this);
-            heading->setFont(bold(bodyFont()));
-            column->addWidget(heading);
+    for (const core::ListedStep& listed : listing.steps) {
+        if (!listed.heading.empty()) {
+            addHeading(*column, listed.heading);
         }
-        if (!step->text.empty()) {
+        if (!listed.step().text.empty()) {
             QBoxLayout* const parts = layColumn(nullptr, {}, {}, scaled(4));
-            column->addLayout(
-                layRow(nullptr, {{stepNumber(++number, this), 0, Qt::AlignTop}, {parts, 1}}, {}, scaled(12)));
-            addStep(*parts, {step, next});
+            QLabel* const number = stepNumber(QString::fromStdString(listed.number), this);
+            column->addLayout(layRow(nullptr, {{number, 0, Qt::AlignTop}, {parts, 1}}, {}, scaled(12)));
+            addStep(*parts, listed);
         }
-        step = next;
     }
 }
 
-void StepList::addStep(QBoxLayout& column, std::span<const core::Step> places)
+void StepList::addHeading(QBoxLayout& column, const core::Text& text)
 {
+    QLabel* const heading = plainLabel(localized(text), this);
+    heading->setFont(bold(bodyFont()));
+    column.addWidget(heading);
+}
+
+void StepList::addStep(QBoxLayout& column, const core::ListedStep& listed)
+{
+    const std::span<const core::Step> places = listed.places;
     const core::Step& step = places.front();
     QBoxLayout* const row = layRow(nullptr, {}, {}, scaled(8));
     column.addLayout(row);
@@ -186,6 +188,9 @@ void StepList::addStep(QBoxLayout& column, std::span<const core::Step> places)
         return;
     }
     for (const core::Step& place : places) {
+        if (const core::Text host = listed.labelOf(place); !host.empty()) {
+            column.addWidget(plainLabel(localized(host), this));
+        }
         if (!place.command.empty()) {
             column.addWidget(commandLine(place.command, this));
         }

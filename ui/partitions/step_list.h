@@ -4,6 +4,7 @@
 
 #include <QWidget>
 
+#include "core/health/model/listed_steps.h"
 #include "ui/document/case_reading.h"
 #include "ui/document/view.h"
 
@@ -21,7 +22,8 @@ public:
 
 private:
     /// `places` is one step, repeated for each place where it is needed.
-    void addStep(QBoxLayout& column, std::span<const core::Step> places);
+    void addHeading(QBoxLayout& column, const core::Text& text);
+    void addStep(QBoxLayout& column, const core::ListedStep& listed);
     bool addExportButtons(QBoxLayout& column, std::span<const core::Step> places);
     QString addPlanButton(QBoxLayout& row, const core::Step& step, const QString& text);
     bool restoresFromCopy(const core::Step& step) const;

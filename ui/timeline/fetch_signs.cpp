@@ -263,7 +263,7 @@ std::vector<FetchFault> fetchFaultsOf(std::span<const core::Finding> findings)
     for (std::size_t i = 0; i < findings.size(); ++i) {
         const core::Finding& finding = findings[i];
         // What a copy can have caused may not be on the broker at all.
-        if (finding.consumers == nullptr || finding.copyExplains || !core::isProblem(finding) ||
+        if (finding.consumers == nullptr || finding.assumes.crash || !core::isProblem(finding) ||
             std::ranges::none_of(finding.consumers->ranges, hasSign)) {
             continue;
         }

@@ -23,7 +23,7 @@
 #include <QUrl>
 #include <QWhatsThisClickedEvent>
 
-#include "core/health/verdict/loss_headline.h"
+#include "core/health/verdict/problem_words.h"
 #include "core/io/path.h"
 #include "core/segment/open_paste.h"
 #include "ui/document/extract.h"
@@ -134,7 +134,7 @@ QString headlineOf(const core::CaseIncident& incident, Workspace& workspace)
             for (const core::DamagedRecords& copied : (*plan)->copiedRecords()) {
                 remaining.restore(copied.partition, copied.offsets);
             }
-            return localized(core::headlineWithLoss(*result, remaining));
+            return localized(core::headlineWithLoss(*result, result->incidents.front(), remaining));
         }
     }
     return localized(incident.title);

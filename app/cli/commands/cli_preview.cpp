@@ -26,6 +26,7 @@
 #include "core/health/model/loss_words.h"
 #include "core/health/permission/permission_words.h"
 #include "core/health/startup_reading.h"
+#include "core/health/verdict/mark_assumptions.h"
 #include "core/health/verdict/source_question.h"
 #include "core/health/verdict/unreadable_words.h"
 #include "core/input/frozen_dir.h"
@@ -108,6 +109,7 @@ struct LogDirPreview {
     std::vector<core::Text> notes = {};
     std::vector<core::Text> routineNotes = {}; // those of `notes` that only --verbose prints
     core::Text doubt = {}; // why the node may fail although its logs load
+    core::Text question = {}; // the failure rests on this assumption
     bool partial = false;
     bool failsByOtherDisk = false;
     bool straysAreDeleted = false;               // all are of topics that were deleted on purpose
@@ -186,10 +188,13 @@ struct LogDirPreview {
     void write(core::JsonWriter& json) const
     {
         core::writeStart(json, prediction);
-        if (!doubt.empty() || partial) {
+        if (!doubt.empty() || !question.empty() || partial) {
             json.key("uncertain").value(true);
         }
         json.key("notes").beginArray();
+        if (!question.empty()) {
+            json.value(core::english(question));
+        }
         for (const core::Text& text : notes) {
             json.value(core::english(text));
         }
@@ -400,6 +405,7 @@ private:
         preview.index = index;
         preview.leaveOut([&](const core::PartitionStart& each) { return core::lacksSegments(case_, index, each.dir); });
         noteFilesNotSent(preview, index);
+        askWhetherDisksBelongTogether(preview, options);
         for (const core::PartitionStart& partition : preview.prediction.partitions) {
             if (core::loadsUnharmed(partition)) {
                 loss_.addUnharmed(preview.replicaOf(partition));
@@ -464,8 +470,8 @@ private:
         }
         if (prediction.failure && prediction.failure->file == core::kMetaPropertiesFile &&
             isNotSent(FileKind::MetaProperties)) {
-            preview.note(core::sentence(CORE_TEXT("core", "The files provided do not include meta.properties. Startup "
-                                                          "fails only if it is also missing on the broker.")));
+            preview.question = core::sentence(
+                CORE_TEXT("core", "meta.properties was not sent. Is that file missing on the broker too?"));
             preview.partial = true;
         }
 
@@ -478,6 +484,21 @@ private:
             preview.partial = true;
             preview.note(core::sentence(CORE_TEXT("core", "No partition here has a .log file. This prediction holds "
                                                           "only if the .log files are also missing on the broker.")));
+        }
+    }
+
+    /// The failure is a question if this log dir starts alone, and nothing shows that the others are in log.dirs.
+    void askWhetherDisksBelongTogether(LogDirPreview& preview, core::StartOptions options) const
+    {
+        const core::Text names = core::logDirsTakenForOneBroker(case_, case_.brokerOf(preview.index));
+        if (names.empty() || !preview.prediction.failure) {
+            return;
+        }
+        options.otherLogDirs.clear();
+        const auto alone = core::predictStart(case_.logDirs()[preview.index].directory, options, session_.context());
+        if (alone && !alone.value().failure) {
+            preview.question = core::sentence(CORE_TEXT("core", "Are %1 in the same broker's log.dirs?"),
+                                              {core::arg::text(names)});
         }
     }
 
@@ -684,6 +705,11 @@ private:
         const LogDirPreview& preview = *shown.preview;
         core::Sheet sheet = core::startupAnswer(preview.prediction);
         core::Text& outcome = sheet.answer.front();
+        if (!preview.question.empty()) {
+            return {.answer = {core::sentence(CORE_TEXT("core", "%1 If so, %2"),
+                                              {core::arg::text(preview.question), core::arg::afterComma(outcome)})},
+                    .tone = core::SheetTone::Info};
+        }
         if (preview.partial && !preview.prediction.failure) {
             outcome = core::sentence(CORE_TEXT("core", "It is not known whether the broker can start."));
         } else if (!preview.doubt.empty()) {

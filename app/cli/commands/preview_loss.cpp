@@ -58,7 +58,7 @@ bool copyExplainsLoss(const core::Assessment& assessment, const core::Loss& loss
     for (const core::Finding& finding : assessment.findings) {
         if (const core::PartitionLoss* const lost = loss.find(core::lastName(finding.partition()));
             lost != nullptr && core::isProblem(finding)) {
-            if (!finding.copyExplains) {
+            if (!finding.assumes.crash) {
                 return false;
             }
             explained.insert(lost->partition);

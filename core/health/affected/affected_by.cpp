@@ -8,6 +8,7 @@
 #include "core/health/affected/start_discard.h"
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/catalogue/named_facts.h"
+#include "core/health/harm_of_finding.h"
 #include "core/health/incident_text.h"
 #include "core/io/path.h"
 

@@ -234,8 +234,8 @@ void CrashedEndFinder::addEndOfReplica(CrashedEnd& end, const ReplicaAccount& re
     }
 
     end.openFrom = knownEnd;
-    end.mayBeLiveCopy =
-        end.mayBeLiveCopy || !files.root->known || std::ranges::all_of(problems, &Finding::copyExplains);
+    end.mayBeLiveCopy = end.mayBeLiveCopy || !files.root->known ||
+                        std::ranges::all_of(problems, [](const Finding* each) { return each->assumes.crash; });
     if (!offsets.empty()) {
         end.destroyed.offsets = end.destroyed.offsets | offsets;
         end.destroyed.replicas.push_back({replica.logDir, offsets});

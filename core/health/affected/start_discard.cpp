@@ -8,6 +8,7 @@
 
 #include "core/base/kafka_names.h"
 #include "core/health/catalogue/finding_sets.h"
+#include "core/health/harm_of_finding.h"
 #include "core/health/incident_text.h"
 #include "core/health/replicas/empty_log_dir.h"
 #include "core/health/replicas/replica_peers.h"

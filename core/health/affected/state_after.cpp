@@ -14,6 +14,7 @@
 #include "core/health/affected/finding_offsets.h"
 #include "core/health/affected/start_discard.h"
 #include "core/health/catalogue/finding_sets.h"
+#include "core/health/harm_of_finding.h"
 #include "core/health/incident_text.h"
 
 namespace core {

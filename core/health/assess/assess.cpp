@@ -5,7 +5,7 @@
 // only informs the answer. Evidence is server logs, settings and the like. Coverage records what was and was not read,
 // the outlook is the predicted startup, and an account says what became of every offset of a replica. An incident
 // groups the findings of one cause, and a trait is a property of a kind of finding. A live copy was made while the
-// broker ran, and `copyExplains` marks what such a copy can cause. BrokerEffect is ordered worst first.
+// broker ran, and `assumes.crash` marks what such a copy can cause. BrokerEffect is ordered worst first.
 
 #include "core/health/assess/assess.h"
 
@@ -15,11 +15,9 @@
 #include "core/base/escape.h"
 #include "core/case/case_evidence.h"
 #include "core/case/work_counts.h"
-#include "core/fetch/effect_text.h"
 #include "core/health/adoption/adoption_check.h"
 #include "core/health/adoption/lost_metadata.h"
 #include "core/health/adoption/only_voter.h"
-#include "core/health/affected/crashed_end.h"
 #include "core/health/affected/list_affected.h"
 #include "core/health/assess/summarize_replicas.h"
 #include "core/health/brokers/cluster_id_check.h"
@@ -42,7 +40,6 @@
 #include "core/health/copies/unread_data.h"
 #include "core/health/follow_up/find_follow_ups.h"
 #include "core/health/frame/check_context.h"
-#include "core/health/incident_text.h"
 #include "core/health/log/read_errors.h"
 #include "core/health/log_answers/answer_lines.h"
 #include "core/health/log_answers/evidence_check.h"
@@ -56,11 +53,9 @@
 #include "core/health/replicas/replica_findings.h"
 #include "core/health/replicas/unique_records.h"
 #include "core/health/startup_reading.h"
-#include "core/health/title_in_case.h"
-#include "core/health/verdict/crashed_end_words.h"
-#include "core/health/verdict/loss_headline.h"
 #include "core/health/verdict/loss_if_running.h"
-#include "core/health/verdict/note_total.h"
+#include "core/health/verdict/mark_assumptions.h"
+#include "core/health/verdict/problem_words.h"
 #include "core/health/verdict/sound_partitions.h"
 #include "core/health/verdict/source_question.h"
 #include "core/input/log_dir_set.h"
@@ -72,8 +67,7 @@ namespace core {
 
 namespace {
 
-/// Keeps the discards of a live copy that a problem still counts, because copying does not explain their cause. The
-/// running broker suffers them only if it does not stop cleanly.
+/// Keeps the discards of a live copy that a problem still counts, because copying does not explain their cause.
 std::vector<StartupDiscard> discardsBeyondCopy(std::vector<StartupDiscard> discards, std::span<const Finding> findings)
 {
     std::erase_if(discards, [findings](const StartupDiscard& discard) {
@@ -81,9 +75,6 @@ std::vector<StartupDiscard> discardsBeyondCopy(std::vector<StartupDiscard> disca
             return each.cost.records > 0 && isProblem(each) && lastName(each.partition()) == lastName(discard.dir);
         });
     });
-    for (StartupDiscard& discard : discards) {
-        discard.isCertain = false;
-    }
     return discards;
 }
 
@@ -238,7 +229,7 @@ private:
             if (isEffectOfKnownCopy(finding)) {
                 continue;
             }
-            if (finding.copyExplains) {
+            if (finding.assumes.crash) {
                 questionedLogDirs[finding.dir].insert(finding.logDir);
             }
             noteOutcome(finding);
@@ -255,7 +246,7 @@ private:
 
     bool isEffectOfKnownCopy(const Finding& finding) const
     {
-        return finding.copyExplains && case_.brokerOf(finding.logDir).source == BrokerSource::LiveCopy;
+        return finding.assumes.crash && case_.brokerOf(finding.logDir).source == BrokerSource::LiveCopy;
     }
 
     void takeJudged(std::vector<Finding> findings)
@@ -303,8 +294,9 @@ private:
     void withdrawQuestionsOfCrashedBrokers()
     {
         for (Finding& finding : result_.findings) {
-            if (finding.copyExplains) {
-                finding.copyExplains = result_.sources[case_.logDirs()[finding.logDir].broker] != BrokerSource::Crashed;
+            if (finding.assumes.crash) {
+                finding.assumes.crash =
+                    result_.sources[case_.logDirs()[finding.logDir].broker] != BrokerSource::Crashed;
             }
         }
     }
@@ -443,6 +435,7 @@ private:
         dropAdviceAboutPeers(finding, case_);
         warnOfAbsenceWhileRunning(finding, case_);
         agreeWithOutcome(finding);
+        markDeferredLoss(finding, case_);
         if (admit(finding)) {
             if (events_.finding) {
                 events_.finding(finding);
@@ -566,6 +559,10 @@ private:
             take(std::move(note));
         }
 
+        for (StartupDiscard& discard : checked.outlook.discards) {
+            discard.isCertain = discard.isCertain && !broker.wasRunning(); // it can still stop cleanly
+        }
+
         // A prediction from files that could not all be read is worthless.
         for (const std::shared_ptr<const Directory>& logDir : case_.directoriesOf(broker.logDirs)) {
             const std::vector<ReadFailure> failed = failures_.affecting(logDir->displayPath(""));
@@ -656,34 +653,6 @@ private:
         return !result_.coverage.filtered || !bad || result_.reaches(needed);
     }
 
-    /// Index faults of several kinds have one repair, so the headline counts them together, as the Indexes page does.
-    void countSegmentsWithBadIndexes(const FindingAt& at)
-    {
-        const auto isOfIndex = [](const Finding& each) {
-            return isProblem(each) && each.segment && each.has(Trait::OffsetIndex | Trait::TimeIndex | Trait::TxnIndex);
-        };
-        if (result_.incidents.empty() || !isOfIndex(at(result_.incidents.front().first.cause))) {
-            return;
-        }
-        CaseIncident& first = result_.incidents.front();
-        const Finding& cause = at(first.first.cause);
-        std::set<Offset> segments;
-        for (const Incident& incident : result_.verdict.incidents) {
-            if (const Finding& other = at(incident.cause); isOfIndex(other)) {
-                if (other.logDir != cause.logDir || other.dir != cause.dir) {
-                    return;
-                }
-                segments.insert(*other.segment);
-            }
-        }
-        if (segments.size() > first.repeats.size() + 1) {
-            first.title = {{CORE_TEXT_N("core", "%1 %n more segments have index problems."),
-                            "%1 %n more segment has index problems."},
-                           {arg::text(incidentTitleInCase(at, {&first.first}, result_.verdict.loss))},
-                           std::ssize(segments) - 1};
-        }
-    }
-
     /// Whether replicas that were not read may have missing records, and whether a finding names such replicas.
     void coverOtherReplicas()
     {
@@ -713,74 +682,6 @@ private:
         }
     }
 
-    /// Makes one CaseIncident of each incident of the verdict and its repeats.
-    void describeIncidents()
-    {
-        const std::vector<Finding>& findings = result_.findings;
-        const FindingAt at = [&findings](std::size_t i) -> const Finding& { return findings[i]; };
-        for (const Repeats& repeats : repeatsOf(result_.verdict.incidents, findings)) {
-            const Finding& cause = findings[repeats.front()->cause];
-            CaseIncident incident{.title = incidentTitleInCase(at, repeats, result_.verdict.loss),
-                                  .inferred = cause.inferred,
-                                  .first = *repeats.front()};
-            incident.why = incidentReasons(at, incident.first, incident.title);
-            for (const Incident* const each : repeats) {
-                if (each != repeats.front()) {
-                    incident.repeats.push_back(each->cause);
-                }
-                incident.findings.push_back(each->cause);
-                std::ranges::copy(each->related, std::back_inserter(incident.findings));
-            }
-            if (const Text total = totalOfNote(incident, result_); !total.empty()) {
-                incident.why = {total, cause.sentence};
-            }
-            incident.index = result_.incidents.size();
-            result_.incidents.push_back(std::move(incident));
-        }
-        countSegmentsWithBadIndexes(at);
-        warnOfUncheckedCrcs(at);
-        tellDestroyedEnds();
-    }
-
-    /// Each is told once, right after the proof. A power failure can hit thousands of partitions.
-    void tellDestroyedEnds()
-    {
-        constexpr std::size_t kMostOfIncident = 3;
-        std::set<const AffectedPartition*> told;
-        for (CaseIncident& incident : result_.incidents) {
-            std::vector<Text> sentences;
-            for (const std::size_t i : incident.findings) {
-                const Finding& finding = result_.findings[i];
-                const AffectedPartition* const own = result_.verdict.affected().find(lastName(finding.dir));
-                if (own != nullptr && own->openEnd && canShowDestroyedEnd(finding) && told.insert(own).second) {
-                    sentences.push_back(destroyedEndSentence(*own));
-                }
-            }
-            std::erase(sentences, Text());
-            if (sentences.size() > kMostOfIncident) {
-                sentences.resize(kMostOfIncident - 1);
-                sentences.push_back(sentence(CORE_TEXT("core", "More replicas are affected in the same way.")));
-            }
-            const auto afterProof = incident.why.begin() + (incident.why.empty() ? 0 : 1);
-            incident.why.insert(afterProof, sentences.begin(), sentences.end());
-        }
-    }
-
-    /// The titles are about Kafka's own consumer. The difference to other clients is told once.
-    void warnOfUncheckedCrcs(const FindingAt& at)
-    {
-        const auto first = std::ranges::find_if(result_.incidents, [&at](const CaseIncident& each) {
-            const Finding& cause = at(each.first.cause);
-            const bool isServed =
-                cause.effect != BrokerEffect::WillNotStart && cause.effect != BrokerEffect::DirOffline;
-            const bool isOfUsers = !lastName(cause.dir).starts_with("__");
-            return cause.consumers != nullptr && cause.consumers->stopsAtCrc && isServed && isOfUsers;
-        });
-        if (first != result_.incidents.end()) {
-            first->why.push_back(uncheckedCrcSentence());
-        }
-    }
-
     void conclude()
     {
         withdrawQuestionsOfCrashedBrokers();
@@ -797,6 +698,7 @@ private:
             sortFindings(result_.findings);
         }
         coverOtherReplicas();
+        markAssumptions(result_.findings, case_, context_.withoutProgress());
 
         // From here on, the findings are referred to by their indexes.
         result_.verdict = verdictOf(result_.findings, outlook_, result_.coverage);
@@ -805,8 +707,7 @@ private:
         result_.startFacts =
             std::make_shared<const StartFacts>(startFactsOf(case_, result_, startupReadings_, context_));
         result_.startPermission = judgeStart(*result_.startFacts, refsTo(result_.findings));
-        describeIncidents();
-        nameLossInHeadline(result_);
+        describeIncidents(result_);
         result_.requests = requestsFor(case_, result_.findings, unsentFilesOf(lines_));
         nameSoundPartitions(result_);
         result_.deletions = recentDeletionsOf(case_);

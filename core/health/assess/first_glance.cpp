@@ -32,7 +32,7 @@ void glanceFirst(const Case& subject, const CaseSize& size, const RunContext& co
     AssessEvents events;
     events.finding = [&](Finding finding) {
         // Whether a logged error is over, and whether the broker ran during a copy, is only known after the full check.
-        const bool isCertain = !finding.copyExplains && !finding.has(Trait::Logged) && !context.stopRequested();
+        const bool isCertain = !finding.assumes.crash && !finding.has(Trait::Logged) && !context.stopRequested();
         if (isProblem(finding) && isCertain) {
             const auto [known, isNew] = filesWithProblem.emplace(finding.logDir, finding.dir, finding.file);
             if (isNew) {

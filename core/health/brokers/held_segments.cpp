@@ -187,7 +187,7 @@ std::vector<std::size_t> signsOfDeletedSegments(std::span<const Finding> finding
     for (std::size_t i = 0; i < findings.size(); ++i) {
         const Finding& finding = findings[i];
         // What copying explains is a problem only after a crash, and then no process is left.
-        if (!canShowDeletedSegment(finding) || finding.copyExplains) {
+        if (!canShowDeletedSegment(finding) || finding.assumes.crash) {
             continue;
         }
         if (showsSegmentDeletedUnderOtherName(finding)) {

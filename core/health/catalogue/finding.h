@@ -11,6 +11,8 @@
 
 #include "core/base/id.h"
 #include "core/base/text.h"
+#include "core/health/catalogue/assumptions.h"
+#include "core/health/catalogue/harm.h"
 #include "core/health/catalogue/traits.h"
 #include "core/segment/header_patch.h"
 
@@ -135,9 +137,11 @@ struct Finding {
     Repair repair;
     bool harmless = false; // a healthy state that looks odd: "Normal"
     bool inferred = false; // the files do not prove it, so it ranks below a proven problem that is as severe
-    /// Copying a running broker can cause it, and it is not known whether these files were copied or the broker
-    /// crashed.
-    bool copyExplains = false;
+    Assumptions assumes = {};
+    bool isOfRunningBroker = false;
+    bool isLossDeferred = false; // it takes a crash or time, and not just the next start
+    /// Set for a finding of a stored result, which lacks the facts that decide it (harm_of_finding.h).
+    std::optional<WeighedHarm> storedHarm = {};
     StartupCost cost = {};
     /// What consumers get because of it (consumer_effects.h). Null if that was not simulated.
     std::shared_ptr<const ConsumerEffects> consumers = {};
@@ -160,6 +164,13 @@ struct Finding {
     /// The partition dir that it is about; empty for the log dir as a whole.
     const std::string& partition() const { return dir.empty() ? lineOf : dir; }
 };
+
+/// Whether copying a running broker can cause it, and it is not known whether these files were copied or the broker
+/// crashed.
+inline bool assumesCrash(const Finding& finding)
+{
+    return finding.assumes.crash;
+}
 
 std::vector<Evidence> labelledEvidence(const Finding& finding);
 

@@ -114,6 +114,12 @@ std::optional<Command> checkOfNewLogDir(const Finding& finding)
     return commandOfFact(*command);
 }
 
+std::optional<Offset> corruptOffsetAheadOf(const Finding& finding)
+{
+    const std::optional<TextArg> offset = finding.evidence.find("corruptAhead");
+    return offset ? std::optional(Offset{offset->number}) : std::nullopt;
+}
+
 bool quotesMessage(const Finding& finding, std::string_view messageId)
 {
     return finding.has(Trait::Logged) && finding.evidence.find("message").value_or(TextArg()).text == messageId;

@@ -46,6 +46,9 @@ std::optional<Offset> firstOffsetMissedByGroup(const Finding& finding);
 /// For a finding about an absent replica: returns how far it had come, by the server log or else by the checkpoint.
 std::optional<Offset> formerEndOfAbsentReplica(const Finding& finding);
 
+/// For a finding about a replica that lags: returns where the leader's log is corrupt, if its fetches stop there.
+std::optional<Offset> corruptOffsetAheadOf(const Finding& finding);
+
 /// Returns the command of Kafka's tools that carries out the finding's fix, or an empty one if there is none.
 Command kafkaCommandOf(const Finding& finding);
 

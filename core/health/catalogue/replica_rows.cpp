@@ -727,7 +727,8 @@ CORE_TABLE CheckRow kReplicaRows[] = {
                kReplicaLogEnd,
                kMetadataTime,
                kMetadataMinute,
-               {"otherLogEnd", FactKind::LogOffset, CORE_TEXT("core", "Log end offset of the other replica")}},
+               {"otherLogEnd", FactKind::LogOffset, CORE_TEXT("core", "Log end offset of the other replica")},
+               {"corruptAhead", FactKind::LogOffset, CORE_TEXT("core", "Corrupt offset of the other replica")}},
      .text =
          {.message = {CORE_TEXT(
               "core",
@@ -773,6 +774,12 @@ CORE_TABLE CheckRow kReplicaRows[] = {
            .confirm = {CORE_TEXT("core", "Confirm that these are the files that the brokers will use, and not "
                                          "copies from brokers that still run. Ignore this warning if only the "
                                          "processes were killed and all producers use acks=all.")}},
+          // Added if the longer log is corrupt in the segment that this replica fetches from next.
+          {.variant = "before-damage",
+           .message = {CORE_TEXT("core", "The follower on {broker} stands at offset {logEnd} instead of {otherLogEnd}, "
+                                         "because {other} is corrupt at offset {corruptAhead}.")},
+           .cause = "",
+           .confirm = {""}},
           // The replica is a copy of the metadata log.
           {.variant = "metadata-log",
            .inService = CORE_TEXT("core", "As a follower, it fetches the missing records from the leader."),

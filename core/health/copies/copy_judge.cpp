@@ -89,36 +89,36 @@ public:
             return;
         }
         for (Finding& finding : findings) {
-            finding.copyExplains = !showsLostEnd(finding) && !isOfDeletedIndex(finding) &&
-                                   anyCopyRowHolds(finding, [&](CopyPlace place) { return isAt(place, finding); });
+            finding.assumes.crash = !showsLostEnd(finding) && !isOfDeletedIndex(finding) &&
+                                    anyCopyRowHolds(finding, [&](CopyPlace place) { return isAt(place, finding); });
         }
 
         const auto isOwnCut = [](const Finding& each) {
-            return isProblem(each) && !each.copyExplains && kCutsOfLog.contains(each.id);
+            return isProblem(each) && !each.assumes.crash && kCutsOfLog.contains(each.id);
         };
         // A failed read that no other damage accounts for has met the end at which the copy only seems to break off.
         if (std::ranges::none_of(findings, isOwnCut)) {
             for (Finding& finding : findings) {
-                finding.copyExplains = finding.copyExplains && !showsEndThatBrokerMet(finding);
+                finding.assumes.crash = finding.assumes.crash && !showsEndThatBrokerMet(finding);
             }
         }
         if (hasLostEnd_ || std::ranges::any_of(findings, isOwnCut)) {
             return;
         }
-        const auto isCutByCopy = [](const Finding& each) { return each.copyExplains && kCutsOfLog.contains(each.id); };
+        const auto isCutByCopy = [](const Finding& each) { return each.assumes.crash && kCutsOfLog.contains(each.id); };
         const bool hasCut = std::ranges::any_of(findings, isCutByCopy);
-        const bool hasAny = std::ranges::any_of(findings, &Finding::copyExplains);
+        const bool hasAny = std::ranges::any_of(findings, assumesCrash);
         const auto follows = [&](CopyPlace place) {
             return (place == CopyPlace::AfterCutLog && hasCut) || (place == CopyPlace::AfterAny && hasAny);
         };
         for (Finding& finding : findings) {
-            finding.copyExplains = finding.copyExplains || anyCopyRowHolds(finding, follows);
+            finding.assumes.crash = finding.assumes.crash || anyCopyRowHolds(finding, follows);
         }
     }
 
     bool showsCrash(const Finding& finding) const
     {
-        return isProblem(finding) && !finding.copyExplains && kSignsOfCrash.contains(finding.id) &&
+        return isProblem(finding) && !finding.assumes.crash && kSignsOfCrash.contains(finding.id) &&
                window_.isPossible() && isInWrittenSegment(finding);
     }
 
@@ -264,7 +264,7 @@ bool mayBeLiveCopy(const Broker& broker)
 void judgeRootFindings(std::span<Finding> findings, const Case& subject)
 {
     for (Finding& finding : findings) {
-        finding.copyExplains = anyCopyRowHolds(finding, [&](CopyPlace place) {
+        finding.assumes.crash = anyCopyRowHolds(finding, [&](CopyPlace place) {
             return place == CopyPlace::Anywhere ||
                    (place == CopyPlace::ChangedTopic && isOfTopicChangedBetweenCopies(finding, subject));
         });
@@ -302,7 +302,7 @@ void explainAccountByCopy(Account& account, std::span<const Finding> findings, c
             const bool lacksOffsets = missingOffsetsOf(each).value_or(OffsetSpan{}).contains(range.offsets.from);
             const bool lacksEnd = range.location == AccountRange::Location::End && kSayEndIsLost.contains(each.id);
             const bool isOpen = isProblem(each) || each.has(Trait::Unsettled);
-            return isOpen && !each.copyExplains && (isCorruptSegment || lacksOffsets || lacksEnd);
+            return isOpen && !each.assumes.crash && (isCorruptSegment || lacksOffsets || lacksEnd);
         };
         if (isDamage(range.state) && std::ranges::none_of(findings, isOwnProblemThere)) {
             window.explain(range);
@@ -347,7 +347,7 @@ void judgeReplicaFinding(Finding& finding, std::span<const SurveyedPartition> su
         return place == CopyPlace::ReplicaGaps && window.isPossible() &&
                copyExplainsAllGaps(states[own], files, window);
     };
-    finding.copyExplains = anyCopyRowHolds(finding, holds);
+    finding.assumes.crash = anyCopyRowHolds(finding, holds);
 }
 
 bool mayResultFromCopy(const Finding& ofReplica)

@@ -2,7 +2,7 @@
 // Decides which findings only result from copying a running broker. The table is in catalogue/copy_rows.h, and what
 // the broker changed during the copy in core/offsets/copy_window.h and copy_order.h. No check knows about copies.
 //
-// Each function sets Finding::copyExplains. The assessment then drops those findings if the copy is certain, and
+// Each function sets Assumptions::crash. The assessment then drops those findings if the copy is certain, and
 // otherwise makes one question of them (source_question.h).
 
 #include "core/health/assessment.h"

@@ -175,7 +175,7 @@ public:
             addSegments(finding, dir);
         } else if (finding.has(Trait::Logged)) {
             addForLoggedError(finding);
-        } else if (!dir.empty() && isProblem(finding) && !finding.copyExplains) {
+        } else if (!dir.empty() && isProblem(finding) && !finding.assumes.crash) {
             addForProblem(finding, dir);
         } else if (finding.has(Trait::Unsettled) && finding.has(Trait::OffsetGap)) {
             addMetadataOfCluster(finding.logDir, dir); // it says whether the topic is compacted

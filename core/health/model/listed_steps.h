@@ -1,50 +1,38 @@
 #pragma once
-// The headings in a list of steps. Every answer lists all steps, however little room it has.
+// The steps as people read them. JSON has one entry for each host and command, but a reader wants fewer:
+//   - that a stopped broker stays stopped is a part of the heading,
+//   - the same step on several hosts or partitions is one, with a command for each,
+//   - a restore from a copy and the repair that gives up those records are alternatives, such as 2a and 2b.
+// Every answer lists all steps, however little room it has.
 
-#include <algorithm>
 #include <span>
 
 #include "core/health/model/step.h"
 
 namespace core {
 
-inline bool areOnOneHost(std::span<const Step> steps)
-{
-    return std::ranges::all_of(steps, [steps](const Step& step) { return step.host == steps.front().host; });
-}
+struct ListedStep {
+    std::string number = {};
+    Text heading = {};             // set where the host changes
+    std::vector<Step> places = {}; // at least one; the first has the words for all
 
-inline Text titleOfSteps(std::span<const Step> steps)
-{
-    if (steps.empty() || steps.front().host.empty() || !areOnOneHost(steps)) {
-        return sentence(CORE_TEXT("core", "What to do"));
-    }
-    return sentence(CORE_TEXT("core", "What to do on %1"), {arg::path(steps.front().host)});
-}
+    const Step& step() const { return places.front(); }
+    /// "On kafka-2", above the command of that place. Empty if the heading or the title tells.
+    Text labelOf(const Step& place) const;
+};
 
-/// Returns what is said once above these steps.
-inline Text setUpOf(std::span<const Step> steps)
-{
-    std::vector<Text> notes;
-    Text all;
-    for (const Step& step : steps) {
-        for (const Text& note : step.setUp) {
-            if (std::ranges::count(notes, note) == 0) {
-                all = followedBy(all, notes.emplace_back(note));
-            }
-        }
-    }
-    return all;
-}
+struct StepListing {
+    Text host = {};      // if all steps are done there
+    Text condition = {}; // "broker 1 is stopped"; may be empty
+    Text setUp = {};     // what is said once above the steps
+    std::vector<ListedStep> steps = {};
 
-/// Returns the heading above the step with this index. Empty unless the host changes there.
-inline Text hostHeadingAt(std::span<const Step> steps, std::size_t index)
-{
-    const std::string& host = steps[index].host;
-    if (index == 0 ? areOnOneHost(steps) : host == steps[index - 1].host) {
-        return {};
-    }
-    return host.empty() ? sentence(CORE_TEXT("core", "For the cluster"))
-                        : sentence(CORE_TEXT("core", "On %1"), {arg::path(host)});
-}
+    /// "What to do on kafka-1, while broker 1 is stopped"
+    Text title() const;
+    /// The same for another beginning than "What to do".
+    Text titled(const Text& beginning) const;
+};
+
+StepListing listingOf(std::span<const Step> steps);
 
 } // namespace core

@@ -21,7 +21,7 @@ struct PartitionLoss {
     /// What makes a start discard records.
     enum class Cause : std::uint8_t {
         Recovery,        // the broker truncates its log when it loads it
-        UncleanRecovery, // it does so after an unclean shutdown, and the kind of the last shutdown is unknown
+        UncleanRecovery, // it does so after a crash, and the broker runs or its last shutdown is unknown
         Election         // replicas truncate their logs to follow the one that is elected
     };
 

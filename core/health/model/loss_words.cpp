@@ -104,16 +104,13 @@ Sentence lostForGoodPattern(LostWording wording, bool isExact)
 
 Sentence recoveryDiscardPattern(PartitionLoss::Cause cause, bool isUpperBound)
 {
-    // It is not known whether the last shutdown was clean, so the sentence names that condition.
+    // The broker still runs, or it is not known whether its last shutdown was clean.
     if (cause == PartitionLoss::Cause::UncleanRecovery) {
         return isUpperBound
-                   ? Sentence{CORE_TEXT_N(
-                                  "core",
-                                  "After an unclean shutdown, log recovery can discard up to %n records of %1."),
-                              "After an unclean shutdown, log recovery can discard up to %n record of %1."}
-                   : Sentence{
-                         CORE_TEXT_N("core", "After an unclean shutdown, log recovery can discard %n records of %1."),
-                         "After an unclean shutdown, log recovery can discard %n record of %1."};
+                   ? Sentence{CORE_TEXT_N("core", "After a crash, log recovery can discard up to %n records of %1."),
+                              "After a crash, log recovery can discard up to %n record of %1."}
+                   : Sentence{CORE_TEXT_N("core", "After a crash, log recovery can discard %n records of %1."),
+                              "After a crash, log recovery can discard %n record of %1."};
     }
     return isUpperBound ? Sentence{CORE_TEXT_N("core", "The next startup discards up to %n records of %1."),
                                    "The next startup discards up to %n record of %1."}

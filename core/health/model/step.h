@@ -79,6 +79,10 @@ struct Step : Action {
     Text text;               // one instruction
     Text note;               // the caveats that would make it too long; shown below it
     std::vector<Text> setUp; // what its command needs; a list says each once, above its steps (listed_steps.h)
+
+    // For people, who get a shorter list than JSON has.
+    Text inHeading;   // of a step that only keeps brokers stopped: "broker 1 is stopped"
+    Text afterRepair; // of a check and start: the start alone, if the repair before it ends with the permission
 };
 
 /// Makes a sentence of what a step or a repair loses, such as "The incomplete batch."

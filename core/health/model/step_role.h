@@ -14,6 +14,7 @@ enum class StepRole : std::uint8_t {
     WithheldAdvice,      // stands for the advice that a hold has left to a later check
     RepairOfPartialCopy, // was written from the damaged segments, and needs no further files
     OffersLoss,          // says how to accept a loss, without being the command that does it
+    ExtractsArchive,     // is for whoever has the archive, and not for the customer who sent it
     AsksForCheck         // asks for a check in passing, without the command
 };
 

@@ -69,6 +69,9 @@ const FindingRule kFindingRules[] = {
     {"it is about old files that lie apart, and wait for a new cluster",
      [](const Finding& f) { return f.stepsFrom == &kPrepareForAdoption; }, Bearing::None},
 
+    {"the log directories may not belong together", [](const Finding& f) { return f.assumes.oneBroker; },
+     Bearing::DoubtsStartup},
+
     // One such finding covers several brokers. ReplicaAtStart::isAbsent has it for each.
     {"partition directories are not here", [](const Finding& f) { return kJudgedByFacts.contains(f.id); },
      Bearing::None},
@@ -136,7 +139,7 @@ const FindingRule kFindingRules[] = {
      Bearing::DoubtsStartup},
 
     {"records are lost unless the broker was running during the copy",
-     [](const Finding& f) { return isGrave(f) && f.copyExplains; }, Bearing::DoubtsStartup},
+     [](const Finding& f) { return isGrave(f) && f.assumes.crash; }, Bearing::DoubtsStartup},
 
     // Consumers may suffer from it, but a repair after the start still finds all records that are there now.
     {"the startup leaves the damage as it is",

@@ -25,6 +25,9 @@ Text reasonOfDoubt(const Finding& finding)
         return sentence(CORE_TEXT("core", "The files can be loaded, but the failure in the server log can recur until "
                                           "its cause is fixed."));
     }
+    if (finding.assumes.oneBroker) {
+        return sentence(CORE_TEXT("core", "Startup fails if log.dirs lists these directories together."));
+    }
     if (finding.has(Trait::LimitsCoverage)) { // it is no problem, and has no steps
         return sentence(CORE_TEXT("core", "The check is incomplete (%1)."), {arg::text(findingTitle(finding))});
     }
@@ -129,7 +132,7 @@ Text evidenceNotGiven(const StartFacts& facts)
         settings = sentence(CORE_TEXT("core", "settings"));
     } else if (!std::ranges::all_of(facts.brokers, hasSettings) ||
                !std::ranges::all_of(facts.brokers, &BrokerAtStart::hasSettingsOfVoters)) {
-        settings = sentence(CORE_TEXT("core", "some nodes' settings"));
+        settings = sentence(CORE_TEXT("core", "settings of some nodes"));
     }
 
     const auto hasServerLog = [](const BrokerAtStart& each) { return each.evidence.hasServerLog; };
@@ -137,14 +140,17 @@ Text evidenceNotGiven(const StartFacts& facts)
     if (std::ranges::none_of(facts.brokers, hasServerLog)) {
         logs = sentence(CORE_TEXT("core", "server logs"));
     } else if (!std::ranges::all_of(facts.brokers, hasServerLog)) {
-        logs = sentence(CORE_TEXT("core", "some server logs"));
+        logs = sentence(CORE_TEXT("core", "server logs of some nodes"));
     }
 
     if (!settings.empty() && !logs.empty()) {
-        return sentence(CORE_TEXT("core", "Judged without %1 or %2."), {arg::text(settings), arg::text(logs)});
+        return sentence(CORE_TEXT("core", "The %1 and the %2 were not given, and could forbid that."),
+                        {arg::text(settings), arg::text(logs)});
     }
     const Text& lacking = settings.empty() ? logs : settings;
-    return lacking.empty() ? Text() : sentence(CORE_TEXT("core", "Judged without %1."), {arg::text(lacking)});
+    return lacking.empty()
+               ? Text()
+               : sentence(CORE_TEXT("core", "The %1 were not given, and could forbid that."), {arg::text(lacking)});
 }
 
 Text assumptionOfSafeStart(const BrokerAtStart& broker)

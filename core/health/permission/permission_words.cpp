@@ -120,7 +120,7 @@ struct PermissionWords {
 };
 
 /// Empty if no broker has that state. People and scripts look for "can be started", so only one state has those words.
-PermissionWords wordsOfState(const StartPermission& permission, StartState state)
+PermissionWords wordsOfState(const StartPermission& permission, StartState state, bool followsRepair = false)
 {
     PermittedBrokers brokers;
     for (const BrokerPermission& broker : permission.brokers) {
@@ -140,6 +140,14 @@ PermissionWords wordsOfState(const StartPermission& permission, StartState state
 
     switch (state) {
     case StartState::Safe:
+        if (followsRepair) {
+            const bool stays = std::ranges::any_of(brokers, &BrokerPermission::keepsProblem);
+            return {.headline = sentence(
+                        stays ? CORE_TEXT("core", "Without the repair, %1 can be started too, but the problem stays.")
+                              : CORE_TEXT("core", "Without the repair, %1 can be started too."),
+                        {within}),
+                    .reason = assumptionsOf(brokers)};
+        }
         return {.headline = sentence(CORE_TEXT("core", "%1 can be started."), {leading}),
                 .reason = followedBy(remarkOnLastingProblem(brokers), assumptionsOf(brokers))};
     case StartState::Unsafe:
@@ -181,12 +189,18 @@ Text briefReasonOfHold(const Assessment& assessment)
         return sentence(CORE_TEXT("core", "A log directory would go offline."));
     }
     const bool lossLeads =
-        !assessment.incidents.empty() && assessment.incidents.front().first.severity == Severity::Loss;
+        !assessment.incidents.empty() && assessment.incidents.front().first.harm.kind == ProblemHarm::ImminentLoss;
     if (verdict.problem.severity != Severity::Loss && !lossLeads) {
         return {};
     }
     return sentence(areAllHeldForLackingRecords(assessment) ? CORE_TEXT("core", "Each lacks records that a peer has.")
                                                             : CORE_TEXT("core", "A start can lose records."));
+}
+
+bool isAnythingWrongIn(const Assessment& assessment)
+{
+    return std::ranges::any_of(assessment.findings, isProblem) ||
+           assessment.startPermission.state() == StartState::Unsafe;
 }
 
 } // namespace
@@ -235,8 +249,7 @@ StartPermission toldPermission(const Assessment& assessment)
 
 std::vector<Text> shownPermission(const Assessment& assessment)
 {
-    const bool isAnythingWrong =
-        std::ranges::any_of(assessment.findings, isProblem) || assessment.startPermission.state() == StartState::Unsafe;
+    const bool isAnythingWrong = isAnythingWrongIn(assessment);
     if (!isAnythingWrong && assessment.startFacts && assessment.startFacts->hasRepairedCopy) {
         return {sentence(kOnlyCopyWasRepaired)};
     }
@@ -246,11 +259,25 @@ std::vector<Text> shownPermission(const Assessment& assessment)
         return {};
     }
 
-    std::vector<Text> sentences = permissionSentences(toldPermission(assessment));
+    StartPermission told = toldPermission(assessment);
+    if (!permissionBelowSteps(assessment).empty()) {
+        std::erase_if(told.brokers, [](const BrokerPermission& each) { return each.state() == StartState::Safe; });
+    }
+    std::vector<Text> sentences = permissionSentences(told);
     if (const Text brief = briefReasonOfHold(assessment); !brief.empty() && !sentences.empty()) {
         sentences.front() = followedBy(permissionHeadline(assessment.startPermission), brief);
     }
     return sentences;
+}
+
+Text permissionBelowSteps(const Assessment& assessment)
+{
+    if (assessment.steps.empty() || assessment.coverage.filtered || !isAnythingWrongIn(assessment)) {
+        return {};
+    }
+    const bool hasRepair = std::ranges::count(assessment.steps, StepSpec::Repair, &Step::kind) > 0;
+    const PermissionWords words = wordsOfState(toldPermission(assessment), StartState::Safe, hasRepair);
+    return followedBy(words.headline, words.reason);
 }
 
 std::vector<Text> permissionAfterHeadline(const Assessment& assessment)

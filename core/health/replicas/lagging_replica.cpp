@@ -89,6 +89,20 @@ bool hasRunningReplicaGoneOn(const ComparedPartition& compared, std::size_t repl
     return false;
 }
 
+/// A fetch gets many batches of one segment, and a follower rejects them all if one is corrupt. So it can stand well
+/// before the damage.
+std::optional<Offset> corruptionInNextFetch(const ReplicaState& follower, const ReplicaState& leader)
+{
+    const auto nextSegment = std::ranges::upper_bound(leader.segments, follower.end);
+    for (const SurveyedHole& hole : leader.holes) {
+        const bool isInSegment = nextSegment == leader.segments.end() || hole.offsets.from < *nextSegment;
+        if (hole.isCorrupt() && hole.offsets.from >= follower.end && isInSegment) {
+            return hole.offsets.from;
+        }
+    }
+    return std::nullopt;
+}
+
 /// Judges the lag of a replica that can be elected, or of which that is unknown. The first branch that fits decides,
 /// so signs of a lost end give a loss even if the ISR is unknown.
 ///
@@ -124,6 +138,11 @@ void judgeLagOfCandidate(FindingDraft& draft, const ComparedPartition& compared,
         if (!mayLackAcksAll) {
             draft.variant("acks-one");
         }
+    }
+
+    const std::optional<Offset> corrupt = corruptionInNextFetch(state, reference);
+    if (corrupt && draft.severity != Severity::Info && !wasCutWithinAnEpoch(state, reference)) {
+        draft.variant("before-damage").fact("corruptAhead", *corrupt);
     }
 }
 

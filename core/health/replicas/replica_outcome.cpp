@@ -49,6 +49,7 @@ void ReplicaOutcome::cap(Finding& local) const
     if (refetched_ || isLossWithoutDiscard) {
         local.severity = milderOf(local.severity, worstSeverity_);
         local.cost = {};
+        local.storedHarm = {};
     }
 }
 

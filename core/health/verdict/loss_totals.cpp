@@ -3,8 +3,6 @@
 #include <algorithm>
 
 #include "core/health/affected/finding_offsets.h"
-#include "core/health/affected/start_discard.h"
-#include "core/health/incident_text.h"
 #include "core/health/model/loss_words.h"
 #include "core/health/verdict/unreadable_words.h"
 #include "core/io/path.h"
@@ -58,11 +56,6 @@ Text lostTotalSentence(const Loss& loss, std::span<const ReplicaAccount> account
             total};
 }
 
-Loss lackedByReplicas(const Assessment& assessment)
-{
-    return sumsOfState(assessment.verdict.affected(), RecordState::Lacked);
-}
-
 Text misindexedTotalSentence(const Assessment& assessment, const Incident& incident)
 {
     const Finding& cause = assessment.findings[incident.cause];
@@ -76,29 +69,6 @@ Text misindexedTotalSentence(const Assessment& assessment, const Incident& incid
     return sentence(CORE_TEXT("core", "In total, wrong indexes put %1 of %2 at risk."),
                     {arg::text(lostRecordsPhrase(all, &PartitionLoss::missing)),
                      arg::text(lossPlacePhrase(all, &PartitionLoss::missing))});
-}
-
-Text totalDiscardSentence(const Assessment& assessment, const Loss& loss)
-{
-    const std::int64_t truncated = assessment.verdict.loss.total(&PartitionLoss::discarded);
-    if (truncated == 0 || std::ranges::none_of(assessment.findings, disownsRecords)) {
-        return discardSentence(loss);
-    }
-    const Loss all = sumsOfState(assessment.verdict.affected(), RecordState::Discardable);
-    if (all.total(&PartitionLoss::missing) <= truncated) {
-        return discardSentence(loss);
-    }
-    return sentence(CORE_TEXT("core", "In total, startup can discard %1 of %2."),
-                    {arg::text(lostRecordsPhrase(all, &PartitionLoss::missing)),
-                     arg::text(lossPlacePhrase(all, &PartitionLoss::missing))});
-}
-
-bool titleCountsDestroyed(const Assessment& assessment, const Incident& incident)
-{
-    const FindingAt at = [&assessment](std::size_t i) -> const Finding& { return assessment.findings[i]; };
-    const PartitionLoss* const own = assessment.verdict.loss.find(lastName(at(incident.cause).partition()));
-    return own != nullptr && own->discardsOnlyDestroyed() && own->missing.count == 0 &&
-           discardInTitle(at, incident) > 0;
 }
 
 Text lackedTotalSentence(const Loss& lacked)
@@ -117,14 +87,13 @@ Text lackedTotalSentence(const Loss& lacked)
 
 bool titleCountsDamage(const Assessment& assessment, const Incident& incident)
 {
-    const FindingAt at = [&assessment](std::size_t i) -> const Finding& { return assessment.findings[i]; };
-    if (incident.severity != Severity::Loss || discardInTitle(at, incident) > 0) {
+    if (incident.severity != Severity::Loss) {
         return false;
     }
 
     // A cause without a title of its own takes that of the finding with the fix.
-    const Finding& cause = at(incident.cause);
-    const Finding& titled = cause.titleFrom != nullptr ? cause : at(incident.fix);
+    const Finding& cause = assessment.findings[incident.cause];
+    const Finding& titled = cause.titleFrom != nullptr ? cause : assessment.findings[incident.fix];
     const bool hasCount = titled.titleFrom != nullptr && *titled.titleFrom->consequence.one != '\0';
     const bool isOfOffsets = titled.has(Trait::MissingRecords) || titled.evidence.find("missingOffsets") ||
                              titled.evidence.find("lostOffsets");

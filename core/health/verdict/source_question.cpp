@@ -3,8 +3,8 @@
 // merges the problems that depend on it into one incident, and words the question that is shown in its place.
 //
 // The case (`subject`) is everything that the user gave, and a broker is in view if the user asked about it. An
-// incident is the findings of one cause, and `copyExplains` marks a finding that copying can cause. A step is one thing
-// for the user to do.
+// incident is the findings of one cause, and `assumes.crash` marks a finding that copying can cause. A step is one
+// thing for the user to do.
 
 #include "core/health/verdict/source_question.h"
 
@@ -17,7 +17,6 @@
 #include "core/health/model/step_role.h"
 #include "core/health/permission/permission_words.h"
 #include "core/health/replicas/replica_phrases.h"
-#include "core/health/verdict/loss_headline.h"
 #include "core/io/path.h"
 
 namespace core {
@@ -67,9 +66,11 @@ Text brokersBySourcePhrase(std::int64_t brokers, const std::map<BrokerSource, st
     return sentence(CORE_TEXT("core", "%1 brokers (%2)"), {arg::count(brokers), arg::text(list)});
 }
 
-bool isExplainedByCopy(const CaseIncident& incident, std::span<const Finding> findings)
+bool isOnlyAfterCrash(const CaseIncident& incident, std::span<const Finding> findings)
 {
-    const auto isOwnProblem = [findings](std::size_t i) { return isProblem(findings[i]) && !findings[i].copyExplains; };
+    const auto isOwnProblem = [findings](std::size_t i) {
+        return isProblem(findings[i]) && !findings[i].assumes.crash;
+    };
     return incident.first.kind == Incident::Kind::Problem && std::ranges::none_of(incident.findings, isOwnProblem);
 }
 
@@ -106,7 +107,7 @@ void renumberSteps(Assessment& assessment, std::span<const std::size_t> newIndex
 /// Makes one incident of those that a copy explains, in the place of the first, which is the worst. Returns its index.
 std::optional<std::size_t> joinIncidentsOfCopy(Assessment& assessment)
 {
-    const auto isExplained = [&](const CaseIncident& each) { return isExplainedByCopy(each, assessment.findings); };
+    const auto isExplained = [&](const CaseIncident& each) { return isOnlyAfterCrash(each, assessment.findings); };
     if (std::ranges::none_of(assessment.incidents, isExplained)) {
         return std::nullopt;
     }
@@ -182,9 +183,10 @@ public:
             asked.meanwhile = sentence(CORE_TEXT("core", "Do not start any broker yet."));
         }
 
-        const Text discard = discardSentence(assessment_.verdict.loss);
-        if (asked.decidesLoss && !discard.empty() && !headlineNamesDiscard(assessment_)) {
-            asked.ifNo = twoSentences(asked.ifNo, discard);
+        // The title is that of only the worst of the problems that were joined.
+        const Loss& loss = assessment_.verdict.loss;
+        if (asked.decidesLoss && loss.total(&PartitionLoss::discarded) > incident_.first.harm.records) {
+            asked.ifNo = twoSentences(asked.ifNo, discardSentence(loss.withoutDiscardOfDestroyed()));
         }
         return asked;
     }
@@ -355,7 +357,8 @@ void askForSource(Assessment& assessment, const BrokerNamer& nameBrokers)
     }
     CaseIncident& incident = assessment.incidents[*joined];
     incident.ifCrashed = incident.title;
-    if (!answerChangesWhatToDo(incident)) {
+    incident.first.isQuestion = answerChangesWhatToDo(incident);
+    if (!incident.first.isQuestion) {
         incident.why.push_back(
             sentence(CORE_TEXT("core", "Copying a running broker has the same effect, and needs no other steps.")));
         return;
@@ -365,7 +368,6 @@ void askForSource(Assessment& assessment, const BrokerNamer& nameBrokers)
     assessment.question = std::make_shared<SourceQuestion>(QuestionWriter(assessment, incident, nameBrokers).write());
     incident.title = sentence(CORE_TEXT("core", "%1 If not, %2"),
                               {arg::text(assessment.question->question), arg::afterComma(incident.ifCrashed)});
-    incident.titleInList = {};
 }
 
 std::vector<Text> answerSentences(const SourceQuestion& question, CrashSteps steps)

@@ -1,7 +1,7 @@
 // The answer is built as a list of paragraphs, shortened until it fits, and only then wrapped into lines. There are
 // three kinds of screen:
-//   - withProblems(): what was read, the question about a copy if there is one, each incident with its reason and
-//     place, all steps, and an ending. The first incident is never shortened. The others get only their title if
+//   - withProblems(): what was read, each incident with its reason and place or the question about a copy,
+//     all steps, and an ending. The first incident is never shortened. The others get only their title if
 //     they do not fit in kScreenLines, or would push the first step off a terminal's first screen;
 //   - withoutProblems(): the all-clear in kHealthyLines, or in kIncidentLines if notes explain what the user sees;
 //   - withOpenQuestions(): no problem was found, but something may be lost.
@@ -28,10 +28,9 @@
 #include "core/health/model/listed_steps.h"
 #include "core/health/model/loss_words.h"
 #include "core/health/permission/permission_words.h"
+#include "core/health/problem_order.h"
 #include "core/health/replicas/replica_findings.h"
 #include "core/health/replicas/replica_phrases.h"
-#include "core/health/verdict/loss_headline.h"
-#include "core/health/verdict/loss_totals.h"
 #include "core/health/verdict/note_interest.h"
 #include "core/health/verdict/note_total.h"
 #include "core/health/verdict/source_question.h"
@@ -49,7 +48,7 @@ constexpr std::size_t kIncidentLines = 20;
 constexpr std::size_t kScreenLines = 40;
 /// With a heading and two lines of the first step, they fill a terminal of 24 rows.
 constexpr std::size_t kLinesBeforeSteps = 20;
-constexpr std::size_t kMostBareTitles = kTitlesAlwaysListed;
+constexpr std::size_t kMostBareTitles = 5; // and more, if they cost records
 constexpr std::size_t kMostNotes = 3;
 constexpr std::size_t kMostPlaceRows = 8;
 constexpr std::size_t kMostPlaceNames = 40;
@@ -101,25 +100,6 @@ Paragraphs::iterator afterBlockOf(Paragraphs::iterator title, Paragraphs& screen
         return !each.lead.empty() && each.lead.find_first_not_of(' ') == std::string::npos;
     };
     return title == screen.end() ? title : std::find_if_not(title + 1, screen.end(), isIndented);
-}
-
-const char* severityBanner(Severity severity)
-{
-    switch (severity) {
-    case Severity::Fatal:
-        return CORE_TEXT("core", "FATAL");
-    case Severity::Offline:
-        return CORE_TEXT("core", "OFFLINE");
-    case Severity::Loss:
-        return CORE_TEXT("core", "DATA LOSS");
-    case Severity::Wrong:
-        return CORE_TEXT("core", "WRONG RESULTS");
-    case Severity::Degraded:
-        return CORE_TEXT("core", "DEGRADED");
-    case Severity::Info:
-        break;
-    }
-    return CORE_TEXT("core", "NOTE");
 }
 
 /// Chinese characters and their punctuation take three bytes and two columns.
@@ -186,11 +166,9 @@ public:
         , answers_(printedAnswers(assessment))
         , question_(assessment.question.get())
         , steps_(stepsBeforeAnswer(assessment))
+        , listing_(listingOf(steps_))
     {
         for (const CaseIncident& incident : assessment.incidents) {
-            if (question_ != nullptr && incident.index == question_->incident) {
-                continue;
-            }
             (incident.first.kind == Incident::Kind::Problem ? problems_ : notes_).push_back(&incident);
         }
     }
@@ -198,7 +176,7 @@ public:
     std::vector<TonedLine> lines() const
     {
         std::vector<TonedLine> out;
-        const bool isAllClear = problems_.empty() && question_ == nullptr;
+        const bool isAllClear = problems_.empty();
         Paragraphs screen = isAllClear ? withInventoryHint(withoutProblems()) : withProblems();
         if (isAllClear) { // a start that needs proof has steps without any problem
             addSteps(screen);
@@ -238,14 +216,16 @@ private:
 
     Paragraph titleParagraph(const CaseIncident& incident) const
     {
-        const Severity severity = incident.first.severity;
-        const Text label = sentence(severityBanner(severity));
-        return {say(incident.listedTitle()), toneOf(severity),
-                say(incident.inferred ? CORE_TEXT("core", "%1 (inferred)") : "%1", {arg::text(label)}) + "  ", 2};
+        const Incident& first = incident.first;
+        const bool saysInferred = incident.inferred && !first.isQuestion;
+        return {say(incident.title), first.isQuestion ? Tone::Warning : toneOf(first.severity),
+                say(saysInferred ? CORE_TEXT("core", "%1 (inferred)") : "%1", {arg::text(labelOf(first).banner)}) +
+                    "  ",
+                2};
     }
 
     /// With `namesPartition`, a step about one partition starts with its name, unless its text has the name already.
-    Paragraph stepParagraph(const Step& step, std::size_t number, bool namesPartition) const
+    Paragraph stepParagraph(const Step& step, const std::string& number, bool namesPartition) const
     {
         std::string text = step.loses.empty() ? say(step.text) : joinedSentences({step.text, lossSentence(step.loses)});
         if (step.endsOutage && assessment_.stepsAreForOrigin) {
@@ -455,12 +435,12 @@ private:
 
         auto headline = std::ranges::find_if(screen, isTitleParagraph);
         // Directly below the question, an answer about a problem would seem to depend on it.
-        const bool isOfFirstProblem =
-            !answers_.empty() && !problems_.empty() && answers_.front().incident == problems_.front()->index;
-        if (question_ != nullptr && isOfFirstProblem && headline != screen.end()) {
+        const bool isOfSecondProblem =
+            !answers_.empty() && problems_.size() > 1 && answers_.front().incident == problems_[1]->index;
+        if (isOfSecondProblem && isQuestionOfSource(*problems_.front()) && headline != screen.end()) {
             headline = std::find_if(headline + 1, screen.end(), isTitleParagraph);
         }
-        const auto steps = std::ranges::find(screen, say(titleOfSteps(steps_)), &Paragraph::text);
+        const auto steps = std::ranges::find(screen, say(listing_.title()), &Paragraph::text);
         const bool wouldHideSteps =
             layout_.columns > 0 && !problems_.empty() && steps != screen.end() &&
             heightOf(Paragraphs(screen.begin(), steps)) + heightOf(block) > kLinesBeforeSteps + 1;
@@ -803,6 +783,9 @@ private:
     OtherPlaces otherPlacesOf(const CaseIncident& incident) const
     {
         OtherPlaces places;
+        if (isQuestionOfSource(incident)) {
+            return places;
+        }
         std::set<std::string> seen{lastName(causeOf(incident).partition()), ""};
         for (const std::size_t i : incident.repeats) {
             const Finding& cause = assessment_.findings[i];
@@ -848,22 +831,26 @@ private:
         }
     }
 
+    bool isQuestionOfSource(const CaseIncident& incident) const
+    {
+        return question_ != nullptr && incident.index == question_->incident;
+    }
+
     void addQuestion(Paragraphs& out) const
     {
-        if (question_ == nullptr) {
-            return;
-        }
         out.push_back({});
-        out.push_back({say(CORE_TEXT(
-            "core", "Some files are incomplete or disagree, as after a crash or in a copy of a running broker."))});
         out.push_back({say(question_->question), Tone::Warning, say(CORE_TEXT("core", "QUESTION")) + "  ", 2});
+        out.push_back(indentedParagraph(
+            say(CORE_TEXT("core",
+                          "Some files are incomplete or disagree, as after a crash or in a copy of a running broker.")),
+            Tone::Plain));
         const CrashSteps crashSteps = steps_.empty() ? CrashSteps::OnRequest : CrashSteps::AfterCommonOnes;
         for (const Text& line : answerSentences(*question_, crashSteps)) {
             out.push_back(indentedParagraph(say(line), Tone::Plain));
         }
     }
 
-    /// It stands above the steps, because it is about the files as they are before them.
+    /// An objection stands above the steps, because it is about the files as they are before them.
     void addPermission(Paragraphs& out) const
     {
         if (const std::vector<Text> sentences = shownPermission(assessment_); !sentences.empty()) {
@@ -877,11 +864,11 @@ private:
     {
         const bool printsCommand = !std::ranges::all_of(steps_, [](const Step& step) { return step.command.empty(); });
         if (assessment_.onlyCopyNote.empty() || !printsCommand) {
-            return setUpOf(steps_);
+            return listing_.setUp;
         }
         const Text onHost = sentence(CORE_TEXT(
             "core", "The broker needs the same steps before it starts, and seglens report has its commands."));
-        return followedBy(followedBy(assessment_.onlyCopyNote, onHost), setUpOf(steps_));
+        return followedBy(followedBy(assessment_.onlyCopyNote, onHost), listing_.setUp);
     }
 
     /// Only the details of incidents give way on a small screen. The steps are all listed, with the same numbers.
@@ -892,49 +879,52 @@ private:
         }
         addPermission(out);
         if (!steps_.empty()) {
-            out.push_back({say(titleOfSteps(steps_)), Tone::Strong});
+            out.push_back({say(listing_.title()), Tone::Strong});
         }
 
         // Where the set-up would push a hold or a stop off the first screen, it waits for the first command.
         const Paragraph setUp{.text = say(aboutCommands()), .lead = " ", .indent = 1};
         const bool fitsAbove = layout_.columns == 0 || heightOf(out) + heightOf({setUp}) <= kLinesBeforeSteps;
         bool isSetUp = setUp.text.empty();
-        for (std::size_t i = 0; i < steps_.size(); ++i) {
-            if (!isSetUp && (fitsAbove || !steps_[i].command.empty())) {
+        for (const ListedStep& listed : listing_.steps) {
+            if (!isSetUp && (fitsAbove || !listed.step().command.empty())) {
                 out.push_back(setUp);
                 isSetUp = true;
             }
-            if (const Text heading = hostHeadingAt(steps_, i); !heading.empty()) {
-                out.push_back({.text = say(heading), .lead = " "});
-            }
-            out.push_back(stepParagraph(steps_[i], i + 1, problems_.size() > 1));
-            if (!steps_[i].command.empty()) {
-                out.push_back(commandParagraph(commandOf(steps_[i]), "       "));
-            }
-            if (!steps_[i].note.empty()) {
-                // A command that is pasted without its last line would lack the bound of its loss. Above the step's
-                // own command, it would be taken for that.
-                const std::string note = say(steps_[i].note);
-                const bool hasCommand = note.find(" --only-offsets ") != std::string::npos;
-                const bool goesLast = hasCommand || steps_[i].command.empty();
-                out.insert(goesLast ? out.end() : out.end() - 1,
-                           Paragraph{.text = note, .lead = "     ", .indent = 5, .wraps = !hasCommand});
-            }
+            addStep(out, listed);
+        }
+
+        if (const Text safeStart = permissionBelowSteps(assessment_); !safeStart.empty()) {
+            out.insert(out.end(), {{}, {say(safeStart)}});
         }
     }
 
-    /// What a start discards, if neither a title nor the question says it.
-    Text unnamedDiscard() const
+    void addStep(Paragraphs& out, const ListedStep& listed) const
     {
-        const bool isNamed = headlineNamesDiscard(assessment_) || (question_ != nullptr && question_->decidesLoss);
-        return isNamed ? Text() : totalDiscardSentence(assessment_, verdict_.loss);
-    }
+        const Step& step = listed.step();
+        if (!listed.heading.empty()) {
+            out.push_back({.text = say(listed.heading), .lead = " "});
+        }
+        out.push_back(stepParagraph(step, listed.number, problems_.size() > 1 && listed.places.size() == 1));
 
-    /// That figure follows the headline, unless the headline is milder than a loss.
-    bool showsDiscardBelowHeadline() const
-    {
-        return layout_.limit != std::uint64_t{0} && !problems_.empty() &&
-               isAtLeast(problems_.front()->first.severity, Severity::Loss);
+        // A command that is pasted without its last line would lack the bound of its loss. Above the step's own
+        // command, it would be taken for that.
+        const std::string note = step.note.empty() ? "" : say(step.note);
+        const bool noteHasCommand = note.find(" --only-offsets ") != std::string::npos;
+        if (!note.empty() && !noteHasCommand) {
+            out.push_back({.text = note, .lead = "     ", .indent = 5});
+        }
+        for (const Step& place : listed.places) {
+            if (const Text label = listed.labelOf(place); !label.empty()) {
+                out.push_back({.text = say(label), .tone = Tone::Dim, .lead = "     "});
+            }
+            if (!place.command.empty()) {
+                out.push_back(commandParagraph(commandOf(place), "       "));
+            }
+        }
+        if (noteHasCommand) {
+            out.push_back({.text = note, .lead = "     ", .indent = 5, .wraps = false});
+        }
     }
 
     /// The likely cause has a line of its own, so that it is not read as part of the proof.
@@ -963,11 +953,12 @@ private:
 
     void addIncident(Paragraphs& out, const CaseIncident& incident) const
     {
+        if (isQuestionOfSource(incident)) {
+            addQuestion(out);
+            return;
+        }
         out.push_back({});
         out.push_back(titleParagraph(incident));
-        if (&incident == problems_.front() && showsDiscardBelowHeadline() && !unnamedDiscard().empty()) {
-            out.push_back(indentedParagraph(say(unnamedDiscard()), Tone::Warning));
-        }
         addReasons(out, incident);
         addDiskUse(out, incident);
         out.push_back({.text = placeOf(incident), .tone = Tone::Dim, .lead = "  ", .wraps = false});
@@ -978,9 +969,6 @@ private:
     {
         const NextStartup& startup = verdict_.startup;
         const StartOutlook& outlook = assessment_.outlook;
-        if (const Text discard = unnamedDiscard(); !discard.empty() && !showsDiscardBelowHeadline()) {
-            out.push_back({say(discard), Tone::Warning});
-        }
         if (const Text givenUp = givenUpWithoutFollowUp(); !givenUp.empty()) {
             out.push_back({say(givenUp)});
         }
@@ -1024,8 +1012,14 @@ private:
             return {};
         }
         Paragraphs out{{}};
-        for (std::size_t i = first; i < std::min(problems_.size(), first + kMostBareTitles); ++i) {
-            out.push_back(titleParagraph(*problems_[i]));
+        for (std::size_t i = first; i < problems_.size(); ++i) {
+            if (isQuestionOfSource(*problems_[i])) { // the steps wait for its answer
+                addQuestion(out);
+                out.push_back({});
+            } else if (i < first + kMostBareTitles || costsRecords(problems_[i]->first.harm.kind) ||
+                       isAtLeast(problems_[i]->first.severity, Severity::Loss)) {
+                out.push_back(titleParagraph(*problems_[i]));
+            }
         }
         if (layout_.detailsFollowSteps) {
             out.push_back(
@@ -1064,7 +1058,6 @@ private:
     Paragraphs withProblems() const
     {
         Paragraphs out = whatWasRead();
-        addQuestion(out);
 
         // Without --limit, incidents are added for as long as they fit. The first one is always shown.
         const bool mayFold = !layout_.limit;
@@ -1099,8 +1092,9 @@ private:
     const Verdict& verdict_;
     const AnswerLayout& layout_;
     std::vector<LogAnswer> answers_; // to the lines of the server logs
-    const SourceQuestion* question_; // null if nothing is asked; its incident is not in `problems_`
+    const SourceQuestion* question_; // null if nothing is asked
     std::vector<Step> steps_;
+    StepListing listing_; // of those
     std::vector<const CaseIncident*> problems_;
     std::vector<const CaseIncident*> notes_;
 };

@@ -157,7 +157,7 @@ void writeFinding(JsonWriter& json, const FindingOrigin& origin, const Finding& 
     json.key("repair");
     writeRepair(json, finding.repair);
     json.member("harmless", finding.harmless);
-    if (finding.copyExplains) {
+    if (finding.assumes.crash) {
         json.member("copyExplains", true);
     }
     if (finding.consumers != nullptr) {
@@ -220,6 +220,9 @@ void writeVerdict(JsonWriter& json, const Verdict& verdict)
     const NextStartup& startup = verdict.startup;
     json.beginObject();
     json.member("severity", problem.severity ? std::optional(severityName(*problem.severity)) : std::nullopt);
+    json.member("harm", problem.severity && !verdict.incidents.empty()
+                            ? std::optional(harmName(verdict.incidents.front().harm.kind))
+                            : std::nullopt);
     json.member("sentence", english(sentenceOf(problem)));
     json.member("worstFinding", problem.severity ? std::optional(problem.id) : std::nullopt);
     json.key("start").beginObject();
@@ -283,6 +286,11 @@ void writeIncidentSteps(JsonWriter& json, const CaseIncident& incident)
     if (incident.asksForSource()) {
         json.member("ifCrashed", english(incident.ifCrashed));
     }
+    if (const Incident& first = incident.first; first.kind == Incident::Kind::Problem) {
+        json.member("harm", harmName(first.harm.kind));
+        json.member("harmedRecords", first.harm.records > 0 ? std::optional(first.harm.records) : std::nullopt);
+        json.member("question", first.isQuestion);
+    }
     json.member("certainty", std::string_view(incident.inferred ? "inferred" : "proven"));
     writeSentences(json, "why", incident.why);
     json.key("steps").beginArray();
@@ -331,6 +339,13 @@ void writeIncidents(JsonWriter& json, const Assessment& assessment, std::uint64_
         json.beginObject();
         json.member("severity", severityName(incident.first.severity));
         writeIncidentSteps(json, incident);
+        json.key("assumes").beginArray();
+        for (const AssumptionRow& row : assumptionRows()) {
+            if (assessment.findings[incident.first.cause].assumes.*row.holds) {
+                json.value(row.name);
+            }
+        }
+        json.endArray();
         json.key("findings").beginArray();
         for (const std::uint64_t i : incident.findings) {
             if (i < listed) {

@@ -73,7 +73,7 @@ CauseChain causeChainOf(const Assessment& assessment, const CaseIncident& incide
     if (!cause.cause.empty() && !isSaidAmong(incident.why, cause.cause)) {
         chain.remarks.push_back(sentence(CORE_TEXT("core", "Likely cause: %1"), {arg::text(cause.cause)}));
     }
-    if (incident.inferred) {
+    if (incident.inferred && !incident.first.isQuestion) {
         chain.remarks.push_back(sentence(CORE_TEXT("core", "This is inferred; the files do not prove it.")));
     }
     return chain;

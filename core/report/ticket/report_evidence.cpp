@@ -4,6 +4,7 @@
 
 #include "core/health/catalogue/check_row.h"
 #include "core/health/catalogue/finding_draft.h"
+#include "core/health/problem_order.h"
 #include "core/io/path.h"
 #include "core/report/evidence/illustrate.h"
 #include "core/report/ticket/cause_chain.h"
@@ -204,7 +205,8 @@ std::vector<ReportBlock> evidenceBlocks(const Report& report, const ReportIncide
 {
     const Illustration* const picture =
         isIllustrated(report, finding) ? &report.evidence->illustrations.at(&finding) : nullptr;
-    const Severity severity = &finding == &incident.cause.finding ? incident.severity : finding.severity;
+    const bool isCause = &finding == &incident.cause.finding;
+    const Severity severity = isCause ? incident.severity : finding.severity;
     const bool hasOwnHeading = picture != nullptr && !picture->heading.empty();
     const std::string path = finding.file.empty() ? finding.partition() : joinPath(finding.dir, finding.file);
 
@@ -212,7 +214,7 @@ std::vector<ReportBlock> evidenceBlocks(const Report& report, const ReportIncide
                         .text = language.text(hasOwnHeading ? picture->heading : findingTitle(finding)),
                         .style = std::string(severityName(severity)),
                         .level = 2,
-                        .badge = language.text(severityTitle(severity))};
+                        .badge = language.text(isCause ? labelOf(incident.told.first).badge : severityTitle(severity))};
     heading.mark = severitySignSvg(severity, heading.badge);
     heading.aside = language.text(cell::asText(arg::path(path)));
     std::vector<ReportBlock> blocks = {heading};

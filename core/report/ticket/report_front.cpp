@@ -8,6 +8,7 @@
 #include <algorithm>
 
 #include "core/health/log_answers/recent_deletions.h"
+#include "core/health/problem_order.h"
 #include "core/health/replicas/replica_phrases.h"
 #include "core/report/tables/log_answer_rows.h"
 #include "core/report/ticket/records_section.h"
@@ -174,18 +175,18 @@ private:
             if (incident.isShownElsewhere) {
                 continue;
             }
-            if (i >= FrontPage::kMaxIncidents) {
+            if (i >= FrontPage::kMaxIncidents && !costsRecords(incident.first.harm.kind)) {
                 ++unlisted;
                 continue;
             }
-            const Text doubt = incident.inferred
+            const Text doubt = incident.inferred && !incident.first.isQuestion
                                    ? sentence(CORE_TEXT("core", "This is inferred; the files do not prove it."))
                                    : Text();
             listed.push_back({.kind = Kind::Incident,
                               .text = said(incident.title),
                               .rows = linesOf({sentencesAsOneText({incident.proof, doubt})}),
-                              .style = std::string(severityName(incident.severity)),
-                              .badge = said(severityTitle(incident.severity)),
+                              .style = std::string(severityName(incident.first.severity)),
+                              .badge = said(labelOf(incident.first).badge),
                               .id = incidentAnchor(i)});
         }
 

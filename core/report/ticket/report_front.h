@@ -2,6 +2,7 @@
 // Page 1 of every report: the headline, the answer to the error, its causes, the records, the steps, and what was not
 // checked. It is the same in every length.
 
+#include "core/health/incident.h"
 #include "core/health/model/log_answer.h"
 #include "core/health/model/step.h"
 #include "core/report/ticket/cause_chain.h"
@@ -15,7 +16,7 @@ struct FrontPage {
     static constexpr std::size_t kMaxIncidents = 4;
 
     struct Incident {
-        Severity severity = Severity::Info;
+        core::Incident first = {};
         Text title = {};
         Text proof = {};
         bool inferred = false;
@@ -39,7 +40,7 @@ struct FrontPage {
     bool hasPayloads = false;
 
     Text headline = {};
-    Text loss = {};         // the second headline, with the one figure
+    Text loss = {};         // the second headline, with what a repair has lost
     std::string style = {}; // as in ReportBlock
     std::vector<Text> outlook = {};
     bool asksForSource = false;    // the steps hold only if the answer to the question about a copy is no
@@ -54,6 +55,7 @@ struct FrontPage {
     std::vector<Step> steps = {};
     bool stepsAreForOrigin = false;
     std::optional<Step> further = {}; // what else could be checked
+    Text safeStart = {};              // below the steps
     Text whereToRun = {};
     Text onlyCopyNote = {};
     std::shared_ptr<const RecentDeletions> deletions = {};

@@ -14,12 +14,12 @@
 #include "core/health/first_minutes.h"
 #include "core/health/model/loss_words.h"
 #include "core/health/model/step_command.h"
+#include "core/health/model/step_role.h"
 #include "core/health/permission/permission_words.h"
 #include "core/health/replicas/replica_phrases.h"
 #include "core/io/path.h"
 #include "core/report/tables/log_answer_rows.h"
 #include "core/report/ticket/follow_up_section.h"
-#include "core/report/ticket/report_headline.h"
 #include "core/report/ticket/report_page.h"
 #include "core/report/ticket/report_question.h"
 #include "core/report/ticket/report_records.h"
@@ -151,11 +151,11 @@ void addProblemsOfCase(FrontPage& page, const Report& report)
             const bool hasLogLine =
                 std::ranges::count(page.answers, std::optional(told.index), &LogAnswer::incident) > 0;
             page.causes = causeChainOf(report, told, hasLogLine);
-            addHeadlineOfProblem(page, *report.assessment);
+            page.headline = told.title;
             namePartitionInChain(page, incident.cause.finding);
         }
         page.incidents.push_back(
-            {.severity = incident.severity,
+            {.first = told.first,
              .title = told.title,
              .proof = told.why.empty() ? Text() : told.why.front(),
              .inferred = told.inferred,
@@ -187,7 +187,12 @@ void addStepsOfCase(FrontPage& page, const Report& report)
     if (!assessment.stepsAreForOrigin || assessment.steps.empty()) {
         page.steps = addressedToReader(assessment.requests);
     }
-    std::ranges::copy(assessment.steps, std::back_inserter(page.steps));
+    // Whoever has sent an archive that lacks files cannot repair it, and gets only the request and the holds.
+    const bool awaitsFiles =
+        !page.steps.empty() && std::ranges::count(assessment.steps, StepRole::ExtractsArchive, &Step::role) > 0;
+    std::ranges::copy_if(assessment.steps, std::back_inserter(page.steps),
+                         [awaitsFiles](const Step& step) { return !awaitsFiles || step.kind == StepSpec::Hold; });
+    page.safeStart = permissionBelowSteps(assessment);
 
     // The page shortens local paths, also in commands, so it has to say where those work. The paths of the data come
     // first in `localPaths`, and all count from one folder.
@@ -203,7 +208,7 @@ void addStepsOfCase(FrontPage& page, const Report& report)
 void addOutlook(FrontPage& page, const NextStartup& startup, const Assessment& assessment)
 {
     const StartOutlook& outlook = assessment.outlook;
-    const Severity worst = page.incidents.empty() ? Severity::Info : page.incidents.front().severity;
+    const Severity worst = page.incidents.empty() ? Severity::Info : page.incidents.front().first.severity;
     if (const Text discard = discardSentence(assessment.verdict.loss); !discard.empty() && page.incidents.empty()) {
         page.outlook.push_back(discard);
     }
@@ -217,7 +222,8 @@ void addOutlook(FrontPage& page, const NextStartup& startup, const Assessment& a
     const bool isMilderThanLoss = !isAtLeast(worst, Severity::Loss);
     const std::vector<Text> permission = permissionAfterHeadline(assessment);
     std::ranges::copy(permission, std::back_inserter(page.outlook));
-    if (permission.empty() && startup.outcome != NextStartup::Outcome::Unknown && isMilderThanLoss) {
+    if (permission.empty() && page.safeStart.empty() && startup.outcome != NextStartup::Outcome::Unknown &&
+        isMilderThanLoss) {
         page.outlook.push_back(startup.sentence);
     }
 
@@ -234,7 +240,7 @@ void addOutlook(FrontPage& page, const NextStartup& startup, const Assessment& a
 // The headline is the first of these that applies:
 //   - the question whether the files were copied from a running broker, if it stands for the first incident;
 //   - "The files are repaired." or the like, from addStory(), if a repair has left the files healthy;
-//   - the title of the first incident, or the one figure (report_headline.h);
+//   - the title of the first incident;
 //   - the sentence of the verdict, if no incident is a problem.
 // They are set in the reverse order, each over the one before.
 FrontPage frontPageOf(const Report& report, const Translate& translate)

@@ -11,45 +11,42 @@ namespace core {
 
 namespace {
 
-std::vector<ReportBlock> headingsOfSteps(const FrontPage& page, std::span<const Step> steps,
-                                         const ReportLanguage& language)
+Text titleOnPage(const FrontPage& page, const StepListing& listing)
 {
-    const auto heading = [&language](const Text& text, int level) {
-        return ReportBlock{.kind = ReportBlock::Kind::Heading, .text = language.text(text), .level = level};
-    };
-    if (!page.asksForSource && page.done.empty()) {
-        return {heading(titleOfSteps(steps), 2)};
+    if (page.asksForSource) {
+        return listing.titled(sentence(CORE_TEXT("core", "If no: what to do")));
     }
-
-    // These titles leave the host to a heading of its own.
-    const char* const title = page.asksForSource ? CORE_TEXT("core", "If no") : CORE_TEXT("core", "What remains to do");
-    std::vector<ReportBlock> headings{heading(sentence(title), 2)};
-    if (areOnOneHost(steps) && !steps.front().host.empty()) {
-        headings.push_back(heading(sentence(CORE_TEXT("core", "On %1"), {arg::path(steps.front().host)}), 3));
-    }
-    return headings;
+    return page.done.empty() ? listing.title() : listing.titled(sentence(CORE_TEXT("core", "What remains to do")));
 }
 
-ReportBlock blockOfStep(const Step& step, const FrontPage& page, const ReportLanguage& language)
+std::string commandOnPage(const Step& step, const FrontPage& page, const ReportLanguage& language)
 {
-    const std::string text = language.text(followedBy(step.text, step.note));
-
     // Chinese is the only translation. With --lang, the command answers in the language of the report.
     const bool isVerbatim = language.code == "en" || page.stepsAreForOrigin;
     const std::string command = isVerbatim ? step.command : withLanguageOption(step.command, "zh_CN");
-    const std::string commandCell = command.empty() ? "" : language.text(sentence("%1", {arg::words(command)}));
+    return command.empty() ? "" : language.text(sentence("%1", {arg::words(command)}));
+}
+
+/// The commands of a step with several places follow in blocks of their own.
+ReportBlock blockOfStep(const ListedStep& listed, const FrontPage& page, const ReportLanguage& language)
+{
+    const Step& step = listed.step();
+    const bool hasOnePlace = listed.places.size() == 1;
+    const std::string text = language.text(followedBy(step.text, step.note));
+    const std::string command = hasOnePlace ? commandOnPage(step, page, language) : "";
     const std::string lossCell = step.loses.empty() ? "" : language.text(lossSentence(step.loses));
 
     // A shared step (stop, repair, start or check) belongs to the whole procedure, so it is not labelled with a
     // partition.
-    const bool isLabelled = page.incidents.size() > 1 && !step.isShared() && !step.partition.empty();
+    const bool isLabelled = page.incidents.size() > 1 && hasOnePlace && !step.isShared() && !step.partition.empty();
     const std::string partition =
         isLabelled ? language.text(sentence("%1", {arg::path(lastName(step.partition))})) : "";
     const bool isNamedAlready = hasWholeName(text, partition) || command.find(partition) != std::string::npos;
 
     return {.kind = ReportBlock::Kind::Step,
             .text = text,
-            .rows = {{commandCell, lossCell, isNamedAlready ? "" : partition}},
+            .rows = {{command, lossCell, isNamedAlready ? "" : partition}},
+            .badge = listed.number,
             .aside = step.endsOutage ? language.text(sentence(CORE_TEXT("core", "Ends the outage"))) : ""};
 }
 
@@ -72,23 +69,33 @@ std::vector<ReportBlock> stepsBlocks(const FrontPage& page, const ReportLanguage
         return {};
     }
 
-    std::vector<ReportBlock> blocks = headingsOfSteps(page, steps, language);
+    const StepListing listing = listingOf(steps);
+    std::vector<ReportBlock> blocks{
+        {.kind = Kind::Heading, .text = language.text(titleOnPage(page, listing)), .level = 2}};
     if (!page.onlyCopyNote.empty()) {
         blocks.push_back({Kind::Paragraph, language.text(page.onlyCopyNote)});
     }
 
-    if (const Text setUp = setUpOf(steps); !setUp.empty()) {
-        blocks.push_back({Kind::Paragraph, language.text(setUp)});
+    if (!listing.setUp.empty()) {
+        blocks.push_back({Kind::Paragraph, language.text(listing.setUp)});
     }
 
-    for (std::size_t i = 0; i < steps.size(); ++i) {
-        if (const Text place = hostHeadingAt(steps, i); !place.empty()) {
-            blocks.push_back({.kind = Kind::Heading, .text = language.text(place), .level = 3});
+    for (const ListedStep& listed : listing.steps) {
+        if (!listed.heading.empty()) {
+            blocks.push_back({.kind = Kind::Heading, .text = language.text(listed.heading), .level = 3});
         }
-        blocks.push_back(blockOfStep(steps[i], page, language));
-        blocks.back().badge = std::to_string(i + 1);
+        blocks.push_back(blockOfStep(listed, page, language));
+        for (const Step& place : listed.places.size() > 1 ? listed.places : std::span<const Step>()) {
+            if (const Text label = listed.labelOf(place); !label.empty()) {
+                blocks.push_back({Kind::Aside, language.text(label)});
+            }
+            blocks.push_back({Kind::Code, commandOnPage(place, page, language)});
+        }
     }
 
+    if (!page.safeStart.empty()) {
+        blocks.push_back({Kind::Paragraph, language.text(page.safeStart)});
+    }
     if (!page.whereToRun.empty() && std::ranges::any_of(steps, runsSeglensHere)) {
         blocks.push_back({Kind::Aside, language.text(page.whereToRun)});
     }

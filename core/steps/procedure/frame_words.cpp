@@ -19,6 +19,23 @@ Text act::wordsOf(const Stop& /*stop*/, const Wording& wording)
                     {names});
 }
 
+Text conditionOfKeepingStopped(const Wording& wording)
+{
+    const BrokerIndexes& brokers = wording.action.brokers;
+    if (std::ranges::any_of(brokers, [&wording](std::size_t i) { return wording.places[i].running; })) {
+        return {};
+    }
+    if (brokers.size() == 1 && wording.places[brokers.front()].node && wording.places[brokers.front()].host.empty()) {
+        return sentence(CORE_TEXT("core", "broker %1 is stopped"),
+                        {arg::number(*wording.places[brokers.front()].node)});
+    }
+    if (isWholeClusterDown(wording.places)) {
+        return sentence(CORE_TEXT("core", "the brokers are stopped"));
+    }
+    return sentence(brokers.size() > 1 ? CORE_TEXT("core", "%1 are stopped") : CORE_TEXT("core", "%1 is stopped"),
+                    {wording.names(brokers)});
+}
+
 Text act::wordsOf(const StopTogether& stop, const Wording& wording)
 {
     BrokerIndexes first;

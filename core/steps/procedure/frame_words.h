@@ -74,3 +74,10 @@ Text wordsOf(const CheckByCollector& caveat, const Wording& wording);
 } // namespace caveat
 
 } // namespace core
+
+namespace core {
+
+/// Words an act::Stop for the heading of the steps: "broker 1 is stopped". Empty if one of the brokers runs.
+Text conditionOfKeepingStopped(const Wording& wording);
+
+} // namespace core

@@ -98,6 +98,13 @@ private:
             }
         }
 
+        if (action.what.is<act::Stop>() && step.text == action.what.words(wording) && step.note.empty()) {
+            step.inHeading = conditionOfKeepingStopped(wording);
+        }
+        if (action.what.is<act::CheckAndStart>() && action.caveats.empty() && followsWholeRepair(action)) {
+            step.afterRepair = startByPermissionOfRepair(wording);
+        }
+
         const Command& command = commandOfStep(action);
         if (command.place.kind == CommandPlace::Kind::Container && command.user == Command::User::Root) {
             addCaveatTo(step, sentence(CORE_TEXT("core", "For this command only, run the helper container as root.")));
@@ -108,6 +115,18 @@ private:
         }
         step.setUp = setUpFor(commandOfStep(step));
         return step;
+    }
+
+    /// Only a repair of all the files proves a start, and no restore from a copy that the user chooses instead.
+    bool followsWholeRepair(const Action& action) const
+    {
+        if (&action == actions_.data() || procedure_.isForOrigin ||
+            std::ranges::count(actions_, StepRole::OffersLoss, &Action::role) > 0) {
+            return false;
+        }
+        const Action& before = *std::prev(&action);
+        const Command& repair = commandOfStep(before);
+        return before.rehearsed && repair.isSeglens("repair") && !repair.has("--partition") && !repair.has("--replica");
     }
 
     std::vector<Text> setUpFor(const Command& command) const
@@ -178,6 +197,9 @@ void setSteps(Assessment& assessment, const Procedure& procedure, Addressee addr
     assessment.stepsAreForOrigin = procedure.isForOrigin;
     const std::vector<std::size_t> checked = problemsWithWork(assessment.steps, problems);
     for (Step& step : assessment.steps) {
+        if (!assessment.onlyCopyNote.empty()) { // the repair of a copy says that it proves no start
+            step.afterRepair = {};
+        }
         if (step.incidents.empty()) {
             step.incidents = step.kind == StepSpec::Check ? checked : problems;
         }

@@ -36,6 +36,13 @@ Text awaitedSentence(const BrokerIndexes& started, std::span<const StepBroker> p
     return permissionHeadline(awaited);
 }
 
+Text startOnceItIsSaid(const Text& awaited, bool isOne)
+{
+    return sentence(isOne ? CORE_TEXT("core", "If that says \"%1\", start it.")
+                          : CORE_TEXT("core", "If that says \"%1\", start them."),
+                    {arg::clause(awaited)});
+}
+
 /// Has one function for each basis.
 class StartSpeller {
 public:
@@ -90,18 +97,31 @@ public:
         if (!basis.free.empty()) {
             addStartSaying(sentence(CORE_TEXT("core", "Start %1."), {wording_.names(basis.free)})).brokers = basis.free;
         }
-        const char* const words =
-            mayBeAlone
-                ? CORE_TEXT("core", "Start %1 if it is the only one, or kafka-topics shows other brokers leading all "
-                                    "its replicated partitions.")
-                : CORE_TEXT("core",
-                            "Start %1 only if kafka-topics shows another broker leading each replicated partition.");
+        const char* words =
+            CORE_TEXT("core", "Start %1 only if kafka-topics shows another broker leading each replicated partition.");
+        if (mayBeAlone) {
+            words = CORE_TEXT("core", "Start %1 if it is the only one, or kafka-topics shows other brokers leading all "
+                                      "its replicated partitions.");
+        } else if (areAllCheckedTogether(waiting)) {
+            words = CORE_TEXT("core", "Start %1 if they are the only ones, or kafka-topics shows other brokers leading "
+                                      "all their replicated partitions.");
+        }
         addStartSaying(sentence(words, {wording_.names(waiting)})).brokers = waiting;
         addWayWithoutLeaders(basis);
     }
 
 private:
     bool isPlain() const { return start_.role == StepRole::PlainStart; }
+
+    /// If these are the whole cluster, no other leader can come. The check before the start has then seen all replicas.
+    bool areAllCheckedTogether(const BrokerIndexes& waiting) const
+    {
+        const std::span<const StepBroker> places = wording_.places;
+        const auto isAtHand = [](const StepBroker& place) {
+            return place.host.empty() && !place.proof.preview.hostOfBroker && place.proof.isWanted;
+        };
+        return waiting.size() > 1 && waiting.size() == places.size() && std::ranges::all_of(places, isAtHand);
+    }
 
     static void addFirstCaveat(Action& action, const char* words)
     {
@@ -138,9 +158,7 @@ private:
                 isOne ? CORE_TEXT("core", "If that says \"can be started\", start the broker.")
                       : CORE_TEXT("core", "If that says \"can be started\" of all stopped brokers, start them."));
         }
-        return sentence(isOne ? CORE_TEXT("core", "If that says \"%1\", start it.")
-                              : CORE_TEXT("core", "If that says \"%1\", start them."),
-                        {arg::clause(awaited)});
+        return startOnceItIsSaid(awaited, isOne);
     }
 
     /// A broker with a diverged tail never gets the words "can be started". This quotes permission_words.cpp.
@@ -223,6 +241,12 @@ Actions spelledOut(const Start& start, std::span<const StepBroker> places)
     StartSpeller speller(start, places);
     std::visit(speller, start.basis());
     return std::move(speller).take();
+}
+
+Text startByPermissionOfRepair(const Wording& wording)
+{
+    const Text awaited = awaitedSentence(wording.action.brokers, wording.places);
+    return awaited.empty() ? Text() : startOnceItIsSaid(awaited, wording.action.brokers.size() == 1);
 }
 
 Text act::wordsOf(const CheckAndStart& /*start*/, const Wording& wording)

@@ -9,6 +9,10 @@ namespace core {
 /// Returns the gates of the start, its condition and the start itself, as one action for each step.
 Actions spelledOut(const Start& start, std::span<const StepBroker> places);
 
+/// Words an act::CheckAndStart without its check, after a repair that ends with the permission. Empty if a node ID is
+/// unknown.
+Text startByPermissionOfRepair(const Wording& wording);
+
 // Each starts Action::brokers.
 namespace act {
 

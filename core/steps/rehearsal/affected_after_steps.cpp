@@ -95,7 +95,7 @@ void addRecordsBehindCorruptBytes(AffectedPartition& partition, const PartitionE
     for (const ReplicaAccount* const replica : evidence.replicas) {
         std::vector<OffsetSpan> unreachable;
         for (const Finding* const problem : evidence.problems) {
-            if (problem->logDir != replica->logDir || !problem->has(Trait::CorruptLog) || problem->copyExplains) {
+            if (problem->logDir != replica->logDir || !problem->has(Trait::CorruptLog) || problem->assumes.crash) {
                 continue;
             }
             for (const FetchEffect& effect : simulatedEffectsOf(*problem)) {

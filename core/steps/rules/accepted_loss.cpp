@@ -189,7 +189,7 @@ void addAcceptanceOfMissingRecords(const CaseFacts& ofCase, ChosenRepairs& repai
 
 void noteWayToGiveUp(Action& advice, const CaseFacts& ofCase, const Finding& finding)
 {
-    if (finding.copyExplains || ofCase.commands().isForOrigin() || ofCase.isReadOnly()) {
+    if (finding.assumes.crash || ofCase.commands().isForOrigin() || ofCase.isReadOnly()) {
         return;
     }
     RepairRequest request = requestToAcceptLoss(ofCase, {&finding});

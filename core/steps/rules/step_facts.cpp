@@ -302,8 +302,9 @@ std::set<std::size_t> CaseFacts::brokersOf(const std::vector<const Finding*>& fi
 
 bool CaseFacts::hasProblemThatComesFirst() const
 {
-    // Such a problem leads the list of incidents.
-    return !incidents_.empty() && finding(incidents_.front().front()->cause).has(Trait::ComesFirst);
+    return std::ranges::any_of(incidents_, [this](const Repeats& each) {
+        return each.front()->kind == Incident::Kind::Problem && finding(each.front()->cause).has(Trait::ComesFirst);
+    });
 }
 
 // One incident.

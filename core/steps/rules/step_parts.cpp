@@ -14,6 +14,7 @@
 #include "core/base/whole_name.h"
 #include "core/health/catalogue/named_facts.h"
 #include "core/health/catalogue/own_tail_advice.h"
+#include "core/health/model/step_role.h"
 #include "core/health/replicas/replica_findings.h"
 #include "core/health/replicas/replica_survey.h"
 #include "core/health/verdict/crashed_end_words.h"
@@ -373,7 +374,7 @@ Actions give::checkOriginal(const IncidentFacts& /*incident*/)
 
 Actions give::extractFirst(const IncidentFacts& incident)
 {
-    return {Action{.advice = extractionText(incident.ofCase())}};
+    return {Action{.advice = extractionText(incident.ofCase()), .role = StepRole::ExtractsArchive}};
 }
 
 Actions give::grantAccess(const IncidentFacts& /*incident*/)

@@ -1,0 +1,14 @@
+#pragma once
+// Makes the incidents of an assessment, each with its headline and the sentences below it.
+
+#include "core/health/assessment.h"
+
+namespace core {
+
+/// Sets Assessment::incidents from those of the verdict. The affected records must be listed.
+void describeIncidents(Assessment& assessment);
+
+/// Returns the headline of the incident as it would be with this loss, as when an added replica restores a part.
+Text headlineWithLoss(const Assessment& assessment, const CaseIncident& incident, const Loss& loss);
+
+} // namespace core
