@@ -126,7 +126,7 @@ EvidenceKind kindOfEvidence(std::string_view sample, EvidenceOrigin origin)
     if (isLogEvidence(log, text, origin)) {
         return EvidenceKind::Log;
     }
-    if (origin == EvidenceOrigin::Named && !mayBeKafkaData(sample, text) && !propertiesInDeployment(plain).empty()) {
+    if (origin == EvidenceOrigin::Named && !mayBeKafkaData(sample, text) && hasDeployedSettings(plain)) {
         return EvidenceKind::Deployment;
     }
     return EvidenceKind::None;

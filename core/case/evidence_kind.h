@@ -23,7 +23,7 @@ enum class EvidenceKind : std::uint8_t {
     Log,
     MaybeLog, // its start is not recognised, and the whole text decides; only EvidenceReader concludes this
     Properties,
-    Deployment,     // an environment file, a compose file or YAML with settings of a broker
+    Deployment,     // an environment file, a compose file or YAML with settings of a broker or of topics
     DescribeOutput, // of kafka-topics.sh or kafka-configs.sh
     FileList
 };

@@ -218,15 +218,16 @@ void EvidenceReader::addSettings()
 
     // asSingleBytes() turns UTF-16 into ASCII, and removes a byte order mark.
     SettingsFile file{.source = source_, .text = asSingleBytes(heldText_), .named = origin_ != EvidenceOrigin::Found};
+    std::vector<Error> unread;
     if (kind_ == EvidenceKind::Deployment) {
-        file.text = propertiesInDeployment(plainText(file.text));
-    } else if (kind_ == EvidenceKind::Properties) {
+        file.text = plainText(file.text);
+        unread = addDeploymentFile(evidence_, std::move(file));
+    } else if (kind_ == EvidenceKind::DescribeOutput) {
+        unread = addDescribeOutput(evidence_, std::move(file));
+    } else {
         judgeEncoding(file, heldText_);
+        unread = addPropertiesFile(evidence_, std::move(file));
     }
-
-    const std::vector<Error> unread = kind_ == EvidenceKind::DescribeOutput
-                                          ? addDescribeOutput(evidence_, std::move(file))
-                                          : addPropertiesFile(evidence_, std::move(file));
     std::ranges::copy(unread, std::back_inserter(evidence_.unread));
 }
 

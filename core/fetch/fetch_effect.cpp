@@ -93,7 +93,7 @@ std::optional<FetchEffect> ConsumerEffects::total(FetchEffect::Kind kind) const
         }
     }
     if (all && kind == FetchEffect::Kind::Skips) {
-        all->records -= betweenSkips;
+        all->records = std::max<std::int64_t>(all->records - betweenSkips - emptyOffsets, 0);
     }
     return all;
 }

@@ -33,6 +33,7 @@ struct FetchEffect {
     Offset to = {}; // exclusive
     Offset resumesAt = {};
     std::int64_t records = 0; // shown, hidden or dropped; of a skip, the offsets that a fetch from `from` passes over
+    std::int64_t emptyOffsets = 0; // of a skip: those of its offsets that have no record, as after compaction
     std::uint64_t scanBytes = 0;
     bool isExact = true; // otherwise it stands for many ranges, and holds only for some of its offsets
 
@@ -66,13 +67,15 @@ struct ConsumerEffects {
     bool isPartial = false;
     /// Of a transaction index that misleads only consumers whose fetches start at certain offsets.
     bool dependsOnFetchStart = false;
+    /// The offsets without a record in all skips together, which can overlap.
+    std::int64_t emptyOffsets = 0;
 
     /// Joins the effect to the last of its kind if it continues that one, or if there are kMostRanges.
     void add(const FetchEffect& effect);
     /// The one with the lowest offsets; null if there is none.
     const FetchEffect* first(FetchEffect::Kind kind) const;
     const FetchEffect* at(Offset offset, FetchEffect::Kind kind) const;
-    /// All ranges of a kind as one. Records that several fetches skip count once.
+    /// All ranges of a kind as one. Records that several fetches skip count once, and empty offsets not at all.
     std::optional<FetchEffect> total(FetchEffect::Kind kind) const;
     /// Whether anything is worse than slow.
     bool isHarmful() const;

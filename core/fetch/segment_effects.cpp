@@ -96,6 +96,7 @@ public:
         if (isInCorruptBytes_) {
             judgeBelow(corruptBelow_, nullptr);
         }
+        countEmptyOffsets(part);
         const bool isKnown = !files_.log.changedWhileReading() && canGoOn();
         return isKnown ? std::optional(std::move(effects_)) : std::nullopt;
     }
@@ -109,6 +110,61 @@ private:
     };
 
     bool canGoOn() const { return log_.isReliable() && checkedBytes_ <= files_.log.size() + kSpareCheckedBytes; }
+
+    /// Compaction leaves offsets without a record, and passing over those costs nothing. A skip can lead far beyond the
+    /// part that was walked, so this goes through the headers again, up to the first corrupt bytes.
+    void countEmptyOffsets(WalkOptions part)
+    {
+        const std::optional<FetchEffect> all = effects_.ofIndex.total(FetchEffect::Kind::Skips);
+        const bool isLogIntact = faults_.logPositions.empty();
+        part.to = isLogIntact ? files_.log.size() : *faults_.logPositions.begin();
+        if (!all || *part.to <= part.from) {
+            return;
+        }
+
+        Offset next = part.from == 0 ? segment_.base : all->from;
+        bool isAtEnd = false;
+        forEachIntactHeader(files_.log, part, [&](const BatchHeader& batch) {
+            // The header of an old compressed message does not tell how many offsets it has.
+            if (!batch.isLegacy() || batch.codec() == CodecId::None) {
+                noteEmptyOffsets(next, batch.baseOffset, batch.baseOffset - next);
+            }
+            if (!batch.isLegacy()) {
+                noteEmptyOffsets(batch.baseOffset, batch.nextOffset(),
+                                 batch.nextOffset() - batch.baseOffset - batch.count);
+            }
+            next = std::max(next, batch.nextOffset());
+            isAtEnd = batch.end() == files_.log.size();
+            return next < all->resumesAt && canGoOn();
+        });
+
+        if (isAtEnd && isLogIntact) {
+            const bool resumesAtNextBatch = firstBehind_ && behind_->position == 0;
+            const Offset end = resumesAtNextBatch ? *firstBehind_ : end_;
+            noteEmptyOffsets(next, end, end - next);
+        }
+    }
+
+    /// `empty` of these offsets have no record. A skip over only some of them counts those that it must include.
+    void noteEmptyOffsets(Offset from, Offset to, std::int64_t empty)
+    {
+        if (empty <= 0) {
+            return;
+        }
+        const std::int64_t records = to - from - empty;
+        std::int64_t skipped = 0; // by any fetch
+        Offset countedBelow = from;
+        for (FetchEffect& skip : effects_.ofIndex.ranges) {
+            const Offset begin = std::max(from, skip.from);
+            const Offset end = std::min(to, skip.endOfRecords());
+            if (skip.kind == FetchEffect::Kind::Skips && begin < end) {
+                skip.emptyOffsets += std::max<std::int64_t>(end - begin - records, 0);
+                skipped += std::max<std::int64_t>(end - std::max(begin, countedBelow), 0);
+                countedBelow = std::max(countedBelow, end);
+            }
+        }
+        effects_.ofIndex.emptyOffsets += std::max<std::int64_t>(skipped - records, 0);
+    }
 
     bool takeBlock(const WalkBlock& block)
     {

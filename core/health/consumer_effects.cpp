@@ -8,8 +8,10 @@
 #include "core/fetch/segment_effects.h"
 #include "core/fetch/time_effects.h"
 #include "core/fetch/transaction_effects.h"
+#include "core/health/catalogue/finding_draft.h"
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/replicas/replica_phrases.h"
+#include "core/health/topics/harm_after_start.h"
 #include "core/server_log/quote_text.h"
 
 namespace core {
@@ -411,6 +413,35 @@ private:
     bool hasAborts_;
 };
 
+/// Relative offsets that overflow wrap around in both indexes. The harm of those entries is the overflow's, which could
+/// not otherwise lead the findings that it explains.
+void giveIndexHarmToOverflow(const SegmentProblems& problems)
+{
+    const auto isOverflow = [](const Finding* each) { return each->evidence.find("distance").has_value(); };
+    const auto overflow = std::ranges::find_if(problems.outOfOrder, isOverflow);
+    if (overflow == problems.outOfOrder.end()) {
+        return;
+    }
+    Finding& cause = **overflow;
+    std::optional<FetchEffect> skips;
+    for (const std::vector<Finding*>& ofIndex : {problems.offsetIndex, problems.timeIndex}) {
+        for (const Finding* const each : ofIndex) {
+            if (each->severity == Severity::Wrong && isWorseThan(each->severity, cause.severity)) {
+                cause.severity = each->severity;
+            }
+            if (!skips && misleadsFetches(*each)) {
+                skips = each->consumers->total(FetchEffect::Kind::Skips);
+            }
+        }
+    }
+
+    if (skips) {
+        FindingDraft misleading(std::move(cause));
+        misleading.variant("skips").fact("skipped", skips->records);
+        cause = std::move(misleading).finish();
+    }
+}
+
 /// The wrapper is valid, so every search of the broker ends where it should. Only the consumer rejects the record.
 void addStopsAtInnerMessages(Finding& finding, const ServedReplica& replica)
 {
@@ -480,7 +511,10 @@ void addConsumerEffects(std::vector<Finding>& findings, const ServedReplica& rep
 {
     std::map<Offset, SegmentProblems> problems = problemsBySegment(findings, replica.files);
     if (!problems.empty() && replica.files.dir != kClusterMetadataDir) {
-        EffectFinder(std::move(problems), replica, context).run();
+        EffectFinder(problems, replica, context).run();
+        for (const auto& [base, ofSegment] : problems) {
+            giveIndexHarmToOverflow(ofSegment);
+        }
         dropGroupsThatSkip(findings);
     }
     for (Finding& finding : findings) {
@@ -516,6 +550,10 @@ Text consumersText(const Finding& finding)
     std::vector<Text> sentences = effectSentences(*finding.consumers);
     if (!sentences.empty()) {
         sentences.insert(sentences.begin() + 1, groupsToReadAgain(finding.consumers->groups));
+    }
+    if (abortedRecordsCleanedBelow(finding)) {
+        sentences.push_back(sentence(CORE_TEXT("core", "The log cleaner has taken them for committed, and removed the "
+                                                       "older values of their keys.")));
     }
     return sentencesAsOneText(sentences);
 }

@@ -24,6 +24,12 @@ bool isTopic(const PartitionDir& partition, std::string_view topic)
     return partition.name && partition.name->topic == topic;
 }
 
+bool hasExpired(const SegmentFate& fate, const RetentionForecast& forecast)
+{
+    // An age is never below 0, so the difference does not wrap.
+    return forecast.limitMs >= 0 && fate.age && *fate.age < forecast.now && forecast.now - *fate.age > forecast.limitMs;
+}
+
 class Forecast {
 public:
     Forecast(const PartitionDir& partition, const Settings& settings, const RunContext& context)
@@ -66,6 +72,10 @@ private:
         for (std::size_t i = 0; i < out_.segments.size(); ++i) {
             SegmentFate& fate = out_.segments[i];
             fate.sentence = sentenceOf(fate);
+            if (fate.rule == RetentionRule::Time && out_.isLimitAssumed) {
+                fate.sentence =
+                    sentence(CORE_TEXT("core", "%1 %2"), {arg::text(fate.sentence), arg::text(assumedLimitSentence())});
+            }
         }
         sumUp();
         return std::move(out_);
@@ -88,6 +98,9 @@ private:
             out_.limitMs = out_.policy.retentionMs;
             out_.limitBytes = out_.retentionBytes;
         }
+        const bool hasLocalLimit = out_.tiered && localLimit({"local.retention.ms", "log.local.retention.ms"}, -1) >= 0;
+        out_.isLimitAssumed = out_.limitMs == Settings().retentionMs && !hasLocalLimit &&
+                              settings_.sourceOf("retention.ms") == SettingSource::Default;
     }
 
     std::int64_t localLimit(std::initializer_list<const char*> names, std::int64_t total) const
@@ -227,17 +240,9 @@ private:
         deleteWhile(RetentionRule::Size, [&](const SegmentFate& fate) { return exceedsSize(fate); });
     }
 
-    bool isOld(const SegmentFate& fate) const
-    {
-        // An age is never below 0, so the difference does not wrap.
-        return fate.age && fate.age->value < out_.now.value && out_.now - *fate.age > out_.limitMs;
-    }
-
     void deleteByTime()
     {
-        if (out_.limitMs >= 0) {
-            deleteWhile(RetentionRule::Time, [&](const SegmentFate& fate) { return isOld(fate); });
-        }
+        deleteWhile(RetentionRule::Time, [&](const SegmentFate& fate) { return hasExpired(fate, out_); });
     }
 
     void explainStaying()
@@ -246,7 +251,7 @@ private:
         bool known = out_.limitMs >= 0;
         for (std::size_t i = gone_; i < out_.segments.size(); ++i) {
             SegmentFate& fate = out_.segments[i];
-            const bool due = (out_.limitMs >= 0 && isOld(fate)) || isBelowStart(fate) || exceedsSize(fate);
+            const bool due = hasExpired(fate, out_) || isBelowStart(fate) || exceedsSize(fate);
             leftBytes_ -= fate.bytes;
             if (!fate.nextBase && fate.bytes == 0) {
                 fate.rule = RetentionRule::EmptyActive;
@@ -357,6 +362,10 @@ private:
 
     Text youngText(const SegmentFate& fate, const TextArg& age) const
     {
+        if (fate.goesAt && out_.isLimitAssumed && !fate.isAheadOf(out_.now)) {
+            return sentence(CORE_TEXT("core", "Retained: it expires %1, counted from %2."),
+                            {arg::text(assumedExpiryText(*fate.goesAt - out_.now)), age});
+        }
         if (fate.goesAt && fate.byFileTime) {
             return {{CORE_TEXT("core",
                                "Retained until %1: it has no timestamps, and its .log file was last modified at %2.")},
@@ -438,6 +447,86 @@ Result<RetentionForecast> retentionForecast(const PartitionDir& partition, const
 RetentionForecast forecastAgain(const PartitionDir& partition, const Settings& settings, RetentionForecast changed)
 {
     return Forecast(partition, settings, {}).rerun(std::move(changed));
+}
+
+Text assumedExpiryText(std::int64_t inMs)
+{
+    constexpr std::int64_t kHourMs = 3'600'000;
+    constexpr std::int64_t kDayMs = 24 * kHourMs;
+    const std::int64_t unit = inMs >= kDayMs ? kDayMs : kHourMs;
+    const std::int64_t units = std::max<std::int64_t>((inMs - unit / 2) / unit + 1, 1);
+    return sentence(CORE_TEXT("core", "in about %1 (assumed)"),
+                    {arg::duration(std::min(units, INT64_MAX / unit) * unit)});
+}
+
+Text assumedLimitSentence()
+{
+    return sentence(CORE_TEXT("core", "That is with Kafka's default retention.ms of %1, which is assumed."),
+                    {arg::duration(Settings().retentionMs)});
+}
+
+std::optional<TriedDeletion> tryDeletingFutureSegments(const PartitionDir& partition, const Settings& settings,
+                                                       const RetentionForecast& forecast)
+{
+    // A request for a copy such as -future or -stray would hit the live partition.
+    const bool isLive = partition.name && partition.name->state == PartitionDirState::Live;
+    if (!isLive || forecast.limitMs < 0 || isTiered(settings)) {
+        return std::nullopt;
+    }
+
+    // The files show that a segment is overdue if a later one has expired, or its .log was last written that long ago.
+    std::optional<Offset> pastFuture;
+    std::optional<Offset> cut;
+    for (std::size_t i = forecast.going; i < forecast.segments.size(); ++i) {
+        const SegmentFate& fate = forecast.segments[i];
+        const bool isFuture = fate.isAheadOf(forecast.now) && !fate.byFileTime;
+        const bool canBeDeleted = fate.nextBase && *fate.nextBase <= forecast.highWatermark.value_or(*fate.nextBase);
+        if (hasExpired(fate, forecast)) {
+            cut = pastFuture;
+        } else if (isFuture && canBeDeleted) {
+            pastFuture = fate.nextBase;
+            const std::int64_t written = partition.segments[i].log.mtimeMs;
+            cut = written > 0 && forecast.now.value - written > forecast.limitMs ? pastFuture : cut;
+        } else {
+            break;
+        }
+    }
+    if (!cut) {
+        return std::nullopt;
+    }
+
+    RetentionForecast changed = forecast;
+    changed.logStart = cut;
+    changed = forecastAgain(partition, settings, std::move(changed));
+    if (changed.goingBytes <= forecast.goingBytes) {
+        return std::nullopt;
+    }
+    return TriedDeletion{.logStart = *cut,
+                         .freedBytes = changed.goingBytes - forecast.goingBytes,
+                         .unexpiredRecords = unexpiredRecordsDeleted(forecast, changed)};
+}
+
+Text freedBytesText(const TriedDeletion& deletion, const RetentionForecast& forecast)
+{
+    return sentence(forecast.isLimitAssumed ? CORE_TEXT("core", "%1 (assumed)") : "%1",
+                    {arg::fileSize(deletion.freedBytes)});
+}
+
+std::int64_t unexpiredRecordsDeleted(const RetentionForecast& forecast, const RetentionForecast& changed)
+{
+    std::int64_t records = 0;
+    for (std::size_t i = forecast.going; i < changed.going; ++i) {
+        const SegmentFate& fate = forecast.segments[i];
+        const Offset from = std::max(fate.segment, forecast.logStart.value_or(fate.segment));
+        const Offset to = fate.nextBase.value_or(forecast.logEnd.value_or(from));
+        // The broker's own time limit may be longer than an assumed one.
+        const bool isForced = changed.segments[i].rule != RetentionRule::Time;
+        const bool surelyExpired = hasExpired(fate, forecast) && !forecast.isLimitAssumed;
+        if (from < to && isForced && !surelyExpired) {
+            records += to - from;
+        }
+    }
+    return records;
 }
 
 TimestampMs latestFileTime(const PartitionDir& partition)

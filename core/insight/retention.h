@@ -59,6 +59,7 @@ struct RetentionForecast {
     std::int64_t retentionBytes = -1;
     std::int64_t limitMs = -1; // the limits for the segments on this disk; negative: none
     std::int64_t limitBytes = -1;
+    bool isLimitAssumed = false; // `limitMs` is Kafka's default, because nothing shows the setting
     std::optional<Offset> logEnd = {};
     std::optional<LocalRetention> tiered = {};
     std::optional<Offset> logStart = {};
@@ -84,6 +85,29 @@ Result<RetentionForecast> retentionForecast(const PartitionDir& partition, const
 
 /// Decides again after `now` or a limit of `changed` was edited. Reads no file.
 RetentionForecast forecastAgain(const PartitionDir& partition, const Settings& settings, RetentionForecast changed);
+
+/// "in about 7 d (assumed)": a time that follows from an assumed limit is no more exact than that.
+Text assumedExpiryText(std::int64_t inMs);
+/// Says that an answer rests on the default time limit.
+Text assumedLimitSentence();
+
+/// What a DeleteRecords request would do, together with the retention check after it.
+struct TriedDeletion {
+    Offset logStart = {};
+    std::uint64_t freedBytes = 0;      // beyond those that retention deletes anyway
+    std::int64_t unexpiredRecords = 0; // at most
+};
+
+/// Tries a deletion of the segments that are dated in the future and keep expired records on disk. Nothing if no such
+/// deletion spares the segments that have not expired by their own timestamps.
+std::optional<TriedDeletion> tryDeletingFutureSegments(const PartitionDir& partition, const Settings& settings,
+                                                       const RetentionForecast& forecast);
+
+/// Marks the size as assumed if the time limit is.
+Text freedBytesText(const TriedDeletion& deletion, const RetentionForecast& forecast);
+
+/// The most records that can be in the segments which `changed` deletes before they have expired, and `forecast` keeps.
+std::int64_t unexpiredRecordsDeleted(const RetentionForecast& forecast, const RetentionForecast& changed);
 
 /// The latest modification time in the partition directory and the root of its log dir.
 TimestampMs latestFileTime(const PartitionDir& partition);

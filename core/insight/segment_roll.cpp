@@ -111,6 +111,18 @@ std::int64_t segmentMsOf(const Settings& settings)
     return lag && configuresCompaction(settings) ? std::min(ms, *lag) : ms;
 }
 
+bool isSegmentMsAssumed(const Settings& settings)
+{
+    return segmentMsOf(settings) == kDefaultSegmentMs &&
+           !givenNumber(settings, {"segment.ms", "log.roll.ms", "log.roll.hours"});
+}
+
+Text segmentMsText(const Settings& settings)
+{
+    return sentence(isSegmentMsAssumed(settings) ? CORE_TEXT("core", "%1 (assumed)") : "%1",
+                    {arg::duration(segmentMsOf(settings))});
+}
+
 std::vector<SegmentRoll> segmentRolls(const PartitionDir& partition, const Settings& settings)
 {
     std::vector<SegmentGlance> glances;
@@ -143,10 +155,10 @@ Text nextRollText(const PartitionDir& partition, const Settings& settings)
         arg::size(std::max<std::int64_t>(0, settings.segmentBytes - static_cast<std::int64_t>(active.log.size)));
     const std::int64_t first = glanceSegment(partition, active).firstTimestamp.value_or(TimestampMs{-1}).value;
     const std::int64_t limitMs = segmentMsOf(settings);
-    if (first < 0 || limitMs > std::numeric_limits<std::int64_t>::max() - first) {
+    if (first < 0 || isSegmentMsAssumed(settings) || limitMs > std::numeric_limits<std::int64_t>::max() - first) {
         return sentence(CORE_TEXT("core", "The active segment rolls at the next write once it has grown by another %1, "
-                                          "segment.ms (%2) has elapsed, or an index is full."),
-                        {room, arg::duration(limitMs)});
+                                          "segment.ms of %2 has elapsed, or an index is full."),
+                        {room, arg::text(segmentMsText(settings))});
     }
     return sentence(CORE_TEXT("core", "The active segment rolls at the next write if it has grown by another %1, the "
                                       "write has a timestamp after %2, or an index is full."),

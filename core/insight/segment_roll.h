@@ -42,6 +42,10 @@ std::vector<SegmentRoll> segmentRolls(const PartitionDir& partition, std::span<c
 
 /// segment.ms: as given, or Kafka's default; of a compacted topic at most max.compaction.lag.ms.
 std::int64_t segmentMsOf(const Settings& settings);
+/// Whether that is Kafka's default, because nothing shows the setting.
+bool isSegmentMsAssumed(const Settings& settings);
+/// "1 h", or "7 d (assumed)".
+Text segmentMsText(const Settings& settings);
 
 /// When the active segment rolls. Precondition: there is one.
 Text nextRollText(const PartitionDir& partition, const Settings& settings);

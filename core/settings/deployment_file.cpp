@@ -7,16 +7,22 @@
 //   - name: KAFKA_LOG_DIRS             a pod, which has the value on the next line
 //     value: /data
 //
+// The settings in a KafkaTopic resource belong to that topic alone.
+//
 // These files also hold passwords, so only the settings that Seglens uses are taken from them.
 
 #include "core/settings/deployment_file.h"
 
 #include <algorithm>
+#include <fmt/format.h>
 #include <map>
 #include <vector>
 
 #include "core/format/java_text.h"
+#include "core/segment/settings.h"
 #include "core/settings/broker_settings.h"
+#include "core/settings/describe_output.h"
+#include "core/settings/properties_file.h"
 
 namespace core {
 
@@ -131,23 +137,95 @@ void noteValue(std::map<std::string, std::string_view>& values, const std::strin
     values[name] = contradicts ? std::string_view() : value;
 }
 
-} // namespace
+/// One of the resources that a file has between lines of "---", or as the items of a list.
+struct Resource {
+    std::vector<std::string_view> lines = {};
+    bool isTopic = false;
+};
 
-std::string propertiesInDeployment(std::string_view text)
+/// Reads only the first MiB, which is far more than such a file has.
+std::vector<Resource> resourcesIn(std::string_view text)
 {
     constexpr std::size_t kMostBytes = std::size_t{1} << 20;
 
+    std::vector<Resource> resources(1);
+    bool isInList = false;
+    std::optional<std::size_t> indentOfItems;
+    LineReader lines(text.substr(0, kMostBytes));
+    while (const std::optional<TextLine> line = lines.next()) {
+        const auto [key, value] = splitDeploymentLine(line->text);
+        const std::size_t indent = line->text.find(key);
+        // An owner of a resource has an apiVersion and a kind too, further in.
+        const bool beginsItem =
+            key == "apiVersion" && line->text.find('-') < indent && (!indentOfItems || indent <= *indentOfItems);
+        isInList = isInList || key == "items";
+        if (line->text.starts_with("---") || (isInList && beginsItem)) {
+            resources.emplace_back();
+            indentOfItems = beginsItem ? std::optional(indent) : std::nullopt;
+            isInList = beginsItem;
+        }
+        resources.back().lines.push_back(line->text);
+        resources.back().isTopic = resources.back().isTopic || (key == "kind" && value == "KafkaTopic");
+    }
+    return resources;
+}
+
+/// spec.topicName, or else metadata.name. Labels and owners have names too, which are indented further.
+std::string_view nameOfTopic(const Resource& topic)
+{
+    std::string_view name;
+    std::size_t indentOfName = std::string_view::npos;
+    for (const std::string_view line : topic.lines) {
+        const auto [key, value] = splitDeploymentLine(line);
+        const std::size_t indent = line.find(key);
+        if (key == "topicName") {
+            return value;
+        }
+        if (key == "name" && indent < indentOfName) {
+            name = value;
+            indentOfName = indent;
+        }
+    }
+    return name;
+}
+
+/// Returns the settings of the topics as kafka-configs.sh prints them, each on its line. Empty if there are none.
+std::string describedTopicsIn(const std::vector<Resource>& resources)
+{
+    std::string described;
+    bool hasSetting = false;
+    for (const Resource& resource : resources) {
+        const std::string_view topic = resource.isTopic ? nameOfTopic(resource) : "";
+        const bool hasName = !topic.empty() && !isValueFromElsewhere(topic);
+        for (const std::string_view line : resource.lines) {
+            const auto [key, value] = splitDeploymentLine(line);
+            const bool isTopicSetting = hasName && isSettingName(key) && !isBrokerSettingName(key);
+            if (isTopicSetting && !value.empty() && !isValueFromElsewhere(value)) {
+                described += fmt::format("Dynamic configs for topic {} are {}={}", topic, key, value);
+                hasSetting = true;
+            }
+            described += '\n';
+        }
+    }
+    return hasSetting ? described : "";
+}
+
+/// Returns the settings of the broker as a server.properties. Each stays on its line, so that line numbers hold for the
+/// user's file. Empty if there are none.
+std::string propertiesIn(const std::vector<Resource>& resources)
+{
     // Whether a setting has a single value is only known at the end, so the lines are written in a second pass.
     std::vector<std::string> settingByLine; // empty for a line without one
     std::map<std::string, std::string_view> values;
     std::string_view podVariable; // what the previous line has named
-    LineReader lines(text.substr(0, kMostBytes));
-    while (const std::optional<TextLine> line = lines.next()) {
-        const auto [key, value] = splitDeploymentLine(line->text);
-        const bool isOfPod = key == "value" || key == "valueFrom";
-        const std::string& name = settingByLine.emplace_back(settingOfKey(isOfPod ? podVariable : key));
-        noteValue(values, name, deployedValue(name, key == "valueFrom" ? kValueFromElsewhere : value));
-        podVariable = key == "name" ? value : std::string_view();
+    for (const Resource& resource : resources) {
+        for (const std::string_view line : resource.lines) {
+            const auto [key, value] = splitDeploymentLine(resource.isTopic ? "" : line);
+            const bool isOfPod = key == "value" || key == "valueFrom";
+            const std::string& name = settingByLine.emplace_back(settingOfKey(isOfPod ? podVariable : key));
+            noteValue(values, name, deployedValue(name, key == "valueFrom" ? kValueFromElsewhere : value));
+            podVariable = key == "name" ? value : std::string_view();
+        }
     }
 
     std::string properties;
@@ -160,6 +238,44 @@ std::string propertiesInDeployment(std::string_view text)
         properties += '\n';
     }
     return hasSetting ? properties : "";
+}
+
+} // namespace
+
+bool hasDeployedSettings(std::string_view text)
+{
+    const std::vector<Resource> resources = resourcesIn(text);
+    return !propertiesIn(resources).empty() || !describedTopicsIn(resources).empty();
+}
+
+bool hasDeploymentSyntax(std::string_view text)
+{
+    LineReader lines(text);
+    while (const std::optional<TextLine> line = lines.next()) {
+        const std::string_view key = splitDeploymentLine(line->text).key;
+        const bool isWord = !key.empty() && key.find_first_of(" .#") == std::string_view::npos;
+        if (key.starts_with("KAFKA_") || (isWord && withoutQuotes(line->text).ends_with(std::string(key) + ':'))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+std::vector<Error> addDeploymentFile(SettingsEvidence& evidence, SettingsFile file)
+{
+    const std::string text = std::move(file.text);
+    const std::vector<Resource> resources = resourcesIn(text);
+
+    std::vector<Error> unread;
+    file.text = propertiesIn(resources);
+    if (!file.text.empty()) {
+        unread = addPropertiesFile(evidence, file);
+    }
+    file.text = describedTopicsIn(resources);
+    if (!file.text.empty()) {
+        std::ranges::copy(addDescribeOutput(evidence, std::move(file)), std::back_inserter(unread));
+    }
+    return unread;
 }
 
 } // namespace core

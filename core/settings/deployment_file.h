@@ -1,16 +1,22 @@
 #pragma once
-// Finds the settings of a broker in the files that deploy it. A broker in a container gets its settings from variables,
-// so its operator often has no server.properties to give.
+// Finds the settings of a broker and of its topics in the files that deploy them. A broker in a container gets its
+// settings from variables, so its operator often has no server.properties to give.
 
-#include <string>
 #include <string_view>
+
+#include "core/settings/settings_files.h"
 
 namespace core {
 
-/// Returns the KAFKA_* variables of an environment file, a compose file or a pod, and the settings in other YAML, as
-/// the text of a server.properties. Each setting stays on its line, so that line numbers hold for the user's file. A
-/// setting to which two lines give different values belongs to several brokers, and is left out. The result is empty if
-/// there is no setting. Only the first MiB is read, which is far more than such a file has.
-std::string propertiesInDeployment(std::string_view text);
+/// Tells whether an environment file, a compose file or other YAML has any setting that Seglens uses.
+bool hasDeployedSettings(std::string_view text);
+
+/// Tells whether the text has a block of YAML or a KAFKA_* variable. Its keys then need not hold for all topics.
+bool hasDeploymentSyntax(std::string_view text);
+
+/// Adds the broker's settings as a server.properties, and those of KafkaTopic resources as the output of --describe. A
+/// broker's setting to which two lines give different values belongs to several brokers, and is left out. The caller
+/// has set `source`, `text` and `named`. Returns what could not be read.
+std::vector<Error> addDeploymentFile(SettingsEvidence& evidence, SettingsFile file);
 
 } // namespace core

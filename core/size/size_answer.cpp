@@ -171,7 +171,7 @@ std::vector<SizeRange> sizeRangesOf(const SizeProfile& profile)
     return ranges;
 }
 
-Text retentionLimitSentence(const RetentionForecast& forecast, const Settings& settings)
+Text retentionLimitSentence(const RetentionForecast& forecast)
 {
     if (!forecast.policy.deletes) {
         return sentence(CORE_TEXT("core", "Compaction keeps the latest record of each key."));
@@ -182,20 +182,14 @@ Text retentionLimitSentence(const RetentionForecast& forecast, const Settings& s
                                        : sentence(CORE_TEXT("core", "Retention keeps %1 of this partition."),
                                                   {arg::size(forecast.limitBytes)});
     }
-    const auto isGiven = [&settings](const char* name) { return settings.isGiven(name); };
-    // builtInRetention: an internal topic has its own value, whatever the settings say.
-    const bool isKnown =
-        forecast.policy.builtInRetention ||
-        std::ranges::any_of(
-            std::array{"retention.ms", "log.retention.ms", "log.retention.minutes", "log.retention.hours"}, isGiven);
-    return sentence(isKnown ? CORE_TEXT("core", "Records are retained for %1.")
-                            : CORE_TEXT("core", "Records are retained for %1 (assumed)."),
+    return sentence(forecast.isLimitAssumed ? CORE_TEXT("core", "Records are retained for %1 (assumed).")
+                                            : CORE_TEXT("core", "Records are retained for %1."),
                     {arg::duration(forecast.limitMs)});
 }
 
-std::vector<Text> retentionSentences(const RetentionForecast& forecast, const Settings& settings)
+std::vector<Text> retentionSentences(const RetentionForecast& forecast)
 {
-    std::vector<Text> sentences = {retentionLimitSentence(forecast, settings)};
+    std::vector<Text> sentences = {retentionLimitSentence(forecast)};
     if (forecast.policy.deletes && forecast.limitMs >= 0 && forecast.limitBytes >= 0) {
         sentences.push_back(sentence(CORE_TEXT("core", "They are deleted sooner if the partition exceeds %1."),
                                      {arg::size(forecast.limitBytes)}));
@@ -206,8 +200,12 @@ std::vector<Text> retentionSentences(const RetentionForecast& forecast, const Se
             sentence(CORE_TEXT("core", "The next retention check deletes %1."), {arg::fileSize(forecast.goingBytes)}));
     } else if (!forecast.segments.empty() && forecast.segments.front().goesAt) {
         const SegmentFate& oldest = forecast.segments.front();
-        sentences.push_back(sentence(CORE_TEXT("core", "The oldest %1 expires at %2."),
-                                     {arg::fileSize(oldest.bytes), arg::time(oldest.goesAt->value)}));
+        const TextArg size = arg::fileSize(oldest.bytes);
+        sentences.push_back(
+            forecast.isLimitAssumed
+                ? sentence(CORE_TEXT("core", "The oldest %1 expires %2."),
+                           {size, arg::text(assumedExpiryText(*oldest.goesAt - forecast.now))})
+                : sentence(CORE_TEXT("core", "The oldest %1 expires at %2."), {size, arg::time(oldest.goesAt->value)}));
     }
     return sentences;
 }
@@ -242,7 +240,7 @@ Result<SizeAnswer> answerSize(const PartitionDir& partition, const Settings& set
         // The log has been read, so the forecast need not scan the active segment again.
         if (const Result<RetentionForecast> forecast =
                 retentionForecast(partition, settings, now, silent, nullptr, &answer.profile.activeSegmentEnd)) {
-            answer.retention = retentionSentences(forecast.value(), settings);
+            answer.retention = retentionSentences(forecast.value());
         }
     }
     if (context.stopRequested()) {

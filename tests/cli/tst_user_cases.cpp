@@ -109,7 +109,7 @@ std::vector<Question> aboutRetention()
          {"retention", "DIR/orders-0", "--now", "1700000100000", "--config", "retention.bytes=361"},
          {},
          {"As of 2023-11-14 22:15:00.000 UTC, retention deletes 3 of 4 segments, ", "1,083 of 1,444 bytes (75 %).",
-          "expires next, at 2023-11-21 22:13:29.001 UTC", "retention.bytes   361 (set by the user)",
+          "expires next, in about 7 d (assumed)", "retention.bytes   361 (set by the user)",
           "over the size limit"}},
         {{12},
          "segments below the log start of a compacted topic",

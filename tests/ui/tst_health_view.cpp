@@ -235,7 +235,7 @@ void TestHealthView::keysActOnTheFinding()
     ShownWindow::key(Qt::Key_C);
     const QString copied = QApplication::clipboard()->text();
     QVERIFY(copied.contains(QString::fromStdString(damaged.current().id)));
-    QVERIFY(copied.contains(u"Likely cause: "_s));
+    QCOMPARE(copied.contains(u"Likely cause: "_s), !damaged.current().cause.empty());
 
     const std::string first = damaged.current().file;
     ShownWindow::key(Qt::Key_Down);

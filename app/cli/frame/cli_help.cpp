@@ -49,8 +49,10 @@ constexpr CommandGuide kGuides[] = {
     {"scrub", kDiagnose, "/var/lib/kafka/orders-0 -o for-support", kWritesOutput, "-o DIR"},
 
     {"repair", kRepair, "/var/lib/kafka --dry-run\nbroker-1 broker-2 broker-3",
-     CORE_TEXT("core", "Can lose records: a repair may remove corrupt data, in which case its plan lists the offsets "
-                       "as lost. With --lossless, no intact records are lost. seglens undo reverts the repair.")},
+     CORE_TEXT("core",
+               "Can lose records: a repair may remove corrupt data, in which case its plan lists the offsets as lost. "
+               "With --lossless, no intact batch is lost. It does remove a log end that a crash has destroyed, with "
+               "any records that can still be read in its corrupt batches. seglens undo reverts the repair.")},
     {"undo", kRepair, "/var/lib/kafka/orders-0",
      CORE_TEXT("core", "Restores the state before the change, so any records that the change recovered will be missing "
                        "again. It refuses to run if the files have changed since.")},

@@ -506,7 +506,7 @@ CommandSpec repairSpec()
                                    "partitions, use PARTITION:FROM-TO; repeatable")},
         {.name = "lossless",
          .target = &Arguments::lossless,
-         .help = CORE_TEXT("core", "Only automatic repairs that lose no data")},
+         .help = CORE_TEXT("core", "Only automatic repairs that lose no intact batch; a destroyed log end is removed")},
         {.name = "restore-bits",
          .target = &Arguments::restoreBits,
          .help = CORE_TEXT("core", "Use the CRC to correct single flipped bits")},

@@ -5,6 +5,7 @@
 #include "core/base/escape.h"
 #include "core/base/pieces.h"
 #include "core/base/typed_value.h"
+#include "core/case/given_settings.h"
 #include "core/format/java_text.h"
 #include "core/io/saved_text.h"
 #include "core/report/ticket/report_language.h"
@@ -57,13 +58,16 @@ bool addConfigFile(Session& session, const std::string& path, core::Settings& se
         session.fail(content.error());
         return false;
     }
-    const core::Result<std::size_t> used = core::readConfigFile(settings, core::textOf(content.value().bytes()));
-    if (!used) {
-        session.failUsage("--config-file %1: %2", {core::arg::path(path), core::arg::error(used.error())});
+    const auto read = core::readGivenSettings(settings, path, core::textOf(content.value().bytes()));
+    if (!read) {
+        session.failUsage("--config-file %1: %2", {core::arg::path(path), core::arg::error(read.error())});
         return false;
     }
     noteMistakenNames(session, path, core::textOf(content.value().bytes()));
-    if (used.value() == 0) {
+    for (const core::Error& unread : read.value().unread) {
+        session.note("--config-file: %1", {core::arg::error(unread)});
+    }
+    if (read.value().used == 0) {
         session.note(CORE_TEXT("core", "--config-file %1: no log settings found; expected server.properties, or the "
                                        "output of kafka-configs.sh or kafka-topics.sh with --describe"),
                      {core::arg::path(path)});

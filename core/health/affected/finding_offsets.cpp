@@ -77,10 +77,15 @@ std::int64_t misindexedRecordsAmong(const OffsetSet& offsets, std::span<const Fi
     // The range of a transaction also has the records of other producers, so its effect counts its own.
     AffectedTotal inTransactions;
     std::vector<OffsetSpan> others;
+    std::int64_t empty = 0;                // skipped offsets without a record
     std::set<const ConsumerEffects*> seen; // the findings of one file share theirs
     for (const Finding* const problem : problems) {
         if (!isMisleadingIndex(*problem) || !seen.insert(problem->consumers.get()).second) {
             continue;
+        }
+        if (problem->consumers != nullptr && problem->consumers->emptyOffsets > 0) {
+            const OffsetSet listedElsewhere = offsetsPutInto(RecordState::Misindexed, {&problem, 1}) - offsets;
+            empty += std::max<std::int64_t>(problem->consumers->emptyOffsets - listedElsewhere.size(), 0);
         }
         for (const FetchEffect& effect : simulatedEffectsOf(*problem)) {
             if (effect.kind == FetchEffect::Kind::ShowsAborted || effect.kind == FetchEffect::Kind::HidesCommitted) {
@@ -91,7 +96,7 @@ std::int64_t misindexedRecordsAmong(const OffsetSet& offsets, std::span<const Fi
         }
     }
     const std::int64_t ofTransactions = (offsets - OffsetSet(std::move(others))).size();
-    return offsets.size() - ofTransactions + std::min(ofTransactions, inTransactions.count);
+    return offsets.size() - empty - ofTransactions + std::min(ofTransactions, inTransactions.count);
 }
 
 } // namespace core

@@ -92,8 +92,7 @@ public:
         // An index that was not simulated in full has its whole segment counted, but only simulated offsets are named.
         AffectedEntry misindexed = entryFor(RecordState::Misindexed);
         const std::int64_t unnamed = (unsimulated - taken_ - misindexed.offsets).size();
-        misindexed.count =
-            unnamed > 0 ? misindexed.count + unnamed : misindexedRecordsAmong(misindexed.offsets, evidence_.problems);
+        misindexed.count = misindexedRecordsAmong(misindexed.offsets, evidence_.problems) + unnamed;
         misindexed.bound = unnamed > 0 ? CountBound::UpTo : bound_;
         add(std::move(misindexed));
     }

@@ -1,6 +1,6 @@
 // Catalogue rows of the offset index (health checks 1).
 
-#include "core/health/catalogue/check_row.h"
+#include "core/health/catalogue/index_row_parts.h"
 
 namespace core {
 
@@ -128,6 +128,8 @@ CORE_TABLE CheckRow kOffsetIndexRows[] = {
                "Normal: the offset index of the active segment is preallocated ({indexSize}) and ends in zeros.")},
            .cause = CORE_TEXT("core", "The broker is running, or it did not shut down cleanly."),
            .effect = BrokerEffect::Normal},
+          kZerosOfEmptySegment,
+          kZerosBlockWrites,
           {.variant = "deleted-dir",
            .cause = CORE_TEXT("core", "The broker does not trim indexes in a -delete or -stray directory.")}}},
     {.info = {"idx-zero-tail-inactive", Depth::Glance, CORE_TEXT("core", "Offset index ends in zeros"),
@@ -316,9 +318,9 @@ CORE_TABLE CheckRow kOffsetIndexRows[] = {
                        {CORE_TEXT_N(
                             "core",
                             "Large gap in the offset index: {stretchBytes} of segment {segment} has no index entry, "
-                            "although index.interval.bytes is {interval} (default). This is the first of %n gaps."),
+                            "although index.interval.bytes is {interval} (assumed). This is the first of %n gaps."),
                         "Large gap in the offset index: {stretchBytes} of segment {segment} has no index entry, "
-                        "although index.interval.bytes is {interval} (default)."}},
+                        "although index.interval.bytes is {interval} (assumed)."}},
                   {.variant = "cut-off", .cause = ""},
                   {.variant = "as-written",
                    .message = {CORE_TEXT("core", "Normal: the offset index of segment {segment} is sparser than a "
@@ -347,9 +349,9 @@ CORE_TABLE CheckRow kOffsetIndexRows[] = {
                        {CORE_TEXT_N(
                             "core",
                             "Dense offset index: %n entries of segment {segment} are spaced more closely than expected "
-                            "for index.interval.bytes={interval} (default). Lookups are still correct."),
+                            "for index.interval.bytes={interval} (assumed). Lookups are still correct."),
                         "Dense offset index: 1 entry of segment {segment} is spaced more closely than expected for "
-                        "index.interval.bytes={interval} (default). Lookups are still correct."}},
+                        "index.interval.bytes={interval} (assumed). Lookups are still correct."}},
                   {.variant = "full",
                    .effect = BrokerEffect::LeavesIt,
                    .inService = CORE_TEXT("core", "The index is full, so the broker rolls the segment early.")}}},
@@ -363,7 +365,12 @@ CORE_TABLE CheckRow kOffsetIndexRows[] = {
                                     "Empty offset index: segment {segment} holds {logSize} but has no index entries.")},
               .effect = BrokerEffect::LeavesIt,
               .inService = kIdxScans,
-              .fix = kIdxRebuild}},
+              .fix = kIdxRebuild},
+     .variants = {{.variant = "one-append",
+                   .message = {CORE_TEXT("core", "Normal: segment {segment} holds {logSize} but has no offset index "
+                                                 "entries. Before Kafka 3.9.1, and in 4.0.0, a follower that catches "
+                                                 "up adds at most one entry for each fetch.")},
+                   .effect = BrokerEffect::Normal}}},
     {.info = {"idx-unindexable", Depth::Walk, CORE_TEXT("core", "segment.index.bytes too small for log recovery"),
               CORE_TEXT("core", "Log recovery adds an index entry every index.interval.bytes. If the entries exceed "
                                 "segment.index.bytes, recovery fails and the broker does not start."),
@@ -384,9 +391,9 @@ CORE_TABLE CheckRow kOffsetIndexRows[] = {
                       CORE_TEXT("core", "Increase segment.index.bytes, or split the segment.")}},
      .variants = {{.variant = "default-setting",
                    .message = {CORE_TEXT_N("core", "Segment {segment} cannot be recovered: it needs %n index entries, "
-                                                   "but segment.index.bytes={limit} (default) allows {usable}."),
+                                                   "but segment.index.bytes={limit} (assumed) allows {usable}."),
                                "Segment {segment} cannot be recovered: it needs 1 index entry, but "
-                               "segment.index.bytes={limit} (default) allows {usable}."}},
+                               "segment.index.bytes={limit} (assumed) allows {usable}."}},
                   {.variant = "recovered", .effect = BrokerEffect::WillNotStart}}},
     {.info = {"idx-active-larger-than-config", Depth::Glance,
               CORE_TEXT("core", "Active index exceeds segment.index.bytes"),
@@ -403,7 +410,7 @@ CORE_TABLE CheckRow kOffsetIndexRows[] = {
                                         "recovery rebuilds the indexes.")}},
      .variants = {{.variant = "default-setting",
                    .message = {CORE_TEXT("core", "Index too large: {file} is {fileSize}, but segment.index.bytes is "
-                                                 "{segmentIndexBytes} (default). The broker cannot resize it.")}}}},
+                                                 "{segmentIndexBytes} (assumed). The broker cannot resize it.")}}}},
     {.info = {"idx-full-empty-segment", Depth::Glance, CORE_TEXT("core", "Empty index of an empty active segment"),
               CORE_TEXT("core", "A clean shutdown trims the indexes of an empty active segment to 0 bytes. Startup "
                                 "preallocates them again."),

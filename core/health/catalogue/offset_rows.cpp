@@ -134,10 +134,12 @@ CORE_TABLE CheckRow kOffsetRows[] = {
                                 "if its last batch overflows. Otherwise recovery fails."),
               "health checks 5"},
      .traits = Trait::DependsOnSettings,
+     .explains = {{Explains::SameSegment, {Trait::OffsetIndex | Trait::TimeIndex}}},
      .facts = {kLogPosition,
                kLogBaseOffset,
                kLogLastOffset,
-               {"distance", FactKind::Count, CORE_TEXT("core", "Relative offset")}},
+               {"distance", FactKind::Count, CORE_TEXT("core", "Relative offset")},
+               {"skipped", FactKind::Count}},
      .text = {.message =
                   {CORE_TEXT_N(
                        "core",
@@ -152,7 +154,12 @@ CORE_TABLE CheckRow kOffsetRows[] = {
                       CORE_TEXT("core",
                                 "Split the segment where the relative offset overflows, as log recovery does.")},
               .consequence = {CORE_TEXT("core", "Segment {segment} of {dir} cannot be indexed or compacted.")}},
-     .variants = {kLogStopsStartup, {.variant = "recovered", .effect = BrokerEffect::Repairs}}},
+     .variants = {kLogStopsStartup,
+                  {.variant = "recovered", .effect = BrokerEffect::Repairs},
+                  {.variant = "skips",
+                   .consequence = {CORE_TEXT("core",
+                                             "Consumers of {dir} can silently skip up to {skipped} records, because "
+                                             "the offsets of segment {segment} overflow its indexes.")}}}},
     {.info = {"batch-overlaps-next-segment", Depth::Walk, CORE_TEXT("core", "Overlapping segments"),
               CORE_TEXT("core", "A segment contains offsets at or above the base offset of the next segment. The two "
                                 "can hold different records for the same offset."),

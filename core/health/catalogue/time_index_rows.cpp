@@ -1,6 +1,6 @@
 // Catalogue rows of the time index (health checks 2).
 
-#include "core/health/catalogue/check_row.h"
+#include "core/health/catalogue/index_row_parts.h"
 
 namespace core {
 
@@ -39,7 +39,7 @@ constexpr FindingText kTidxFileExpiredByDefault = {
     .variant = "expired-by-default",
     .effect = BrokerEffect::MakesWorse,
     .inService = CORE_TEXT(
-        "core", "The .log file was modified at {logModified} and retention.ms is {retention} (default). Retention "
+        "core", "The .log file was modified at {logModified} and retention.ms is {retention} (assumed). Retention "
                 "deletes the segment as soon as it is the oldest, although it has a record from {maxTimestamp}.")};
 constexpr FindingText kTidxZerosExpired = {
     .variant = "expired",
@@ -125,6 +125,7 @@ CORE_TABLE CheckRow kTimeIndexRows[] = {
                                 "the segment to 1970 and retention can delete it."),
               kTimeIndexSection},
      .traits = Trait::Preallocated | Trait::MisplacesLogEnd | Trait::TitleNamesSegment,
+     .explains = {{Explains::SameSegment, {.ids = "idx-zero-tail-active"}}},
      .lesson = 4,
      .facts = {kTidxEntries, kTidxZeroEntries, {"indexSize", FactKind::Size}},
      .text = {.message = kTidxZeros,
@@ -140,6 +141,8 @@ CORE_TABLE CheckRow kTimeIndexRows[] = {
                "Normal: the time index of the active segment is preallocated ({indexSize}) and ends in zeros.")},
            .cause = CORE_TEXT("core", "The broker is running, or it did not shut down cleanly."),
            .effect = BrokerEffect::Normal},
+          kZerosOfEmptySegment,
+          kZerosBlockWrites,
           {.variant = "deleted-dir",
            .cause = CORE_TEXT("core", "The broker does not trim indexes in a -delete or -stray directory.")}}},
     {.info = {"tidx-zero-tail-inactive", Depth::Walk, CORE_TEXT("core", "Time index ends in zeros"),

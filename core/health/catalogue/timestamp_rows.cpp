@@ -15,6 +15,8 @@ constexpr FactSpec kAgeNow{"now", FactKind::Time, CORE_TEXT("core", "Reference t
 constexpr FactSpec kAgeRetention{"retention", FactKind::Duration};
 constexpr FactSpec kAgeIntended{"intended", FactKind::Time};
 constexpr const char* kAgeWrongUnit = CORE_TEXT("core", "A producer sends timestamps in the wrong unit.");
+constexpr const char* kAgeCorrectProducer =
+    CORE_TEXT("core", "Correct the producer, or set message.timestamp.type=LogAppendTime on the topic.");
 constexpr FindingText kAgeLoss{.variant = "loss", .effect = BrokerEffect::MakesWorse};
 constexpr FindingText kAgeExpired{.variant = "expired",
                                   .inService =
@@ -22,9 +24,8 @@ constexpr FindingText kAgeExpired{.variant = "expired",
                                                         "{deletableFrom}. The next retention check deletes it.")};
 constexpr FindingText kAgeExpiredByDefault{
     .variant = "expired-by-default",
-    .inService = CORE_TEXT("core", "With the default retention.ms ({retention}), segment {segment} expired at "
-                                   "{deletableFrom}. The next retention check deletes it, unless the topic's "
-                                   "cleanup.policy is compact.")};
+    .inService = CORE_TEXT("core", "With a retention.ms of {retention} (assumed), segment {segment} has expired. The "
+                                   "next retention check deletes it, unless the topic's cleanup.policy is compact.")};
 constexpr FindingText kAgeExpiredUnlessCompacted{
     .variant = "expired-unless-compacted",
     .inService = CORE_TEXT("core", "With retention.ms = {retention}, segment {segment} expired at {deletableFrom}. The "
@@ -47,7 +48,12 @@ CORE_TABLE CheckRow kTimestampRows[] = {
                kAgeNow,
                kAgeRetention,
                kAgeIntended,
-               {"year", FactKind::Number}},
+               {"year", FactKind::Number},
+               {"newLogStart", FactKind::LogOffset, CORE_TEXT("core", "Log start offset after the deletion")},
+               {"freedBytes", FactKind::Size, CORE_TEXT("core", "Space that the deletion frees")},
+               {"unexpiredRecords", FactKind::Count, CORE_TEXT("core", "Unexpired records that it deletes, at most")},
+               {"freed", FactKind::Words},
+               {"command", FactKind::Words, CORE_TEXT("core", "Command")}},
      .text = {.message = {CORE_TEXT("core",
                                     "Future timestamp in segment {segment} at offset {offset}: {maxTimestamp}.")},
               .cause = CORE_TEXT("core",
@@ -55,32 +61,38 @@ CORE_TABLE CheckRow kTimestampRows[] = {
               .effect = BrokerEffect::LeavesIt,
               .inService = CORE_TEXT(
                   "core", "Time-based retention does not apply to this partition, but segments can roll early."),
-              .fix = {RepairVerb::Propose, false,
-                      CORE_TEXT("core", "Correct the producer, or set message.timestamp.type=LogAppendTime on the "
-                                        "topic. To free space, set retention.bytes temporarily, or run "
-                                        "kafka-delete-records with an offset past the last such record."),
-                      CORE_TEXT("core", "The deleted records.")},
+              .fix = {RepairVerb::Propose, false, kAgeCorrectProducer},
               .consequence = {CORE_TEXT("core",
                                         "Retention can keep segment {segment} of {dir} and all later ones too long.")}},
-     .variants = {{.variant = "microseconds",
-                   .message = {CORE_TEXT(
-                       "core", "Future timestamp (year {year}) in segment {segment} at offset {offset}: "
-                               "{maxTimestampValue} looks like microseconds instead of milliseconds ({intended}).")},
-                   .cause = kAgeWrongUnit},
-                  {.variant = "nanoseconds",
-                   .message = {CORE_TEXT(
-                       "core", "Future timestamp (year {year}) in segment {segment} at offset {offset}: "
-                               "{maxTimestampValue} looks like nanoseconds instead of milliseconds ({intended}).")},
-                   .cause = kAgeWrongUnit},
-                  {.variant = "blocks",
-                   .inService = CORE_TEXT("core", "With retention.ms = {retention}, this segment and all later ones "
-                                                  "are not deleted by age until {deletableFrom}.")},
-                  {.variant = "blocks-by-default",
-                   .inService = CORE_TEXT("core", "With the default retention.ms ({retention}), this segment and all "
-                                                  "later ones are not deleted by age until {deletableFrom}.")},
-                  {.variant = "blocks-for-millennia",
-                   .inService = CORE_TEXT(
-                       "core", "This segment and all later ones are not deleted by age until the year {year}.")}}},
+     .variants =
+         {{.variant = "microseconds",
+           .message = {CORE_TEXT("core",
+                                 "Future timestamp (year {year}) in segment {segment} at offset {offset}: "
+                                 "{maxTimestampValue} looks like microseconds instead of milliseconds ({intended}).")},
+           .cause = kAgeWrongUnit},
+          {.variant = "nanoseconds",
+           .message = {CORE_TEXT("core",
+                                 "Future timestamp (year {year}) in segment {segment} at offset {offset}: "
+                                 "{maxTimestampValue} looks like nanoseconds instead of milliseconds ({intended}).")},
+           .cause = kAgeWrongUnit},
+          {.variant = "deletable",
+           .steps = {{kAgeCorrectProducer},
+                     {CORE_TEXT(
+                          "core",
+                          "To free {freed} on each replica of {dir}, delete its records below offset {newLogStart} "
+                          "while the broker runs. seglens retention shows this for each partition."),
+                      "{command}",
+                      CORE_TEXT("core", "Up to {unexpiredRecords} records that may not have expired, on all replicas."),
+                      StepSpec::OnCluster}}},
+          {.variant = "blocks",
+           .inService = CORE_TEXT("core", "With retention.ms = {retention}, this segment and all later ones "
+                                          "are not deleted by age until {deletableFrom}.")},
+          {.variant = "blocks-by-default",
+           .inService = CORE_TEXT("core", "This segment and all later ones are not deleted by age until {retention} "
+                                          "(assumed) after that timestamp.")},
+          {.variant = "blocks-for-millennia",
+           .inService =
+               CORE_TEXT("core", "This segment and all later ones are not deleted by age until the year {year}.")}}},
     {.info =
          {"ts-far-past", Depth::Walk, CORE_TEXT("core", "Records older than the retention time"),
           CORE_TEXT(
@@ -135,7 +147,7 @@ CORE_TABLE CheckRow kTimestampRows[] = {
            .inService = CORE_TEXT("core", "Retention deletes segments in offset order and stops at segment {blocker}, "
                                           "which is dated {blockedByTimestamp}."),
            .fix = {RepairVerb::Propose, false,
-                   CORE_TEXT("core", "To delete the records sooner, use kafka-delete-records or retention.bytes.")}},
+                   CORE_TEXT("core", "Run seglens retention to see when the blocking segment expires.")}},
           {.variant = "retained",
            .message = {CORE_TEXT("core", "Normal: segment {segment} retains expired records from {oldestTimestamp}, "
                                          "because its newest record (offset {offset}) has timestamp {maxTimestamp}.")},

@@ -48,11 +48,6 @@ constexpr StepSpec kTopicVerifyOwner = {
                       "state before a restart.")};
 constexpr const char* kTopicAutoCreated =
     CORE_TEXT("core", "The topic was created automatically or by hand, not by its application.");
-/// Added to "expires" if the retention is only assumed.
-constexpr FindingText kTopicDefaultRetention = {
-    .variant = "default-retention",
-    .cause = CORE_TEXT("core", "The topic sets no retention.ms, so the broker's setting applies. Seglens assumes "
-                               "Kafka's default, but server.properties may set another value.")};
 
 CORE_TABLE CheckRow kTopicRows[] = {
     {.info = {"group-offset-beyond-end", Depth::Walk, CORE_TEXT("core", "Committed offset beyond the log end"),
@@ -63,7 +58,9 @@ CORE_TABLE CheckRow kTopicRows[] = {
                kTopicCommitted,
                kTopicCommittedAt,
                kTopicCommand,
-               {"logEnd", FactKind::LogOffset, CORE_TEXT("core", "Log end offset")}},
+               {"logEnd", FactKind::LogOffset, CORE_TEXT("core", "Log end offset")},
+               {"firstMissing", FactKind::LogOffset, CORE_TEXT("core", "First missing offset")},
+               {"lastMissing", FactKind::LogOffset, CORE_TEXT("core", "Last missing offset")}},
      .verify = kTopicVerifyGroup,
      .text = {.message = {CORE_TEXT("core", "Group {group} committed offset {committedOffset}, but {dir} ends at "
                                             "{logEnd}. The log was probably truncated after the commit.")},
@@ -80,6 +77,13 @@ CORE_TABLE CheckRow kTopicRows[] = {
            .cause =
                CORE_TEXT("core", "The offset was committed at {committedAt} for an earlier log with the same name."),
            .fix = {.how = CORE_TEXT("core", "Stop group {group} and reset it to the earliest offset.")}},
+          // The group has read records that the log no longer has.
+          {.variant = "lost",
+           .message = {CORE_TEXT("core", "Group {group} has reached offset {committedOffset}, but {dir} ends at "
+                                         "{logEnd}. Offsets {firstMissing} to {lastMissing} were truncated after the "
+                                         "group had read them.")},
+           .consequence = {CORE_TEXT_N("core", "{dir} has lost %n records, and group {group} can skip new ones."),
+                           "{dir} has lost %n record, and group {group} can skip new ones."}},
           // Another replica may be ahead, or the files may have been copied from a running broker.
           {.variant = "may-lag",
            .message = {CORE_TEXT(
@@ -302,7 +306,10 @@ CORE_TABLE CheckRow kTopicRows[] = {
               .fix = {.how = CORE_TEXT("core", "Set {required} on the topic.")},
               .consequence = {CORE_TEXT("core", "{owner} can fail or lose state because of the settings of {topic}.")},
               .confirm = kTopicConfirmOwner},
-     .variants = {kTopicDefaultRetention,
+     .variants = {{.variant = "expires-by-default",
+                   .message = {CORE_TEXT(
+                       "core", "{dir} probably belongs to {owner} and needs {required}. If the broker has the default "
+                               "retention.ms, it deletes the records after {retention} (assumed).")}},
                   {.variant = "expires",
                    .message = {CORE_TEXT(
                        "core", "{dir} probably belongs to {owner} and needs {required}. Retention now deletes its "
@@ -332,7 +339,11 @@ CORE_TABLE CheckRow kTopicRows[] = {
               .consequence = {CORE_TEXT("core", "{owner} has probably lost state that it kept in {topic}.")},
               .confirm = kTopicConfirmOwner},
      .variants =
-         {kTopicDefaultRetention,
+         {{.variant = "expires-by-default",
+           .message = {CORE_TEXT(
+               "core",
+               "{dir} probably belongs to {owner}, which needs its old records. Offsets 0 to {lastDeleted} have been "
+               "deleted, and the rest follows after {retention} (assumed).")}},
           {.variant = "expires",
            .message = {CORE_TEXT(
                "core",
@@ -456,6 +467,11 @@ CORE_TABLE CheckRow kTopicRows[] = {
                "core",
                "The partition has {records} records for {keys} keys, because the active segment is never compacted. It "
                "rolls on the first write after {rollsAt}, or on reaching {segmentBytes}.")}},
+          {.variant = "rolls-by-default",
+           .message = {CORE_TEXT(
+               "core",
+               "The partition has {records} records for {keys} keys, because the active segment is never compacted. It "
+               "rolls on the first write after segment.ms (7 days, assumed), or on reaching {segmentBytes}.")}},
           {.variant = "ratio",
            .message = {CORE_TEXT("core", "The partition has {records} records for {keys} keys. Its dirty ratio is "
                                          "{dirtyPercent}%, and compaction starts only above {minPercent}%.")},

@@ -4,9 +4,12 @@
 #include <algorithm>
 #include <limits>
 
+#include "core/commands/command_fact.h"
+#include "core/commands/kafka_commands.h"
 #include "core/health/frame/batch_places.h"
 #include "core/health/frame/walk_check.h"
 #include "core/health/log/segment_age.h"
+#include "core/insight/retention.h"
 
 namespace core {
 
@@ -70,6 +73,7 @@ private:
     FindingDraft draft(const char* id, Severity severity, const SegmentAge& age, std::int64_t count);
     void addDeciding(FindingDraft& finding, const SegmentAge& age);
     void markExpired(FindingDraft& finding) const;
+    void addDeletion(FindingDraft& finding) const;
     void reportFuture(const SegmentAge& age);
     void reportPast(const Group& group, bool seconds);
     void reportWaiting(const Group& group, const SegmentAge& blocks);
@@ -79,6 +83,7 @@ private:
     CheckContext& context_;
     SegmentAge at_;
     std::vector<SegmentAge> ages_;
+    bool hasTriedDeletion_ = false; // one request covers the partition, and goes with its first finding
 };
 
 bool TimestampCheck::isFuture(const SegmentAge& age) const
@@ -141,6 +146,31 @@ void TimestampCheck::markExpired(FindingDraft& finding) const
                                                                  : "expired-unless-compacted");
 }
 
+/// Adds the request that frees the space behind the future timestamps, if there is one that retention shows to work.
+void TimestampCheck::addDeletion(FindingDraft& finding) const
+{
+    const PartitionDir& partition = context_.partition();
+    if (context_.now() < TimestampMs{0} || isTiered(context_.settings())) {
+        return;
+    }
+    const ActiveSegmentEnd active{.maxTimestamp = ages_.back().largest};
+    const Result<RetentionForecast> forecast =
+        retentionForecast(partition, context_.settings(), context_.now(), {}, nullptr, &active);
+    const std::optional<TriedDeletion> tried =
+        forecast ? tryDeletingFutureSegments(partition, context_.settings(), forecast.value()) : std::nullopt;
+    if (!tried) {
+        return;
+    }
+
+    const Command command = deleteRecordsCommand(partition.name->topic, partition.name->partition, tried->logStart);
+    finding.variant("deletable")
+        .fact("newLogStart", tried->logStart)
+        .fact("freedBytes", tried->freedBytes)
+        .fact("unexpiredRecords", tried->unexpiredRecords)
+        .phrase("freed", freedBytesText(*tried, forecast.value()))
+        .phrase("command", commandFact(command));
+}
+
 void TimestampCheck::reportFuture(const SegmentAge& age)
 {
     const bool blocks = context_.timeRetentionApplies();
@@ -157,6 +187,9 @@ void TimestampCheck::reportFuture(const SegmentAge& age)
         finding.variant("blocks-for-millennia");
     } else if (blocks) {
         finding.variant(context_.isRetentionGiven() ? "blocks" : "blocks-by-default");
+    }
+    if (blocks && !std::exchange(hasTriedDeletion_, true)) {
+        addDeletion(finding);
     }
     context_.report(std::move(finding));
 }

@@ -132,7 +132,8 @@ private:
             const TimestampMs first = glanceSegment(topic_.partition, active_).firstTimestamp.value_or(TimestampMs{-1});
             const TimestampMs rollsAt = first + segmentMsOf(settings_);
             if (first.value >= 0 && rollsAt > first) {
-                finding_.variant("rolls").fact("rollsAt", rollsAt).fact("segmentBytes", settings_.segmentBytes);
+                finding_.variant(isSegmentMsAssumed(settings_) ? "rolls-by-default" : "rolls");
+                finding_.fact("rollsAt", rollsAt).fact("segmentBytes", settings_.segmentBytes);
             }
         }
         return true;

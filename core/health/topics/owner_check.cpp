@@ -90,10 +90,8 @@ void addRetentionDeadline(const TopicContext& topic, FindingDraft& finding)
         return;
     }
     const std::int64_t retentionMs = topic.policy.retentionMs;
-    finding.variant("expires").fact("retention", retentionMs).fact("expiresAt", *last + retentionMs);
-    if (!topic.check.isRetentionGiven()) {
-        finding.variant("default-retention");
-    }
+    finding.variant(topic.check.isRetentionGiven() ? "expires" : "expires-by-default");
+    finding.fact("retention", retentionMs).fact("expiresAt", *last + retentionMs);
 }
 
 void checkOwnerSettings(const TopicContext& topic, const TopicOwner& owner)

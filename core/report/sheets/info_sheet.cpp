@@ -10,6 +10,7 @@
 #include <algorithm>
 
 #include "core/base/escape.h"
+#include "core/insight/first_record.h"
 
 namespace core {
 
@@ -125,7 +126,7 @@ Text sourceText(SettingSource source)
     case SettingSource::Default:
         break;
     }
-    return sentence(CORE_TEXT("core", "default"));
+    return sentence(CORE_TEXT("core", "assumed default"));
 }
 
 Text withSource(const Text& value, SettingSource source)
@@ -191,7 +192,8 @@ SheetTable segmentTable(const PartitionInfo& info)
         table.rows.push_back(
             {{arg::number(segment.base.value), cell::count(segment.log.size), requiredSize(segment.index),
               requiredSize(segment.timeIndex), optionalSize(segment.txnIndex), optionalSize(segment.snapshot),
-              cell::knownTime(info.glances[i].firstTimestamp), cell::knownTime(info.glances[i].lastTimestamp)}});
+              cell::knownTime(firstRecordTime(*info.partition, segment, info.glances[i])),
+              cell::knownTime(info.glances[i].lastTimestamp)}});
     }
     return table;
 }

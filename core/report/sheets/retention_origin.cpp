@@ -42,6 +42,12 @@ Text withOrigin(const Text& limit, LimitOrigin origin)
     return limit;
 }
 
+SheetCell expiryCell(const SegmentFate& fate, const RetentionForecast& forecast)
+{
+    return fate.goesAt && forecast.isLimitAssumed ? assumedExpiryText(*fate.goesAt - forecast.now)
+                                                  : cell::knownTime(fate.goesAt);
+}
+
 void addOriginNote(Sheet& sheet, const std::string& topic, LimitOrigin origin, const RetentionForecast& forecast)
 {
     const bool isHeldBack = std::ranges::count(forecast.segments, RetentionRule::HeldBack, &SegmentFate::rule) > 0;

@@ -23,6 +23,9 @@ LimitOrigin originOfTimeLimit(const PartitionDir& partition, const Settings& set
 /// "7 d (broker)".
 Text withOrigin(const Text& limit, LimitOrigin origin);
 
+/// When time retention takes a segment that stays, as exactly as its limit is known.
+SheetCell expiryCell(const SegmentFate& fate, const RetentionForecast& forecast);
+
 /// If nothing is deleted and the limit is not the topic's own, says so and what to do next.
 void addOriginNote(Sheet& sheet, const std::string& topic, LimitOrigin origin, const RetentionForecast& forecast);
 

@@ -10,9 +10,11 @@
 #include "core/base/escape.h"
 #include "core/base/release_rules.h"
 #include "core/commands/kafka_commands.h"
+#include "core/insight/first_record.h"
 #include "core/insight/local_replicas.h"
 #include "core/report/sheets/answers.h"
 #include "core/report/sheets/info_sheet.h"
+#include "core/report/sheets/retention_origin.h"
 #include "core/report/tables/retention_rows.h"
 
 namespace core {
@@ -100,6 +102,10 @@ private:
     void answer()
     {
         sheet_.answer = {forecast_.sentence};
+        if (forecast_.isLimitAssumed && countOf(RetentionRule::Time) + countOf(RetentionRule::HeldBack) > 0) {
+            sheet_.answer.push_back(assumedLimitSentence());
+        }
+
         // A segment is `HeldBack` if it is due but an older one stays, so `firstKept_` is not null then.
         if (const std::uint64_t waiting = countOf(RetentionRule::HeldBack); waiting > 0) {
             sheet_.tone = SheetTone::Degraded;
@@ -107,6 +113,11 @@ private:
                 cell::counted({CORE_TEXT_N("core", "Segment %1 blocks %n later segments that are due for deletion."),
                                "Segment %1 blocks %n later segment that is due for deletion."},
                               waiting, {cell::offset(firstKept_->segment)}));
+        } else if (firstKept_ != nullptr && firstKept_->goesAt && forecast_.isLimitAssumed) {
+            sheet_.answer.push_back(
+                sentence(CORE_TEXT("core", "Segment %1 expires next, %2, if the broker has the default retention.ms."),
+                         {cell::offset(firstKept_->segment),
+                          arg::text(assumedExpiryText(*firstKept_->goesAt - forecast_.now))}));
         } else if (firstKept_ != nullptr && firstKept_->goesAt) {
             sheet_.answer.push_back(
                 sentence(CORE_TEXT("core", "Segment %1 expires next, at %2."),
@@ -123,7 +134,8 @@ private:
             isFuture(*firstKept_)) {
             return;
         }
-        const auto oldest = glanceSegment(partition_, *partition_.segment(firstKept_->segment)).firstTimestamp;
+        const Segment& segment = *partition_.segment(firstKept_->segment);
+        const auto oldest = firstRecordTime(partition_, segment, glanceSegment(partition_, segment));
         if (!oldest || oldest->value < 0 || forecast_.now - *oldest <= forecast_.limitMs) {
             return;
         }
@@ -135,7 +147,7 @@ private:
                      {cell::offset(firstKept_->segment), arg::time(oldest->value)}));
         sheet_.answer.push_back(
             sentence(CORE_TEXT("core", "A segment can span segment.ms, here %1. Lower that to delete records sooner."),
-                     {arg::duration(segmentMsOf(settings_))}));
+                     {arg::text(segmentMsText(settings_))}));
     }
 
     void addFacts()
@@ -315,7 +327,7 @@ private:
             const SegmentRoll* const roll = rollOf(rolls_, fate.segment);
             const SheetCell rolledBy = roll != nullptr ? SheetCell(rollTitle(*roll)) : SheetCell();
             const SheetCell deletion =
-                fate.goes ? SheetCell(sentence(CORE_TEXT("core", "next check"))) : cell::knownTime(fate.goesAt);
+                fate.goes ? SheetCell(sentence(CORE_TEXT("core", "next check"))) : expiryCell(fate, forecast_);
             table.rows.push_back({.cells = {arg::number(fate.segment.value), arg::fileSize(fate.bytes), deletion,
                                             sentence(reasonOf(fate)), largestTimestampCell(fate), rolledBy},
                                   .place = cell::placeOf(*partition_.segment(fate.segment)),
@@ -373,7 +385,11 @@ private:
     /// One record with a timestamp in the future keeps its segment and all later ones. Names that record and the fix.
     void explainFutureTimestamp(const RunContext& context)
     {
-        if (countOf(RetentionRule::HeldBack) == 0 || !isFuture(*firstKept_) || firstKept_->byFileTime) {
+        if (firstKept_ == nullptr || !isFuture(*firstKept_) || firstKept_->byFileTime) {
+            return;
+        }
+        const std::optional<TriedDeletion> deletion = tryDeletingFutureSegments(partition_, settings_, forecast_);
+        if (!deletion && countOf(RetentionRule::HeldBack) == 0) {
             return;
         }
 
@@ -388,24 +404,15 @@ private:
         sheet_.answer.push_back(sentence(CORE_TEXT("core", "Its record at offset %1 is dated %2."),
                                          {cell::offset(record.offset), arg::time(record.timestamp.value)}));
 
-        // The fix moves the log start offset past all segments that are dated in the future.
-        const SegmentFate* next = firstKept_;
-        while (isFuture(*next)) { // ends at the blocked segment, if not before
-            ++next;
-        }
-
-        // A -future, -delete or -stray copy has no key, and gets no command: that would hit the live partition.
-        if (const std::optional<PartitionKey> key = liveKeyOf(partition_.name);
-            key && next->rule == RetentionRule::HeldBack && !isTiered(settings_)) {
-            sheet_.notes.push_back(
-                {CORE_TEXT("core", "Fix"),
-                 {sentence(
-                     CORE_TEXT(
-                         "core",
-                         "Set retention.bytes, which ignores timestamps, or move the log start offset to %1 with the "
-                         "following command. This permanently deletes all records below that offset on every replica."),
-                     {cell::offset(next->segment)})},
-                 render(deleteRecordsCommand(key->topic, key->partition, next->segment))});
+        if (const std::optional<PartitionKey> key = liveKeyOf(partition_.name); key && deletion) {
+            const Text fix = sentence(
+                CORE_TEXT("core", "To free %1 on each replica, move the log start offset to %2 with the following "
+                                  "command. That permanently deletes up to %3 records that may not have expired."),
+                {arg::text(freedBytesText(*deletion, forecast_)), cell::offset(deletion->logStart),
+                 arg::count(deletion->unexpiredRecords)});
+            sheet_.notes.push_back({CORE_TEXT("core", "Fix"),
+                                    {fix},
+                                    render(deleteRecordsCommand(key->topic, key->partition, deletion->logStart))});
         }
     }
 

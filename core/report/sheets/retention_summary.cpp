@@ -14,7 +14,8 @@ Text retentionLimits(const RetentionForecast& forecast, LimitOrigin origin)
     }
     std::vector<Text> limits;
     if (forecast.limitMs >= 0) {
-        limits.push_back(withOrigin(cell::asText(arg::duration(forecast.limitMs)), origin));
+        const Text limit = cell::asText(arg::duration(forecast.limitMs));
+        limits.push_back(withOrigin(limit, forecast.isLimitAssumed ? LimitOrigin::Assumed : origin));
     }
     if (forecast.limitBytes >= 0) {
         limits.push_back(sentence(CORE_TEXT("core", "%1 per partition"), {arg::size(forecast.limitBytes)}));
@@ -41,6 +42,7 @@ void RetentionSummary::add(const std::string& topic, const RetentionForecast& fo
         const std::optional<TimestampMs>& next = forecast.segments[forecast.going].goesAt;
         if (next && (!row.next || *next < *row.next)) {
             row.next = next;
+            row.nextExpiry = expiryCell(forecast.segments[forecast.going], forecast);
         }
     }
 }
@@ -64,9 +66,9 @@ Sheet RetentionSummary::answer() const
                                  CORE_TEXT("core", "Next expiry")}};
     for (const auto* const each : sorted) {
         const auto& [name, topic] = *each;
-        table.add({{arg::path(name), cell::count(topic.partitions), arg::fileSize(topic.bytes), topic.limits,
-                    topic.goingBytes > 0 ? SheetCell(arg::fileSize(topic.goingBytes)) : SheetCell(),
-                    cell::knownTime(topic.next)}});
+        table.add(
+            {{arg::path(name), cell::count(topic.partitions), arg::fileSize(topic.bytes), topic.limits,
+              topic.goingBytes > 0 ? SheetCell(arg::fileSize(topic.goingBytes)) : SheetCell(), topic.nextExpiry}});
     }
 
     return {.answer = {affected_ == 0

@@ -21,6 +21,7 @@ private:
         std::uint64_t bytes = 0;
         std::uint64_t goingBytes = 0;         // what the next retention check deletes
         std::optional<TimestampMs> next = {}; // the earliest expiry of a segment that stays
+        SheetCell nextExpiry = {};
         Text limits = {};
     };
     std::map<std::string, Topic> topics_;

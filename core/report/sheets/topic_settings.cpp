@@ -7,6 +7,7 @@
 #include "core/report/sheets/topic_settings.h"
 
 #include "core/base/typed_value.h"
+#include "core/case/given_settings.h"
 #include "core/format/java_text.h"
 #include "core/insight/segment_roll.h"
 #include "core/io/saved_text.h"
@@ -111,11 +112,12 @@ Result<Settings> readSettingsFiles(const std::vector<std::string>& paths)
     // readConfigFile() keeps the values that are already there, so the last file is read first.
     for (auto path = paths.rbegin(); path != paths.rend(); ++path) {
         const Result<FileContent> file = openSavedText(*path);
-        const Result<std::size_t> used = file ? readConfigFile(settings, textOf(file.value().bytes())) : file.error();
-        if (!used) {
-            return used.error();
+        const Result<GivenSettingsFile> read =
+            file ? readGivenSettings(settings, *path, textOf(file.value().bytes())) : file.error();
+        if (!read) {
+            return read.error();
         }
-        if (used.value() == 0) {
+        if (read.value().used == 0) {
             return makeError(Errc::Malformed, CORE_TEXT("core", "%1 contains no log settings"), {arg::path(*path)});
         }
     }

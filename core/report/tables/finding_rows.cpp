@@ -99,12 +99,18 @@ void writeConsumerEffects(JsonWriter& json, const ConsumerEffects& effects)
         json.member("lastOffset", (each.to + -1).value);
         json.member("exact", each.isExact);
         json.memberIf(each.kind == FetchEffect::Kind::Skips, "resumesAt", each.resumesAt.value);
-        json.memberIf(each.records > 0, "records", each.records);
+        json.memberIf(each.records > 0, "records", each.records - each.emptyOffsets);
+        if (each.emptyOffsets > 0) {
+            json.member("emptyOffsets", each.emptyOffsets);
+        }
         json.memberIf(each.scanBytes > 0, "scanBytes", each.scanBytes);
         json.endObject();
     }
     json.endArray();
 
+    if (effects.emptyOffsets > 0) {
+        json.member("emptyOffsets", effects.emptyOffsets);
+    }
     json.member("stopsAtCrc", effects.stopsAtCrc);
     if (effects.failsWholePoll) {
         json.member("failsWholePoll", true);

@@ -2,6 +2,7 @@
 
 #include "core/base/escape.h"
 #include "core/format/content_kind.h"
+#include "core/insight/first_record.h"
 #include "core/offsets/log_beginning.h"
 
 namespace core {
@@ -13,7 +14,7 @@ std::optional<std::uint64_t> sizeOf(const std::optional<DirEntry>& entry)
     return entry ? std::optional(entry->size) : std::nullopt;
 }
 
-void writeSegment(JsonWriter& json, const Segment& segment, const SegmentGlance& glance)
+void writeSegment(JsonWriter& json, const PartitionDir& partition, const Segment& segment, const SegmentGlance& glance)
 {
     json.beginObject();
     json.member("base", segment.base.value);
@@ -29,7 +30,7 @@ void writeSegment(JsonWriter& json, const Segment& segment, const SegmentGlance&
     json.member("timeEntries", glance.timeEntries);
     json.member("timeZeroTail", glance.timeZeroTail);
     json.member("txnEntries", glance.txnEntries);
-    json.member("firstTimestamp", valueOf(glance.firstTimestamp));
+    json.member("firstTimestamp", valueOf(firstRecordTime(partition, segment, glance)));
     json.member("lastTimestamp", valueOf(glance.lastTimestamp));
     json.member("modifiedMs", segment.log.mtimeMs);
     json.endObject();
@@ -151,7 +152,7 @@ void writePartitionInfo(JsonWriter& json, const PartitionInfo& info)
     json.member("indexAllocated", indexBytes(partition, &DirEntry::allocated));
     json.key("segments").beginArray();
     for (std::size_t i = 0; i < partition.segments.size(); ++i) {
-        writeSegment(json, partition.segments[i], info.glances[i]);
+        writeSegment(json, partition, partition.segments[i], info.glances[i]);
     }
     json.endArray();
     writeFiles(json, partition);

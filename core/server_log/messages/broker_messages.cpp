@@ -479,7 +479,7 @@ CORE_TABLE LogMessage kBrokerMessages[] = {
     {.id = "file-missing",
      .patterns = {"java.nio.file.NoSuchFileException", "FileNotFoundException*(No such file or directory)"},
      .versions = "0.8+",
-     .findings = {.ids = "idx-orphan seg-missing seg-gap seg-active-missing replica-absent"},
+     .findings = {.ids = "idx-orphan seg-missing seg-gap seg-active-missing replica-absent fs-symlink-dangling"},
      .title = CORE_TEXT("core", "A file that Kafka expected is missing"),
      .meaning = CORE_TEXT("core", "If the file was in a log directory, either the volume was unmounted or the file was "
                                   "deleted while the broker was running (by a cleanup job, a user or a second broker). "

@@ -36,7 +36,7 @@ CORE_TABLE LogMessage kHostMessages[] = {
                   "FileNotFoundException: /tmp/*-checkpoint*(No such file", "NoSuchFileException: /tmp/kafka-logs",
                   "NoSuchFileException: /tmp/kraft-"},
      .versions = "0.8+",
-     .findings = {.ids = "idx-orphan seg-missing seg-gap seg-active-missing replica-absent"},
+     .findings = {.ids = "idx-orphan seg-missing seg-gap seg-active-missing replica-absent fs-symlink-dangling"},
      .title = CORE_TEXT("core", "Another program removed files from a log directory below /tmp"),
      .meaning = CORE_TEXT(
          "core", "Reboots, systemd-tmpfiles and tmpwatch clean out /tmp, which is where log.dirs points by default."),

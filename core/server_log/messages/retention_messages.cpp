@@ -97,9 +97,9 @@ CORE_TABLE LogMessage kRetentionMessages[] = {
      .title = CORE_TEXT("core", "Retention cannot delete a segment with a timestamp in the future"),
      .meaning = CORE_TEXT("core", "The segment and all later ones stay until that time has passed, so the disk fills. "
                                   "A producer's clock is wrong, or it sent timestamps in microseconds."),
-     .fix = CORE_TEXT("core",
-                      "Correct the producer. To free the space, set retention.bytes on the topic, which deletes the "
-                      "oldest records. seglens retention shows the segment."),
+     .fix = CORE_TEXT(
+         "core",
+         "Correct the producer. seglens retention shows the segment, and what deleting it would free and lose."),
      .impact = Impact::Problem},
 
     {.id = "cleaner-buffer-too-small",

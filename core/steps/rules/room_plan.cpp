@@ -17,6 +17,7 @@
 #include "core/health/dirs/disk_room.h"
 #include "core/health/replicas/replica_peers.h"
 #include "core/health/replicas/surveyed_partition.h"
+#include "core/insight/retention.h"
 #include "core/inventory/file_system.h"
 #include "core/io/path.h"
 #include "core/io/path_status.h"
@@ -315,10 +316,42 @@ private:
             }
         }
         if (largest != nullptr && largest->figures.bytes > 0) {
-            plan_.rest = RoomPlan::Rest::LowerRetention;
             plan_.topic = largest->topic;
             plan_.retentionBytes = largest->figures.bytes / 2;
+            if (tryRetention() && plan_.freedByRetention > 0) {
+                plan_.rest = RoomPlan::Rest::LowerRetention;
+            }
         }
+    }
+
+    /// Retention deletes only whole segments, so a lower limit can free nothing. Returns false if that is unknown.
+    bool tryRetention()
+    {
+        const std::shared_ptr<const Directory>& directory = case_.logDirs()[request_.logDir].directory;
+        const Result<std::shared_ptr<const RootState>> root = readRoot(*directory);
+        for (const ReplicaInventory& replica : contents_.inventory.replicas) {
+            if (replica.topic != plan_.topic || !isOwnLiveReplica(replica)) {
+                continue;
+            }
+            const Result<PartitionDir> files =
+                root ? glancePartition(directory, lastName(replica.place), root.value()) : root.error();
+            if (!files) {
+                return false;
+            }
+            const Settings settings = broker_.settingsOf(files.value());
+            const Result<RetentionForecast> now =
+                retentionForecast(files.value(), settings, broker_.timeOf(files.value()), {});
+            if (!now) {
+                return false;
+            }
+
+            RetentionForecast limited = now.value();
+            limited.limitBytes = static_cast<std::int64_t>(plan_.retentionBytes);
+            limited = forecastAgain(files.value(), settings, std::move(limited));
+            plan_.freedByRetention += limited.goingBytes - std::min(limited.goingBytes, now.value().goingBytes);
+            plan_.unexpiredRecords += unexpiredRecordsDeleted(now.value(), limited);
+        }
+        return true;
     }
 
     const Case& case_;

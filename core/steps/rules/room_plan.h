@@ -30,6 +30,8 @@ struct RoomPlan {
     RemovableFiles replicas = {}; // for RemoveReplicas and MoveReplicas: the names of their directories
     std::string topic = {};       // for LowerRetention
     std::uint64_t retentionBytes = 0;
+    std::uint64_t freedByRetention = 0; // in this log dir
+    std::int64_t unexpiredRecords = 0;  // at most, of the partitions in this log dir
 };
 
 struct RoomRequest {

@@ -207,12 +207,14 @@ private:
 
     static Action lowerRetentionStep(const RoomPlan& plan)
     {
-        const Text text = sentence(CORE_TEXT("core", "If you cannot enlarge the volume, limit each partition of %1 to "
-                                                     "%2, and wait until the broker has deleted the older segments."),
-                                   {arg::path(plan.topic), arg::fileSize(plan.retentionBytes)});
+        const Text text =
+            sentence(CORE_TEXT("core", "If you cannot enlarge the volume, limit each partition of %1 to %2, and wait "
+                                       "until the broker has deleted the older segments. That frees %3 here."),
+                     {arg::path(plan.topic), arg::fileSize(plan.retentionBytes), arg::fileSize(plan.freedByRetention)});
         return withCommand({.advice = text,
-                            .loses = sentence(CORE_TEXT("core", "The oldest records of %1, on all replicas."),
-                                              {arg::path(plan.topic)})},
+                            .loses = sentence(CORE_TEXT("core", "The oldest records of %1, on all replicas: up to %2 "
+                                                                "unexpired ones of the partitions on this disk."),
+                                              {arg::path(plan.topic), arg::count(plan.unexpiredRecords)})},
                            alterTopicCommand(plan.topic, fmt::format("retention.bytes={}", plan.retentionBytes)));
     }
 

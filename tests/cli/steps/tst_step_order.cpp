@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "core/health/model/listed_steps.h"
 #include "core/steps/slots/slot_rules.h"
 #include "tests/cli/recorded_case.h"
 #include "tests/support/log_dirs.h"
@@ -219,11 +220,11 @@ private Q_SLOTS:
             return core::renderSteps({.closing = {check, check}}, addressee);
         };
         const std::vector<core::Step> first = steps(false, core::Addressee::Customer);
-        QCOMPARE(QString::fromStdString(core::english(core::setUpOf(first))).count(u"/srv/seglens"), 1);
+        QCOMPARE(QString::fromStdString(core::english(core::listingOf(first).setUp)).count(u"/srv/seglens"), 1);
         QVERIFY(first.size() == 2 && mentions(core::english(first.front().text), "Send us"));
 
         const std::vector<core::Step> later = steps(true, core::Addressee::User);
-        QVERIFY(core::setUpOf(later).empty() && !mentions(core::english(later.front().text), "Send us"));
+        QVERIFY(core::listingOf(later).setUp.empty() && !mentions(core::english(later.front().text), "Send us"));
     }
 
     /// Of the recorded results, only x1-0 on kafka-1 and p8-0 on kafka-2 can be restored. p5-0 is gone on all hosts.
@@ -283,7 +284,6 @@ private Q_SLOTS:
 
 QTEST_GUILESS_MAIN(TestStepOrder)
 #include "core/case/origin_commands.h"
-#include "core/health/model/listed_steps.h"
 #include "core/health/model/step_command.h"
 #include "core/steps/procedure/frame_words.h"
 #include "core/steps/procedure/render.h"

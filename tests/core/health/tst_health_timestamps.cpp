@@ -108,9 +108,8 @@ void TestHealthTimestamps::oneFutureRecordHoldsAllLaterSegments()
              text("Future timestamp in segment 5 at offset 11: 2024-12-18 22:13:20.000 UTC."));
     QCOMPARE(text(evidence(finding, "producerId")), text("4000"));
     QCOMPARE(text(evidence(finding, "deletableFrom")), text("2024-12-25 22:13:20.000 UTC"));
-    QCOMPARE(text(english(finding.broker)), text("With the default retention.ms (7 d), this segment and all later ones "
-                                                 "are not deleted by age until 2024-12-25 "
-                                                 "22:13:20.000 UTC."));
+    QCOMPARE(text(english(finding.broker)),
+             text("This segment and all later ones are not deleted by age until 7 d (assumed) after that timestamp."));
     const core::CheckOptions given = at(kStart + kDay, {{"retention.ms", "86400000"}});
     QCOMPARE(text(english(checked(partition.files(), kDir, given).only("ts-far-future").broker)),
              text("With retention.ms = 1 d, this segment and all later ones are not deleted by age until 2024-12-19 "
@@ -142,9 +141,9 @@ void TestHealthTimestamps::secondsAreDeletedAtOnce()
     QCOMPARE(text(english(finding.sentence)),
              text("2 segments have timestamps from 1970, starting with segment 0: 1700000000 at offset 4 looks "
                   "like seconds instead of milliseconds (2023-11-14 22:13:20.000 UTC)."));
-    QCOMPARE(text(english(finding.broker)), text("With the default retention.ms (7 d), segment 0 expired at 1970-01-27 "
-                                                 "16:13:20.000 UTC. The next retention check deletes it, unless the "
-                                                 "topic's cleanup.policy is compact."));
+    QCOMPARE(text(english(finding.broker)),
+             text("With a retention.ms of 7 d (assumed), segment 0 has expired. The next retention check deletes it, "
+                  "unless the topic's cleanup.policy is compact."));
 }
 
 void TestHealthTimestamps::olderThanRetention()

@@ -60,14 +60,14 @@ private Q_SLOTS:
     {
         verifyFirstScreen("06-committed-beyond-the-end",
                           {"billing", "offset 1284", "orders-0 ends at 42", "recreated", "reset it"});
-        verifyFirstScreen("09-not-compacted", {"180 records", "8 keys", "active segment", "2026-12-28", "segment.ms"});
+        verifyFirstScreen("09-not-compacted", {"180 records", "8 keys", "active segment", "assumed", "segment.ms"});
         verifyFirstScreen(
             "17-offsets-topic-got-more-partitions",
             {"8 partitions", "billing is looked up in __consumer_offsets-5", "are in __consumer_offsets-4"});
         verifyFirstScreen("18-json-record-in-an-avro-topic",
                           {"2885 is plain JSON", "schema ID 17", "payments-sink", "--to-offset 2886"});
         verifyFirstScreen("19-schema-history-lost-its-beginning",
-                          {"Debezium", "0 to 36", "7 d", "retention.ms=-1", "2026-12-28"});
+                          {"Debezium", "0 to 36", "7 d", "retention.ms=-1", "assumed"});
         verifyFirstScreen("22-group-that-never-committed", {"cost-service ran 3 times", "skip to the log end"});
         verifyFirstScreen("24-share-group-gave-up",
                           {"packers archived offsets 19, 39 of jobs-0", "3 delivery attempts", "2026-11-30"});

@@ -1,0 +1,163 @@
+// Figures and causes that an answer must not overstate: those from a default, from another topic's settings, from
+// offsets without records, and from advice that was not tried.
+
+#include <QTest>
+
+#include "tests/cli/case_steps.h"
+#include "tests/cli/check_answer.h"
+
+using namespace test;
+
+namespace {
+
+constexpr const char* kTwoTopics = R"(apiVersion: kafka.strimzi.io/v1beta2
+kind: KafkaTopic
+metadata:
+  name: orders
+spec:
+  config:
+    retention.ms: 86400000
+---
+apiVersion: kafka.strimzi.io/v1beta2
+kind: KafkaTopic
+metadata:
+  name: prices
+spec:
+  config:
+    retention.ms: 3600000
+)";
+
+constexpr const char* kListOfResources = R"(apiVersion: v1
+items:
+- apiVersion: kafka.strimzi.io/v1beta2
+  kind: KafkaTopic
+  metadata:
+    name: orders---a1b2
+    ownerReferences:
+    - apiVersion: v1
+      kind: ConfigMap
+      name: owner
+  spec:
+    config:
+      retention.ms: "86400000"
+    topicName: orders
+- apiVersion: kafka.strimzi.io/v1beta2
+  kind: Kafka
+  spec:
+    kafka:
+      config:
+        log.retention.hours: 1
+kind: List
+)";
+
+constexpr const char* kCompose = R"(services:
+  kafka:
+    environment:
+      KAFKA_LOG_RETENTION_HOURS: ${HOURS:-24}
+      KAFKA_RETENTION_MS: 5
+)";
+
+struct KnownCase : StepBench {
+    explicit KnownCase(const std::string& name) { copyTree(fixture("known/" + name), "case"); }
+};
+
+/// The first member with this name, at any depth.
+Json memberNamed(const Json& json, const std::string& name)
+{
+    if (json.is_object() && json.contains(name)) {
+        return json.at(name);
+    }
+    for (const Json& each : json.is_structured() ? json : Json::array()) {
+        if (Json found = memberNamed(each, name); !found.is_null()) {
+            return found;
+        }
+    }
+    return {};
+}
+
+} // namespace
+
+class TestFigures : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void anExpiryFromTheDefaultIsOnlyAbout()
+    {
+        const KnownCase bench("first-timestamp");
+        const std::string command = "retention case/orders-0 --now 2027-01-03T17:00:00Z";
+        const std::string assumed = bench.run(command).out;
+        QVERIFY(mentions(assumed, "in about 7 d (assumed)") && !mentions(assumed, "2027-01-10"));
+        QVERIFY(mentions(bench.run(command + " --config log.retention.hours=168").out, "2027-01-10 16:56:44.866"));
+    }
+
+    void settingsAreTheSameAsPathAndAsOption()
+    {
+        const KnownCase bench("first-timestamp");
+        for (const char* const text : {kTwoTopics, kListOfResources, kCompose}) {
+            writeFile("deployed.yaml", ofText(text));
+            for (const std::string given : {"deployed.yaml", "--config-file deployed.yaml"}) {
+                const Json answer = bench.run("retention case/orders-0 --json " + given).json();
+                QCOMPARE(memberNamed(answer, "retention.ms"), Json(86'400'000));
+            }
+        }
+    }
+
+    void plainLinesStillHoldForAllTopics()
+    {
+        const KnownCase bench("first-timestamp");
+        writeFile("own.txt", ofText("log.segment.bytes=1048576\nretention.ms: 5000\n"));
+        const Json answer = bench.run("retention case/orders-0 --json --config-file own.txt").json();
+        QCOMPARE(memberNamed(answer, "retention.ms"), Json(5000));
+    }
+
+    void theFirstTimestampIsThatOfTheFirstRecord()
+    {
+        // The largest of the first batch is 104 seconds later.
+        const KnownCase bench("first-timestamp");
+        const Json answer = bench.run("info case/orders-0 --json").json();
+        QCOMPARE(memberNamed(answer, "firstTimestamp"), Json(1'798'994'308'865));
+    }
+
+    void adviceThatFreesSpaceHasItsFigures()
+    {
+        // Segments 300, 1800 and 3300 have 820 records each from the future. They keep 1120, 2620 and 4120, which have
+        // expired. Segment 5620 has not.
+        const KnownCase bench("future-timestamps");
+        const std::string given = " case/app-log-0 --now 2027-01-03T17:23:00Z --config retention.ms=604800000";
+        const CheckAnswer answer(bench.run("check --json" + given));
+        const Json evidence = answer.evidence("ts-far-future");
+        QCOMPARE(evidence.at("freedBytes"), Json(197'734 + 2 * 199'134 + 3 * 165'070));
+        QCOMPARE(evidence.at("unexpiredRecords"), Json(3 * 820));
+        QCOMPARE(evidence.at("newLogStart"), Json(4120));
+        QVERIFY(mentions(answer.steps().dump(), "kafka-delete-records.sh"));
+        QVERIFY(mentions(bench.run("retention" + given).out, "\"offset\":4120"));
+    }
+
+    void withoutExpiredRecordsThereIsNoCommand()
+    {
+        const KnownCase bench("future-timestamps");
+        const std::string given = " case/app-log-0 --now 2027-01-03T17:23:00Z --config retention.ms=31536000000";
+        const CheckAnswer answer(bench.run("check --json" + given));
+        QVERIFY(answer.has("ts-far-future") && !mentions(answer.steps().dump(), "kafka-delete-records"));
+    }
+
+    void anOverflowIsOneProblemThatSkipsRecordsAndNotOffsets()
+    {
+        // A fetch of offset 620 jumps to 2147489828. The records between them begin at 2147489268.
+        const KnownCase bench("offset-overflow");
+        const CheckAnswer answer(bench.run("check --json case"));
+        std::vector<Json> problems = answer.json().at("incidents");
+        std::erase_if(problems, [](const Json& each) { return each.at("severity") == "info"; });
+        QCOMPARE(problems.size(), std::size_t{1});
+        QCOMPARE(causeOf(problems.front(), answer.json()).at("id"), Json("batch-offset-overflow"));
+        QCOMPARE(problems.front().at("severity"), Json("wrong"));
+
+        const Json index = answer.finding("idx-offsets-not-increasing");
+        QCOMPARE(memberNamed(index.at("consumers"), "records"), Json(560));
+        QVERIFY(memberNamed(answer.json().at("verdict").at("affected"), "count") <= 1220);
+        QVERIFY(index.at("cause").is_null());
+    }
+};
+
+QTEST_GUILESS_MAIN(TestFigures)
+#include "tst_figures.moc"
