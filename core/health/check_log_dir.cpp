@@ -25,6 +25,7 @@
 #include "core/health/replicas/missing_log_dirs.h"
 #include "core/health/replicas/stranded_records.h"
 #include "core/health/startup_reading.h"
+#include "core/health/topics/harm_after_start.h"
 #include "core/health/topics/topic_checks.h"
 #include "core/input/frozen_dir.h"
 #include "core/io/syscalls.h"
@@ -213,12 +214,34 @@ private:
         std::shared_ptr<TransactionLog> transactions;
     };
 
+    /// Leaves out the partitions that a peer has, since a follower fetches again what it has truncated.
+    LoggedCuts loggedCuts() const
+    {
+        const LogStory* const story = case_.evidence().storyOf(broker_.nodeId, case_.brokers().size() == 1);
+        const auto peers = case_.directoriesOf(broker_.peerLogDirs);
+        LoggedCuts cuts;
+        for (const LogDigest& log : case_.evidence().logs) {
+            if (story == nullptr || log.nodeId != story->nodeId || log.mixesBrokers) {
+                continue;
+            }
+            for (const auto& [dir, events] : log.partitionEvents) {
+                const auto hasReplica = [&name = dir](const auto& peer) { return bool(peer->names(name)); };
+                for (const PartitionEvent& event : events) {
+                    if (event.kind == RunEvent::TruncatesLog && std::ranges::none_of(peers, hasReplica)) {
+                        cuts[dir] = Offset{event.end};
+                    }
+                }
+            }
+        }
+        return cuts;
+    }
+
     InternalTopics internalTopicsIn(const std::vector<std::shared_ptr<const Directory>>& directories) const
     {
         const auto givenUpOf = [this](const PartitionDir& partition) {
             return givenUpIn(case_, case_.indexOf(partition.directory.get()), partition.dir);
         };
-        return {TopicChecks(directories, broker_.settings, givenUpOf),
+        return {TopicChecks(directories, broker_.settings, givenUpOf, loggedCuts()),
                 std::make_shared<TransactionLog>(directories, options_.cluster.get(), context_)};
     }
 
@@ -570,6 +593,7 @@ private:
         predict(logDir, one, scanned ? std::nullopt : std::optional(scanned.error()), findings);
         if (scanned && own.depth != Depth::Glance) {
             addConsumerEffects(findings, servedReplicaOf(one, internal.checks), context_);
+            addHarmAfterStart(findings, one.files, cleanupPolicyOf(one.files, own.settings));
             blameFlippedBits(findings, one.files);
         }
         addFirstMinutes(one, findings);

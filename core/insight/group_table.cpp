@@ -95,7 +95,7 @@ private:
         Offset writtenAt;
         Offset offset;
         TimestampMs time;
-        bool fromConsumer;
+        std::int32_t leaderEpoch;
         std::string topicId;
         std::int64_t generation = 0;
         bool byMember = false;
@@ -162,8 +162,7 @@ private:
             if (target.offset.value >= 0 && record.timestamp - target.time >= retentionMs_) {
                 target.expiry = GroupOffset::Expiry{target.offset, target.time, record.timestamp};
             }
-            store(target,
-                  {.writtenAt = record.offset, .offset = {-1}, .time = {-1}, .fromConsumer = false, .topicId = {}});
+            store(target, {.writtenAt = record.offset, .offset = {-1}, .time = {-1}, .leaderEpoch = -1, .topicId = {}});
             return;
         }
 
@@ -172,7 +171,7 @@ private:
         Commit commit{.writtenAt = record.offset,
                       .offset = {value->at("offset").number},
                       .time = {value->at("commitTimestamp").number},
-                      .fromConsumer = value->at("leaderEpoch").number >= 0,
+                      .leaderEpoch = static_cast<std::int32_t>(value->at("leaderEpoch").number),
                       .topicId = topicId.inVersion && !topicId.isDefault() ? uuidText(topicId.bytes) : std::string(),
                       .generation = group.generation,
                       .byMember = group.members != 0U};
@@ -181,6 +180,25 @@ private:
         } else {
             store(target, commit);
         }
+    }
+
+    static void noteJump(GroupOffset& target, const Commit& commit)
+    {
+        constexpr std::int64_t kShortestJump = 100;
+        constexpr std::int64_t kTimesUsualStep = 10;
+        if (target.jump && commit.offset < target.jump->to) { // the group has gone back for those records
+            target.jump.reset();
+        }
+        if (target.offset.value < 0 || commit.offset <= target.offset) {
+            return;
+        }
+
+        const std::int64_t step = commit.offset - target.offset;
+        if (step >= kShortestJump && step / kTimesUsualStep >= target.usualStep) {
+            target.jump = {.from = target.offset, .to = commit.offset, .fromTime = target.time, .time = commit.time};
+        }
+        // A large step fades with each later one, so that one jump does not hide the next.
+        target.usualStep = std::max(step, target.usualStep - (target.usualStep + 7) / 8);
     }
 
     /// The later record wins, even if the transaction of an earlier one commits after it.
@@ -200,6 +218,7 @@ private:
                     .from = target.offset, .to = commit.offset, .time = commit.time, .byMember = commit.byMember};
             }
         }
+        noteJump(target, commit);
         if (commit.offset != target.offset) {
             target.reachedAt = commit.time;
             target.generation = commit.generation;
@@ -208,7 +227,8 @@ private:
         target.previous = target.offset;
         target.offset = commit.offset;
         target.time = commit.time;
-        target.fromConsumer = commit.fromConsumer;
+        target.fromConsumer = commit.leaderEpoch >= 0;
+        target.leaderEpoch = commit.leaderEpoch;
         target.topicId = commit.topicId;
         if (target.expiry && !target.expiry->resumed && !isDeletion) {
             target.expiry->resumed = commit.offset;
@@ -528,6 +548,30 @@ GroupTable readGroups(const PartitionDir& partition, const LocalReplicas& replic
     GroupReplay(query, replicas.given(), topicNames, keptBytes).run(partition, query.maxBytes, context, table);
     dropMarkers(table, replicas, context);
     return table;
+}
+
+std::optional<GroupOffset::Jump> resetToLogEnd(const Group& group, const GroupOffset& at, const PartitionDir& log,
+                                               Offset start, const RunContext& context)
+{
+    constexpr std::int64_t kAutoCommitMs = 5'000;
+    const std::optional<Offset> end = at.jump ? glanceLogEnd(log) : std::nullopt;
+    const bool crossesLogStart = end && at.jump->from < start && start < at.jump->to && at.jump->to <= *end;
+    if (!crossesLogStart || at.jump->fromTime.value < 0 || group.type == "share" || group.resetsToEarliest()) {
+        return std::nullopt;
+    }
+    const GroupOffset::Jump& jump = *at.jump;
+    const std::optional<TimestampMs> oldest = timestampAt(log, start, context);
+    if (!oldest || jump.time < jump.fromTime) {
+        return std::nullopt;
+    }
+
+    // A group that only catches up after a pause jumps too, and retention can pass its old offset later. So it must
+    // have been slow with a backlog at hand, or away for longer than the log keeps its records.
+    const TimestampMs newest = std::max(jump.time, timestampAt(log, *end + -1, context).value_or(jump.time));
+    const bool hadBacklog = jump.fromTime - *oldest > kAutoCommitMs;
+    const bool outlastedRetention = jump.time - jump.fromTime > newest - *oldest;
+    const bool reachedLogEnd = jump.to == *end || timestampAt(log, jump.to, context) >= jump.fromTime;
+    return reachedLogEnd && (hadBacklog || outlastedRetention) ? at.jump : std::nullopt;
 }
 
 GroupPositions positionsOf(const GroupTable& table)

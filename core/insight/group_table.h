@@ -35,6 +35,7 @@ struct GroupOffset {
     std::int64_t generation = 0;        // of the group at that commit
     Offset writtenAt = {-1};            // of the record in the internal partition
     bool fromConsumer = false;          // it has a leader epoch, which offsets set by an administrator lack
+    std::int32_t leaderEpoch = -1;      // of the last record that the consumer had read
     std::string topicId = {};           // empty before Kafka 4.1
     std::optional<Offset> pending = {}; // in a transaction that is still open
     std::int64_t pendingProducerId = -1;
@@ -54,6 +55,15 @@ struct GroupOffset {
         bool byMember; // otherwise the group is known to have been empty, as it must be for a reset
     };
     std::optional<Rewind> rewind = {}; // the last commit below the one before it
+
+    struct Jump {
+        Offset from;
+        Offset to;
+        TimestampMs fromTime; // of the last commit of `from`
+        TimestampMs time;
+    };
+    std::optional<Jump> jump = {}; // the last commit that went much further than those before it
+    std::int64_t usualStep = 0;    // about the largest advance among the recent commits
 
     std::int64_t stateEpoch = -1;
     OffsetRanges exhausted = {}; // archived after more than one delivery
@@ -113,6 +123,11 @@ GroupTable readGroups(const LocalReplicas& replicas, const GroupQuery& query, co
 /// Replays one partition of either topic.
 GroupTable readGroups(const PartitionDir& partition, const LocalReplicas& replicas, const GroupQuery& query,
                       const RunContext& context);
+
+/// Returns the group's jump if it probably was a reset to the log end, after retention had deleted the group's offset.
+/// `start` is the first offset of `log` that can be fetched. The records from there to the jump's end are still unread.
+std::optional<GroupOffset::Jump> resetToLogEnd(const Group& group, const GroupOffset& at, const PartitionDir& log,
+                                               Offset start, const RunContext& context);
 
 struct GroupPosition {
     const Group* group = nullptr;

@@ -41,8 +41,9 @@ constexpr auto kStateAfterRows = std::to_array<StateAfterRow>({
     {"saved-after-skip", CORE_TEXT("core", "Saved by the repair, but groups may have skipped some")},
     {"may-need-rereading", CORE_TEXT("core", "Intact, but groups may have to read them again")},
     {"may-have-been-read", CORE_TEXT("core", "Hidden again, but groups may have read them")},
+    {"replaced-values", CORE_TEXT("core", "Hidden again, but their keys may have no value left")},
 });
-static_assert(kStateAfterRows.size() == static_cast<std::size_t>(StateAfter::MayHaveBeenRead) + 1);
+static_assert(kStateAfterRows.size() == static_cast<std::size_t>(StateAfter::ReplacedValues) + 1);
 
 } // namespace
 

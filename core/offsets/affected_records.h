@@ -52,7 +52,8 @@ enum class StateAfter : std::uint8_t {
     NeedsRescue,
     SavedAfterSkip,
     MayNeedRereading, // a wrong index may have kept them from consumers
-    MayHaveBeenRead   // although they were aborted
+    MayHaveBeenRead,  // although they were aborted
+    ReplacedValues    // likewise, and the log cleaner has removed the older values of their keys
 };
 
 /// Whether the records are intact and out of danger afterwards, whatever consumers have missed until then.

@@ -147,6 +147,7 @@ private:
 
         if (!isCompared()) {
             addUnlistedDamage();
+            addEndThatOnlyGroupsShow();
         } else if (const std::optional<std::int64_t> lost = lostOnAllReplicas()) {
             // The comparison has no limit on its ranges, and knows the markers that a repair can write again.
             missing_ = {.offsets = outcome().lost() - obtainable, .count = *lost};
@@ -164,6 +165,22 @@ private:
             fewest = std::min(fewest.value_or(INT64_MAX), unlistedDamageOf(replica->account));
         }
         missing_.count += std::min(fewest.value_or(0), INT64_MAX - missing_.count);
+    }
+
+    /// A startup after the loss has left no trace of it in the partition's files.
+    void addEndThatOnlyGroupsShow()
+    {
+        if (evidence_.hasProblem(Trait::MissingRecords | Trait::CorruptLog) || missing_.count + suspected_.count > 0) {
+            return;
+        }
+        for (const Finding* const finding : evidence_.problems) {
+            const std::optional<TextArg> first = finding->evidence.find("firstMissing");
+            const std::optional<TextArg> last = finding->evidence.find("lastMissing");
+            if (kGroupBeyondEnd.contains(finding->id) && first && last) {
+                const OffsetSet read({OffsetSpan{Offset{first->number}, Offset{last->number} + 1}});
+                missing_ = countedByOffsets(missing_.offsets | read);
+            }
+        }
     }
 
     std::optional<std::int64_t> lostOnAllReplicas() const

@@ -16,6 +16,7 @@
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/harm_of_finding.h"
 #include "core/health/incident_text.h"
+#include "core/health/topics/harm_after_start.h"
 
 namespace core {
 
@@ -56,6 +57,20 @@ OffsetSet offsetsOfEffects(const PartitionEvidence& evidence, const std::functio
         for (const FetchEffect& effect : simulatedEffectsOf(*problem)) {
             if (counts(effect)) {
                 spans.push_back({effect.from, effect.endOfRecords()});
+            }
+        }
+    }
+    return OffsetSet(std::move(spans));
+}
+
+OffsetSet abortedOffsetsCleaned(const PartitionEvidence& evidence)
+{
+    std::vector<OffsetSpan> spans;
+    for (const Finding* const problem : evidence.problems) {
+        const std::optional<Offset> cleanedBelow = abortedRecordsCleanedBelow(*problem);
+        for (const FetchEffect& effect : simulatedEffectsOf(*problem)) {
+            if (effect.kind == FetchEffect::Kind::ShowsAborted && effect.from < cleanedBelow) {
+                spans.push_back({effect.from, std::min(effect.to, *cleanedBelow)});
             }
         }
     }
@@ -164,6 +179,9 @@ private:
             const AffectedEntry staying = entry.take(offsetsThatStay(entry));
             add(staying, after_.otherwise(staying));
             add(entry.take(entry.offsets - checked_->onAnyReplica(hasSettledState)), StateAfter::Removed);
+        }
+        if (entry.state == RecordState::Misindexed) {
+            add(entry.take(abortedOffsetsCleaned(before_)), StateAfter::ReplacedValues);
         }
         // A fetch that fails or stalls has passed over nothing.
         if (entry.state == RecordState::Misindexed && entry.count == entry.offsets.size()) {

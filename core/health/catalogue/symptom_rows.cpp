@@ -77,6 +77,25 @@ CORE_TABLE CheckRow kSymptomRows[] = {
                                                  "of {dir} at {committedAt}, while it had no members.")},
                    .fix = {.how = CORE_TEXT("core", "If nobody reset the group, look for a tool or a consumer with "
                                                     "assign() that uses the same group.id.")}}}},
+    {.info = {"group-skipped-to-end", Depth::Walk, CORE_TEXT("core", "Group skipped to the log end"),
+              CORE_TEXT("core", "If retention deletes the offset of a group, its consumers fall back to "
+                                "auto.offset.reset. By default they skip to the log end, past records that still "
+                                "exist."),
+              kSymptomSection},
+     .traits = Trait::Symptom,
+     .lesson = 8,
+     .facts = {kSymptomGroup,
+               kSymptomCommitted,
+               kSymptomOffset,
+               {"committedAt", FactKind::Time, CORE_TEXT("core", "Committed at")},
+               {"logStart", FactKind::LogOffset, CORE_TEXT("core", "Log start offset")},
+               {"records", FactKind::Count, CORE_TEXT("core", "Records")}},
+     .text = {.message = {CORE_TEXT("core", "Group {group} probably skipped from offset {offset} to {committedOffset} "
+                                            "of {dir} at {committedAt}, because its offset had been deleted. {records} "
+                                            "of those records can still be read, from offset {logStart} on.")},
+              .fix = {.how = CORE_TEXT("core", "If the group needs them, export them or reset it to offset {logStart} "
+                                               "before retention deletes them too. Set auto.offset.reset=earliest in "
+                                               "its consumers.")}}},
     {.info = {"group-lag", Depth::Walk, CORE_TEXT("core", "Largest lag of a group"),
               CORE_TEXT("core", "The lag is the distance from the committed offset of a group to the end of the "
                                 "partition. It matters if it keeps growing."),

@@ -57,6 +57,8 @@ Aftermath aftermathOf(const AffectedEntry& entry)
         return Aftermath::MaybeSkipped;
     case StateAfter::MayHaveBeenRead:
         return Aftermath::MaybeReadThoughAborted;
+    case StateAfter::ReplacedValues:
+        return Aftermath::MaybeKeysWithoutValue;
     case StateAfter::Removed:
     case StateAfter::RemovedButExportable:
         return Aftermath::Lost;

@@ -57,6 +57,7 @@ enum class Aftermath : std::uint8_t {
     Lost,
     LostOnThisReplica,
     ProbablyLost,
+    MaybeKeysWithoutValue,
     MaybeSkipped,
     MaybeReadThoughAborted,
     None

@@ -31,6 +31,11 @@ constexpr auto kAftermathWords = std::to_array<AftermathWords>({
      CORE_TEXT("core", "Lost, unless another replica has them: %1 of %2."), kAskProducers, kSendAgain},
     {Aftermath::ProbablyLost, CORE_TEXT("core", "The partition has probably lost %1."),
      CORE_TEXT("core", "Probably lost: %1 of %2."), kAskProducers, kSendAgain},
+    {Aftermath::MaybeKeysWithoutValue, CORE_TEXT("core", "The keys of %1 may have no value left."),
+     CORE_TEXT("core", "The keys of %1 of %2 may have no value left, because the log cleaner kept these aborted "
+                       "records in place of the committed ones. Consumers may also have read them."),
+     CORE_TEXT("core", "Export these records to get their keys, before the log cleaner removes them too."),
+     CORE_TEXT("core", "Ask the owners of the producers to send the current values of those keys again.")},
     {Aftermath::MaybeSkipped, CORE_TEXT("core", "Consumers may have skipped %1."),
      CORE_TEXT("core", "Consumers may have skipped %1 of %2."),
      CORE_TEXT("core", "Ask the owners of the consumers whether records are missing."),
@@ -220,10 +225,13 @@ std::vector<Text> followUpLines(std::span<const FollowUp> followUps)
             lines.push_back(sentence(CORE_TEXT("core", "The report also lists the earlier follow-ups.")));
             break;
         }
-        // Whoever ran a repair has read its plan. Any other event is news, and needs a next step.
+        // Whoever ran a repair has read its plan. Any other event is news, and needs a next step. So do keys that
+        // can be read only until the next cleaning.
         const FollowUp& first = ofEvent.front();
         const FollowUp& worst = *std::ranges::min_element(ofEvent, {}, worstAftermathOf);
-        const Text advice = first.source == FollowUp::Source::Repair ? Text() : followUpAdvice(worst).first;
+        const bool needsAdvice =
+            first.source != FollowUp::Source::Repair || worstAftermathOf(worst) == Aftermath::MaybeKeysWithoutValue;
+        const Text advice = needsAdvice ? followUpAdvice(worst).first : Text();
         lines.push_back(
             followedBy(followedBy(followUpEvent(first), recordsOfFollowUps(ofEvent, kMostRangesInLine)), advice));
     }

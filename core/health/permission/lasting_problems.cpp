@@ -3,6 +3,7 @@
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/catalogue/manual_fixes.h"
 #include "core/health/catalogue/own_tail_advice.h"
+#include "core/health/incident.h"
 
 namespace core {
 
@@ -16,7 +17,14 @@ std::set<std::size_t> logDirsWithLastingProblem(const FindingRefs& findings)
     }
 
     std::set<std::size_t> logDirs;
+    std::set<std::size_t> worsened;
     for (const Finding& finding : findings) {
+        // Producers write new records at the offsets of a lost end, and a group that stands beyond it skips them.
+        const bool reusesOffsets = kLostLastSegment.contains(finding.id) || kGroupBeyondEnd.contains(finding.id);
+        if (isProblem(finding) && (finding.effect == BrokerEffect::MakesWorse || reusesOffsets)) {
+            worsened.insert(finding.logDir);
+        }
+
         const bool isLeft = finding.effect == BrokerEffect::DoesNotNotice || finding.effect == BrokerEffect::LeavesIt;
         if (!isLeft || !isProblem(finding) || logDirs.contains(finding.logDir)) {
             continue;
@@ -31,6 +39,7 @@ std::set<std::size_t> logDirsWithLastingProblem(const FindingRefs& findings)
             logDirs.insert(finding.logDir);
         }
     }
+    std::erase_if(logDirs, [&worsened](std::size_t logDir) { return worsened.contains(logDir); });
     return logDirs;
 }
 

@@ -7,7 +7,7 @@
 
 namespace core {
 
-/// Returns the Finding::logDir of each such problem.
+/// Returns the Finding::logDir of each such problem, unless a start makes another one there worse.
 std::set<std::size_t> logDirsWithLastingProblem(const FindingRefs& findings);
 
 } // namespace core

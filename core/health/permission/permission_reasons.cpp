@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/paragraph.h"
 #include "core/health/catalogue/check_row.h"
 #include "core/health/incident_text.h"
 #include "core/health/replicas/replica_phrases.h"
@@ -30,6 +31,11 @@ Text reasonOfDoubt(const Finding& finding)
     }
     if (finding.has(Trait::LimitsCoverage)) { // it is no problem, and has no steps
         return sentence(CORE_TEXT("core", "The check is incomplete (%1)."), {arg::text(findingTitle(finding))});
+    }
+    if (finding.effect == BrokerEffect::MakesWorse && !finding.partition().empty()) {
+        return followedBy(sentence(CORE_TEXT("core", "A start can make the problem in %1 worse, so repair it first."),
+                                   {arg::path(lastName(finding.partition()))}),
+                          finding.broker);
     }
     return sentence(CORE_TEXT("core", "A problem can cost records (%1). Follow the steps of the check first."),
                     {arg::text(findingTitle(finding))});

@@ -36,6 +36,42 @@ bool hasGrownTo(const TopicContext& topic, Offset offset)
     return now && glanceLogEnd(*now) >= offset;
 }
 
+/// Where a later leader began to write below the committed offset, which it does only if its log had ended there.
+std::optional<Offset> startOfLaterLeader(const TopicContext& topic, const GroupOffset& at)
+{
+    const auto& epochs = topic.partition.leaderEpochs;
+    if (!at.fromConsumer || !epochs || epochs->fault) {
+        return std::nullopt;
+    }
+    // Some clients commit an outdated epoch, so the records of that leader must also be newer than the commit.
+    const auto later = std::ranges::find_if(epochs->entries, [&](const EpochEntry& each) {
+        const bool isInLog = topic.start <= each.startOffset && each.startOffset <= *topic.end;
+        return each.epoch > at.leaderEpoch && isInLog &&
+               (each.startOffset == *topic.end || timestampAt(topic.partition, each.startOffset, topic.run) > at.time);
+    });
+    return later != epochs->entries.end() ? std::optional(later->startOffset) : std::nullopt;
+}
+
+/// Makes the finding a loss if the group has read records that the log no longer has. `hasReadThem`: neither a lagging
+/// replica nor an administrator can explain its offset.
+void countLostRecords(FindingDraft& finding, const TopicContext& topic, const GroupOffset& at, bool hasReadThem)
+{
+    // The comparison of the replicas says what a replicated partition has lost, and an accepted loss is no news.
+    const ClusterTopic* const known = topic.replicas.metadataOf(topic.key.topic);
+    const bool isReplicated = known != nullptr && known->partitions.contains(topic.key.partition) &&
+                              known->partitions.at(topic.key.partition).replicas.size() > 1;
+    const bool wasAccepted = !topic.check.gapCauses().givenUp.offsets.from(*topic.end).empty();
+    const std::optional<Offset> laterLeader = startOfLaterLeader(topic, at);
+    if (isReplicated || wasAccepted || !(hasReadThem || laterLeader || topic.loggedCut == topic.end)) {
+        return;
+    }
+
+    const Offset first = laterLeader.value_or(*topic.end);
+    finding.severity = Severity::Loss;
+    finding.fact("firstMissing", first).fact("lastMissing", at.reached() + -1).plural(at.reached() - first);
+    finding.variant("lost");
+}
+
 /// The finding is only a note if this replica may merely lag, or if an administrator may have set the offset. A commit
 /// that is `fromConsumer` has a leader epoch, which an administrator's lacks.
 FindingDraft beyondEnd(const TopicContext& topic, const Group& group, const GroupOffset& at)
@@ -48,7 +84,12 @@ FindingDraft beyondEnd(const TopicContext& topic, const Group& group, const Grou
     };
     if (isOfEarlierTopic(topic, at) || isNewer(timestampAt(topic.partition, topic.start, topic.run))) {
         finding.variant("recreated").phrase("command", commandFact(topic.resetCommand(group, "--to-earliest")));
-    } else if (!isNewer(topic.lastRecordTime()) && !(at.fromConsumer && isFinalCopy(topic))) {
+        return finding;
+    }
+
+    const bool hasNewerRecord = isNewer(topic.lastRecordTime());
+    countLostRecords(finding, topic, at, at.fromConsumer && (hasNewerRecord || isFinalCopy(topic)));
+    if (finding.severity != Severity::Loss && !hasNewerRecord && !(at.fromConsumer && isFinalCopy(topic))) {
         finding.severity = Severity::Info;
         finding.variant(isFinalCopy(topic) ? "set-by-hand" : "may-lag");
     }
@@ -62,7 +103,8 @@ FindingDraft shareGroupBeyondEnd(const TopicContext& topic, const GroupOffset& a
     FindingDraft finding = topic.draft("group-offset-beyond-end", Severity::Degraded);
     finding.fact("committedOffset", at.reached()).fact("committedAt", at.time).fact("logEnd", *topic.end);
     finding.variant("share");
-    if (!isFinalCopy(topic)) {
+    countLostRecords(finding, topic, at, isFinalCopy(topic));
+    if (finding.severity != Severity::Loss && !isFinalCopy(topic)) {
         finding.severity = Severity::Info;
         finding.variant("may-lag");
     }

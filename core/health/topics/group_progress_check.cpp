@@ -1,6 +1,6 @@
 // Why a group gets fewer records than its owner expects, or the same ones again, although its offset is valid.
-// checkGroupProgress() runs four checks for each group with an offset in one partition: why it lags, whether it went
-// back, whether compaction overtook it, and whether it has idle members. All results are notes, and no problems.
+// checkGroupProgress() runs five checks for each group with an offset in one partition: why it lags, whether it went
+// back, whether retention or compaction overtook it, and whether it has idle members. All results are notes.
 //
 // `at` is the group's committed offset with its history from __consumer_offsets, `topic` the partition with its log
 // start and end offsets, and `found` what the check of its files has reported. The texts of a finding are in
@@ -150,6 +150,18 @@ void checkRewind(const TopicContext& topic, const Group& group, const GroupOffse
     findings.add(group, std::move(finding));
 }
 
+void checkResetToEnd(const TopicContext& topic, const Group& group, const GroupOffset& at, GroupFindings& findings)
+{
+    const std::optional<GroupOffset::Jump> jump = resetToLogEnd(group, at, topic.partition, topic.start, topic.run);
+    if (!jump) {
+        return;
+    }
+    FindingDraft finding = topic.draft("group-skipped-to-end", Severity::Info);
+    finding.fact("offset", jump->from).fact("committedOffset", jump->to).fact("committedAt", jump->time);
+    finding.fact("logStart", topic.start).fact("records", jump->to - topic.start);
+    findings.add(group, std::move(finding));
+}
+
 /// The group is still in the compacted part of the log, or its last commit took it through that part.
 void checkBehindCleaner(const TopicContext& topic, const Group& group, const GroupOffset& at, GroupFindings& findings)
 {
@@ -231,6 +243,7 @@ void checkGroupProgress(const TopicContext& topic, const std::vector<Finding>& f
         if (isProgressChecked(*group, *at) && at->offset >= topic.start && !isOfEarlierTopic(topic, *at)) {
             checkLag(topic, *group, *at, found, findings);
             checkRewind(topic, *group, *at, findings);
+            checkResetToEnd(topic, *group, *at, findings);
             checkBehindCleaner(topic, *group, *at, findings);
             checkIdleMembers(topic, *group, findings);
         }

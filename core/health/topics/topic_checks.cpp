@@ -155,7 +155,8 @@ void TopicChecks::check(const PartitionDir& partition, const std::vector<Finding
         .end = glanceLogEnd(partition),
         .sampleBytes = std::clamp(kAllSamplesBytes / (replicas_->size() + 1), kMinSampleBytes, kMaxSampleBytes),
         .furthestBehind = furthestBehind_,
-        .sizes = &sizes_};
+        .sizes = &sizes_,
+        .loggedCut = loggedCuts_.contains(partition.dir) ? std::optional(loggedCuts_.at(partition.dir)) : std::nullopt};
 
     // For every topic. The owner of a topic expects it to be compacted or emptied, and gets no notes about that.
     checkBlockedGroups(topic, found);

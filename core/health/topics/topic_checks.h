@@ -15,13 +15,17 @@ struct TopicSize {
 
 class SchemaSet;
 
+/// By partition directory, the offset to which log recovery last truncated it, according to the broker's server log.
+using LoggedCuts = std::map<std::string, Offset>;
+
 class TopicChecks {
 public:
     explicit TopicChecks(std::vector<std::shared_ptr<const Directory>> logDirs = {}, Settings given = {},
-                         GivenUpOf givenUpOf = {})
+                         GivenUpOf givenUpOf = {}, LoggedCuts loggedCuts = {})
         : logDirs_(std::move(logDirs))
         , given_(std::move(given))
         , givenUpOf_(std::move(givenUpOf))
+        , loggedCuts_(std::move(loggedCuts))
     {
     }
 
@@ -45,6 +49,7 @@ private:
     std::vector<std::shared_ptr<const Directory>> logDirs_;
     Settings given_;
     GivenUpOf givenUpOf_;
+    LoggedCuts loggedCuts_;
 
     // Read for the first partition that needs them.
     std::optional<LocalReplicas> replicas_;

@@ -23,6 +23,7 @@ struct TopicContext {
     std::uint64_t sampleBytes;                         // what one check may decode
     const GroupOffset* furthestBehind = nullptr;       // see the function of that name
     std::map<std::string, TopicSize>* sizes = nullptr; // by topic, once they were needed
+    std::optional<Offset> loggedCut = {};              // see LoggedCuts
 
     FindingDraft draft(std::string_view id, Severity severity) const { return check.draft(id, severity, nullptr, {}); }
     std::optional<TimestampMs> lastRecordTime() const;

@@ -158,6 +158,14 @@ SheetRow offsetRow(const GroupRow& item, bool shares)
             sentence(CORE_TEXT("core", "The committed offset is outside the local replica's range, %1 to %2."),
                      {cell::offset(item.logStart.value_or(Offset{})), cell::offset(*item.logEnd)})};
     }
+    if (item.skipped) {
+        row.tone = SheetTone::Info;
+        row.details.push_back(sentence(
+            CORE_TEXT("core", "The group probably skipped from offset %1 to %2 at %3, because its offset had been "
+                              "deleted. %4 of those records can still be read, from offset %5 on."),
+            {cell::offset(item.skipped->from), cell::offset(item.skipped->to), arg::time(item.skipped->time.value),
+             arg::count(item.skipped->to - *item.logStart), cell::offset(*item.logStart)}));
+    }
     if (at.expiry && !shares) {
         row.details.push_back(sentence(
             CORE_TEXT("core",

@@ -80,6 +80,11 @@ std::vector<GroupRow> groupRows(const GroupTable& table, const LocalReplicas& re
                 rows.pop_back();
             }
             rows.push_back({&group, now, &key, &at, bounds.start, bounds.end});
+
+            const bool hasJumpFromDeleted = at.jump && !group.movedTo && at.jump->from < bounds.start;
+            if (const std::optional<PartitionDir> log = hasJumpFromDeleted ? replicas.open(key) : std::nullopt) {
+                rows.back().skipped = resetToLogEnd(group, at, *log, *bounds.start, {});
+            }
         }
 
         // A group that has no offsets still gets a row.
@@ -132,6 +137,8 @@ void writeGroupRow(JsonWriter& json, const GroupRow& item)
     json.member("pendingOffset", valueOf(at.pending));
     json.member("expiredOffset", at.expiry ? std::optional(at.expiry->offset.value) : std::nullopt);
     json.member("outOfRange", item.outOfRange());
+    json.member("skippedFrom", item.skipped ? std::optional(item.skipped->from.value) : std::nullopt);
+    json.member("skippedTo", item.skipped ? std::optional(item.skipped->to.value) : std::nullopt);
 
     // The records that a share group has archived: after several deliveries, and at the first one.
     json.memberIf(!at.exhausted.text().empty(), "archived", at.exhausted.text());

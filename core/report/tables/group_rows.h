@@ -17,6 +17,7 @@ struct GroupRow {
     const GroupOffset* at = nullptr;
     std::optional<Offset> logStart = {}; // unknown for a partition that is not here, and for the past
     std::optional<Offset> logEnd = {};
+    std::optional<GroupOffset::Jump> skipped = {}; // see resetToLogEnd()
 
     /// Nothing for a share group, whose records above the start offset may be done already.
     std::optional<std::int64_t> lag() const;

@@ -232,7 +232,7 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
      .patterns = {"Corruption found in segment {segment} of log {dir}", "Corruption found in segment {segment}"},
      .versions = "0.8+",
      .file = ".log",
-     .findings = {.traits = Trait::CorruptLog},
+     .findings = {.traits = Trait::CorruptLog, .ids = "group-offset-beyond-end"},
      .title = CORE_TEXT("core", "Log recovery truncated the log"),
      .meaning = CORE_TEXT(
          "core",
@@ -266,6 +266,23 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
          "I/O error during recovery (caused by a read-only directory, for example) has the same effect."),
      .fix = kFixRescue,
      .impact = Impact::Loss},
+
+    {.id = "coordinator-read-zeros",
+     .patterns = {"Failed to load metadata from {dir}*Record size 0 is less",
+                  "Error loading offsets from {dir}*Record size 0 is less",
+                  "Error loading offsets from {dir}*Record size is less",
+                  "Error loading transactions from transaction log {dir}*Record size 0 is less"},
+     .versions = "0.11+",
+     .file = ".log",
+     .findings = {.traits = Trait::CorruptLog},
+     .title = CORE_TEXT("core", "A coordinator found zeros while loading its partition"),
+     .meaning = CORE_TEXT("core", "With log.preallocate=true, a coordinator reads past the last batch into unused "
+                                  "space (KAFKA-13664). Without that setting, the .log file is corrupt."),
+     .fix = CORE_TEXT("core", "If log.preallocate is true, set it to false on every broker, and restart them one at a "
+                              "time. Otherwise give seglens check the partition's directory with its .log files."),
+     .fixEffect = FixEffect::StartsBroker,
+     .impact = Impact::Reads,
+     .runEffect = RunEffect::Lasting},
 
     {.id = "record-size-too-small",
      .patterns = {"smaller than minimum record overhead", "less than the minimum record overhead",

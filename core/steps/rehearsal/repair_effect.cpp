@@ -9,6 +9,7 @@
 #include "core/health/catalogue/named_facts.h"
 #include "core/health/model/repair_command.h"
 #include "core/health/replicas/replica_findings.h"
+#include "core/health/topics/harm_after_start.h"
 #include "core/repair/repair_findings.h"
 #include "core/steps/procedure/repair_words.h"
 
@@ -159,15 +160,18 @@ Meaning riskOfRepair(const Action& step, const RepairEffect& effect)
     if (!step.loses.empty() || !effect.removals.empty()) {
         return Risk::NamesItsLoss;
     }
-    if (effect.leavesDestroyedEnd) {
+    const auto hasCostValues = [](const HelpedProblem& each) {
+        return abortedRecordsCleanedBelow(*each.fix).has_value();
+    };
+    if (effect.leavesDestroyedEnd || std::ranges::any_of(effect.helped, hasCostValues)) {
         return Risk::LeavesDestroyedEnd;
     }
     if (std::ranges::any_of(effect.helped,
                             [](const HelpedProblem& each) { return reliesOnTieredStorage(*each.fix); })) {
         return Risk::ReliesOnTieredStorage;
     }
-    // Beside other problems, the promise could be taken for one about the whole case.
-    return effect.partitionsWithProblems.size() > 1 ? Risk::NoneInThisStep : Risk::None;
+    // Beside other problems or losses, the promise could be taken for one about the whole case.
+    return effect.partitionsWithProblems.size() > 1 || effect.hasLossBeside ? Risk::NoneInThisStep : Risk::None;
 }
 
 } // namespace

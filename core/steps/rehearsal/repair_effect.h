@@ -27,6 +27,7 @@ struct RepairEffect {
     /// the root files of a log directory.
     std::set<std::string> partitionsWithProblems = {};
     bool leavesDestroyedEnd = false; // in one of its partitions (crashed_end.h)
+    bool hasLossBeside = false;      // the case has records that are lost, or that a start discards despite all repairs
 };
 
 /// Sets `what`, the caveats and the partition of a repair whose other members are set, and completes what it loses.

@@ -259,6 +259,11 @@ void RepairTrials::offer(const RepairRequest& request, const CandidateGroup& gro
         const AffectedPartition* const own = assessment_.verdict.affected().find(lastName(each.fix->partition()));
         return own != nullptr && !destroyedEndSentence(*own).empty();
     });
+    for (const AffectedPartition& partition : assessment_.verdict.affected().partitions) {
+        effect.hasLossBeside |= std::ranges::any_of(partition.entries, [](const AffectedEntry& each) {
+            return (isLost(each.state) && each.state != RecordState::GivenUp) || each.after == StateAfter::Discarded;
+        });
+    }
     describeRepairStep(step, effect);
     for (Action& save : exportsOfOutdatedLogs(effect.removals, assessment_, commands_)) {
         save.incidents = step.incidents;
