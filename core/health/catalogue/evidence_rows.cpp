@@ -136,6 +136,12 @@ CORE_TABLE CheckRow kEvidenceRows[] = {
           {.variant = "past",
            .message = {CORE_TEXT("core", "Earlier in the server log: {problem}. {proof}")},
            .consequence = {CORE_TEXT("core", "Earlier in the server log: {problem}.")}},
+          {.variant = "unended-read",
+           .message = {CORE_TEXT("core", "The files show no fault, but the broker failed to read them in its last run, "
+                                         "and nothing shows that this has ended. {proof}")},
+           .fix = {.how = CORE_TEXT("core", "Look for disk errors with dmesg. After the broker's next startup, check "
+                                            "again with its new server log.")},
+           .traits = Trait::Unsettled},
           // A note beside the files, for a message that points to no finding, or a past one that names no cause.
           {.variant = "routine", .traits = Trait::Routine},
           // Any message that is only a note. "symptom", "past" or "routine" can follow.

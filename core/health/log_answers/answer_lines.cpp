@@ -354,7 +354,8 @@ private:
             return false;
         }
         // If the case shows nothing about a note, the note itself says all there is.
-        const bool hasAnswer = line.outcome.isOver() || line.outcome.state == LineOutcome::State::NotSent;
+        const bool hasAnswer =
+            line.outcome.isOver() || line.outcome.isUnendedRead || line.outcome.state == LineOutcome::State::NotSent;
         const bool isLine = !match.last.text.empty(); // otherwise it is concluded from other lines
         return hasAnswer && isLine && isWarningOrWorse(match) && isOfLatestRun(line.logged) &&
                !assessment_.findings[*finding].has(Trait::Routine);

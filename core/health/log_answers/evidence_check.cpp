@@ -154,6 +154,14 @@ bool isRepairable(const LogMessage& message)
     });
 }
 
+/// A repair of the files does not end a failure that has its cause elsewhere, such as a port in use.
+bool mayBeEndedByRepair(const LogMatch& match)
+{
+    const bool namesPartition = std::ranges::count(match.places, "", &LogPlace::dir) < std::ssize(match.places);
+    return !failedLastRun(match.role) || namesPartition || isCatchAll(match.message->impact) ||
+           isRepairable(*match.message);
+}
+
 /// The number in a line about a deletion: its limit, its offset or how much it removed. No such line has two.
 std::optional<std::int64_t> valueOfDeletion(const LogNumbers& numbers)
 {
@@ -207,6 +215,9 @@ bool waitsForFiles(const JudgedLine& line)
 Text briefProofOf(const LogMatch& match)
 {
     const Text line = sentenceOf(match.last);
+    if (match.last.event == RunEvent::CleanerFailed || match.message == &logMessage("uncleanable-partition")) {
+        return sentencesAsOneText({sentence(CORE_TEXT("core", "The log cleaner has failed.")), line});
+    }
     return match.message == &kCleanerRepeats ? sentencesAsOneText({match.conclusion, line}) : line;
 }
 
@@ -623,6 +634,9 @@ private:
         if (history && isAboutFormerLogDirs(line.logged, case_)) {
             return CORE_TEXT("core", "log.dirs has been changed since.");
         }
+        if (history && wasDirectoryMovedOut(line.logged, case_)) {
+            return CORE_TEXT("core", "The directory that stopped the startup is no longer in the log directory.");
+        }
         if (history && hasRoomAgain(match, broker, case_)) {
             return CORE_TEXT("core", "The disk has free space and free inodes again.");
         }
@@ -643,12 +657,14 @@ private:
     {
         const LogMatch& match = line.match;
         const Broker* const broker = line.broker;
-        if (keptBrokerDown(match.role) && counterpart == nullptr && broker != nullptr && isRepaired(line)) {
+        if (keptBrokerDown(match.role) && counterpart == nullptr && broker != nullptr &&
+            (isRepaired(line) || wasDirectoryMovedOut(line, case_))) {
             return true;
         }
-        return !confirmed &&
-               (precedesRepair(match, broker, case_) || hasRoomAgain(match, broker, case_) ||
-                isAboutFormerLogDirs(line, case_) || isTopicIdSettled(line, case_) || isCuredByUpgrade(line));
+        const bool hadRepair = mayBeEndedByRepair(match) && precedesRepair(match, broker, case_) &&
+                               fixForDottedDeleteDir(line, case_).empty();
+        return !confirmed && (hadRepair || hasRoomAgain(match, broker, case_) || isAboutFormerLogDirs(line, case_) ||
+                              isTopicIdSettled(line, case_) || isCuredByUpgrade(line));
     }
 
     /// A finding about the files has the exact steps, so it leads. The log line does if it shows something worse, or if
@@ -776,6 +792,9 @@ private:
         }
         if (finding.severity == Severity::Info && !joins && (case_.hasData() || outdated)) {
             finding.variant(outdated ? "past" : kindOfNote(match));
+        }
+        if (finding.severity == Severity::Info && line.outcome.isUnendedRead && !line.predatesFix) {
+            finding.variant("unended-read");
         }
         if (match.message == &kUnknownError) {
             finding.cause = {};

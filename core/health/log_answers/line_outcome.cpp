@@ -2,7 +2,8 @@
 // its own evidence:
 //   - A failed startup, thread, disk or log directory needs a later startup that succeeded. Sound files are not enough.
 //   - Corrupt bytes need a log that shows the file rebuilt, or a check that has read those bytes since, on every
-//     replica that could have served them.
+//     replica that could have served them. If the broker failed to read its own files, a repair or a startup must
+//     follow.
 //   - A loss never ends. It stops being an alarm when the files explain it, or when it is old and nothing can be saved.
 //
 // A log has no time zone. Its times are therefore compared with those of other logs, but with those of the files only
@@ -14,6 +15,7 @@
 
 #include "core/base/clock.h"
 #include "core/case/case_evidence.h"
+#include "core/health/brokers/history_check.h"
 #include "core/health/copies/short_reads.h"
 #include "core/health/incident.h"
 #include "core/health/log_answers/unread_crcs.h"
@@ -446,6 +448,16 @@ LineOutcome LineJudge::outcomeOfCorruptBytes(const LoggedLine& line) const
     if (!areBytesSound(line) || (!isOwn && line.match.persists) || staysShort) {
         return withDoubtAboutFiles(unlessFilesAreMissing(line, LineState::Open), line, case_);
     }
+    // Valid bytes do not show that the broker can read them. Its disk, its memory or its own code may be at fault.
+    const bool isOfLastRun = line.match.inServerLog && !line.story->excerpt &&
+                             lastMomentOf(line.match) > std::max(line.story->lastStart, line.story->lastLoaded);
+    if (isOwn && isOfLastRun && !precedesRepair(line.match, line.broker, case_)) {
+        return {
+            .endsAlarm = line.match.message->runEffect != RunEffect::Lasting,
+            .isUnendedRead = true,
+            .reasons = {sentence(CORE_TEXT("core", "The files show no fault, but no repair or startup followed."))}};
+    }
+
     const Text sound =
         sentence(isOwn ? CORE_TEXT("core", "The check has read these files since, and they are valid now.")
                        : CORE_TEXT("core", "The check has read every replica since, and found no corrupt data there."));

@@ -27,6 +27,8 @@ struct LineOutcome {
     State state = State::Open;
     /// It is over by more than its own log shows, so it is only a note, whatever its role in that log.
     bool endsAlarm = false;
+    /// The files are valid, but the broker's last run failed to read them, and neither a repair nor a restart followed.
+    bool isUnendedRead = false;
     std::vector<Text> reasons = {};       // what happened, when it ended and what it cost, or else what is missing
     std::vector<UnsentPlace> unsent = {}; // for NotSent; empty if the case does not show whom to ask
 

@@ -13,4 +13,7 @@ Text absentPartitionSentence(const LoggedLine& line, const Case& subject);
 /// such directory, or if the version is known, so that a finding tells.
 Text fixForDottedDeleteDir(const LoggedLine& line, const Case& subject);
 
+/// Whether a startup failed on the name of a directory that has been taken out of the log directory since.
+bool wasDirectoryMovedOut(const LoggedLine& line, const Case& subject);
+
 } // namespace core

@@ -386,7 +386,9 @@ private Q_SLOTS:
             lineOfMarch(4, 9, "ERROR [ReplicaManager broker=0] Error processing fetch operation on partition t-0") +
             cause;
         const std::string log = written("server.log", goodStartInMarch(4, 0) + ownRead);
-        QCOMPARE(answersIn(checkedJson({soundFiles(), log})), "over record-size-too-small");
+        // Neither a repair nor a startup has followed, so valid files leave the question open.
+        QCOMPARE(answersIn(checkedJson({soundFiles(), log})), "not-in-files record-size-too-small");
+        QVERIFY(checkedJson({soundFiles(), log}).value("unsettled", false));
         QCOMPARE(answersIn(checkedJson({soundFiles(), log, "--depth", "glance"})),
                  "not-in-files record-size-too-small");
 
