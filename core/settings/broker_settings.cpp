@@ -37,6 +37,7 @@ constexpr auto kUsedSettings = std::to_array<UsedSetting>({
     {"log.dirs", "null"},
     {"log.index.interval.bytes", "4096"},
     {"log.index.size.max.bytes", "10485760"},
+    {"log.preallocate", "false"},
     {"log.retention.bytes", "-1"},
     {"log.retention.check.interval.ms", "300000"},
     {"log.retention.hours", "168"},

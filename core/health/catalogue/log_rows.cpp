@@ -173,7 +173,11 @@ CORE_TABLE CheckRow kLogRows[] = {
                                     "Segment {segment} ends in {bytes} of zeros, starting at position {from}.")},
               .fix = kDamageTruncate},
      .variants = {kDamageNotRecovered, kDamageRecovered, kDamageTailRecovered, kDamageMaybeRecovered,
-                  kDamageTailMaybeRecovered, kLogStopsStartup, kDamageGapFollows, kDamageHasZeros}},
+                  kDamageTailMaybeRecovered, kLogStopsStartup, kDamageGapFollows, kDamageHasZeros,
+                  {.variant = "preallocated",
+                   .message = {CORE_TEXT("core", "Normal with log.preallocate=true: the active segment of {dir} ends "
+                                                 "in {bytes} of unused space.")},
+                   .effect = BrokerEffect::Normal}}},
     {.info = {"log-zero-hole", Depth::Walk, CORE_TEXT("core", "Zeros inside a segment"),
               CORE_TEXT(
                   "core",

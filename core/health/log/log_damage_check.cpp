@@ -14,6 +14,7 @@
 #include "core/segment/damage_parts.h"
 #include "core/segment/misdirected.h"
 #include "core/segment/proven_zeros.h"
+#include "core/segment/setting_value.h"
 #include "core/segment/valid_sample.h"
 #include "core/server_log/lines/safe_quote.h"
 
@@ -147,6 +148,7 @@ private:
     bool offsetsCountRecords(const RangeFault& fault);
     RangeFault& faultOf(DamageKind kind) { return at_.ranges.at(static_cast<std::size_t>(kind)); }
     void reportTorn(RangeFault& fault);
+    bool isPreallocatedSpace(const DamagedRange& tail) const;
     void reportZeroTail(RangeFault& fault);
     void reportZeroHole(RangeFault& fault);
     void reportHeader(const char* id, RangeFault& fault, bool lengthOnly);
@@ -367,9 +369,31 @@ void LogDamageCheck::reportTorn(RangeFault& fault)
     context_.report(std::move(finding));
 }
 
+/// With log.preallocate, the active segment has its full size until it is closed. The zeros are damage only if a
+/// checkpoint or an index shows that batches were there.
+bool LogDamageCheck::isPreallocatedSpace(const DamagedRange& tail) const
+{
+    // segment.bytes is often unknown, but is usually a round number, which batches rarely add up to.
+    constexpr std::uint64_t kRoundSize = std::uint64_t{1} << 20;
+    const Segment& segment = *at_.segment;
+    const Settings& settings = context_.settings();
+    const bool hasFullSize =
+        segment.log.size % kRoundSize == 0 || std::cmp_equal(segment.log.size, settings.segmentBytes);
+    const bool preallocates = hasFullSize || givenFlag(settings, {"preallocate", "log.preallocate"}).value_or(false);
+    if (!preallocates || !segment.isActive() || tail.zeroBytes < tail.bytes || context_.wasClosed()) {
+        return false;
+    }
+    const Offset end = tail.expected.value_or(segment.base);
+    return checkpointedEnd(context_.partition()) <= end && indexedEnd(context_.partition(), segment) <= end;
+}
+
 void LogDamageCheck::reportZeroTail(RangeFault& fault)
 {
     if (fault.places.empty()) {
+        return;
+    }
+    if (isPreallocatedSpace(fault.first)) {
+        context_.report(rangeFinding("log-zero-tail", Severity::Info, fault).variant("preallocated"));
         return;
     }
     const bool abortsStart = at_.segment->isActive() && context_.wasClosed();

@@ -22,6 +22,7 @@
 #include "core/format/java_text.h"
 #include "core/health/brokers/cluster_id_check.h"
 #include "core/health/brokers/node_roles.h"
+#include "core/segment/setting_value.h"
 #include "core/server_log/messages/log_words.h"
 
 namespace core {
@@ -308,6 +309,39 @@ const LogMessage& topicIdMismatchWithKraft()
     return message;
 }
 
+/// Whether the author preallocates the segments of the partition that the line names.
+bool preallocatesPartitionOf(const LogMatch& match, const LogStory& story, const Case& subject)
+{
+    const std::optional<PartitionDirName> name = parsePartitionDirName(match.last.values.place.dir);
+    const auto isPreallocatingAuthor = [&](const Broker& broker) {
+        const bool mayBeAuthor = !story.nodeId || !broker.nodeId || broker.nodeId == story.nodeId;
+        return mayBeAuthor && name &&
+               givenFlag(broker.settingsOf(name->topic), {"preallocate", "log.preallocate"}).value_or(false);
+    };
+    // The settings file may have been corrected since the broker printed its settings.
+    const auto printed = story.printed.find("log.preallocate");
+    return (printed != story.printed.end() && printed->second == "true") ||
+           std::ranges::any_of(subject.brokers(), isPreallocatingAuthor);
+}
+
+/// The files are sound, so their check does not end this error, and no repair prevents the next one.
+const LogMessage& coordinatorInPreallocatedSpace()
+{
+    static const LogMessage message = [] {
+        LogMessage copy = logMessage("coordinator-read-zeros");
+        copy.findings = {};
+        copy.title = CORE_TEXT("core", "log.preallocate=true keeps a coordinator from loading its partition");
+        copy.meaning = CORE_TEXT("core", "This happens with intact files: the coordinator reads past the last batch "
+                                         "into preallocated zeros (KAFKA-13664). Groups can then hang, or lose their "
+                                         "committed offsets. It can recur at each leader change.");
+        copy.fix = CORE_TEXT("core", "Set log.preallocate=false on every broker, and remove preallocate=true from "
+                                     "any internal topic that has it. Then restart the brokers one at a time.");
+        copy.endedBy = EndedBy::Nothing;
+        return copy;
+    }();
+    return message;
+}
+
 } // namespace
 
 LogMatch heldAgainstCase(LogMatch match, const LogStory& story, const Case& subject)
@@ -332,6 +366,9 @@ LogMatch heldAgainstCase(LogMatch match, const LogStory& story, const Case& subj
     }
     if (match.message == &logMessage("topic-id-mismatch") && showsKraftOrMigration(subject)) {
         match.message = &topicIdMismatchWithKraft();
+    }
+    if (match.message == &logMessage("coordinator-read-zeros") && preallocatesPartitionOf(match, story, subject)) {
+        match.message = &coordinatorInPreallocatedSpace();
     }
     if (match.message == &logMessage("undecodable-for-consumer")) {
         match.message = &undecodableInIntactFiles();
