@@ -447,7 +447,8 @@ private:
     {
         const Segment* const segment = finding.segment ? partition.segment(*finding.segment) : nullptr;
         const bool wasTrusted = finding.has(Trait::MisplacesLogEnd) && partition.root->cleanMarker;
-        if (wasTrusted && segment != nullptr && segment->isActive()) {
+        const bool isUnused = finding.has(Trait::Preallocated) && segment != nullptr && segment->log.size == 0;
+        if (wasTrusted && !isUnused && segment != nullptr && segment->isActive()) {
             handOverFrom(*finding.segment);
         }
     }

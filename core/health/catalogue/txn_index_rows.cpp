@@ -184,7 +184,11 @@ CORE_TABLE CheckRow kTxnIndexRows[] = {
                       "{lastStableOffset} instead of {expectedLastStableOffset}."},
           .effect = BrokerEffect::DoesNotNotice,
           .inService = kXidxTrusted,
-          .fix = kXidxRebuild}},
+          .fix = kXidxRebuild},
+     .variants = {{.variant = "as-written",
+                   .message = {CORE_TEXT("core", "Normal before Kafka 2.2.1: entry {entry} in the transaction index of "
+                                                 "segment {segment} has a low last stable offset. Reads are correct.")},
+                   .effect = BrokerEffect::Normal}}},
     {.info = {"xidx-beyond-log", Depth::Glance, CORE_TEXT("core", "Transaction index entry beyond the last offset"),
               CORE_TEXT("core", "Each entry refers to an ABORT marker in its own segment. An entry beyond the last "
                                 "offset is from another version of the segment."),

@@ -86,6 +86,44 @@ void reportPreallocated(CheckContext& context, FindingDraft finding)
     context.report(std::move(finding));
 }
 
+void reportZerosOfEmptySegment(CheckContext& context, const Segment& segment, FindingDraft finding)
+{
+    // Retention never deletes an empty active segment. But the zeros fill the index, so the first write rolls the
+    // segment at its own base offset.
+    constexpr Release kRollReplacesEmptySegment{2, 1, 1, 0}; // KAFKA-6388
+    if (oldestPossibleRelease(context) >= kRollReplacesEmptySegment || rejectsZeroTails(context, segment)) {
+        finding.severity = Severity::Info;
+        context.report(finding.variant("empty-segment"));
+        return;
+    }
+    finding.severity = Severity::Degraded;
+    reportIndexFault(context, segment, finding.variant("blocks-writes"));
+}
+
+Release oldestPossibleRelease(const CheckContext& context)
+{
+    // The ranges that core/case/writer_version.cpp tells apart in ZooKeeper mode.
+    constexpr struct {
+        Release newestLine;
+        Release oldest;
+    } kZooKeeperRanges[] = {{{0, 10}, {0, 8}}, {{2, 3}, {0, 11}}, {{2, 8}, {2, 4}}, {{3, 9}, {2, 8}}};
+
+    const SettingSource source = context.settings().releaseSource;
+    context.relyOn([source](const CheckContext& other) { return other.settings().releaseSource == source; });
+    const Release& newest = context.release();
+    if (source != SettingSource::ClusterMetadata) {
+        return newest;
+    }
+
+    const Release line{newest.major, newest.minor};
+    for (const auto& range : kZooKeeperRanges) {
+        if (line == range.newestLine && context.usesKraft() != Tri::Yes) {
+            return range.oldest;
+        }
+    }
+    return line; // the metadata log shows no patch version
+}
+
 void addTrailingBytes(FindingDraft& finding, std::uint64_t fileBytes, std::uint64_t trailingBytes)
 {
     finding.places = {{fileBytes - trailingBytes, trailingBytes, {}}};

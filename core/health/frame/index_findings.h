@@ -15,6 +15,12 @@ void reportIndexFault(CheckContext& context, const Segment& segment, FindingDraf
 /// Reports trailing zeros as normal, for the active segment of a log that was not closed.
 void reportPreallocated(CheckContext& context, FindingDraft finding);
 
+/// Reports an index of only zeros beside an empty active segment, after a clean shutdown.
+void reportZerosOfEmptySegment(CheckContext& context, const Segment& segment, FindingDraft finding);
+
+/// The files show only a range of versions, and the checks follow the rules of the newest. This returns the oldest.
+Release oldestPossibleRelease(const CheckContext& context);
+
 /// The sanity check of Kafka 2.2 and older fails on the segment's zero-filled indexes, so retention never sees them.
 bool rejectsZeroTails(const CheckContext& context, const Segment& segment);
 

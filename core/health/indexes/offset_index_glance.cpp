@@ -256,6 +256,10 @@ void reportZeroTail(CheckContext& context, const Segment& segment, const OffsetI
         reportPreallocated(context, std::move(finding));
         return;
     }
+    if (segment.isActive() && segment.log.size == 0 && faults.entries() == 0) {
+        reportZerosOfEmptySegment(context, segment, std::move(finding));
+        return;
+    }
     if (!allZero && faults.entries() == 0 && !segment.isActive()) {
         finding.severity = Severity::Info;
         context.report(finding.variant("no-entries"));

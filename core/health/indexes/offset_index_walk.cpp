@@ -116,6 +116,7 @@ private:
     void reportEntries(const WalkSummary& summary);
     void reportBeyondSegment();
     void reportDensity();
+    bool mayBeOneAppend();
     void reportEmpty();
     void reportUnindexable();
     FindingDraft entryFinding(const char* id, Severity severity, EntryFault& fault);
@@ -408,18 +409,38 @@ void OffsetIndexCheck::reportDensity()
     }
 }
 
+/// Before Kafka 3.9.1 and 4.0.1, a follower indexes a whole fetch at once, and gives the first one of a segment no
+/// entry. The cleaner does the same with its buffer. Such a segment's time index is as bare, which tells it from one
+/// whose offset index was truncated.
+bool OffsetIndexCheck::mayBeOneAppend()
+{
+    constexpr std::uint64_t kMostTimeEntries = 3; // the roll adds one, and so does each clean shutdown
+    const Segment& segment = *at_.segment;
+    const std::uint64_t timeEntries = segment.timeIndex ? segment.timeIndex->size / kTimeEntryBytes : 0;
+    const bool needsTimeEntry = at_.needed.maxTimestamp >= TimestampMs{0} && context_.rule(&ReleaseRules::timeIndexes);
+    if (segment.log.size > SparseGaps::kUsualFetchBytes || timeEntries > kMostTimeEntries ||
+        (timeEntries == 0 && needsTimeEntry)) {
+        return false;
+    }
+    const bool indexesEachBatch = rulesOf(oldestPossibleRelease(context_)).indexEntriesPerBatch;
+    const Settings& settings = context_.settings();
+    const bool isVersionUnknown = settings.releaseSource == SettingSource::Default && !settings.isReleaseGiven();
+    return !indexesEachBatch || isVersionUnknown;
+}
+
 void OffsetIndexCheck::reportEmpty()
 {
     if (at_.view.slots() > 0 || at_.batchPos.value_or(0) <= kUnindexedIntervals * interval_) {
         return;
     }
-    // A follower of an older version gives its first fetch no entry.
-    const std::uint64_t bytes = at_.segment->log.size;
-    const bool slow = bytes > kSparseIntervals * interval_ &&
-                      (bytes > SparseGaps::kUsualFetchBytes || context_.rule(&ReleaseRules::indexEntriesPerBatch));
+    const bool isNormal = mayBeOneAppend();
+    const bool slow = !isNormal && at_.segment->log.size > kSparseIntervals * interval_;
     FindingDraft finding =
         offsetIndexFinding(context_, "idx-empty-large-log", slow ? Severity::Degraded : Severity::Info, *at_.segment);
     finding.fact("logSize", at_.segment->log.size).fact("entriesNeeded", at_.needed.offsetEntries);
+    if (isNormal) {
+        finding.variant("one-append");
+    }
     context_.report(std::move(finding));
 }
 

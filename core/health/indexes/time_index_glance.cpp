@@ -113,6 +113,11 @@ void reportTimeZeroTail(CheckContext& context, const Segment& segment, const Tim
         reportPreallocated(context, std::move(finding));
         return;
     }
+    if (active && segment.log.size == 0 && entries == 0) {
+        finding.fact("indexSize", view.bytes().size());
+        reportZerosOfEmptySegment(context, segment, std::move(finding));
+        return;
+    }
     if (context.timeRetentionApplies() && !rejectsZeroTails(context, segment)) {
         finding.severity = Severity::Loss;
         finding.variant("expired");

@@ -1,8 +1,12 @@
 // The time index against its log: entries and batches are both sorted by offset, so they are compared in step, and the
 // largest timestamp so far is a running value. One pass, whatever the number of entries.
+//
+// Messages of format v0 have no timestamp. When Kafka 0.10 converts to that format, it still indexes the timestamps
+// that the producer sent, and the log can neither confirm nor refute such an entry.
 
 #include <algorithm>
 
+#include "core/base/clock.h"
 #include "core/health/frame/index_findings.h"
 #include "core/health/frame/walk_check.h"
 #include "core/health/indexes/time_index_glance.h"
@@ -71,6 +75,7 @@ private:
         bool uncertain = false;        // offsets before the next batch may have been in bytes that are lost
         bool replaced = false;         // by an interrupted swap, before anything reads it
         bool lastUncertain = false;    // the last entry stands for such an offset
+        bool lastOfFormatV0 = false;   // the last entry names a message without a timestamp
         Fault lastFault = Fault::None; // of the last entry, which the end of the segment judges
         bool firstIsOdd = false;       // the first entry is the one that is out of order
         FaultList belowBase;
@@ -96,6 +101,7 @@ private:
     bool leadsPastFirstWithLargest(const TimeEntry& entry);
     bool mustEndWithLargest() const;
     bool isEmptyIndexFault() const;
+    bool isTooHigh(TimestampMs lastEntry) const;
     bool reportLast();
     void addLastFault();
     void reportLists();
@@ -173,7 +179,9 @@ void TimeIndexCheck::judgeInside(const WalkedBatch& batch)
     while (at_.next && at_.next->entry.offset <= batch.header.lastOffset) {
         const TimestampMs timestamp = at_.next->entry.timestamp;
         const bool wrong = timestamp != batch.header.maxTimestamp || at_.largest > timestamp;
-        if (wrong && batch.crcValid()) {
+        if (batch.header.magic == 0 && batch.crcValid()) {
+            at_.lastOfFormatV0 = isLast(*at_.next);
+        } else if (wrong && batch.crcValid()) {
             note(Fault::Mismatch, at_.mismatch, *at_.next, std::max(batch.header.maxTimestamp, at_.largest).value);
         } else if (!batch.crcValid() && isLast(*at_.next)) {
             at_.lastUncertain = true;
@@ -318,6 +326,16 @@ void TimeIndexCheck::endSegment(const WalkSummary&)
     reportLists();
 }
 
+bool TimeIndexCheck::isTooHigh(TimestampMs lastEntry) const
+{
+    if (at_.lastOfFormatV0) { // a time in the future holds up retention, whoever wrote it
+        const TimestampMs present = std::max(context_.latestPossibleTime(), TimestampMs{at_.segment->log.mtimeMs});
+        return lastEntry > present && lastEntry - present > kMsPerDay;
+    }
+    // Without a single batch the entry's offset is what is wrong.
+    return at_.lastOffset && lastEntry > at_.largestPossible && !at_.lastUncertain;
+}
+
 /// The last entry decides about retention, so it is told of by what it does there. True when it was.
 bool TimeIndexCheck::reportLast()
 {
@@ -329,8 +347,7 @@ bool TimeIndexCheck::reportLast()
     const Segment& segment = *at_.segment;
     const bool zeroTail = at_.view.slots() > at_.count;
     const bool tooLow = last.entry.timestamp < at_.largest && mustEndWithLargest();
-    // Without a single batch the entry's offset is what is wrong.
-    const bool tooHigh = at_.lastOffset && last.entry.timestamp > at_.largestPossible && !at_.lastUncertain;
+    const bool tooHigh = isTooHigh(last.entry.timestamp);
     const bool belowFirst = last.entry.timestamp < first && !zeroTail && !at_.firstIsOdd;
     if (!segment.isActive() && last.entry.timestamp == TimestampMs{0} && at_.largest > TimestampMs{0}) {
         return true; // the zero tail's finding

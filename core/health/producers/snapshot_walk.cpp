@@ -301,6 +301,10 @@ void SnapshotWalk::reportNone(std::optional<Offset> end)
     if (!sawProducer_ || !context_.wasClosed() || segments.empty()) {
         return;
     }
+    // After DeleteRecords up to the log end offset, a broker writes no snapshot, and would delete one at startup.
+    if (end && context_.partition().logStart() == end) {
+        return;
+    }
     // From 2.8 on snapshots that belong to no segment go first, but for the newest one at the end of the log.
     const bool any = std::ranges::any_of(files_, [&](const SnapshotFile& file) {
         return context_.partition().segment(file.offset) != nullptr ||

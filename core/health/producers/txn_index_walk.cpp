@@ -261,6 +261,10 @@ void TxnIndexWalk::reportStable()
         txnIndexFinding(context_, "xidx-lso-wrong", high ? Severity::Wrong : Severity::Degraded, *at_.segment);
     addTxnEntries(finding, std::move(list.entries));
     finding.fact("expectedLastStableOffset", *list.firstOffset);
+    if (!high && !rulesOf(oldestPossibleRelease(context_)).stableOffsetOfOthers) {
+        finding.severity = Severity::Info;
+        finding.variant("as-written");
+    }
     reportIndexFault(context_, *at_.segment, std::move(finding));
 }
 
