@@ -12,7 +12,7 @@ set(SEGLENS_SLOW_TESTS
   cli.random_repairs cli.rehearsed_steps cli.repair_order cli.replicas cli.report_account cli.visible_losses
   cli.host_commands cli.large_broker cli.rescue
   root.cli.owners root.simulator.*
-  ui.account_view ui.case ui.explore ui.first_screen ui.hex_files ui.marks ui.one_loss ui.plan_view_repair
+  ui.account_view ui.case ui.explore ui.first_screen ui.hex_files ui.marks ui.one_lead ui.one_loss ui.plan_view_repair
   ui.random_use ui.record_page ui.repair_actions ui.shell_screenshot ui.window_layout ui.zoom)
 
 # A slow test runs once: under the sanitizers if it is in their sample, unless it is listed here. The sanitized build has

@@ -13,7 +13,7 @@ Result<GivenSettingsFile> readGivenSettings(Settings& settings, const std::strin
     const EvidenceKind kind = kindOfEvidence(sample, EvidenceOrigin::Named);
     const bool mayBeDeployment =
         kind == EvidenceKind::Deployment || (kind == EvidenceKind::None && startsAsText(sample));
-    if (!mayBeDeployment || !hasDeploymentSyntax(plainText(asSingleBytes(sample)))) {
+    if (!mayBeDeployment || !hasDeploymentSyntax(plainText(asSingleBytes(content)))) {
         const Result<std::size_t> used = readConfigFile(settings, content);
         return used ? Result<GivenSettingsFile>({.used = used.value()}) : used.error();
     }

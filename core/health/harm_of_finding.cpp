@@ -1,32 +1,19 @@
 #include "core/health/harm_of_finding.h"
 
 #include <algorithm>
+#include <array>
 
 #include "core/base/kafka_names.h"
 #include "core/fetch/effect_text.h"
 #include "core/health/catalogue/finding_draft.h"
 #include "core/health/catalogue/finding_sets.h"
+#include "core/health/catalogue/harm_sets.h"
 #include "core/health/catalogue/named_facts.h"
 #include "core/io/path.h"
-#include "core/server_log/messages/log_messages.h"
 
 namespace core {
 
 namespace {
-
-/// Nothing is left of the batches that were there.
-constexpr FindingSet kDestroyedBytes{.ids = "log-zero-hole log-zero-tail log-torn-tail log-garbage-after-good"};
-
-/// As losses, they have destroyed nothing yet. The broker does that when it believes them.
-constexpr FindingSet kMisleadsBroker{Trait::OffsetIndex | Trait::TimeIndex | Trait::CorruptHeader,
-                                     "marker-present-but-dirty"};
-
-constexpr FindingSet kStopsClients{
-    .ids = "group-blocked txn-open-hanging record-poison topic-min-isr-unreachable cluster-address-shared "
-           "logged-index-write-failed"};
-
-constexpr FindingSet kCanLoseRecordsLater{
-    Trait::LeaderEpochs, "replica-behind topic-owner-settings setting-deletes-early fs-disk-full adopt-retention"};
 
 bool isLossOrWorse(const Finding& finding)
 {
@@ -64,7 +51,7 @@ bool stopsConsumers(const Finding& finding)
         const FetchEffect* const first = finding.consumers != nullptr ? effectOnArrival(*finding.consumers) : nullptr;
         return first == nullptr || first->kind != FetchEffect::Kind::Skips;
     }
-    if (finding.consumers == nullptr) {
+    if (finding.consumers == nullptr || finding.repair.verb == RepairVerb::DropRepeats) {
         return false;
     }
 
@@ -77,19 +64,12 @@ bool stopsConsumers(const Finding& finding)
     return std::ranges::any_of(effects, isStop) && std::ranges::none_of(effects, &FetchEffect::missesRecords);
 }
 
-bool quotesStopOfClients(const Finding& finding)
+/// By the variant that gives its title, which is mostly that of a line in a server log.
+bool saysThatClientsStop(const Finding& finding)
 {
-    const auto isQuoted = [&finding](const LogMessage* message) { return quotesMessage(finding, message->id); };
-    if (!finding.has(Trait::Logged)) {
-        return false;
-    }
-    const auto message = std::ranges::find_if(logMessages(), isQuoted);
-    if (message == logMessages().end()) {
-        return false;
-    }
-    const Impact impact = (*message)->impact;
-    return impact == Impact::Unavailable || impact == Impact::Writes || impact == Impact::Reads ||
-           impact == Impact::Replication;
+    constexpr auto kVariants = std::to_array<std::string_view>(
+        {"unavailable", "writes", "group-writes", "reads", "replication", "blocks-writes"});
+    return finding.titleFrom != nullptr && std::ranges::count(kVariants, finding.titleFrom->variant) > 0;
 }
 
 struct HarmRule {
@@ -135,8 +115,7 @@ const HarmRule kHarmRules[] = {
 
     {"consumers stop at it", stopsConsumers, ProblemHarm::Blocked},
 
-    {"clients cannot go on",
-     [](const Finding& f) { return kStopsClients.contains(f.id) || (!isLossOrWorse(f) && quotesStopOfClients(f)); },
+    {"clients cannot go on", [](const Finding& f) { return kStopsClients.contains(f.id) || saysThatClientsStop(f); },
      ProblemHarm::Blocked},
 
     {"until a crash, consumers pass over it or get wrong offsets",

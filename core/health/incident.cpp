@@ -168,7 +168,15 @@ private:
             return;
         }
         for (const std::size_t i : incident.related) {
-            const WeighedHarm other = isProblem(findings_[i]) ? harmOfProblem(findings_[i]) : WeighedHarm();
+            const Finding& effect = findings_[i];
+            const WeighedHarm other = isProblem(effect) ? harmOfProblem(effect) : WeighedHarm();
+
+            // A lost end leaves files that could mislead a startup. Without a count, that adds nothing to the loss.
+            const bool isVagueThreat = other.kind == ProblemHarm::ImminentLoss && other.records == 0 &&
+                                       !effect.has(Trait::MayBeHeldOpen | Trait::Replicas);
+            if (isVagueThreat && incident.harm.kind <= ProblemHarm::Lost) {
+                continue;
+            }
             const bool isSameButMore = other.kind == incident.harm.kind && other.records > incident.harm.records;
             if (other.kind < incident.harm.kind || isSameButMore) {
                 incident.harm = other;
@@ -176,15 +184,18 @@ private:
         }
     }
 
-    /// An answer shows the repeats of a problem as one, so the first of them is ranked by the records of all.
+    /// An answer shows the repeats of a problem as one, so the first of them takes over the records of all.
     std::vector<Incident> inOrder(std::vector<Incident> all) const
     {
         const auto isEarlier = [this](const Incident& a, const Incident& b) { return comesBefore(a, b, findings_); };
         std::ranges::stable_sort(all, isEarlier);
+        const auto own = [&all](const Incident* each) -> Incident& {
+            return all[static_cast<std::size_t>(each - all.data())];
+        };
         for (const Repeats& repeats : repeatsOf(all, findings_)) {
-            Incident& first = all[static_cast<std::size_t>(repeats.front() - all.data())];
             for (const Incident* const repeat : std::span(repeats).subspan(1)) {
-                addHarmOfRepeat(first, repeat->harm);
+                addHarmOfRepeat(own(repeats.front()), repeat->harm);
+                own(repeat).harm.records = 0;
             }
         }
         std::ranges::stable_sort(all, isEarlier);

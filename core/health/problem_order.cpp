@@ -14,6 +14,7 @@ namespace {
 struct ProblemRank {
     Incident::Kind kind = Incident::Kind::Problem;
     ProblemHarm harm = ProblemHarm::Other;
+    bool isStoredEffect = false; // a merge lacks the facts that join it to its cause
     bool isQuestion = false;
 
     // Within one harm.
@@ -38,6 +39,7 @@ ProblemRank problemRankOf(const Incident& incident, std::span<const Finding> fin
         isOfProblem ? cause.has(Trait::CorruptLog | Trait::CorruptHeader) : cause.has(Trait::Symptom);
     return {.kind = incident.kind,
             .harm = incident.harm.kind,
+            .isStoredEffect = cause.isStoredEffect,
             .isQuestion = incident.isQuestion,
             .sparesTopics = incident.harm.kind != ProblemHarm::ImminentLoss || !endangersWholeTopics(cause),
             .canWait = !cause.has(Trait::ComesFirst) && !isFullDiskProblem(cause),

@@ -159,7 +159,9 @@ Problem problemOf(std::span<const Finding> findings, const Verdict& verdict, con
     if (problems > 0) {
         const Incident& worst = verdict.incidents.front();
         const auto counts = [&](std::size_t i) { return isProblem(findings[i]); };
-        problem.severity = std::ranges::min_element(verdict.incidents, {}, &Incident::severity)->severity;
+        const Incident& mostSevere = *std::ranges::min_element(verdict.incidents, {}, &Incident::severity);
+        problem.severity = mostSevere.severity;
+        problem.worstId = findings[mostSevere.cause].id;
         problem.rating = ratingOf(*problem.severity);
         problem.more = problems - std::ranges::count_if(worst.related, counts) - 1;
         problem.provisional = coverage.progress == Coverage::Progress::Reading;

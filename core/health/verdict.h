@@ -56,6 +56,7 @@ enum class Rating : std::uint8_t { Blocked, Loss, Wrong, Degraded, Healthy, Unkn
 struct Problem {
     Rating rating = Rating::Unknown;
     std::optional<Severity> severity = {}; // of the worst finding; nothing if all are informational
+    std::string worstId = {}; // of the cause with that severity, which need not be the first
     Text title = {};                       // of the cause of the first problem, or else the overall state
     std::string id = {};
     std::string dir = {}; // only if several partitions were checked

@@ -138,6 +138,9 @@ void writeCause(JsonWriter& json, const ClusterReport& report, const CaseInciden
     const std::vector<Finding>& findings = report.assessment.findings;
     json.member("id", findings[incident.first.cause].id);
     json.member("severity", severityName(incident.first.severity));
+    if (incident.first.kind == Incident::Kind::Problem) {
+        json.member("harm", harmName(incident.first.harm.kind));
+    }
     json.member("title", report.sources[incident.first.cause].title);
     json.member("count", report.countOf(incident.findings));
     writeOptionalText(json, "consequence", incident.title);

@@ -289,7 +289,13 @@ void LocalIncidents::reportRemaining(MergedCauses& causes, std::span<HostSummary
 bool LocalIncidents::areAllBrokersSeenStopped() const
 {
     for (const auto& [id, cluster] : logDirs_.clusters) {
-        if (!cluster.newestMetadata.exists() || !cluster.replicasOfUnseenNodes.empty()) {
+        // A broker that shares no partition with the others shows only in the metadata.
+        const auto hasResult = [&seen = cluster.logDirOfNode](const auto& ofNode) {
+            return ofNode.second <= 0 || seen.contains(ofNode.first);
+        };
+        const bool lacksResults =
+            !cluster.replicasOfUnseenNodes.empty() || !std::ranges::all_of(cluster.unlistedReplicas, hasResult);
+        if (!cluster.newestMetadata.exists() || lacksResults) {
             return false;
         }
     }

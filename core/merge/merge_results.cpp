@@ -39,6 +39,7 @@
 #include "core/steps/command_lines/cluster_proof.h"
 #include "core/steps/command_lines/fix_advice.h"
 #include "core/steps/follow_steps.h"
+#include "core/steps/open_questions.h"
 
 namespace core {
 
@@ -287,6 +288,7 @@ public:
 
         Procedure procedure = failingDisks_.empty() ? procedureOfMerge(report_, work, logDirs_, permission, addressee)
                                                     : leaveFailingDisksOfHosts(failingDisks_, report_.hosts, logDirs_);
+        settleQuestionsFirst(procedure, report_.assessment);
         addRescues(procedure, rescues_.rescues(logDirs_, findings));
         setSteps(report_.assessment, procedure, addressee);
         withholdAdviceOfHosts(report_);

@@ -1,8 +1,7 @@
 // One fault often shows on many hosts and in thousands of partitions, and the report must stay readable.
 //
 //   1. Incidents with the same severity, harm, finding ID, title and kind of fix become one MergedCause. The first one
-//   gives
-//      the texts, and the others count as its repeats.
+//      gives the texts, and the others count as its repeats.
 //   2. Callers attach advice to a cause, or name the hosts that must repair it.
 //   3. finish() sorts the causes, and returns their work.
 //
@@ -103,6 +102,7 @@ MergedCause& MergedCauses::add(HostIncident incident, bool fromComparison)
     const TextArg message = factOf(incident.cause(), "message").value_or(TextArg());
     const auto [entry, isNewCause] = causes_.try_emplace({.severity = incident.severity,
                                                           .harm = incident.harm.kind,
+                                                          .isQuestion = incident.isQuestion,
                                                           .id = incident.cause().id,
                                                           .title = incident.title,
                                                           .fixVariant = incident.cause().fixVariant,
@@ -112,7 +112,6 @@ MergedCause& MergedCauses::add(HostIncident incident, bool fromComparison)
         cause = newCause(incident, kept.size(), fromComparison);
     }
     addHarmOfRepeat(cause.incident.first, incident.harm);
-    cause.incident.first.isQuestion = cause.incident.first.isQuestion && incident.isQuestion;
 
     // An incident of the comparison has findings on several hosts, and each counts for its own. In a merged report,
     // Finding::input is the index of the host, and `report_.sources` has one entry for each finding in `kept`.

@@ -64,6 +64,7 @@ private:
     struct Key {
         Severity severity = Severity::Info;
         ProblemHarm harm = ProblemHarm::Other;
+        bool isQuestion = false;
         std::string id;
         std::string title;
         std::uint8_t fixVariant = 0;

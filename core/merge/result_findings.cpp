@@ -354,6 +354,7 @@ void ResultFindings::takeHarm(const JsonNode& incident, std::size_t cause)
         if (harm && found != indexAtPosition_.end()) {
             const std::int64_t records = found->second == cause ? naturalOf(incident["harmedRecords"]).value_or(0) : 0;
             findings_[found->second].storedHarm = {*harm, records};
+            findings_[found->second].isStoredEffect = findings_[found->second].id != findings_[cause].id;
         }
     }
 

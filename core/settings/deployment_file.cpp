@@ -252,9 +252,8 @@ bool hasDeploymentSyntax(std::string_view text)
 {
     LineReader lines(text);
     while (const std::optional<TextLine> line = lines.next()) {
-        const std::string_view key = splitDeploymentLine(line->text).key;
-        const bool isWord = !key.empty() && key.find_first_of(" .#") == std::string_view::npos;
-        if (key.starts_with("KAFKA_") || (isWord && withoutQuotes(line->text).ends_with(std::string(key) + ':'))) {
+        const auto [key, value] = splitDeploymentLine(line->text);
+        if (key.starts_with("KAFKA_") || (key == "kind" && value == "KafkaTopic")) {
             return true;
         }
     }

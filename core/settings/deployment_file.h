@@ -11,7 +11,7 @@ namespace core {
 /// Tells whether an environment file, a compose file or other YAML has any setting that Seglens uses.
 bool hasDeployedSettings(std::string_view text);
 
-/// Tells whether the text has a block of YAML or a KAFKA_* variable. Its keys then need not hold for all topics.
+/// Tells whether the text has a KafkaTopic resource or a KAFKA_* variable. Its keys then need not hold for all topics.
 bool hasDeploymentSyntax(std::string_view text);
 
 /// Adds the broker's settings as a server.properties, and those of KafkaTopic resources as the output of --describe. A

@@ -1,7 +1,7 @@
 // Makes the steps of an assessment.
 //   1. The first of these that applies fills the procedure: a disk with read errors, a replaced disk, the rules for the
 //      brokers' hosts, and the rules for the files at hand (rule_procedure.h).
-//   2. Whichever it was, a doubt about the copy and the rescue of deleted segments fill their own slots.
+//   2. Whichever it was, the open questions and the rescue of deleted segments fill their own slots.
 //   3. The start is judged with its hold as a fact, and the renderer words the procedure (procedure/render.h).
 //   4. The problems that a copy of a running broker would explain become one question (source_question.h).
 //   5. All other advice is made to agree with the steps (follow_steps.h), and the affected records get their states
@@ -22,12 +22,13 @@
 #include "core/health/assess/case_progress.h"
 #include "core/health/log_answers/evidence_check.h"
 #include "core/health/permission/permission_of_case.h"
+#include "core/health/verdict/mark_assumptions.h"
 #include "core/health/verdict/source_question.h"
 #include "core/steps/disks/failing_disks_of_case.h"
 #include "core/steps/disks/replaced_disks_of_case.h"
 #include "core/steps/disks/rescue_steps.h"
 #include "core/steps/follow_steps.h"
-#include "core/steps/incomplete_copy.h"
+#include "core/steps/open_questions.h"
 #include "core/steps/places/places_of_case.h"
 #include "core/steps/procedure/render.h"
 #include "core/steps/rehearsal/affected_after_steps.h"
@@ -166,7 +167,7 @@ CaseProcedures advise(const Case& subject, const AssessOptions& options, Assessm
 {
     CaseProcedures procedures = chooseProcedures(subject, options, assessment, context);
     Procedure& procedure = procedures.ofProblems;
-    askWhetherCopyIsComplete(procedure, assessment, subject);
+    settleQuestionsFirst(procedure, assessment, possiblyIncompleteCopies(assessment.findings, subject));
     addRescues(procedure, rescuesOf(subject, options, assessment.findings, procedure.isForOrigin));
 
     procedure.access = clusterAccessOf(subject);

@@ -852,10 +852,6 @@
         <translation>用户指定</translation>
     </message>
     <message>
-        <source>default</source>
-        <translation>默认</translation>
-    </message>
-    <message>
         <source>Broker will not start</source>
         <translation>broker 无法启动</translation>
     </message>
@@ -934,10 +930,6 @@
     <message>
         <source>not shown</source>
         <translation>不显示</translation>
-    </message>
-    <message>
-        <source>To delete the records sooner, use kafka-delete-records or retention.bytes.</source>
-        <translation>要更早删除这些消息，请使用 kafka-delete-records 或 retention.bytes。</translation>
     </message>
     <message>
         <source>Findings in %1</source>
@@ -1116,10 +1108,6 @@
         <translation>仅存在于这些文件中的消息。</translation>
     </message>
     <message>
-        <source>A tool or copy that ran as another user, or a restrictive umask.</source>
-        <translation>以其他用户身份运行了工具或复制了文件，或 umask 过严。</translation>
-    </message>
-    <message>
         <source>Restore ownership and permissions for the broker&apos;s user before startup.</source>
         <translation>启动前为 broker 用户恢复所有权和权限。</translation>
     </message>
@@ -1168,10 +1156,6 @@
         </translation>
     </message>
     <message>
-        <source>A crash during log compaction or a segment split.</source>
-        <translation>日志压实或日志段拆分期间发生崩溃。</translation>
-    </message>
-    <message>
         <source>Delete the .cleaned files, or let startup delete them.</source>
         <translation>删除 .cleaned 文件，或等启动时自动删除。</translation>
     </message>
@@ -1188,10 +1172,6 @@
         <translation>
             <numerusform>被中断的日志段替换留下了 %n 个 .swap 文件（{allocated}）。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>A crash at the end of log compaction or a segment split.</source>
-        <translation>日志压实或日志段拆分即将结束时发生崩溃。</translation>
     </message>
     <message>
         <source>Complete the swap as startup would. If the .log.swap file is corrupt, keep the original segments instead.</source>
@@ -1324,10 +1304,6 @@
         <translation>{file} 是符号链接，但其目标不存在。</translation>
     </message>
     <message>
-        <source>The target was moved or deleted, or its volume is not mounted.</source>
-        <translation>目标已被移动或删除，或所在的卷未挂载。</translation>
-    </message>
-    <message>
         <source>The broker skips the link.</source>
         <translation>broker 会跳过该链接。</translation>
     </message>
@@ -1348,10 +1324,6 @@
         <translation>
             <numerusform>%n 个日志段按文件修改时间判断是否过期，而该时间在未来（第一个为 {modified}）。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The files were copied or restored without preserving modification times.</source>
-        <translation>复制或恢复文件时未保留修改时间。</translation>
     </message>
     <message>
         <source>Retention and compaction calculate the segment&apos;s age from that time.</source>
@@ -1382,10 +1354,6 @@
         <translation>broker 崩溃过或在运行时被复制：没有正常关闭标记文件，且 {partitions} 个分区中有 {zeroTailed} 个的索引仍为预分配状态。</translation>
     </message>
     <message>
-        <source>A crash, or a snapshot or copy of a running broker&apos;s disk.</source>
-        <translation>崩溃，或对运行中 broker 的磁盘做了快照或复制。</translation>
-    </message>
-    <message>
         <source>The broker serves the segments below the recovery points without validating them.</source>
         <translation>broker 不做校验就对外提供恢复点之前的日志段。</translation>
     </message>
@@ -1404,10 +1372,6 @@
     <message>
         <source>{withoutIndex} of {logs} segments have no offset index (log size: {logBytes}).</source>
         <translation>{logs} 个日志段中有 {withoutIndex} 个没有偏移量索引（日志大小：{logBytes}）。</translation>
-    </message>
-    <message>
-        <source>A backup or copy that skipped the index files.</source>
-        <translation>备份或复制时遗漏了索引文件。</translation>
     </message>
     <message>
         <source>Rebuild the indexes before startup.</source>
@@ -1532,10 +1496,6 @@
         </translation>
     </message>
     <message>
-        <source>A newer message format or a third-party client.</source>
-        <translation>更新的消息格式，或第三方客户端。</translation>
-    </message>
-    <message>
         <source>Brokers and clients use only the lowest seven bits.</source>
         <translation>broker 和客户端只使用最低的七位。</translation>
     </message>
@@ -1574,10 +1534,6 @@
         <translation>
             <numerusform>日志段 {segment} 中有 %n 个批次的 CRC 有效，但消息无法解码（始于物理位置 {position}）。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>A compression bug in the client, or memory corruption before the CRC was computed.</source>
-        <translation>客户端的压缩实现存在缺陷，或计算 CRC 之前内存已损坏。</translation>
     </message>
     <message>
         <source>Make consumers seek past the batch, or remove it.</source>
@@ -1628,10 +1584,6 @@
         <translation>
             <numerusform>日志段 {segment} 中有 %n 个批次的内部偏移量无效（始于物理位置 {position}）：偏移量为 {wrapper} 的压缩消息，其内部偏移量为 {first} 至 {last}。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>A bug in a client, or in a broker older than Kafka 0.10.</source>
-        <translation>客户端或 Kafka 0.10 之前的 broker 存在缺陷。</translation>
     </message>
     <message>
         <source>Wrong max timestamp</source>
@@ -1728,10 +1680,6 @@
         <translation>更早的日志段缺失：第一个日志段从偏移量 {firstBase} 开始，大于高水位 {highWatermark}。</translation>
     </message>
     <message>
-        <source>The first segments were deleted manually.</source>
-        <translation>最前面的日志段被手动删除。</translation>
-    </message>
-    <message>
         <source>Earlier segments are missing: the first segment starts at offset {firstBase}, but leader epoch {epoch} still starts at offset {firstEpochStart}.</source>
         <translation>更早的日志段缺失：第一个日志段从偏移量 {firstBase} 开始，而 Leader Epoch {epoch} 仍从偏移量 {firstEpochStart} 开始。</translation>
     </message>
@@ -1752,10 +1700,6 @@
         <translation>
             <numerusform>缺失 %n 条已确认的消息：日志末端偏移量为 {logEnd}，而高水位为 {expected}。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The last segment was lost or deleted, or older files were restored.</source>
-        <translation>最后一个日志段丢失或被删除，或还原了较旧的文件。</translation>
     </message>
     <message>
         <source>If this replica becomes leader, it reuses offsets starting at {logEnd}, and any followers truncate their logs to match.</source>
@@ -1820,10 +1764,6 @@
         <translation>{file} 不是有效的日志段文件名（应为 {canonicalName}），broker 不会读取其中的数据。</translation>
     </message>
     <message>
-        <source>A backup or editor file in the partition directory, or a manual rename.</source>
-        <translation>分区目录中有备份文件或编辑器生成的文件，或文件被手动重命名。</translation>
-    </message>
-    <message>
         <source>Move files that do not belong to Kafka out of the directory, and pad short segment names to 20 digits.</source>
         <translation>将不属于 Kafka 的文件移出该目录，并把过短的日志段名称补足 20 位。</translation>
     </message>
@@ -1858,10 +1798,6 @@
     <message>
         <source>Log start offset {logStart} in log-start-offset-checkpoint is beyond the log end offset {logEnd}. The broker treats all records as deleted.</source>
         <translation>log-start-offset-checkpoint 中的日志起始偏移量 {logStart} 大于日志末端偏移量 {logEnd}，broker 会将所有消息视为已删除。</translation>
-    </message>
-    <message>
-        <source>Segments were deleted or restored from an older copy without updating the checkpoint.</source>
-        <translation>日志段被删除或从较旧的备份还原，而检查点没有更新。</translation>
     </message>
     <message>
         <source>Before starting the broker, lower or remove the partition&apos;s entry in log-start-offset-checkpoint.</source>
@@ -1920,10 +1856,6 @@
         <translation>基于时间的保留策略不适用于此分区，但日志段可能提前滚动。</translation>
     </message>
     <message>
-        <source>The deleted records.</source>
-        <translation>被删除的消息。</translation>
-    </message>
-    <message>
         <source>Future timestamp (year {year}) in segment {segment} at offset {offset}: {maxTimestampValue} looks like microseconds instead of milliseconds ({intended}).</source>
         <translation>日志段 {segment} 中偏移量 {offset} 处的时间戳在未来（{year} 年）：{maxTimestampValue} 像是微秒而非毫秒（{intended}）。</translation>
     </message>
@@ -1934,10 +1866,6 @@
     <message>
         <source>With retention.ms = {retention}, this segment and all later ones are not deleted by age until {deletableFrom}.</source>
         <translation>按 retention.ms = {retention}，在 {deletableFrom} 之前，此日志段及之后的所有日志段都不会因过期而被删除。</translation>
-    </message>
-    <message>
-        <source>With the default retention.ms ({retention}), this segment and all later ones are not deleted by age until {deletableFrom}.</source>
-        <translation>按 retention.ms 的默认值（{retention}），在 {deletableFrom} 之前，此日志段及之后的所有日志段都不会因过期而被删除。</translation>
     </message>
     <message>
         <source>This segment and all later ones are not deleted by age until the year {year}.</source>
@@ -2048,10 +1976,6 @@
         <translation>生产者快照损坏：{file} 未通过 CRC 校验（存储值 {storedCrc}，计算值 {computedCrc}）。</translation>
     </message>
     <message>
-        <source>Disk corruption or a power failure. Before Kafka 2.8, snapshots were not flushed to disk.</source>
-        <translation>磁盘数据损坏或断电。Kafka 2.8 之前的版本不会将快照刷盘。</translation>
-    </message>
-    <message>
         <source>The broker deletes a corrupt snapshot when it tries to load it.</source>
         <translation>broker 在尝试加载损坏的快照时会将其删除。</translation>
     </message>
@@ -2078,10 +2002,6 @@
     <message>
         <source>Producer snapshot {file} is beyond log end offset {logEnd}, so the log used to be longer.</source>
         <translation>生产者快照 {file} 超出日志末端偏移量 {logEnd}，说明日志曾经更长。</translation>
-    </message>
-    <message>
-        <source>The log was truncated, or its last segment was lost.</source>
-        <translation>日志被截断，或最后一个日志段丢失。</translation>
     </message>
     <message>
         <source>Obsolete producer snapshot</source>
@@ -2126,10 +2046,6 @@
         </translation>
     </message>
     <message>
-        <source>An upgrade from a Kafka version before 2.8, or a deleted file.</source>
-        <translation>从 Kafka 2.8 之前的版本升级，或文件被删除。</translation>
-    </message>
-    <message>
         <source>Rebuilding producer state can take longer, and tiered storage uploads can fail.</source>
         <translation>重建生产者状态可能更慢，分层存储上传可能失败。</translation>
     </message>
@@ -2154,10 +2070,6 @@
     <message>
         <source>No usable producer snapshot after a clean shutdown. Producer state would be lost (producers: {producers}, open transactions: {openTransactions}).</source>
         <translation>正常关闭后没有可用的生产者快照，生产者状态将会丢失（生产者：{producers}，未结束的事务：{openTransactions}）。</translation>
-    </message>
-    <message>
-        <source>The snapshots were deleted or not copied.</source>
-        <translation>快照被删除或未被复制。</translation>
     </message>
     <message>
         <source>Without producer state the broker can accept duplicates and no longer tracks open transactions.</source>
@@ -2206,10 +2118,6 @@
         </translation>
     </message>
     <message>
-        <source>Mixed files from two replicas, or a broker bug.</source>
-        <translation>混用了两个副本的文件，或 broker 的缺陷。</translation>
-    </message>
-    <message>
         <source>If the broker loads this snapshot, it can reject valid batches or accept duplicates.</source>
         <translation>若 broker 加载此快照，可能拒绝有效批次或接受重复数据。</translation>
     </message>
@@ -2246,10 +2154,6 @@
         <translation>
             <numerusform>{file} 中残留未结束的事务：生产者 {producerId}（Epoch {producerEpoch}）的事务始于偏移量 {firstOffset}，小于日志起始偏移量 {logStart}（共涉及 %n 个生产者）。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>A bug in an old Kafka version, or retention deleted the records of a hanging transaction.</source>
-        <translation>旧版 Kafka 的缺陷，或保留策略删除了悬挂事务的消息。</translation>
     </message>
     <message>
         <source>read_committed consumers and log compaction stop at the log start offset.</source>
@@ -3904,10 +3808,6 @@
         <translation>另一副本的日志末端偏移量</translation>
     </message>
     <message>
-        <source>This broker was out of sync, or was stopped or copied earlier.</source>
-        <translation>此 broker 未保持同步，或停止、复制的时间较早。</translation>
-    </message>
-    <message>
         <source>As a follower, it fetches the missing records from the leader.</source>
         <translation>作为 follower，它会从 leader 拉取缺少的消息。</translation>
     </message>
@@ -4064,10 +3964,6 @@
         <translation>该组的消费延迟为负。其消费者会重置位置；若日志已增长到超过该偏移量，则会静默跳过之前的消息。</translation>
     </message>
     <message>
-        <source>An unclean leader election, lost unflushed data, or a restore from an older copy.</source>
-        <translation>unclean leader 选举、未刷盘的数据丢失，或从较旧的备份恢复。</translation>
-    </message>
-    <message>
         <source>Stop the group and reset it to the first record that it has not processed (kafka-consumer-groups.sh --reset-offsets).</source>
         <translation>停止该组，并将其重置到第一条尚未处理的消息（kafka-consumer-groups.sh --reset-offsets）。</translation>
     </message>
@@ -4080,16 +3976,8 @@
         <translation>消费者组 {group} 已提交偏移量 {committedOffset}，但 {dir} 的此副本止于 {logEnd}。</translation>
     </message>
     <message>
-        <source>A lagging follower, files copied from a running broker, or lost records.</source>
-        <translation>follower 滞后、文件复制自运行中的 broker，或消息丢失。</translation>
-    </message>
-    <message>
         <source>Reset the group only if the leader&apos;s log also ends below {committedOffset}.</source>
         <translation>仅当 leader 的日志末端也低于 {committedOffset} 时才重置该组。</translation>
-    </message>
-    <message>
-        <source>The offset was set by hand or copied from another cluster, or records were lost.</source>
-        <translation>该偏移量是手动设置或从其他集群复制的，或消息已丢失。</translation>
     </message>
     <message>
         <source>Committed offset below the log start</source>
@@ -4308,10 +4196,6 @@
         <translation>运行 seglens txns 查看协调器是否会结束该事务。</translation>
     </message>
     <message>
-        <source>The cleaner thread died or marked the partition uncleanable. Alternatively, these records arrived recently with old timestamps.</source>
-        <translation>清理线程已退出或将该分区标记为不可清理。也可能是这些消息最近才带着旧时间戳写入。</translation>
-    </message>
-    <message>
         <source>Keys moved to other partitions</source>
         <translation>键已迁往其他分区</translation>
     </message>
@@ -4408,20 +4292,12 @@
         <translation>KRaft 节点在加载任何分区之前会读取最新快照、quorum-state 和 bootstrap.checkpoint。它不会改用较旧的快照。</translation>
     </message>
     <message>
-        <source>A power failure, a disk error or a faulty copy.</source>
-        <translation>断电、磁盘错误或复制出错。</translation>
-    </message>
-    <message>
         <source>Restore the snapshot. Move it out of the log directory only if the metadata log starts at offset 0 or an older snapshot reaches the log start offset. Never reformat a single controller.</source>
         <translation>恢复该快照。仅当元数据日志从偏移量 0 开始，或较旧的快照覆盖到日志起始偏移量时，才可将其移出日志目录。切勿重新格式化唯一的控制器。</translation>
     </message>
     <message>
         <source>Move quorum-state out of the log directory, and the node will recreate it. On a controller this erases its recorded vote, so if there are other controllers, let them elect a leader first.</source>
         <translation>将 quorum-state 移出日志目录，节点会重新创建它。在控制器上，这会清除它记录的投票，因此如有其他控制器，请先让它们选出 leader。</translation>
-    </message>
-    <message>
-        <source>The file was edited or copied from another partition.</source>
-        <translation>该文件被编辑过，或复制自其他分区。</translation>
     </message>
     <message>
         <source>Move this partition.metadata file out of the log directory, and the node will recreate it.</source>
@@ -4502,10 +4378,6 @@
         <translation>节点 {node} 注册的 metadata.version 最高为 {level}，阻止了升级到 {newestLevel}。</translation>
     </message>
     <message>
-        <source>A rolling upgrade is unfinished, or a node was removed without being unregistered.</source>
-        <translation>滚动升级尚未完成，或节点被移除但未注销。</translation>
-    </message>
-    <message>
         <source>The controller rejects a higher metadata.version.</source>
         <translation>控制器会拒绝更高的 metadata.version。</translation>
     </message>
@@ -4524,10 +4396,6 @@
     <message>
         <source>This Kafka version rejects the log directory&apos;s meta.properties.</source>
         <translation>此 Kafka 版本不接受该日志目录的 meta.properties。</translation>
-    </message>
-    <message>
-        <source>The file is corrupt, was edited, or is from another Kafka version.</source>
-        <translation>文件已损坏、被编辑过，或来自其他 Kafka 版本。</translation>
     </message>
     <message>
         <source>Correct or restore the file. Never reformat a log directory that contains data.</source>
@@ -4814,20 +4682,12 @@
         <translation>{partitions} 个分区中有 {aheadOfLog} 个的检查点或生产者快照超前于日志。broker 曾崩溃，或在运行时被复制。</translation>
     </message>
     <message>
-        <source>The files were mistaken for application logs and deleted, or a copy filter or .gitignore dropped *.log.</source>
-        <translation>这些文件被误当作应用日志删除，或复制筛选规则、.gitignore 排除了 *.log。</translation>
-    </message>
-    <message>
         <source>A producer sends timestamps in the wrong unit.</source>
         <translation>生产者发送的时间戳单位有误。</translation>
     </message>
     <message>
         <source>A producer&apos;s clock is wrong. Kafka before 4.0 accepts such timestamps by default.</source>
         <translation>生产者的时钟有误。Kafka 4.0 之前的版本默认接受此类时间戳。</translation>
-    </message>
-    <message>
-        <source>Old data, or records replayed with their original timestamps.</source>
-        <translation>旧数据，或按原始时间戳重放的消息。</translation>
     </message>
     <message>
         <source>Not checked.</source>
@@ -4896,10 +4756,6 @@
     <message>
         <source>partition.metadata cannot be read</source>
         <translation>无法读取 partition.metadata</translation>
-    </message>
-    <message>
-        <source>A checkpoint file is malformed, typically after a power failure or a manual edit. Depending on the file and the Kafka version, the log directory goes offline, startup fails or the checkpoint is ignored.</source>
-        <translation>检查点文件格式错误，常见于断电或手动编辑之后。根据文件和 Kafka 版本的不同，日志目录会离线、启动会失败，或该检查点被忽略。</translation>
     </message>
     <message>
         <source>A new leader epoch replaced entries with the same or a higher epoch or start offset. This is harmless if the previous leader wrote no records. A far higher epoch points to a corrupt batch header.</source>
@@ -5106,10 +4962,6 @@
         <translation>偏移量发生回退，因此 broker 会清空该日志段，并删除其后的所有日志段。自 Kafka 4.0 起，恢复期间的 I/O 错误（例如目录只读）也有同样的后果。</translation>
     </message>
     <message>
-        <source>Kafka expected a batch and read an impossible length. A size of 0 means zeros in the .log file, typically after a power failure. An index entry that points into the middle of a batch has the same effect.</source>
-        <translation>Kafka 在应为批次的位置读到了不可能的长度。大小为 0 表示 .log 文件中有一段零，常见于断电之后。索引项指向批次中间时也会如此。</translation>
-    </message>
-    <message>
         <source>The bytes of a batch changed on disk, in memory or on the network. Brokers serve batches without verifying them, so consumers and followers usually report this first. Check the files of the leader.</source>
         <translation>批次的字节在磁盘、内存或网络中发生了变化。broker 发送批次时不做校验，因此通常由消费者或 follower 先报告。请检查 leader 上的文件。</translation>
     </message>
@@ -5200,10 +5052,6 @@
     <message>
         <source>The topic is tiered (local.retention.ms={localRetentionMs}, local.retention.bytes={localRetentionBytes}). Segment {segment} exceeds local retention, but stays until offsets {firstNotUploaded} to {lastOffset} are uploaded.</source>
         <translation>该主题使用分层存储（local.retention.ms={localRetentionMs}，local.retention.bytes={localRetentionBytes}）。日志段 {segment} 已超出本地保留限制，但会保留到偏移量 {firstNotUploaded} 至 {lastOffset} 上传完成。</translation>
-    </message>
-    <message>
-        <source>Uploads are pending or failing, or an open transaction holds them back.</source>
-        <translation>上传尚未完成或失败，或者被未结束的事务阻塞。</translation>
     </message>
     <message>
         <source>Do not delete the segment. If it stays, look for RemoteLogManager errors in the leader&apos;s server.log.</source>
@@ -6416,10 +6264,6 @@
     <message>
         <source>Its record at offset %1 is dated %2.</source>
         <translation>其中偏移量 %1 的消息时间为 %2。</translation>
-    </message>
-    <message>
-        <source>Set retention.bytes, which ignores timestamps, or move the log start offset to %1 with the following command. This permanently deletes all records below that offset on every replica.</source>
-        <translation>设置 retention.bytes（不受时间戳影响），或用以下命令把日志起始偏移量推进到 %1。该命令会在所有副本上永久删除此前的全部消息。</translation>
     </message>
     <message>
         <source>Some data is corrupt or could not be read, so this result may be incomplete.</source>
@@ -7972,16 +7816,8 @@
         <translation>KRaft broker 启动时，会搁置或删除集群元数据未分配给它的每个分区目录，并不再提供其中的消息。</translation>
     </message>
     <message>
-        <source>The partition was reassigned while the broker was down, or the directory was copied here.</source>
-        <translation>该分区在 broker 停机期间被重新分配，或该目录是被复制到这里的。</translation>
-    </message>
-    <message>
         <source>If you need these records, copy the directory to a place outside the log directory before the broker starts.</source>
         <translation>如果需要这些消息，请在 broker 启动前将该目录复制到日志目录之外。</translation>
-    </message>
-    <message>
-        <source>The metadata log was salvaged, or a segment of it was deleted.</source>
-        <translation>有人对元数据日志执行了 salvage，或删除了它的某个日志段。</translation>
     </message>
     <message>
         <source>The node fails when it replays the metadata log.</source>
@@ -8442,16 +8278,8 @@
         <translation>日志段的删除被中断</translation>
     </message>
     <message>
-        <source>The broker deletes a segment by renaming its files to .deleted, the .log file first. If a rename fails, the broker takes the log directory offline. If the broker has no other log directory, it stops.</source>
-        <translation>broker 删除日志段时会把其文件重命名为 .deleted，首先是 .log 文件。如果重命名失败，它会使日志目录离线；若没有其他日志目录，则会停止。</translation>
-    </message>
-    <message>
         <source>{renamed} was renamed for deletion, but {file} was not.</source>
         <translation>{renamed} 已被重命名以待删除，但 {file} 没有。</translation>
-    </message>
-    <message>
-        <source>A crash, or a file that was still open or mapped, which Windows refuses to rename (KAFKA-1194).</source>
-        <translation>崩溃，或文件仍处于打开或映射状态，而 Windows 拒绝重命名这样的文件（KAFKA-1194）。</translation>
     </message>
     <message>
         <source>Start the broker, which finishes the deletion. If it runs on Windows or on a Windows mount, move log.dirs to a Linux file system, or the next deletion will also fail.</source>
@@ -8584,10 +8412,6 @@
         <translation>请升级控制器 {node}。如果它已永久下线，请将其注销。</translation>
     </message>
     <message>
-        <source>A full disk or a power failure while the file was being written.</source>
-        <translation>写入该文件时磁盘已满或断电。</translation>
-    </message>
-    <message>
         <source>In ZooKeeper mode the broker rewrites the file at startup.</source>
         <translation>在 ZooKeeper 模式下，broker 会在启动时重写该文件。</translation>
     </message>
@@ -8712,10 +8536,6 @@
     <message>
         <source>Confirm that log-cleaner.log ends with an error, or that log.cleaner.enable is false.</source>
         <translation>确认 log-cleaner.log 以错误结尾，或 log.cleaner.enable 为 false。</translation>
-    </message>
-    <message>
-        <source>The cleaner thread died, is disabled, or marked the partition uncleanable.</source>
-        <translation>清理线程已退出、被禁用，或已把该分区标记为不可清理。</translation>
     </message>
     <message>
         <source>{dir} keeps growing because it is no longer compacted.</source>
@@ -9400,10 +9220,6 @@
         <translation>follower 拥有其 leader 已丢失的消息</translation>
     </message>
     <message>
-        <source>The leader came back with a shorter log, typically after a power failure. The follower stops instead of discarding records, and may have the only remaining copy.</source>
-        <translation>leader 恢复后日志变短，通常发生在断电之后。follower 选择停止而不是丢弃消息，它可能持有这些消息的唯一副本。</translation>
-    </message>
-    <message>
         <source>Fewer replicas are in sync than min.insync.replicas requires</source>
         <translation>同步副本数少于 min.insync.replicas 的要求</translation>
     </message>
@@ -10004,10 +9820,6 @@
         <translation>所有副本都没有的偏移量</translation>
     </message>
     <message>
-        <source>A disk fault, a power failure or deleted files.</source>
-        <translation>磁盘故障、断电或文件被删除。</translation>
-    </message>
-    <message>
         <source>The end of {dir} is missing on {broker}, but not on the other replicas.</source>
         <translation>{broker} 上缺少 {dir} 的末尾部分，但其他副本没有缺失。</translation>
     </message>
@@ -10034,10 +9846,6 @@
     <message>
         <source>The broker is assigned this partition but has no directory for it, so it creates an empty log. If this replica is then elected, the other replicas truncate all their records.</source>
         <translation>该分区已分配给此 broker，但没有对应的目录，因此 broker 会创建一个空日志。如果它随后当选 leader，其他副本会被清空。</translation>
-    </message>
-    <message>
-        <source>The directory was moved away, or the disk was replaced.</source>
-        <translation>目录被移走，或磁盘被更换。</translation>
     </message>
     <message>
         <source>This replica cannot be elected until it has caught up.</source>
@@ -10084,10 +9892,6 @@
         <translation>
             <numerusform>{folder} 为空，而元数据为 {broker} 分配了 %n 个副本。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The volume is not mounted, or the disk was replaced.</source>
-        <translation>卷没有挂载，或磁盘已被更换。</translation>
     </message>
     <message>
         <source>Check the mount. If the data is gone, format the log directory with the cluster ID {clusterId}, and check again before the broker starts.</source>
@@ -10292,10 +10096,6 @@
         <translation>更早的其他类型 ERROR 日志行（未列出）：%1。</translation>
     </message>
     <message>
-        <source>A power failure, or files copied from a running broker.</source>
-        <translation>断电，或复制了正在运行的 broker。</translation>
-    </message>
-    <message>
         <source>Confirm that the brokers were stopped when these files were copied. If not, check the brokers themselves instead.</source>
         <translation>请确认复制这些文件时 broker 已停止。如果没有，请改为直接检查 broker。</translation>
     </message>
@@ -10366,10 +10166,6 @@
     <message>
         <source>The segment and all later ones stay until that time has passed, so the disk fills. A producer&apos;s clock is wrong, or it sent timestamps in microseconds.</source>
         <translation>该日志段及其后所有日志段会保留到该时间过去为止，因此磁盘会被写满。某个生产者的时钟有误，或发送的是微秒。</translation>
-    </message>
-    <message>
-        <source>Correct the producer. To free the space, set retention.bytes on the topic, which deletes the oldest records. seglens retention shows the segment.</source>
-        <translation>请修正该生产者。要释放空间，请为主题设置 retention.bytes，它会删除最旧的消息。seglens retention 会显示该日志段。</translation>
     </message>
     <message>
         <source>The retention check fails, so the disk fills</source>
@@ -13188,10 +12984,6 @@
         <translation>请调低 segment.ms 并持续写入消息。空闲的分区不会滚动，Kafka 3.1 之前的版本也不会再次压实它。</translation>
     </message>
     <message>
-        <source>Correct the producer, or set message.timestamp.type=LogAppendTime on the topic. To free space, set retention.bytes temporarily, or run kafka-delete-records with an offset past the last such record.</source>
-        <translation>请修正生产者，或为该主题设置 message.timestamp.type=LogAppendTime。如需释放空间，请临时设置 retention.bytes，或运行 kafka-delete-records 删除到最后一条此类消息之后。</translation>
-    </message>
-    <message>
         <source>Expired records are not deleted</source>
         <translation>过期消息未被删除</translation>
     </message>
@@ -13590,10 +13382,6 @@
     <message>
         <source>{files}, although other files show that offsets {firstMissing} to {lastMissing} were written.</source>
         <translation>{files}，但其他文件表明曾写入偏移量 {firstMissing} 至 {lastMissing}。</translation>
-    </message>
-    <message>
-        <source>A tool that rotates or truncates *.log files, or an incomplete copy.</source>
-        <translation>有工具轮转或截断了 *.log 文件，或拷贝不完整。</translation>
     </message>
     <message>
         <source>Restore the .log files from a backup, or copy the partition from a replica that has these offsets. If neither exists, remove the empty segments.</source>
@@ -14096,10 +13884,6 @@
         <translation>恢复在任一副本上仍完好的数据，并删除其余损坏的字节。</translation>
     </message>
     <message>
-        <source>The disk wrote a page to the wrong file, or a file was copied to the wrong place.</source>
-        <translation>磁盘把某一页写进了错误的文件，或者有文件被复制到了错误的位置。</translation>
-    </message>
-    <message>
         <source>The directory is from before the topic was deleted and created again.</source>
         <translation>该目录来自主题被删除并重新创建之前。</translation>
     </message>
@@ -14112,20 +13896,12 @@
         <translation>此副本在未同步时当选为 leader，此后没有任何写入。</translation>
     </message>
     <message>
-        <source>This replica missed an election, or was restored from an old copy.</source>
-        <translation>此副本错过了一次选举，或者是从旧拷贝还原的。</translation>
-    </message>
-    <message>
         <source>Replace the end of this replica with the records of the newer leader epoch.</source>
         <translation>用较新 Leader Epoch 的消息替换此副本的末尾。</translation>
     </message>
     <message>
         <source>This replica has {keys} that the other replicas have deleted.</source>
         <translation>此副本还保留着其他副本已删除的 {keys}。</translation>
-    </message>
-    <message>
-        <source>This replica was offline for longer than delete.retention.ms, or was restored from an old copy.</source>
-        <translation>此副本离线的时间超过了 delete.retention.ms，或者是从旧拷贝还原的。</translation>
     </message>
     <message>
         <source>This replica has {keys} that {other} lacks.</source>
@@ -14264,10 +14040,6 @@
     <message>
         <source>Seglens repairs nothing until it can read all replicas. Give this user access to the files that were not read.</source>
         <translation>只要还有副本无法读取，Seglens 就不会进行修复。请授予当前用户读取这些内容的权限。</translation>
-    </message>
-    <message>
-        <source>Fix the first problem and check again to get the repair for this one.</source>
-        <translation>第一个问题解决后，下一次检查会列出修复步骤。</translation>
     </message>
     <message>
         <source>Start %1, and wait until this command lists no partitions.</source>
@@ -14656,10 +14428,6 @@
     <message>
         <source>The producer serialized the value with one schema but wrote the ID of a different schema.</source>
         <translation>生产者写入值时所用的 Schema 与它给出的 ID 不符。</translation>
-    </message>
-    <message>
-        <source>The topic sets no retention.ms, so the broker&apos;s setting applies. Seglens assumes Kafka&apos;s default, but server.properties may set another value.</source>
-        <translation>该主题未设置 retention.ms，因此使用 broker 的配置。此处假定为 Kafka 默认值；server.properties 可能另有设置。</translation>
     </message>
     <message>
         <source>Group {group} committed offset {committedOffset}, but {dir} ends at {logEnd}. The log was probably truncated after the commit.</source>
@@ -15722,10 +15490,6 @@
         <translation>%1；是否想输入 %2？</translation>
     </message>
     <message>
-        <source>Can lose records: a repair may remove corrupt data, in which case its plan lists the offsets as lost. With --lossless, no intact records are lost. seglens undo reverts the repair.</source>
-        <translation>可能丢失消息：修复可能移除损坏的数据，此时方案会把这些偏移量列为丢失。加上 --lossless 则不会丢失完好的消息。可用 seglens undo 撤销。</translation>
-    </message>
-    <message>
         <source>Restores the state before the change, so any records that the change recovered will be missing again. It refuses to run if the files have changed since.</source>
         <translation>还原到更改之前的状态，因此该更改找回的消息会再次缺失。如果文件在此之后有变化，则拒绝执行。</translation>
     </message>
@@ -16164,10 +15928,6 @@
     <message>
         <source>Also accept the loss of records that are not intact in any given replica; use this if no other replica has them either</source>
         <translation>对于在所有给定副本中都不完好的消息，同时接受其丢失；适用于其他副本也没有这些消息的情况</translation>
-    </message>
-    <message>
-        <source>Only automatic repairs that lose no data</source>
-        <translation>只执行不丢失数据的自动修复</translation>
     </message>
     <message>
         <source>Use the CRC to correct single flipped bits</source>
@@ -16920,10 +16680,6 @@
         </translation>
     </message>
     <message>
-        <source>Mixed files from two replicas, segments restored from a backup, or a bit flip.</source>
-        <translation>混用了两个副本的文件、从备份还原了日志段，或发生位翻转。</translation>
-    </message>
-    <message>
         <source>Copy the partition from a replica that has these offsets and all later ones intact.</source>
         <translation>请从这些偏移量及其后所有偏移量都完好的副本复制该分区。</translation>
     </message>
@@ -16948,10 +16704,6 @@
         <translation>日志段 {segment} 物理位置 {batchPosition} 处的 Leader Epoch {leaderEpoch} 异常：最邻近的已知 Epoch 为 {neighbourEpoch}。</translation>
     </message>
     <message>
-        <source>A bit flip in the batch header.</source>
-        <translation>批次头中发生位翻转。</translation>
-    </message>
-    <message>
         <source>The CRC does not cover this field, so the broker uses the wrong value.</source>
         <translation>该字段不在 CRC 的校验范围内，因此 broker 会使用错误的值。</translation>
     </message>
@@ -16968,10 +16720,6 @@
         <translation>leader-epoch-checkpoint 第 {line} 行格式错误。{reason}</translation>
     </message>
     <message>
-        <source>A power failure (Kafka 3.7 did not flush this file), a full disk, or a manual edit.</source>
-        <translation>断电（Kafka 3.7 不会对此文件刷盘）、磁盘已满，或手动编辑。</translation>
-    </message>
-    <message>
         <source>Negative entry in leader-epoch-checkpoint</source>
         <translation>leader-epoch-checkpoint 中有负的条目</translation>
     </message>
@@ -16984,10 +16732,6 @@
         <translation>
             <numerusform>leader-epoch-checkpoint 中有 %n 个负数条目（始于 Epoch {epoch}、起始偏移量 {start}）。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The file was overwritten or edited.</source>
-        <translation>文件被覆盖或编辑。</translation>
     </message>
     <message>
         <source>Out-of-order entries in leader-epoch-checkpoint</source>
@@ -17004,10 +16748,6 @@
     <message>
         <source>Out-of-order entries in leader-epoch-checkpoint: the broker keeps {kept} of {entries}.</source>
         <translation>leader-epoch-checkpoint 条目乱序：broker 会保留 {entries} 个条目中的 {kept} 个。</translation>
-    </message>
-    <message>
-        <source>The broker stopped between truncating the log and writing this file.</source>
-        <translation>broker 在截断日志之后、写入此文件之前停止。</translation>
     </message>
     <message>
         <source>Rewrite the file without the conflicting entries.</source>
@@ -17028,10 +16768,6 @@
     <message>
         <source>Leader epoch {epoch} starts at offset {start}, beyond the log end offset {logEnd}.</source>
         <translation>Leader Epoch {epoch} 从偏移量 {start} 开始，大于日志末端偏移量 {logEnd}。</translation>
-    </message>
-    <message>
-        <source>The replica became leader and received no records, or the log was truncated.</source>
-        <translation>副本成为 leader 后没有收到消息，或日志被截断。</translation>
     </message>
     <message>
         <source>Remove the entry, or let the broker drop it at startup.</source>
@@ -17074,10 +16810,6 @@
         <translation>leader-epoch-checkpoint 缺失，但日志中的 Leader Epoch 已达到 {newestEpoch}。</translation>
     </message>
     <message>
-        <source>The file was deleted or emptied manually, or the message format was downgraded.</source>
-        <translation>文件被手动删除或清空，或消息格式曾被降级。</translation>
-    </message>
-    <message>
         <source>leader-epoch-checkpoint has no entries, but the log contains leader epochs up to {newestEpoch}.</source>
         <translation>leader-epoch-checkpoint 中没有条目，但日志中的 Leader Epoch 已达到 {newestEpoch}。</translation>
     </message>
@@ -17106,10 +16838,6 @@
         <translation>
             <numerusform>leader-epoch-checkpoint 与 %n 个批次不一致（始于偏移量 {offset}）：批次中的 Epoch 为 {leaderEpoch}，文件中为 {epoch}。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Mixed files from two replicas, or a corrupt file.</source>
-        <translation>混用了两个副本的文件，或文件损坏。</translation>
     </message>
     <message numerus="yes">
         <source>leader-epoch-checkpoint does not match %n batches, the first at offset {offset}: the batch has epoch {leaderEpoch}, but the file has no entry for that offset.</source>
@@ -17194,10 +16922,6 @@
         <translation>日志段 {segment} 的最后一个批次不完整：{declared} 字节中只写入了 {written} 字节。</translation>
     </message>
     <message>
-        <source>A crash or power failure during a write, a full disk, or an incomplete copy.</source>
-        <translation>写入时崩溃或断电、磁盘已满，或复制不完整。</translation>
-    </message>
-    <message>
         <source>Truncate the incomplete batch and rebuild the indexes of the segment.</source>
         <translation>截断不完整的批次，并重建该日志段的索引。</translation>
     </message>
@@ -17226,10 +16950,6 @@
         <translation>日志段 {segment} 从物理位置 {from} 起到末尾的 {bytes} 全为零。</translation>
     </message>
     <message>
-        <source>log.preallocate, or a power failure before the file system wrote the data.</source>
-        <translation>启用了 log.preallocate，或文件系统写入数据之前断电。</translation>
-    </message>
-    <message>
         <source>Zeros inside a segment</source>
         <translation>日志段中间出现零</translation>
     </message>
@@ -17244,10 +16964,6 @@
     <message>
         <source>Zero bytes</source>
         <translation>全零字节数</translation>
-    </message>
-    <message>
-        <source>Pages that never reached the disk, or a copy that lost blocks.</source>
-        <translation>页没有写到磁盘，或复制时丢失了块。</translation>
     </message>
     <message>
         <source>CRC mismatch</source>
@@ -17270,10 +16986,6 @@
         <translation>
             <numerusform>日志段 {segment} 中有 %n 个批次的 CRC 不匹配（始于物理位置 {position}）：存储值 {storedCrc}，计算值 {computedCrc}。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>A bit flip in memory, on disk or on the network, or a partly overwritten file.</source>
-        <translation>内存、磁盘或网络中发生位翻转，或文件被部分覆盖。</translation>
     </message>
     <message>
         <source>Copy the partition from a replica that has these offsets and all later ones intact. If there is none, remove only the corrupt batches.</source>
@@ -17326,10 +17038,6 @@
         </translation>
     </message>
     <message>
-        <source>A bit flip in the magic byte.</source>
-        <translation>magic 字节发生位翻转。</translation>
-    </message>
-    <message>
         <source>The broker serves the batch, and clients reject it.</source>
         <translation>broker 会发出该批次，客户端会拒绝它。</translation>
     </message>
@@ -17358,10 +17066,6 @@
         <translation>
             <numerusform>日志段 {segment} 中有 %n 个批次的批次头损坏（始于物理位置 {batchPosition}）：基准偏移量应为 {expectedBaseOffset}，实际为 {baseOffset}。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>A bit flip in the first 16 bytes of the batch.</source>
-        <translation>批次的前 16 个字节中发生位翻转。</translation>
     </message>
     <message numerus="yes">
         <source>Corrupt header in %n batches of segment {segment}, the first at position {batchPosition}: leader epoch {leaderEpoch} between epochs {leaderEpochBefore} and {leaderEpochAfter}.</source>
@@ -17432,10 +17136,6 @@
         <translation>日志段 {segment} 从物理位置 {from} 起到末尾的 {bytes} 无法读取。</translation>
     </message>
     <message>
-        <source>The end of the file was overwritten, or contains blocks of another file.</source>
-        <translation>文件末尾被覆盖，或混入了其他文件的数据块。</translation>
-    </message>
-    <message>
         <source>Copy the partition from a replica that has these offsets and all later ones intact. If there is none, truncate the segment after its last valid batch.</source>
         <translation>请从这些偏移量及其后所有偏移量都完好的副本复制该分区。如果没有这样的副本，请在最后一个有效批次之后截断该日志段。</translation>
     </message>
@@ -17454,10 +17154,6 @@
     <message>
         <source>Segment {segment} is too large for the broker to open: {logSize}. The limit is 2147483647 bytes.</source>
         <translation>日志段 {segment} 过大，broker 无法打开：{logSize}，上限为 2147483647 字节。</translation>
-    </message>
-    <message>
-        <source>Segment files were concatenated manually.</source>
-        <translation>日志段文件被手动拼接。</translation>
     </message>
     <message>
         <source>Split the file at batch boundaries into segments named after their base offsets.</source>
@@ -17554,10 +17250,6 @@
     <message>
         <source>The segment file is named {segment}, but its records start at offset {firstOffset}.</source>
         <translation>日志段文件名为 {segment}，但其消息从偏移量 {firstOffset} 开始。</translation>
-    </message>
-    <message>
-        <source>Files were renamed manually or copied from another partition.</source>
-        <translation>文件被手动重命名，或复制自其他分区。</translation>
     </message>
     <message>
         <source>The broker selects segments by name, so fetches can return the wrong records.</source>
@@ -17668,10 +17360,6 @@
         <translation>缺少偏移量索引：日志段 {segment}（{logSize}）没有 .index 文件。</translation>
     </message>
     <message>
-        <source>Index files were deleted or not copied, or the disk was full.</source>
-        <translation>索引文件被删除或未被复制，或磁盘已满。</translation>
-    </message>
-    <message>
         <source>Normal: the empty active segment {segment} has no .index file.</source>
         <translation>正常：空的活跃段 {segment} 没有 .index 文件。</translation>
     </message>
@@ -17700,10 +17388,6 @@
         <translation>孤立的索引文件：{file} 没有对应的 .log 文件。</translation>
     </message>
     <message>
-        <source>An interrupted deletion, a manually removed .log file, or a power failure.</source>
-        <translation>删除过程被中断、.log 文件被手动删除，或发生断电。</translation>
-    </message>
-    <message>
         <source>Find out why the .log file is missing, then delete the index.</source>
         <translation>先查明 .log 文件缺失的原因，再删除该索引。</translation>
     </message>
@@ -17728,10 +17412,6 @@
         <translation>日志段 {segment} 的偏移量索引不完整：大小为 {fileSize}，不是 8 字节的整数倍。</translation>
     </message>
     <message>
-        <source>A full disk, an interrupted copy, or a file system repair.</source>
-        <translation>磁盘已满、复制被中断，或文件系统经过修复。</translation>
-    </message>
-    <message>
         <source>The broker uses the complete entries and ignores the trailing bytes.</source>
         <translation>broker 使用完整的索引项，忽略末尾多余的字节。</translation>
     </message>
@@ -17744,20 +17424,12 @@
         <translation>日志段中不存在小于基准偏移量的偏移量。这样的索引项会误导偏移量查找，消费者可能跳过消息。</translation>
     </message>
     <message>
-        <source>Disk corruption, or an index from another segment.</source>
-        <translation>磁盘数据损坏，或索引来自其他日志段。</translation>
-    </message>
-    <message>
         <source>Offset index ends at the base offset</source>
         <translation>偏移量索引末项等于基准偏移量</translation>
     </message>
     <message>
         <source>Only the first batch, at position 0, can contain the base offset. A fetch that uses this index entry skips everything before the entry&apos;s position.</source>
         <translation>基准偏移量只可能位于物理位置 0 的第一个批次中。使用该索引项的拉取请求会跳过其物理位置之前的全部数据。</translation>
-    </message>
-    <message>
-        <source>Disk corruption.</source>
-        <translation>磁盘数据损坏。</translation>
     </message>
     <message>
         <source>Preallocated offset index of the active segment</source>
@@ -17770,10 +17442,6 @@
     <message>
         <source>Untrimmed offset index: the index of active segment {segment} ({indexSize}) ends in zeros despite a clean shutdown.</source>
         <translation>偏移量索引未裁剪：虽为正常关闭，活跃段 {segment} 的索引（{indexSize}）仍以零结尾。</translation>
-    </message>
-    <message>
-        <source>The clean shutdown file was created manually, or the index was copied from a running broker.</source>
-        <translation>正常关闭标记文件是手动创建的，或索引复制自运行中的 broker。</translation>
     </message>
     <message>
         <source>The broker counts the zeros as entries and rolls the segment if they fill the index. Fetches scan this segment from the beginning.</source>
@@ -17804,10 +17472,6 @@
         <translation>偏移量索引未裁剪：已滚动的日志段 {segment} 的索引（{indexSize}）以零结尾，会拖慢拉取。</translation>
     </message>
     <message>
-        <source>An interrupted segment swap, a manually created clean shutdown file, or a copy from a running broker.</source>
-        <translation>日志段替换被中断、手动创建了正常关闭标记文件，或复制自运行中的 broker。</translation>
-    </message>
-    <message>
         <source>Normal: the offset index of segment {segment} is still preallocated ({indexSize}). The segment has too few batches to need an entry.</source>
         <translation>正常：日志段 {segment} 的偏移量索引仍处于预分配状态（{indexSize}）。该段批次太少，不需要索引项。</translation>
     </message>
@@ -17824,10 +17488,6 @@
         <translation>日志段 {segment} 的偏移量索引（{indexSize}）全为零，会拖慢拉取。</translation>
     </message>
     <message>
-        <source>The file system zeroed the file, or a sparse file was copied without its content.</source>
-        <translation>文件系统将文件清零，或复制稀疏文件时丢失了内容。</translation>
-    </message>
-    <message>
         <source>Offsets out of order in the offset index</source>
         <translation>偏移量索引中的偏移量乱序</translation>
     </message>
@@ -17836,20 +17496,12 @@
         <translation>偏移量查找使用二分查找，要求偏移量递增；否则拉取的起点可能过于靠后，从而跳过消息。</translation>
     </message>
     <message>
-        <source>Duplicate offsets from an old broker, mixed files from two replicas, or disk corruption.</source>
-        <translation>旧版 broker 写入了重复的偏移量、混用了两个副本的文件，或磁盘数据损坏。</translation>
-    </message>
-    <message>
         <source>Positions out of order in the offset index</source>
         <translation>偏移量索引中的物理位置乱序</translation>
     </message>
     <message>
         <source>Positions must increase with offsets. Otherwise fetches start at the wrong place in the log.</source>
         <translation>物理位置必须随偏移量递增，否则拉取会从日志中错误的位置开始。</translation>
-    </message>
-    <message>
-        <source>Disk corruption, or two concatenated index files.</source>
-        <translation>磁盘数据损坏，或两个索引文件被拼接在一起。</translation>
     </message>
     <message>
         <source>Offset index points past the end of the log</source>
@@ -17866,14 +17518,6 @@
         </translation>
     </message>
     <message>
-        <source>The log was truncated (by log recovery or otherwise), or the index is from another replica.</source>
-        <translation>日志被日志恢复或其他原因截断，或者索引来自另一个副本。</translation>
-    </message>
-    <message>
-        <source>Disk corruption in the index, a shortened log, or an index from another replica.</source>
-        <translation>索引所在磁盘损坏、日志被缩短，或索引来自另一个副本。</translation>
-    </message>
-    <message>
         <source>Offset index points inside a batch</source>
         <translation>偏移量索引指向批次内部</translation>
     </message>
@@ -17886,10 +17530,6 @@
         <translation>所在批次的物理位置</translation>
     </message>
     <message>
-        <source>A stale index from another version of the segment, or disk corruption.</source>
-        <translation>索引已过时（属于该日志段的另一个版本），或磁盘数据损坏。</translation>
-    </message>
-    <message>
         <source>Offset index entry skips records</source>
         <translation>偏移量索引项跳过了消息</translation>
     </message>
@@ -17900,10 +17540,6 @@
     <message>
         <source>Last offset before that position</source>
         <translation>该物理位置之前的最后偏移量</translation>
-    </message>
-    <message>
-        <source>A stale index from another version of the segment, or a bug in an old Kafka version.</source>
-        <translation>索引已过时（属于该日志段的另一个版本），或旧版 Kafka 的缺陷。</translation>
     </message>
     <message>
         <source>Harmless offset index mismatch</source>
@@ -17942,10 +17578,6 @@
         </translation>
     </message>
     <message>
-        <source>The log was truncated, but the index was not.</source>
-        <translation>日志被截断，而索引没有。</translation>
-    </message>
-    <message>
         <source>Large gap in the offset index</source>
         <translation>偏移量索引间隔过大</translation>
     </message>
@@ -17971,12 +17603,6 @@
         <source>Fetches inside a gap are slower but correct.</source>
         <translation>落在间隔内的拉取速度较慢，但结果正确。</translation>
     </message>
-    <message numerus="yes">
-        <source>Large gap in the offset index: {stretchBytes} of segment {segment} has no index entry, although index.interval.bytes is {interval} (default). This is the first of %n gaps.</source>
-        <translation>
-            <numerusform>偏移量索引间隔过大：日志段 {segment} 中有 {stretchBytes} 的数据没有索引项，而 index.interval.bytes 为 {interval}（默认值）。此类间隔共有 %n 处，这是第一处。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Dense offset index</source>
         <translation>偏移量索引过密</translation>
@@ -17999,12 +17625,6 @@
         <source>index.interval.bytes was smaller when the segment was written.</source>
         <translation>写入该日志段时 index.interval.bytes 更小。</translation>
     </message>
-    <message numerus="yes">
-        <source>Dense offset index: %n entries of segment {segment} are spaced more closely than expected for index.interval.bytes={interval} (default). Lookups are still correct.</source>
-        <translation>
-            <numerusform>偏移量索引过密：按 index.interval.bytes={interval}（默认值）计算，日志段 {segment} 有 %n 个索引项的间隔小于预期。查找结果仍然正确。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>The index is full, so the broker rolls the segment early.</source>
         <translation>索引已满，broker 会提前滚动日志段。</translation>
@@ -18016,10 +17636,6 @@
     <message>
         <source>Empty offset index: segment {segment} holds {logSize} but has no index entries.</source>
         <translation>偏移量索引为空：日志段 {segment} 有 {logSize} 数据，却没有索引项。</translation>
-    </message>
-    <message>
-        <source>A missing index was recreated as an empty file, or the index was truncated.</source>
-        <translation>缺失的索引被重新创建为空文件，或索引被截断。</translation>
     </message>
     <message>
         <source>segment.index.bytes too small for log recovery</source>
@@ -18047,12 +17663,6 @@
         <source>Increase segment.index.bytes, or split the segment.</source>
         <translation>调大 segment.index.bytes，或拆分该日志段。</translation>
     </message>
-    <message numerus="yes">
-        <source>Segment {segment} cannot be recovered: it needs %n index entries, but segment.index.bytes={limit} (default) allows {usable}.</source>
-        <translation>
-            <numerusform>日志段 {segment} 无法恢复：需要 %n 个索引项，但 segment.index.bytes={limit}（默认值）只允许 {usable} 个。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Active index exceeds segment.index.bytes</source>
         <translation>活跃段的索引超过 segment.index.bytes</translation>
@@ -18070,16 +17680,8 @@
         <translation>索引过大：{file} 为 {fileSize}，而 segment.index.bytes 为 {segmentIndexBytes}。broker 无法调整其大小。</translation>
     </message>
     <message>
-        <source>segment.index.bytes was lowered, or the clean shutdown file exists although the indexes were never trimmed.</source>
-        <translation>segment.index.bytes 被调低，或索引从未裁剪却存在正常关闭标记文件。</translation>
-    </message>
-    <message>
         <source>Increase segment.index.bytes, or remove the clean shutdown file so that log recovery rebuilds the indexes.</source>
         <translation>调大 segment.index.bytes，或删除正常关闭标记文件，让日志恢复重建索引。</translation>
-    </message>
-    <message>
-        <source>Index too large: {file} is {fileSize}, but segment.index.bytes is {segmentIndexBytes} (default). The broker cannot resize it.</source>
-        <translation>索引过大：{file} 为 {fileSize}，而 segment.index.bytes 为 {segmentIndexBytes}（默认值）。broker 无法调整其大小。</translation>
     </message>
     <message>
         <source>Empty index of an empty active segment</source>
@@ -18124,10 +17726,6 @@
         </translation>
     </message>
     <message>
-        <source>An unclean leader election, a log end offset that moved backwards because of a corrupt index, or mixed files from two replicas.</source>
-        <translation>发生了 unclean leader 选举、索引损坏导致日志末端偏移量回退，或混用了两个副本的文件。</translation>
-    </message>
-    <message>
         <source>Consumers can read some offsets twice.</source>
         <translation>消费者可能重复读取部分偏移量。</translation>
     </message>
@@ -18164,10 +17762,6 @@
         <translation>
             <numerusform>日志段 {segment} 中有 %n 个批次的偏移量越界（始于物理位置 {position}）：最后偏移量 {lastOffset} 小于日志段的基准偏移量。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Files were renamed manually, or parts of two segments are mixed.</source>
-        <translation>文件被手动重命名，或两个日志段的内容混在了一起。</translation>
     </message>
     <message>
         <source>Copy the partition from a replica that has these offsets and all later ones intact. If there is none, find the segment that these batches belong to.</source>
@@ -18228,10 +17822,6 @@
         <translation>日志段从偏移量 {firstOverlap} 起重叠：日志段 {segment} 延续到偏移量 {lastOffset}，但从偏移量 {firstOverlap} 拉取时读取的是日志段 {nextBase}。</translation>
     </message>
     <message>
-        <source>An interrupted segment swap, a restored segment, or mixed files from two replicas.</source>
-        <translation>日志段替换被中断、还原了某个日志段，或混用了两个副本的文件。</translation>
-    </message>
-    <message>
         <source>Fetches for these offsets read the later segment. A fetch that starts before them can return the records of the earlier one.</source>
         <translation>拉取这些偏移量时读取的是后一个日志段；从更早位置开始的拉取则可能返回前一个日志段中的消息。</translation>
     </message>
@@ -18260,10 +17850,6 @@
         <translation>
             <numerusform>日志段 {segment} 中有 %n 处偏移量空缺（共 {missingInAll} 个偏移量），第一处为 {range}。除非该主题曾被压实，否则消息已丢失。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Log compaction, or a batch that was removed from the log or never reached the disk.</source>
-        <translation>日志压实，或某个批次被从日志中移除、或从未写入磁盘。</translation>
     </message>
     <message numerus="yes">
         <source>Lost records: segment {segment} has %n offset gaps ({missingInAll} offsets in total); the first gap is {range}.</source>
@@ -18298,10 +17884,6 @@
         <translation>日志段 {previous} 与 {segment} 之间缺少偏移量 {range}。除非该主题曾被压实，否则消息已丢失。</translation>
     </message>
     <message>
-        <source>A segment was deleted manually, lost its directory entry, or was truncated by log recovery after its index went missing.</source>
-        <translation>日志段被手动删除、目录项丢失，或因索引缺失而在日志恢复时被截断。</translation>
-    </message>
-    <message>
         <source>Lost records: offset gap {range} between segments {previous} and {segment}.</source>
         <translation>消息丢失：日志段 {previous} 与 {segment} 之间缺少偏移量 {range}。</translation>
     </message>
@@ -18320,10 +17902,6 @@
     <message>
         <source>The end of segment {segment} is missing. Its indexes show records in the offset gap {range}.</source>
         <translation>日志段 {segment} 的末尾缺失。其索引表明，缺少的偏移量 {range} 中原本有消息。</translation>
-    </message>
-    <message>
-        <source>An incomplete copy, or a file system repair that shortened the file.</source>
-        <translation>文件复制不完整，或文件系统修复时截断了该文件。</translation>
     </message>
     <message>
         <source>Proposed topic ID</source>
@@ -18362,10 +17940,6 @@
         <translation>partition.metadata 缺失，因此该分区没有主题 ID。</translation>
     </message>
     <message>
-        <source>A crash right after topic creation, or a copy of the segment files only.</source>
-        <translation>创建主题后随即崩溃，或只复制了日志段文件。</translation>
-    </message>
-    <message>
         <source>A ZooKeeper broker recreates the file. Since Kafka 3.7.1, a KRaft broker treats the directory as a stray partition.</source>
         <translation>ZooKeeper 模式的 broker 会重新创建该文件。自 Kafka 3.7.1 起，KRaft broker 会把该目录视为 stray。</translation>
     </message>
@@ -18386,10 +17960,6 @@
         <translation>partition.metadata 不完整：缺少第 {line} 行（文件大小：{fileSize}）。</translation>
     </message>
     <message>
-        <source>A power failure while the file was being written.</source>
-        <translation>写入该文件时断电。</translation>
-    </message>
-    <message>
         <source>Malformed partition.metadata</source>
         <translation>partition.metadata 格式错误</translation>
     </message>
@@ -18400,10 +17970,6 @@
     <message>
         <source>partition.metadata is malformed at line {line}. The broker expects a version of 0 or higher, followed by a valid topic ID.</source>
         <translation>partition.metadata 第 {line} 行格式错误。broker 要求先是不小于 0 的版本，然后是有效的主题 ID。</translation>
-    </message>
-    <message>
-        <source>A manual edit or file corruption.</source>
-        <translation>手动编辑或文件损坏。</translation>
     </message>
     <message>
         <source>The broker cannot read partition.metadata. {encoding}</source>
@@ -18428,10 +17994,6 @@
     <message>
         <source>Topic ID mismatch: partition.metadata has {topicId}, but the cluster metadata has {expectedTopicId} for topic {topic}.</source>
         <translation>主题 ID 不一致：partition.metadata 中为 {topicId}，而集群元数据中主题 {topic} 的 ID 为 {expectedTopicId}。</translation>
-    </message>
-    <message>
-        <source>The topic was deleted or recreated while the log directory was offline, or the data comes from another cluster.</source>
-        <translation>日志目录离线期间主题被删除或重新创建，或数据来自其他集群。</translation>
     </message>
     <message>
         <source>The broker no longer serves these records and may delete the directory.</source>
@@ -18480,10 +18042,6 @@
     <message>
         <source>Leftover temporary file {file}. The broker ignores it.</source>
         <translation>残留的临时文件 {file}。broker 会忽略它。</translation>
-    </message>
-    <message>
-        <source>A crash while the file was being written.</source>
-        <translation>写入该文件时发生崩溃。</translation>
     </message>
     <message>
         <source>The broker overwrites the temporary file the next time it saves the original file.</source>
@@ -18557,14 +18115,6 @@
         <source>A producer&apos;s first records are missing</source>
         <translation>生产者最初的消息缺失</translation>
     </message>
-    <message>
-        <source>An idempotent producer numbers its records from 0 in each partition. If a log is complete from offset 0 and the producer starts at a higher sequence number, its earlier records are not in this log.</source>
-        <translation>幂等生产者在每个分区中从 0 开始为消息编号。如果日志从偏移量 0 起完整，而生产者从更大的序列号开始，则它更早的消息不在此日志中。</translation>
-    </message>
-    <message>
-        <source>Either the first request failed during partition creation and a later one was accepted (KAFKA-15591), or the log was recreated or truncated while the producer was running.</source>
-        <translation>分区创建期间第一个请求失败而后续请求被接受（KAFKA-15591），或日志在生产者运行期间被重新创建或截断。</translation>
-    </message>
     <message numerus="yes">
         <source>%n records that producer {producerId} sent to {dir} were never stored.</source>
         <translation>
@@ -18588,10 +18138,6 @@
         <translation>
             <numerusform>偏移量 {offset} 处的批次与偏移量 {originalOffset} 处的批次具有相同的 CRC 和时间戳，可能是重试（影响 %n 个批次）。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>A producer without idempotence resent a request, or the application sent identical records with the same timestamp.</source>
-        <translation>未启用幂等的生产者重发了请求，或应用发送了内容和时间戳都相同的消息。</translation>
     </message>
     <message>
         <source>Set enable.idempotence=true on the producer, and deduplicate these records in the consumer.</source>
@@ -18654,10 +18200,6 @@
         </translation>
     </message>
     <message>
-        <source>A transaction coordinator bug, or mixed files from two replicas.</source>
-        <translation>事务协调器的缺陷，或混用了两个副本的文件。</translation>
-    </message>
-    <message>
         <source>Missing sequence number</source>
         <translation>缺少序列号</translation>
     </message>
@@ -18698,10 +18240,6 @@
         <translation>
             <numerusform>偏移量 {offset} 处是非事务批次：生产者 {producerId} 有始于偏移量 {firstOffset} 的未结束事务（共涉及 %n 个批次）。对该日志段执行日志恢复会失败。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Two producers with the same ID, or mixed files from two replicas.</source>
-        <translation>两个生产者使用了同一 ID，或混用了两个副本的文件。</translation>
     </message>
     <message>
         <source>Copy the partition from a replica that has these offsets and all later ones intact. If there is none, remove the batch.</source>
@@ -18768,10 +18306,6 @@
     <message>
         <source>Verify that read_committed consumers get past offset {lastStableOffset}.</source>
         <translation>请确认 read_committed 消费者能越过偏移量 {lastStableOffset}。</translation>
-    </message>
-    <message>
-        <source>A lost transaction marker, or a batch that arrived after its transaction had ended.</source>
-        <translation>事务标记丢失，或批次在其事务结束后才到达。</translation>
     </message>
     <message>
         <source>read_committed consumers of {dir} have been blocked at offset {lastStableOffset} for {age}.</source>
@@ -18946,10 +18480,6 @@
         <translation>{file} 第 {line} 行格式错误。{reason}</translation>
     </message>
     <message>
-        <source>A power failure or a manual edit.</source>
-        <translation>断电或手动编辑。</translation>
-    </message>
-    <message>
         <source>The broker logs a warning and uses offset 0 for every partition in this file.</source>
         <translation>broker 会记录警告，并对该文件中的所有分区使用偏移量 0。</translation>
     </message>
@@ -18970,10 +18500,6 @@
         <translation>{file} 中没有 {partition} 的条目，因此 broker 使用偏移量 0。</translation>
     </message>
     <message>
-        <source>The partition is new, or the previous startup did not finish.</source>
-        <translation>分区是新建的，或上次启动未完成。</translation>
-    </message>
-    <message>
         <source>The broker adds the entry at the next checkpoint.</source>
         <translation>broker 会在下次写检查点时添加该条目。</translation>
     </message>
@@ -18988,10 +18514,6 @@
     <message>
         <source>Flushed records are missing from {partition}: the recovery point is {recoveryPoint}, but the log end offset is {logEnd}.</source>
         <translation>{partition} 缺少已刷盘的消息：恢复点为 {recoveryPoint}，而日志末端偏移量为 {logEnd}。</translation>
-    </message>
-    <message>
-        <source>The end of the log was lost or truncated, or older segments were restored with a newer checkpoint file.</source>
-        <translation>日志末尾丢失或被截断，或恢复的日志段比检查点文件旧。</translation>
     </message>
     <message>
         <source>The broker continues from the log end offset and serves the older segments without validating them.</source>
@@ -19018,10 +18540,6 @@
         <translation>{partition} 的日志段 {segment} 已损坏，但它位于恢复点 {recoveryPoint} 之前，日志恢复会跳过它。</translation>
     </message>
     <message>
-        <source>A disk error or a manual change after the segment was flushed.</source>
-        <translation>日志段刷盘后发生磁盘错误或被手动修改。</translation>
-    </message>
-    <message>
         <source>The broker keeps serving the corrupt segment.</source>
         <translation>broker 会继续对外提供损坏的日志段。</translation>
     </message>
@@ -19040,10 +18558,6 @@
     <message>
         <source>Acknowledged records are missing from {partition}: the high watermark is {highWatermark}, but the log end offset is {logEnd} ({missing} behind).</source>
         <translation>{partition} 缺少已确认的消息：高水位为 {highWatermark}，而日志末端偏移量为 {logEnd}（落后 {missing}）。</translation>
-    </message>
-    <message>
-        <source>The end of the log was lost or truncated, or the newest segment is missing.</source>
-        <translation>日志末尾丢失或被截断，或最新的日志段缺失。</translation>
     </message>
     <message>
         <source>The broker lowers the high watermark to the log end offset. If this replica becomes leader, its followers truncate the missing records too.</source>
@@ -19096,10 +18610,6 @@
         <translation>元数据日志落后于快照：日志末端偏移量为 {logEnd}，而 {file} 结束于偏移量 {snapshotOffset}。</translation>
     </message>
     <message>
-        <source>A crash after a snapshot download, or log segments that were truncated, deleted or restored from an old copy.</source>
-        <translation>下载快照后崩溃，或日志段被截断、删除或从旧备份恢复。</translation>
-    </message>
-    <message>
         <source>The node continues from the snapshot at offset {snapshotOffset}. Any later metadata has to come from the quorum.</source>
         <translation>节点从偏移量 {snapshotOffset} 处的快照继续。之后的元数据只能从仲裁组获取。</translation>
     </message>
@@ -19110,10 +18620,6 @@
     <message>
         <source>The cleaner checkpoint of {partition} is out of range: {cleanerOffset} is not between log start offset {logStart} and log end offset {logEnd}.</source>
         <translation>{partition} 的清理线程检查点超出范围：{cleanerOffset} 不在日志起始偏移量 {logStart} 与日志末端偏移量 {logEnd} 之间。</translation>
-    </message>
-    <message>
-        <source>The log was truncated or restored, or its oldest records were deleted.</source>
-        <translation>日志被截断或恢复过，或最旧的消息已被删除。</translation>
     </message>
     <message>
         <source>The log cleaner compacts the whole log again, from the log start offset.</source>
@@ -19164,10 +18670,6 @@
     <message>
         <source>The clean shutdown file is present, but the active segment of {partition} ends in corrupt data.</source>
         <translation>存在正常关闭标记文件，但 {partition} 的活跃段末尾已损坏。</translation>
-    </message>
-    <message>
-        <source>Files were changed or restored after shutdown, or the clean shutdown file was created by hand. Alternatively, Kafka 2.7 or older stopped while loading logs.</source>
-        <translation>关闭后文件被修改或恢复，正常关闭标记文件是手动创建的，或 Kafka 2.7 及更早版本在加载日志时停止。</translation>
     </message>
     <message>
         <source>Delete the clean shutdown file so that the broker runs log recovery. That takes longer and truncates corrupt logs, so first preview a startup after an unclean shutdown.</source>
@@ -19254,10 +18756,6 @@
         <translation>meta.properties 缺失，因此该日志目录没有集群 ID 和节点 ID。</translation>
     </message>
     <message>
-        <source>The wrong volume is mounted, or the file was not copied.</source>
-        <translation>挂载了错误的卷，或复制时遗漏了该文件。</translation>
-    </message>
-    <message>
         <source>Restore the file. Never reformat a log directory that contains data.</source>
         <translation>恢复该文件。切勿重新格式化含有数据的日志目录。</translation>
     </message>
@@ -19290,10 +18788,6 @@
         <translation>meta.properties 中的 {key} 不一致：此日志目录为 {here}，而 {other} 为 {there}。</translation>
     </message>
     <message>
-        <source>Volumes were swapped, or a log directory was copied from another broker.</source>
-        <translation>卷被调换，或日志目录是从其他 broker 复制来的。</translation>
-    </message>
-    <message>
         <source>The broker will not start, because its log directories belong to different brokers.</source>
         <translation>broker 无法启动，因为它的日志目录属于不同的 broker。</translation>
     </message>
@@ -19306,10 +18800,6 @@
         <translation>meta.properties 中的 cluster.id 不一致：此日志目录为 {here}，而 {other} 为 {there}。</translation>
     </message>
     <message>
-        <source>A volume is left over from another cluster, or one disk was formatted with a new cluster ID.</source>
-        <translation>某个卷是其他集群遗留的，或某块磁盘用新的集群 ID 格式化过。</translation>
-    </message>
-    <message>
         <source>The broker will not start, because its log directories belong to different clusters.</source>
         <translation>broker 无法启动，因为它的日志目录属于不同的集群。</translation>
     </message>
@@ -19320,10 +18810,6 @@
     <message>
         <source>meta.properties has node ID {here}, but the broker is configured with {configured}.</source>
         <translation>meta.properties 中的节点 ID 为 {here}，但 broker 配置的是 {configured}。</translation>
-    </message>
-    <message>
-        <source>node.id or broker.id was changed, or the volume is mounted on the wrong broker.</source>
-        <translation>node.id 或 broker.id 被修改，或卷挂载到了错误的 broker。</translation>
     </message>
     <message>
         <source>Broker {configured} will not start, because the log directory belongs to broker {here}.</source>
@@ -19366,10 +18852,6 @@
         <translation>{file} 不是有效的分区目录名（应为 TOPIC-PARTITION）。</translation>
     </message>
     <message>
-        <source>The log directory is the root of a file system, or contains a backup.</source>
-        <translation>日志目录是文件系统的根目录，或其中含有备份。</translation>
-    </message>
-    <message>
         <source>Move the directory out of the log directory, or move Kafka&apos;s data into a subdirectory and point log.dirs to it.</source>
         <translation>把该目录移出日志目录，或把 Kafka 的数据移入子目录并让 log.dirs 指向它。</translation>
     </message>
@@ -19406,10 +18888,6 @@
         <translation>{file} 中含有日志目录或分区，它们未被检查。</translation>
     </message>
     <message>
-        <source>The path you opened is above the log directory, or contains a backup.</source>
-        <translation>打开的路径位于日志目录的上层，或其中包含备份。</translation>
-    </message>
-    <message>
         <source>Open {logDir} to check it. If that is the broker&apos;s log directory, leave it in place and point log.dirs to it: one log directory must not contain another.</source>
         <translation>打开 {logDir} 进行检查。如果它是 broker 的日志目录，保持原位并让 log.dirs 指向它：日志目录不能相互嵌套。</translation>
     </message>
@@ -19432,10 +18910,6 @@
     <message>
         <source>Duplicate log directories for {topicPartition}: this one and {other}.</source>
         <translation>{topicPartition} 的目录重复：此目录和 {other}。</translation>
-    </message>
-    <message>
-        <source>A disk failed during a replica move, log.dirs was changed, or the directory was copied.</source>
-        <translation>迁移副本期间磁盘故障、log.dirs 被修改，或目录被复制。</translation>
     </message>
     <message>
         <source>Keep the directory with the cluster&apos;s topic ID and the higher log end offset. Move the other out of the log directory.</source>
@@ -19530,10 +19004,6 @@
         <translation>broker 已把 {topicPartition} 的此副本标记为 stray（{allocated}）。</translation>
     </message>
     <message>
-        <source>The topic was deleted, recreated or reassigned while the broker was down, or the topic ID was lost.</source>
-        <translation>broker 停机期间主题被删除、重新创建或重新分配，或主题 ID 丢失。</translation>
-    </message>
-    <message>
         <source>The broker does not serve these records, and retention never deletes them.</source>
         <translation>broker 不提供这些消息，保留策略也不会删除它们。</translation>
     </message>
@@ -19556,10 +19026,6 @@
     <message>
         <source>The partition directory has no .log file.</source>
         <translation>分区目录中没有 .log 文件。</translation>
-    </message>
-    <message>
-        <source>The partition was just created, or its files were deleted or not copied.</source>
-        <translation>分区刚刚创建，或其文件已被删除或未被复制。</translation>
     </message>
     <message>
         <source>The replica continues with an empty log at offset {logStart}.</source>
@@ -19618,20 +19084,12 @@
         <translation>保留策略和按时间戳查找会把 .log 文件的修改时间当作该日志段的最大时间戳。</translation>
     </message>
     <message>
-        <source>A race condition fixed in Kafka 4.0.1 and 4.1.0 (KAFKA-19407), or a mix of files from two replicas.</source>
-        <translation>Kafka 4.0.1 和 4.1.0 已修复的竞态条件（KAFKA-19407），或混用了两个副本的文件。</translation>
-    </message>
-    <message>
         <source>The time index of segment {segment} ends in zeros, which the broker reads as 1970. Timestamp lookups can skip the segment.</source>
         <translation>日志段 {segment} 的时间索引以零结尾，broker 会将其读作 1970 年。按时间戳查找可能跳过该日志段。</translation>
     </message>
     <message>
         <source>The .log file was modified at {logModified} and retention.ms is {retention}. Retention deletes the segment as soon as it is the oldest, although it has a record from {maxTimestamp}.</source>
         <translation>.log 文件的修改时间为 {logModified}，retention.ms 为 {retention}。该日志段一旦成为最旧的日志段就会被保留策略删除，尽管其中有 {maxTimestamp} 的消息。</translation>
-    </message>
-    <message>
-        <source>The .log file was modified at {logModified} and retention.ms is {retention} (default). Retention deletes the segment as soon as it is the oldest, although it has a record from {maxTimestamp}.</source>
-        <translation>.log 文件的修改时间为 {logModified}，retention.ms 为 {retention}（默认值）。该日志段一旦成为最旧的日志段就会被保留策略删除，尽管其中有 {maxTimestamp} 的消息。</translation>
     </message>
     <message>
         <source>The time index of segment {segment} ends in zeros, which the broker reads as 1970. Retention can delete the segment at its next check.</source>
@@ -19664,10 +19122,6 @@
     <message>
         <source>Missing time index: segment {segment} has no .timeindex file, although it has a record from {maxTimestamp}.</source>
         <translation>缺少时间索引：日志段 {segment} 有 {maxTimestamp} 的消息，却没有 .timeindex 文件。</translation>
-    </message>
-    <message>
-        <source>Index files were deleted or not copied.</source>
-        <translation>索引文件被删除或未被复制。</translation>
     </message>
     <message>
         <source>Rebuild the index from the log, preserving the modification time of the .log file.</source>
@@ -19710,10 +19164,6 @@
         <translation>日志段 {segment} 的时间索引不完整：大小为 {fileSize}，不是 12 字节的整数倍。</translation>
     </message>
     <message>
-        <source>A full disk or an interrupted copy.</source>
-        <translation>磁盘已满或复制被中断。</translation>
-    </message>
-    <message>
         <source>Preallocated time index of the active segment</source>
         <translation>活跃段的预分配时间索引</translation>
     </message>
@@ -19738,10 +19188,6 @@
         <translation>broker 从时间索引的最后一项获取日志段的最大时间戳。零表示 1970 年，因此无论消息多新，基于时间的保留策略都会认为该日志段已过期。</translation>
     </message>
     <message>
-        <source>A manually created clean shutdown file, an interrupted segment swap, or a crash after the recovery point had passed the segment.</source>
-        <translation>手动创建了正常关闭标记文件、日志段替换被中断，或在恢复点越过该日志段后发生崩溃。</translation>
-    </message>
-    <message>
         <source>Time index ends before its first timestamp</source>
         <translation>时间索引末项早于首项</translation>
     </message>
@@ -19756,10 +19202,6 @@
     <message>
         <source>Timestamps out of order in the time index</source>
         <translation>时间索引中的时间戳乱序</translation>
-    </message>
-    <message>
-        <source>Timestamp lookups use binary search, which needs increasing timestamps. Otherwise they can return wrong offsets.</source>
-        <translation>按时间戳查找使用二分查找，要求时间戳递增，否则可能返回错误的偏移量。</translation>
     </message>
     <message numerus="yes">
         <source>Corrupt time index: the timestamp of entry {entry}, {entryTimestamp}, is out of order. %n entries are affected.</source>
@@ -19810,10 +19252,6 @@
         </translation>
     </message>
     <message>
-        <source>The index predates a truncation or log compaction.</source>
-        <translation>该索引生成于截断或日志压实之前。</translation>
-    </message>
-    <message>
         <source>Time index does not match the log</source>
         <translation>时间索引与日志不一致</translation>
     </message>
@@ -19828,20 +19266,12 @@
         </translation>
     </message>
     <message>
-        <source>A stale index from another version of the segment, or an edited log.</source>
-        <translation>索引已过时（属于该日志段的另一个版本），或日志被修改过。</translation>
-    </message>
-    <message>
         <source>Time index ends too early</source>
         <translation>时间索引末项过早</translation>
     </message>
     <message>
         <source>The time index of segment {segment} ends too early. It ends at {entryTimestamp}, but the largest record timestamp is {maxTimestamp}.</source>
         <translation>日志段 {segment} 的时间索引末项过早：止于 {entryTimestamp}，而消息的最大时间戳为 {maxTimestamp}。</translation>
-    </message>
-    <message>
-        <source>The last entry was lost in a crash, or the index is older than the log.</source>
-        <translation>最后一个索引项在崩溃中丢失，或索引比日志旧。</translation>
     </message>
     <message>
         <source>Time index ends too late</source>
@@ -19854,10 +19284,6 @@
     <message>
         <source>The time index of segment {segment} ends too late. It ends at {entryTimestamp}, but the largest record timestamp is {maxTimestamp}.</source>
         <translation>日志段 {segment} 的时间索引末项过晚：止于 {entryTimestamp}，而消息的最大时间戳为 {maxTimestamp}。</translation>
-    </message>
-    <message>
-        <source>The log was truncated without its index, or the index is corrupt.</source>
-        <translation>日志被截断而索引没有，或索引已损坏。</translation>
     </message>
     <message>
         <source>Rebuild the transaction index from the log.</source>
@@ -19898,10 +19324,6 @@
         </translation>
     </message>
     <message>
-        <source>Disk corruption, or entries appended after an incomplete entry.</source>
-        <translation>磁盘数据损坏，或在不完整的索引项之后追加了索引项。</translation>
-    </message>
-    <message>
         <source>Transaction index entry below the base offset</source>
         <translation>事务索引项小于基准偏移量</translation>
     </message>
@@ -19930,10 +19352,6 @@
         </translation>
     </message>
     <message>
-        <source>Interrupted log recovery, or disk corruption.</source>
-        <translation>日志恢复被中断，或磁盘数据损坏。</translation>
-    </message>
-    <message>
         <source>Invalid offset range in the transaction index</source>
         <translation>事务索引中的偏移量范围无效</translation>
     </message>
@@ -19960,20 +19378,12 @@
         <translation>根据日志得出的第一个偏移量</translation>
     </message>
     <message>
-        <source>The index predates a truncation or belongs to another log.</source>
-        <translation>该索引生成于截断之前，或属于其他日志。</translation>
-    </message>
-    <message>
         <source>Aborted transaction missing from the index</source>
         <translation>索引中缺少已中止的事务</translation>
     </message>
     <message>
         <source>Consumers learn about aborted transactions only from the transaction index. If a transaction is missing from the index, they read it as committed, without any error.</source>
         <translation>消费者只能通过事务索引得知已中止的事务。索引中缺少的事务会被当作已提交读取，且不会报错。</translation>
-    </message>
-    <message>
-        <source>The .txnindex file was deleted, not copied, or rewritten incorrectly by log compaction.</source>
-        <translation>.txnindex 文件被删除、未被复制，或被日志压实错误地重写。</translation>
     </message>
     <message>
         <source>Wrong last stable offset in the transaction index</source>
@@ -19992,10 +19402,6 @@
         <translation>
             <numerusform>日志段 {segment} 的事务索引有误：最后稳定偏移量为 {lastStableOffset}，应为 {expectedLastStableOffset}（索引项 {entry}，共 %n 项异常）。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>A bug in an old Kafka version, or disk corruption.</source>
-        <translation>旧版 Kafka 的缺陷，或磁盘数据损坏。</translation>
     </message>
     <message>
         <source>Transaction index entry beyond the last offset</source>
@@ -20122,10 +19528,6 @@
         <translation>
             <numerusform>在 %1，保留策略会删除 %n 个日志段中的 %2 个，即 %4 字节中的 %3 字节（%5 %）。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The active segment rolls at the next write once it has grown by another %1, segment.ms (%2) has elapsed, or an index is full.</source>
-        <translation>活跃段满足任一条件后，将在下次写入时滚动：再增长 %1、超过 segment.ms（%2）或索引已满。</translation>
     </message>
     <message>
         <source>The active segment rolls at the next write if it has grown by another %1, the write has a timestamp after %2, or an index is full.</source>
@@ -20512,10 +19914,6 @@
     <message>
         <source>The broker has not found offset %1 in that segment, so it continues with segment %2.</source>
         <translation>broker 未在该日志段中找到偏移量 %1，因此继续查找日志段 %2。</translation>
-    </message>
-    <message>
-        <source>Kafka 2.2 and older log a harmless &quot;Corrupt index found&quot; for {dir}. The broker was killed, so the index of segment {segment} still ends in preallocated zeros.</source>
-        <translation>Kafka 2.2 及更早版本会对 {dir} 报告“Corrupt index found”，但这无害：broker 被强制终止，因此日志段 {segment} 的索引末尾仍是预分配的零。</translation>
     </message>
     <message>
         <source>The log directory of {broker} is empty. If that broker starts first, it can be elected and erase the other replicas.</source>
@@ -21010,24 +20408,12 @@
         <translation>偏移量 {firstMissing} 至 {lastMissing} 缺失，原因不明。{sum}</translation>
     </message>
     <message>
-        <source>Files were deleted, or left out of the copy.</source>
-        <translation>文件被删除，或复制时被遗漏。</translation>
-    </message>
-    <message>
         <source>Segments were not included</source>
         <translation>未发送日志段</translation>
     </message>
     <message>
-        <source>A copy filter or .gitignore dropped *.log, or the files were mistaken for application logs and deleted.</source>
-        <translation>复制时的过滤规则或 .gitignore 排除了 *.log，或这些文件被误当作应用日志删除。</translation>
-    </message>
-    <message>
         <source>Copy the partitions again with their .log files. If these are also missing on the broker, keep it stopped and restore them from a backup or from other replicas.</source>
         <translation>请连同 .log 文件重新复制分区。如果 broker 上也没有这些文件，先不要启动 broker，并从备份或其他副本恢复。</translation>
-    </message>
-    <message>
-        <source>The oldest segments were deleted by hand.</source>
-        <translation>最早的日志段被手动删除。</translation>
     </message>
     <message>
         <source>Once {broker} becomes the leader, the other replicas adopt its log start offset and delete their copies, which makes the loss permanent.</source>
@@ -21157,12 +20543,6 @@
         <source>%1 no longer exists. If it was renamed or moved, put it back before the undo.</source>
         <translation>%1 已不存在。如果它被重命名或移动过，请先放回原处再撤销。</translation>
     </message>
-    <message numerus="yes">
-        <source>%1 %n more segments have index problems.</source>
-        <translation>
-            <numerusform>%1另有 %n 个日志段存在索引问题。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Remove the local segments up to offset {lastMissing}, so that the broker serves these offsets from tiered storage.</source>
         <translation>移除直到偏移量 {lastMissing} 的本地日志段，让 broker 从分层存储提供这些偏移量。</translation>
@@ -21170,10 +20550,6 @@
     <message>
         <source>The broker takes its log end offset from this batch.</source>
         <translation>broker 根据这个批次确定日志末端偏移量。</translation>
-    </message>
-    <message>
-        <source>A full disk or an incomplete copy truncated the index file.</source>
-        <translation>索引文件被截断，原因是磁盘写满或复制不完整。</translation>
     </message>
     <message>
         <source>The broker reads from tiered storage only below its first local segment.</source>
@@ -21510,10 +20886,6 @@
     <message>
         <source>Do not start the brokers yet. Get the other brokers&apos; copies of these partitions, and check them together.</source>
         <translation>先不要启动 broker。请获取这些分区在其他 broker 上的副本，并一起检查。</translation>
-    </message>
-    <message>
-        <source>With the default retention.ms ({retention}), segment {segment} expired at {deletableFrom}. The next retention check deletes it, unless the topic&apos;s cleanup.policy is compact.</source>
-        <translation>按默认的 retention.ms（{retention}），日志段 {segment} 已于 {deletableFrom} 过期。除非该主题的 cleanup.policy 是 compact，否则下一次保留检查会删除它。</translation>
     </message>
     <message>
         <source>{removed} of the {written} offsets of {dir} have no record, probably because of compaction.</source>
@@ -21942,10 +21314,6 @@
     <message>
         <source>The archive has no {kind} files. Either they were not sent, or the broker has lost them.</source>
         <translation>归档中没有任何 {kind} 文件。可能是未发送，也可能是 broker 上已丢失。</translation>
-    </message>
-    <message>
-        <source>A filter such as tar --exclude left the files out, or they were deleted on the broker.</source>
-        <translation>被 tar --exclude 之类的过滤条件排除了，或在 broker 上被删除了。</translation>
     </message>
     <message>
         <source>Ask for a complete copy. If the broker does not have these files either, extract the archive and run the check on the extracted folder.</source>
@@ -22456,10 +21824,6 @@
         <translation>未提供任何 %1 文件，因此 broker 的实际启动过程可能与此预览不同。</translation>
     </message>
     <message>
-        <source>The files provided do not include meta.properties. Startup fails only if it is also missing on the broker.</source>
-        <translation>提供的文件中没有 meta.properties。只有 broker 上也缺少该文件时，启动才会失败。</translation>
-    </message>
-    <message>
         <source>No partition here has a .log file. This prediction holds only if the .log files are also missing on the broker.</source>
         <translation>这里的分区都没有 .log 文件。只有 broker 上也没有这些文件时，此预测才成立。</translation>
     </message>
@@ -22510,10 +21874,6 @@
         <translation>最早的批次未压缩。</translation>
     </message>
     <message>
-        <source>The checkpoint file was lost or not copied, or has not been written since the first records were committed.</source>
-        <translation>检查点文件丢失或未被拷贝，或自首批消息提交以来尚未写入。</translation>
-    </message>
-    <message>
         <source>All such files were deleted, or left out of a copy.</source>
         <translation>这类文件全部被删除了，或在拷贝时被遗漏了。</translation>
     </message>
@@ -22524,10 +21884,6 @@
     <message>
         <source>no change to %1 was interrupted, so there is nothing to resume</source>
         <translation>%1 没有被中断的更改，无需继续</translation>
-    </message>
-    <message>
-        <source>A bit flip in the batch header. This is inferred, because no checksum covers the leader epoch.</source>
-        <translation>批次头部发生位翻转。这是推断的结果，因为 Leader Epoch 不受校验和保护。</translation>
     </message>
     <message>
         <source>Confirm on another replica or in state-change.log that the partition never had leader epoch {leaderEpoch}.</source>
@@ -22632,14 +21988,6 @@
         <translation>从文件时间看，{broker} 的时钟快了 {clockLead}，因此保留策略删除了尚未过期的消息。</translation>
     </message>
     <message>
-        <source>The records have not expired. Retention on {broker} ran with an incorrect clock or different settings, or its oldest segments were deleted by hand.</source>
-        <translation>这些消息尚未过期。{broker} 上的保留策略按错误的时钟或不同的配置运行过，或者最旧的日志段被手工删除。</translation>
-    </message>
-    <message>
-        <source>The oldest segments were deleted by hand or left out of a copy. Kafka never deletes the first segment of a topic that is only compacted.</source>
-        <translation>最旧的日志段被手工删除，或在复制时被遗漏。对于只做日志压实的主题，Kafka 从不删除第一个日志段。</translation>
-    </message>
-    <message>
         <source>This replica adopted the log start offset of a leader that lacked the records, and then deleted its own copy.</source>
         <translation>此副本采用了缺少这些消息的 leader 的日志起始偏移量，随后删除了自己的那份消息。</translation>
     </message>
@@ -22670,10 +22018,6 @@
     <message>
         <source>The records at {offsets} are missing on {broker}, unless they were deleted on purpose. They have not expired. They are still on {holder}, which may have been out of sync when they were deleted.</source>
         <translation>{broker} 缺少{offsets} 的消息，除非它们是被有意删除的。这些消息尚未过期，{holder} 上仍然存在，但删除发生时该副本可能不同步。</translation>
-    </message>
-    <message>
-        <source>A DeleteRecords request or a temporary reduction in retention. Otherwise, an incorrect clock or deleted files.</source>
-        <translation>执行过 DeleteRecords 请求，或曾临时调低保留策略。否则就是时钟错误或文件被删除。</translation>
     </message>
     <message>
         <source>Once {broker} becomes the leader, the other replicas adopt its log start offset and delete their copies.</source>
@@ -22742,10 +22086,6 @@
         <translation>仲裁组最后的 leader 丢失了选举状态</translation>
     </message>
     <message>
-        <source>The disk was replaced, or the file was removed.</source>
-        <translation>磁盘被更换，或该文件被删除。</translation>
-    </message>
-    <message>
         <source>Node {node} was the last leader of the metadata quorum, but its quorum-state file is from the earlier epoch {epoch}.</source>
         <translation>节点 {node} 是元数据仲裁组最后的 leader，但它的 quorum-state 文件来自更早的 epoch {epoch}。</translation>
     </message>
@@ -22795,12 +22135,6 @@
         <source>Starting the cluster now can discard %n records of %1.</source>
         <translation>
             <numerusform>现在启动集群可能丢弃 %1 的 %n 条消息。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>After an unclean shutdown, log recovery can discard %n records of %1.</source>
-        <translation>
-            <numerusform>非正常关闭后，日志恢复可能丢弃 %1 的 %n 条消息。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -23162,14 +22496,6 @@
     <message>
         <source>the contents of the current server logs (%1)</source>
         <translation>当前服务端日志的内容（%1）</translation>
-    </message>
-    <message>
-        <source>If you cannot enlarge the volume, limit each partition of %1 to %2, and wait until the broker has deleted the older segments.</source>
-        <translation>如果无法扩容，把 %1 的每个分区限制为 %2，并等待 broker 删除较早的日志段。</translation>
-    </message>
-    <message>
-        <source>The oldest records of %1, on all replicas.</source>
-        <translation>所有副本上 %1 最早的消息。</translation>
     </message>
     <message>
         <source>Start broker %1.</source>
@@ -23553,10 +22879,6 @@
         <source>Segment {segment} is missing, which leaves an offset gap {range}. {file} shows that the segment existed.</source>
         <translation>日志段 {segment} 缺失，导致缺少偏移量 {range}。{file} 表明该日志段曾经存在。</translation>
     </message>
-    <message>
-        <source>The .log file was deleted manually, or lost in a power failure (Kafka before 3.0 did not flush the directory).</source>
-        <translation>.log 文件被手动删除，或在断电时丢失（Kafka 3.0 之前不会对目录刷盘）。</translation>
-    </message>
     <message numerus="yes">
         <source>The first batch of producer {producerId}, at offset {offset}, has sequence {baseSequence} instead of 0. No earlier offset was deleted, so the producer&apos;s first %n records never arrived.</source>
         <translation>
@@ -23574,10 +22896,6 @@
     <message>
         <source>The metadata log of {broker} has a gap, so the node will not start.</source>
         <translation>{broker} 的元数据日志有缺口，因此该节点无法启动。</translation>
-    </message>
-    <message>
-        <source>A disk fault or a power failure.</source>
-        <translation>磁盘故障或断电。</translation>
     </message>
     <message>
         <source>The directory is missing on {broker}. That broker&apos;s checkpoint shows acknowledged records at {lost}, which no other replica has.</source>
@@ -25115,18 +24433,6 @@
         <source>The broker serves a batch of {dir} with a wrong leader epoch.</source>
         <translation>broker 返回的 {dir} 的一个批次带有错误的 Leader Epoch。</translation>
     </message>
-    <message numerus="yes">
-        <source>The next startup also discards %n records that are still on disk.</source>
-        <translation>
-            <numerusform>下次启动还会丢弃仍在磁盘上的 %n 条消息。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The next startup also discards %n records that are still on disk, because an offset index does not match the log.</source>
-        <translation>
-            <numerusform>由于偏移量索引与日志不符，下次启动还会丢弃仍在磁盘上的 %n 条消息。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Log recovery does not keep a snapshot at this offset.</source>
         <translation>日志恢复不会保留此偏移量处的快照。</translation>
@@ -25368,10 +24674,6 @@
         <translation>确认节点 {node} 的 zookeeper.connect 与其他 broker 相同，且该 ZooKeeper 中的 /cluster/id 是 {clusterId}。</translation>
     </message>
     <message>
-        <source>The volume of another cluster is mounted, or the node has run as a cluster of its own.</source>
-        <translation>挂载了另一个集群的卷，或者该节点曾作为独立的集群运行。</translation>
-    </message>
-    <message>
         <source>Confirm that node {node} is meant to join the cluster {clusterId}.</source>
         <translation>确认节点 {node} 应当加入集群 {clusterId}。</translation>
     </message>
@@ -25548,10 +24850,6 @@
         <translation>偏移量 {firstMissing} 到 {lastMissing} 缺失，除非该主题曾经被压实。broker 的文件列表中没有包含它们的日志段。</translation>
     </message>
     <message>
-        <source>Log compaction, or a segment that was deleted or truncated on the broker.</source>
-        <translation>日志压实，或者 broker 上的某个日志段被删除或截断。</translation>
-    </message>
-    <message>
         <source>The check needs {files}, because the broker&apos;s file list shows it shorter than its index or the checkpoints say.</source>
         <translation>检查需要 {files}，因为 broker 的文件列表显示它比索引或检查点所表明的要短。</translation>
     </message>
@@ -25622,10 +24920,6 @@
         <translation>{nodes} 缺少从偏移量 {logEnd} 起的元数据记录。节点 {otherNode} 上的副本到达偏移量 {otherLogEnd}。</translation>
     </message>
     <message>
-        <source>The controllers were restored from a backup or a disk snapshot.</source>
-        <translation>控制器是从备份或磁盘快照恢复的。</translation>
-    </message>
-    <message>
         <source>The brokers stop serving the topics that were created since, and an outdated ISR can elect a replica that lacks records.</source>
         <translation>broker 将不再提供此后创建的主题，过时的 ISR 还可能让缺少消息的副本当选。</translation>
     </message>
@@ -25666,10 +24960,6 @@
         <translation>{broker} 的文件无法表明它是否必须有 {partitions} 的副本。如果必须有，启动它可能在所有 broker 上清空这些分区。</translation>
     </message>
     <message>
-        <source>The broker has a new disk, was restored from a backup, or was down when these partitions were first written.</source>
-        <translation>该 broker 换了新磁盘、从备份恢复过，或者在这些分区首次写入时处于停止状态。</translation>
-    </message>
-    <message>
         <source>Do not start {broker} yet.</source>
         <translation>暂时不要启动 {broker}。</translation>
     </message>
@@ -25688,10 +24978,6 @@
     <message>
         <source>The server log of {broker} shows records in {partitions}, but its log directories do not have them.</source>
         <translation>{broker} 的服务端日志显示 {partitions} 中有消息，但它的日志目录中没有这些分区。</translation>
-    </message>
-    <message>
-        <source>The broker has a new disk or was restored from a backup, or the partitions were left out of this copy.</source>
-        <translation>该 broker 换了新磁盘或从备份恢复过，或者拷贝时遗漏了这些分区。</translation>
     </message>
     <message>
         <source>Unless the partitions were deleted, restore them from another replica or a backup before the broker starts.</source>
@@ -25736,10 +25022,6 @@
     <message>
         <source>The only in-sync replicas of {partitions} are on {broker}, but in none of these log directories. If it has no others, starting it erases them on all brokers.</source>
         <translation>{partitions} 唯一的同步副本在 {broker} 上，却不在这些日志目录中。如果它没有其他日志目录，启动它会在所有 broker 上清空这些分区。</translation>
-    </message>
-    <message>
-        <source>The broker has a new disk or was restored from a backup, or one of its log directories was not provided.</source>
-        <translation>该 broker 换了新磁盘或从备份恢复过，或者它有一个日志目录没有提供。</translation>
     </message>
     <message>
         <source>Ask for the metadata log, %2 and other files from %1. The metadata log can contain credentials.</source>
@@ -26414,10 +25696,6 @@
         <translation>消费者组 {group} 已处理 {dir} 的 {bytes}，但 Kafka Streams 没有清除这些消息，保留策略也永远不会删除它们。</translation>
     </message>
     <message>
-        <source>The application lacks the Delete permission on the topic, or its DeleteRecords requests fail.</source>
-        <translation>应用没有该主题的 Delete 权限，或者它的 DeleteRecords 请求失败。</translation>
-    </message>
-    <message>
         <source>A new producer for every batch</source>
         <translation>每个批次都使用新的生产者</translation>
     </message>
@@ -26623,7 +25901,7 @@
     </message>
     <message>
         <source>QUESTION</source>
-        <translation>提问</translation>
+        <translation>待确认</translation>
     </message>
     <message>
         <source>unverified</source>
@@ -26636,10 +25914,6 @@
     <message>
         <source>The records marked as unverified are in corrupt data, so their contents may be wrong. Run seglens check for details.</source>
         <translation>标为“未经校验”的消息位于损坏的数据中，其内容可能有误。运行 seglens check 查看详情。</translation>
-    </message>
-    <message>
-        <source>If no</source>
-        <translation>如果不是</translation>
     </message>
     <message>
         <source>Not sure? %1</source>
@@ -27384,10 +26658,6 @@
         </translation>
     </message>
     <message>
-        <source>The broker on %1 will not start.</source>
-        <translation>%1 上的 broker 将无法启动。</translation>
-    </message>
-    <message>
         <source>All affected offsets</source>
         <translation>所有受影响的偏移量</translation>
     </message>
@@ -27406,10 +26676,6 @@
     <message>
         <source>Unreadable, but correctable</source>
         <translation>无法读取，但可纠正</translation>
-    </message>
-    <message>
-        <source>Consumers skip records without an error.</source>
-        <translation>消费者会跳过消息，且不会报错。</translation>
     </message>
     <message>
         <source>after a gap</source>
@@ -27652,10 +26918,6 @@
         <translation>节点 %1</translation>
     </message>
     <message>
-        <source>Without its metadata log, a node can drop partitions. Preview all of its directories together.</source>
-        <translation>缺少元数据日志的节点可能丢弃分区。请一并预览它的全部目录。</translation>
-    </message>
-    <message>
         <source>Copy the static program seglens into a lasting folder that user %2 owns, and make it executable. That folder becomes %1 in the commands.</source>
         <translation>把静态程序 seglens 复制到一个属于用户 %2 的持久目录中，并赋予执行权限。该目录在命令中写作 %1。</translation>
     </message>
@@ -27874,16 +27136,6 @@
     <message>
         <source>%1 bytes of zeros at position %2</source>
         <translation>%1 个零字节（物理位置 %2）</translation>
-    </message>
-    <message>
-        <source>In total, startup can discard %1 of %2.</source>
-        <translation>启动时总共可能丢弃 %2 的 %1。</translation>
-    </message>
-    <message numerus="yes">
-        <source>After an unclean shutdown, log recovery can discard up to %n records of %1.</source>
-        <translation>
-            <numerusform>非正常关闭后，日志恢复最多可能丢弃 %1 的 %n 条消息。</numerusform>
-        </translation>
     </message>
     <message numerus="yes">
         <source>The next startup discards up to %n records of %1.</source>
@@ -28250,10 +27502,6 @@
         </translation>
     </message>
     <message>
-        <source>Part of the file was overwritten.</source>
-        <translation>文件的一部分被覆盖。</translation>
-    </message>
-    <message>
         <source>Unreadable data at position {from} of segment {segment}. The next valid batch is at position {end}. Which bytes are wrong is unknown.</source>
         <translation>日志段 {segment} 的物理位置 {from} 处有无法读取的数据。下一个有效批次位于物理位置 {end}。无法确定哪些字节有误。</translation>
     </message>
@@ -28562,10 +27810,6 @@
     <message>
         <source>Stop the broker, and move the files of the outdated segment out of the directory.</source>
         <translation>停止 broker，并将过时日志段的文件移出该目录。</translation>
-    </message>
-    <message>
-        <source>The topic was recreated, or it lost its ID in ZooKeeper, as after a change with an old tool.</source>
-        <translation>主题被重新创建，或其 ID 在 ZooKeeper 中丢失（例如用旧工具修改之后）。</translation>
     </message>
     <message>
         <source>The broker does not serve a replica whose topic ID differs from the cluster&apos;s.</source>
@@ -29008,24 +28252,8 @@
         <translation>配置</translation>
     </message>
     <message>
-        <source>some nodes&apos; settings</source>
-        <translation>部分节点的配置</translation>
-    </message>
-    <message>
         <source>server logs</source>
         <translation>服务端日志</translation>
-    </message>
-    <message>
-        <source>some server logs</source>
-        <translation>部分服务端日志</translation>
-    </message>
-    <message>
-        <source>Judged without %1 or %2.</source>
-        <translation>判断时缺少%1和%2。</translation>
-    </message>
-    <message>
-        <source>Judged without %1.</source>
-        <translation>判断时缺少%1。</translation>
     </message>
     <message>
         <source>Too few replicas were in sync, so the high watermark stood still while writes with acks=1 went on.</source>
@@ -30122,10 +29350,6 @@
         <translation>未设置 broker.id 且日志目录为空（例如重新创建的容器），因此生成了新的 ID。分区仍分配给旧的 ID，因而没有 leader。kafka-topics --describe 的 Replicas 中列有旧 ID。</translation>
     </message>
     <message>
-        <source>Point log.dirs at the old data, on a persistent volume. If that is gone, back up the other replicas, because leaderless partitions come back empty. Then remove meta.properties, and set the old broker.id and broker.id.generation.enable=false.</source>
-        <translation>将 log.dirs 指向旧数据，并放在持久卷上。如果旧数据已不存在，请先备份其他副本，因为没有 leader 的分区恢复后是空的。然后删除 meta.properties，并设置旧的 broker.id 和 broker.id.generation.enable=false。</translation>
-    </message>
-    <message>
         <source>ZooKeeper or the controllers lost their data, or the broker joined another cluster. The topics are unknown there, although their files are on disk. With this log and all brokers&apos; complete log directories, a check has the steps to get them back.</source>
         <translation>ZooKeeper 或控制器丢失了数据，或该 broker 加入了另一个集群。这些主题的文件仍在磁盘上，但集群并不认识它们。将此日志与所有 broker 的完整日志目录一起检查，即可得到找回这些主题的步骤。</translation>
     </message>
@@ -30470,10 +29694,6 @@
         <translation>{file} 仍列有 {topicPartition}（偏移量 {cleanerOffset}），但该分区位于 {other}，且已压实到偏移量 {cleanedTo}。</translation>
     </message>
     <message>
-        <source>The partition was moved between disks by hand, or by Kafka before 2.7 (KAFKA-8362).</source>
-        <translation>分区曾被手动或由 2.7 之前的 Kafka 在磁盘间迁移（KAFKA-8362）。</translation>
-    </message>
-    <message>
         <source>Remove the entries of moved partitions from cleaner-offset-checkpoint.</source>
         <translation>从 cleaner-offset-checkpoint 中删除已迁走分区的条目。</translation>
     </message>
@@ -30540,10 +29760,6 @@
     <message>
         <source>in %1 places</source>
         <translation>共 %1 处</translation>
-    </message>
-    <message>
-        <source>Some files are incomplete or disagree, as after a crash or in a copy of a running broker.</source>
-        <translation>部分文件不完整或互不一致，崩溃后或在 broker 运行时复制都会如此。</translation>
     </message>
     <message>
         <source>Follow the steps in that report. Start no broker until those steps start it, or Seglens says that it &quot;can be started&quot;.</source>
@@ -31384,10 +30600,6 @@
         <translation>发现的问题都不影响消费者在启动后读到的内容。</translation>
     </message>
     <message>
-        <source>A leader change before all records were replicated, or an incomplete restore.</source>
-        <translation>消息尚未全部同步时发生了 leader 切换，或数据还原不完整。</translation>
-    </message>
-    <message>
         <source>A follower stopped replicating a partition</source>
         <translation>follower 停止了同步某个分区</translation>
     </message>
@@ -31442,10 +30654,6 @@
     <message>
         <source>Replication never fills a gap. Copy the partition from a replica that has these offsets and all later ones intact.</source>
         <translation>副本同步不会填补空缺。请从这些偏移量及其后所有偏移量都完好的副本复制该分区。</translation>
-    </message>
-    <message>
-        <source>Kafka 0.9 to 1.1 replicated a compacted topic from scratch.</source>
-        <translation>Kafka 0.9 至 1.1 从头同步了一个压实主题。</translation>
     </message>
     <message>
         <source>If the cluster does not know this ID, the broker renames the directory to -stray. Older versions delete it or refuse to replicate it.</source>
@@ -31900,14 +31108,6 @@
         <translation>把日志段连同此后写入的消息放回原处。</translation>
     </message>
     <message>
-        <source>For this reason alone, %1</source>
-        <translation>仅因这一点，%1</translation>
-    </message>
-    <message>
-        <source>The broker needs the same steps before it starts, and seglens report has its commands.</source>
-        <translation>broker 启动前也需要执行同样的步骤，相应的命令见 seglens report。</translation>
-    </message>
-    <message>
         <source>A majority of the controller quorum is intact. Without the repair, this node has to start last.</source>
         <translation>控制器仲裁的多数节点完好。如果不修复，此节点必须最后启动。</translation>
     </message>
@@ -31988,14 +31188,6 @@
         <translation>无论回答是或否，另一个问题都会造成数据丢失。</translation>
     </message>
     <message>
-        <source>In a cluster of several brokers, interrupt the next step just before it starts %1. Go on only if kafka-topics then shows others leading all its replicated partitions.</source>
-        <translation>集群有多个 broker 时，请在下一步即将启动 %1 时暂停。仅当此时 kafka-topics 显示其所有多副本分区的 leader 都在其他 broker 上时才继续。</translation>
-    </message>
-    <message>
-        <source>Interrupt the next step just before it starts %1. Go on only if kafka-topics then shows another broker leading each replicated partition.</source>
-        <translation>请在下一步即将启动 %1 时暂停。仅当此时 kafka-topics 显示每个多副本分区的 leader 都在其他 broker 上时才继续。</translation>
-    </message>
-    <message>
         <source>%1 shows that an earlier change was interrupted. Run seglens check for the steps that end it.</source>
         <translation>%1 表明之前的更改被中断。请运行 seglens check，查看结束该更改的步骤。</translation>
     </message>
@@ -32016,10 +31208,6 @@
         <translation>
             <numerusform>日志段 {segment} 的压缩消息内有 %n 条消息的 CRC 不匹配，第一条位于偏移量 {offset}（物理位置 {position}）。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>A bug or memory corruption before the records were compressed. The wrapper&apos;s CRC is valid, so other replicas probably have the same bytes.</source>
-        <translation>消息压缩之前发生了程序错误或内存损坏。包装消息的 CRC 有效，因此其他副本很可能有相同的字节。</translation>
     </message>
     <message>
         <source>The broker serves the record unchecked. The Java consumer fails on it until it seeks past that offset.</source>
@@ -32404,10 +31592,6 @@
         <translation>{file} 中有日志所缺少的消息。在偏移量 {firstOffset} 处，日志中是另一个批次。</translation>
     </message>
     <message>
-        <source>Log rotation emptied the segment, and after a restart the broker gave its offsets to new records. Or the file is a copy of another log.</source>
-        <translation>日志轮转清空了该日志段，重启后 broker 将其偏移量分配给了新消息。也可能该文件是另一个日志的副本。</translation>
-    </message>
-    <message>
         <source>Export the records of {file} with seglens records, and then move the file out of the log directory.</source>
         <translation>用 seglens records 导出 {file} 中的消息，然后将该文件移出日志目录。</translation>
     </message>
@@ -32458,6 +31642,572 @@
     <message>
         <source>A rotated copy in {dir} could not be read, and may have records that the log lacks.</source>
         <translation>{dir} 中有一个轮转副本无法读取，其中可能有日志缺少的消息。</translation>
+    </message>
+    <message>
+        <source>%1 must be %2, not %3</source>
+        <translation>%1 必须是%2，而不是 %3</translation>
+    </message>
+    <message>
+        <source>The records were corrupt before they were compressed. The wrapper&apos;s CRC is valid, so other replicas probably have the same bytes.</source>
+        <translation>消息在压缩之前就已损坏。外层消息的 CRC 有效，因此其他副本很可能也是相同的字节。</translation>
+    </message>
+    <message>
+        <source>The files show no fault, but the broker failed to read them in its last run, and nothing shows that this has ended. {proof}</source>
+        <translation>文件没有显示任何故障，但 broker 在最近一次运行中读取它们失败，且没有迹象表明这种情况已经结束。{proof}</translation>
+    </message>
+    <message>
+        <source>Look for disk errors with dmesg. After the broker&apos;s next startup, check again with its new server log.</source>
+        <translation>用 dmesg 查找磁盘错误。broker 下次启动后，用它新的服务端日志再次检查。</translation>
+    </message>
+    <message>
+        <source>Harmless: {file} is still preallocated ({indexSize}), but its segment is empty and has no record to lose.</source>
+        <translation>无害：{file} 仍处于预分配状态（{indexSize}），但其日志段为空，没有可丢失的消息。</translation>
+    </message>
+    <message>
+        <source>{file} is still preallocated ({indexSize}) after a clean shutdown, so it counts as full. Its segment is empty and has no record to lose.</source>
+        <translation>正常关闭后 {file} 仍处于预分配状态（{indexSize}），因此被视为已满。其日志段为空，没有可丢失的消息。</translation>
+    </message>
+    <message>
+        <source>Each write fails with &quot;Trying to roll a new log segment&quot;. Kafka 2.1.1 and later replace the segment instead.</source>
+        <translation>每次写入都会因“Trying to roll a new log segment”而失败。Kafka 2.1.1 及更高版本则会替换该日志段。</translation>
+    </message>
+    <message>
+        <source>Kafka 2.1.0 and older reject all writes to {dir}.</source>
+        <translation>Kafka 2.1.0 及更早版本会拒绝对 {dir} 的所有写入。</translation>
+    </message>
+    <message>
+        <source>The batch header is corrupt. This is inferred, because no checksum covers the leader epoch.</source>
+        <translation>批次头已损坏。这是推断的结果，因为 Leader Epoch 不受任何校验和保护。</translation>
+    </message>
+    <message>
+        <source>The broker deletes a segment by renaming its files to .deleted, the .log file first. If a rename fails, as it does on Windows for an open file (KAFKA-1194), the broker takes the log directory offline. If the broker has no other log directory, it stops.</source>
+        <translation>broker 删除日志段的方式是把其文件重命名为 .deleted，首先是 .log 文件。如果重命名失败（例如 Windows 上文件仍处于打开状态，KAFKA-1194），broker 会让该日志目录下线。如果没有其他日志目录，broker 会停止。</translation>
+    </message>
+    <message>
+        <source>Normal with log.preallocate=true: the active segment of {dir} ends in {bytes} of unused space.</source>
+        <translation>在 log.preallocate=true 时属于正常：{dir} 的活跃段末尾有 {bytes} 未使用的空间。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Large gap in the offset index: {stretchBytes} of segment {segment} has no index entry, although index.interval.bytes is {interval} (assumed). This is the first of %n gaps.</source>
+        <translation>
+            <numerusform>偏移量索引间隔过大：日志段 {segment} 中有 {stretchBytes} 的数据没有索引项，而 index.interval.bytes 为 {interval}（假定）。此类间隔共有 %n 处，这是第一处。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Dense offset index: %n entries of segment {segment} are spaced more closely than expected for index.interval.bytes={interval} (assumed). Lookups are still correct.</source>
+        <translation>
+            <numerusform>偏移量索引过密：按 index.interval.bytes={interval}（假定）计算，日志段 {segment} 有 %n 个索引项的间隔小于预期。查找结果仍然正确。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Normal: segment {segment} holds {logSize} but has no offset index entries. Before Kafka 3.9.1, and in 4.0.0, a follower that catches up adds at most one entry for each fetch.</source>
+        <translation>正常：日志段 {segment} 有 {logSize} 数据，但没有偏移量索引项。在 Kafka 3.9.1 之前以及 4.0.0 中，正在追赶的 follower 每次拉取最多添加一个索引项。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Segment {segment} cannot be recovered: it needs %n index entries, but segment.index.bytes={limit} (assumed) allows {usable}.</source>
+        <translation>
+            <numerusform>日志段 {segment} 无法恢复：需要 %n 个索引项，但 segment.index.bytes={limit}（假定）只允许 {usable} 个。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Index too large: {file} is {fileSize}, but segment.index.bytes is {segmentIndexBytes} (assumed). The broker cannot resize it.</source>
+        <translation>索引过大：{file} 为 {fileSize}，而 segment.index.bytes 为 {segmentIndexBytes}（假定）。broker 无法调整其大小。</translation>
+    </message>
+    <message>
+        <source>Consumers of {dir} can silently skip up to {skipped} records, because the offsets of segment {segment} overflow its indexes.</source>
+        <translation>{dir} 的消费者可能无声地跳过最多 {skipped} 条消息，因为日志段 {segment} 的偏移量超出了其索引的范围。</translation>
+    </message>
+    <message>
+        <source>An idempotent producer numbers its records from 0 in each partition. If a log is complete from offset 0 and the producer starts at a higher sequence number, its earlier records are not in this log. Kafka itself allows that if the first request fails while the partition is being created (KAFKA-15591).</source>
+        <translation>幂等生产者在每个分区中从 0 开始为消息编号。如果日志从偏移量 0 起是完整的，而生产者从更大的序列号开始，那么它更早的消息不在此日志中。如果第一个请求在分区创建期间失败，Kafka 本身就允许这种情况（KAFKA-15591）。</translation>
+    </message>
+    <message>
+        <source>The oldest segments were removed outside Kafka, which never deletes the first segment of a topic that is only compacted.</source>
+        <translation>最早的日志段是在 Kafka 之外被移除的：对于只做日志压实的主题，Kafka 从不删除第一个日志段。</translation>
+    </message>
+    <message>
+        <source>This replica missed the tombstones, which the other replicas removed after delete.retention.ms.</source>
+        <translation>此副本错过了墓碑消息，而其他副本已在 delete.retention.ms 之后将其移除。</translation>
+    </message>
+    <message>
+        <source>The partition was moved between disks. Kafka before 2.7 leaves this entry behind (KAFKA-8362).</source>
+        <translation>该分区曾在磁盘之间移动。2.7 之前的 Kafka 会遗留此条目（KAFKA-8362）。</translation>
+    </message>
+    <message>
+        <source>Group skipped to the log end</source>
+        <translation>消费者组跳到了日志末端</translation>
+    </message>
+    <message>
+        <source>If retention deletes the offset of a group, its consumers fall back to auto.offset.reset. By default they skip to the log end, past records that still exist.</source>
+        <translation>如果保留策略删除了消费者组的偏移量，其消费者会改用 auto.offset.reset。默认情况下它们会跳到日志末端，越过仍然存在的消息。</translation>
+    </message>
+    <message>
+        <source>Group {group} probably skipped from offset {offset} to {committedOffset} of {dir} at {committedAt}, because its offset had been deleted. {records} of those records can still be read, from offset {logStart} on.</source>
+        <translation>消费者组 {group} 很可能在 {committedAt} 从 {dir} 的偏移量 {offset} 跳到了 {committedOffset}，因为它的偏移量已被删除。其中 {records} 条消息仍可读取，从偏移量 {logStart} 开始。</translation>
+    </message>
+    <message>
+        <source>If the group needs them, export them or reset it to offset {logStart} before retention deletes them too. Set auto.offset.reset=earliest in its consumers.</source>
+        <translation>如果该组需要这些消息，请在保留策略把它们也删除之前导出，或将该组重置到偏移量 {logStart}。在其消费者中设置 auto.offset.reset=earliest。</translation>
+    </message>
+    <message>
+        <source>The .log file was modified at {logModified} and retention.ms is {retention} (assumed). Retention deletes the segment as soon as it is the oldest, although it has a record from {maxTimestamp}.</source>
+        <translation>.log 文件的修改时间为 {logModified}，retention.ms 为 {retention}（假定）。该日志段一旦成为最旧的日志段就会被保留策略删除，尽管其中有 {maxTimestamp} 的消息。</translation>
+    </message>
+    <message>
+        <source>Timestamp lookups use binary search, which needs increasing timestamps. Otherwise they can return wrong offsets. A race condition before Kafka 4.0.1 can write such entries (KAFKA-19407).</source>
+        <translation>按时间戳查找使用二分查找，要求时间戳递增，否则可能返回错误的偏移量。Kafka 4.0.1 之前的一个竞态条件可能写出这样的索引项（KAFKA-19407）。</translation>
+    </message>
+    <message>
+        <source>Correct the producer, or set message.timestamp.type=LogAppendTime on the topic.</source>
+        <translation>修正生产者，或在主题上设置 message.timestamp.type=LogAppendTime。</translation>
+    </message>
+    <message>
+        <source>With a retention.ms of {retention} (assumed), segment {segment} has expired. The next retention check deletes it, unless the topic&apos;s cleanup.policy is compact.</source>
+        <translation>按 {retention}（假定）的 retention.ms，日志段 {segment} 已过期。除非主题的 cleanup.policy 为 compact，否则下一次保留检查会删除它。</translation>
+    </message>
+    <message>
+        <source>Log start offset after the deletion</source>
+        <translation>删除后的日志起始偏移量</translation>
+    </message>
+    <message>
+        <source>Space that the deletion frees</source>
+        <translation>删除可释放的空间</translation>
+    </message>
+    <message>
+        <source>Unexpired records that it deletes, at most</source>
+        <translation>最多会删除的未过期消息数</translation>
+    </message>
+    <message>
+        <source>To free {freed} on each replica of {dir}, delete its records below offset {newLogStart} while the broker runs. seglens retention shows this for each partition.</source>
+        <translation>要在 {dir} 的每个副本上释放 {freed}，请在 broker 运行时删除其偏移量 {newLogStart} 之前的消息。seglens retention 会为每个分区给出这些数字。</translation>
+    </message>
+    <message>
+        <source>Up to {unexpiredRecords} records that may not have expired, on all replicas.</source>
+        <translation>所有副本上最多 {unexpiredRecords} 条可能尚未过期的消息。</translation>
+    </message>
+    <message>
+        <source>This segment and all later ones are not deleted by age until {retention} (assumed) after that timestamp.</source>
+        <translation>在该时间戳之后再过 {retention}（假定）之前，此日志段及其后所有日志段都不会因时间而被删除。</translation>
+    </message>
+    <message>
+        <source>Run seglens retention to see when the blocking segment expires.</source>
+        <translation>运行 seglens retention，查看造成阻塞的日志段何时过期。</translation>
+    </message>
+    <message>
+        <source>Group {group} has reached offset {committedOffset}, but {dir} ends at {logEnd}. Offsets {firstMissing} to {lastMissing} were truncated after the group had read them.</source>
+        <translation>消费者组 {group} 已到达偏移量 {committedOffset}，但 {dir} 结束于 {logEnd}。偏移量 {firstMissing} 至 {lastMissing} 在该组读取之后被截断。</translation>
+    </message>
+    <message numerus="yes">
+        <source>{dir} has lost %n records, and group {group} can skip new ones.</source>
+        <translation>
+            <numerusform>{dir} 丢失了 %n 条消息，消费者组 {group} 可能跳过新消息。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{dir} probably belongs to {owner} and needs {required}. If the broker has the default retention.ms, it deletes the records after {retention} (assumed).</source>
+        <translation>{dir} 很可能属于 {owner}，需要 {required}。如果 broker 使用默认的 retention.ms，它会在 {retention}（假定）后删除这些消息。</translation>
+    </message>
+    <message>
+        <source>{dir} probably belongs to {owner}, which needs its old records. Offsets 0 to {lastDeleted} have been deleted, and the rest follows after {retention} (assumed).</source>
+        <translation>{dir} 很可能属于 {owner}，后者需要其中的旧消息。偏移量 0 至 {lastDeleted} 已被删除，其余消息将在 {retention}（假定）后被删除。</translation>
+    </message>
+    <message>
+        <source>The partition has {records} records for {keys} keys, because the active segment is never compacted. It rolls on the first write after segment.ms (7 days, assumed), or on reaching {segmentBytes}.</source>
+        <translation>该分区有 {records} 条消息、{keys} 个键，因为活跃段从不被压实。活跃段会在 segment.ms（假定为 7 天）之后的第一次写入时滚动，或在达到 {segmentBytes} 时滚动。</translation>
+    </message>
+    <message>
+        <source>Normal before Kafka 2.2.1: entry {entry} in the transaction index of segment {segment} has a low last stable offset. Reads are correct.</source>
+        <translation>在 Kafka 2.2.1 之前属于正常：日志段 {segment} 的事务索引中，索引项 {entry} 的最后稳定偏移量偏低。读取结果仍然正确。</translation>
+    </message>
+    <message>
+        <source>The log cleaner has taken them for committed, and removed the older values of their keys.</source>
+        <translation>日志清理线程已把它们当作已提交的消息，并删除了这些键的旧值。</translation>
+    </message>
+    <message>
+        <source>The keys of %1 may have no value left.</source>
+        <translation>%1的键可能已没有值。</translation>
+    </message>
+    <message>
+        <source>The keys of %1 of %2 may have no value left, because the log cleaner kept these aborted records in place of the committed ones. Consumers may also have read them.</source>
+        <translation>%2 中%1的键可能已没有值，因为日志清理线程保留了这些已中止的消息，而不是已提交的消息。消费者也可能读到过它们。</translation>
+    </message>
+    <message>
+        <source>Export these records to get their keys, before the log cleaner removes them too.</source>
+        <translation>请在日志清理线程把这些消息也删除之前导出它们，以获得它们的键。</translation>
+    </message>
+    <message>
+        <source>Ask the owners of the producers to send the current values of those keys again.</source>
+        <translation>请生产者的负责人重新发送这些键的当前值。</translation>
+    </message>
+    <message>
+        <source>The log cleaner has failed.</source>
+        <translation>日志清理线程已失败。</translation>
+    </message>
+    <message>
+        <source>The directory that stopped the startup is no longer in the log directory.</source>
+        <translation>导致启动失败的目录已不在日志目录中。</translation>
+    </message>
+    <message>
+        <source>log.preallocate=true keeps a coordinator from loading its partition</source>
+        <translation>log.preallocate=true 导致协调器无法加载其分区</translation>
+    </message>
+    <message>
+        <source>Set log.preallocate=false on every broker, and remove preallocate=true from any internal topic that has it. Then restart the brokers one at a time.</source>
+        <translation>在每个 broker 上设置 log.preallocate=false，并从设置了 preallocate=true 的内部主题中移除该配置。然后逐个重启 broker。</translation>
+    </message>
+    <message>
+        <source>The files show no fault, but no repair or startup followed.</source>
+        <translation>文件没有显示任何故障，但此后既没有修复，也没有启动。</translation>
+    </message>
+    <message>
+        <source>A start can make the problem in %1 worse, so repair it first.</source>
+        <translation>启动可能使 %1 中的问题恶化，因此请先修复。</translation>
+    </message>
+    <message>
+        <source>After a restart or a leader change, the coordinator reads this partition again. It can then lose the state of transactions that work now.</source>
+        <translation>重启或 leader 变更之后，协调器会重新读取该分区。届时它可能丢失目前正常的事务的状态。</translation>
+    </message>
+    <message>
+        <source>After a restart or a leader change, the coordinator reads this partition again. Groups that have worked until then can fail or lose their offsets.</source>
+        <translation>重启或 leader 变更之后，协调器会重新读取该分区。此前正常的消费者组可能失败，或丢失偏移量。</translation>
+    </message>
+    <message>
+        <source>The log cleaner trusts this index too, and can remove committed records because of it.</source>
+        <translation>日志清理线程同样信任该索引，可能因此删除已提交的消息。</translation>
+    </message>
+    <message>
+        <source>Retained: it expires %1, counted from %2.</source>
+        <translation>保留：从 %2 起算，它将在%1过期。</translation>
+    </message>
+    <message>
+        <source>in about %1 (assumed)</source>
+        <translation>约 %1后（假定）</translation>
+    </message>
+    <message>
+        <source>That is with Kafka&apos;s default retention.ms of %1, which is assumed.</source>
+        <translation>这是按 Kafka 默认的 retention.ms（%1）得出的，该值是假定的。</translation>
+    </message>
+    <message>
+        <source>The active segment rolls at the next write once it has grown by another %1, segment.ms of %2 has elapsed, or an index is full.</source>
+        <translation>活跃段再增长 %1、经过 segment.ms 的 %2，或某个索引写满之后，会在下一次写入时滚动。</translation>
+    </message>
+    <message>
+        <source>Hidden again, but their keys may have no value left</source>
+        <translation>已重新隐藏，但它们的键可能已没有值</translation>
+    </message>
+    <message>
+        <source>The group probably skipped from offset %1 to %2 at %3, because its offset had been deleted. %4 of those records can still be read, from offset %5 on.</source>
+        <translation>该组很可能在 %3 从偏移量 %1 跳到了 %2，因为它的偏移量已被删除。其中 %4 条消息仍可读取，从偏移量 %5 开始。</translation>
+    </message>
+    <message>
+        <source>assumed default</source>
+        <translation>假定的默认值</translation>
+    </message>
+    <message>
+        <source>Segment %1 expires next, %2, if the broker has the default retention.ms.</source>
+        <translation>如果 broker 使用默认的 retention.ms，下一个过期的是日志段 %1，时间在%2。</translation>
+    </message>
+    <message>
+        <source>To free %1 on each replica, move the log start offset to %2 with the following command. That permanently deletes up to %3 records that may not have expired.</source>
+        <translation>要在每个副本上释放 %1，请用以下命令把日志起始偏移量移到 %2。这会永久删除最多 %3 条可能尚未过期的消息。</translation>
+    </message>
+    <message>
+        <source>A checkpoint file is malformed. Depending on the file and the Kafka version, the log directory goes offline, startup fails or the checkpoint is ignored.</source>
+        <translation>某个检查点文件格式错误。视文件和 Kafka 版本而定，日志目录会下线、启动会失败，或者该检查点被忽略。</translation>
+    </message>
+    <message>
+        <source>The leader came back with a shorter log. The follower stops instead of discarding records, and may have the only remaining copy.</source>
+        <translation>leader 恢复后日志变短了。follower 会停止而不是丢弃消息，它可能持有仅存的一份。</translation>
+    </message>
+    <message>
+        <source>Correct the producer. seglens retention shows the segment, and what deleting it would free and lose.</source>
+        <translation>修正生产者。seglens retention 会显示该日志段，以及删除它能释放多少空间、会丢失多少消息。</translation>
+    </message>
+    <message>
+        <source>A coordinator found zeros while loading its partition</source>
+        <translation>协调器在加载分区时读到了零字节</translation>
+    </message>
+    <message>
+        <source>If log.preallocate is true, set it to false on every broker, and restart them one at a time. Otherwise give seglens check the partition&apos;s directory with its .log files.</source>
+        <translation>如果 log.preallocate 为 true，请在每个 broker 上将其设为 false，并逐个重启。否则，请将该分区目录及其 .log 文件交给 seglens check。</translation>
+    </message>
+    <message>
+        <source>The oldest %1 expires %2.</source>
+        <translation>最早的 %1 将在%2过期。</translation>
+    </message>
+    <message>
+        <source>If you cannot enlarge the volume, limit each partition of %1 to %2, and wait until the broker has deleted the older segments. That frees %3 here.</source>
+        <translation>如果无法扩容该卷，请把 %1 的每个分区限制为 %2，并等待 broker 删除较旧的日志段。这会在此处释放 %3。</translation>
+    </message>
+    <message>
+        <source>The oldest records of %1, on all replicas: up to %2 unexpired ones of the partitions on this disk.</source>
+        <translation>%1 在所有副本上最早的消息：此磁盘上的分区中最多有 %2 条尚未过期。</translation>
+    </message>
+    <message>
+        <source>Can lose records: a repair may remove corrupt data, in which case its plan lists the offsets as lost. With --lossless, no intact batch is lost. It does remove a log end that a crash has destroyed, with any records that can still be read in its corrupt batches. seglens undo reverts the repair.</source>
+        <translation>可能丢失消息：修复可能会移除损坏的数据，此时计划会把这些偏移量列为丢失。使用 --lossless 时不会丢失完好的批次，但会移除被崩溃破坏的日志末尾，包括其损坏批次中仍可读取的消息。seglens undo 可撤销修复。</translation>
+    </message>
+    <message>
+        <source>Only automatic repairs that lose no intact batch; a destroyed log end is removed</source>
+        <translation>只做不丢失完好批次的自动修复；已被破坏的日志末尾会被移除</translation>
+    </message>
+    <message>
+        <source>This happens with intact files: the coordinator reads past the last batch into preallocated zeros (KAFKA-13664). Groups can then hang, or lose their committed offsets. It can recur at each leader change.</source>
+        <translation>文件完好时也会发生：协调器越过最后一个批次，读到了预分配的零字节（KAFKA-13664）。消费者组可能因此挂起，或丢失已提交的偏移量。每次 leader 切换时都可能再次发生。</translation>
+    </message>
+    <message>
+        <source>With log.preallocate=true, a coordinator reads past the last batch into unused space (KAFKA-13664). Without that setting, the .log file is corrupt.</source>
+        <translation>在 log.preallocate=true 时，协调器会越过最后一个批次读到未使用的空间（KAFKA-13664）。如果没有该配置，则是 .log 文件已损坏。</translation>
+    </message>
+    <message>
+        <source>Are {logDirs} in the same broker&apos;s log.dirs?</source>
+        <translation>{logDirs} 是否都在同一个 broker 的 log.dirs 中？</translation>
+    </message>
+    <message>
+        <source>To find out, add the broker&apos;s server.properties or server log. If they are not, check each directory alone.</source>
+        <translation>要确认，请补充 broker 的 server.properties 或服务端日志。如果不在，请分别检查每个目录。</translation>
+    </message>
+    <message>
+        <source>Is this copy complete?</source>
+        <translation>这份拷贝完整吗？</translation>
+    </message>
+    <message>
+        <source>Other files are cut off or absent too, as in a copy that broke off. To find out, compare the names and sizes with the broker&apos;s.</source>
+        <translation>还有其他文件不完整或缺失，像是中途中断的拷贝。要确认，请与 broker 上的文件名和大小进行比较。</translation>
+    </message>
+    <message>
+        <source>Has {topic} always had cleanup.policy=delete?</source>
+        <translation>{topic} 的 cleanup.policy 是否一直是 delete？</translation>
+    </message>
+    <message>
+        <source>To find out, add the output of kafka-configs.sh --describe for the topic.</source>
+        <translation>要确认，请补充该主题的 kafka-configs.sh --describe 输出。</translation>
+    </message>
+    <message>
+        <source>Is the broker&apos;s Kafka version newer than {lastSpared}?</source>
+        <translation>broker 的 Kafka 版本是否高于 {lastSpared}？</translation>
+    </message>
+    <message>
+        <source>To find out, add the broker&apos;s server log. You can also state the version.</source>
+        <translation>要确认，请补充 broker 的服务端日志，也可以直接指定版本。</translation>
+    </message>
+    <message>
+        <source>Corrupt offset of the other replica</source>
+        <translation>另一副本损坏处的偏移量</translation>
+    </message>
+    <message>
+        <source>After a crash or restart, the broker has to repair {dir}.</source>
+        <translation>崩溃或重启后，broker 需要修复 {dir}。</translation>
+    </message>
+    <message>
+        <source>Followers of %1 cannot get past the corrupt batch at offset %2.</source>
+        <translation>%1 的 follower 无法越过偏移量 %2 处损坏的批次。</translation>
+    </message>
+    <message>
+        <source>%1, while %2</source>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>%1 (on %2)</source>
+        <translation>%1（在 %2 上）</translation>
+    </message>
+    <message numerus="yes">
+        <source>After a crash, log recovery can discard up to %n records of %1.</source>
+        <translation>
+            <numerusform>崩溃后，日志恢复可能丢弃 %1 的最多 %n 条消息。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>After a crash, log recovery can discard %n records of %1.</source>
+        <translation>
+            <numerusform>崩溃后，日志恢复可能丢弃 %1 的 %n 条消息。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Startup fails if log.dirs lists these directories together.</source>
+        <translation>如果 log.dirs 同时列出这些目录，启动会失败。</translation>
+    </message>
+    <message>
+        <source>settings of some nodes</source>
+        <translation>部分节点的配置</translation>
+    </message>
+    <message>
+        <source>server logs of some nodes</source>
+        <translation>部分节点的服务端日志</translation>
+    </message>
+    <message>
+        <source>Without the repair, %1 can be started too, but the problem stays.</source>
+        <translation>即使不修复，%1 也可以启动，但问题仍然存在。</translation>
+    </message>
+    <message>
+        <source>Without the repair, %1 can be started too.</source>
+        <translation>即使不修复，%1 也可以启动。</translation>
+    </message>
+    <message>
+        <source>Question</source>
+        <translation>待确认</translation>
+    </message>
+    <message>
+        <source>Offline</source>
+        <translation>离线</translation>
+    </message>
+    <message>
+        <source>BLOCKED</source>
+        <translation>读写受阻</translation>
+    </message>
+    <message>
+        <source>Blocked</source>
+        <translation>读写受阻</translation>
+    </message>
+    <message>
+        <source>RISK OF LOSS</source>
+        <translation>有丢失风险</translation>
+    </message>
+    <message>
+        <source>Risk of loss</source>
+        <translation>有丢失风险</translation>
+    </message>
+    <message>
+        <source>these log directories</source>
+        <translation>这些日志目录</translation>
+    </message>
+    <message>
+        <source>If the broker still runs, do not stop it: deleted records can probably be rescued.</source>
+        <translation>如果 broker 仍在运行，不要停止它：被删除的消息很可能还能抢救。</translation>
+    </message>
+    <message>
+        <source>Do not stop the broker: deleted records can probably be rescued.</source>
+        <translation>不要停止 broker：被删除的消息很可能还能抢救。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Do not stop the broker: %n deleted records can probably be rescued.</source>
+        <translation>
+            <numerusform>不要停止 broker：%n 条被删除的消息很可能还能抢救。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n of them are corrupt.</source>
+        <translation>
+            <numerusform>其中 %n 条已损坏。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n of them are corrupt, and lost unless you have a backup.</source>
+        <translation>
+            <numerusform>其中 %n 条已损坏，除非有备份，否则已丢失。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A start without the repair discards up to %1 more.</source>
+        <translation>不修复就启动，还会再丢弃最多 %1 条。</translation>
+    </message>
+    <message>
+        <source>A start without the repair discards %1 more.</source>
+        <translation>不修复就启动，还会再丢弃 %1 条。</translation>
+    </message>
+    <message>
+        <source>%1 If so, %2</source>
+        <translation>%1如果是：%2</translation>
+    </message>
+    <message>
+        <source>If no: what to do</source>
+        <translation>如果不是：处理步骤</translation>
+    </message>
+    <message>
+        <source>broker %1 is stopped</source>
+        <translation>broker %1 保持停止</translation>
+    </message>
+    <message>
+        <source>the brokers are stopped</source>
+        <translation>各 broker 保持停止</translation>
+    </message>
+    <message>
+        <source>%1 are stopped</source>
+        <translation>%1 保持停止</translation>
+    </message>
+    <message>
+        <source>%1 is stopped</source>
+        <translation>%1 保持停止</translation>
+    </message>
+    <message>
+        <source>Start %1 if they are the only ones, or kafka-topics shows other brokers leading all their replicated partitions.</source>
+        <translation>如果集群中没有其他 broker，或者 kafka-topics 显示它们的多副本分区都由其他 broker 担任 leader，则启动 %1。</translation>
+    </message>
+    <message>
+        <source>meta.properties was not sent. Is that file missing on the broker too?</source>
+        <translation>没有发送 meta.properties。broker 上是否也缺少该文件？</translation>
+    </message>
+    <message>
+        <source>Are %1 in the same broker&apos;s log.dirs?</source>
+        <translation>%1 是否都在同一个 broker 的 log.dirs 中？</translation>
+    </message>
+    <message>
+        <source>The follower on {broker} stands at offset {logEnd} instead of {otherLogEnd}, before the corrupt batch at offset {corruptAhead} of the longer replica.</source>
+        <translation>{broker} 上的 follower 停在偏移量 {logEnd}，而不是 {otherLogEnd}，位于较长副本中偏移量 {corruptAhead} 处损坏的批次之前。</translation>
+    </message>
+    <message>
+        <source>Its election makes the other replicas delete their copies too.</source>
+        <translation>它一旦当选，其他副本也会删除各自的这些消息。</translation>
+    </message>
+    <message>
+        <source>Answer the question first, with the broker&apos;s settings or server log. The steps for that problem hold only if the answer is yes.</source>
+        <translation>先根据 broker 的配置或服务端日志回答上面的问题。只有答案为“是”时，该问题的处理步骤才适用。</translation>
+    </message>
+    <message>
+        <source>Kafka expected a batch and read an impossible length. A size of 0 means zeros in the .log file. An index entry that points into the middle of a batch has the same effect.</source>
+        <translation>Kafka 在应为批次的位置读到了不可能的长度。大小为 0 表示 .log 文件中有一段零。索引项指向批次中间时也会如此。</translation>
+    </message>
+    <message>
+        <source>Fix the problem &quot;%1&quot; first, and check again to get the other repairs.</source>
+        <translation>先解决问题“%1”，再重新检查，以获得其余的修复步骤。</translation>
+    </message>
+    <message>
+        <source>A &quot;Corrupt index found&quot; for {dir} in the server log is harmless, and needs no repair. The broker had not shut down, so the index of segment {segment} still ends in preallocated zeros, which Kafka 2.2 and older take for corruption.</source>
+        <translation>服务端日志中针对 {dir} 的“Corrupt index found”是无害的，无需修复。broker 当时没有正常关闭，因此日志段 {segment} 的索引末尾仍是预分配的零，Kafka 2.2 及更早版本会将其视为损坏。</translation>
+    </message>
+    <message>
+        <source>The metadata log was not given, and without one a node can drop partitions. The directory with __cluster_metadata-0 can rule that out.</source>
+        <translation>未提供元数据日志，而缺少它的节点可能丢弃分区。提供含有 __cluster_metadata-0 的目录可以排除这种情况。</translation>
+    </message>
+    <message>
+        <source>The %1 and the %2 were not given, and could forbid a start.</source>
+        <translation>未提供%1和%2，其中的内容可能不允许启动。</translation>
+    </message>
+    <message>
+        <source>The %1 were not given, and could forbid a start.</source>
+        <translation>未提供%1，其中的内容可能不允许启动。</translation>
+    </message>
+    <message>
+        <source>There is no partition here. If you expected some, first compare this path with the broker&apos;s log.dirs.</source>
+        <translation>这里没有任何分区。如果本应有分区，请先将此路径与 broker 的 log.dirs 对照。</translation>
+    </message>
+    <message>
+        <source>Some files are incomplete or disagree, as after a crash or in a copy of a running broker. Ask whoever made the copy.</source>
+        <translation>部分文件不完整或互不一致，崩溃后或在 broker 运行时复制都会如此。请询问制作这份拷贝的人。</translation>
+    </message>
+    <message>
+        <source>In a cluster of several brokers, run kafka-topics --describe just before the next step starts %1. Go on only if it shows other brokers leading all its replicated partitions.</source>
+        <translation>集群有多个 broker 时，请在下一步即将启动 %1 之前运行 kafka-topics --describe。仅当它显示其所有多副本分区的 leader 都在其他 broker 上时才继续。</translation>
+    </message>
+    <message>
+        <source>Run kafka-topics --describe just before the next step starts %1. Go on only if it shows another broker leading each replicated partition.</source>
+        <translation>请在下一步即将启动 %1 之前运行 kafka-topics --describe。仅当它显示每个多副本分区的 leader 都在其他 broker 上时才继续。</translation>
+    </message>
+    <message>
+        <source>The same applies to %1.</source>
+        <translation>%1 也是如此。</translation>
+    </message>
+    <message>
+        <source>For the commands on the broker&apos;s host, run seglens report.</source>
+        <translation>如需在 broker 主机上执行的命令，请运行 seglens report。</translation>
+    </message>
+    <message>
+        <source>A repair of this copy does not count. Before any start, do the same on the broker&apos;s own files.</source>
+        <translation>只修复这份拷贝是不够的。启动之前，请先对 broker 自己的文件执行同样的步骤。</translation>
+    </message>
+    <message>
+        <source>Point log.dirs at the old data. If that is gone, back up the other replicas, because leaderless partitions come back empty. Only then remove the new meta.properties, and set the old broker.id and broker.id.generation.enable=false.</source>
+        <translation>将 log.dirs 指向旧数据。如果旧数据已不存在，请先备份其他副本，因为没有 leader 的分区恢复后是空的。仅在此之后，删除新的 meta.properties，并设置旧的 broker.id 和 broker.id.generation.enable=false。</translation>
     </message>
 </context>
 <context>
@@ -35419,30 +35169,6 @@ should be %3.</source>
 </context>
 <context>
     <name>ui::IncidentCard</name>
-    <message>
-        <source>FATAL</source>
-        <translation>致命</translation>
-    </message>
-    <message>
-        <source>OFFLINE</source>
-        <translation>离线</translation>
-    </message>
-    <message>
-        <source>DATA LOSS</source>
-        <translation>数据丢失</translation>
-    </message>
-    <message>
-        <source>WRONG RESULTS</source>
-        <translation>读取异常</translation>
-    </message>
-    <message>
-        <source>DEGRADED</source>
-        <translation>功能受损</translation>
-    </message>
-    <message>
-        <source>NOTE</source>
-        <translation>提示</translation>
-    </message>
     <message>
         <source>%1 (inferred)</source>
         <translation>%1（推断）</translation>

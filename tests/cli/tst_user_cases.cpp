@@ -233,7 +233,7 @@ std::vector<Question> aboutDamage()
          sound,
          {"check", "DIR", "DIR2", "--now", "1700007200000"},
          "Reading 2 log directories as the disks of broker 1.\nfatal     dir-duplicate-partition  ",
-         {"data2/orders-0", "Duplicate log directories for orders-0", "The broker will not start"},
+         {"data2/orders-0", "Duplicate log directories for orders-0", "If so, the broker will not start"},
          samePartitionAgain},
         {{36},
          "a start that takes hours",

@@ -172,21 +172,25 @@ private Q_SLOTS:
         const ThreeFaults faults;
         const std::string described = faults.temporary.path().toStdString() + "/describe.txt";
         std::ofstream(described) << "\tTopic: orders\tPartition: 0\tLeader: 1\tReplicas: 1\tIsr: 1\n";
+        for (const char* const suffix : {".log", ".index", ".timeindex"}) { // so that the zeroed page is the worst
+            const std::string name = std::string("/00000000000000007812") + suffix;
+            test::writeFile(faults.logDir + "/orders-0" + name, test::readFile(faults.replica + name));
+        }
         faults.shown->window->open(faults.temporary.path());
         faults.open();
         const auto headline = [&] { return faults.shown->window->verdictBar()->findChild<ui::ElidedLabel*>()->text(); };
         const QString withLoss = headline();
-        QVERIFY2(withLoss.contains(u"lost") && withLoss.contains(u"1,667 records"), qPrintable(withLoss));
+        QVERIFY2(withLoss.contains(u"lost") && withLoss.contains(u"101 records"), qPrintable(withLoss));
         faults.drop(test::fixture("partitions/codecs") + "/data/codec-lz4-0");
         QTRY_VERIFY(faults.isIn(State::Ready));
         QCOMPARE(headline(), withLoss);
         faults.drop(faults.replica);
         QTRY_VERIFY(faults.isIn(State::Ready));
-        QCOMPARE(faults.plan().executeButton()->text(), u"Restore 1,684 records"_s);
+        QCOMPARE(faults.plan().executeButton()->text(), u"Restore 118 records"_s);
 
-        // Only the first sentence is left, which says where consumers stop.
-        const QString stop = withLoss.section(u". "_s, 0, 0) + u'.';
-        QVERIFY2(stop.contains(u"orders-0") && stop.contains(u"offset 5,366"), qPrintable(stop));
+        // Only the second sentence is left, which says where consumers stop.
+        const QString stop = withLoss.section(u". "_s, 1);
+        QVERIFY2(stop.contains(u"orders-0") && stop.contains(u"offset 11,710"), qPrintable(stop));
         QCOMPARE(headline(), stop);
         faults.shown->workspace().showPage(u"groups"_s);
         QCOMPARE(headline(), stop);

@@ -427,15 +427,15 @@ void FindingDetail::showButtons(const core::Finding& finding, const core::Accoun
     offerButton(copy_, tr("Copy picture"));
     copy_->setIcon(icon(QStringLiteral("copy")));
     offerButton(explain_, tr("Explain"));
+    const int lesson = lessonOf(finding);
+    offerButton(lesson_, lesson > 0 ? tr("See it happen in lesson %1").arg(lesson) : QString());
 
     // The buttons come together, or "Rebuild now" would take the place of one that the user is about to click.
     if (!context_.document.isAssessed()) {
-        for (QWidget* const button : {rebuild_, plan_, command_, replica_, bytes_, explain_}) {
+        for (QWidget* const button : {rebuild_, plan_, command_, replica_, bytes_, explain_, lesson_}) {
             button->hide();
         }
     }
-    const int lesson = lessonOf(finding);
-    offerButton(lesson_, lesson > 0 ? tr("See it happen in lesson %1").arg(lesson) : QString());
     stepper_->setVisible(finding.places.size() > 1);
     stepper_->setTexts(tr("Occurrence %1 of %2").arg(formatCount(place_ + 1), formatCount(finding.places.size())),
                        tr("Previous occurrence"), tr("Next occurrence"));

@@ -19,12 +19,13 @@ namespace {
 
 constexpr qsizetype kMostCaveats = 8;
 
-/// Empty for a running broker, which has no startup ahead, and while the question leaves open whether it has crashed.
+/// Empty for a running broker, which has no startup ahead, and while a question leaves it open.
 QString predictedStartup(const core::Assessment& assessment)
 {
     const core::NextStartup& startup = assessment.verdict.startup;
-    if (startup.outcome == core::NextStartup::Outcome::Unknown || assessment.coverage.live ||
-        assessment.question != nullptr) {
+    const bool isOpen = assessment.question != nullptr ||
+                        std::ranges::any_of(assessment.verdict.incidents, &core::Incident::isQuestion);
+    if (startup.outcome == core::NextStartup::Outcome::Unknown || assessment.coverage.live || isOpen) {
         return {};
     }
     return localized(core::sentence(CORE_TEXT("core", "%1."), {core::arg::text(startup.headline)}));

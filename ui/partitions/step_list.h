@@ -21,9 +21,9 @@ public:
              const core::CaseIncident* incident, QWidget* parent);
 
 private:
-    /// `places` is one step, repeated for each place where it is needed.
     void addHeading(QBoxLayout& column, const core::Text& text);
     void addStep(QBoxLayout& column, const core::ListedStep& listed);
+    /// `places` is one step, repeated for each place where it is needed.
     bool addExportButtons(QBoxLayout& column, std::span<const core::Step> places);
     QString addPlanButton(QBoxLayout& row, const core::Step& step, const QString& text);
     bool restoresFromCopy(const core::Step& step) const;

@@ -587,8 +587,10 @@ private:
                                   {{lead, boldType(16)}, {rest}, subject, loss}),
                           TextBox(width_ - labelWidth, labelWidth, {{""}, label}, Qt::AlignHCenter)},
                 .before = 12};
-        row.backdrop = [colour, labelWidth](QPainter& painter, const QRectF& area) {
-            fillRounded(painter, {0, area.top(), kDisc, kDisc}, kDisc / 2, colour);
+        row.backdrop = [colour, labelWidth, hasNumber = !block.badge.empty()](QPainter& painter, const QRectF& area) {
+            if (hasNumber) {
+                fillRounded(painter, {0, area.top(), kDisc, kDisc}, kDisc / 2, colour);
+            }
             if (labelWidth > 0) {
                 fillRounded(painter, {area.right() - labelWidth, area.top(), labelWidth, kDisc}, kDisc / 2, colour);
             }

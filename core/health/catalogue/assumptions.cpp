@@ -17,9 +17,6 @@ constexpr AssumptionRow kAssumptionRows[] = {
     {&Assumptions::neverCompacted, "never-compacted",
      CORE_TEXT("core", "Has {topic} always had cleanup.policy=delete?"),
      CORE_TEXT("core", "To find out, add the output of kafka-configs.sh --describe for the topic.")},
-    {&Assumptions::defaultRetention, "default-retention",
-     CORE_TEXT("core", "Does the broker have Kafka's default retention of 7 days?"),
-     CORE_TEXT("core", "To find out, add the broker's server.properties or server log.")},
     {&Assumptions::version, "version", CORE_TEXT("core", "Is the broker's Kafka version newer than {lastSpared}?"),
      CORE_TEXT("core", "To find out, add the broker's server log. You can also state the version.")},
 };

@@ -6,6 +6,7 @@
 #include <span>
 
 #include "core/base/text.h"
+#include "core/health/catalogue/traits.h"
 
 namespace core {
 
@@ -14,8 +15,7 @@ struct Assumptions {
     bool oneBroker = false;      // the log directories with the same node ID are all in its log.dirs
     bool completeCopy = false;   // what is absent here is absent on the broker too
     bool neverCompacted = false; // the topic has always had the default cleanup.policy
-    bool defaultRetention = false;
-    bool version = false; // the broker runs the newest Kafka version that fits its files
+    bool version = false;        // the broker runs the newest Kafka version that fits its files
 };
 
 struct AssumptionRow {
@@ -32,5 +32,10 @@ std::span<const AssumptionRow> assumptionRows();
 
 /// Returns the row whose question is put before the title, or null.
 const AssumptionRow* questionAbout(const Assumptions& assumptions);
+
+/// They compare a log dir with another one of the same broker.
+inline constexpr FindingSet kBetweenLogDirs{.ids = "meta-mismatch meta-dup-dirid dir-duplicate-partition"};
+
+inline constexpr FindingSet kAbsentSmallFile{.ids = "pmeta-missing lepoch-missing-or-empty meta-missing"};
 
 } // namespace core

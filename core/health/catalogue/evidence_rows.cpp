@@ -185,8 +185,9 @@ CORE_TABLE CheckRow kEvidenceRows[] = {
                                 "offset, and logs \"Corrupt index found\"."),
               kEvidenceSection},
      .text = {.message = {CORE_TEXT("core",
-                                    "Kafka 2.2 and older log a harmless \"Corrupt index found\" for {dir}. The broker "
-                                    "was killed, so the index of segment {segment} still ends in preallocated zeros.")},
+                                    "A \"Corrupt index found\" for {dir} in the server log is harmless, and needs no "
+                                    "repair. The broker had not shut down, so the index of segment {segment} still "
+                                    "ends in preallocated zeros, which Kafka 2.2 and older take for corruption.")},
               .effect = BrokerEffect::Repairs,
               .fix = fixByStart(
                   {RepairVerb::None, false,

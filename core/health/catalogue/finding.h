@@ -142,6 +142,7 @@ struct Finding {
     bool isLossDeferred = false; // it takes a crash or time, and not just the next start
     /// Set for a finding of a stored result, which lacks the facts that decide it (harm_of_finding.h).
     std::optional<WeighedHarm> storedHarm = {};
+    bool isStoredEffect = false; // that result lists it under another finding
     StartupCost cost = {};
     /// What consumers get because of it (consumer_effects.h). Null if that was not simulated.
     std::shared_ptr<const ConsumerEffects> consumers = {};

@@ -777,7 +777,7 @@ CORE_TABLE CheckRow kReplicaRows[] = {
           // Added if the longer log is corrupt in the segment that this replica fetches from next.
           {.variant = "before-damage",
            .message = {CORE_TEXT("core", "The follower on {broker} stands at offset {logEnd} instead of {otherLogEnd}, "
-                                         "because {other} is corrupt at offset {corruptAhead}.")},
+                                         "before the corrupt batch at offset {corruptAhead} of the longer replica.")},
            .cause = "",
            .confirm = {""}},
           // The replica is a copy of the metadata log.

@@ -43,7 +43,8 @@ bool isStoredFixByFetching(std::string_view how)
 
 bool isStoredConditionOfStart(std::string_view step)
 {
-    return step.starts_with("In a cluster of several brokers, interrupt the next step") ||
+    return step.find(" kafka-topics --describe just before the next step starts ") != std::string_view::npos ||
+           step.starts_with("In a cluster of several brokers, interrupt the next step") ||
            step.starts_with("Interrupt the next step") || step.starts_with("The next step includes a start.");
 }
 

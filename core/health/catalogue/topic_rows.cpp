@@ -79,9 +79,11 @@ CORE_TABLE CheckRow kTopicRows[] = {
            .fix = {.how = CORE_TEXT("core", "Stop group {group} and reset it to the earliest offset.")}},
           // The group has read records that the log no longer has.
           {.variant = "lost",
-           .message = {CORE_TEXT("core", "Group {group} has reached offset {committedOffset}, but {dir} ends at "
-                                         "{logEnd}. Offsets {firstMissing} to {lastMissing} were truncated after the "
-                                         "group had read them.")},
+           .message = {CORE_TEXT(
+               "core",
+               "Group {group} has reached offset {committedOffset}, but {dir} ends at "
+               "{logEnd}. Offsets {firstMissing} to {lastMissing} were truncated after the "
+               "group had read them.")},
            .consequence = {CORE_TEXT_N("core", "{dir} has lost %n records, and group {group} can skip new ones."),
                            "{dir} has lost %n record, and group {group} can skip new ones."}},
           // Another replica may be ahead, or the files may have been copied from a running broker.

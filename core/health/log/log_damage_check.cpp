@@ -379,7 +379,7 @@ bool LogDamageCheck::isPreallocatedSpace(const DamagedRange& tail) const
     const Settings& settings = context_.settings();
     const bool hasFullSize =
         segment.log.size % kRoundSize == 0 || std::cmp_equal(segment.log.size, settings.segmentBytes);
-    const bool preallocates = hasFullSize || givenFlag(settings, {"preallocate", "log.preallocate"}).value_or(false);
+    const bool preallocates = givenFlag(settings, {"preallocate", "log.preallocate"}).value_or(hasFullSize);
     if (!preallocates || !segment.isActive() || tail.zeroBytes < tail.bytes || context_.wasClosed()) {
         return false;
     }

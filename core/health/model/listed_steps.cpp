@@ -139,7 +139,7 @@ void numberSteps(std::vector<ListedStep>& steps)
 Text ListedStep::labelOf(const Step& place) const
 {
     const bool hasOneHost = std::ranges::all_of(places, [&](const Step& each) { return each.host == place.host; });
-    return hasOneHost ? Text() : onHostsHeading(sentence("%1", {arg::path(place.host)}));
+    return hasOneHost ? Text() : sentence(CORE_TEXT("core", "%1:"), {arg::path(place.host)});
 }
 
 Text StepListing::title() const
@@ -163,11 +163,8 @@ StepListing listingOf(std::span<const Step> steps)
     listing.condition = takeCondition(shown);
     bringAlternativesTogether(shown);
     for (Step& step : shown) {
-        if (!step.afterRepair.empty()) {
-            step.text = step.afterRepair;
-            step.command.clear();
-            step.runs = nullptr;
-            step.kind = StepSpec::Start;
+        if (const std::shared_ptr<const Step> shorter = step.withoutCheck) {
+            step = *shorter;
         }
     }
     listing.steps = joinedAcrossPlaces(std::move(shown));

@@ -17,7 +17,7 @@ struct ListedStep {
     std::vector<Step> places = {}; // at least one; the first has the words for all
 
     const Step& step() const { return places.front(); }
-    /// "On kafka-2", above the command of that place. Empty if the heading or the title tells.
+    /// "kafka-2:", above the command of that place. Empty if the heading or the title tells.
     Text labelOf(const Step& place) const;
 };
 

@@ -81,8 +81,9 @@ struct Step : Action {
     std::vector<Text> setUp; // what its command needs; a list says each once, above its steps (listed_steps.h)
 
     // For people, who get a shorter list than JSON has.
-    Text inHeading;   // of a step that only keeps brokers stopped: "broker 1 is stopped"
-    Text afterRepair; // of a check and start: the start alone, if the repair before it ends with the permission
+    Text inHeading; // of a step that only keeps brokers stopped: "broker 1 is stopped"
+    /// Of a check and start: the start alone, if the repair before it ends with the permission.
+    std::shared_ptr<const Step> withoutCheck;
 };
 
 /// Makes a sentence of what a step or a repair loses, such as "The incomplete batch."

@@ -69,8 +69,8 @@ const char* whyStartupIsUnread(const Case& subject, const Assessment& assessment
     // A KRaft node without a metadata log was only just formatted, or has a metadata.log.dir. Its settings tell.
     const std::optional<std::size_t> unseenLogDirs = disksOf(subject, broker, broker.cluster.get()).unseen;
     if (!unseenLogDirs && coverage.metadataUnread) {
-        return CORE_TEXT(
-            "core", "Without its metadata log, a node can drop partitions. Preview all of its directories together.");
+        return CORE_TEXT("core", "The metadata log was not given, and without one a node can drop partitions. The "
+                                 "directory with __cluster_metadata-0 can rule that out.");
     }
     if (unseenLogDirs.value_or(0) > 0 || !coverage.rootFiles) {
         return CORE_TEXT(

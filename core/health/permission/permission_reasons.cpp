@@ -4,7 +4,9 @@
 
 #include "core/base/paragraph.h"
 #include "core/health/catalogue/check_row.h"
+#include "core/health/catalogue/finding_sets.h"
 #include "core/health/incident_text.h"
+#include "core/health/model/loss_words.h"
 #include "core/health/replicas/replica_phrases.h"
 #include "core/io/path.h"
 
@@ -15,6 +17,12 @@ Text reasonOfFinding(const Finding& finding)
     // A note has no consequence for a title.
     if (!isProblem(finding)) {
         return finding.sentence;
+    }
+    const bool failsStartup = finding.effect <= BrokerEffect::DirOffline;
+    if (finding.cost.records > 0 && !failsStartup && !kTopicsVanish.contains(finding.id)) {
+        return {recoveryDiscardPattern(PartitionLoss::Cause::Recovery, finding.cost.isUpperBound),
+                {arg::path(lastName(finding.partition()))},
+                static_cast<std::int64_t>(std::min<std::uint64_t>(finding.cost.records, INT64_MAX))};
     }
     const Incident alone{.severity = finding.severity};
     return incidentTitle([&finding](std::size_t) -> const Finding& { return finding; }, {&alone});
@@ -150,13 +158,13 @@ Text evidenceNotGiven(const StartFacts& facts)
     }
 
     if (!settings.empty() && !logs.empty()) {
-        return sentence(CORE_TEXT("core", "The %1 and the %2 were not given, and could forbid that."),
+        return sentence(CORE_TEXT("core", "The %1 and the %2 were not given, and could forbid a start."),
                         {arg::text(settings), arg::text(logs)});
     }
     const Text& lacking = settings.empty() ? logs : settings;
     return lacking.empty()
                ? Text()
-               : sentence(CORE_TEXT("core", "The %1 were not given, and could forbid that."), {arg::text(lacking)});
+               : sentence(CORE_TEXT("core", "The %1 were not given, and could forbid a start."), {arg::text(lacking)});
 }
 
 Text assumptionOfSafeStart(const BrokerAtStart& broker)

@@ -17,14 +17,9 @@ namespace core {
 
 namespace {
 
-/// They compare a log dir with another one of the same broker.
-constexpr FindingSet kBetweenLogDirs{.ids = "meta-mismatch meta-dup-dirid dir-duplicate-partition"};
-
-constexpr FindingSet kAbsentSmallFile{.ids = "pmeta-missing lepoch-missing-or-empty meta-missing"};
-
 /// The versions, newest first, that a broker is likely to run if its files do not tell.
 constexpr Release kLikelyOlderReleases[] = {{3, 9, 2}, {3, 6, 2}, {3, 2, 3}, {2, 8, 2}};
-/// Each try simulates a startup, and one fault can hit every partition.
+/// Each try simulates a startup, and one fault can hit every partition. Further ones get the answer of their kind.
 constexpr int kMostFailuresTried = 5;
 
 void addFactOfQuestion(Finding& finding, const char* key, TextArg value)
@@ -41,21 +36,13 @@ bool comparesTwoLogDirs(const Finding& finding)
 
 bool isAboutAbsentFile(const Finding& finding)
 {
-    return kAbsentSmallFile.contains(finding.id) || kLogFileIsGone.contains(finding.id);
+    return kAbsentSmallFile.contains(finding.id) || kLogFileIsGone.contains(finding.id) ||
+           kGroupBeyondEnd.contains(finding.id);
 }
 
 bool hasVariantToConfirm(const Finding& finding, std::string_view variant)
 {
     return finding.inferred && finding.confirmFrom != nullptr && finding.confirmFrom->variant == variant;
-}
-
-/// The catalogue says in the place of a cause that it has assumed the default.
-bool assumesDefaultRetention(const Finding& finding)
-{
-    const std::initializer_list<FindingText>& variants = checkRow(finding.id).variants;
-    return std::ranges::any_of(variants, [&finding](const FindingText& each) {
-        return std::string_view(each.variant) == "default-retention" && finding.cause.sentence.many == each.cause;
-    });
 }
 
 bool isVersionAssumed(const Broker& broker)
@@ -108,6 +95,7 @@ void markAssumptions(std::span<Finding> findings, const Case& subject, const Run
 {
     const std::set<std::size_t> incomplete = possiblyIncompleteCopies(findings, subject);
     int failuresTried = 0;
+    std::map<std::pair<const Broker*, std::string>, std::optional<Release>> sparedByKind;
     for (Finding& finding : findings) {
         if (!isProblem(finding) || finding.has(Trait::Logged)) {
             continue;
@@ -126,13 +114,16 @@ void markAssumptions(std::span<Finding> findings, const Case& subject, const Run
         // Where the metadata shows that the topic has no policy of its own, compaction is not likely.
         assumes.neverCompacted = finding.has(Trait::OffsetGap) && (hasVariantToConfirm(finding, "inferred") ||
                                                                    hasVariantToConfirm(finding, "repeated-key"));
-        assumes.defaultRetention = assumesDefaultRetention(finding);
 
         // An old broker fails on a corrupt index too, or rebuilds it, and the fix is the same.
         const bool failsStartup = finding.effect <= BrokerEffect::DirOffline && !assumes.oneBroker &&
                                   !finding.has(Trait::OffsetIndex | Trait::TimeIndex | Trait::TxnIndex);
-        if (failsStartup && isVersionAssumed(broker) && !broker.running && ++failuresTried <= kMostFailuresTried) {
-            if (const std::optional<Release> spared = lastReleaseSpared(finding, subject, context)) {
+        if (failsStartup && isVersionAssumed(broker) && !broker.running) {
+            std::optional<Release>& spared = sparedByKind[{&broker, finding.id}];
+            if (++failuresTried <= kMostFailuresTried) {
+                spared = lastReleaseSpared(finding, subject, context);
+            }
+            if (spared) {
                 assumes.version = true;
                 const std::string text = releaseText(*spared);
                 addFactOfQuestion(finding, "lastSpared", arg::name(text.substr(0, text.rfind('.'))));

@@ -130,7 +130,7 @@ private:
         std::map<std::size_t, std::vector<OffsetSpan>> spans; // by incident
         for (OffsetSpan rest : all.offsets.spans()) {
             while (rest.from < rest.to) {
-                const auto next = std::next(std::prev(owners.upper_bound(std::max(rest.from, owners.begin()->first))));
+                const auto next = owners.upper_bound(std::max(rest.from, owners.begin()->first));
                 const Offset end = next == owners.end() ? rest.to : std::min(rest.to, next->first);
                 spans[std::prev(next)->second].push_back({rest.from, end});
                 rest.from = end;

@@ -56,8 +56,14 @@ public:
             return aboutRescue(title);
         }
         // The broker discards nothing before it starts, and vanishing topics outweigh any count of records.
-        if (harm_ == ProblemHarm::Outage || endangersWholeTopics(cause_) || cause_.has(Trait::ComesFirst)) {
+        const bool losesTopics = endangersWholeTopics(cause_) && !cause_.has(Trait::CorruptLog);
+        if (harm_ == ProblemHarm::Outage || losesTopics || cause_.has(Trait::ComesFirst)) {
             return {title, {discard, lostSentence(LostWording::WithPlace)}};
+        }
+        if (discarded_ == 0 && harm_ == ProblemHarm::ImminentLoss && cause_.has(Trait::SpreadsIfLeader)) {
+            const Text spreads =
+                sentence(CORE_TEXT("core", "Its election makes the other replicas delete their copies too."));
+            return {followedBy(withLostRecords(title), spreads)};
         }
         if (discarded_ == 0 || (harm_ != ProblemHarm::ImminentLoss && harm_ != ProblemHarm::RiskOfLoss)) {
             return {withLostRecords(title), {discard}};
@@ -177,7 +183,7 @@ private:
     /// The title with the records that are gone already, unless it counts them.
     Text withLostRecords(const Text& title) const
     {
-        const Text destroyed = destroyedSentence(loss_);
+        Text destroyed = destroyedSentence(loss_);
         if (partitionsThatLost() == 0) {
             if (!destroyed.empty() && harm_ == ProblemHarm::Lost) {
                 return destroyed;
@@ -185,25 +191,27 @@ private:
             return followedBy(lackedOnReplicas(), title);
         }
 
-        const bool countsOwnPartition = titleCountsDamage(assessment_, incident_.first) || cause_.has(Trait::OffsetGap);
+        const Finding& titled = cause_.titleFrom != nullptr ? cause_ : assessment_.findings[incident_.first.fix];
+        const bool saysWhatIsMissing = titleCountsDamage(assessment_, incident_.first) ||
+                                       cause_.has(Trait::OffsetGap) || kGroupBeyondEnd.contains(cause_.id) ||
+                                       (titled.titleFrom != nullptr && titled.has(Trait::MissingRecords));
         const bool isOnePartition = partitionsThatLost() == 1;
-        if (countsOwnPartition && isOnePartition && !hasMoreLostThanTitleCounts()) {
+        if (saysWhatIsMissing && isOnePartition && (!isLossFinal() || isCountedBy(titled))) {
             return followedBy(title, destroyed);
         }
 
-        const bool leads = harm_ == ProblemHarm::Lost || (countsOwnPartition && !isOnePartition);
+        // A total comes before the figure of one partition, and lost records before what consumers do.
+        const bool leads = saysWhatIsMissing ? !isOnePartition : harm_ == ProblemHarm::Lost;
         const bool isNamedInTitle = isOnePartition && loss_.find(lastName(cause_.partition())) != nullptr;
         const Text lost = lostSentence(!leads && isNamedInTitle ? LostWording::SamePartition : LostWording::WithPlace);
         return followedBy(leads ? followedBy(lost, title) : followedBy(title, lost), destroyed);
     }
 
-    bool hasMoreLostThanTitleCounts() const
+    bool isCountedBy(const Finding& titled) const
     {
-        const Finding& titled = cause_.titleFrom != nullptr ? cause_ : assessment_.findings[incident_.first.fix];
         const auto says = [this](const std::optional<TextArg>& count) { return count && count->number == missing_; };
-        const bool isTold = says(titled.facts.find(kPluralFact)) || says(titled.evidence.find("missingOffsets")) ||
-                            acknowledgedInCorruptEnd(cause_) == missing_;
-        return isLossFinal() && !isTold;
+        const bool namesBothEnds = titled.has(Trait::OffsetGap) && says(titled.evidence.find("missingOffsets"));
+        return says(titled.facts.find(kPluralFact)) || namesBothEnds || acknowledgedInCorruptEnd(cause_) == missing_;
     }
 
     /// The total of several partitions, whose records another replica has. Empty for one partition.

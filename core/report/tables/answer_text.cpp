@@ -545,7 +545,11 @@ private:
             text = spacedAfter(text, say(CORE_TEXT("core", "However, the following notes may explain your symptoms.")));
             return shownNotes == notes_.size() ? text : spacedAfter(text, notesCount());
         }
-        if (verdict_.startup.rating == Rating::Healthy && !layout_.loader.empty() && verdict_.complete) {
+        const bool canLoad = verdict_.startup.rating == Rating::Healthy && !layout_.loader.empty() && verdict_.complete;
+        if (canLoad && assessment_.coverage.partitions == 0) { // a wiped disk or a wrong path looks the same
+            text = spacedAfter(text, say(CORE_TEXT("core", "There is no partition here. If you expected some, first "
+                                                           "compare this path with the broker's log.dirs.")));
+        } else if (canLoad) {
             text = spacedAfter(text, say(assessment_.outlook.clean
                                              ? CORE_TEXT("core", "%1 can load these files.")
                                              : CORE_TEXT("core", "%1 can load these files after log recovery."),
@@ -769,7 +773,7 @@ private:
         return first ? say(CORE_TEXT("core", "offset %1"), {arg::offset(first->number)}) : "";
     }
 
-    /// The other partitions of an incident.
+    /// The other partitions of an incident, or its other entries of the log directory.
     struct OtherPlaces {
         struct Row {
             std::string path;
@@ -778,6 +782,7 @@ private:
         std::vector<Text> names = {};
         std::vector<Row> rows = {}; // for the first few of `names`
         std::size_t pathWidth = 0;
+        bool arePartitions = true;
     };
 
     OtherPlaces otherPlacesOf(const CaseIncident& incident) const
@@ -786,10 +791,14 @@ private:
         if (isQuestionOfSource(incident)) {
             return places;
         }
-        std::set<std::string> seen{lastName(causeOf(incident).partition()), ""};
+        const auto nameOf = [](const Finding& each) {
+            return each.partition().empty() ? each.file : lastName(each.partition());
+        };
+        places.arePartitions = !causeOf(incident).partition().empty();
+        std::set<std::string> seen{nameOf(causeOf(incident)), ""};
         for (const std::size_t i : incident.repeats) {
             const Finding& cause = assessment_.findings[i];
-            const std::string name = lastName(cause.partition());
+            const std::string name = nameOf(cause);
             if (!seen.insert(name).second) {
                 continue;
             }
@@ -806,12 +815,12 @@ private:
         return places;
     }
 
-    Paragraph alsoInParagraph(const std::vector<Text>& names, std::size_t most) const
+    Paragraph alsoInParagraph(const OtherPlaces& places, const std::vector<Text>& names, std::size_t most) const
     {
-        return {.text = say(CORE_TEXT("core", "Also in %1."), {arg::text(listPhrase(names, most))}),
-                .tone = Tone::Dim,
-                .lead = "    ",
-                .indent = 4};
+        const char* const words =
+            places.arePartitions ? CORE_TEXT("core", "Also in %1.") : CORE_TEXT("core", "The same applies to %1.");
+        return {
+            .text = say(words, {arg::text(listPhrase(names, most))}), .tone = Tone::Dim, .lead = "    ", .indent = 4};
     }
 
     /// Adds a row for each of the first other partitions, and a sentence that names the rest.
@@ -827,7 +836,7 @@ private:
 
         if (places.names.size() > places.rows.size()) {
             const std::vector<Text> rest(places.names.begin() + std::ssize(places.rows), places.names.end());
-            out.push_back(alsoInParagraph(rest, kMostPlaceNames));
+            out.push_back(alsoInParagraph(places, rest, kMostPlaceNames));
         }
     }
 
@@ -840,10 +849,10 @@ private:
     {
         out.push_back({});
         out.push_back({say(question_->question), Tone::Warning, say(CORE_TEXT("core", "QUESTION")) + "  ", 2});
-        out.push_back(indentedParagraph(
-            say(CORE_TEXT("core",
-                          "Some files are incomplete or disagree, as after a crash or in a copy of a running broker.")),
-            Tone::Plain));
+        out.push_back(
+            indentedParagraph(say(CORE_TEXT("core", "Some files are incomplete or disagree, as after a crash or in a "
+                                                    "copy of a running broker. Ask whoever made the copy.")),
+                              Tone::Plain));
         const CrashSteps crashSteps = steps_.empty() ? CrashSteps::OnRequest : CrashSteps::AfterCommonOnes;
         for (const Text& line : answerSentences(*question_, crashSteps)) {
             out.push_back(indentedParagraph(say(line), Tone::Plain));
@@ -866,8 +875,7 @@ private:
         if (assessment_.onlyCopyNote.empty() || !printsCommand) {
             return listing_.setUp;
         }
-        const Text onHost = sentence(CORE_TEXT(
-            "core", "The broker needs the same steps before it starts, and seglens report has its commands."));
+        const Text onHost = sentence(CORE_TEXT("core", "For the commands on the broker's host, run seglens report."));
         return followedBy(followedBy(assessment_.onlyCopyNote, onHost), listing_.setUp);
     }
 
@@ -924,6 +932,15 @@ private:
         }
         if (noteHasCommand) {
             out.push_back({.text = note, .lead = "     ", .indent = 5, .wraps = false});
+        }
+
+        const bool repairsOnlyCopy =
+            !assessment_.onlyCopyNote.empty() && std::ranges::count(steps_, StepSpec::Repair, &Step::kind) > 0;
+        if (repairsOnlyCopy && step.startsBroker) {
+            const char* const warning = CORE_TEXT(
+                "core",
+                "A repair of this copy does not count. Before any start, do the same on the broker's own files.");
+            out.push_back({.text = say(warning), .tone = Tone::Warning, .lead = "     ", .indent = 5});
         }
     }
 
@@ -1071,7 +1088,7 @@ private:
             addOtherPlaces(out, places);
             if (mayFold && places.names.size() > kFewPlaceNames && hidesFirstStep(out, listed + 1)) {
                 out.resize(beforePlaces);
-                out.push_back(alsoInParagraph(places.names, kFewPlaceNames));
+                out.push_back(alsoInParagraph(places, places.names, kFewPlaceNames));
             }
 
             if (mayFold && listed > 0 &&

@@ -230,7 +230,7 @@ void writeVerdict(JsonWriter& json, const Verdict& verdict)
                             ? std::optional(harmName(verdict.incidents.front().harm.kind))
                             : std::nullopt);
     json.member("sentence", english(sentenceOf(problem)));
-    json.member("worstFinding", problem.severity ? std::optional(problem.id) : std::nullopt);
+    json.member("worstFinding", problem.severity ? std::optional(problem.worstId) : std::nullopt);
     json.key("start").beginObject();
     json.member("outcome", outcomeName(startup.outcome));
     json.member("sentence", english(startup.sentence));

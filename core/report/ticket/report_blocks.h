@@ -33,7 +33,8 @@ struct ReportBlock {
         Incident, // `text` may be empty; a sentence per row; `id` is that of its evidence
         Event,    // `text` is the SVG of its mark. Its row has a sentence in bold, and the rest
         Step,     // `badge` is its number. Its row has the command, what it loses and its subject; each may be empty.
-                  // Only the step that ends the outage has an `aside`, which says so
+                  // Only the step that ends the outage has an `aside`, which says so. Without a number, it is one of
+                  // the places of the step before
         Paragraph,
         Aside, // a location or remark in small print
         Quote, // may have several lines

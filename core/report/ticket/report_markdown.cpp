@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <cctype>
 
 #include "core/report/ticket/markup.h"
 #include "core/report/ticket/report_blocks.h"
@@ -55,11 +56,20 @@ std::string markdownCode(std::string_view code, const std::string& indent = {})
 std::string markdownStep(const ReportBlock& block)
 {
     const std::vector<std::string>& cells = block.rows.front();
+    if (block.badge.empty()) {
+        const std::string indent(4, ' ');
+        const std::string host = block.text.empty() ? "" : indent + markdownEscaped(block.text) + '\n';
+        return host + markdownCode(cells.front(), indent);
+    }
     std::string out = block.badge + ". " + markdownEscaped(block.text);
     out += cells.at(1).empty() ? "" : " **" + markdownEscaped(cells[1]) + "**";
     out += block.aside.empty() ? "" : " **(" + markdownEscaped(block.aside) + ")**";
     out += cells.at(2).empty() ? "\n" : " (" + markdownEscaped(cells[2]) + ")\n";
-    return cells.front().empty() ? out : out + markdownCode(cells.front(), std::string(block.badge.size() + 2, ' '));
+
+    // "2a." begins no list item in Markdown, and outside one a fence may be indented by only three spaces.
+    const bool isListItem = std::isdigit(static_cast<unsigned char>(block.badge.back())) != 0;
+    const std::string indent(isListItem ? block.badge.size() + 2 : 3, ' ');
+    return cells.front().empty() ? out : out + markdownCode(cells.front(), indent);
 }
 
 /// A list instead of a table, which many ticket systems cannot show.

@@ -187,11 +187,14 @@ void addStepsOfCase(FrontPage& page, const Report& report)
     if (!assessment.stepsAreForOrigin || assessment.steps.empty()) {
         page.steps = addressedToReader(assessment.requests);
     }
-    // Whoever has sent an archive that lacks files cannot repair it, and gets only the request and the holds.
-    const bool awaitsFiles =
-        !page.steps.empty() && std::ranges::count(assessment.steps, StepRole::ExtractsArchive, &Step::role) > 0;
-    std::ranges::copy_if(assessment.steps, std::back_inserter(page.steps),
-                         [awaitsFiles](const Step& step) { return !awaitsFiles || step.kind == StepSpec::Hold; });
+    // Whoever has sent an archive that lacks files cannot repair it. Of the steps from its extraction on, only the
+    // holds apply to the broker.
+    const auto extraction = page.steps.empty()
+                                ? assessment.steps.end()
+                                : std::ranges::find(assessment.steps, StepRole::ExtractsArchive, &Step::role);
+    page.steps.insert(page.steps.end(), assessment.steps.begin(), extraction);
+    std::copy_if(extraction, assessment.steps.end(), std::back_inserter(page.steps),
+                 [](const Step& step) { return step.kind == StepSpec::Hold; });
     page.safeStart = permissionBelowSteps(assessment);
 
     // The page shortens local paths, also in commands, so it has to say where those work. The paths of the data come
@@ -208,7 +211,7 @@ void addStepsOfCase(FrontPage& page, const Report& report)
 void addOutlook(FrontPage& page, const NextStartup& startup, const Assessment& assessment)
 {
     const StartOutlook& outlook = assessment.outlook;
-    const Severity worst = page.incidents.empty() ? Severity::Info : page.incidents.front().first.severity;
+    const Severity worst = assessment.verdict.problem.severity.value_or(Severity::Info);
     if (const Text discard = discardSentence(assessment.verdict.loss); !discard.empty() && page.incidents.empty()) {
         page.outlook.push_back(discard);
     }

@@ -86,10 +86,10 @@ std::vector<ReportBlock> stepsBlocks(const FrontPage& page, const ReportLanguage
         }
         blocks.push_back(blockOfStep(listed, page, language));
         for (const Step& place : listed.places.size() > 1 ? listed.places : std::span<const Step>()) {
-            if (const Text label = listed.labelOf(place); !label.empty()) {
-                blocks.push_back({Kind::Aside, language.text(label)});
-            }
-            blocks.push_back({Kind::Code, commandOnPage(place, page, language)});
+            const Text label = listed.labelOf(place);
+            blocks.push_back({.kind = Kind::Step,
+                              .text = label.empty() ? "" : language.text(label),
+                              .rows = {{commandOnPage(place, page, language), "", ""}}});
         }
     }
 

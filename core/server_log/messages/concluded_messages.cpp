@@ -214,10 +214,9 @@ CORE_TABLE LogMessage kNewBrokerId = {
         "core", "broker.id is not set and the log directory was empty, as in a recreated container, so a new ID "
                 "was generated. The partitions are still assigned to the old one and have no leader. That ID is "
                 "listed under Replicas in kafka-topics --describe."),
-    .fix = CORE_TEXT("core",
-                     "Point log.dirs at the old data, on a persistent volume. If that is gone, back up the other "
-                     "replicas, because leaderless partitions come back empty. Then remove meta.properties, and set "
-                     "the old broker.id and broker.id.generation.enable=false."),
+    .fix = CORE_TEXT("core", "Point log.dirs at the old data. If that is gone, back up the other replicas, because "
+                             "leaderless partitions come back empty. Only then remove the new meta.properties, and set "
+                             "the old broker.id and broker.id.generation.enable=false."),
     .fixEffect = FixEffect::ChangesLogDir,
     .impact = Impact::Unavailable};
 

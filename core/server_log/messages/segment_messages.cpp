@@ -292,9 +292,8 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
      .findings = {.traits = Trait::CorruptLog, .ids = "idx-position-not-batch-start"},
      .title = CORE_TEXT("core", "A batch has an invalid length"),
      .meaning = CORE_TEXT(
-         "core",
-         "Kafka expected a batch and read an impossible length. A size of 0 means zeros in the .log file, typically "
-         "after a power failure. An index entry that points into the middle of a batch has the same effect."),
+         "core", "Kafka expected a batch and read an impossible length. A size of 0 means zeros in the .log file. "
+                 "An index entry that points into the middle of a batch has the same effect."),
      .fix = CORE_TEXT(
          "core",
          "To find the cause, give seglens check the partition's directory with its .log files. Trailing zeros and an "

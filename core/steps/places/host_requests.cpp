@@ -38,8 +38,10 @@ bool lacksFilesForSimulation(const CaseFacts& ofCase, const Actions& procedure)
 {
     // These come before any repair, and need no records.
     const Assessment& assessment = ofCase.assessment();
-    if (ofCase.hasProblemThatComesFirst() || !ofCase.manualChanges().empty() ||
-        IncidentFacts(ofCase, 0, ChosenRepairs()).isFullDisk()) {
+    const bool hasFullDisk = std::ranges::any_of(indexesOfProblems(assessment), [&ofCase](std::size_t problem) {
+        return IncidentFacts(ofCase, problem, ChosenRepairs()).isFullDisk();
+    });
+    if (ofCase.hasProblemThatComesFirst() || !ofCase.manualChanges().empty() || hasFullDisk) {
         return false;
     }
 

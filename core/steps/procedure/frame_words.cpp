@@ -25,12 +25,12 @@ Text conditionOfKeepingStopped(const Wording& wording)
     if (std::ranges::any_of(brokers, [&wording](std::size_t i) { return wording.places[i].running; })) {
         return {};
     }
+    if (isWholeClusterDown(wording.places)) {
+        return sentence(CORE_TEXT("core", "the brokers are stopped"));
+    }
     if (brokers.size() == 1 && wording.places[brokers.front()].node && wording.places[brokers.front()].host.empty()) {
         return sentence(CORE_TEXT("core", "broker %1 is stopped"),
                         {arg::number(*wording.places[brokers.front()].node)});
-    }
-    if (isWholeClusterDown(wording.places)) {
-        return sentence(CORE_TEXT("core", "the brokers are stopped"));
     }
     return sentence(brokers.size() > 1 ? CORE_TEXT("core", "%1 are stopped") : CORE_TEXT("core", "%1 is stopped"),
                     {wording.names(brokers)});
@@ -81,6 +81,12 @@ Text act::wordsOf(const ConfirmCopy& /*action*/, const Wording& /*wording*/)
     return sentence(CORE_TEXT("core",
                               "If this is a copy, first confirm that it is complete: files are missing despite a clean "
                               "shutdown. Compare the names and sizes with the broker's, and copy again what differs."));
+}
+
+Text act::wordsOf(const AnswerQuestion& /*action*/, const Wording& /*wording*/)
+{
+    return sentence(CORE_TEXT("core", "Answer the question first, with the broker's settings or server log. The steps "
+                                      "for that problem hold only if the answer is yes."));
 }
 
 Text act::wordsOf(const CheckIfChanged& /*action*/, const Wording& /*wording*/)

@@ -25,9 +25,13 @@ Text wordsOf(const CheckAgain& action, const Wording& wording);
 struct Preview {};
 Text wordsOf(const Preview& action, const Wording& wording);
 
-/// The files look like a copy that broke off (incomplete_copy.h).
+/// The files look like a copy that broke off (open_questions.h).
 struct ConfirmCopy {};
 Text wordsOf(const ConfirmCopy& action, const Wording& wording);
+
+/// The problem says what would settle its question.
+struct AnswerQuestion {};
+Text wordsOf(const AnswerQuestion& action, const Wording& wording);
 
 /// The repairs were worked out without the change that earlier advice suggests.
 struct CheckIfChanged {};
@@ -72,10 +76,6 @@ struct CheckByCollector {};
 Text wordsOf(const CheckByCollector& caveat, const Wording& wording);
 
 } // namespace caveat
-
-} // namespace core
-
-namespace core {
 
 /// Words an act::Stop for the heading of the steps: "broker 1 is stopped". Empty if one of the brokers runs.
 Text conditionOfKeepingStopped(const Wording& wording);

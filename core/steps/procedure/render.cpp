@@ -102,7 +102,10 @@ private:
             step.inHeading = conditionOfKeepingStopped(wording);
         }
         if (action.what.is<act::CheckAndStart>() && action.caveats.empty() && followsWholeRepair(action)) {
-            step.afterRepair = startByPermissionOfRepair(wording);
+            if (const Text words = startByPermissionOfRepair(wording); !words.empty()) {
+                step.withoutCheck = std::make_shared<const Step>(
+                    Action{.advice = words, .kind = StepSpec::Start, .startsBroker = true, .brokers = action.brokers});
+            }
         }
 
         const Command& command = commandOfStep(action);
@@ -125,8 +128,11 @@ private:
             return false;
         }
         const Action& before = *std::prev(&action);
-        const Command& repair = commandOfStep(before);
-        return before.rehearsed && repair.isSeglens("repair") && !repair.has("--partition") && !repair.has("--replica");
+        const auto hasOption = [&before](const char* option) {
+            return before.command.find(option) != std::string::npos;
+        };
+        return before.rehearsed && commandOfStep(before).isSeglens("repair") && !hasOption(" --partition ") &&
+               !hasOption(" --replica ");
     }
 
     std::vector<Text> setUpFor(const Command& command) const
@@ -198,7 +204,7 @@ void setSteps(Assessment& assessment, const Procedure& procedure, Addressee addr
     const std::vector<std::size_t> checked = problemsWithWork(assessment.steps, problems);
     for (Step& step : assessment.steps) {
         if (!assessment.onlyCopyNote.empty()) { // the repair of a copy says that it proves no start
-            step.afterRepair = {};
+            step.withoutCheck = nullptr;
         }
         if (step.incidents.empty()) {
             step.incidents = step.kind == StepSpec::Check ? checked : problems;

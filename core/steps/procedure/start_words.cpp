@@ -194,12 +194,10 @@ private:
         const char* const words =
             mayBeAlone
                 ? CORE_TEXT("core",
-                            "In a cluster of several brokers, interrupt the next step just before it starts %1. "
-                            "Go on only if kafka-topics then shows others leading all its replicated partitions.")
-                : CORE_TEXT(
-                      "core",
-                      "Interrupt the next step just before it starts %1. Go on only if kafka-topics then shows another "
-                      "broker leading each replicated partition.");
+                            "In a cluster of several brokers, run kafka-topics --describe just before the next step "
+                            "starts %1. Go on only if it shows other brokers leading all its replicated partitions.")
+                : CORE_TEXT("core", "Run kafka-topics --describe just before the next step starts %1. Go on only if it "
+                                    "shows another broker leading each replicated partition.");
         addCondition(sentence(words, {wording_.names(waiting)}));
     }
 

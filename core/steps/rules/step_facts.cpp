@@ -300,11 +300,12 @@ std::set<std::size_t> CaseFacts::brokersOf(const std::vector<const Finding*>& fi
     return brokers;
 }
 
-bool CaseFacts::hasProblemThatComesFirst() const
+const Finding* CaseFacts::problemThatComesFirst() const
 {
-    return std::ranges::any_of(incidents_, [this](const Repeats& each) {
+    const auto found = std::ranges::find_if(incidents_, [this](const Repeats& each) {
         return each.front()->kind == Incident::Kind::Problem && finding(each.front()->cause).has(Trait::ComesFirst);
     });
+    return found != incidents_.end() ? &finding(found->front()->cause) : nullptr;
 }
 
 // One incident.

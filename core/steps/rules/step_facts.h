@@ -88,8 +88,10 @@ public:
     /// origin change no file at hand, so for them it is always null.
     const CaseLogDir* readOnlyLogDir() const { return readOnlyLogDir_; }
     bool hasUnreadFiles() const { return hasUnreadFiles_; }
-    /// Whether all other problems must wait for one, such as an interrupted repair or lost cluster metadata.
-    bool hasProblemThatComesFirst() const;
+    /// Returns the problem for which all others must wait, such as an interrupted repair or lost cluster metadata, or
+    /// null.
+    const Finding* problemThatComesFirst() const;
+    bool hasProblemThatComesFirst() const { return problemThatComesFirst() != nullptr; }
     /// Returns the fixes for which the user must change files by hand, as by moving or formatting a log directory.
     /// Empty if a problem comes first, because the others then wait for the next check anyway.
     const std::vector<const Finding*>& manualChanges() const { return manualChanges_; }

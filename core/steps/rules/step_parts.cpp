@@ -384,10 +384,11 @@ Actions give::grantAccess(const IncidentFacts& /*incident*/)
     return {Action{.advice = text, .kind = StepSpec::Hold}};
 }
 
-Actions give::fixFirstProblem(const IncidentFacts& /*incident*/)
+Actions give::fixFirstProblem(const IncidentFacts& incident)
 {
     const Text text =
-        sentence(CORE_TEXT("core", "Fix the first problem and check again to get the repair for this one."));
+        sentence(CORE_TEXT("core", "Fix the problem \"%1\" first, and check again to get the other repairs."),
+                 {arg::text(findingTitle(*incident.ofCase().problemThatComesFirst()))});
     return {Action{.advice = text, .role = StepRole::AsksForCheck}};
 }
 

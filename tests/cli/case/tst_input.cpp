@@ -93,7 +93,8 @@ private Q_SLOTS:
 
     void brokersOfOneCluster()
     {
-        firstScreenSays(cluster(), 1, {"3 brokers of one cluster", "broker-2/orders-0", "Keep the brokers stopped"});
+        firstScreenSays(cluster(), 1,
+                        {"3 brokers of one cluster", "broker-2/orders-0", "while the brokers are stopped"});
         QCOMPARE(problems({cluster()}), u"replica-behind broker-2/orders-0;"_s);
         QCOMPARE(problems({cluster() + "/broker-2", cluster() + "/broker-3"}), u"replica-behind orders-0;"_s);
         QCOMPARE(test::runCli({"records", cluster(), "--json"}).json()["rows"].size(), std::size_t{36 + 26 + 36});

@@ -64,8 +64,8 @@ std::string shortPath()
 
 QStringList labelledLines(const QStringList& lines)
 {
-    return lines.filter(
-        QRegularExpression(u"^(FATAL|OFFLINE|DATA LOSS|WRONG RESULTS|DEGRADED|QUESTION)( \\(inferred\\))?  "_s));
+    return lines.filter(QRegularExpression(
+        u"^(FATAL|OFFLINE|DATA LOSS|BLOCKED|WRONG RESULTS|RISK OF LOSS|DEGRADED|QUESTION)( \\(inferred\\))?  "_s));
 }
 
 } // namespace
@@ -95,8 +95,8 @@ private Q_SLOTS:
                                                                             : problems == 0 ? 20
                                                                                             : 40),
                  qPrintable(lines.join(u'\n')));
-        QVERIFY2(lines.indexOf(QRegularExpression(u"  1\\. .*"_s)) < 24, qPrintable(lines.join(u'\n')));
-        const qsizetype steps = lines.filter(QRegularExpression(u"^ +\\d+\\. "_s)).size();
+        QVERIFY2(lines.indexOf(QRegularExpression(u"  1a?\\. .*"_s)) < 24, qPrintable(lines.join(u'\n')));
+        const qsizetype steps = lines.filter(QRegularExpression(u"^ +\\d+a?\\. "_s)).size();
         QVERIFY2(problems != 1 || steps <= 5, qPrintable(lines.join(u'\n')));
         QVERIFY2(lines.filter(QRegularExpression(u"\\{[a-zA-Z]+\\}|%[1-9n]"_s)).isEmpty(),
                  qPrintable(lines.join(u'\n')));
@@ -170,8 +170,8 @@ private Q_SLOTS:
         add("clusters/old-topic-dir-electable", "the ID of an earlier topic");
         add("account/jbod-disk-replaced", "If broker 1 is elected");
         add("incidents/single-replica-loss", "replication factor is 1");
-        add("incidents/follower-ahead-of-its-leader", "Keep the brokers stopped");
-        add("account/zeroed-base-last-batch", "Repair solo-0, orders-1 and solo-1");
+        add("incidents/follower-ahead-of-its-leader", "while the brokers are stopped");
+        add("account/zeroed-base-last-batch", "Repair orders-1, solo-0 and solo-1");
         add("reports/old-broker-reads-new-acl-type", "-0 (offsets 0 to 29");
         add("reports/offsets-on-removed-broker", "4 partitions have no leader");
     }
@@ -189,7 +189,7 @@ private Q_SLOTS:
         FileMap files = threeSegments().files(); // 20 records each
         flipBit(files.at("orders-0/" + segmentName(20, ".log")), 65);
         QCOMPARE(labelledLines(answerOnFiles(files)).at(0),
-                 u"WRONG RESULTS  Consumers of orders-0 cannot get past offset 20."_s);
+                 u"BLOCKED  Consumers of orders-0 cannot get past offset 20."_s);
 
         files = threeSegments().cleanMarker(false).recoveryPoint(0).files();
         flipBit(files.at("orders-0/" + segmentName(20, ".log")), 65);
@@ -214,7 +214,7 @@ private Q_SLOTS:
         ByteVector& log = files.at(builder.path(0, ".log"));
         log.erase(log.begin() + 70, log.begin() + 140); // the second batch
         const QStringList lines = answerOnFiles(files);
-        QVERIFY(lines.at(2).startsWith(u"DATA LOSS (inferred)  Offset 1 of orders-0 is missing"_s));
+        QVERIFY(lines.at(2).startsWith(u"QUESTION  Has orders always had cleanup.policy=delete? If so, "_s));
         QVERIFY(lines.at(3).contains(u"offset gap at offset 1."_s));
         QCOMPARE(lines.filter(u"  1. Confirm that cleanup.policy"_s).size(), 1);
 
@@ -234,7 +234,7 @@ private Q_SLOTS:
         const QStringList narrow = answerOn({"demo"}, 64);
         QVERIFY(narrow.size() > whole.size());
         const QStringList commands = whole.filter(u"  seglens "_s);
-        QCOMPARE(commands.size(), 2);
+        QCOMPARE(commands.size(), 1);
         QCOMPARE(narrow.filter(u"  seglens "_s), commands);
         for (const QString& line : narrow) {
             QVERIFY2(line.size() <= 64 || whole.contains(line), qPrintable(line));
@@ -247,7 +247,7 @@ private Q_SLOTS:
         const auto restore = workIn(sourceDir() + "/resources");
         const QStringList narrow = answerOn({"demo"}, 30);
         QCOMPARE(narrow.join(u' ').simplified(), answerOn({"demo"}).join(u' ').simplified());
-        QVERIFY(narrow.contains(QString()) && narrow.contains(u"What to do"_s));
+        QVERIFY(narrow.contains(QString()) && narrow.filter(u"What to do"_s).size() == 1);
         QCOMPARE(narrow.filter(QRegularExpression(u"^  Likely cause: "_s)).size(), 1);
     }
 
@@ -277,7 +277,7 @@ private Q_SLOTS:
         QCOMPARE(labelledLines(lines).size(), 2);
         const Json stop = Json::parse(answerOnFiles(files, {"--json"}).join(u' ').toStdString()).at("steps").at(0);
         QCOMPARE(stop.at("kind"), "stop");
-        QCOMPARE(lines.filter(QString::fromStdString(stop.at("text"))).size(), 1);
+        QCOMPARE(lines.filter(u" is stopped"_s).size(), 1);
         QCOMPARE(lines.filter(u"  seglens check "_s).size(), 1);
         QVERIFY(lines.indexOf(lines.filter(u"  seglens check "_s).at(0)) > lines.indexOf(labelledLines(lines).at(1)));
     }

@@ -90,6 +90,14 @@ private Q_SLOTS:
         QVERIFY(mentions(bench.run(command + " --config log.retention.hours=168").out, "2027-01-10 16:56:44.866"));
     }
 
+    void aBlockOfYamlWithoutATopicHoldsForAllTopics()
+    {
+        const KnownCase bench("first-timestamp");
+        writeFile("values.yaml", ofText("config:\n  retention.ms: 1000\n"));
+        const Json answer = bench.run("retention case/orders-0 --json --config-file values.yaml").json();
+        QCOMPARE(memberNamed(answer, "retention.ms"), Json(1000));
+    }
+
     void settingsAreTheSameAsPathAndAsOption()
     {
         const KnownCase bench("first-timestamp");

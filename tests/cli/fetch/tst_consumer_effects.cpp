@@ -177,7 +177,7 @@ private Q_SLOTS:
         const test::ScratchCopy logDir(demoLogDir());
         std::filesystem::resize_file(logDir.path + "/orders-0/00000000000000002793.log", 25'000);
         const test::CliRun run = runCli({"check", logDir.path, "--json", "--config=retention.ms=-1"});
-        QVERIFY(titleOfIncident(run.json()).startsWith(u"The next startup discards"));
+        QVERIFY(titleOfIncident(run.json()).contains(u"A start without the repair discards"));
         QVERIFY(!test::mentions(run.out, R"("stalls")"));
     }
 

@@ -125,14 +125,13 @@ private Q_SLOTS:
         QVERIFY(all.at(4).at("writtenAfter") < all.at(4).at("writtenBefore"));
     }
 
-    void theScreenHasTheDamageInOrderAndTheOffsetSummary()
+    void theScreenHasTheWorstDamageFirstAndTheOffsetSummary()
     {
         const std::string data = original("pictured") + "/data";
         const std::string text = run("check " + data).out;
         VERIFY_HAS(text,
                    "(offsets 0 to 14716): 3,116 deleted by retention, 9,917 readable, 118 corrupt, 1,566 missing.");
-        QVERIFY(text.find("offset 5366") < text.find("Offsets 7812") &&
-                text.find("Offsets 7812") < text.find("t 11710"));
+        QVERIFY(text.find("Offsets 7812") < text.find("t 11710") && text.find("t 11710") < text.find("offset 5366"));
         VERIFY_HAS(run("info " + data + "/orders-0").out, "3,116 deleted by retention, 10,035 present, 1,566 missing.");
     }
 
@@ -299,17 +298,18 @@ private Q_SLOTS:
         QCOMPARE(note.at("evidence"), Json({{"removed", 1612}, {"written", 2000}}));
     }
 
-    void theHeadlineNamesTheFirstStopAndAllThatIsLost()
+    void aHeadlineHasOnlyTheLossOfItsOwnProblem()
     {
-        VERIFY_HAS(headline(original("three-faults")), "cannot get past offset 10.");
+        VERIFY_HAS(headline(original("three-faults")), "227 records of codec-snappy-0 are corrupt.");
         VERIFY_HAS(headline(original("leader-dir-deleted")), "1020 other records of events-0 (offsets 1020 to 2039)");
-        VERIFY_HAS(headline(fixture("clusters/lossless-step-loses")), "20 other records of rf2-2");
+        QVERIFY(!mentions(headline(fixture("clusters/lossless-step-loses")), "rf2-2"));
+        VERIFY_HAS(run("check " + fixture("clusters/lossless-step-loses")).out,
+                   "DATA LOSS  20 records of rf2-2 are lost");
     }
 
-    /// The first title also stands alone, as in JSON. On the screen, the loss has a headline of its own below it.
     void theScreenNamesALossOnce()
     {
-        const std::string discard = "discards 99 records";
+        const std::string discard = "discards 99 more";
         VERIFY_HAS(headline(original("twin-topics")), discard);
         const std::string screen = run("check " + original("twin-topics")).out;
         QVERIFY2(mentions(screen, discard) && screen.find(discard) == screen.rfind(discard), screen.c_str());
@@ -405,12 +405,11 @@ private Q_SLOTS:
         QVERIFY(!ranges("case/orders-0").contains(u"missing"));
     }
 
-    void theHeadlineCountsAllSegmentsWithBadIndexes()
+    void theLargestSkipLeadsAndTheTotalFollows()
     {
         const std::string text = run("check " + fixture("account/index-faults")).out;
-        VERIFY_HAS(text, "16,821 records in segment 50712, or get stuck. 4 more segments have index problems.");
+        VERIFY_HAS(text, "16,821 records in segment 50712, or get stuck. 1 more segment is affected.");
         VERIFY_HAS(text, "In total, wrong indexes put up to 26,039 records"); // with 9,177 and 41 in other segments
-        VERIFY_HAS(text, "truncated the index file");
     }
 
     void equalBytesElsewhereProveNothing()

@@ -213,8 +213,9 @@ private:
             const std::string name = affected.at("partition");
             for (const Json& entry : affected.at("entries")) {
                 seen.listed[name] |= offsetsOfRanges(entry.at("ranges"));
-                if (hasWord({"saved", "saved-after-skip", "may-need-rereading", "may-have-been-read", "replaced-values"},
-                            entry.at("after"))) {
+                if (hasWord(
+                        {"saved", "saved-after-skip", "may-need-rereading", "may-have-been-read", "replaced-values"},
+                        entry.at("after"))) {
                     seen.calledSaved[name] |= offsetsOfRanges(entry.at("ranges"));
                 }
             }

@@ -174,8 +174,8 @@ private Q_SLOTS:
     void pageOneNamesTheGroupsThatStillNeedTheRecords()
     {
         const std::string page = TicketCase(test::fixture("drills/d-torn-tails")).report("r.html");
-        QVERIFY(page.find("Groups billing and ") < page.find(">If no<"));
-        QVERIFY(test::mentions(page, ">If no<"));
+        QVERIFY(page.find("Groups billing and ") < page.find(">If no: "));
+        QVERIFY(test::mentions(page, ">If no: "));
     }
 
     void pageOneSaysHowToGetUnsentRecordsChecked()
@@ -217,7 +217,7 @@ private Q_SLOTS:
     void aLossOfAnotherPartitionNamesIt()
     {
         const std::string page = TicketCase(test::fixture("account/old-segments-deleted-spread")).report("r.md");
-        for (const char* const words : {"2,040 records of users-0 are missing", "Offsets: users-0: "}) {
+        for (const char* const words : {"The records of users-0 below offset 2040 are missing", "Offsets: users-0: "}) {
             QVERIFY2(test::mentions(page, words), page.c_str());
         }
     }
@@ -340,7 +340,7 @@ private Q_SLOTS:
             }
         };
         verifySays(copy.report("r.md"),
-                   {"1,667 records of orders-0 are missing or corrupt", "batchLength", "5169", "1073"});
+                   {"**Offsets 7812 to 9377 of orders-0 are missing", "batchLength", "5169", "1073"});
         QCOMPARE(copy.execute("seglens repair " + copy.logs + " --accept-loss").exitCode, 0);
         verifySays(copy.report("r.md", {"--length", "short"}),
                    {"**Partition orders-0 is repaired. 1,667 records are permanently lost.** The other 9,934 records",

@@ -44,7 +44,7 @@ qsizetype numberedStepsAt(std::size_t columns, const std::vector<std::string>& a
     streams.err = [](std::string_view) {};
     streams.columns = columns;
     app::runCli(arguments, streams);
-    return screen.count(QRegularExpression(QStringLiteral("\n  \\d\\d?\\. [^ ]")));
+    return screen.count(QRegularExpression(QStringLiteral("\n  \\d\\d?[ab]?\\. [^ ]")));
 }
 
 } // namespace
@@ -109,7 +109,7 @@ private Q_SLOTS:
     void everyWidthListsAllSteps()
     {
         const RecordedCase recorded("twin-topics");
-        const qsizetype all = std::ssize(RecordedCase::steps());
+        const qsizetype all = std::ssize(RecordedCase::steps()) - 1; // the stop is in the heading
         for (const std::size_t columns : {0U, 40U, 200U}) {
             QCOMPARE(numberedStepsAt(columns, {"check", "case"}), all);
         }
@@ -126,7 +126,7 @@ private Q_SLOTS:
 
         QVERIFY(!mentions(StepBench::run("repair case/data --accept-loss --dry-run").out, "can be started"));
         QCOMPARE(closingLineOf(StepBench::run("repair case/data --accept-loss --yes")),
-                 "Broker 1 can be started. Judged without settings or server logs.");
+                 "Broker 1 can be started. The settings and the server logs were not given, and could forbid a start.");
 
         const std::string page = frontPageOn("case/data");
         QVERIFY2(mentions(page, "60 records are permanently lost") && mentions(page, "What was wrong"), page.c_str());

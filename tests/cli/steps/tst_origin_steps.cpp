@@ -252,7 +252,7 @@ private Q_SLOTS:
     {
         QCOMPARE(shell("tar -xf " + core::shellWord(test::sourceDir() + "/resources/cases/ticket.tar.zst")), 0);
         QVERIFY(contains(test::StepBench::run("check ticket/second.tgz").out,
-                         "After an unclean shutdown, log recovery can discard 1,640"));
+                         "After a crash, log recovery can discard 1,640"));
         QVERIFY(contains(test::StepBench::run("check ticket/second.tgz --source crashed").out,
                          "The next startup discards 1,640"));
     }

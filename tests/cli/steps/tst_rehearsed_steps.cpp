@@ -544,7 +544,7 @@ private Q_SLOTS:
         QVERIFY(stop[1].at("rehearsed") == false);
         VERIFY_SAYS(stop[1].value("text", ""), "running");
         VERIFY_SAYS(stop[2].value("command", ""), "seglens preview");
-        VERIFY_SAYS(stop[3].value("text", ""), "only if kafka-topics then shows another broker leading");
+        VERIFY_SAYS(stop[3].value("text", ""), "only if it shows another broker leading");
         VERIFY_SAYS(stop[4].value("command", ""), "--under-replicated-partitions");
         QCOMPARE(bench.follow({{"steps", {stop[1]}}}), "");
         QVERIFY(logBytes(replicaOf(2, "plain-0")) == healthyBytes(2, "plain-0"));

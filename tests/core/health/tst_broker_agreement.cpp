@@ -127,13 +127,13 @@ void compareVerdict(const CheckedBroker& result, std::vector<std::string>& lines
         if (finding.severity == core::Severity::Loss) {
             expect(english(startup.lossSentence) != "No data is lost.", "no loss despite " + finding.id);
         }
-        named |= finding.severity == verdict.problem.severity &&
+        named |= finding.id == verdict.problem.id &&
                  english(headlineOf(verdict.problem)).starts_with(core::findCheck(finding.id)->title);
         fixable |= finding.repair.verb != core::RepairVerb::None;
         hasReason |= fails && finding.broker == startup.reason;
     }
     if (verdict.problem.severity) {
-        expect(named, "the headline does not name the worst finding");
+        expect(named, "the headline does not name the first problem");
         expect(advice != Advice::RepairFirst || fixable, "advises a repair that no finding has");
         expect(!result.outlook.failure || hasReason, "no finding has the reason of the failure");
     }

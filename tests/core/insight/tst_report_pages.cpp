@@ -121,7 +121,7 @@ void TestReportPages::theLossIsCountedOnce()
     const core::Case cluster =
         core::openCase({test::fixture("account/leader-dir-deleted") + "/leader-dir-deleted"}, {}, {});
     const QString page = markdown(core::makeReport(cluster, {}, {}).value());
-    QVERIFY2(page.contains(QStringLiteral("**1,020 records of events-0 are missing.** Starting the cluster")),
+    QVERIFY2(page.contains(QStringLiteral(" 1,020 other records of events-0 (offsets 1020 to 2039) are already lost")),
              qPrintable(page.left(600)));
 }
 

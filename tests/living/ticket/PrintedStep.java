@@ -1,11 +1,12 @@
 import java.util.*;
 import java.util.regex.*;
 
-/** A numbered step of a report in Markdown. `hosts` and `command` are empty if it has none. */
+/** A step of a report in Markdown, with one of its commands. `hosts` and `command` are empty if it has none. */
 record PrintedStep(List<String> hosts, String text, String command) {
     private static final Pattern HOST = Pattern.compile("(?:kafka|controller)-\\d");
     private static final Pattern ON_HOST = Pattern.compile("On (" + HOST + "): (.*)");
-    private static final Pattern NUMBERED = Pattern.compile("(?s)\\d+\\. (.*?)(?:\\n *```\\w*\\n(.*?)\\n *```.*)?");
+    private static final Pattern NUMBERED = Pattern.compile("(?s)\\d+[ab]?\\. (.*?)((?:\\s+" + HOST + ":)?\\n+ *```.*)?");
+    private static final Pattern COMMAND = Pattern.compile("(?s)(?:(" + HOST + "):)?\\n+ *```\\w*\\n(.*?)\\n *```");
 
     static List<PrintedStep> readAll(String report) {
         List<PrintedStep> steps = new ArrayList<>();
@@ -21,11 +22,18 @@ record PrintedStep(List<String> hosts, String text, String command) {
             if (block.startsWith("#")) {
                 hosts = HOST.matcher(withoutMarkup(block)).results().map(MatchResult::group).toList();
             } else if (isInSteps && step.matches()) {
-                String command = Objects.requireNonNullElse(step.group(2), "").stripIndent();
                 String text = withoutMarkup(step.group(1));
                 Matcher onHost = ON_HOST.matcher(text);
-                steps.add(onHost.matches() ? new PrintedStep(List.of(onHost.group(1)), onHost.group(2), command)
-                    : new PrintedStep(hosts, text, command));
+                List<String> where = onHost.matches() ? List.of(onHost.group(1)) : hosts;
+                String words = onHost.matches() ? onHost.group(2) : text;
+                if (step.group(2) == null) {
+                    steps.add(new PrintedStep(where, words, ""));
+                    continue;
+                }
+                for (MatchResult each : COMMAND.matcher(step.group(2)).results().toList()) {
+                    steps.add(new PrintedStep(each.group(1) == null ? where : List.of(each.group(1)), words,
+                        each.group(2).stripIndent()));
+                }
             }
         }
         return steps;
@@ -33,7 +41,7 @@ record PrintedStep(List<String> hosts, String text, String command) {
 
     /** What the report says between the heading of the steps and the first of them. */
     static String setUpOf(String report) {
-        Matcher above = Pattern.compile("(?s)\\n## What (?:remains )?to do.*?\\n(.*?)\\n1\\. ").matcher(report);
+        Matcher above = Pattern.compile("(?s)\\n## What (?:remains )?to do.*?\\n(.*?)\\n1a?\\. ").matcher(report);
         return above.find() ? withoutMarkup(above.group(1)) : "";
     }
 

@@ -119,7 +119,7 @@ private Q_SLOTS:
         QCOMPARE(list.cells(list.index(0, 0)).offsets, u"6,880 – 6,999"_s);
     }
 
-    void problemsStandInLogOrder()
+    void problemsStandWorstFirst()
     {
         AccountWindow w;
         w.openFixture("pictured", "/data/orders-0");
@@ -129,7 +129,7 @@ private Q_SLOTS:
         for (int group = 0; group < 3; ++group) {
             first << list.cells(list.index(group, 0)).offsets;
         }
-        QCOMPARE(first.join(u'|'), u"5,366 – 5,382|7,812 – 9,377|11,710 – 11,810"_s);
+        QCOMPARE(first.join(u'|'), u"7,812 – 9,377|11,710 – 11,810|5,366 – 5,382"_s);
         QCOMPARE(std::ranges::count_if(
                      w.canvas().data().marks,
                      [](const ui::TimelineMark& mark) { return mark.look == ui::Look::Loss && mark.offset == 7812; }),

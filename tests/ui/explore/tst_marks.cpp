@@ -279,21 +279,23 @@ private Q_SLOTS:
             const ui::ProblemRow cells = model.cells(model.index(row, 0));
             rows << QStringList{cells.problem, cells.offsets, cells.effect, cells.fix}.join(u'|');
         }
-        QCOMPARE(rows, (QStringList{u"Flipped bit in a batch length|5,366 – 5,382|Consumers stop here.|17 records can "
-                                    "be restored without a replica."_s,
-                                    u"Segment 7812 is missing|7,812 – 9,377|Consumers skip these offsets without an "
+        QCOMPARE(rows, (QStringList{u"Segment 7812 is missing|7,812 – 9,377|Consumers skip these offsets without an "
                                     "error.|1,566 records must be restored from another replica."_s,
                                     u"4.0 KiB of zeros in segment 10942|11,710 – 11,810|Consumers stop here.|"
-                                    "101 records must be restored from another replica."_s}));
+                                    "101 records must be restored from another replica."_s,
+                                    u"Flipped bit in a batch length|5,366 – 5,382|Consumers stop here.|17 records can "
+                                    "be restored without a replica."_s}));
         QCOMPARE(model.index(3, 0).data().toString(), u"2 notes, nothing to do"_s);
         QCOMPARE(w.workspace().tabs()->tabText(0), u"Health 3"_s);
 
+        w.health().list().showRow(model.index(2, 0));
+        w.idle();
         QVERIFY(!MarkedWindow::labels(w.health()).contains(u"batch-length-huge"));
         w.click(w.child<QWidget>(u"health.details"_s));
         QVERIFY(MarkedWindow::labels(w.health()).contains(u"batch-length-huge"));
         w.click(w.child<QWidget>(u"health.details"_s));
 
-        w.health().list().showRow(model.index(1, 0));
+        w.health().list().showRow(model.index(0, 0));
         w.idle();
         for (const char* const witness : {"7812.snapshot", "sequence 7,811 to 9,378", "12:13:46.908"}) {
             QVERIFY2(MarkedWindow::labels(w.health()).contains(QLatin1String(witness)), witness);
@@ -342,7 +344,7 @@ private Q_SLOTS:
     {
         MarkedWindow w;
         w.openPictured();
-        for (const auto& [from, to] : {std::pair(7812, 9378), {11'710, 11'811}, {5366, 5383}}) {
+        for (const auto& [from, to] : {std::pair(11'710, 11'811), {5366, 5383}, {7812, 9378}}) {
             w.press(Qt::Key_F8);
             const ui::ValueRange shown = w.canvas().offsets();
             QVERIFY(shown.from <= from && to <= shown.to && shown.to - shown.from <= std::int64_t{5} * (to - from));
@@ -375,7 +377,7 @@ private Q_SLOTS:
         w.press(Qt::Key_F8);
         QTRY_VERIFY(w.workspace().page() == u"health" && w.canvas().isZoomed());
         w.idle();
-        QVERIFY(w.canvas().offsets().contains(5366) && w.canvas().offsets().span() < 100);
+        QVERIFY(w.canvas().offsets().contains(7812) && w.canvas().offsets().span() < std::int64_t{5} * 1566);
     }
 
     void aRenamedSegmentIsOneFaultWithOneMark()

@@ -321,7 +321,7 @@ private Q_SLOTS:
         QCOMPARE(window().findChildren<ui::StepList*>().size(), 1);
         const core::Step stop = bench_->document().assessment()->steps.at(0);
         QVERIFY(stop.kind == core::StepSpec::Stop);
-        QCOMPARE(texts().count(ui::localized(stop.text)), 1);
+        QCOMPARE(texts().filter(ui::localized(stop.inHeading)).size(), 1);
         for (const int number : {0, 1}) {
             const std::vector<const core::Step*> steps =
                 ui::repairSteps(*bench_->document().assessment(), core::isProblem);
@@ -900,8 +900,10 @@ private Q_SLOTS:
 
     void aStepChecksAgain()
     {
-        open(cluster());
-        QVERIFY(QDir(cluster()).mkdir(u"kafka-3/old_copy"_s));
+        const QString copy = bench_->demo() + u"-unproven"_s;
+        test::copyTree(test::fixture("situations/31-one-damage-among-fifty-empty-partitions"), copy.toStdString());
+        open(copy);
+        QVERIFY(QDir(copy).mkdir(u"kafka-logs/old_copy"_s));
         click(u"step.check"_s);
         QTRY_VERIFY(shows(u"old_copy"_s) && shows(u"FATAL"_s));
         const QList<ui::IncidentCard*> cards = window().overview()->incidents().cards();

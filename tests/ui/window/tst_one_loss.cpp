@@ -53,6 +53,28 @@ bool namesCount(std::string text, std::int64_t count)
     return mentions(text, number + " record") || mentions(text, number + " acknowledged record");
 }
 
+/// The report's table of records has "Gone: 49", and a headline need not repeat that.
+bool listsAsGone(std::string page, std::int64_t count)
+{
+    std::erase(page, ',');
+    const std::string number = std::to_string(count) + "**";
+    return mentions(page, "**Gone: " + number) || mentions(page, "**Gone: up to " + number);
+}
+
+/// "20 records are corrupt. A start without the repair discards 60 more." The first count can be part of the discard.
+bool namesDiscard(std::string text, const Json& loss)
+{
+    const std::int64_t discarded = loss.at("discarded");
+    std::int64_t more = discarded;
+    for (const Json& partition : loss.at("partitions")) {
+        more -= core::commonOffsets(offsetsOfRanges(partition.at("missing").at("ranges")),
+                                    offsetsOfRanges(partition.at("discarded").at("ranges")))
+                    .size();
+    }
+    std::erase(text, ',');
+    return namesCount(text, discarded) || mentions(text, ' ' + std::to_string(more) + " more.");
+}
+
 /// The offsets that the plans of `repair --accept-loss` give up, by partition.
 std::map<std::string, core::OffsetSet> lostByPlans(const Json& plans)
 {
@@ -127,10 +149,10 @@ class TestOneLoss : public QObject {
 
         const std::string page = runCli(command({"report", path, "--length", "short", "--output", "-"}, backups)).out;
         const auto figure = [&loss](const char* name) { return loss.at(name).get<std::int64_t>(); };
-        for (const std::int64_t count : {figure("missing") + figure("suspected"), figure("discarded")}) {
-            QVERIFY2(count == 0 || namesCount(QString::fromStdString(page).replace(u'*', u' ').toStdString(), count),
-                     page.c_str());
-        }
+        const std::string words = QString::fromStdString(page).replace(u'*', u' ').toStdString();
+        const std::int64_t gone = figure("missing") + figure("suspected");
+        QVERIFY2(gone == 0 || namesCount(words, gone) || listsAsGone(page, gone), page.c_str());
+        QVERIFY2(figure("discarded") == 0 || namesDiscard(words, loss), page.c_str());
     }
 
     /// Where a plan gives up records of a partition, they are those that the check has called missing.
@@ -214,7 +236,7 @@ private Q_SLOTS:
         const Json& loss = verdict.at("loss");
         if (const std::int64_t discarded = loss.at("discarded"); discarded > 0) {
             const std::string text = runCli(command({"check", path}, backups)).out;
-            QVERIFY2(namesCount(text, discarded), text.c_str());
+            QVERIFY2(namesDiscard(text, loss), text.c_str());
         }
 
         comparePreview(path, verdict);
@@ -273,7 +295,7 @@ private Q_SLOTS:
     {
         const test::ScratchCopy copy(test::fixture("account/pictured") + "/pictured/data");
         const Json before = runCli({"check", copy.path, "--json"}).json();
-        QVERIFY(before.at("incidents").at(0).at("severity") == "wrong"); // a length field, with intact records
+        QVERIFY(before.at("incidents").at(2).at("severity") == "wrong"); // a length field, with intact records
         QCOMPARE(copy.change("repair", {"--accept-loss"}).exitCode, 0);
 
         const test::CliRun check = runCli({"check", copy.path, "--backup", backupsOf(copy)});

@@ -107,7 +107,7 @@ private Q_SLOTS:
         QCOMPARE(problemsOf(answerOn(copy.path, crashed)), realDamage);
 
         // The last of the 14 entries gets a time in the year 2248.
-        overwrite(copy.path + "/data/metrics-0/00000000000000000000.timeindex", 13 * 12, test::fromHex("000008"));
+        overwrite(copy.path + "/data/metrics-0/00000000000000000000.timeindex", 13UL * 12, test::fromHex("000008"));
         QCOMPARE(problemsOf(answerOn(copy.path, crashed)), realDamage + " tidx-last-too-high");
     }
 
@@ -123,6 +123,11 @@ private Q_SLOTS:
         // The server log prints the setting, and the size of the segments shows it.
         QVERIFY(test::mentions(answerOn(folder + "/server.log").steps().dump(), "Set log.preallocate=false"));
         QCOMPARE(problemsOf(answerOn(folder + "/data")), "");
+
+        // A setting that is given outweighs the size.
+        const test::CheckAnswer given =
+            answerOn(folder + "/data", {"--source", "crashed", "--config", "log.preallocate=false"});
+        QVERIFY(test::mentions(problemsOf(given), "log-zero-tail"));
     }
 
     void zerosInThePlaceOfBatchesAreNoPreallocatedSpace()

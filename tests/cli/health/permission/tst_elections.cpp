@@ -15,6 +15,10 @@ namespace fs = std::filesystem;
 
 namespace {
 
+constexpr const char* kWithoutServerLogs = "The server logs were not given, and could forbid a start.";
+constexpr const char* kWithoutSomeSettingsAndLogs =
+    "The settings of some nodes and the server logs were not given, and could forbid a start.";
+
 /// The working directory has a copy of one cluster, named `case`.
 struct ElectionBench : StepBench {
     explicit ElectionBench(const std::string& name) { copyTree(fixture("elections/stops") + '/' + name, "case"); }
@@ -184,8 +188,8 @@ private Q_SLOTS:
         const ElectionBench bench("under-load");
         const std::string controller = bench.asConfigFile("controller-7");
         const std::string broker = bench.asConfigFile("kafka-3");
-        QCOMPARE(bench.firstReason("preview case" + broker), "Judged without some nodes' settings or server logs.");
-        QCOMPARE(bench.firstReason("preview case" + controller + broker), "Judged without server logs.");
+        QCOMPARE(bench.firstReason("preview case" + broker), kWithoutSomeSettingsAndLogs);
+        QCOMPARE(bench.firstReason("preview case" + controller + broker), kWithoutServerLogs);
     }
 
     void aReportStartsNothingAfterAFailedRestore()
@@ -236,10 +240,10 @@ private Q_SLOTS:
     void aSafeStartNamesWhatWasNotGiven()
     {
         const ElectionBench bench("under-load");
-        QCOMPARE(bench.firstReason("preview case"), "Judged without server logs.");
+        QCOMPARE(bench.firstReason("preview case"), kWithoutServerLogs);
         fs::remove("case/controller-7/server.properties");
-        QCOMPARE(bench.firstReason("preview case"), "Judged without some nodes' settings or server logs.");
-        QCOMPARE(bench.firstReason(bench.merge()), "Judged without some nodes' settings or server logs.");
+        QCOMPARE(bench.firstReason("preview case"), kWithoutSomeSettingsAndLogs);
+        QCOMPARE(bench.firstReason(bench.merge()), kWithoutSomeSettingsAndLogs);
     }
 };
 

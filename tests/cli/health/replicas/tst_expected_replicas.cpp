@@ -210,8 +210,8 @@ private Q_SLOTS:
         QVERIFY(!mentions(run("preview vendor").out, "startup completes"));
 
         writeFile("vendor/data1/p2-0/partition.metadata", ofText("version: 0\ntopic_id: QuojuufISjqoX91Y_WGGEw"));
-        QCOMPARE(causes("vendor"), "loss replica-absent data/p1-0, loss pmeta-id-mismatch data1/p2-0");
-        QCOMPARE(problems("vendor").at(1).value("certainty", ""), "inferred");
+        QCOMPARE(causes("vendor"), "loss pmeta-id-mismatch data1/p2-0, loss replica-absent data/p1-0");
+        QCOMPARE(problems("vendor").at(0).value("certainty", ""), "inferred");
     }
 
     void kafkaExitsOnARecordOfALaterVersion()

@@ -86,7 +86,7 @@ private Q_SLOTS:
     void aGapInACompactedLogCountsRecords()
     {
         const CliRun run = checkHosts("compacted-count", {"kafka-1", "kafka-2", "kafka-3"}, "--color=never");
-        QVERIFY2(mentions(run.out, "prices-0  505 records"), run.out.c_str());
+        QVERIFY2(mentions(run.out, "505 records of prices-0"), run.out.c_str());
     }
 
     /// Nothing is left to count, and compaction had removed most of these 280 offsets.

@@ -214,8 +214,7 @@ private Q_SLOTS:
                                  << QString::fromLatin1(facts) << QString::fromLatin1(phrases).split(u'|');
         };
         add("a-leader-flip", "orders-0", "replica-incomplete wrong;",
-            "dir=kafka-1/orders-0 firstMissing=3000 missingOffsets=20 missing=0",
-            "brokers 2 and 3");
+            "dir=kafka-1/orders-0 firstMissing=3000 missingOffsets=20 missing=0", "brokers 2 and 3");
         add("b2-moved-aside-cold", "orders-0", "replica-absent loss;",
             "dir=kafka-2/orders-0 discarded=8200 certainty=proven", "If broker 2 is elected");
         add("c-all-three-flipped", "orders-0", "replica-incomplete wrong;", "missing=0", "at least one replica");

@@ -125,11 +125,11 @@ private Q_SLOTS:
     }
 
     /// Log recovery truncates 140 records, and without its topic ID the replica loses all 450.
-    void theHeadlineHasTheTotalOfTheTable()
+    void theTableCountsWhatAStrayLoses()
     {
         const StepBench bench;
         copyLogDir("copy-cut-short");
-        QVERIFY(test::mentions(StepBench::run("report data -o -").out, "In total, startup can discard 450 records"));
+        QVERIFY(test::mentions(StepBench::run("report data -o -").out, "At risk at the next startup: 450"));
     }
 
     /// The zeros end after the base offset of the last batch, which was 553.

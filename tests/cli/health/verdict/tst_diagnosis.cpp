@@ -58,7 +58,7 @@ private Q_SLOTS:
         QTest::newRow("06-committed-beyond-the-end") << "1. Stop group billing";
         QTest::newRow("08-tiered-leftover-on-follower") << "1. Do not delete the segment";
         QTest::newRow("26-storage-formatted-anew") << "1. Do not start";
-        QTest::newRow("30-partitions-of-a-whole-cluster") << "Keep the brokers stopped";
+        QTest::newRow("30-partitions-of-a-whole-cluster") << "while the brokers are stopped";
     }
 
     void firstScreen()

@@ -62,6 +62,8 @@ private Q_SLOTS:
         QCOMPARE(run.exitCode, 1);
         const std::string question =
             "\nQUESTION  Were brokers 1 and 2 both running throughout the copy?\n"
+            "  Some files are incomplete or disagree, as after a crash or in a copy of a running broker. "
+            "Ask whoever made the copy.\n"
             "  Yes: nothing is lost. Add --source live-copy.\n"
             "  No, or not sure: starting the cluster now can discard 200 acknowledged records of orders-0. "
             "Add --source crashed.\n"
@@ -69,7 +71,7 @@ private Q_SLOTS:
         QVERIFY2(mentions(run.out, question) && !mentions(run.out, "DATA LOSS"), run.out.c_str());
 
         // The transaction hangs with either answer.
-        QVERIFY2(mentions(run.out, "\nDEGRADED  ") && mentions(run.out, "find-hanging"), run.out.c_str());
+        QVERIFY2(mentions(run.out, "\nBLOCKED  ") && mentions(run.out, "find-hanging"), run.out.c_str());
 
         const std::string answered = runCli({"check", crashedCluster(), "--source", "crashed"}).out;
         QVERIFY2(mentions(answered, "\nDATA LOSS  ") && !mentions(answered, "QUESTION"), answered.c_str());
@@ -99,8 +101,10 @@ private Q_SLOTS:
             const std::string answered = runCli({"check", path, "--source", "crashed", "--limit", "9"}).out;
             QVERIFY(!stepsThatMustWait(crashed).empty());
             for (const std::string& step : stepsThatMustWait(crashed)) {
-                QVERIFY2(mentions(answered, step) && !mentions(asked, step), step.c_str());
+                const bool isShortened = step.starts_with("Check again, then") && mentions(answered, "If that says");
+                QVERIFY2((mentions(answered, step) || isShortened) && !mentions(asked, step), step.c_str());
             }
+            QVERIFY2(!mentions(asked, "If that says"), asked.c_str());
         }
     }
 
@@ -127,14 +131,14 @@ private Q_SLOTS:
     void workAfterTheStartWaitsWithIt()
     {
         const std::string out = runCli({"check", test::fixture("clusters/elected-idle")}).out;
-        QVERIFY2(mentions(out, "Export the records") && mentions(out, "3. Answer the question"), out.c_str());
+        QVERIFY2(mentions(out, "Export the records") && mentions(out, "2. Answer the question"), out.c_str());
         QVERIFY2(!mentions(out, "Once you have started the brokers"), out.c_str());
     }
 
     void theLossOfAnotherProblemIsNotDenied()
     {
         const std::string out = runCli({"check", test::fixture("clusters/lossless-step-loses") + "/kafka-1"}).out;
-        QVERIFY2(mentions(out, "\nQUESTION  ") && mentions(out, "\nWRONG RESULTS  "), out.c_str());
+        QVERIFY2(mentions(out, "\nQUESTION  ") && mentions(out, "\nBLOCKED  "), out.c_str());
         QVERIFY2(mentions(out, "Yes: these differences only result from the copying."), out.c_str());
     }
 
@@ -161,7 +165,7 @@ private Q_SLOTS:
     {
         const std::string page = runCli({"report", crashedCluster(), "--length", "short", "-o", "-"}).out;
         const std::size_t question = page.find("Were brokers 1 and 2 both running throughout the copy?");
-        const std::size_t heading = page.find("# If no\n");
+        const std::size_t heading = page.find("# If no: ");
         const std::size_t repair = page.find("seglens repair");
         QVERIFY2(question < heading && heading < repair && repair != std::string::npos, page.c_str());
     }
@@ -175,7 +179,7 @@ private Q_SLOTS:
         QCOMPARE(merged.exitCode, 1);
         QVERIFY2(mentions(merged.out, "QUESTION  Was the broker on kafka-7 running"), merged.out.c_str());
         runCli({"report", "--from", result, "-o", copy.path + ".md"});
-        QVERIFY(mentions(std::string(test::asText(test::readFile(copy.path + ".md"))), "# If no\n"));
+        QVERIFY(mentions(std::string(test::asText(test::readFile(copy.path + ".md"))), "# If no: "));
     }
 
     void noCopyExplainsDeletedIndexes()
