@@ -18,6 +18,8 @@
 #include "ui/document/starts.h"
 #include "ui/look/tints.h"
 
+class QMenu;
+
 namespace ui {
 
 class Document;
@@ -134,6 +136,8 @@ public:
     virtual QWidget* titleBar() { return nullptr; }
     /// Of a page with two parts: shows the one that ViewSpec::formerId names, or else the first.
     virtual void showFormerPage(bool /*former*/) {}
+    /// Adds the page's rare actions to the menu More, each time it opens. Ctrl+P lists them too.
+    virtual void addRareActions(QMenu& /*more*/) {}
 
 signals:
     void loadedChanged();
