@@ -3,10 +3,10 @@
 
 #include <QWidget>
 
+#include "ui/look/section_header.h"
+
 namespace ui {
 
-/// From the edge to a section's content, in pixels at the usual text size.
-inline constexpr int kSectionMargin = 16;
 /// That of the row with the search field, beside which the first header stands.
 inline constexpr int kTopHeaderHeight = 38;
 
