@@ -214,7 +214,7 @@ PracticeTask practiceTaskOf(FaultKind kind)
                 false};
     case FaultKind::Torn:
         return {CORE_TEXT("core", "Open a private copy of the faulty files in the ordinary window. No broker will "
-                                  "start on them, so do its work: choose Repair > Other Repairs > Plan Broker "
+                                  "start on them, so do its work: choose More > Other Repairs > Plan Broker "
                                   "Recovery. Then come back and check your repair."),
                 true};
     default:

@@ -13,6 +13,7 @@
 #include "tests/support/damage.h"
 #include "tests/support/fixtures.h"
 #include "tests/support/shown_window.h"
+#include "tests/ui/more_menu.h"
 #include "tests/ui/opened_partition.h"
 #include "tests/ui/window/painted_text.h"
 #include "ui/chart/density_plot.h"
@@ -378,14 +379,16 @@ private Q_SLOTS:
         QCOMPARE(lastCell(*page.health()->model(), 0).section(u'|', 0, 0), u"Cut off"_s);
         QCOMPARE(lastCell(*page.health()->model(), 2), u"All 133 entries wrong|points inside a batch"_s);
 
-        page.click("indexes.bytes");
+        test::chooseInMore(*page.window, u"Show the Entry's Bytes"_s);
+        page.settle();
         QCOMPARE(std::tuple(page.selected().file, page.selected().pos, page.selected().length),
                  std::tuple(u"00000000000000001209.index"_s, 80U, 8U));
         page.press(page.entries(), Qt::Key_Down);
         QCOMPARE(page.selected().pos, 88U);
         page.press(page.diagram(), Qt::Key_Left);
         QCOMPARE(page.entries()->currentIndex().row(), 10);
-        page.click("indexes.batch");
+        test::chooseInMore(*page.window, u"Show the Entry's Batch"_s);
+        page.settle();
         QCOMPARE(page.workspace().page(), u"log"_s);
         QCOMPARE(std::pair(page.selected().file, page.selected().pos),
                  std::pair(u"00000000000000001209.log"_s, position));
@@ -410,9 +413,11 @@ private Q_SLOTS:
         QCOMPARE(page.shown(), u"2418 .index 132"_s);
         QCOMPARE(page.entries()->model()->index(132, 0).data(ui::RemarkDelegate::kGlyphRole),
                  static_cast<int>(ui::Look::Wrong));
-        QVERIFY(!page.child<QPushButton>("indexes.next")->isEnabled());
-        page.click("indexes.previous");
-        page.click("indexes.previous");
+        QVERIFY(test::entryOfMore(*page.window, u"Next Index Problem"_s) == nullptr);
+        test::chooseInMore(*page.window, u"Previous Index Problem"_s);
+        page.settle();
+        test::chooseInMore(*page.window, u"Previous Index Problem"_s);
+        page.settle();
         QCOMPARE(page.shown(), u"0 .index 9"_s);
         VERIFY_SAYS(page.effect(), "A fetch of offsets 92 to 1208 scans up to");
     }
@@ -548,7 +553,8 @@ private Q_SLOTS:
         page.window->resize(1440, 980);
         page.settle();
         QVERIFY(gaps->isVisible());
-        page.click("indexes.previous");
+        test::chooseInMore(*page.window, u"Previous Index Problem"_s);
+        page.settle();
         QCOMPARE(gaps->histogram().median, gap);
         QCOMPARE(gaps->histogram().problem, core::Severity::Degraded);
         page.click(page.child<ui::ChoiceButtons>("indexes.gapUnits")->findChildren<QAbstractButton*>().back());
@@ -750,7 +756,8 @@ private Q_SLOTS:
         QCOMPARE(page.shown(), u"1209 .index 11"_s);
         QVERIFY(isOnDisk(files));
         QCOMPARE(marks(), 5U);
-        page.click("indexes.plan");
+        test::chooseInMore(*page.window, u"Plan Repair"_s);
+        page.settle();
         QCOMPARE(page.workspace().page(), u"plan"_s);
     }
 
@@ -760,7 +767,8 @@ private Q_SLOTS:
         files.at(pathOf(kSecond, ".log")).resize(100'000);
         const Folder folder(files);
         const Page page(folder);
-        QCOMPARE(page.child<QPushButton>("indexes.rebuild")->text(), u"Plan repair…"_s);
+        QVERIFY(!page.child<QPushButton>("indexes.rebuild")->isVisible());
+        QCOMPARE(page.window->verdictBar()->primaryButton()->text(), u"Plan repair…"_s);
     }
 
     void aNoteOnHealthAsksForNoRepair()

@@ -13,6 +13,7 @@
 
 #include "tests/support/fixtures.h"
 #include "tests/support/paths.h"
+#include "tests/ui/more_menu.h"
 #include "ui/look/banner.h"
 #include "ui/look/row_table.h"
 #include "ui/look/state_page.h"
@@ -23,7 +24,6 @@
 #include "ui/timeline/timeline_canvas.h"
 #include "ui/window/main_window.h"
 #include "ui/window/program.h"
-#include "ui/window/start_selectors.h"
 #include "ui/window/verdict_bar.h"
 
 namespace fs = std::filesystem;
@@ -240,8 +240,7 @@ void TestStartupView::cleanStartDoesNotNotice()
     QVERIFY(bench.starts().isChanged());
     QTRY_VERIFY(bench.spoken().contains(u"discard 4 record"_s));
     QVERIFY(bench.spoken().contains(u"assumed"_s));
-    QVERIFY(bench.window->startSelectors()->kindButton()->text().contains(u"assumed"_s));
-    QVERIFY(bench.window->startSelectors()->kindButton()->font().bold());
+    QVERIFY(bench.window->findChild<QLabel*>(u"status.release"_s)->text().contains(u"assumed"_s));
     bench.settle();
 }
 
@@ -251,7 +250,7 @@ void TestStartupView::keysChangeTheContext()
     QSignalSpy changes(&bench.starts(), &Starts::contextChanged);
     bench.press(Qt::Key_Left);
     QCOMPARE(bench.starts().releaseName(), u"4.3"_s);
-    QCOMPARE(bench.window->startSelectors()->releaseButton()->text(), u"Kafka 4.3"_s);
+    QCOMPARE(bench.view->side().releaseButton()->text(), u"Kafka 4.3"_s);
     bench.press(Qt::Key_Right);
     QCOMPARE(bench.starts().releaseName(), u"4.4"_s);
     bench.press(Qt::Key_Right); // there is no newer one
@@ -390,7 +389,7 @@ void TestStartupView::whatIfIndexesAreDeleted()
     const Bench bench("crc-active-last-clean");
     const auto& side = bench.view->side();
     QVERIFY(!spokenFacts(side).contains(u"intact on disk"_s));
-    QTest::mouseClick(side.findChild<QPushButton*>(u"startup.withoutIndexes"_s), Qt::LeftButton);
+    test::chooseInMore(*bench.window, u"What If All Index Files"_s);
     QTRY_VERIFY(spokenFacts(side).section(u"Without indexes: "_s, 1).contains(u"intact on disk: 0"_s));
 }
 
@@ -477,9 +476,7 @@ void TestStartupView::linesToLookFor()
     QVERIFY(
         lines.contains(u"WARN   [LogLoader partition=crc-s2-last-unclean-0…Corruption found in segment 98, truncating "
                        "to offset 143"_s));
-    auto* copy = bench.view->log().findChild<QPushButton*>();
-    QVERIFY(copy != nullptr);
-    QTest::mouseClick(copy, Qt::LeftButton);
+    test::chooseInMore(*bench.window, u"Copy the Expected Server Log"_s);
     QCOMPARE(QGuiApplication::clipboard()->text(), lines);
     // An older broker words it otherwise.
     bench.window->actions().action(u"analyse.release.0.11"_s)->trigger();
@@ -505,7 +502,7 @@ void TestStartupView::largeText()
     QTRY_VERIFY(isInsideAfterScrolling(bench.view->table()->parentWidget()));
     // A row wraps only after it was painted, so its own height would depend on timing.
     QVERIFY(bench.view->table()->viewport()->height() >= 4 * bench.view->table()->fontMetrics().height());
-    QVERIFY(inside(bench.window->startSelectors()));
+    QVERIFY(isInsideAfterScrolling(bench.view->side().releaseButton()));
     bench.window->showPage(u"log"_s);
     bench.settle();
     bench.window->layoutOfDocks().setShown(u"bytes"_s, true); // it is in the drawer at this size

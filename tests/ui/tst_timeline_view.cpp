@@ -3,7 +3,7 @@
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QTest>
-#include <QToolButton>
+#include <QPushButton>
 #include <QWheelEvent>
 
 #include "tests/support/fixtures.h"
@@ -105,6 +105,17 @@ void dragTo(QWidget& widget, const QPoint& to, Qt::KeyboardModifiers modifiers =
 {
     QMouseEvent move(QEvent::MouseMove, to, widget.mapToGlobal(to), Qt::NoButton, Qt::LeftButton, modifiers);
     QCoreApplication::sendEvent(&widget, &move);
+}
+
+/// Null if the timeline's menu has no entry that begins so.
+QAction* zoomEntry(const QWidget& timeline, const QString& text)
+{
+    QCoreApplication::processEvents(); // actions are enabled once the event loop is back
+    QMenu* const menu = timeline.findChild<QPushButton*>(u"timeline.zoom"_s)->menu();
+    emit menu->aboutToShow();
+    const QList<QAction*> entries = menu->actions();
+    const auto found = std::ranges::find_if(entries, [&](const QAction* each) { return each->iconText().startsWith(text); });
+    return found != entries.end() ? *found : nullptr;
 }
 
 } // namespace
@@ -367,7 +378,7 @@ void TestTimelineView::doubleClickFitsTheSegment()
     Shown shown;
     QTest::mouseDClick(&shown.canvas(), Qt::LeftButton, {}, shown.centre({TimelineLane::Segments, 1}));
     QCOMPARE(shown.canvas().scale().range(), (ValueRange{24, 48}));
-    QTest::mouseClick(shown.view.findChild<QToolButton*>(u"timeline.fit"_s), Qt::LeftButton);
+    zoomEntry(shown.view, u"Whole Partition"_s)->trigger();
     QVERIFY(!shown.canvas().isZoomed());
 }
 
@@ -413,20 +424,19 @@ void TestTimelineView::keysZoom()
     shown.key(Qt::Key_Plus);
     shown.key(Qt::Key_0);
     QCOMPARE(shown.canvas().scale().range(), whole);
-    QVERIFY(!shown.view.findChild<QToolButton*>(u"timeline.fit"_s)->isEnabled());
+    QVERIFY(!zoomEntry(shown.view, u"Whole Partition"_s)->isEnabled());
     for (int i = 0; i < 20; ++i) {
         shown.key(Qt::Key_Plus);
         QTRY_VERIFY(shown.view.isLoaded());
     }
     QCOMPARE(shown.canvas().level(), ui::TimelineLevel::Batch);
-    QVERIFY(!shown.view.findChild<QToolButton*>(u"timeline.zoomIn"_s)->isEnabled());
+    QVERIFY(!zoomEntry(shown.view, u"Zoom In"_s)->isEnabled());
 }
 
 void TestTimelineView::axisByMenuAndAction()
 {
     Shown shown;
-    QTest::mouseClick(shown.view.findChild<QWidget*>(u"timeline.axis"_s), Qt::LeftButton);
-    test::chooseInOpenMenu(u"Timeline by Bytes"_s);
+    zoomEntry(shown.view, u"Timeline by Bytes"_s)->trigger();
     QCOMPARE(shown.canvas().axis().kind(), TimelineAxisKind::Bytes);
     QVERIFY(shown.opened.actions.action(u"view.axisTime"_s) != nullptr);
     shown.opened.trigger("view.axisTime");
@@ -442,11 +452,11 @@ void TestTimelineView::axisByMenuAndAction()
 void TestTimelineView::aLessonHasNoRoomForTheHeader()
 {
     Shown shown(true, 64);
-    QVERIFY(!shown.view.findChild<QToolButton*>(u"timeline.fit"_s)->isVisible());
+    QVERIFY(!shown.view.findChild<QWidget*>(u"timeline.zoom"_s)->isVisible());
     QVERIFY(shown.canvas().itemRect({TimelineLane::Segments, 1}).has_value());
     QVERIFY(!shown.canvas().itemRect({TimelineLane::Epochs, 0}).has_value());
     shown.view.resize(1100, 226);
-    QTRY_VERIFY(shown.view.findChild<QToolButton*>(u"timeline.fit"_s)->isVisible());
+    QTRY_VERIFY(shown.view.findChild<QWidget*>(u"timeline.zoom"_s)->isVisible());
     QVERIFY(shown.canvas().itemRect({TimelineLane::Epochs, 0}).has_value());
 }
 
@@ -466,7 +476,8 @@ void TestTimelineView::hoverSaysALine()
 {
     Shown shown;
     QSignalSpy spy(&shown.canvas(), &TimelineCanvas::hovered);
-    QTest::mouseMove(&shown.canvas(), shown.centre({TimelineLane::Segments, 2}));
+    QTest::mouseMove(shown.view.windowHandle(),
+                     shown.canvas().mapTo(&shown.view, shown.centre({TimelineLane::Segments, 2})));
     QTRY_VERIFY(!spy.isEmpty());
     QVERIFY(spy.last().at(0).toString().startsWith(u"Segment 48: last offset 71"_s));
 }

@@ -7,6 +7,7 @@
 #include <QFile>
 #include <QFileInfo>
 #include <QMutex>
+#include <QRegularExpression>
 #include <QStandardPaths>
 #include <QTemporaryDir>
 
@@ -121,6 +122,12 @@ core::Result<QString> newExerciseFolder()
 bool isInExercise(const QString& path)
 {
     return isInDemoCopy(path, QStringLiteral("exercises"));
+}
+
+QString exerciseAfter(const QString& path)
+{
+    static const QRegularExpression folder(QStringLiteral("/exercise-(\\d+)(/|$)"));
+    return QStringLiteral("exercise:%1").arg(folder.match(path).captured(1).toULongLong() + 1);
 }
 
 } // namespace ui

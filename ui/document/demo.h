@@ -24,5 +24,7 @@ bool isInDemoCluster(const QString& path);
 core::Result<QString> newExerciseFolder();
 /// Whether the path lies in such a folder. No broker runs on these files either.
 bool isInExercise(const QString& path);
+/// The name of the exercise that follows the one whose files these are: "exercise:8".
+QString exerciseAfter(const QString& path);
 
 } // namespace ui

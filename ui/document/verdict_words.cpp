@@ -65,7 +65,6 @@ VerdictWords wordVerdict(const core::Verdict& verdict, const core::Coverage& cov
     words.start = wordStart(verdict.startup);
     words.start.details += localizedAll(verdict.startup.notes);
     words.start.details.removeDuplicates();
-    words.namesSettings = verdict.dependsOnSettings;
     for (const core::Step& step : steps.first(std::min(steps.size(), kMostStepsTold))) {
         words.steps.push_back(localized(core::sentenceOf(step)));
     }

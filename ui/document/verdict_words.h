@@ -12,7 +12,7 @@
 namespace ui {
 
 struct VerdictWords {
-    enum class Button : std::uint8_t { None, Plan, ShowFix, CheckAgain };
+    enum class Button : std::uint8_t { None, Plan, Rebuild, ShowFix, CheckAgain, NextExercise };
 
     Look look = Look::Info;
     QString headline = {};
@@ -22,9 +22,8 @@ struct VerdictWords {
     QStringList notChecked = {};
     bool hasFinding = false; // there is one to show
     StartWords start = {};
-    bool namesSettings = false; // the verdict depends on topic settings
     Button button = Button::None;
-    int partitionsToPlan = 0; // where it is a log dir that is looked at
+    int count = 0;            // of the partitions or indexes that the button is for, where it says so
     QStringList loss = {};    // one sentence for each figure
     QString givenUp = {};     // an all-clear goes on with it
     bool keepsAdvice = false; // it limits the all-clear, so it is shown even where room is short

@@ -2,7 +2,6 @@
 
 #include <QToolButton>
 
-#include "core/report/pins/pinned_charts.h"
 #include "ui/chart/gap_plot.h"
 #include "ui/document/document.h"
 #include "ui/look/elided_label.h"
@@ -99,11 +98,9 @@ void GapsPanel::read()
 void GapsPanel::pin()
 {
     if (segment_ != nullptr) {
-        pinFigure(context_, this,
-                  {.kind = Pin::Kind::Chart, .page = QStringLiteral("indexes"), .place = {.offset = segment_->base}},
-                  [histogram = plot_->histogram(), base = segment_->base, file = file_](const core::RunContext&) {
-                      return core::drawGaps(histogram, base, file);
-                  });
+        pinView(context_,
+                {.kind = Pin::Kind::Chart, .page = QStringLiteral("indexes"), .place = {.offset = segment_->base}},
+                {.parts = {this}, .title = tr("Gaps"), .description = plot_->summary(), .isFreeOfContents = true});
     }
 }
 

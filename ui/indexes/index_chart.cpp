@@ -12,7 +12,6 @@
 #include <algorithm>
 #include <cmath>
 
-#include "core/report/pins/pinned_charts.h"
 #include "ui/chart/density_plot.h"
 #include "ui/document/document.h"
 #include "ui/look/fonts.h"
@@ -69,42 +68,22 @@ IndexChart::IndexChart(const ViewContext& context, QWidget* parent)
     pinOnShortcut(context, this, pin_);
 }
 
+/// The timeline is the chart's axis.
 void IndexChart::pin()
 {
-    if (health_ == nullptr) {
-        return;
+    std::vector<QWidget*> parts = {plot_};
+    auto* const timeline = window()->findChild<View*>(QStringLiteral("timeline"));
+    if (timeline != nullptr && timeline->isVisible()) {
+        parts.insert(parts.begin(), timeline);
     }
+
     const TimelineSight seen = sight();
-    const core::OffsetSpan shown{{seen.from}, {seen.to}};
-    if (shown.empty()) {
-        return;
-    }
-
-    // The figure has the chosen index alone, unless the other has something to show.
-    core::ReportIndexes indexes{
-        .health = *health_, .verdicts = verdicts_, .interval = context_.document.settings().indexIntervalBytes};
-    const core::IndexFile chosen = chosen_ ? chosen_->second : core::IndexFile::OffsetIndex;
-    const bool isOfTime = chosen == core::IndexFile::TimeIndex;
-    const core::IndexFile other = isOfTime ? core::IndexFile::OffsetIndex : core::IndexFile::TimeIndex;
-    if (chosen != core::IndexFile::TxnIndex && verdicts_.of(other).isHealthy &&
-        (isOfTime || picture().stalls.empty())) {
-        indexes.only = chosen;
-    }
-
-    core::shapeIndexPicture(indexes, shown, [&](std::size_t row) -> const core::IndexProfile* {
-        const core::SegmentIndexHealth& segment = health_->segments[row];
-        const auto detail = detail_.find(segment.base);
-        if (detail != detail_.end() && detail->second.from <= std::max(seen.from, segment.base.value) &&
-            detail->second.to >= std::min(seen.to, segment.end.value)) {
-            return &detail->second;
-        }
-        const auto whole = whole_.find(segment.base);
-        return whole != whole_.end() ? &whole->second : nullptr;
-    });
-    pinFigure(
-        context_, this,
-        {.kind = Pin::Kind::Chart, .page = QStringLiteral("indexes"), .place = {.offset = shown.from}, .end = shown.to},
-        [indexes](const core::RunContext&) { return core::drawDensity(indexes); });
+    pinView(context_,
+            {.kind = Pin::Kind::Chart,
+             .page = QStringLiteral("indexes"),
+             .place = {.offset = core::Offset{seen.from}},
+             .end = core::Offset{seen.to}},
+            {.parts = parts, .title = tr("Index density"), .description = plot_->summary(), .isFreeOfContents = true});
 }
 
 void IndexChart::connectCrosshair()

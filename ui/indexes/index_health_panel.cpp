@@ -2,8 +2,8 @@
 // the check. A problem is a finding above the severity Info, and a note is one that is not. A segment's `logFault` is
 // set if its .log file is corrupt. The document's coverage says whether the check has read everything.
 //
-// There are two ways to repair. A quick rebuild (QuickRebuild) writes the indexes at once and can be undone. A plan
-// opens the page on which the user reviews a repair first.
+// The button writes the indexes at once (QuickRebuild), and that can be undone. Any other repair needs a plan, which
+// the bar offers.
 
 #include "ui/indexes/index_health_panel.h"
 
@@ -203,7 +203,6 @@ IndexHealthPanel::IndexHealthPanel(const ViewContext& context, QWidget* parent)
     , table_(new RowTable(this))
     , model_(new IndexHealthModel(this))
     , button_(newButton(this, "indexes.rebuild", [this] { press(); }))
-    , plan_(new LinkButton(this))
     , undo_(new LinkButton(this))
     , note_(new ElidedLabel(this))
     , advice_(new IndexAdvice(context, this))
@@ -211,7 +210,6 @@ IndexHealthPanel::IndexHealthPanel(const ViewContext& context, QWidget* parent)
 {
     count_->setObjectName(QStringLiteral("indexes.count"));
     table_->setObjectName(QStringLiteral("indexes.health"));
-    plan_->setObjectName(QStringLiteral("indexes.plan"));
     undo_->setObjectName(QStringLiteral("indexes.undo"));
     note_->setObjectName(QStringLiteral("indexes.note"));
 
@@ -221,7 +219,7 @@ IndexHealthPanel::IndexHealthPanel(const ViewContext& context, QWidget* parent)
     table_->setItemDelegate(new RemarkDelegate(table_));
     table_->setMinimumHeight(1);
     note_->setWrapping(3);
-    QBoxLayout* const actions = layRow(nullptr, {button_, plan_, undo_, boxStretch()}, {}, 16);
+    QBoxLayout* const actions = layRow(nullptr, {button_, undo_, boxStretch()}, {}, 16);
     // The texts grow upwards, so the button stays where it is.
     layColumn(this, {header_, {table_, 1}, layColumn(nullptr, {advice_, note_, actions}, {12, 3, 12, 5}, 3), gaps_},
               {1, 0, 0, 0});
@@ -240,7 +238,6 @@ IndexHealthPanel::IndexHealthPanel(const ViewContext& context, QWidget* parent)
     connect(advice_, &IndexAdvice::loadedChanged, this, &IndexHealthPanel::loadedChanged);
     connect(gaps_, &GapsPanel::loadedChanged, this, &IndexHealthPanel::loadedChanged);
     onEvent(this, {QEvent::Resize, QEvent::LayoutRequest}, [this] { shareHeight(); });
-    connect(plan_, &LinkButton::clicked, this, &IndexHealthPanel::plan);
     connect(undo_, &LinkButton::clicked, rebuild_, &QuickRebuild::undo);
     connect(rebuild_, &QuickRebuild::changed, this, &IndexHealthPanel::refresh);
     afterRestyle(this, [this] {
@@ -316,22 +313,6 @@ void IndexHealthPanel::press()
     if (!ids.empty()) {
         button_->setMinimumWidth(button_->width()); // a shorter text would move Undo under the pointer
         rebuild_->start(std::move(ids));
-    } else {
-        plan();
-    }
-}
-
-void IndexHealthPanel::plan()
-{
-    RepairRequest request{.verb = RepairRequest::Verb::Findings, .lossless = true};
-    for (const core::Finding* const finding : quickProblems()) {
-        request.ids.insert(finding->id);
-    }
-    if (request.ids.empty()) {
-        // No quick rebuild applies, so the plan page opens on the steps for all findings.
-        context_.pages.planFix();
-    } else {
-        context_.pages.planRepair(request);
     }
 }
 
@@ -414,37 +395,31 @@ bool IndexHealthPanel::isBusy() const
     return document.isWriting() || (document.stage() != Document::Stage::Ready && !rebuild_->outcome().isEmpty());
 }
 
-/// The main button rebuilds, or else opens a plan, as press() does. It never undoes, and stays in its place when its
-/// work is done, so that the second click of a double click does nothing.
+/// The button never undoes, and stays in its place when its work is done, so that the second click of a double click
+/// does nothing.
 void IndexHealthPanel::refreshButtons(std::size_t quickFiles)
 {
     const bool rebuilds = quickFiles > 0;
-    const bool plans = canPlan();
-    const bool isDone = !rebuilds && !plans && rebuild_->canUndo();
+    const bool isDone = !rebuilds && rebuild_->canUndo();
 
     if (!context_.document.isWriting()) { // meanwhile, the button keeps its place and the focus
-        if (rebuilds) {
-            button_->setText(tr("Rebuild %Ln index(es)", nullptr, pluralCount(quickFiles)));
-        } else {
-            button_->setText(isDone ? tr("Rebuilt") : tr("Plan repair…"));
-        }
+        button_->setText(rebuilds ? tr("Rebuild %Ln index(es)", nullptr, pluralCount(quickFiles)) : tr("Rebuilt"));
         button_->setProperty("primary", rebuilds);
-        const Tint iconTint = rebuilds ? Tint::OnAccent : Tint::Text;
-        button_->setIcon(isDone ? QIcon() : icon(QStringLiteral("wrench"), iconTint));
-        if (isDone && button_->hasFocus()) { // Qt would pass the focus on to Undo
+        button_->setIcon(rebuilds ? icon(QStringLiteral("wrench"), Tint::OnAccent) : QIcon());
+        if (!rebuilds && button_->hasFocus()) { // Qt would pass the focus on to Undo
             table_->setFocus();
         }
-        button_->setEnabled(!isDone);
+        button_->setEnabled(rebuilds);
     }
-    button_->setVisible(rebuilds || isDone || plans || isBusy());
+    button_->setVisible(rebuilds || isDone || (isBusy() && button_->isVisible()));
+    button_->setToolTip(tr("No records are changed. This can be undone."));
     button_->setFont(bold(bodyFont()));
     button_->setFixedHeight(scaled(30));
 
-    offerButton(plan_, rebuilds && plans ? tr("Show plan") : QString());
     offerButton(undo_, rebuild_->canUndo() ? tr("Undo") : QString());
 }
 
-/// What a rebuild does, or why there is none.
+/// Why there is no rebuild.
 QString IndexHealthPanel::rebuildHint(std::size_t quickFiles) const
 {
     const Document& document = context_.document;
@@ -452,7 +427,7 @@ QString IndexHealthPanel::rebuildHint(std::size_t quickFiles) const
         return tr("Writing…");
     }
     if (quickFiles > 0) {
-        return tr("No records are changed. This can be undone.");
+        return {};
     }
     if (isOnFailingDisk(document)) {
         return failingDiskText();
@@ -469,13 +444,12 @@ QString IndexHealthPanel::rebuildHint(std::size_t quickFiles) const
     return {};
 }
 
-/// The note is the outcome of the last rebuild, or else the hint. A compact panel has no hint beside a rebuild button.
+/// The note is the outcome of the last rebuild, or else the hint.
 void IndexHealthPanel::refreshNote(std::size_t quickFiles)
 {
     const QString hint = rebuildHint(quickFiles);
     const bool hasOutcome = !rebuild_->outcome().isEmpty();
-    const bool isCompact = header_->isHidden();
-    const bool showsHint = !hint.isEmpty() && (health_->faulty > 0 || isBusy()) && (quickFiles == 0 || !isCompact);
+    const bool showsHint = !hint.isEmpty() && (health_->faulty > 0 || isBusy());
 
     note_->setText(hasOutcome ? rebuild_->outcome() : hint);
     note_->setVisible(showsHint || hasOutcome);

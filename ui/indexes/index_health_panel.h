@@ -74,7 +74,6 @@ private:
     /// The index problems that the button can rebuild at once, without a plan.
     std::vector<const core::Finding*> quickProblems() const;
     void press();
-    void plan();
 
     // `quickFiles` is the number of files that have such a problem.
     void refresh();
@@ -97,7 +96,6 @@ private:
     RowTable* table_;
     IndexHealthModel* model_;
     QPushButton* button_;
-    LinkButton* plan_;
     LinkButton* undo_;
     ElidedLabel* note_;
     IndexAdvice* advice_;

@@ -2,7 +2,7 @@
 
 #include <QBoxLayout>
 #include <QHeaderView>
-#include <QPushButton>
+#include <QMenu>
 #include <QScrollArea>
 #include <QScrollBar>
 #include <QShortcut>
@@ -24,7 +24,6 @@
 #include "ui/look/answer_line.h"
 #include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
-#include "ui/look/link_button.h"
 #include "ui/look/panel_header.h"
 #include "ui/look/row_table.h"
 #include "ui/look/state_page.h"
@@ -52,12 +51,7 @@ IndexesView::IndexesView(const ViewContext& context, QWidget* parent)
     , diagram_(new IndexDiagram(area_->widget()))
     , effect_(new AnswerLine(area_->widget()))
     , aside_(new ElidedLabel(effect_))
-    , files_(new ChoiceButtons(3, area_->widget()))
-    , count_(new ElidedLabel(area_->widget()))
-    , bytes_(new LinkButton(area_->widget()))
-    , batch_(new LinkButton(area_->widget()))
-    , previous_(newButton(area_->widget(), "indexes.previous", [this] { stepProblem(-1); }))
-    , next_(newButton(area_->widget(), "indexes.next", [this] { stepProblem(1); }))
+    , files_(new ChoiceButtons(3, header_))
     , table_(new RowTable(area_->widget()))
     , model_(new IndexEntriesModel(context.document, this))
     , panel_(new IndexHealthPanel(context, page_->widget()))
@@ -65,25 +59,17 @@ IndexesView::IndexesView(const ViewContext& context, QWidget* parent)
     page_->setObjectName(QStringLiteral("indexes.page"));
     area_->setObjectName(QStringLiteral("indexes.file"));
     files_->setObjectName(QStringLiteral("indexes.files"));
-    bytes_->setObjectName(QStringLiteral("indexes.bytes"));
-    batch_->setObjectName(QStringLiteral("indexes.batch"));
     table_->setObjectName(QStringLiteral("indexes.entries"));
-    for (LinkButton* const link : {bytes_, batch_}) {
-        QSizePolicy policy = link->sizePolicy();
-        policy.setRetainSizeWhenHidden(true);
-        link->setSizePolicy(policy);
-    }
     table_->setModel(model_);
     table_->setItemDelegate(new RemarkDelegate(table_));
     header_->add(subtitle_, 1);
+    header_->add(files_);
+    header_->addSpace(8);
     header_->add(lookup_);
     effect_->setTinted();
     effect_->layout()->addWidget(aside_);
-    auto* const controls = new QWidget(area_->widget());
-    layRow(controls, {files_, {count_, 1}, bytes_, batch_, previous_, next_}, {12, 4, 12, 5}, 7);
-    setGround(controls, Tint::Window, Qt::BottomEdge);
     // Only the entries scroll in a low window, so the chart and the Rebuild button stay in sight.
-    layColumn(area_->widget(), {header_, diagram_, effect_, controls, {table_, 1}});
+    layColumn(area_->widget(), {header_, diagram_, effect_, {table_, 1}});
     area_->setFocusPolicy(Qt::NoFocus);
     area_->setMinimumHeight(1);
     belowChart_ = layRow(nullptr, {{area_, 1}, panel_});
@@ -93,8 +79,7 @@ IndexesView::IndexesView(const ViewContext& context, QWidget* parent)
     layColumn(this, {page_});
     state_->hide();
     QWidget* before = nullptr; // the parts were not made in the order in which they stand
-    for (QWidget* const part : std::initializer_list<QWidget*>{chart_, lookup_, diagram_, files_, bytes_, batch_,
-                                                               previous_, next_, table_, panel_}) {
+    for (QWidget* const part : std::initializer_list<QWidget*>{chart_, files_, lookup_, diagram_, table_, panel_}) {
         for (QWidget* const stop :
              QList{part} + (part == table_ ? QList<QWidget*>() : part->findChildren<QWidget*>())) {
             if ((stop->focusPolicy() & Qt::TabFocus) != 0 && stop->focusProxy() == nullptr) {
@@ -172,19 +157,7 @@ void IndexesView::connectParts()
     });
     connect(table_, &RowTable::rowChosen, this,
             [chooseEntry](const QModelIndex& index) { chooseEntry(static_cast<std::size_t>(index.row())); });
-    connect(table_, &RowTable::rowEntered, bytes_, &LinkButton::click);
-    connect(bytes_, &LinkButton::clicked, this, [this] {
-        if (const core::IndexRow* const shown = diagram_->content().scene.focused()) {
-            choose(row(), {focus_.file, reading_ ? focus_.slot : shown->slot});
-        }
-        context_.pages.show(QStringLiteral("bytes"));
-    });
-    connect(batch_, &LinkButton::clicked, this, [this] {
-        if (const core::IndexRow* const shown = diagram_->content().scene.focused();
-            shown != nullptr && (shown->batch || shown->right)) {
-            showBatch(core::BatchHeader(shown->batch ? *shown->batch : *shown->right));
-        }
-    });
+    connect(table_, &RowTable::rowEntered, this, &IndexesView::showBytes);
     lookup_->setShownTimes([this] { return chart_->shownTimes(); });
     connect(lookup_, &IndexLookup::changed, this, &IndexesView::followLookup);
     connect(lookup_, &IndexLookup::failed, this, [this](const QString& sentence) {
@@ -200,6 +173,31 @@ void IndexesView::connectParts()
             direction > 0 ? QKeySequence(Qt::Key_E) : QKeySequence(Qt::SHIFT | Qt::Key_E), this, this,
             [this, direction] { stepProblem(direction); }, Qt::WidgetWithChildrenShortcut);
     }
+}
+
+void IndexesView::addRareActions(QMenu& more)
+{
+    if (health_ == nullptr || !base_) {
+        return;
+    }
+    more.addAction(tr("Show the Entry's Bytes"), this, &IndexesView::showBytes)
+        ->setEnabled(health_->segments[row()].of(focus_.file).exists);
+    if (const core::IndexRow* const entry = diagram_->content().scene.focused();
+        entry != nullptr && (entry->batch || entry->right)) {
+        const core::BatchHeader batch(entry->batch ? *entry->batch : *entry->right);
+        more.addAction(tr("Show the Entry's Batch"), this, [this, batch] { showBatch(batch); });
+    }
+    more.addAction(tr("Next Index Problem"), this, [this] { stepProblem(1); })->setEnabled(nextProblem(1).has_value());
+    more.addAction(tr("Previous Index Problem"), this, [this] { stepProblem(-1); })
+        ->setEnabled(nextProblem(-1).has_value());
+}
+
+void IndexesView::showBytes()
+{
+    if (const core::IndexRow* const shown = diagram_->content().scene.focused()) {
+        choose(row(), {focus_.file, reading_ ? focus_.slot : shown->slot});
+    }
+    context_.pages.show(QStringLiteral("bytes"));
 }
 
 bool IndexesView::isLoaded() const
@@ -235,7 +233,7 @@ void IndexesView::shareHeight()
         return;
     }
 
-    constexpr int kBars = 126; // the header, the answer, the buttons and the titles of the columns
+    constexpr int kBars = 96; // the header, the answer and the titles of the columns
     const bool isHigh = height() >= scaled(600);
     const int diagram = scaled(isHigh ? 134 : 112);
     const int rows = (isHigh ? 5 : 4) * table_->verticalHeader()->defaultSectionSize();
@@ -268,7 +266,7 @@ void IndexesView::fitPage()
         panel_->setMaximumWidth(QWIDGETSIZE_MAX);
     }
 
-    const int fileHeight = scaled(386); // the diagram with its header, answer, buttons and a few entries
+    const int fileHeight = scaled(350); // the diagram with its header, answer and a few entries
     const int panelHeight = isStacked ? scaled(360) : 0;
     area_->setMinimumHeight(scrolls ? fileHeight : 1);
     area_->setMaximumHeight(scrolls ? fileHeight : QWIDGETSIZE_MAX);
@@ -674,38 +672,21 @@ void IndexesView::showEffect()
 
 void IndexesView::refresh()
 {
-    const bool narrow = width() < scaled(kNarrowWidth);
-    // The health panel and the table say the same, so these go before a control is cut off.
-    for (QWidget* const aside : {subtitle_, count_}) {
-        aside->setMaximumWidth(width() - panel_->minimumWidth() < scaled(kTightWidth) ? 0 : QWIDGETSIZE_MAX);
-    }
-    header_->setTitle(tr("Index compared with the log"));
+    // The diagram's own labels say the same, so the title goes before a control is cut off.
+    const bool isTight = parts_ == Parts::All && width() - panel_->minimumWidth() < scaled(kTightWidth);
+    files_->setVisible(!isTight || lookup_->replay() == nullptr); // a lookup chooses the file itself
+    header_->setTitle(isTight ? QString() : tr("Index and log"));
     diagram_->setAccessibleName(tr("Index compared with the log"));
     table_->setAccessibleName(tr("Index entries"));
     files_->setTexts({QStringLiteral(".index"), QStringLiteral(".timeindex"), QStringLiteral(".txnindex")});
-    bytes_->setText(tr("Show bytes"));
-    batch_->setText(tr("Show batch"));
-    for (QPushButton* const button : {previous_, next_}) {
-        const QString name = button == next_ ? tr("Next problem") : tr("Previous problem");
-        button->setText(!narrow ? name : button == next_ ? QStringLiteral("›") : QStringLiteral("‹"));
-        button->setMaximumSize(narrow ? scaled(32) : QWIDGETSIZE_MAX, scaled(24));
-        button->setEnabled(nextProblem(button == next_ ? 1 : -1).has_value());
-        setName(button, name);
-    }
     setQuiet(subtitle_, secondaryFont());
-    setQuiet(count_, secondaryFont());
     setQuiet(aside_, secondaryFont());
     if (health_ == nullptr || !base_) {
         return;
     }
     const core::SegmentIndexHealth& segment = health_->segments[row()];
     const core::IndexFileHealth& file = segment.of(focus_.file);
-    const QString entries = tr("%Ln entry(s)", nullptr, pluralCount(file.entries));
     subtitle_->setText(tr("segment %1").arg(formatSegment(base_->value)));
-    const bool someWrong = file.wrong > 0 && file.wrong < file.entries; // the health panel says if all are
-    count_->setText(!file.exists ? QString()
-                    : someWrong  ? tr("%1, %2 wrong").arg(entries, formatCount(file.wrong))
-                                 : entries);
     files_->setChosen(static_cast<int>(focus_.file));
     const int offset = static_cast<int>(formatOffset(segment.end.value).size()) + 1;
     const int position = static_cast<int>(formatCount(segment.logBytes).size()) + 1;
@@ -717,9 +698,6 @@ void IndexesView::refresh()
     table_->horizontalHeader()->setSectionResizeMode(QHeaderView::Interactive); // another column stretches now
     table_->setWidths(widths);
     if (!reading_ && diagram_->content().segment != nullptr) {
-        const core::IndexRow* const entry = diagram_->content().scene.focused();
-        bytes_->setVisible(file.exists);
-        batch_->setVisible(entry != nullptr && (entry->batch || entry->right));
         showEffect();
         diagram_->update();
     }

@@ -11,7 +11,6 @@
 #include "ui/document/view.h"
 
 class QBoxLayout;
-class QPushButton;
 class QScrollArea;
 
 namespace ui {
@@ -24,7 +23,6 @@ class IndexDiagram;
 class IndexEntriesModel;
 class IndexHealthPanel;
 class IndexLookup;
-class LinkButton;
 class PanelHeader;
 class RowTable;
 class StatePage;
@@ -42,6 +40,7 @@ public:
     IndexesView(const ViewContext& context, QWidget* parent);
 
     bool isLoaded() const override;
+    void addRareActions(QMenu& more) override;
     std::optional<core::Offset> segment() const { return base_; }
     /// A projector has room for two parts at most, one above the other. Files has the Rebuild button.
     enum class Parts { All, Entries, EntriesAndFiles, ChartAndFiles };
@@ -78,6 +77,7 @@ private:
     void open(std::size_t row, core::IndexFocus focus, Then then);
     void selectShown();
     core::Offset offsetToSelect(const core::IndexRow& entry) const;
+    void showBytes();
     void showBatch(const core::BatchHeader& batch);
     std::optional<Problem> nextProblem(int direction) const;
     void stepProblem(int direction);
@@ -97,11 +97,6 @@ private:
     AnswerLine* effect_;
     ElidedLabel* aside_;
     ChoiceButtons* files_;
-    ElidedLabel* count_;
-    LinkButton* bytes_;
-    LinkButton* batch_;
-    QPushButton* previous_;
-    QPushButton* next_;
     RowTable* table_;
     IndexEntriesModel* model_;
     IndexHealthPanel* panel_;

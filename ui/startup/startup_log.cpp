@@ -16,12 +16,10 @@ namespace ui {
 StartupLog::StartupLog(QWidget* parent)
     : QWidget(parent)
     , header_(new PanelHeader(this))
-    , copy_(newButton(header_, "", [this] { copyAll(); }))
     , list_(new QListWidget(this))
 {
     setObjectName(QStringLiteral("startup.log"));
     header_->addStretch();
-    header_->add(copy_);
     layColumn(this, {header_, {layRow(nullptr, {list_}, {8, 4, 0, 0}), 1}});
     list_->setFrameShape(QFrame::NoFrame);
     list_->setSelectionMode(QAbstractItemView::ExtendedSelection);
@@ -56,7 +54,6 @@ void StartupLog::fill()
         item->setFont(warns_[static_cast<std::size_t>(i)] ? bold(fixedFont()) : fixedFont());
         item->setToolTip(literalToolTip(lines_[i]));
     }
-    copy_->setEnabled(!lines_.isEmpty());
 }
 
 void StartupLog::copyAll() const
@@ -68,8 +65,7 @@ void StartupLog::retranslate()
 {
     header_->setTitle(tr("Expected server log"));
     list_->setAccessibleName(tr("Server log lines"));
-    copy_->setText(tr("Copy"));
-    copy_->setToolTip(tr("Copy all lines. \"…\" marks the parts that cannot be predicted."));
+    header_->setToolTip(tr("\"…\" marks the parts that cannot be predicted."));
 }
 
 } // namespace ui

@@ -7,7 +7,6 @@
 #include "ui/document/starts.h"
 
 class QListWidget;
-class QPushButton;
 
 namespace ui {
 
@@ -27,7 +26,6 @@ private:
     void retranslate();
 
     PanelHeader* header_;
-    QPushButton* copy_;
     QListWidget* list_;
     QStringList lines_;
     std::vector<bool> warns_;

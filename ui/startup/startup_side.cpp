@@ -1,6 +1,8 @@
 #include "ui/startup/startup_side.h"
 
 #include <QLabel>
+#include <QMenu>
+#include <QPushButton>
 
 #include "core/start/what_if.h"
 #include "ui/document/document.h"
@@ -95,23 +97,25 @@ QString whyText(const Starts& starts)
 StartupSide::StartupSide(QWidget* parent)
     : QWidget(parent)
     , title_(new QLabel(this))
+    , release_(new QPushButton(this))
     , matrix_(new StartMatrix(this))
     , all_(newButton(this, "startup.all", [this] { emit allRequested(); }))
     , why_(new QLabel(this))
     , facts_(new FactList(this))
     , after_(newButton(this, "startup.after", [this] { emit afterRequested(); }))
-    , withoutIndexes_(newButton(this, "startup.withoutIndexes", [this] { emit withoutIndexesRequested(); }))
 {
     layColumn(this,
-              {title_,
+              {layRow(nullptr, {{title_, 1}, release_}),
                matrix_,
                {all_, 0, Qt::AlignLeft},
                why_,
                facts_,
                {after_, 0, Qt::AlignLeft},
-               {withoutIndexes_, 0, Qt::AlignLeft},
                boxStretch()},
               {14, 8, 8, 10}, 8);
+    release_->setObjectName(QStringLiteral("startup.release"));
+    release_->setMenu(new QMenu(release_));
+    title_->setWordWrap(true);
     why_->setWordWrap(true);
     facts_->setObjectName(QStringLiteral("startup.facts"));
     setGround(this, Tint::Base, Qt::RightEdge);
@@ -120,8 +124,10 @@ StartupSide::StartupSide(QWidget* parent)
 void StartupSide::refresh(const Document& document)
 {
     const Starts& starts = document.starts();
-    title_->setText(tr("By Kafka version and type of shutdown"));
-    matrix_->setAccessibleName(title_->text());
+    title_->setText(tr("The next startup"));
+    release_->setText(QStringLiteral("Kafka ") + starts.releaseName());
+    release_->setAccessibleName(tr("Kafka version: %1").arg(starts.releaseName()));
+    matrix_->setAccessibleName(tr("By Kafka version and type of shutdown"));
     matrix_->matrix().refresh(document);
     matrix_->showChosen();
     all_->setText(tr("Predict all versions"));
@@ -132,8 +138,6 @@ void StartupSide::refresh(const Document& document)
     after_->setText(tr("Show the directory after startup…"));
     const StartHandle start = starts.current();
     after_->setEnabled(start != nullptr);
-    withoutIndexes_->setText(tr("What if all index files are deleted?"));
-    withoutIndexes_->setEnabled(start != nullptr);
     FactList::Facts facts;
     if (start != nullptr) {
         facts.emplace_back(tr("Lost"), lostText(start->loss));

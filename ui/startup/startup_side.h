@@ -23,6 +23,7 @@ public:
     explicit StartupSide(QWidget* parent);
 
     StartMatrix& matrix() const { return *matrix_; }
+    QPushButton* releaseButton() const { return release_; } // the page fills its menu
     QPushButton* afterButton() const { return after_; }
     void refresh(const Document& document);
     /// Shows what the chosen startup does once the index files are deleted, until another startup is chosen.
@@ -31,16 +32,15 @@ public:
 signals:
     void afterRequested();
     void allRequested();
-    void withoutIndexesRequested();
 
 private:
     QLabel* title_;
+    QPushButton* release_;
     StartMatrix* matrix_;
     QPushButton* all_;
     QLabel* why_;
     FactList* facts_;
     QPushButton* after_;
-    QPushButton* withoutIndexes_;
     core::StartHandle whatIfBase_; // the prediction that whatIf_ varies
     core::Result<core::StartHandle> whatIf_ = core::StartHandle();
 };

@@ -1,6 +1,8 @@
 #include "ui/startup/startup_view.h"
 
 #include <QKeyEvent>
+#include <QMenu>
+#include <QPushButton>
 #include <QScrollBar>
 #include <QStackedWidget>
 
@@ -64,8 +66,9 @@ StartupView::StartupView(const ViewContext& context, QWidget* parent)
         refresh();
     });
     connect(side_, &StartupSide::afterRequested, this, &StartupView::showAfter);
-    connect(side_, &StartupSide::withoutIndexesRequested, this,
-            [this] { side_->predictWithoutIndexes(context_.document); });
+    for (const std::string& line : core::releaseLines()) {
+        context.actions.addTo(*side_->releaseButton()->menu(), {("analyse.release." + line).c_str()});
+    }
     connect(table_, &RowTable::rowChosen, this, &StartupView::chooseAction);
     setHelpTopic(this, QStringLiteral("startup.md"));
     connect(table_, &RowTable::rowEntered, this, [this](const QModelIndex& index) {
@@ -95,6 +98,14 @@ StartupView::StartupView(const ViewContext& context, QWidget* parent)
         predictAll();
         refresh();
     });
+}
+
+void StartupView::addRareActions(QMenu& more)
+{
+    more.addAction(tr("What If All Index Files Are Deleted?"), this,
+                   [this] { side_->predictWithoutIndexes(context_.document); })
+        ->setEnabled(shown_ != nullptr);
+    more.addAction(tr("Copy the Expected Server Log"), log_, &StartupLog::copyAll)->setEnabled(shown_ != nullptr);
 }
 
 bool StartupView::isLoaded() const
@@ -228,7 +239,7 @@ void StartupView::arrange()
 
     const bool narrow = width() < scaled(1150);
     const bool wide = width() >= scaled(1400);
-    table_->setWidths(wide ? std::vector{4, 15, 27, 0, 17} : std::vector{3, 12, narrow ? 15 : 19, 0, 12});
+    table_->setWidths(wide ? std::vector{4, 15, 27, 0, 17} : std::vector{3, 12, narrow ? 15 : 24, 0, 12});
     table_->setColumnHidden(StartActionsModel::kNumber, narrow);
 }
 

@@ -22,6 +22,7 @@ public:
     StartupView(const ViewContext& context, QWidget* parent);
 
     bool isLoaded() const override;
+    void addRareActions(QMenu& more) override;
     const StartActionsModel& actions() const { return *model_; }
     RowTable* table() const { return table_; }
     StartupSide& side() const { return *side_; }

@@ -201,8 +201,8 @@ ConsumerLane::Flag ConsumerLane::flagOf(std::size_t first, std::size_t count, do
     Flag flag{.first = first,
               .count = count,
               .pole = pole,
-              //: consumer groups: "billing and 2 more"
-              .name = count == 1 ? name : tr("%1 and %2 more").arg(name, formatCount(count - 1)),
+              //: consumer groups, at least two
+              .name = count == 1 ? name : tr("%1 groups").arg(formatCount(count)),
               .lag = lagText(group.offset, hasSeveralOffsets)};
 
     const double flagWidth = scaled(kPennantWidth + 2 * kFlagTextGap) + nameMetrics.horizontalAdvance(flag.name) +

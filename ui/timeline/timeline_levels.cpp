@@ -26,6 +26,7 @@
 #include "ui/look/payload_text.h"
 #include "ui/look/style_paint.h"
 #include "ui/look/words.h"
+#include "ui/timeline/deletion_marks.h"
 #include "ui/timeline/timeline_painter.h"
 
 namespace ui {
@@ -169,7 +170,8 @@ const OpenBatch* TimelineScene::insideOf(const core::Brick& brick) const
 TimelineBand TimelineScene::boxes() const
 {
     const TimelineBand& lane = lanes.band(TimelineLane::Segments);
-    const bool hasNotes = lane.height >= scaled(kRoomyStage) && level <= TimelineLevel::Segments;
+    const bool hasNotes =
+        lane.height >= scaled(kRoomyStage) && level <= TimelineLevel::Segments && retention == nullptr;
     return {lane.top + 3, lane.height - 3 - (hasNotes ? scaled(kNoteRow) : 0)};
 }
 
@@ -281,8 +283,8 @@ void TimelinePainter::harms(const TimelineBand& band)
 void TimelinePainter::segments()
 {
     const TimelineBand& lane = scene_.lanes.band(TimelineLane::Segments);
-    const bool roomy = lane.height >= scaled(kRoomyStage);
     const TimelineBand band = scene_.boxes();
+    const bool roomy = band.bottom() < lane.bottom();
     const TimelineBand notes{band.bottom() + 1, scaled(kNoteRow)};
     const SegmentRows rows = shownSegments(scene_.data, scene_.axis, scene_.scale);
 
@@ -324,6 +326,12 @@ void TimelinePainter::segments()
     }
 }
 
+QColor TimelinePainter::segmentTint(const TimelineSegment& segment, Tint usual) const
+{
+    const core::SegmentFate* const fate = deletionOf(scene_.retention, segment.name());
+    return fate != nullptr ? deletionTint(*fate, *scene_.retention) : tints_.color(usual);
+}
+
 QRectF TimelinePainter::segmentBox(std::size_t row, const TimelineBand& band)
 {
     const TimelineSegment& segment = scene_.data.segments[row];
@@ -331,7 +339,7 @@ QRectF TimelinePainter::segmentBox(std::size_t row, const TimelineBand& band)
     box.setWidth(std::max(box.width() - 1, 1.5));
     const Tint usualFill = segment.active ? Tint::SegmentActive : Tint::Segment;
     const bool wasChanged = scene_.choice.changed.contains(segment.name());
-    const QColor fill = wasChanged ? tints_.background(kChangedLook) : tints_.color(usualFill);
+    const QColor fill = wasChanged ? tints_.background(kChangedLook) : segmentTint(segment, usualFill);
     drawRounded(&painter_, box.adjusted(0.5, 0.5, -0.5, -0.5), QPen(tints_.color(Tint::SegmentOutline), 1), fill,
                 box.width() > 8 ? 3 : 0);
     return box;
@@ -367,7 +375,6 @@ void TimelinePainter::missableWords(const AffectedRange& range, const TimelineSe
                                     QRectF part)
 {
     const QColor ink = tints_.foreground(range.look);
-    const QString size = timelineWords::segmentSize(segment);
     double ownStart = std::max(box.left(), scene_.scale.left());
     const bool followsDamage = std::ranges::any_of(scene_.data.harms, [&](const core::HarmedRange& each) {
         return core::takesRecords(each.harm) && each.to > segment.base && each.from < range.offsets.to.value;
@@ -375,9 +382,9 @@ void TimelinePainter::missableWords(const AffectedRange& range, const TimelineSe
     if (followsDamage) { // which can push the segment's words into this range
         ownStart = std::max(ownStart, part.left()) + scaled(kGlyph);
     }
-    const double ownEnd = ownStart + 6 +
-                          std::max(QFontMetricsF(boldFont_).horizontalAdvance(formatSegment(segment.name())),
-                                   QFontMetricsF(font_).horizontalAdvance(size));
+    const double ownEnd =
+        ownStart + 6 +
+        std::max(QFontMetricsF(boldFont_).horizontalAdvance(formatSegment(segment.name())), secondLineWidth(segment));
     if (part.left() > ownEnd || followsDamage) {
         painter_.fillRect(QRectF(part.left(), part.top(), 1, part.height()), ink);
     }
@@ -386,9 +393,12 @@ void TimelinePainter::missableWords(const AffectedRange& range, const TimelineSe
     const QRectF second(part.left(), labelTop(box) + scaled(14), part.width() - 3, scaled(16));
     const int glyphRoom = segment.indexFinding ? scaled(kGlyph) + 4 : 0;
     const QRectF first = second.translated(0, -scaled(14)).adjusted(0, 0, -glyphRoom, 0);
-    const QString count = localized(range.count);
-    if (range.offsets.from.value >= segment.base &&
-        QFontMetricsF(boldFont_).horizontalAdvance(count) <= first.width() &&
+    const auto fits = [&](const QString& text) {
+        return QFontMetricsF(boldFont_).horizontalAdvance(text) <= first.width();
+    };
+    const QString offsets = rangeText(range.offsets.from.value, range.offsets.to.value - 1);
+    const QString count = fits(offsets) ? offsets : localized(range.count);
+    if (range.offsets.from.value >= segment.base && fits(count) &&
         write(second, localized(range.effect.empty() ? range.state : range.effect), font_, ink)) {
         write(first, count, boldFont_, ink);
     }
@@ -416,10 +426,31 @@ double TimelinePainter::labelTop(const QRectF& box)
     return std::min(box.center().y() - scaled(15), box.top() + scaled(4));
 }
 
+double TimelinePainter::secondLineWidth(const TimelineSegment& segment) const
+{
+    const core::SegmentFate* const fate = deletionOf(scene_.retention, segment.name());
+    const QFontMetricsF metrics(font_);
+    return fate != nullptr
+               ? scaled(kGlyph) + metrics.horizontalAdvance(deletionLabels(*fate, *scene_.retention).front())
+               : metrics.horizontalAdvance(timelineWords::segmentSize(segment));
+}
+
+void TimelinePainter::deletionLabel(const core::SegmentFate& fate, QRectF line)
+{
+    const int side = scaled(12);
+    const QRectF clock(line.left(), line.center().y() - side / 2.0, side, side);
+    line.setLeft(line.left() + scaled(kGlyph));
+    for (const QString& words : deletionLabels(fate, *scene_.retention)) {
+        if (write(line, words, font_, tints_.color(Tint::Text))) {
+            icon(QStringLiteral("time-index"), Tint::Text).paint(&painter_, clock.toRect());
+            return;
+        }
+    }
+}
+
 void TimelinePainter::segmentLabels(std::size_t row, QRectF box)
 {
     const TimelineSegment& segment = scene_.data.segments[row];
-    const bool roomy = scene_.lanes.band(TimelineLane::Segments).height >= scaled(kRoomyStage);
     const int size = scaled(kGlyph);
     box = box.intersected(QRectF(scene_.scale.left(), box.top(), scene_.scale.width(), box.height()));
     const QRectF firstLine(box.left() + 6, labelTop(box), box.width() - 9, scaled(16));
@@ -475,17 +506,19 @@ void TimelinePainter::segmentLabels(std::size_t row, QRectF box)
         }
         return;
     }
+
+    // The time of deletion takes the second line, and the size moves up beside the name.
+    if (const core::SegmentFate* const fate = deletionOf(scene_.retention, segment.name())) {
+        if (missableIn(scene_.data, segment).empty()) {
+            write(room.first.adjusted(labelWidth + 6, 0, -2, 0), formatBytes(segment.bytes), font_,
+                  tints_.color(Tint::Text), Qt::AlignRight);
+        }
+        deletionLabel(*fate, room.second.translated(0, scaled(2)));
+        return;
+    }
     const QString bytes = timelineWords::segmentSize(segment);
     if (!label(room.second, bytes, font_)) {
         label(room.second, segment.active ? tr("active") : formatBytes(segment.bytes), font_);
-    }
-
-    // A low lane has no row for the reason of the roll, so it follows the size.
-    const bool hasPause = segment.traffic != nullptr && !segment.traffic->pauses.empty();
-    const bool isPlain = !segment.worst && !hasPause && missableIn(scene_.data, segment).empty();
-    if (segment.roll && !roomy && isPlain && segment.roll->reason != core::RollReason::Unknown) {
-        room.second.setLeft(room.second.left() + QFontMetricsF(font_).horizontalAdvance(bytes) + 6);
-        roll(*segment.roll, room.second.adjusted(0, 0, -2, 0));
     }
 }
 

@@ -11,7 +11,7 @@
 #include "ui/look/icons.h"
 #include "ui/look/style_paint.h"
 #include "ui/look/words.h"
-#include "ui/timeline/axis_button.h"
+#include "ui/timeline/deletion_marks.h"
 
 namespace ui {
 
@@ -50,7 +50,7 @@ QString TimelinePainter::axisLabel(const TimelineScene& scene)
 
 double TimelinePainter::axisLabelEnd(const TimelineScene& scene)
 {
-    return scaled(12 + AxisButton::kArrowWidth) + QFontMetricsF(bold(smallFont())).horizontalAdvance(axisLabel(scene));
+    return scaled(20) + QFontMetricsF(bold(smallFont())).horizontalAdvance(axisLabel(scene));
 }
 
 int TimelinePainter::gutter()
@@ -305,6 +305,19 @@ void TimelinePainter::cuts()
     }
 }
 
+/// The times of deletion count from the newest file, which need not be of today.
+void TimelinePainter::nowLabel()
+{
+    const core::TimestampMs now = scene_.retention->now;
+    const QString words = tr("now %1 %2").arg(formatTimeShort(now.value), minuteOf(now));
+    const double width = QFontMetricsF(boldFont_).horizontalAdvance(words) + 2 * kLabelInset;
+    const TimelineBand& band = scene_.lanes.band(scene_.lanes.isFull() ? TimelineLane::Markers : TimelineLane::Ruler);
+    if (const QRectF label(scene_.scale.right() - width, band.top, width, scaled(16)); take(label.left(), label.right())) {
+        drawRounded(&painter_, label, Qt::NoPen, tints_.background(Look::Info), 3);
+        write(label, words, boldFont_, tints_.color(Tint::Text), Qt::AlignHCenter);
+    }
+}
+
 /// Beside the ruler there is room only for both ends and for what the next startup cuts.
 void TimelinePainter::markers()
 {
@@ -317,14 +330,22 @@ void TimelinePainter::markers()
     if (full) {
         taken_.clear();
     }
+    if (scene_.retention != nullptr) {
+        nowLabel();
+    }
     for (MarkerGroup& group : groupMarkers(scene_.data.markers)) {
         // In a copy that lacks its first segments, the log starts before the first one that is here.
         const bool endsLead = !scene_.data.lead.empty() && scene_.data.lead.back().to == group.offset;
-        std::erase_if(group.kinds, [&](TimelineMarkerKind kind) {
-            return !full && kind != TimelineMarkerKind::End && kind != TimelineMarkerKind::Cut &&
-                   kind != TimelineMarkerKind::LastStable && (!isLogStart(kind) || !endsLead);
-        });
         const double x = scene_.pixelOf(group.offset);
+
+        // A transaction that is open just before the end is normal, and its label would crowd that of the end.
+        constexpr int kRoomOfEndLabel = 100;
+        const bool isNearEnd = scene_.pixelOf(scene_.data.to) - x < scaled(kRoomOfEndLabel);
+        std::erase_if(group.kinds, [&](TimelineMarkerKind kind) {
+            const bool matters = kind == TimelineMarkerKind::End || kind == TimelineMarkerKind::Cut ||
+                                 (kind == TimelineMarkerKind::LastStable && !isNearEnd) || (isLogStart(kind) && endsLead);
+            return !full && !matters;
+        });
         if (group.kinds.empty() || x < scene_.scale.left() - 1 || x > scene_.scale.right() + 1) {
             continue;
         }

@@ -5,6 +5,7 @@
 #include <QClipboard>
 #include <QMenu>
 #include <QPointer>
+#include <QPushButton>
 #include <QStatusTipEvent>
 #include <QToolButton>
 
@@ -29,13 +30,14 @@
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
 #include "ui/timeline/account_legend.h"
-#include "ui/timeline/axis_button.h"
 #include "ui/timeline/consumer_lane.h"
 #include "ui/timeline/crosshair_overlay.h"
+#include "ui/timeline/deletion_marks.h"
 #include "ui/timeline/match_lane.h"
 #include "ui/timeline/painted_log.h"
 #include "ui/timeline/range_bar.h"
 #include "ui/timeline/range_gauge.h"
+#include "ui/timeline/shrink_lanes.h"
 #include "ui/timeline/sign_legend.h"
 #include "ui/timeline/timeline_overview.h"
 #include "ui/timeline/topic_timeline.h"
@@ -49,9 +51,10 @@ constexpr int kHeaderHeight = 30;
 constexpr int kCompactHeight = 98; // of the header and the canvas
 constexpr int kExpandedHeight = 226;
 constexpr int kUsualHeight = 116; // with more room for the write rate, in a window of kHighWindow
+constexpr int kHeightOnSizePage = 132; // for two lines of labels above the write rate
 constexpr int kHighWindow = 820;
 constexpr int kLowWindow = 500; // as with large text: the page needs the room of the lane
-constexpr int kZoomButton = 26;
+constexpr QSize kZoomButton(160, 24);
 
 constexpr std::array<const char*, 3> kAxisActions = {"view.axisOffset", "view.axisTime", "view.axisBytes"};
 
@@ -73,6 +76,19 @@ bool gapsDwarfSegments(const TimelineData& data)
     }
     const bool hasBytes = std::ranges::any_of(data.segments, [](const auto& segment) { return segment.bytes > 0; });
     return hasBytes && absent > 0.99 * static_cast<double>(ValueRange{data.from, data.to}.span());
+}
+
+/// A log that was written in bursts would have segments too narrow for their labels. And the axis takes its end from
+/// the last time index, without which that segment has no true width.
+bool suitsTimeAxis(const TimelineData& data)
+{
+    const TimelineAxis axis(data, TimelineAxisKind::Time);
+    double covered = 0;
+    for (std::size_t row = 0; row < data.segments.size(); ++row) {
+        covered += static_cast<double>(axis.segmentRange(row).span());
+    }
+    const bool hasEnd = !data.segments.empty() && (data.segments.back().lastTime || data.segments.back().bytes <= data.bytes / 10);
+    return hasEnd && data.firstTime < data.lastTime && covered >= 0.6 * static_cast<double>(axis.range().span());
 }
 
 /// The axis of bytes gives each segment its room, so it stands in while there are such gaps. The user can change it.
@@ -104,24 +120,22 @@ TimelineView::TimelineView(const ViewContext& context, QWidget* parent)
     , unit_(SelectedUnit::of(context.document, context.selection))
     , matches_(ShownMatches::of(context.document))
     , crosshair_(Crosshair::of(context.document))
+    , shrink_(ShrinkFeed::of(context.document))
     , header_(new QWidget(this))
     , name_(new ElidedLabel(header_))
     , summary_(new ElidedLabel(header_))
     , signs_(new SignLegend(header_))
     , legend_(new HarmLegend(header_))
-    , zoomOut_(newIconButton(header_, "minus", "timeline.zoomOut", [this] { canvas_->zoomOut(); }))
-    , fit_(newIconButton(header_, "fit", "timeline.fit", [this] { canvas_->fit(); }))
-    , zoomIn_(newIconButton(header_, "plus", "timeline.zoomIn", [this] { canvas_->zoomIn(); }))
+    , zoom_(new QPushButton(header_))
     , canvas_(new TimelineCanvas(this))
     , traffic_(new TrafficFeed(context.document, *canvas_))
     , gauge_(new RangeGauge(context.document, *canvas_))
-    , axis_(new AxisButton(*canvas_))
     , matchLane_(new MatchLane(*canvas_, this))
     , consumerLane_(new ConsumerLane(*canvas_, this))
+    , compactionLane_(new ShrinkLane(ShrinkLane::Kind::Compaction, *canvas_, this))
+    , trialLane_(new ShrinkLane(ShrinkLane::Kind::Trial, *canvas_, this))
     , sum_(new AccountLegend(header_))
     , overview_(new TimelineOverview(*canvas_, header_))
-    , expand_(newIconButton(header_, "chevron-down", "timeline.expand",
-                            [this] { context_.actions.action(QStringLiteral("view.timeline"))->trigger(); }))
     , range_(new RangeBar(context, this, true))
     , topic_(new TopicTimeline(context, this))
 {
@@ -129,11 +143,12 @@ TimelineView::TimelineView(const ViewContext& context, QWidget* parent)
     name_->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     sum_->shareRow();
     (new CrosshairOverlay(crosshair_, *canvas_))->stackUnder(range_);
-    layRow(header_, {name_, {summary_, 2}, {overview_, 3}, sum_, signs_, legend_, zoomOut_, fit_, zoomIn_, expand_},
-           {12, 2, 8, 0}, 8);
+    layRow(header_, {name_, {summary_, 2}, {overview_, 3}, sum_, signs_, legend_, zoom_}, {16, 2, 16, 0}, 8);
+    zoom_->setObjectName(QStringLiteral("timeline.zoom"));
+    zoom_->setMenu(new QMenu(zoom_));
     header_->layout()->setSizeConstraint(QLayout::SetNoConstraint);
     header_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    layColumn(this, {header_, {canvas_, 1}, matchLane_, consumerLane_, topic_}, {0, 0, 0, 1});
+    layColumn(this, {header_, {canvas_, 1}, matchLane_, consumerLane_, compactionLane_, trialLane_, topic_}, {0, 0, 0, 1});
     matchLane_->hide();
     setGround(this, Tint::Base, Qt::BottomEdge);
     onRestyle(this, [this] { retranslate(); });
@@ -151,7 +166,7 @@ TimelineView::TimelineView(const ViewContext& context, QWidget* parent)
     connect(canvas_, &TimelineCanvas::aimed, this,
             [this](const std::optional<Crosshair::Aim>& aim) { aim ? crosshair_.moveTo(*aim) : crosshair_.hide(); });
     connect(&context.document, &Document::scanAdvanced, this, &TimelineView::takeReach);
-    connect(axis_, &AxisButton::clicked, this, &TimelineView::showAxisMenu);
+    connect(zoom_->menu(), &QMenu::aboutToShow, this, &TimelineView::fillZoomMenu);
     connect(topic_, &TopicTimeline::heightChanged, this, &TimelineView::fitHeight);
     connect(topic_, &View::loadedChanged, this, &View::loadedChanged);
     connect(canvas_, &TimelineCanvas::rangeChanged, this, &TimelineView::refreshHeader);
@@ -207,6 +222,7 @@ TimelineView::TimelineView(const ViewContext& context, QWidget* parent)
     connect(canvas_, &TimelineCanvas::landed, this, &View::loadedChanged);
     connect(&context.document, &Document::glanceReady, this, &TimelineView::reload);
     connect(&context.document, &Document::logGrew, this, &TimelineView::grow);
+    connect(&shrink_, &ShrinkFeed::changed, this, &TimelineView::takeShrinkMarks);
     connect(&matches_, &ShownMatches::changed, this, &TimelineView::takeMatches);
     connect(matchLane_, &MatchLane::offsetChosen, this, [this](qint64 offset) {
         chooseOffset(offset);
@@ -248,13 +264,28 @@ bool TimelineView::isLoaded() const
            traffic_->isLoaded() && gauge_->isLoaded();
 }
 
-void TimelineView::showAxisMenu()
+void TimelineView::fillZoomMenu()
 {
-    QMenu* const menu = newPopupMenu(this);
+    QMenu& menu = *zoom_->menu();
+    menu.clear();
+
+    // The keys belong to the canvas and the lists, so the menu only names them.
+    const auto addZoom = [&](const QString& text, QChar key, void (TimelineCanvas::*zoom)(), bool isPossible) {
+        menu.addAction(text + u'\t' + key, canvas_, zoom)->setEnabled(isPossible);
+    };
+    addZoom(tr("Whole Partition"), u'0', &TimelineCanvas::fit, canvas_->isZoomed());
+    addZoom(tr("Zoom In"), u'+', &TimelineCanvas::zoomIn, canvas_->canZoomIn());
+    addZoom(tr("Zoom Out"), u'-', &TimelineCanvas::zoomOut, canvas_->isZoomed());
+    context_.actions.addTo(menu, {"view.showPlace"});
+
+    menu.addSeparator();
     for (const char* const id : kAxisActions) {
-        menu->addAction(context_.actions.action(QString::fromLatin1(id)));
+        context_.actions.addTo(menu, {id});
     }
-    menu->popup(axis_->mapToGlobal(axis_->rect().bottomLeft()));
+    if (isInWorkspace()) {
+        menu.addSeparator();
+        context_.actions.addTo(menu, {"view.timeline"});
+    }
 }
 
 void TimelineView::reload()
@@ -510,6 +541,24 @@ void TimelineView::takeReach()
     canvas_->setUnread(unread);
 }
 
+/// Retention goes by time, so the axis does too while the Size page is shown. It is switched once for each visit, so
+/// that a user who goes back to offsets is not overruled.
+void TimelineView::takeShrinkMarks()
+{
+    const bool wasOnSizePage = std::exchange(isOnSizePage_, shrink_.marks().has_value());
+    const TimelineAxisKind axis = canvas_->axis().kind();
+    if (isOnSizePage_ && !wasOnSizePage && axis == TimelineAxisKind::Offset && suitsTimeAxis(canvas_->data())) {
+        hasSwitchedToTime_ = true;
+        setAxis(TimelineAxisKind::Time);
+    } else if (!isOnSizePage_ && std::exchange(hasSwitchedToTime_, false) && axis == TimelineAxisKind::Time) {
+        setAxis(TimelineAxisKind::Offset);
+    }
+
+    canvas_->setRetention(isOnSizePage_ ? shrink_.marks()->retention : nullptr);
+    fitHeight();
+    refreshSigns();
+}
+
 /// Of a group. One without lag has no next record, so it leads to the last one.
 void TimelineView::openRecord(std::int64_t offset)
 {
@@ -548,10 +597,16 @@ void TimelineView::fitHeight()
     const int laneHeight = scaled(ConsumerLane::kHeight);
     matchLane_->setFixedHeight(laneHeight);
     consumerLane_->setFixedHeight(laneHeight);
-    matchLane_->setVisible(hasLane && showsMatches);
-    consumerLane_->setVisible(hasLane && !showsMatches && (expanded_ || !consumerLane_->isEmpty()));
+    matchLane_->setVisible(hasLane && !isOnSizePage_ && showsMatches);
+    consumerLane_->setVisible(hasLane && !isOnSizePage_ && !showsMatches && (expanded_ || !consumerLane_->isEmpty()));
 
-    if (expanded_) {
+    // The segments take the room of the Size page's lanes while those are absent, so that the page stays in place.
+    const bool hasShrinkLanes = hasLane && isOnSizePage_;
+    compactionLane_->setSpans(hasShrinkLanes ? shrink_.marks()->compaction : std::vector<core::SheetSpan>());
+    trialLane_->setSpans(hasShrinkLanes ? shrink_.marks()->trial : std::vector<core::SheetSpan>());
+    if (expanded_ && hasShrinkLanes) {
+        setFixedHeight(scaled((*expanded_ ? kExpandedHeight : kHeightOnSizePage) + 2 * ShrinkLane::kHeight));
+    } else if (expanded_) {
         const int folded = window()->height() >= scaled(kHighWindow) ? kUsualHeight : kCompactHeight;
         setFixedHeight(scaled(*expanded_ ? kExpandedHeight : folded) + (hasLane ? laneHeight : 0));
     }
@@ -565,7 +620,11 @@ void TimelineView::refreshSigns()
             looks.insert(mark.look);
         }
     }
-    signs_->setSigns(looks, matchLane_->isHidden() || matches_.countsBatches() ? 0 : matches_.count().rows);
+    if (looks.size() == 1 && isInWorkspace()) { // the bar has this sign, with its label
+        looks.clear();
+    }
+    signs_->setSigns(looks, matchLane_->isHidden() || matches_.countsBatches() ? 0 : matches_.count().rows,
+                     deletionLegend(isOnSizePage_ ? shrink_.marks()->retention.get() : nullptr));
 
     // The letters of the findings are also explained on Health, so their legend gives way first.
     const core::Account* const account = account_.account().get();
@@ -701,7 +760,6 @@ std::optional<std::size_t> TimelineView::markOf(const Selection& selection) cons
 void TimelineView::setAxis(TimelineAxisKind kind)
 {
     canvas_->setAxis(kind);
-    axis_->followLabel();
     context_.actions.action(QString::fromLatin1(kAxisActions.at(static_cast<std::size_t>(kind))))->setChecked(true);
 }
 
@@ -764,17 +822,12 @@ void TimelineView::publishSight()
     const TimelineScale scale(own.fineRange(), own.left() + canvas_->mapTo(window(), QPoint()).x(), own.width());
     const auto axis = std::make_shared<const TimelineAxis>(canvas_->axis());
     const ValueRange shown = canvas_->offsets();
-    std::function<double(std::int64_t)> pixelOfTime;
-    // Batches are spaced by offset on every axis, so a chart below them has to follow the offsets.
-    if (axis->kind() == TimelineAxisKind::Time && canvas_->level() < TimelineLevel::Batches) {
-        pixelOfTime = [axis, scale](std::int64_t ms) { return scale.pixelOf(axis->placeOfValue(ms)); };
-    }
     context_.selection.setSight({shown.from, shown.to, scale.left(), scale.right(),
                                  [axis, scale](std::int64_t offset) {
                                      return std::clamp(axis->pixelOf(scale, offset), scale.left() - scale.width(),
                                                        scale.right() + scale.width());
                                  },
-                                 [axis, scale](double pixel) { return axis->offsetAt(scale, pixel); }, pixelOfTime});
+                                 [axis, scale](double pixel) { return axis->offsetAt(scale, pixel); }});
 }
 
 /// The bar covers the lane below the canvas, so that the range itself stays in sight.
@@ -817,32 +870,18 @@ void TimelineView::refreshHeader()
                               ? tr("offsets %1").arg(rangeText(canvas_->offsets().from, canvas_->offsets().to))
                               : timelineWords::summary(scene.data));
     }
-    axis_->followLabel();
     overview_->setVisible(canvas_->isZoomed());
     overview_->update();
     legend_->setVisible(!canvas_->isZoomed());
-    zoomIn_->setEnabled(canvas_->canZoomIn());
-    zoomOut_->setEnabled(canvas_->isZoomed());
-    fit_->setEnabled(canvas_->isZoomed());
+    zoom_->setText(canvas_->isZoomed() ? tr("Zoomed in") : tr("Whole partition"));
 }
 
 void TimelineView::retranslate()
 {
-    setName(axis_, tr("Timeline axis"));
-    const auto name = [](QToolButton* button, const QString& words, const QString& key) {
-        //: a button and its key
-        button->setToolTip(tr("%1 (%2)").arg(words, key));
-        button->setAccessibleName(words);
-    };
-    name(zoomOut_, tr("Zoom out"), QStringLiteral("-"));
-    name(fit_, tr("Show the whole partition"), QStringLiteral("0"));
-    name(zoomIn_, tr("Zoom in"), QStringLiteral("+"));
-    const QAction* const expand = context_.actions.action(QStringLiteral("view.timeline"));
-    const bool full = expanded_.value_or(false);
-    name(expand_, full ? tr("Hide the lanes") : tr("Show all lanes"),
-         expand->shortcut().toString(QKeySequence::NativeText));
-    expand_->setIcon(icon(full ? QStringLiteral("chevron-up") : QStringLiteral("chevron-down")));
-    expand_->setVisible(isInWorkspace());
+    zoom_->setAccessibleName(tr("Zoom and axis of the timeline"));
+    zoom_->setIcon(icon(QStringLiteral("fit")));
+    zoom_->setFont(secondaryFont());
+    zoom_->setFixedSize(scaled(kZoomButton.width()), scaled(kZoomButton.height()));
     sum_->setAccount(account_.account().get());
     matchLane_->setAccessibleName(MatchLane::tr("Matches"));
     consumerLane_->setAccessibleName(ConsumerLane::tr("Consumers"));
@@ -856,9 +895,6 @@ void TimelineView::retranslate()
     name_->setFont(bold(bodyFont()));
     summary_->setFont(secondaryFont());
     header_->setFixedHeight(scaled(kHeaderHeight));
-    for (QToolButton* button : {zoomOut_, fit_, zoomIn_, expand_}) {
-        button->setFixedSize(scaled(kZoomButton), scaled(kZoomButton));
-    }
 }
 
 void TimelineView::resizeEvent(QResizeEvent* event)

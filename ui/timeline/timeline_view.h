@@ -1,17 +1,16 @@
 #pragma once
-// The timeline above the pages: title, axis and zoom buttons, the canvas, and a lane of consumers or matches.
+// The timeline above the pages: the title, the menu for zoom and axis, the canvas, and a lane of consumers or matches.
 // It follows the document and the selection, and sets the selection. It reads the batches that the canvas wants to
 // show. For a whole topic, a TopicTimeline takes the place of all that.
 
 #include "ui/document/view.h"
 #include "ui/timeline/timeline_canvas.h"
 
-class QToolButton;
+class QPushButton;
 
 namespace ui {
 
 class AccountLegend;
-class AxisButton;
 class ElidedLabel;
 class ConsumerLane;
 class MatchLane;
@@ -19,6 +18,8 @@ class RangeBar;
 class RangeGauge;
 class SelectedUnit;
 class ShownMatches;
+class ShrinkFeed;
+class ShrinkLane;
 class SignLegend;
 class TimelineOverview;
 class TopicTimeline;
@@ -43,7 +44,7 @@ private:
     enum class Loading { Waiting, Running, Done };
     void loadTransactions();
     void showMenu(const QPoint& globalPos, qint64 offset, const QString& description);
-    void showAxisMenu();
+    void fillZoomMenu();
     void reload();
     void grow();
     void takeFindings();
@@ -52,6 +53,7 @@ private:
     void takeAccount();
     void takeMatches();
     void takeReach();
+    void takeShrinkMarks();
     void openRecord(std::int64_t offset);
     void fitHeight();
     void refreshSigns();
@@ -75,27 +77,28 @@ private:
     SelectedUnit& unit_;
     ShownMatches& matches_;
     Crosshair& crosshair_;
+    ShrinkFeed& shrink_;
     QWidget* header_;
     ElidedLabel* name_;
     ElidedLabel* summary_;
     SignLegend* signs_;
     HarmLegend* legend_;
-    QToolButton* zoomOut_;
-    QToolButton* fit_;
-    QToolButton* zoomIn_;
+    QPushButton* zoom_;
     TimelineCanvas* canvas_;
     TrafficFeed* traffic_;
     RangeGauge* gauge_;
-    AxisButton* axis_;
     MatchLane* matchLane_;
     ConsumerLane* consumerLane_;
+    ShrinkLane* compactionLane_;
+    ShrinkLane* trialLane_;
     AccountLegend* sum_;
     TimelineOverview* overview_;
-    QToolButton* expand_;
     RangeBar* range_;
     TopicTimeline* topic_;
     QString place_; // of the document, when it was last read
     std::optional<bool> expanded_; // nothing: the owner sets the height
+    bool isOnSizePage_ = false;
+    bool hasSwitchedToTime_ = false; // for the Size page, from offsets
     Loading transactions_ = Loading::Waiting;
     std::optional<ValueRange> reading_; // the offsets that a job is reading
     bool judging_ = false;              // a job is looking for transaction markers

@@ -4,6 +4,7 @@
 #include <QClipboard>
 #include <QKeyEvent>
 #include <QListWidget>
+#include <QMenu>
 #include <QPainter>
 #include <QStyledItemDelegate>
 #include <QTimer>
@@ -26,7 +27,7 @@ namespace ui {
 
 namespace {
 
-constexpr int kFieldWidth = 330;
+constexpr int kFieldWidth = 420;
 constexpr int kMostPlaces = 6;
 constexpr int kMostRows = 12;
 constexpr int kActionRole = Qt::UserRole;
@@ -57,6 +58,19 @@ public:
         painter->restore();
     }
 };
+
+QList<QAction*> commandsOf(const QMenu& menu)
+{
+    QList<QAction*> commands;
+    for (QAction* const action : menu.actions()) {
+        if (action->menu() != nullptr) {
+            commands += commandsOf(*action->menu());
+        } else if (!action->isSeparator()) {
+            commands += action;
+        }
+    }
+    return commands;
+}
 
 } // namespace
 
@@ -301,20 +315,30 @@ void GoField::listExplanation(const QString& label)
 void GoField::listCommands(const QString& words)
 {
     const QStringList wanted = words.toCaseFolded().split(QLatin1Char(' '), Qt::SkipEmptyParts);
-    for (const QString& id : actions_.ids()) {
-        QAction* action = actions_.action(id);
-        const QString text = actions_.title(id);
-        const QString searched = (text + QLatin1Char(' ') + id).toCaseFolded();
-        const bool matches =
-            std::all_of(wanted.begin(), wanted.end(), [&](const QString& word) { return searched.contains(word); });
+    const auto list = [&](QAction* action, const QString& text) {
+        const QString searched = (text + QLatin1Char(' ') + action->objectName()).toCaseFolded();
+        const bool matches = std::ranges::all_of(wanted, [&](const QString& word) { return searched.contains(word); });
         if (!matches || !action->isEnabled()) {
-            continue;
+            return;
         }
         const QString shortcut = action->shortcut().toString(QKeySequence::NativeText);
         auto* item = new QListWidgetItem(text, list_);
-        item->setData(kActionRole, id);
+        item->setData(kActionRole, QVariant::fromValue(QPointer(action)));
         item->setData(kShortcutRole, shortcut);
         item->setData(Qt::AccessibleTextRole, shortcut.isEmpty() ? text : tr("%1, %2").arg(text, shortcut));
+    };
+    for (const QString& id : actions_.ids()) {
+        list(actions_.action(id), actions_.title(id));
+    }
+
+    ofPage_ = std::make_unique<QMenu>();
+    if (addPageActions_) {
+        addPageActions_(*ofPage_);
+    }
+    for (QAction* const action : commandsOf(*ofPage_)) {
+        if (action->parent() != &actions_) {
+            list(action, action->iconText()); // which has no mnemonic
+        }
     }
 }
 
@@ -352,11 +376,10 @@ void GoField::accept()
         emit placeRequested(place);
         return;
     }
-    const QString id = item->data(kActionRole).toString();
-    if (!id.isEmpty()) {
+    if (const auto action = item->data(kActionRole).value<QPointer<QAction>>()) {
         clear();
         leave(); // the command is meant for what had the focus before
-        actions_.action(id)->trigger();
+        action->trigger();
         return;
     }
     if (navigator_ != nullptr) {

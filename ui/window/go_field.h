@@ -4,6 +4,7 @@
 
 #include <QFrame>
 #include <QLineEdit>
+#include <QMenu>
 #include <QPointer>
 
 #include <vector>
@@ -33,6 +34,9 @@ public:
     void startCommand(); // Ctrl+Shift+P: focus with ">"
     QListWidget* list() const { return list_; }
 
+    /// `add` fills a menu with the rare actions of the page in front, which are then listed among the commands.
+    void setPageActions(std::function<void(QMenu&)> add) { addPageActions_ = std::move(add); }
+
 signals:
     void placeRequested(const QString& place); // as for Document::openPartition()
     void findRequested(const QString& query);
@@ -59,6 +63,8 @@ private:
     void retranslate();
 
     ActionRegistry& actions_;
+    std::function<void(QMenu&)> addPageActions_;
+    std::unique_ptr<QMenu> ofPage_; // holds the actions that are listed
     Navigator* navigator_ = nullptr;
     std::shared_ptr<const CaseMap> map_;
     bool ofCase_ = false;

@@ -19,15 +19,12 @@
 #include <QTemporaryFile>
 #include <QTimer>
 #include <QToolBar>
-#include <QToolButton>
 #include <QUrl>
 #include <QWhatsThisClickedEvent>
 
-#include "core/health/verdict/problem_words.h"
 #include "core/io/path.h"
 #include "core/segment/open_paste.h"
 #include "ui/document/extract.h"
-#include "ui/document/failing_disk.h"
 #include "ui/document/names.h"
 #include "ui/document/preferences.h"
 #include "ui/document/recent.h"
@@ -45,24 +42,18 @@
 #include "ui/look/language.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
-#include "ui/partitions/caveat_list.h"
 #include "ui/partitions/partitions_view.h"
 #include "ui/partitions/pasted_log.h"
-#include "ui/plan/plan_view.h"
+#include "ui/plan/quick_rebuild.h"
 #include "ui/replicas/compare_view.h"
 #include "ui/report/report_work.h"
-#include "ui/timeline/painted_log.h"
+#include "ui/window/bar_content.h"
 #include "ui/window/breadcrumb.h"
 #include "ui/window/files_panel.h"
 #include "ui/window/go_field.h"
 #include "ui/window/start_page.h"
-#include "ui/window/start_selectors.h"
 #include "ui/window/status_line.h"
 #include "ui/window/stop_questions.h"
-#include "ui/window/verdict_bar.h"
-#include "ui/window/verdict_follow_up.h"
-#include "ui/window/verdict_permission.h"
-#include "ui/window/verdict_question.h"
 #include "ui/window/whereabouts.h"
 #include "ui/window/window_actions.h"
 #include "ui/window/window_repair.h"
@@ -71,6 +62,7 @@ namespace ui {
 
 namespace {
 
+constexpr int kMenuRowHeight = 42;
 constexpr QSize kLeastSize(900, 520);
 constexpr QSize kUsualSize(1440, 900);
 constexpr QSize kFrameAllowance(16, 48); // the frame is unknown until the window is shown
@@ -89,112 +81,6 @@ void updateFontNotice(Banner& banner)
     }
 }
 
-/// The worst problem of the open partition on any broker; null if none is known.
-const core::CaseIncident* problemOfAnyReplica(const Document& document)
-{
-    const SharedAssessment whole = document.caseAssessment();
-    const CaseReplica* const open = document.openReplica();
-    if (whole == nullptr || open == nullptr) {
-        return nullptr;
-    }
-    const auto concerns = [&](std::size_t finding) {
-        return core::lastName(whole->findings.at(finding).partition()) == open->name;
-    };
-    const auto found = std::ranges::find_if(whole->incidents, [&](const core::CaseIncident& incident) {
-        return incident.first.kind == core::Incident::Kind::Problem && std::ranges::any_of(incident.findings, concerns);
-    });
-    return found != whole->incidents.end() ? &*found : nullptr;
-}
-
-/// A headline names the first damage, which can hide a gap after it. Empty if there is none.
-QString gapAfterCorruption(Document& document)
-{
-    const std::vector<core::HarmedRange> ranges = paintedLog(document).ranges;
-    const auto corrupt = std::ranges::find(ranges, core::Harm::Corrupt, &core::HarmedRange::harm);
-    const auto gap = std::ranges::find(ranges, core::Harm::Missing, &core::HarmedRange::harm);
-    if (corrupt == ranges.end() || gap == ranges.end() || gap->from < corrupt->from) {
-        return {};
-    }
-    return MainWindow::tr("Offsets %1 to %2 are missing.").arg(formatOffset(gap->from), formatOffset(gap->to - 1));
-}
-
-/// The title of an assessment's first incident may end with what is lost for good. That was judged without the
-/// replicas that were added to a plan, so what the plan copies from them is taken off.
-QString headlineOf(const core::CaseIncident& incident, Workspace& workspace)
-{
-    const QList<PlanView*> plans = workspace.findChildren<PlanView*>();
-    const auto plan = std::ranges::find_if(plans, &PlanView::copiesFromAddedReplica);
-    if (plan == plans.end()) {
-        return localized(incident.title);
-    }
-    const Document& document = workspace.document();
-    for (const SharedAssessment& result : {document.caseAssessment(), document.assessment()}) {
-        if (result != nullptr && !result->incidents.empty() && result->incidents.front().title == incident.title) {
-            core::Loss remaining = result->verdict.loss;
-            for (const core::DamagedRecords& copied : (*plan)->copiedRecords()) {
-                remaining.restore(copied.partition, copied.offsets);
-            }
-            return localized(core::headlineWithLoss(*result, result->incidents.front(), remaining));
-        }
-    }
-    return localized(incident.title);
-}
-
-/// What the tool bar says about changes to the open files.
-struct AccessSign {
-    QString text = {};
-    QString toolTip = {};
-    bool isLocked = false; // no button of the window can write to them
-};
-
-AccessSign accessSignOf(const Document& document)
-{
-    const QString onlyRepairs =
-        MainWindow::tr("Opening files never modifies them. Only a repair does, and repairs can be undone.");
-    if (document.isWriting()) {
-        //: sign in the tool bar: files are being changed
-        return {MainWindow::tr("Writing"), onlyRepairs};
-    }
-    if (document.isLive()) {
-        return {MainWindow::tr("Broker is running"),
-                MainWindow::tr("A broker is running on this log directory, so its files may change at any time."),
-                true};
-    }
-    if (document.hasWritten() || document.isOutdated()) {
-        return {MainWindow::tr("Files changed"), onlyRepairs};
-    }
-    if (document.hasGlance() && !document.isOnDisk()) {
-        return {MainWindow::tr("Read-only"), onlyRepairs, true};
-    }
-    //: sign in the tool bar: Seglens has written nothing to the open files
-    return {MainWindow::tr("Unchanged"), onlyRepairs};
-}
-
-/// Names what is in view, because other parts of the case may have problems.
-QString allClearOfScope(const Document& document)
-{
-    return MainWindow::tr("No problems found in %1").arg(document.scopeTitle());
-}
-
-/// The verdict of one partition must not pass for that of its broker while other partitions have problems.
-void addCaseProblems(const Document& document, VerdictWords& words, BarPlace& place)
-{
-    const std::vector<CaseProblem> problems = document.caseProblems();
-    for (const CaseProblem& problem : problems) {
-        place.incidents.push_back(lookOf(problem.severity));
-    }
-    if (document.partition() == nullptr || problems.empty()) {
-        return;
-    }
-
-    if (words.look == Look::Ok && place.title.isEmpty()) {
-        place.title = withGivenUp(allClearOfScope(document), words);
-        if (!words.keepsAdvice) {
-            words.adviceText.clear(); // it would say that there is nothing to do
-        }
-    }
-}
-
 } // namespace
 
 MainWindow::MainWindow(Preferences& preferences, Recent& recent, QWidget* parent)
@@ -205,8 +91,6 @@ MainWindow::MainWindow(Preferences& preferences, Recent& recent, QWidget* parent
     , menuBar_(new QMenuBar(this))
     , menus_(new Menus(*actions_, menuBar_))
     , go_(new GoField(*actions_, this))
-    , lockIcon_(new QLabel(this))
-    , lock_(new QLabel(this))
     , verdict_(new VerdictBar(this))
     , banner_(new Banner(this))
     , origin_(new Banner(this))
@@ -255,42 +139,10 @@ MainWindow::MainWindow(Preferences& preferences, Recent& recent, QWidget* parent
         }
     });
     connect(start_, &StartPage::openRequested, this, &MainWindow::reopen);
-    for (const auto& [request, id] : {std::pair{&VerdictBar::reportRequested, "file.report"},
-                                      std::pair{&VerdictBar::settingsRequested, "analyse.topicSettings"}}) {
-        connect(verdict_, request, actions_->action(QString::fromLatin1(id)), &QAction::trigger);
-    }
-    connect(verdict_, &VerdictBar::planRequested, this, [this] {
-        workspace_->pages().planRepairOf(overview() != nullptr ? overview()->dirsToPlan() : std::vector<std::string>());
-    });
-    connect(verdict_, &VerdictBar::sourceStated, this,
-            [this](core::StartOptions::Source source) { workspace_->document().setStatedSource(source); });
-    connect(verdict_, &VerdictBar::findingRequested, this, &MainWindow::showFinding);
-    connect(verdict_, &VerdictBar::caseRequested, this,
-            [this] { workspace_->selection().visit({}, {}, QStringLiteral("overview")); });
-    connect(verdict_, &VerdictBar::checkRequested, this, [this] {
-        Document& document = workspace_->document();
-        if (!ScanWords::notChecked(document).isEmpty()) {
-            document.check(document.depth()); // what it has read is not read again
-        } else if (!document.verdict().notChecked.empty() && document.assessment() != nullptr &&
-                   overview() == nullptr && document.coverage().unreadable.empty()) {
-            document.check(core::Depth::Decode);
-        } else {
-            document.reload();
-        }
-    });
-    verdict_->addButton()->setMenu(new QMenu(verdict_));
-    actions_->addTo(*verdict_->addButton()->menu(), {"file.addFiles", "file.addFolder"});
-    connect(start_, &StartPage::questionAsked, this, [this](const QString& page) {
-        QFileDialog* dialog = newFileDialog(this, tr("Open a partition or log directory"), QFileDialog::Directory);
-        connect(dialog, &QFileDialog::fileSelected, this, [this, page](const QString& path) {
-            open(path);
-            showPage(page);
-        });
-        dialog->open();
-    });
+    connectBar();
+    go_->setPageActions([this](QMenu& menu) { addRareActionsOfPage(menu); });
     connect(go_, &GoField::placeRequested, this,
             [this](const QString& place) { workspace_->document().openPartition(place); });
-    connect(verdict_, &VerdictBar::previewRequested, this, [this] { showPage(QStringLiteral("startup")); });
     connect(&preferences_, &Preferences::changed, this, [this] {
         go_->setLocalZone(preferences_.zone() == ZoneChoice::Local);
         status_->refresh();
@@ -323,7 +175,6 @@ void MainWindow::releaseWorkspace()
     layout_->setWorkspace(nullptr);
     go_->setNavigator(nullptr);
     status_->setDocument(nullptr, nullptr);
-    selectors_->setDocument(nullptr);
     delete workspace_;
 }
 
@@ -349,31 +200,15 @@ void MainWindow::buildToolBar()
     tools_->setFloatable(false);
     const auto addGap = [this](int width) {
         auto* gap = new QWidget(tools_);
-        gap->setFixedSize(width, 40); // with large text, the fields give the height
+        gap->setFixedSize(width, kMenuRowHeight); // with large text, the fields give the height
         tools_->addWidget(gap);
     };
     addGap(10);
-    auto* open = new QToolButton(tools_);
-    open->setDefaultAction(actions_->action(QStringLiteral("file.openFolder")));
-    open->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    open->setObjectName(QStringLiteral("tool.open"));
-    tools_->addWidget(open);
-    for (const char* id : {"go.back", "go.forward"}) {
-        addGap(6);
-        tools_->addAction(actions_->action(QString::fromLatin1(id)));
-    }
+    tools_->addAction(actions_->action(QStringLiteral("go.back")));
     addGap(8);
     tools_->addWidget(crumbs_ = new Breadcrumb(tools_));
     addGap(8);
     tools_->addWidget(go_);
-    addGap(8);
-    selectors_ = new StartSelectors(menus_->submenu(QStringLiteral("analyse.release")),
-                                    menus_->submenu(QStringLiteral("analyse.startKind")), tools_);
-    tools_->addWidget(selectors_);
-    addGap(14);
-    tools_->addWidget(lockIcon_);
-    addGap(6);
-    tools_->addWidget(lock_);
     addGap(12);
     auto* const top = new QWidget(this);
     layColumn(top, {menuBar_, {tools_, 1}, boxStretch(0)}); // without the tool bar, the menus stay at the left
@@ -384,16 +219,87 @@ void MainWindow::buildToolBar()
 /// The tool bar joins the menus where they fit into one row.
 void MainWindow::fitBars()
 {
-    constexpr int kToolsWidth = 920; // with less, the breadcrumb of a partition is cut off
+    constexpr int kToolsWidth = 600; // with less, the breadcrumb of a partition is cut off
     const int menus = menuBar_->sizeHint().width();
     const bool joined = width() >= menus + scaled(kToolsWidth);
-    const bool isNarrow = width() < scaled(kToolsWidth);
-    selectors_->setKindWanted(!isNarrow && workspace_ != nullptr && workspace_->page() == u"startup");
-    tools_->findChild<QToolButton*>(QStringLiteral("tool.open"))
-        ->setToolButtonStyle(joined || isNarrow ? Qt::ToolButtonIconOnly : Qt::ToolButtonTextBesideIcon);
     menuBar_->setSizePolicy(joined ? QSizePolicy::Fixed : QSizePolicy::Ignored, QSizePolicy::Fixed);
     static_cast<QBoxLayout*>(menuWidget()->layout())
         ->setDirection(joined ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+}
+
+void MainWindow::connectBar()
+{
+    connect(verdict_, &VerdictBar::pressed, this, &MainWindow::pressBarButton);
+    connect(verdict_, &VerdictBar::reportRequested, actions_->action(QStringLiteral("file.report")), &QAction::trigger);
+    connect(verdict_, &VerdictBar::sourceStated, this,
+            [this](core::StartOptions::Source source) { workspace_->document().setStatedSource(source); });
+    connect(verdict_, &VerdictBar::caseRequested, this,
+            [this] { workspace_->selection().visit({}, {}, QStringLiteral("overview")); });
+
+    QMenu* const more = verdict_->moreMenu();
+    connect(more, &QMenu::aboutToShow, this, [this, more] {
+        more->clear();
+        qDeleteAll(more->findChildren<QMenu*>(Qt::FindDirectChildrenOnly));
+        addRareActionsOfPage(*more);
+        menus_->addToMore(*more);
+    });
+}
+
+void MainWindow::addRareActionsOfPage(QMenu& menu)
+{
+    if (View* const page = workspace_ != nullptr ? workspace_->view(workspace_->page()) : nullptr) {
+        page->addRareActions(menu);
+    }
+}
+
+void MainWindow::pressBarButton(VerdictWords::Button button)
+{
+    switch (button) {
+    case VerdictWords::Button::Plan:
+        workspace_->pages().planRepairOf(overview() != nullptr ? overview()->dirsToPlan() : std::vector<std::string>());
+        break;
+    case VerdictWords::Button::Rebuild:
+        rebuild_->start(idsOfQuickRebuild(workspace_->document(), *rebuild_));
+        workspace_->showPage(QStringLiteral("health")); // which shows what has changed, and offers to undo it
+        break;
+    case VerdictWords::Button::ShowFix:
+        showFinding();
+        break;
+    case VerdictWords::Button::CheckAgain:
+        checkAgain();
+        break;
+    case VerdictWords::Button::NextExercise:
+        emit nextExerciseRequested({exerciseAfter(workspace_->document().path())});
+        break;
+    case VerdictWords::Button::None:
+        break;
+    }
+}
+
+void MainWindow::checkAgain()
+{
+    Document& document = workspace_->document();
+    const bool lacksOnlyDepth = !document.verdict().notChecked.empty() && document.assessment() != nullptr &&
+                                overview() == nullptr && document.coverage().unreadable.empty();
+    if (!ScanWords::notChecked(document).isEmpty()) {
+        document.check(document.depth()); // what it has read is not read again
+    } else if (lacksOnlyDepth) {
+        document.check(core::Depth::Decode);
+    } else {
+        document.reload();
+    }
+}
+
+/// The bar and Health show a success. Only a failure needs a message, which goes with the next attempt.
+void MainWindow::tellOfRebuild()
+{
+    const QString id = QStringLiteral("rebuild");
+    if (rebuild_->hasFailed()) {
+        banner_->show({.id = id, .text = rebuild_->outcome()});
+    } else {
+        banner_->remove(id);
+    }
+    refreshVerdict();
 }
 
 void MainWindow::open(const QString& path)
@@ -543,27 +449,6 @@ void MainWindow::quit()
     QApplication::closeAllWindows();
 }
 
-void MainWindow::refreshLock()
-{
-    const AccessSign sign = workspace_ != nullptr ? accessSignOf(workspace_->document()) : AccessSign();
-    lock_->setText(sign.text);
-    lock_->setToolTip(sign.toolTip);
-    lockIcon_->setToolTip(sign.toolTip);
-
-    // The sign has room for what a repair makes of it, so that nothing moves.
-    int widest = 0;
-    for (const QString& text : {sign.text, tr("Unchanged"), tr("Writing"), tr("Files changed")}) {
-        widest = std::max(widest, lock_->fontMetrics().size(0, text).width());
-    }
-    lock_->setFixedWidth(sign.isLocked ? lock_->fontMetrics().size(0, sign.text).width() + 2 : widest + 2);
-    lock_->setAlignment(Qt::AlignTrailing | Qt::AlignVCenter);
-    const int side = scaled(15);
-    lockIcon_->setFixedWidth(sign.isLocked ? side : 0);
-    lockIcon_->setPixmap(sign.isLocked
-                             ? icon(QStringLiteral("lock"), Tint::Text2).pixmap(QSize(side, side), devicePixelRatioF())
-                             : QPixmap());
-}
-
 void MainWindow::tellOfOrigin()
 {
     const core::Opened& opened = workspace_->document().glance().opened;
@@ -650,7 +535,8 @@ void MainWindow::adoptWorkspace(Workspace* workspace)
         }
     });
     status_->setDocument(&document, &workspace_->selection());
-    selectors_->setDocument(&document);
+    rebuild_ = new QuickRebuild(workspace_->context(), workspace_);
+    connect(rebuild_, &QuickRebuild::changed, this, &MainWindow::tellOfRebuild);
     connect(&document.starts(), &Starts::contextChanged, this, [this] {
         refreshVerdict();
         commands_->refreshChecks();
@@ -700,15 +586,13 @@ void MainWindow::adoptWorkspace(Workspace* workspace)
     connect(&document, &Document::filesChanged, this, [this] {
         banner_->show({QStringLiteral("changed"), tr("Files changed on disk since they were read."), tr("Reload"),
                        [this] { workspace_->document().reload(); }});
-        refreshLock();
     });
     connect(&document, &Document::jobStarted, actions_, &ActionRegistry::refresh);
     connect(&document, &Document::jobFinished, actions_, &ActionRegistry::refresh);
-    connect(&document, &Document::jobStarted, this, &MainWindow::refreshLock);
-    connect(&document, &Document::jobFinished, this, &MainWindow::refreshLock);
     connect(&workspace_->selection(), &SelectionModel::historyChanged, actions_, &ActionRegistry::refresh);
     connect(workspace_, &Workspace::pageChanged, this, [this](const QString& page) {
         layout_->setPage(page);
+        banner_->remove(QStringLiteral("notice")); // it was about the page that is left
         refreshState();
         if (View* view = workspace_->view(page)) {
             connect(view, &View::loadedChanged, this, &MainWindow::focusPage, Qt::UniqueConnection);
@@ -716,11 +600,6 @@ void MainWindow::adoptWorkspace(Workspace* workspace)
         if (const PartitionsView* partitions = overview()) {
             connect(partitions, &PartitionsView::choiceChanged, this, &MainWindow::refreshVerdict,
                     Qt::UniqueConnection);
-        }
-        for (const PlanView* const plan : workspace_->findChildren<PlanView*>()) {
-            if (connect(plan, &View::loadedChanged, this, &MainWindow::refreshVerdict, Qt::UniqueConnection)) {
-                connect(plan, &QObject::destroyed, this, &MainWindow::refreshVerdict, Qt::QueuedConnection);
-            }
         }
     });
     connect(layout_->files(), &FilesPanel::activated, this,
@@ -738,7 +617,13 @@ void MainWindow::connectPageRequests()
     Pages& pages = workspace_->pages();
     Document& document = workspace_->document();
     connect(go_, &GoField::findRequested, &pages, &Pages::find);
-    connect(&pages, &Pages::hideRequested, this, [this](const QString& id) { layout_->setShown(id, false); });
+    connect(&pages, &Pages::hideRequested, this, [this](const QString& id) {
+        if (layout_->panel(id) != nullptr) {
+            layout_->setShown(id, false);
+        } else {
+            workspace_->closePage(id);
+        }
+    });
     const auto showRecord = [this] {
         const QString fields = QStringLiteral("fields");
         const Selection& place = workspace_->selection().current();
@@ -751,7 +636,8 @@ void MainWindow::connectPageRequests()
     connect(&pages, &Pages::recordRequested, this, showRecord);
     actions_->handle(QStringLiteral("view.record"), workspace_, showRecord);
     connect(&pages, &Pages::notified, this, [this](const QString& sentence) {
-        banner_->show({QStringLiteral("written"), sentence, {}});
+        banner_->remove(QStringLiteral("written"));
+        banner_->show({QStringLiteral("notice"), sentence, {}});
     });
     connect(&document, &Document::followingChanged, commands_, &WindowActions::refreshChecks);
     actions_->handle(
@@ -778,119 +664,14 @@ void MainWindow::focusPage()
 
 void MainWindow::refreshVerdict()
 {
-    if (workspace_ == nullptr) {
+    if (workspace_ == nullptr || !workspace_->document().hasGlance()) {
         return;
     }
-    const Document& document = workspace_->document();
-    const QString page = workspace_->page();
-    const SharedAssessment result = document.assessment();
-    core::Coverage coverage = document.coverage();
-    if (!document.isAssessed()) {
-        coverage.progress = core::Coverage::Progress::Reading;
-    } else if (result != nullptr && result->verdict.problem.severity && result->steps.empty()) {
-        coverage.progress = core::Coverage::Progress::Stopped; // during the rehearsal
+    BarPlace place{.page = workspace_->page()};
+    if (const PartitionsView* const list = overview(); list != nullptr && list->hasChosenSeveral()) {
+        place.chosenPartitions = static_cast<int>(list->dirsToPlan().size());
     }
-    VerdictWords words = wordVerdict(document.verdict(), coverage,
-                                     result != nullptr ? std::span(result->steps) : std::span<const core::Step>());
-    words.namesSettings = words.namesSettings && document.partition() != nullptr;
-    using Button = VerdictWords::Button;
-    if (words.button == Button::ShowFix && document.isOnDisk() && result != nullptr &&
-        !partitionsNeedingReplica(*result).empty()) {
-        words.button = Button::Plan; // no step repairs yet, but the plan takes a replica
-    }
-    if (isOnFailingDisk(document) && (words.button == Button::Plan || document.verdict().problem.severity)) {
-        words.button = Button::ShowFix;
-    }
-    BarPlace place{.reports = !document.isPrediction(),
-                   .previews = document.partition() != nullptr && page != u"startup",
-                   .assumed = document.starts().isChanged()};
-    if (const PartitionsView* const partitions = overview()) {
-        wordCase(*partitions, words, place);
-    } else if (result != nullptr && words.look < Look::Ok && !result->incidents.empty()) {
-        place.title = headlineOf(result->incidents.front(), *workspace_);
-        if (page == u"replicas" && document.partition() != nullptr) {
-            place.title = paragraphOf({place.title, gapAfterCorruption(workspace_->document())});
-        }
-        words.look = lookOf(result->incidents.front().first.severity);
-    } else if (const core::CaseIncident* const shared =
-                   page == u"replicas" && words.look >= Look::Ok ? problemOfAnyReplica(document) : nullptr) {
-        place.title = headlineOf(*shared, *workspace_); // the page shows all brokers
-        words.look = lookOf(shared->first.severity);
-        words.adviceText.clear();
-    } else if (words.look == Look::Ok && document.partition() != nullptr && document.caseMap().brokers.size() > 1) {
-        place.title = withGivenUp(allClearOfScope(document), words);
-    }
-    if (page != u"overview" || document.canGoUp()) {
-        addCaseProblems(document, words, place);
-    }
-    addPermission(document, words.start);
-    const bool hasOwnPlan = page == u"replicas" && document.replicasOfPartition().size() > 1;
-    const bool showsPlan = page == u"plan" || hasOwnPlan;
-    if ((words.button == Button::ShowFix && (showsPlan || page == u"health")) ||
-        (words.button == Button::Plan && (!document.isOnDisk() || hasOwnPlan))) {
-        words.button = Button::None; // the page has it
-    }
-    place.arrived = showsPlan && words.button == Button::Plan;
-    const bool isSaidElsewhere = showsPlan || (page == u"health" && !place.title.isEmpty()) || document.isLive();
-    if (isSaidElsewhere) { // on the page, or in the tool bar for a running broker
-        words.adviceText.clear();
-    }
-    if (const auto more =
-            std::ranges::count(document.verdict().incidents, core::Incident::Kind::Problem, &core::Incident::kind) - 1;
-        more > 0 && document.partition() != nullptr && result != nullptr && !document.isLive()) {
-        words.adviceText = tr("%Ln more problem(s).", nullptr, static_cast<int>(more));
-    }
-    if (words.look == Look::Ok && isAllClearOfCopy(result.get())) {
-        words = wordRepairedCopy();
-        place.title.clear();
-    }
-    addFollowUps(workspace_->document(), words, place);
-    addSourceQuestion(document, place.adds && overview()->showsCheck(), words, place);
-    if (const QString unread = ScanWords::notChecked(document); !unread.isEmpty()) {
-        words.details.prepend(unread);
-        words.adviceText = unread;
-        words.keepsAdvice = true;
-    }
-    place.isProvisional = !document.isAssessed();
-    verdict_->setWords(words, place);
-    fitBars();
-}
-
-void MainWindow::wordCase(const PartitionsView& partitions, VerdictWords& words, BarPlace& place) const
-{
-    const Document& document = workspace_->document();
-    const auto result = document.assessment();
-    using Button = VerdictWords::Button;
-    const bool chosen = result != nullptr && document.isOnDisk() && !document.isLive() && partitions.hasChosenSeveral();
-    words.button = chosen ? Button::Plan : words.button;
-    if (document.caseMap().brokers.size() == 1) {
-        // The list is empty for the whole case. Only its plan knows how many partitions a repair can change.
-        words.partitionsToPlan = static_cast<int>(partitions.dirsToPlan().size());
-    }
-    place.adds = workspace_->page() == u"overview";
-    if (result == nullptr) {
-        return;
-    }
-    std::vector<const core::CaseIncident*> problems = document.caseMap().incidentsIn(*result, document.scope());
-    std::erase_if(problems, [](const auto* each) { return each->first.kind != core::Incident::Kind::Problem; });
-    if (place.adds && partitions.showsCheck()) { // which has the headline
-        place.title = startupWarning(document);
-        if (place.title.isEmpty()) {
-            place.summary = localized(result->summary);
-        } else {
-            words.look = std::min(words.look, lookOf(result->verdict.startup.rating));
-            words.adviceText = splitSentence(localized(result->summary)).first;
-        }
-        if (words.button == Button::ShowFix) { // the page has it
-            words.button = Button::None;
-        }
-    } else if (!problems.empty()) {
-        place.title = headlineOf(*problems.front(), *workspace_);
-        words.look = lookOf(problems.front()->first.severity);
-    } else if (result->verdict.problem.severity) {
-        words =
-            wordScope(*result, document.caseMap().incidentsIn(*result, document.scope()), allClearOfScope(document));
-    }
+    verdict_->setContent(barContentOf(workspace_->document(), *rebuild_, place));
 }
 
 void MainWindow::refreshState()
@@ -901,11 +682,11 @@ void MainWindow::refreshState()
     actions_->setState(open, partition, logDir);
     QWidget* const withoutPath = lesson_ == nullptr ? static_cast<QWidget*>(start_) : lesson_;
     central_->setCurrentWidget(workspace_ == nullptr ? withoutPath : workspace_);
-    verdict_->setVisible(partition || (open && workspace_->document().isLogDir()));
-    tabRow_->setVisible(open && workspace_->tabs()->count() > 1);
+    const bool showsPlan = open && workspace_->page() == u"plan"; // it has a heading and a way back of its own
+    verdict_->setVisible(!showsPlan && (partition || (open && workspace_->document().isLogDir())));
+    tabRow_->setVisible(!showsPlan && open && workspace_->tabs()->count() > 1);
     tabTools_->setVisible(!verdict_->isHidden() || !tabRow_->isHidden());
     crumbs_->refresh();
-    refreshLock();
     refreshVerdict();
     refreshTitle();
     commands_->refreshChecks();
@@ -937,7 +718,6 @@ void MainWindow::showFinding()
     }
     if (overview() != nullptr) {
         workspace_->showPage(QStringLiteral("overview"));
-        overview()->showCheck();
         return;
     }
     workspace_->showPage(QStringLiteral("health"));
@@ -1058,6 +838,7 @@ void MainWindow::tellWritten(const QString& file, const core::Status& written)
                    {},
                    {}};
     }
+    banner_->remove(QStringLiteral("notice"));
     banner_->show(message);
 }
 
@@ -1077,8 +858,6 @@ void MainWindow::retranslate()
     actions_->retranslate();
     menus_->retranslate();
     layout_->retranslate();
-    //: short text of the button in the tool bar
-    actions_->action(QStringLiteral("file.openFolder"))->setIconText(tr("Open"));
     tools_->setWindowTitle(tr("Tool bar"));
     tabTools_->setWindowTitle(tr("Pages"));
     refreshState();
@@ -1087,9 +866,8 @@ void MainWindow::retranslate()
 
 void MainWindow::dress()
 {
-    setQuiet(lock_, secondaryFont());
     tools_->setIconSize(QSize(scaled(16), scaled(16)));
-    refreshLock();
+    fitBars();
 }
 
 bool MainWindow::event(QEvent* event)
@@ -1132,7 +910,7 @@ void MainWindow::changeEvent(QEvent* event)
     QMainWindow::changeEvent(event);
     switch (event->type()) {
     case QEvent::ActivationChange:
-        QTimer::singleShot(0, this, &MainWindow::focusPage); // Qt first gives the focus to the Open button
+        QTimer::singleShot(0, this, &MainWindow::focusPage); // Qt first gives the focus to the first button
         break;
     case QEvent::LanguageChange:
         retranslate();

@@ -7,19 +7,18 @@
 #include "ui/document/actions.h"
 #include "ui/document/change_work.h"
 #include "ui/document/demo.h"
+#include "ui/document/verdict_words.h"
 #include "ui/lesson/lesson_request.h"
 #include "ui/window/menus.h"
 #include "ui/window/window_layout.h"
 #include "ui/window/workspace.h"
 
-class QLabel;
 class QStackedWidget;
 class QToolBar;
 
 namespace ui {
 
 class Banner;
-struct BarPlace;
 class Breadcrumb;
 class GoField;
 class HelpPage;
@@ -27,14 +26,13 @@ class JobList;
 class LessonView;
 class PartitionsView;
 class Preferences;
+class QuickRebuild;
 class Recent;
 class RepairActions;
 struct ReportRequest;
 class StartPage;
-class StartSelectors;
 class StatusLine;
 class VerdictBar;
-struct VerdictWords;
 class WindowActions;
 
 class MainWindow : public QMainWindow {
@@ -71,7 +69,6 @@ public:
     WindowLayout& layoutOfDocks() { return *layout_; }
     GoField* goField() const { return go_; }
     VerdictBar* verdictBar() const { return verdict_; }
-    StartSelectors* startSelectors() const { return selectors_; }
     Banner* banner() const { return banner_; }
     /// Says that the files are in an archive or simulated. That lasts, so it has a row of its own and covers nothing.
     Banner* originBanner() const { return origin_; }
@@ -91,6 +88,7 @@ signals:
     void newWindowRequested(const QString& path);
     void comparisonImpossible(); // what was opened is no single replica
     void lessonRequested(const ui::LessonRequest& request);
+    void nextExerciseRequested(const ui::LessonRequest& request); // this window's exercise is repaired
     void afterRequested(const ui::LogDirAfter& after, const QString& title); // in a window of its own
 
 protected:
@@ -105,6 +103,11 @@ protected:
 private:
     void buildToolBar();
     void fitBars();
+    void connectBar();
+    void addRareActionsOfPage(QMenu& menu);
+    void pressBarButton(VerdictWords::Button button);
+    void checkAgain();
+    void tellOfRebuild();
     QToolBar* addBar(QWidget* content, const QString& name);
     void adoptWorkspace(Workspace* workspace);
     void releaseWorkspace();
@@ -112,9 +115,7 @@ private:
     void focusPage();
     void refreshVerdict();
     void refreshState(); // everything that hangs on what is open
-    void wordCase(const PartitionsView& partitions, VerdictWords& words, BarPlace& place) const;
     void refreshTitle();
-    void refreshLock();
     void tellOfOrigin();
     void retranslate();
     void dress(); // in the colours and fonts of now
@@ -139,10 +140,8 @@ private:
     QWidget* tabRow_ = nullptr;
     Breadcrumb* crumbs_ = nullptr;
     GoField* go_;
-    StartSelectors* selectors_ = nullptr;
-    QLabel* lockIcon_;
-    QLabel* lock_;
     VerdictBar* verdict_;
+    QuickRebuild* rebuild_ = nullptr; // for the bar's button; it belongs to the workspace
     Banner* banner_;
     Banner* origin_;
     QString toldOrigin_;

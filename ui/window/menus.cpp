@@ -22,18 +22,22 @@ struct MenuSpec {
 };
 
 /// Submenus whose actions have no common id. The table of actions has the others.
-const std::array<MenuSpec, 2> kMenuFolds = {{
+const std::array<MenuSpec, 3> kMenuFolds = {{
     {"panels",
-     QT_TRANSLATE_NOOP("ui::Menus", "&Panels"),
+     QT_TRANSLATE_NOOP("ui::Menus", "Pan&els"),
      {"view.panelFiles", "view.panelFields", "view.panelBytes", "view.inspector", "view.pins", "view.panelJobs",
-      kMenuLine, "view.resetLayout"}},
+      kMenuLine, "view.enlargePane", "view.resetLayout"}},
+    {"go",
+     QT_TRANSLATE_NOOP("ui::Menus", "Go &To"),
+     {"go.forward", "go.up", kMenuLine, "go.nextProblem", "go.previousProblem", "go.nextPartition",
+      "go.previousPartition", "go.marker"}},
     {"otherRepairs",
      QT_TRANSLATE_NOOP("ui::Menus", "&Other Repairs"),
      {"repair.rebuild", "repair.other.recover", "repair.other.salvage", "repair.other.truncate",
       "repair.other.downgrade"}},
 }};
 
-const std::array<MenuSpec, 6> kMenus = {{
+const std::array<MenuSpec, 4> kMenus = {{
     {"file",
      QT_TRANSLATE_NOOP("ui::Menus", "&File"),
      {"file.openFolder", "file.openFile", "file.openPaste", "file.recent", kMenuLine, "file.addFiles", "file.addFolder",
@@ -41,23 +45,22 @@ const std::array<MenuSpec, 6> kMenus = {{
       "file.newWindow", "file.close", "file.quit"}},
     {"edit",
      QT_TRANSLATE_NOOP("ui::Menus", "&Edit"),
-     {"edit.copy", "edit.copyPicture", "edit.selectAll", kMenuLine, "edit.filter", "edit.pin", kMenuLine,
-      "analyse.topicSettings", "edit.settings"}},
+     {"repair.undo", "repair.history", kMenuLine, "edit.copy", "edit.selectAll", kMenuLine, "edit.filter", "go.to",
+      "go.palette", kMenuLine, "analyse.topicSettings", "edit.settings"}},
     {"view",
      QT_TRANSLATE_NOOP("ui::Menus", "&View"),
-     {"view.groups", "view.move", "view.compare", kMenuLine, "panels", "view.normal", "view.enlargePane",
-      "view.fullScreen"}},
-    {"go",
-     QT_TRANSLATE_NOOP("ui::Menus", "&Go"),
-     {"go.to", "go.palette", kMenuLine, "go.nextProblem", "go.previousProblem", "go.nextPartition",
-      "go.previousPartition", "go.marker"}},
-    {"repair",
-     QT_TRANSLATE_NOOP("ui::Menus", "&Repair"),
-     {"repair.plan", "otherRepairs", kMenuLine, "repair.undo", "repair.history"}},
+     {"view.overview", "view.health", "view.log", "view.indexes", "view.size", "view.startup", kMenuLine,
+      "view.replicas", "view.groups", "view.transactions", "view.move", kMenuLine, "go", "panels", "analyse.release",
+      "analyse.startKind", "view.normal", "view.fullScreen"}},
     {"help",
      QT_TRANSLATE_NOOP("ui::Menus", "&Help"),
      {"help.manual", "help.explainLog", "help.lessons", "help.labCopy", "help.shortcuts", "help.about"}},
 }};
+
+/// What More has on every page, below the page's own actions.
+constexpr auto kMoreEntries = std::to_array<const char*>(
+    {kMenuLine, "edit.copyPicture", "edit.pin", kMenuLine, "repair.plan", "otherRepairs", "repair.undo", kMenuLine,
+     "file.addFiles", "file.addFolder", "analyse.topicSettings", "analyse.askAgain"});
 
 void collectMenuActions(const QWidget& menu, QSet<const QAction*>& all)
 {
@@ -73,6 +76,7 @@ void collectMenuActions(const QWidget& menu, QSet<const QAction*>& all)
 
 Menus::Menus(ActionRegistry& actions, QMenuBar* bar)
     : QObject(bar)
+    , actions_(actions)
 {
     for (const ActionSpec& spec : allActions()) {
         if (spec.submenu) {
@@ -88,7 +92,7 @@ Menus::Menus(ActionRegistry& actions, QMenuBar* bar)
     const auto newMenu = [&](const MenuSpec& spec) {
         auto* const menu = new QMenu(bar);
         menu->setObjectName(QStringLiteral("menu.%1").arg(QLatin1String(spec.id)));
-        addEntries(*menu, spec.entries, actions);
+        addEntries(*menu, spec.entries);
         titles_.emplace_back(menu, spec.title);
         return menu;
     };
@@ -110,7 +114,19 @@ Menus::Menus(ActionRegistry& actions, QMenuBar* bar)
     retranslate();
 }
 
-void Menus::addEntries(QMenu& menu, std::span<const char* const> entries, const ActionRegistry& actions) const
+void Menus::addToMore(QMenu& more) const
+{
+    addEntries(more, kMoreEntries);
+
+    // More is for the page in front, so it does not list what can't be done there.
+    for (QAction* const action : more.actions()) {
+        if (!action->isEnabled() && action->parent() == &actions_) {
+            more.removeAction(action);
+        }
+    }
+}
+
+void Menus::addEntries(QMenu& menu, std::span<const char* const> entries) const
 {
     for (const char* const entry : entries) {
         const QString id = QString::fromLatin1(entry);
@@ -119,8 +135,8 @@ void Menus::addEntries(QMenu& menu, std::span<const char* const> entries, const 
         } else if (QMenu* const inner = submenu(id)) {
             menu.addMenu(inner);
         } else {
-            Q_ASSERT_X(actions.action(id) != nullptr, "a menu names an unknown action", entry);
-            menu.addAction(actions.action(id));
+            Q_ASSERT_X(actions_.action(id) != nullptr, "a menu names an unknown action", entry);
+            menu.addAction(actions_.action(id));
         }
     }
 }

@@ -23,11 +23,14 @@ public:
 
     /// A submenu of the table of actions ("file.recent"), also one that only a button opens. Null if there is none.
     QMenu* submenu(const QString& id) const { return submenus_.value(id); }
+    /// Adds what More has on every page.
+    void addToMore(QMenu& more) const;
     void retranslate();
 
 private:
-    void addEntries(QMenu& menu, std::span<const char* const> entries, const ActionRegistry& actions) const;
+    void addEntries(QMenu& menu, std::span<const char* const> entries) const;
 
+    const ActionRegistry& actions_;
     std::vector<std::pair<QMenu*, const char*>> titles_; // of the menus that the table of actions does not name
     QHash<QString, QMenu*> submenus_;
 };

@@ -68,6 +68,16 @@ MainWindow* Program::openWindow(const QString& path)
         other->openLesson(request);
         other->show();
     });
+    connect(window, &MainWindow::nextExerciseRequested, this, [this, window](const LessonRequest& request) {
+        const auto showsLesson = [](const MainWindow* each) { return each != nullptr && each->lesson() != nullptr; };
+        const auto found = std::ranges::find_if(windows_, showsLesson);
+        MainWindow* const course = found != windows_.end() ? found->data() : openWindow({});
+        course->openLesson(request);
+        course->show();
+        course->raise();
+        course->activateWindow();
+        window->close();
+    });
     if (!path.isEmpty()) {
         window->open(path);
     }

@@ -12,7 +12,6 @@
 #include "ui/look/card.h"
 #include "ui/look/fonts.h"
 #include "ui/look/icons.h"
-#include "ui/look/link_button.h"
 #include "ui/look/style_paint.h"
 #include "ui/look/widgets.h"
 
@@ -22,20 +21,6 @@ namespace {
 
 constexpr int kRowHeight = 49;
 constexpr int kRecentTextAt = 40;
-
-struct Question {
-    const char* text;
-    const char* page; // that answers it; empty: the first
-};
-
-constexpr std::array<Question, 6> kQuestions = {{
-    {QT_TRANSLATE_NOOP("ui::StartPage", "Why does the broker not start?"), ""},
-    {QT_TRANSLATE_NOOP("ui::StartPage", "Did we lose data?"), ""},
-    {QT_TRANSLATE_NOOP("ui::StartPage", "Why is a consumer stuck or behind?"), "groups"},
-    {QT_TRANSLATE_NOOP("ui::StartPage", "Was this record written?"), "log"},
-    {QT_TRANSLATE_NOOP("ui::StartPage", "Why is the disk full?"), "disk"},
-    {QT_TRANSLATE_NOOP("ui::StartPage", "Why was this data deleted, or not deleted?"), "retention"},
-}};
 
 /// Name and path above, verdict below.
 class RecentDelegate : public QStyledItemDelegate {
@@ -125,7 +110,6 @@ StartPage::StartPage(ActionRegistry& actions, Recent& recent, bool hasDemo, QWid
     , demo_(new Card(QStringLiteral("play"), this))
     , lessons_(new Card(QStringLiteral("info"), this))
     , footer_(new QLabel(this))
-    , questionsTitle_(new QLabel(this))
     , recentTitle_(new QLabel(this))
     , list_(new QListView(this))
     , empty_(new QLabel(this))
@@ -137,23 +121,7 @@ StartPage::StartPage(ActionRegistry& actions, Recent& recent, bool hasDemo, QWid
                            {openTitle_, folder_, file_, drop_, boxGap(scaled(8)), tryTitle_, cluster_, demo_, lessons_,
                             boxStretch(), footer_},
                            {scaled(40), scaled(12), scaled(30), 0}, scaled(7));
-    auto* questions = layColumn(nullptr, {});
-    for (const Question& question : kQuestions) {
-        auto* link = new LinkButton(this);
-        link->setObjectName(QStringLiteral("start.question"));
-        connect(link, &LinkButton::clicked, this,
-                [this, &question] { emit questionAsked(QString::fromLatin1(question.page)); });
-        questions->addWidget(link);
-    }
-    auto* right = layColumn(nullptr,
-                            {questionsTitle_,
-                             questions,
-                             boxGap(scaled(16)),
-                             recentTitle_,
-                             empty_,
-                             {list_, 100},
-                             {clear_, 0, Qt::AlignLeading},
-                             boxStretch()},
+    auto* right = layColumn(nullptr, {recentTitle_, empty_, {list_, 100}, {clear_, 0, Qt::AlignLeading}, boxStretch()},
                             {scaled(28), scaled(12), 0, 0}, scaled(9));
     layRow(this, {{left, 6}, newRule(QFrame::VLine), {right, 5}}, {scaled(40), 4, scaled(30), 8});
 
@@ -211,11 +179,6 @@ void StartPage::retranslate()
     //: title above what can be tried out
     tryTitle_->setText(tr("Get started"));
     cluster_->setTexts(tr("Demo cluster"), tr("three brokers after a power failure, with their server logs"));
-    questionsTitle_->setText(tr("Start with a question"));
-    const QList<LinkButton*> links = findChildren<LinkButton*>();
-    for (std::size_t i = 0; i < kQuestions.size(); ++i) {
-        links[static_cast<qsizetype>(i)]->setText(tr(kQuestions[i].text));
-    }
     demo_->setTexts(tr("Demo partition"), tr("a private copy with real corruption to inspect and repair"));
     lessons_->setTexts(tr("Lessons and free lab"), tr("watch a small log grow, roll and crash"),
                        shortcut("help.lessons"));
@@ -237,7 +200,7 @@ void StartPage::refresh()
     list_->setMaximumHeight(scaled(kRowHeight) * qMax(1, model_->rowCount()) + 4);
     setQuiet(footer_, secondaryFont());
     setQuiet(empty_, secondaryFont());
-    for (QLabel* label : {openTitle_, tryTitle_, questionsTitle_, recentTitle_}) {
+    for (QLabel* label : {openTitle_, tryTitle_, recentTitle_}) {
         label->setFont(headlineFont());
     }
 }

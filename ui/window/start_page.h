@@ -47,8 +47,6 @@ public:
 
 signals:
     void openRequested(const QString& path);
-    /// Asks for a folder, to show it on this page.
-    void questionAsked(const QString& page);
 
 private:
     class DropField;
@@ -68,7 +66,6 @@ private:
     Card* demo_;
     Card* lessons_;
     QLabel* footer_;
-    QLabel* questionsTitle_;
     QLabel* recentTitle_;
     QListView* list_;
     QLabel* empty_;

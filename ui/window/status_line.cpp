@@ -25,6 +25,22 @@ namespace {
 
 constexpr int kMostPlaceWidth = 420;
 
+/// Whether the files can change, or have changed. Empty while they are as they were opened.
+QString accessText(const Document& document)
+{
+    if (document.isWriting()) {
+        //: in the status bar: files are being changed
+        return StatusLine::tr("Writing");
+    }
+    if (document.isLive()) {
+        return StatusLine::tr("Broker is running");
+    }
+    if (document.hasWritten() || document.isOutdated()) {
+        return StatusLine::tr("Files changed");
+    }
+    return document.isOnDisk() ? QString() : StatusLine::tr("Read-only");
+}
+
 } // namespace
 
 StatusLine::StatusLine(JobList& jobs, QWidget* parent)
@@ -32,21 +48,27 @@ StatusLine::StatusLine(JobList& jobs, QWidget* parent)
     , jobs_(jobs)
     , place_(new ElidedLabel(this))
     , selected_(new ElidedLabel(this))
+    , release_(new QLabel(this))
     , task_(new LinkButton(this))
     , progress_(new QProgressBar(this))
     , remaining_(new QLabel(this))
     , stop_(new QPushButton(this))
     , depth_(new QLabel(this))
+    , access_(new QLabel(this))
     , zone_(new QLabel(this))
 {
     setSizeGripEnabled(false);
     auto* line = new QWidget(this);
-    layRow(line, {place_, {selected_, 1}, layRow(nullptr, {task_, progress_, remaining_, stop_, depth_}, {}, 8), zone_},
+    layRow(line,
+           {place_, {selected_, 1}, release_, layRow(nullptr, {task_, progress_, remaining_, stop_, depth_}, {}, 8),
+            access_, zone_},
            {10, 0, 8, 0}, 22);
     place_->setElideMode(Qt::ElideMiddle);
     place_->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     selected_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     progress_->setTextVisible(false);
+    release_->setObjectName(QStringLiteral("status.release"));
+    access_->setObjectName(QStringLiteral("status.access"));
     task_->setObjectName(QStringLiteral("status.jobs"));
     stop_->setObjectName(QStringLiteral("status.stop"));
     stop_->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
@@ -64,8 +86,12 @@ void StatusLine::setDocument(Document* document, SelectionModel* selection)
     document_ = document;
     selection_ = selection;
     if (document != nullptr) {
-        connect(document, &Document::stageChanged, this, &StatusLine::refresh);
-        connect(document, &Document::glanceReady, this, &StatusLine::refresh);
+        for (const auto signal : {&Document::stageChanged, &Document::glanceReady, &Document::filesChanged}) {
+            connect(document, signal, this, &StatusLine::refresh);
+        }
+        connect(document, &Document::jobStarted, this, &StatusLine::refresh);
+        connect(document, &Document::jobFinished, this, &StatusLine::refresh);
+        connect(&document->starts(), &Starts::contextChanged, this, &StatusLine::refresh);
         connect(selection, &SelectionModel::changed, this, &StatusLine::refresh);
         connect(&SelectedUnit::of(*document, *selection), &SelectedUnit::changed, this, &StatusLine::refresh);
         connect(&ShownMatches::of(*document), &ShownMatches::changed, this, &StatusLine::refresh);
@@ -120,7 +146,7 @@ QString StatusLine::selectionText() const
 
 QString StatusLine::depthText() const
 {
-    if (document_ == nullptr || document_->partition() == nullptr || document_->stage() == Document::Stage::Opening) {
+    if (!showsLogs() || document_->stage() == Document::Stage::Opening) {
         return {};
     }
     if (document_->stage() == Document::Stage::Checking) {
@@ -137,9 +163,36 @@ QString StatusLine::depthText() const
     if (!document_->verdict().complete || (checked != nullptr && std::ranges::any_of(checked->accounts, lacksFiles))) {
         return tr("Not fully checked");
     }
-    const QString took = formatDuration(document_->checkMs());
-    return document_->depth() == core::Depth::Decode ? tr("All records read · %1").arg(took)
-                                                     : tr("All CRCs checked, records not decoded · %1").arg(took);
+    const bool hasDecodedAll = document_->depth() == core::Depth::Decode && document_->coverage().undecodedPartitions == 0;
+    return hasDecodedAll ? tr("All records read") : tr("All CRCs checked, records not decoded");
+}
+
+bool StatusLine::showsLogs() const
+{
+    return document_ != nullptr && (document_->partition() != nullptr || document_->isLogDir());
+}
+
+QString StatusLine::shutdownText() const
+{
+    const Starts& starts = document_->starts();
+    if (!starts.isKindKnown()) {
+        return tr("Shutdown unknown");
+    }
+    if (starts.isMixed()) {
+        return tr("Mixed shutdowns");
+    }
+    return starts.isClean() ? tr("Clean shutdown") : tr("Unclean shutdown");
+}
+
+/// The kind of shutdown is in the tool tip, unless the user has chosen another one than the files show.
+void StatusLine::refreshRelease()
+{
+    release_->setVisible(showsLogs());
+    if (showsLogs()) {
+        const QString release = QStringLiteral("Kafka ") + document_->starts().releaseName();
+        release_->setText(document_->starts().isChanged() ? tr("%1 · %2, assumed").arg(release, shutdownText()) : release);
+        release_->setToolTip(shutdownText());
+    }
 }
 
 void StatusLine::refresh()
@@ -148,6 +201,10 @@ void StatusLine::refresh()
     place_->setMaximumWidth(qMin(place_->sizeHint().width(), scaled(kMostPlaceWidth)));
     selected_->setText(selectionText());
     depth_->setText(depthText());
+    depth_->setToolTip(showsLogs() ? tr("The check took %1.").arg(formatDuration(document_->checkMs())) : QString());
+    access_->setText(document_ != nullptr && document_->hasGlance() ? accessText(*document_) : QString());
+    access_->setVisible(!access_->text().isEmpty());
+    refreshRelease();
     zone_->setText(zoneName());
 }
 
@@ -188,9 +245,10 @@ void StatusLine::restyle()
 {
     stop_->setText(tr("Stop"));
     progress_->setAccessibleName(tr("Progress"));
-    for (QWidget* part : std::initializer_list<QWidget*>{place_, selected_, task_, remaining_, depth_, zone_}) {
+    for (QWidget* part : std::initializer_list<QWidget*>{place_, selected_, release_, task_, remaining_, depth_, access_, zone_}) {
         setQuiet(part, secondaryFont());
     }
+    access_->setToolTip(tr("Opening files never modifies them. Only a repair does, and repairs can be undone."));
     task_->setToolTip(tr("Show all jobs"));
     stop_->setFont(secondaryFont());
 

@@ -1,6 +1,6 @@
 #pragma once
-// The status bar: where we are, what is selected, what runs, how deep was read, the time zone. A job takes the place
-// of the text on how deep was read, so that Stop is always in the same spot.
+// The status bar: where we are, what is selected, the Kafka version, how deep was read, whether files have changed,
+// and the time zone. A job takes the place of the text on how deep was read.
 
 #include <QPointer>
 #include <QStatusBar>
@@ -33,6 +33,9 @@ signals:
     void jobsRequested();
 
 private:
+    bool showsLogs() const;
+    QString shutdownText() const;
+    void refreshRelease();
     void showJob();
     void stopJobs();
     void restyle();
@@ -42,11 +45,13 @@ private:
     QPointer<SelectionModel> selection_;
     ElidedLabel* place_;
     ElidedLabel* selected_;
+    QLabel* release_;
     LinkButton* task_;
     QProgressBar* progress_;
     QLabel* remaining_;
     QPushButton* stop_;
     QLabel* depth_;
+    QLabel* access_;
     QLabel* zone_;
 };
 

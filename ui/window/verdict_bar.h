@@ -1,13 +1,15 @@
 #pragma once
-// The one line that can't be closed: the worst incident in view and what to do about it. On the overview, which lists
-// the incidents itself, it says what was read.
+// The bar that can't be closed: the worst problem in view, whether the broker may start, and the one button that
+// repairs. It only shows what bar_content.h has worded.
 
 #include <QWidget>
 
 #include "core/start/start.h"
 #include "ui/document/verdict_words.h"
+#include "ui/look/problem_glyph.h"
 
 class QLabel;
+class QMenu;
 class QPushButton;
 
 namespace ui {
@@ -15,32 +17,18 @@ namespace ui {
 class ElidedLabel;
 class LinkButton;
 
-/// Whether the files are a live copy or those of a crashed broker, if only the user can tell.
-enum class SourceQuestion : std::uint8_t {
-    None,
-    Open,
-    AskedByPage, // it is open, and the page has the buttons
-    Answered
-};
-
-/// What the bar shows besides the verdict, depending on the page and the scope.
-struct BarPlace {
-    QString title = {};         // instead of the headline
-    QString summary = {};       // instead of both
-    QList<Look> incidents = {}; // of the whole case, unless the title is about the only one
-    bool adds = false;          // offers to add files
-    bool reports = false;
-    bool previews = false; // leads to the startup page
-    bool assumed = false;  // the kind of shutdown is not what the files say
-    bool arrived = false;  // the page that its button leads to is in front
-    SourceQuestion question = SourceQuestion::None;
-    QString yes = {}; // the answers to an open question
+struct BarContent {
+    VerdictWords words = {};    // the headline, the button, and the rest for the tool tip
+    QString label = {};         // before the headline: "DATA LOSS"
+    ProblemMark mark = {};      // goes with the label
+    QString warning = {};       // opens the second line in bold: "Do not start broker 1 yet."
+    QString secondLine = {};    // follows the warning
+    QList<Look> elsewhere = {}; // the problems of the case, while a part of it is in view
+    QString yes = {};           // the answers, if it is open whether the files are a live copy
     QString no = {};
-    QString followUp = {}; // follows the headline
-    Look followUpLook = Look::Wrong;
-    bool isProvisional = false; // the links wait, because the button that may come would push them aside
+    bool offersReport = false;
 
-    bool asks() const { return question == SourceQuestion::Open || question == SourceQuestion::AskedByPage; }
+    bool asks() const { return !yes.isEmpty(); }
 };
 
 class VerdictBar : public QWidget {
@@ -48,21 +36,18 @@ class VerdictBar : public QWidget {
 public:
     explicit VerdictBar(QWidget* parent = nullptr);
 
-    void setWords(const VerdictWords& words, const BarPlace& place);
-    const VerdictWords& words() const { return words_; }
+    void setContent(const BarContent& content);
+    const BarContent& content() const { return content_; }
+    const VerdictWords& words() const { return content_.words; }
     QSize sizeHint() const override;
     QPushButton* primaryButton() const { return primary_; }
-    QPushButton* addButton() const { return add_; }
+    /// Its owner fills it whenever it is about to show.
+    QMenu* moreMenu() const;
 
 signals:
-    void planRequested();
-    void checkRequested();
-    void previewRequested();
-    void findingRequested();
+    void pressed(ui::VerdictWords::Button button);
     void caseRequested();
     void reportRequested();
-    void settingsRequested();
-    /// Auto takes an answer back.
     void sourceStated(core::StartOptions::Source source);
 
 protected:
@@ -70,37 +55,29 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    struct Offer {
-        QString text = {}; // empty: none
-        void (VerdictBar::*request)() = nullptr;
-        bool repairs = false;
-    };
-    Offer offer() const;
-    QString startupText() const;
-    void refresh();
+    QString primaryText() const;
     /// No problem that holds with either answer comes before the question.
-    bool showsOnlyQuestion() const { return place_.asks() && words_.look == Look::Info; }
-    void refreshSourceQuestion();
+    bool showsOnlyQuestion() const { return content_.asks() && words().look == Look::Info; }
+    QColor ink() const;
+    void refresh();
+    void refreshButtons();
     void fit();
-    void shareRoom();
+    void placeTexts(int mostLines);
 
-    QLabel* glyph_;
     ElidedLabel* headline_;
-    ElidedLabel* followUp_;
-    ElidedLabel* aside_;
-    LinkButton* more_;
-    LinkButton* startup_;
-    LinkButton* settings_;
-    LinkButton* incidents_;
-    LinkButton* askAgain_;
+    ElidedLabel* secondLine_;
+    QLabel* glyph_;
+    QLabel* label_;
+    LinkButton* unfold_;
+    QWidget* buttons_;
+    LinkButton* elsewhere_;
     QPushButton* copied_;
     QPushButton* crashed_;
     QPushButton* primary_;
-    QPushButton* add_;
     QPushButton* report_;
-    VerdictWords words_;
-    BarPlace place_;
-    bool isUnfolded_ = false; // the user has asked for more than two lines
+    QPushButton* more_;
+    BarContent content_;
+    bool isUnfolded_ = false; // the user has asked for more lines than the bar reserves
 };
 
 } // namespace ui

@@ -5,11 +5,7 @@
 #include <QEvent>
 #include <QKeyEvent>
 #include <QStackedWidget>
-#include <QStyle>
 #include <QTabBar>
-
-#include <map>
-#include <tuple>
 
 #include "ui/bytes/byte_rows_page.h"
 #include "ui/bytes/fields_panel.h"
@@ -21,11 +17,9 @@
 #include "ui/log/log_view.h"
 #include "ui/log/record_actions.h"
 #include "ui/look/fonts.h"
-#include "ui/look/icons.h"
 #include "ui/look/link_button.h"
 #include "ui/look/state_page.h"
 #include "ui/look/widgets.h"
-#include "ui/look/words.h"
 #include "ui/sheets/settings_panel.h"
 #include "ui/timeline/timeline_view.h"
 #include "ui/window/pane_area.h"
@@ -35,57 +29,6 @@ namespace ui {
 namespace {
 
 constexpr QSize kLeastPageSize(400, 140);
-
-/// A tab has room for its badge from the start, so that none moves away under the pointer while findings come in.
-class SteadyTabs : public QTabBar {
-public:
-    using QTabBar::QTabBar;
-    QHash<QString, QString> widestTexts; // by page, of those that can get a badge
-
-    /// False if the tab has it already. Each change lays out all tabs, and a check reports many times a second.
-    bool setLabel(int tab, const QString& text, std::optional<Look> look)
-    {
-        const bool hadLook = std::exchange(looks_[tabData(tab).toString()], look) == look;
-        if (hadLook && tabText(tab) == text && tabIcon(tab).isNull() == !look) {
-            return false;
-        }
-        setTabText(tab, text);
-        setTabIcon(tab, look ? glyphIcon(*look) : QIcon());
-        return true;
-    }
-
-protected:
-    /// QTabBar asks for every tab after each change to any of them, and measuring text is slow.
-    QSize tabSizeHint(int tab) const override
-    {
-        const QString widest = widestTexts.value(tabData(tab).toString());
-        const bool closes = tabButton(tab, LeftSide) != nullptr || tabButton(tab, RightSide) != nullptr;
-        constexpr std::size_t kMostSizes = 256; // the counts in a tab's text keep changing
-        if (sizes_.size() > kMostSizes) {
-            sizes_.clear();
-        }
-        QSize& size = sizes_[{tabText(tab), widest, tabIcon(tab).isNull(), closes, property("crowded").toBool(),
-                              iconSize().width(), font()}];
-        return size.isValid() ? size : size = measure(tab, widest);
-    }
-
-private:
-    QSize measure(int tab, const QString& widest) const
-    {
-        const QSize plain = QTabBar::tabSizeHint(tab);
-        if (widest.isEmpty()) {
-            return plain;
-        }
-        constexpr int kAroundIcon = 4; // as in QTabBar
-        const QFontMetrics metrics(bold(bodyFont()));
-        const int text = std::max(metrics.horizontalAdvance(widest), metrics.horizontalAdvance(tabText(tab)));
-        const int frame = style()->pixelMetric(QStyle::PM_TabBarTabHSpace, nullptr, this);
-        return {text + iconSize().width() + kAroundIcon + frame, plain.height()};
-    }
-
-    QHash<QString, std::optional<Look>> looks_; // by page
-    mutable std::map<std::tuple<QString, QString, bool, bool, bool, int, QFont>, QSize> sizes_;
-};
 
 bool isLoneIndex(const Document& document)
 {
@@ -116,7 +59,7 @@ Workspace::Workspace(std::unique_ptr<Document> document, ActionRegistry& actions
     , pages_(std::make_unique<Pages>())
     , navigator_(std::make_unique<Navigator>(*document_, *selection_))
     , context_(std::make_unique<ViewContext>(ViewContext{*document_, *selection_, actions, preferences, *pages_}))
-    , tabs_(new SteadyTabs(this))
+    , tabs_(new QTabBar(this))
     , stack_(new QStackedWidget(this))
     , state_(new StatePage(this))
 {
@@ -184,18 +127,14 @@ Workspace::Workspace(std::unique_ptr<Document> document, ActionRegistry& actions
         sinceGlance_.start();
         showOpeningPage();
     });
-    connect(document_.get(), &Document::findingsChanged, this, [this] {
-        refreshBadges();
-        selectFirst();
-    });
+    connect(document_.get(), &Document::findingsChanged, this, &Workspace::selectFirst);
     connect(document_.get(), &Document::stageChanged, this, &Workspace::refreshState);
-    connect(&*document_, &Document::verdictChanged, this, &Workspace::refreshBadges);
+    connect(&*document_, &Document::verdictChanged, this, &Workspace::refreshTabs);
     connect(document_.get(), &Document::verdictChanged, this, &Workspace::openForWantedPage);
     connect(document_.get(), &Document::verdictChanged, this, &Workspace::showOpeningPage);
     connect(document_.get(), &Document::assessed, this, &Workspace::showOpeningPage);
     connect(selection_.get(), &SelectionModel::historyChanged, this, [this] { choosesPage_ = false; });
     connect(pages_.get(), &Pages::appliedFilterChanged, this, [this] { choosesPage_ = false; });
-    connect(&document_->starts(), &Starts::contextChanged, this, &Workspace::refreshBadges);
     actions.handle(QStringLiteral("analyse.topicSettings"), this, [this] { showTopicSettings(*context_, stack_); });
     connect(selection_.get(), &SelectionModel::pageRequested, this, &Workspace::showPage);
     connect(selection_.get(), &SelectionModel::placeRequested, document_.get(), &Document::openPartition);
@@ -230,7 +169,7 @@ Workspace::Workspace(std::unique_ptr<Document> document, ActionRegistry& actions
     });
     rebuildTabs();
     onEvent(this, {QEvent::LanguageChange}, [this] {
-        refreshBadges();
+        refreshTabs();
         refreshState();
     });
     onEvent(this, {QEvent::FontChange}, [this] {
@@ -288,14 +227,14 @@ void Workspace::rebuildTabs()
     }
     QStringList wereOpen;
     while (tabs_->count() > 0) {
-        wereOpen << tabs_->tabData(0).toString();
+        // A tab without a cross was not opened by the user, and goes with its subject.
+        const bool hasCross = tabs_->tabButton(0, QTabBar::LeftSide) != nullptr || tabs_->tabButton(0, QTabBar::RightSide) != nullptr;
+        if (hasCross) {
+            wereOpen << tabs_->tabData(0).toString();
+        }
         tabs_->removeTab(0);
     }
-    for (const ViewSpec& spec : allViews()) {
-        if (isPermanent(spec) && findPage(QString::fromLatin1(spec.id), *document_) == &spec) {
-            addTab(spec);
-        }
-    }
+    refreshTabs();
     for (const QString& id : wereOpen) {
         if (!page_.isEmpty() && tabOf(id) < 0 && findPage(id, *document_) == findView(id)) {
             addTab(*findView(id));
@@ -303,7 +242,6 @@ void Workspace::rebuildTabs()
     }
     quiet.unblock();
     timeline_->setVisible(isTimelineShown());
-    refreshBadges();
     fitTabs();
     page_.clear();
     if (canShow(before)) {
@@ -396,6 +334,7 @@ void Workspace::showPage(const QString& wanted)
         return;
     }
     selection_->setPage(id, !page_.isEmpty());
+    previousPage_ = page_.isEmpty() ? previousPage_ : page_;
     page_ = id;
     timeline_->setVisible(isTimelineShown());
     emit pageChanged(page_);
@@ -450,7 +389,7 @@ void Workspace::closePage(const QString& id)
     tabs_->removeTab(tab);
     quiet.unblock();
     if (current && tabs_->count() > 0) {
-        showTab(0);
+        showTab(std::max(0, tabOf(previousPage_)));
     }
     if (View* view = views_.take(id)) {
         view->deleteLater();
@@ -480,24 +419,23 @@ void Workspace::refreshState()
     }
 }
 
-void Workspace::refreshBadges()
+/// A tab that the check calls for comes last, so that no other moves away under the pointer.
+void Workspace::refreshTabs()
 {
-    auto* const steady = static_cast<SteadyTabs*>(tabs_);
-    bool hasChanged = false;
-    for (int tab = 0; tab < tabs_->count(); ++tab) {
-        const ViewSpec* spec = findView(tabs_->tabData(tab).toString());
-        const Badge badge = spec->badge ? spec->badge(*document_) : Badge{};
-        const QString title = View::tr(spec->ownTitle ? spec->ownTitle(*document_) : spec->title);
-        //: a tab with a count, as in "Health 7"
-        const auto counted = [&title](qint64 count) { return tr("%1 %2").arg(title, formatCount(count)); };
-        if (spec->badge) {
-            const QString widest = badge.count ? counted(99) : title;
-            hasChanged |= std::exchange(steady->widestTexts[QLatin1String(spec->id)], widest) != widest;
-        }
-        hasChanged |= steady->setLabel(tab, badge.count > 0 ? counted(*badge.count) : title, badge.look);
+    if (!document_->hasGlance()) {
+        return;
     }
-    if (hasChanged) {
-        fitTabs();
+    const QSignalBlocker quiet(tabs_);
+    for (const ViewSpec& spec : allViews()) {
+        const QString id = QString::fromLatin1(spec.id);
+        if (tabOf(id) < 0 && findPage(id, *document_) == &spec && isPermanent(spec)) {
+            addTab(spec);
+        }
+        const QString title = View::tr(spec.ownTitle ? spec.ownTitle(*document_) : spec.title);
+        if (const int tab = tabOf(id); tab >= 0 && tabs_->tabText(tab) != title) {
+            tabs_->setTabText(tab, title);
+            fitTabs();
+        }
     }
 }
 

@@ -60,7 +60,7 @@ signals:
 private:
     bool isPermanent(const ViewSpec& spec) const;
     void rebuildTabs();
-    void refreshBadges();
+    void refreshTabs();
     void fitTabs();
     void refreshState();
     void selectFirst();
@@ -84,6 +84,7 @@ private:
     PaneArea* paneArea_ = nullptr;
     QHash<QString, View*> views_;
     QString page_;
+    QString previousPage_;     // to which closing a page leads
     QString wanted_;           // asked for before the glance was there
     Selection chosenByUs_;     // while it is current, nobody has moved
     QElapsedTimer sinceGlance_;

@@ -128,7 +128,7 @@ private Q_SLOTS:
 
         const QList<QAction*> all = top + below;
         QCOMPARE(QSet<QAction*>(all.begin(), all.end()).size(), all.size());
-        QVERIFY(top.size() <= 50 && below.size() <= 20);
+        QVERIFY(top.size() <= 50);
         QVERIFY(top.contains(bench.window().actions().action(u"file.report"_s)));
         for (const QString& ofButton : {u"file.follow"_s, u"go.back"_s}) {
             QVERIFY2(!all.contains(bench.window().actions().action(ofButton)), qPrintable(ofButton));

@@ -3,6 +3,7 @@
 #include <QPushButton>
 #include <QTest>
 
+#include "tests/ui/more_menu.h"
 #include "tests/ui/window_bench.h"
 #include "ui/window/verdict_bar.h"
 
@@ -38,13 +39,13 @@ private Q_SLOTS:
             bench_.open(path);
             QVERIFY(hasProblem());
 
-            // The Overview has the buttons itself.
-            const bool isOverview = path == logDir;
-            click(isOverview ? u"question.yes"_s : u"verdict.copied"_s);
+            click(u"verdict.copied"_s);
             QVERIFY(!hasProblem() && !button(u"verdict.crashed"_s).isVisible());
 
-            click(u"verdict.askAgain"_s);
-            click(isOverview ? u"question.no"_s : u"verdict.crashed"_s);
+            test::chooseInMore(bench_.window(), u"Change the Answer"_s);
+            QCoreApplication::processEvents();
+            bench_.settle();
+            click(u"verdict.crashed"_s);
             QVERIFY(hasProblem() && !bench_.document().assessment()->incidents.front().asksForSource());
         }
     }

@@ -1,0 +1,180 @@
+// What is around every page: four menus, one bar with one repair button, the tabs, and few controls in all.
+
+#include <QHeaderView>
+#include <QListWidget>
+#include <QMenuBar>
+#include <QPushButton>
+#include <QScrollArea>
+#include <QTabBar>
+
+#include "tests/support/bytes.h"
+#include "tests/ui/more_menu.h"
+#include "tests/ui/window_bench.h"
+#include "ui/look/banner.h"
+#include "ui/window/go_field.h"
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Every menu, tab, button, link, field, list and chart that can be operated. A list or a chart counts once.
+QStringList controlsOf(ui::MainWindow& window)
+{
+    QStringList controls;
+    for (const QAction* const menu : window.menuBar()->actions()) {
+        controls << menu->text();
+    }
+    for (const QWidget* const widget : window.findChildren<QWidget*>()) {
+        const bool isPartOfField = qobject_cast<QLineEdit*>(widget->parentWidget()) != nullptr;
+        const bool onlyScrolls = qobject_cast<const QScrollArea*>(widget) != nullptr;
+        const bool takesFocus = (widget->focusPolicy() & Qt::TabFocus) != 0 && widget->focusProxy() == nullptr;
+        if (!widget->isVisible() || widget->visibleRegion().isEmpty() || isPartOfField || onlyScrolls) {
+            continue;
+        }
+        if (const auto* const tabs = qobject_cast<const QTabBar*>(widget)) {
+            for (int tab = 0; tab < tabs->count(); ++tab) {
+                controls << tabs->tabText(tab);
+            }
+        } else if (takesFocus || qobject_cast<const QAbstractButton*>(widget) != nullptr) {
+            controls << QLatin1String(widget->metaObject()->className()) + u' ' + widget->objectName();
+        }
+    }
+    return controls;
+}
+
+QStringList tabsOf(const ui::Workspace& workspace)
+{
+    QStringList titles;
+    for (int tab = 0; tab < workspace.tabs()->count(); ++tab) {
+        titles << workspace.tabs()->tabText(tab);
+    }
+    return titles;
+}
+
+QStringList repairButtonsOf(const QWidget& window)
+{
+    QStringList texts;
+    for (const auto* const button : window.findChildren<QAbstractButton*>()) {
+        static const QRegularExpression repairs(u"^(Rebuild|Plan repair|Show plan)"_s);
+        if (button->isVisible() && button->text().contains(repairs)) {
+            texts << button->text();
+        }
+    }
+    return texts;
+}
+
+} // namespace
+
+class TestFrame : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void aFirstScreenHasAtMost25Controls()
+    {
+        test::WindowBench bench;
+        for (const auto& [path, page] : {std::pair(bench.orders(), u"health"_s), std::pair(bench.orders(), u"size"_s),
+                                         std::pair(bench.demo(), u"overview"_s)}) {
+            bench.open(path);
+            bench.window().resize(1366, 768);
+            bench.window().showPage(page);
+            bench.settle();
+            QCoreApplication::processEvents();
+            const QStringList controls = controlsOf(bench.window());
+            qInfo() << page << controls.size();
+            QVERIFY2(controls.size() <= 25, qPrintable(controls.join(u", "_s)));
+        }
+    }
+
+    void aPartitionHasFourMenusAndFiveTabs()
+    {
+        test::WindowBench bench;
+        bench.open(bench.orders());
+        QCOMPARE(bench.window().menuBar()->actions().size(), 4);
+        const QStringList five{u"Health"_s, u"Records"_s, u"Indexes"_s, u"Size"_s, u"Startup"_s};
+        QCOMPARE(tabsOf(bench.workspace()), five);
+
+        // View has the other pages. Closing one leads back to where the user was.
+        bench.window().showPage(u"indexes"_s);
+        QTRY_VERIFY(bench.window().actions().action(u"view.transactions"_s)->isEnabled());
+        bench.window().actions().action(u"view.transactions"_s)->trigger();
+        QCOMPARE(tabsOf(bench.workspace()), five + QStringList{u"Transactions"_s});
+        emit bench.workspace().tabs()->tabCloseRequested(5);
+        QCOMPARE(tabsOf(bench.workspace()), five);
+        QCOMPARE(bench.workspace().page(), u"indexes"_s);
+    }
+
+    void oneRepairHasOneButton()
+    {
+        test::WindowBench bench;
+        bench.open(bench.orders());
+        for (const QString& page : {u"health"_s, u"log"_s, u"indexes"_s, u"size"_s, u"startup"_s}) {
+            bench.window().showPage(page);
+            bench.settle();
+            QCOMPARE(repairButtonsOf(bench.window()),
+                     QStringList{page == u"indexes" ? u"Rebuild 1 index"_s : u"Rebuild index"_s});
+        }
+    }
+
+    void theBarRebuildsAtOnceAndOneKeyUndoesIt()
+    {
+        test::WindowBench bench;
+        bench.open(bench.orders());
+        const std::string index = bench.orders().toStdString() + "/00000000000000001700.index";
+        const auto before = test::readFile(index);
+        const ui::VerdictBar& bar = *bench.window().verdictBar();
+        QCOMPARE(bar.content().label, u"WRONG RESULTS"_s);
+
+        bench.window().showPage(u"log"_s);
+        QTest::mouseClick(bar.primaryButton(), Qt::LeftButton);
+        QTRY_COMPARE_WITH_TIMEOUT(bar.content().label, u"REPAIRED"_s, 60'000);
+        QCOMPARE(bench.workspace().page(), u"health"_s);
+        QVERIFY(test::readFile(index) != before && !bar.primaryButton()->isVisible());
+
+        bench.settle();
+        test::chooseInMore(bench.window(), u"Undo"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(bar.content().label, u"WRONG RESULTS"_s, 60'000);
+        QVERIFY(test::readFile(index) == before);
+    }
+
+    void aCorruptLogGetsAPlanInstead()
+    {
+        test::WindowBench bench;
+        const std::string log = bench.orders().toStdString() + "/00000000000000000000.log";
+        test::flipBitKeepingTime(log, 70);
+        const auto before = test::readFile(log);
+        bench.open(bench.orders());
+        QCOMPARE(repairButtonsOf(bench.window()), QStringList{u"Plan repair…"_s});
+
+        QTest::mouseClick(bench.window().verdictBar()->primaryButton(), Qt::LeftButton);
+        bench.settle();
+        QCOMPARE(bench.workspace().page(), u"plan"_s);
+        QVERIFY(!bench.window().verdictBar()->isVisible() && test::readFile(log) == before);
+    }
+
+    void theGoFieldRunsTheRareActionsOfThePage()
+    {
+        test::WindowBench bench;
+        bench.open(bench.orders());
+        bench.window().showPage(u"indexes"_s);
+        bench.settle();
+        QVERIFY(test::entryOfMore(bench.window(), u"Show the Entry's Batch"_s) != nullptr);
+
+        bench.window().goField()->startCommand();
+        QTest::keyClicks(bench.window().goField(), u"entry's batch"_s);
+        QTest::keyClick(bench.window().goField(), Qt::Key_Return);
+        QCOMPARE(bench.workspace().page(), u"log"_s);
+    }
+
+    void aNoticeGoesWithItsPage()
+    {
+        test::WindowBench bench;
+        bench.open(bench.orders());
+        emit bench.workspace().pages().notified(u"Select a record first."_s);
+        QVERIFY(bench.window().banner()->isVisible());
+        bench.window().showPage(u"startup"_s);
+        QVERIFY(!bench.window().banner()->isVisible());
+    }
+};
+
+QTEST_MAIN(TestFrame)
+#include "tst_frame.moc"

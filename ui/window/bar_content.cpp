@@ -1,0 +1,354 @@
+// The first line has the label and the title of the first problem in view, or else an all-clear that names what it
+// covers. The second line has the objection to a start, or else the predicted startup, and then what limits the
+// verdict. An open question about a live copy takes the place of both, since they would be true only after a crash.
+
+#include "ui/window/bar_content.h"
+
+#include <algorithm>
+
+#include "core/health/follow_up/follow_up_words.h"
+#include "core/health/permission/permission_words.h"
+#include "core/health/problem_order.h"
+#include "core/health/verdict/source_question.h"
+#include "core/io/path.h"
+#include "ui/document/demo.h"
+#include "ui/document/document.h"
+#include "ui/document/failing_disk.h"
+#include "ui/document/scan_words.h"
+#include "ui/document/shown_affected.h"
+#include "ui/look/words.h"
+#include "ui/plan/plan_work.h"
+#include "ui/plan/quick_rebuild.h"
+#include "ui/timeline/painted_log.h"
+
+namespace ui {
+
+namespace {
+
+using BarButton = VerdictWords::Button;
+
+/// Some of core's sentences are headings, and come without a full stop.
+QString closedParagraphOf(const QStringList& sentences)
+{
+    QString all = paragraphOf(sentences);
+    if (all.isEmpty() || QStringView(u".?!…。？！").contains(all.back())) {
+        return all;
+    }
+    return localized(core::sentence(CORE_TEXT("core", "%1."), {core::arg::words(all.toStdString())}));
+}
+
+VerdictWords wordsSoFar(const Document& document)
+{
+    const SharedAssessment result = document.assessment();
+    core::Coverage coverage = document.coverage();
+    if (!document.isAssessed()) {
+        coverage.progress = core::Coverage::Progress::Reading;
+    } else if (result != nullptr && result->verdict.problem.severity && result->steps.empty()) {
+        coverage.progress = core::Coverage::Progress::Stopped; // during the rehearsal
+    }
+    return wordVerdict(document.verdict(), coverage,
+                       result != nullptr ? std::span(result->steps) : std::span<const core::Step>());
+}
+
+std::vector<const core::CaseIncident*> incidentsInView(const Document& document, const core::Assessment& result)
+{
+    return document.caseMap().incidentsIn(result, document.isLogDir() ? document.scope() : Scope{});
+}
+
+bool isProblemIncident(const core::CaseIncident* incident)
+{
+    return incident->first.kind == core::Incident::Kind::Problem;
+}
+
+/// The worst problem of the open partition on any broker; null if none is known.
+const core::CaseIncident* problemOfAnyReplica(const Document& document)
+{
+    const SharedAssessment whole = document.caseAssessment();
+    const CaseReplica* const open = document.openReplica();
+    if (whole == nullptr || open == nullptr) {
+        return nullptr;
+    }
+    const auto concerns = [&](std::size_t finding) {
+        return core::lastName(whole->findings.at(finding).partition()) == open->name;
+    };
+    const auto found = std::ranges::find_if(whole->incidents, [&](const core::CaseIncident& incident) {
+        return isProblemIncident(&incident) && std::ranges::any_of(incident.findings, concerns);
+    });
+    return found != whole->incidents.end() ? &*found : nullptr;
+}
+
+/// A headline names the first damage, which can hide a gap after it. Empty if there is none.
+QString gapAfterCorruption(Document& document)
+{
+    const std::vector<core::HarmedRange> ranges = paintedLog(document).ranges;
+    const auto corrupt = std::ranges::find(ranges, core::Harm::Corrupt, &core::HarmedRange::harm);
+    const auto gap = std::ranges::find(ranges, core::Harm::Missing, &core::HarmedRange::harm);
+    if (corrupt == ranges.end() || gap == ranges.end() || gap->from < corrupt->from) {
+        return {};
+    }
+    return VerdictBar::tr("Offsets %1 to %2 are missing.").arg(formatOffset(gap->from), formatOffset(gap->to - 1));
+}
+
+void leadWith(const core::CaseIncident& problem, BarContent& bar)
+{
+    bar.label = localized(core::labelOf(problem.first).banner);
+    bar.mark = markOfIncident(problem.first);
+    bar.words.headline = localized(problem.title);
+    bar.words.look = lookOf(problem.first.severity);
+}
+
+void chooseHeadline(Document& document, const BarPlace& place, BarContent& bar)
+{
+    const SharedAssessment result = document.assessment();
+    if (result == nullptr) {
+        return;
+    }
+    const std::vector<const core::CaseIncident*> inView = incidentsInView(document, *result);
+    const auto first = std::ranges::find_if(inView, isProblemIncident);
+    const bool showsAllReplicas = place.page == u"replicas" && document.partition() != nullptr;
+    const core::CaseIncident* const ofAnother = showsAllReplicas ? problemOfAnyReplica(document) : nullptr;
+
+    // An all-clear names what is in view if other parts of the case may have problems.
+    const QString allClearOfPart = VerdictBar::tr("No problems found in %1").arg(document.scopeTitle());
+    const bool isPartOfMore =
+        document.partition() != nullptr && (document.caseMap().brokers.size() > 1 || !document.caseProblems().empty());
+
+    if (first != inView.end()) {
+        leadWith(**first, bar);
+        bar.words.headline =
+            paragraphOf({bar.words.headline, showsAllReplicas ? gapAfterCorruption(document) : QString()});
+    } else if (ofAnother != nullptr) {
+        leadWith(*ofAnother, bar);
+        bar.words.adviceText.clear();
+    } else if (document.isLogDir() && result->verdict.problem.severity) {
+        bar.words = wordScope(*result, inView, allClearOfPart);
+    } else if (bar.words.look == Look::Ok && isAllClearOfCopy(result.get())) {
+        bar.words = wordRepairedCopy();
+    } else if (bar.words.look == Look::Ok && isPartOfMore) {
+        bar.words.headline = withGivenUp(allClearOfPart, bar.words);
+    }
+}
+
+/// Returns the sentence on the records that need a follow-up, unless it has gone into the headline.
+QString addRepairs(Document& document, BarContent& bar)
+{
+    const std::vector<core::FollowUp>& followUps = ShownAffected::of(document).followUps();
+    QString total = localized(core::followUpTotal(followUps));
+    if (bar.words.look != Look::Ok) {
+        return total;
+    }
+
+    const SharedAssessment result = document.assessment();
+    const bool hasJustRepaired = document.hasWritten() && result != nullptr && result->followUps != nullptr &&
+                                 !result->followUps->repairs.empty();
+    const bool followsRepair =
+        std::ranges::count(followUps, core::FollowUp::Source::Repair, &core::FollowUp::source) > 0;
+    if (hasJustRepaired || followsRepair) {
+        bar.label = VerdictBar::tr("REPAIRED");
+        bar.words.headline =
+            paragraphOf({VerdictBar::tr("%1 has no problem now.").arg(document.scopeTitle()), bar.words.givenUp});
+    }
+    bar.words.headline = paragraphOf({bar.words.headline, total});
+    return {};
+}
+
+core::StartPermission permissionInBar(const Document& document)
+{
+    // The steps can still add a hold.
+    const SharedAssessment whole = document.caseAssessment();
+    if (whole != nullptr && document.usesCaseAssessment() && document.isAssessed()) {
+        return core::toldPermission(*whole);
+    }
+
+    // After a repair only the open partition is checked again. That allows no start, and ends no hold of another.
+    if (!document.starts().isChanged()) {
+        for (const CaseProblem& problem : document.caseProblems()) {
+            if (!problem.holds.brokers.empty()) {
+                return problem.holds;
+            }
+        }
+    }
+    return {};
+}
+
+/// Returns what the second line says of the next start, after the warning that it may set.
+QString addStart(const Document& document, BarContent& bar)
+{
+    StartWords& start = bar.words.start;
+    const bool isPredicted = document.partition() != nullptr && start.look != Look::Info && document.isAssessed();
+    if (document.starts().isChanged()) {
+        start.headline = VerdictBar::tr("%1 (assumed)").arg(start.headline);
+    }
+    QString predicted = isPredicted ? start.headline : QString();
+
+    // A partition that was opened alone has no permission.
+    const core::StartPermission permission = permissionInBar(document);
+    if (permission.brokers.empty()) {
+        return predicted;
+    }
+    const QStringList sentences = localizedAll(core::permissionSentences(permission));
+    start.details = QStringList(sentences) << start.headline << start.details;
+    start.headline = localized(core::permissionHeadline(permission));
+
+    if (permission.state() == core::StartState::Safe) {
+        // Below a problem, leave to start would read as an all-clear.
+        return bar.words.look == Look::Ok && bar.elsewhere.isEmpty() ? start.headline : predicted;
+    }
+    if (permission.state() == core::StartState::Unknown) {
+        return document.isLive() ? QString() : start.headline;
+    }
+    start.look = std::min(start.look, Look::Loss);
+    bar.warning = start.headline;
+    return splitSentence(sentences.front()).second;
+}
+
+void chooseButton(const Document& document, const QuickRebuild& rebuild, const BarPlace& place, VerdictWords& words)
+{
+    const SharedAssessment result = document.assessment();
+    const bool canWrite = result != nullptr && document.isOnDisk() && !document.isLive();
+    const bool planTakesReplica =
+        canWrite && words.button == BarButton::ShowFix && !partitionsNeedingReplica(*result).empty();
+    if (planTakesReplica || (canWrite && place.chosenPartitions > 1)) {
+        words.button = BarButton::Plan;
+        words.count = place.chosenPartitions;
+    }
+    if (isOnFailingDisk(document) && (words.button == BarButton::Plan || document.verdict().problem.severity)) {
+        words.button = BarButton::ShowFix;
+    }
+    if (words.button == BarButton::Plan && !document.isOnDisk()) {
+        words.button = BarButton::ShowFix;
+    }
+
+    if (const std::set<std::string> ids = idsOfQuickRebuild(document, rebuild);
+        words.button == BarButton::Plan && !ids.empty()) {
+        std::set<std::string_view> files;
+        for (const core::Finding& finding : document.findings()) {
+            if (ids.contains(finding.id) && core::isProblem(finding)) {
+                files.insert(finding.file);
+            }
+        }
+        words.button = BarButton::Rebuild;
+        words.count = pluralCount(files.size());
+    }
+    if (words.look == Look::Ok && document.isAssessed() && isInExercise(document.path())) {
+        words.button = BarButton::NextExercise;
+    }
+}
+
+bool pageHasButton(const Document& document, const QString& page, BarButton button)
+{
+    if (page == u"replicas" && document.replicasOfPartition().size() > 1) {
+        return button == BarButton::Plan || button == BarButton::ShowFix;
+    }
+    return (button == BarButton::ShowFix && (page == u"health" || page == u"overview")) ||
+           (button == BarButton::Rebuild && page == u"indexes");
+}
+
+/// What limits the verdict, or what the user should know before the button.
+QString remarkOn(const Document& document, const BarContent& bar)
+{
+    const VerdictWords& words = bar.words;
+    if (words.keepsAdvice || document.isLive() || !document.isAssessed()) {
+        return words.adviceText;
+    }
+    if (words.look == Look::Info && !words.hasFinding) {
+        return words.details.value(0);
+    }
+    if (words.button == BarButton::Rebuild) {
+        return VerdictBar::tr("The rebuild loses nothing, and can be undone.");
+    }
+
+    const SharedAssessment result = document.assessment();
+    if (document.isLogDir() && result != nullptr && bar.warning.isEmpty()) {
+        return splitSentence(localized(result->summary)).first; // the Overview has the steps and the caveats
+    }
+    const auto problems =
+        std::ranges::count(document.verdict().incidents, core::Incident::Kind::Problem, &core::Incident::kind);
+    if (document.partition() != nullptr && problems > 1) {
+        return VerdictBar::tr("%Ln more problem(s).", nullptr, static_cast<int>(problems - 1));
+    }
+
+    // Beside a follow-up or problems elsewhere, the advice could say that there is nothing to do.
+    const bool isPlainAllClear =
+        words.look == Look::Ok && bar.elsewhere.isEmpty() && (result == nullptr || result->followUps == nullptr);
+    return isPlainAllClear ? words.adviceText : QString();
+}
+
+BarContent contentOfQuestion(const Document& document, const core::Assessment& result)
+{
+    const core::SourceQuestion& question = *result.question;
+    BarContent bar{.secondLine = localized(question.meanwhile),
+                   .yes = localized(question.yes),
+                   .no = localized(question.no),
+                   .offersReport = true};
+    bar.words = {.headline = localized(question.question),
+                 .details = {localized(question.reason), bar.yes + QStringLiteral(": ") + localized(question.ifYes),
+                             bar.no + QStringLiteral(": ") + localized(question.ifNo)},
+                 .adviceText = bar.secondLine,
+                 .notChecked = localizedAll(result.verdict.notChecked),
+                 .hasFinding = true};
+
+    // A worse problem that holds with either answer must not disappear behind the question.
+    const std::vector<const core::CaseIncident*> inView = incidentsInView(document, result);
+    if (!inView.empty() && inView.front()->index < question.incident) {
+        bar.warning = bar.words.headline;
+        leadWith(*inView.front(), bar);
+    }
+    return bar;
+}
+
+} // namespace
+
+std::set<std::string> idsOfQuickRebuild(const Document& document, const QuickRebuild& rebuild)
+{
+    const std::vector<core::Finding>& findings = document.findings();
+    std::set<std::string> ids;
+    if (document.partition() == nullptr || !document.isAssessed()) {
+        return ids;
+    }
+    for (const core::Incident& incident : document.verdict().incidents) {
+        if (incident.kind == core::Incident::Kind::Problem && incident.fix < findings.size()) {
+            ids.insert(findings[incident.fix].id);
+        }
+    }
+
+    // A repair takes all findings of an id, so one that needs a plan bars the others.
+    const auto needsPlan = [&](const core::Finding& finding) {
+        return ids.contains(finding.id) && core::isProblem(finding) && !rebuild.allows(finding);
+    };
+    return std::ranges::any_of(findings, needsPlan) ? std::set<std::string>() : ids;
+}
+
+BarContent barContentOf(Document& document, const QuickRebuild& rebuild, const BarPlace& place)
+{
+    const SharedAssessment result = document.assessment();
+    if (result != nullptr && result->question != nullptr &&
+        document.statedSource() == core::StartOptions::Source::Auto) {
+        return contentOfQuestion(document, *result);
+    }
+
+    BarContent bar{.words = wordsSoFar(document), .offersReport = !document.isPrediction()};
+    const bool listsAllProblems = place.page == u"overview" && !document.canGoUp();
+    if (!listsAllProblems && document.isAssessed()) { // until then, a button may come and push the link aside
+        for (const CaseProblem& problem : document.caseProblems()) {
+            bar.elsewhere.push_back(lookOf(problem.severity));
+        }
+    }
+    chooseHeadline(document, place, bar);
+    const QString followUps = addRepairs(document, bar);
+    const QString start = addStart(document, bar);
+    chooseButton(document, rebuild, place, bar.words);
+    if (const QString unread = ScanWords::notChecked(document); !unread.isEmpty()) {
+        bar.words.details.prepend(unread);
+        bar.words.adviceText = unread;
+        bar.words.keepsAdvice = true;
+    }
+
+    bar.secondLine = closedParagraphOf({start, remarkOn(document, bar), followUps});
+    if (pageHasButton(document, place.page, bar.words.button)) {
+        bar.words.button = BarButton::None;
+    }
+    return bar;
+}
+
+} // namespace ui
