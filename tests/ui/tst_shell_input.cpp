@@ -66,7 +66,7 @@ private Q_SLOTS:
         const ui::TopicModel& rows = bench.window().overview()->topics().model();
         QVERIFY(
             std::ranges::all_of(rows.topics(), [](const ui::ListedTopic& each) { return each.problem != nullptr; }));
-        const QModelIndex first = rows.index(0, ui::TopicModel::Problem);
+        const QModelIndex first = rows.index(0, ui::TopicModel::Name);
         QVERIFY(!rows.match(first, Qt::AccessibleTextRole, u"checkpoint"_s, 1, Qt::MatchContains).isEmpty());
     }
 

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/fetch/fetch_effect.h"
+#include "core/health/consumer_effects.h"
 #include "core/health/incident_text.h"
 #include "core/payload/cluster_state.h"
 #include "ui/document/document.h"
@@ -35,6 +37,22 @@ const core::AccountRange* harmedRange(const core::Finding& finding, std::size_t 
     }
     const core::AccountRange* const range = account != nullptr && offset ? account->at(*offset) : nullptr;
     return range != nullptr && core::isLostOrNotSent(range->state) ? range : nullptr;
+}
+
+core::OffsetSpan harmedSpan(const core::Finding& finding, const core::Account* account)
+{
+    if (const core::AccountRange* const range = harmedRange(finding, 0, account)) {
+        // A lost end has several ranges if its first records can be decoded, or were uploaded.
+        const bool isEnd =
+            range->location == core::AccountRange::Location::End && account->ranges.back().isUnexplained();
+        return {range->offsets.from, isEnd ? account->end() : range->offsets.to};
+    }
+    if (core::misleadsFetches(finding)) {
+        if (const auto skips = finding.consumers->total(core::FetchEffect::Kind::Skips)) {
+            return {skips->from, skips->resumesAt};
+        }
+    }
+    return {};
 }
 
 std::optional<RangeCause> causeOtherThanLoss(const Document& document, const core::Account& account,

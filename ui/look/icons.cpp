@@ -1,4 +1,7 @@
+#include "core/health/incident.h"
 #include "ui/look/icons.h"
+#include "ui/look/problem_glyph.h"
+#include "ui/look/question_glyph.h"
 
 #include <QFile>
 #include <QFont>
@@ -127,6 +130,26 @@ QPainterPath letterPath(const Letter& letter)
     return transform.map(path);
 }
 
+/// A risk has not come true yet, so its shape is hollow.
+void paintLetteredShape(QPainter& painter, Look look, ProblemMark mark, const Tints& tints)
+{
+    Letter letter = kLetters.at(static_cast<std::size_t>(look));
+    const bool isRisk = mark == ProblemMark::RiskOfLoss;
+    if (isRisk) {
+        letter = {u'R', letter.centre, 5};
+    } else if (mark == ProblemMark::Blocked) {
+        letter = {u'B', letter.centre, 6.4};
+    }
+
+    const QColor ink = tints.foreground(look);
+    painter.fillPath(outlineOf(look), isRisk ? tints.color(Tint::Base) : ink);
+    if (isRisk) {
+        painter.setClipPath(outlineOf(look));
+        painter.strokePath(outlineOf(look), QPen(ink, 2.4));
+    }
+    painter.fillPath(letterPath(letter), isRisk ? ink : tints.color(Tint::OnAccent));
+}
+
 } // namespace
 
 QIcon icon(const QString& name, Tint tint)
@@ -139,11 +162,35 @@ QIcon icon(const QString& name, Tint tint)
     }));
 }
 
+ProblemMark markOfIncident(const core::Incident& incident)
+{
+    if (incident.isQuestion) {
+        return ProblemMark::Question;
+    }
+    if (incident.harm.kind == core::ProblemHarm::Blocked) {
+        return ProblemMark::Blocked;
+    }
+    return incident.harm.kind == core::ProblemHarm::RiskOfLoss ? ProblemMark::RiskOfLoss : ProblemMark::OfSeverity;
+}
+
 QPixmap glyph(Look look, int size, qreal dpr)
 {
+    return problemGlyph(look, ProblemMark::OfSeverity, size, dpr);
+}
+
+QPixmap problemGlyph(Look look, ProblemMark mark, int size, qreal dpr)
+{
+    if (mark == ProblemMark::Question) {
+        return questionGlyph(size, dpr);
+    }
+
     const Tints tints = Tints::current();
-    const QString key =
-        QStringLiteral("glyph/%1/%2/%3/%4").arg(static_cast<int>(look)).arg(size).arg(dpr).arg(tints.isDark());
+    const QString key = QStringLiteral("glyph/%1/%2/%3/%4/%5")
+                            .arg(static_cast<int>(look))
+                            .arg(static_cast<int>(mark))
+                            .arg(size)
+                            .arg(dpr)
+                            .arg(tints.isDark());
     QPixmap pixmap;
     if (QPixmapCache::find(key, &pixmap)) {
         return pixmap;
@@ -156,8 +203,7 @@ QPixmap glyph(Look look, int size, qreal dpr)
     painter.scale(size / 16.0, size / 16.0);
     const QColor color = tints.foreground(look);
     if (look < Look::Ok) {
-        painter.fillPath(outlineOf(look), color);
-        painter.fillPath(letterPath(kLetters.at(static_cast<std::size_t>(look))), tints.color(Tint::OnAccent));
+        paintLetteredShape(painter, look, mark, tints);
     } else {
         painter.setPen(QPen(color, 1.6, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
         painter.setBrush(tints.background(look));

@@ -7,7 +7,6 @@
 #include <span>
 
 #include "ui/look/fonts.h"
-#include "ui/look/icons.h"
 #include "ui/look/row_table.h"
 #include "ui/look/section_header.h"
 #include "ui/look/style_paint.h"
@@ -23,7 +22,7 @@ constexpr int kProblemLineHeight = 34;
 constexpr int kProblemSign = 16;
 constexpr int kProblemLabelLeft = 43;
 constexpr int kCurrentProblemEdge = 3;
-constexpr int kMostPercentOfColumn = 26; // so that the title keeps room
+constexpr int kMostPercentOfColumn = 30; // so that the title keeps room
 constexpr std::size_t kMeasuredProblems = 200;
 
 const QString& problemCellText(const ProblemList::Row& row, int column)
@@ -75,7 +74,7 @@ public:
         if (column == ProblemList::Label) {
             const int side = scaled(kProblemSign);
             painter->drawPixmap(cell.left() + scaled(kSectionMargin), cell.top() + (cell.height() - side) / 2,
-                                glyph(row.look, side, painter->device()->devicePixelRatioF()));
+                                problemGlyph(row.look, row.mark, side, painter->device()->devicePixelRatioF()));
             if (isCurrent) {
                 painter->fillRect(cell.left(), cell.top(), scaled(kCurrentProblemEdge), cell.height() - 1,
                                   tints.color(Tint::Accent));
@@ -83,7 +82,11 @@ public:
         }
 
         const QColor ink = column == ProblemList::Label ? tints.foreground(row.look) : tints.color(Tint::Text);
-        drawElided(painter, cell - problemCellMargins(column), problemCellText(row, column), problemCellFont(column),
+        const QRect room = cell - problemCellMargins(column);
+        const QFont font = problemCellFont(column);
+        const Qt::TextElideMode cut =
+            column == ProblemList::Partition ? Qt::ElideMiddle : Qt::ElideRight; // keeps the number
+        drawElided(painter, room, QFontMetrics(font).elidedText(problemCellText(row, column), cut, room.width()), font,
                    ink, column == ProblemList::Offsets ? Qt::AlignRight : Qt::AlignLeft);
 
         // Each cell draws its part of a ring around the whole row.

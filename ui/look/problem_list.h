@@ -5,7 +5,7 @@
 
 #include <vector>
 
-#include "ui/look/tints.h"
+#include "ui/look/problem_glyph.h"
 
 class QLabel;
 
@@ -20,6 +20,7 @@ public:
     /// A column that is empty in all rows takes no room.
     struct Row {
         Look look = Look::Info;
+        ProblemMark mark = {};
         QString label = {};     // "DATA LOSS"
         QString partition = {}; // "orders-0"
         QString title = {};

@@ -16,6 +16,7 @@
 #include "core/inventory/inventory_text.h"
 #include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
+#include "ui/look/section_header.h"
 #include "ui/look/style_paint.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
@@ -268,12 +269,14 @@ DiskBars::DiskBars(QWidget* parent)
     setGround(this, Tint::Base, Qt::BottomEdge);
     grid_->setHorizontalSpacing(scaled(6));
     grid_->setVerticalSpacing(0);
-    layColumn(this, {grid_, legend_}, {scaled(6), scaled(5), scaled(6), scaled(6)});
+    header_ = new SectionHeader(this);
+    layColumn(this, {header_, layColumn(nullptr, {grid_, legend_}, {scaled(10), scaled(5), scaled(10), scaled(6)})});
     onEvent(this, {QEvent::Resize}, [this] { arrange(); });
 }
 
 void DiskBars::setDisks(const core::Inventory& inventory, const CaseMap& map, std::optional<std::size_t> chosen)
 {
+    header_->setTexts(tr("Disk use"));
     if (bars_.size() != map.brokers.size()) {
         qDeleteAll(bars_);
         bars_.clear();

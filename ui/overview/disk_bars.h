@@ -11,6 +11,8 @@ class QGridLayout;
 
 namespace ui {
 
+class SectionHeader;
+
 class DiskBars : public QWidget {
     Q_OBJECT
 public:
@@ -27,6 +29,7 @@ private:
     class Legend;
     void arrange();
 
+    SectionHeader* header_ = nullptr;
     QGridLayout* grid_;
     Legend* legend_;
     std::vector<Bar*> bars_; // as in CaseMap::brokers

@@ -24,6 +24,7 @@
 #include "core/health/replicas/replica_findings.h"
 #include "core/io/path.h"
 #include "core/payload/cluster_state.h"
+#include "core/server_log/messages/log_messages.h"
 
 namespace ui {
 
@@ -33,18 +34,6 @@ std::string topicOfDirName(const std::string& name)
 {
     const std::optional<core::PartitionDirName> parsed = core::parsePartitionDirName(name);
     return parsed ? parsed->topic : name;
-}
-
-/// The title of a finding about a wrong setting does not name the setting, so the row says what the topic needs.
-/// If the setting has already cost records, the title stays.
-core::Text rowTitleOf(const core::Finding& cause)
-{
-    const std::optional<core::TextArg> required = cause.evidence.find("required");
-    const bool hasLostRecords = cause.sentence.args.find("lastDeleted").has_value();
-    if (required && cause.has(core::Trait::DependsOnSettings) && !hasLostRecords) {
-        return core::sentence(CORE_TEXT("core", "Needs %1"), {*required});
-    }
-    return core::findingTitle(cause);
 }
 
 void keepFirstInRank(SharedRowProblem& kept, const SharedRowProblem& other)
@@ -95,6 +84,26 @@ std::vector<std::size_t> replicaIndexesAround(const CaseMap& map, const std::str
 }
 
 } // namespace
+
+/// The title of a finding about a wrong setting does not name the setting, so the row says what the topic needs.
+/// If the setting has already cost records, the title stays.
+core::Text shortTitleOf(const core::Finding& cause)
+{
+    const std::optional<core::TextArg> required = cause.evidence.find("required");
+    const bool hasLostRecords = cause.sentence.args.find("lastDeleted").has_value();
+    if (required && cause.has(core::Trait::DependsOnSettings) && !hasLostRecords) {
+        return core::sentence(CORE_TEXT("core", "Needs %1"), {*required});
+    }
+
+    // All findings that quote a server log share a few titles, but each known message has its own.
+    const std::optional<core::TextArg> quoted = cause.evidence.find("message");
+    for (const core::LogMessage* const message : core::logMessages()) {
+        if (quoted && cause.has(core::Trait::Logged) && quoted->text == message->id) {
+            return core::sentence(message->title);
+        }
+    }
+    return core::findingTitle(cause);
+}
 
 std::size_t RowProblem::rank() const
 {
@@ -156,7 +165,7 @@ void ReplicaStates::addIncident(const core::CaseIncident& incident)
 {
     // A row names the cause, and not a finding that follows from it. `incident.first` is the first place with this
     // cause. `repeats` are the causes in the other places, which keep their own titles.
-    const core::Text causeTitle = rowTitleOf(assessment_->findings[incident.first.cause]);
+    const core::Text causeTitle = shortTitleOf(assessment_->findings[incident.first.cause]);
     const std::set<std::size_t> repeats(incident.repeats.begin(), incident.repeats.end());
 
     for (const std::size_t index : incident.findings) {
@@ -166,10 +175,10 @@ void ReplicaStates::addIncident(const core::CaseIncident& incident)
         }
         const auto problem = std::make_shared<const RowProblem>(
             RowProblem{.look = lookOf(incident.first.severity),
-                       .title = repeats.contains(index) ? rowTitleOf(finding) : causeTitle,
+                       .mark = markOfIncident(incident.first),
+                       .title = repeats.contains(index) ? shortTitleOf(finding) : causeTitle,
                        .sentence = finding.sentence,
                        .incident = incident.index,
-                       .offset = finding.places.empty() ? std::nullopt : finding.places.front().offset,
                        .dependsOnAnswer = incident.asksForSource()});
 
         addEmptyBroker(finding, problem);

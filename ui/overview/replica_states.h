@@ -7,6 +7,7 @@
 #include <unordered_set>
 
 #include "ui/document/case_reading.h"
+#include "ui/look/problem_glyph.h"
 
 namespace core {
 struct ClusterPartition;
@@ -14,14 +15,17 @@ struct ClusterPartition;
 
 namespace ui {
 
+/// A few words for a row that names this cause.
+core::Text shortTitleOf(const core::Finding& cause);
+
 /// The first thing that is wrong with a topic or a partition.
 struct RowProblem {
     Look look = Look::Info; // Info: not all of it could be checked
-    core::Text title = {};  // a few words
+    ProblemMark mark = {};
+    core::Text title = {}; // a few words
     core::Text sentence = {};
     std::optional<std::size_t> incident = {}; // in Assessment::incidents; nothing while the check runs
-    std::optional<core::Offset> offset = {};
-    bool dependsOnAnswer = false; // it is a problem only if the broker crashed
+    bool dependsOnAnswer = false;             // it is a problem only if the broker crashed
 
     /// Rows are in the order of their incidents, and those without one follow by severity.
     std::size_t rank() const;

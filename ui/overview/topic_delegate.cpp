@@ -6,8 +6,6 @@
 #include <numbers>
 
 #include "ui/look/fonts.h"
-#include "ui/look/icons.h"
-#include "ui/look/question_glyph.h"
 #include "ui/look/style_paint.h"
 #include "ui/overview/inventory_colours.h"
 #include "ui/overview/short_name.h"
@@ -15,6 +13,8 @@
 namespace ui {
 
 namespace {
+
+constexpr int kLeastSizeBar = 20; // shorter bars could not be compared
 
 /// The sign of the leader. It is drawn, because not every font has a star.
 void drawStar(QPainter& painter, const QPointF& centre, const QColor& colour)
@@ -30,12 +30,11 @@ void drawStar(QPainter& painter, const QPointF& centre, const QColor& colour)
 }
 
 /// At the left end of `area`.
-void drawRowGlyph(QPainter& painter, const QRect& area, Look look, bool isQuestion)
+void drawRowGlyph(QPainter& painter, const QRect& area, Look look, ProblemMark mark)
 {
     const int side = scaled(15);
     const qreal dpr = painter.device()->devicePixelRatioF();
-    painter.drawPixmap(area.left(), area.top() + (area.height() - side) / 2,
-                       isQuestion ? questionGlyph(side, dpr) : glyph(look, side, dpr));
+    painter.drawPixmap(area.left(), area.top() + (area.height() - side) / 2, problemGlyph(look, mark, side, dpr));
 }
 
 /// A replica with a finding has that finding's colours. One that is absent or in question is only a dashed outline.
@@ -60,7 +59,7 @@ void drawCellGround(QPainter& painter, const QRect& tile, const ReplicaCell& cel
     painter.drawRoundedRect(QRectF(tile).adjusted(0.5, 0.5, -0.5, -0.5), kCornerRadius, kCornerRadius);
 }
 
-void paintReplicaCell(QPainter& painter, const QRect& area, const ShownReplica& shown)
+void paintReplicaCell(QPainter& painter, const QRect& area, const ShownReplica& shown, const RowProblem* ofRow)
 {
     const Tints tints = Tints::current();
     const Look look = shown.cell.status->look.value_or(Look::Ok);
@@ -81,11 +80,25 @@ void paintReplicaCell(QPainter& painter, const QRect& area, const ShownReplica& 
         room.setLeft(room.left() + painter.fontMetrics().horizontalAdvance(label) + scaled(4));
     }
     if (look != Look::Ok && !shown.cell.dependsOnAnswer) {
-        drawRowGlyph(painter, room, look, /*isQuestion=*/false);
+        const bool isProblemOfRow = ofRow != nullptr && ofRow->look == look && !ofRow->dependsOnAnswer;
+        drawRowGlyph(painter, room, look, isProblemOfRow ? ofRow->mark : ProblemMark::OfSeverity);
     }
     const bool hasProblem = shown.cell.status->hasProblem();
     drawElided(&painter, room, shown.text, hasProblem ? bold(secondaryFont()) : secondaryFont(),
                tints.color(Tint::Text), Qt::AlignRight);
+}
+
+void paintValue(QPainter& painter, QRect area, const QModelIndex& at)
+{
+    const QString text = at.data().toString();
+    const QFontMetrics metrics = painter.fontMetrics();
+    painter.drawText(area, at.data(Qt::TextAlignmentRole).toInt() | Qt::TextDontClip,
+                     metrics.elidedText(text, Qt::ElideRight, area.width()));
+
+    if (const QString aside = at.data(TopicModel::kAsideRole).toString(); !aside.isEmpty()) {
+        area.setLeft(area.left() + metrics.horizontalAdvance(text + u' '));
+        drawElided(&painter, area, aside, painter.font(), Tints::current().color(Tint::Text2));
+    }
 }
 
 void markSearchedWords(QPainter& painter, const QRect& area, const QString& name, const QStringList& words)
@@ -126,23 +139,17 @@ void TopicDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
         painter->fillRect(option.rect, tints.color(Tint::Selected));
     }
     painter->setFont(option.font);
-    painter->setPen(tints.color(at.data(TopicModel::kQuietRole).toBool() ? Tint::Text2 : Tint::Text));
+    painter->setPen(tints.color(Tint::Text));
 
     const QRect area = option.rect.adjusted(scaled(kPadding), 0, -scaled(kPadding), 0);
     if (at.column() == TopicModel::Name) {
-        paintName(*painter, area, at);
-    } else if (at.column() == TopicModel::Problem) {
-        // That of a topic also takes the room of the cells, so TopicTree paints it after them.
-        if (topics_.partitionAt(at) != nullptr) {
-            paintProblem(*painter, option.rect, at);
-        }
+        paintName(*painter, area, at, option.state.testFlag(QStyle::State_Open));
     } else if (at.column() == TopicModel::Size) {
-        paintSize(*painter, area, at, selected);
+        paintSize(*painter, area, at);
     } else if (at.column() < TopicModel::FirstCell) {
-        painter->drawText(area, at.data(Qt::TextAlignmentRole).toInt() | Qt::TextDontClip,
-                          option.fontMetrics.elidedText(at.data().toString(), Qt::ElideRight, area.width()));
+        paintValue(*painter, area, at);
     } else if (const std::optional<ShownReplica> replica = topics_.replicaAt(at)) {
-        paintReplicaCell(*painter, option.rect, *replica);
+        paintReplicaCell(*painter, option.rect, *replica, topics_.problemAt(at));
         if (option.state.testFlag(QStyle::State_HasFocus)) {
             drawFocus(painter, option.rect, false);
         }
@@ -150,10 +157,20 @@ void TopicDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
     painter->restore();
 }
 
-void TopicDelegate::paintName(QPainter& painter, QRect area, const QModelIndex& at) const
+void TopicDelegate::paintName(QPainter& painter, QRect area, const QModelIndex& at, bool isExpanded) const
 {
     const QFontMetrics metrics = painter.fontMetrics();
     const bool isTopic = topics_.partitionAt(at) == nullptr;
+
+    // The glyph of a partition stands in its indentation. A topic has one only while it hides its partitions. That
+    // something was not fully read shows on the partition alone, or else in its cells.
+    const RowProblem* const problem = topics_.problemAt(at);
+    const bool showsUnread = !isTopic && topics_.cellColumns() == 0;
+    if (problem != nullptr && !isExpanded && (problem->look != Look::Info || showsUnread)) {
+        area.setLeft(area.left() + (isTopic ? scaled(kIndent) : 0));
+        drawRowGlyph(painter, area.translated(-scaled(kIndent), 0), problem->look, problem->mark);
+    }
+
     QString name = at.data().toString();
     if (metrics.horizontalAdvance(name) > area.width()) {
         name = isTopic ? shortTopicName(name, topics_.sortedNames(), metrics, area.width())
@@ -163,62 +180,21 @@ void TopicDelegate::paintName(QPainter& painter, QRect area, const QModelIndex& 
         markSearchedWords(painter, area, name, topics_.search().nameWords());
     }
     painter.drawText(area, Qt::AlignVCenter | Qt::TextDontClip, name);
-
-    if (const QString aside = at.data(TopicModel::kAsideRole).toString(); !aside.isEmpty()) {
-        area.setLeft(area.left() + metrics.horizontalAdvance(name) + scaled(12));
-        painter.setFont(secondaryFont());
-        painter.setPen(Tints::current().color(Tint::Text2));
-        if (painter.fontMetrics().horizontalAdvance(aside) <= area.width()) {
-            painter.drawText(area, Qt::AlignVCenter, aside);
-        }
-    }
 }
 
-void TopicDelegate::paintProblem(QPainter& painter, QRect area, const QModelIndex& at) const
-{
-    const RowProblem* const problem = topics_.problemAt(at);
-    if (problem == nullptr) {
-        return;
-    }
-
-    area.adjust(scaled(kPadding), 0, -scaled(kPadding), 0);
-
-    // Where a partition has cells, those have the glyphs.
-    const bool isPartition = topics_.partitionAt(at) != nullptr;
-    if (!isPartition || topics_.cellColumns() == 0) {
-        drawRowGlyph(painter, area, problem->look, problem->dependsOnAnswer);
-    }
-    area.setLeft(area.left() + scaled(kGlyphWidth));
-    if (area.width() < scaled(40)) {
-        return;
-    }
-
-    const Tints tints = Tints::current();
-    QColor ink = problem->dependsOnAnswer ? tints.color(Tint::Accent) : tints.foreground(problem->look);
-    if (isPartition || problem->look == Look::Info) {
-        ink = tints.color(Tint::Text2);
-    }
-    drawElided(&painter, area, at.data().toString(), painter.font(), ink);
-}
-
-void TopicDelegate::paintSize(QPainter& painter, const QRect& area, const QModelIndex& at, bool selected) const
+void TopicDelegate::paintSize(QPainter& painter, const QRect& area, const QModelIndex& at) const
 {
     const QRect number(area.left(), area.top(), scaled(kSizeTextWidth - kPadding), area.height());
     painter.drawText(number, Qt::AlignRight | Qt::AlignVCenter | Qt::TextDontClip, at.data().toString());
 
     const double share = at.data(TopicModel::kShareRole).toDouble();
     const int room = area.width() - scaled(kSizeTextWidth);
-    if (share <= 0 || room <= 0) {
+    if (share <= 0 || room < scaled(kLeastSizeBar)) {
         return;
     }
-    const Tints tints = Tints::current();
-    QColor colour = tints.color(topics_.partitionAt(at) != nullptr ? Tint::SegmentOutline : Tint::Accent);
-    if (!selected && topics_.partitionAt(at) == nullptr) {
-        colour = blendedWithBase(Tint::Accent, 0.62);
-    }
     const QRectF bar(area.left() + scaled(kSizeTextWidth), area.top() + (area.height() - scaled(9)) / 2.0,
-                     std::max(1.0, share * room), scaled(9));
-    drawRounded(&painter, bar, Qt::NoPen, colour, 1.5);
+                     std::max(2.0, share * room), scaled(9));
+    drawRounded(&painter, bar, Qt::NoPen, blendedWithBase(Tint::Accent, 0.62), 1.5);
 }
 
 } // namespace ui

@@ -1,5 +1,6 @@
 #pragma once
-// Paints the rows of a TopicModel: names, problems, the cells of the replicas, and sizes with their bars.
+// Paints the rows of a TopicModel: names with the glyphs of their problems, the cells of the replicas, and sizes with
+// their bars.
 
 #include <QStyledItemDelegate>
 
@@ -10,21 +11,19 @@ namespace ui {
 class TopicDelegate : public QStyledItemDelegate {
 public:
     // In pixels at the usual text size.
-    static constexpr int kRowHeight = 25;
+    static constexpr int kRowHeight = 28;
     static constexpr int kPadding = 7;
     static constexpr int kSizeTextWidth = 78;
-    static constexpr int kGlyphWidth = 21;
+    static constexpr int kIndent = 24;
 
     TopicDelegate(const TopicModel& topics, QObject* parent);
 
     QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& at) const override;
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& at) const override;
-    /// `area` includes the padding of the cell.
-    void paintProblem(QPainter& painter, QRect area, const QModelIndex& at) const;
 
 private:
-    void paintName(QPainter& painter, QRect area, const QModelIndex& at) const;
-    void paintSize(QPainter& painter, const QRect& area, const QModelIndex& at, bool selected) const;
+    void paintName(QPainter& painter, QRect area, const QModelIndex& at, bool isExpanded) const;
+    void paintSize(QPainter& painter, const QRect& area, const QModelIndex& at) const;
 
     const TopicModel& topics_;
 };

@@ -8,6 +8,7 @@
 #include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
 #include "ui/look/icons.h"
+#include "ui/look/section_header.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
 
@@ -15,7 +16,7 @@ namespace ui {
 
 namespace {
 
-constexpr int kSearchRowHeight = 38;
+constexpr int kSearchRowHeight = 46;
 
 } // namespace
 
@@ -23,28 +24,27 @@ TopicList::TopicList(QWidget* parent)
     : QWidget(parent)
     , model_(new TopicModel(this))
     , tree_(new TopicTree(*model_, this))
+    , header_(new SectionHeader(this))
     , controls_(new QWidget(this))
     , search_(new QLineEdit(controls_))
     , searchIcon_(search_->addAction(QIcon(), QLineEdit::LeadingPosition))
-    , count_(new ElidedLabel(controls_))
-    , controlRow_(layRow(controls_, {{search_, 1}, {count_, 1}}, {scaled(12), 0, scaled(12), 1}, scaled(10)))
+    , controlRow_(layRow(controls_, {{search_, 1}}, {scaled(kSectionMargin), 0, scaled(kSectionMargin), 1}, scaled(10)))
 {
     tree_->setObjectName(QStringLiteral("topics"));
     search_->setObjectName(QStringLiteral("topics.search"));
     search_->setClearButtonEnabled(true);
-    count_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred); // its text follows from its width
-    setGround(controls_, Tint::Window, Qt::BottomEdge);
+    setGround(controls_, Tint::Base, Qt::BottomEdge);
     auto* const footer = new QWidget(this);
     setGround(footer, Tint::Base);
     layRow(footer, {{legend_ = new ElidedLabel(footer), 1}}, {scaled(29), scaled(4), scaled(12), scaled(4)});
-    layColumn(this, {controls_, {tree_, 1}, footer});
+    layColumn(this, {header_, controls_, {tree_, 1}, footer});
     setFocusProxy(tree_);
 
     connect(search_, &QLineEdit::textChanged, this, [this](const QString& text) { model_->setSearch(text.trimmed()); });
     connect(tree_, &TopicTree::typed, this, &TopicList::type);
     connect(model_, &QAbstractItemModel::modelReset, this, &TopicList::showCount);
     onKey(search_, [this](const QKeyEvent& key) { return passKeyToTree(key); });
-    onEvent(count_, {QEvent::Resize}, [this] { showCount(); });
+    onEvent(header_, {QEvent::Resize}, [this] { showCount(); });
     afterRestyle(this, [this] { restyle(); });
     restyle();
 }
@@ -70,7 +70,7 @@ void TopicList::showTopic(const std::string& topic)
 
 int TopicList::heightOfRows(int rows) const
 {
-    return scaled(kSearchRowHeight) + tree_->heightOfRows(rows);
+    return header_->height() + scaled(kSearchRowHeight) + tree_->heightOfRows(rows);
 }
 
 /// The user can pick a match without leaving the search field.
@@ -92,15 +92,12 @@ bool TopicList::passKeyToTree(const QKeyEvent& key)
 void TopicList::restyle()
 {
     controls_->setFixedHeight(scaled(kSearchRowHeight));
-    search_->setMaximumWidth(scaled(210));
-    search_->setMinimumWidth(scaled(140));
     search_->setToolTip(tr("Type words of the name in any order. Add a codec, such as lz4 or codec:none, to see only "
                            "the topics that use it."));
     search_->setPlaceholderText(tr("Search topics"));
     search_->setAccessibleName(tr("Search topics"));
     searchIcon_->setIcon(icon(QStringLiteral("find"), Tint::Text2));
     tree_->setAccessibleName(tr("Topics"));
-    setQuiet(count_, bodyFont());
     setQuiet(legend_, secondaryFont());
     showCount();
 }
@@ -122,11 +119,16 @@ void TopicList::showCount()
     if (model_->hasSizes()) {
         parts << formatBytes(bytes);
     }
+
+    const bool isBySize = model_->sortColumn() == TopicModel::Size && model_->sortOrder() == Qt::DescendingOrder;
+    const QString title = isBySize ? tr("Topics by size") : tr("Topics");
     const QString separator = QStringLiteral(" · ");
-    if (count_->fontMetrics().horizontalAdvance(parts.join(separator)) > count_->width()) {
+    const int needed = QFontMetrics(bold(bodyFont())).horizontalAdvance(title) +
+                       QFontMetrics(bodyFont()).horizontalAdvance(parts.join(separator)) + scaled(3 * kSectionMargin);
+    if (needed > header_->width()) {
         parts.removeAt(1); // the partitions are of least interest
     }
-    count_->setText(parts.join(separator));
+    header_->setTexts(title, parts.join(separator));
 
     legend_->setText(model_->hasCellForEachBroker()
                          ? tr("The cells show log end offsets. A star marks the last leader.")

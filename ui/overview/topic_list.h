@@ -1,5 +1,5 @@
 #pragma once
-// The searchable list of topics: a search field and a count above a TopicTree. The Overview and the breadcrumb use it.
+// The searchable list of topics: a count and a search field above a TopicTree. The Overview and the breadcrumb use it.
 
 #include <QWidget>
 
@@ -11,6 +11,7 @@ class QLineEdit;
 namespace ui {
 
 class ElidedLabel;
+class SectionHeader;
 
 class TopicList : public QWidget {
     Q_OBJECT
@@ -37,10 +38,10 @@ private:
 
     TopicModel* model_;
     TopicTree* tree_;
+    SectionHeader* header_;
     QWidget* controls_;
     QLineEdit* search_;
     QAction* searchIcon_;
-    ElidedLabel* count_;
     QBoxLayout* controlRow_;
     ElidedLabel* legend_ = nullptr; // of the replicas' cells
 };

@@ -25,12 +25,6 @@ namespace {
 
 constexpr std::int64_t kSortsLast = std::numeric_limits<std::int64_t>::max();
 
-/// The first incident has the highest rank.
-std::int64_t rankOfProblem(const SharedRowProblem& problem)
-{
-    return problem != nullptr ? -static_cast<std::int64_t>(problem->rank()) : -kSortsLast;
-}
-
 /// Uncompressed topics come first, then those that are uncompressed in part.
 std::int64_t rankOfCodecs(const core::CodecSet& codecs)
 {
@@ -66,8 +60,6 @@ std::int64_t rankInColumn(const ListedTopic& topic, int column)
 {
     const core::LogFigures& figures = topic.total.figures;
     switch (column) {
-    case TopicModel::Problem:
-        return rankOfProblem(topic.problem);
     case TopicModel::Size:
         return static_cast<std::int64_t>(figures.bytes);
     case TopicModel::Partitions:
@@ -116,21 +108,10 @@ QString partitionTitle(const ListedTopic& topic, const ListedPartition& partitio
     return isOrdinary ? TopicModel::tr("Partition %1").arg(partition.number()) : escapedName(name);
 }
 
-QString problemCell(const ListedTopic& topic, const ListedPartition* partition, bool hasCells)
+bool hasAssumedLimit(const ListedTopic& topic)
 {
-    const SharedRowProblem& problem = partition != nullptr ? partition->problem : topic.problem;
-    if (problem == nullptr) {
-        return {};
-    }
-    if (partition == nullptr || problem->title != topic.problem->title) {
-        return localized(problem->title);
-    }
-
-    // A partition does not repeat the words of its topic if its offset or its cells say where the problem is.
-    if (const std::optional<core::Offset> offset = problem->offset) {
-        return TopicModel::tr("first at offset %1").arg(formatOffset(offset->value));
-    }
-    return hasCells ? QString() : localized(problem->title);
+    const core::Retention* const retention = topic.total.retention;
+    return retention != nullptr && retention->deletes && retention->setOn == core::SetOn::Assumed;
 }
 
 Qt::Alignment alignmentOfColumn(int column)
@@ -250,9 +231,11 @@ QString TopicModel::textOf(const ListedTopic& topic, const ListedPartition* part
     const bool hasEnds = inventory_->depth == core::InventoryDepth::Ends;
     switch (column) {
     case Name:
-        return partition != nullptr ? partitionTitle(topic, *partition) : topic.name;
-    case Problem:
-        return problemCell(topic, partition, cellColumns_ > 0);
+        if (partition == nullptr) {
+            return topic.name;
+        }
+        // Beside the problems, a partition has the name that they use. The breadcrumb has its number.
+        return states_ != nullptr ? escapedName(partition->name()) : partitionTitle(topic, *partition);
     case Size:
         if (partition != nullptr ? partition->total == nullptr : topic.total.partitions.empty()) {
             return orDash({});
@@ -282,7 +265,7 @@ QString TopicModel::textAt(const QModelIndex& at) const
     return textOf(*topicAt(at), partitionAt(at), at.column());
 }
 
-QString TopicModel::asideOf(const ListedPartition& partition) const
+QString TopicModel::extentOf(const ListedPartition& partition) const
 {
     // The cells say all that there is to say.
     if (!hasSizes() || cellColumns_ > 0) {
@@ -309,7 +292,7 @@ QStringList TopicModel::valuesIn(int column) const
 {
     // Wording thousands of cells would take several frames. Topics of one rank read alike, and ages do within a unit.
     constexpr qsizetype kMostValues = 100;
-    std::set<std::pair<std::int64_t, std::int64_t>> seen;
+    std::set<std::tuple<std::int64_t, std::int64_t, bool>> seen;
     QStringList values;
     for (const ListedTopic& topic : topics_) {
         const std::int64_t rank = rankInColumn(topic, column);
@@ -317,17 +300,13 @@ QStringList TopicModel::valuesIn(int column) const
             column == Oldest ? std::llround(std::log2(std::max(1.0, static_cast<double>(rank)))) : rank;
         // The rank of a retention does not tell limits in bytes apart, but its text does.
         const std::int64_t byteLimit = topic.total.retention != nullptr ? topic.total.retention->bytes : -1;
-        if (values.size() < kMostValues && seen.emplace(kind, byteLimit).second) {
-            values << textOf(topic, nullptr, column);
+        const bool isAssumed = column == Retention && hasAssumedLimit(topic);
+        if (values.size() < kMostValues && seen.emplace(kind, byteLimit, isAssumed).second) {
+            const QString aside = isAssumed ? u' ' + localized(core::setOnText(core::SetOn::Assumed)) : QString();
+            values << textOf(topic, nullptr, column) + aside;
         }
     }
     return values;
-}
-
-/// A topic has no cells, and its problem runs on into their columns.
-bool TopicModel::showsProblem(const QModelIndex& at) const
-{
-    return at.column() == Problem || (at.column() >= FirstCell && partitionAt(at) == nullptr);
 }
 
 QString TopicModel::toolTipAt(const QModelIndex& at) const
@@ -335,10 +314,14 @@ QString TopicModel::toolTipAt(const QModelIndex& at) const
     if (at.column() >= FirstCell && partitionAt(at) != nullptr) {
         return replicaAt(at).value_or(ShownReplica()).description;
     }
-    if (const RowProblem* const problem = problemAt(at); problem != nullptr && showsProblem(at)) {
-        QStringList lines{localized(problem->title), localized(problem->sentence)};
+    if (at.column() == Name) {
+        QStringList lines{textAt(at), partitionAt(at) != nullptr ? extentOf(*partitionAt(at)) : QString()};
+        if (const RowProblem* const problem = problemAt(at)) {
+            lines << localized(problem->title) << localized(problem->sentence);
+        }
+        lines.removeAll(QString());
         lines.removeDuplicates();
-        return lines.join(u'\n').trimmed();
+        return lines.join(u'\n');
     }
 
     const core::LogFigures& figures = figuresOfRow(*topicAt(at), partitionAt(at));
@@ -349,16 +332,6 @@ QString TopicModel::toolTipAt(const QModelIndex& at) const
         return localized(core::codecHistoryText(figures));
     }
     return textAt(at);
-}
-
-bool TopicModel::isQuiet(const QModelIndex& at) const
-{
-    if (at.column() == Problem) {
-        return partitionAt(at) != nullptr;
-    }
-    const core::Retention* const retention = topicAt(at)->total.retention;
-    const bool isSetOnTopic = retention != nullptr && retention->setOn == core::SetOn::Topic;
-    return (at.column() == SetOn || at.column() == Retention) && !isSetOnTopic;
 }
 
 QVariant TopicModel::data(const QModelIndex& at, int role) const
@@ -375,22 +348,20 @@ QVariant TopicModel::data(const QModelIndex& at, int role) const
         return tip.isEmpty() ? QVariant() : literalToolTip(tip);
     }
     case Qt::AccessibleTextRole:
-        if (at.column() != Problem && at.column() < FirstCell) {
+        if (at.column() != Name && at.column() < FirstCell) {
             return {};
         }
         return toolTipAt(at).replace(u'\n', QStringLiteral(", "));
     case Qt::TextAlignmentRole:
-        return alignmentOfColumn(showsProblem(at) ? Problem : at.column()).toInt();
+        return alignmentOfColumn(at.column()).toInt();
     case kShareRole: {
         // topics_ stays ordered by size, whatever order is shown.
         const std::uint64_t largest = std::max<std::uint64_t>(topics_.front().total.figures.bytes, 1);
         return static_cast<double>(figuresOfRow(*topicAt(at), partitionAt(at)).bytes) / static_cast<double>(largest);
     }
-    case kQuietRole:
-        return isQuiet(at);
     case kAsideRole: {
-        const ListedPartition* const partition = partitionAt(at);
-        return partition != nullptr ? asideOf(*partition) : QString();
+        const bool isAssumed = at.column() == Retention && partitionAt(at) == nullptr && hasAssumedLimit(*topicAt(at));
+        return isAssumed ? localized(core::setOnText(core::SetOn::Assumed)) : QString();
     }
     default:
         return {};
@@ -414,8 +385,8 @@ QVariant TopicModel::headerData(int section, Qt::Orientation orientation, int ro
         const bool namesBroker = hasCellForEachBroker() && cell < states_->brokers().size();
         return namesBroker ? states_->brokers()[cell].name : tr("Replica %1").arg(cell + 1);
     }
-    const QStringList titles{tr("Topic"),     tr("Problem"), tr("Size"),    tr("Partitions"), tr("Oldest"),
-                             tr("Retention"), tr("Set on"),  tr("Cleanup"), tr("Codec")};
+    const QStringList titles{tr("Topic"),     tr("Size"),   tr("Partitions"), tr("Oldest"),
+                             tr("Retention"), tr("Set on"), tr("Cleanup"),    tr("Codec")};
     return titles.at(section);
 }
 
@@ -477,18 +448,19 @@ void TopicModel::addUnlisted()
 
 void TopicModel::addProblems()
 {
-    hasProblems_ = false;
+    if (states_ == nullptr) {
+        return;
+    }
     for (ListedTopic& topic : topics_) {
-        topic.problem = states_ != nullptr ? states_->problemOfTopic(topic.total.name) : nullptr;
-        if (topic.problem == nullptr) {
-            continue;
-        }
-        hasProblems_ = true;
+        topic.problem = states_->problemOfTopic(topic.total.name);
         for (ListedPartition& partition : topic.partitions) {
-            partition.problem = states_->problemOfPartition(partition.name());
+            partition.problem = topic.problem != nullptr ? states_->problemOfPartition(partition.name()) : nullptr;
         }
-        std::ranges::stable_sort(topic.partitions, {}, [](const ListedPartition& each) {
-            return std::pair(-rankOfProblem(each.problem), each.number());
+
+        // Among hundreds of partitions, those with a problem would otherwise be out of sight.
+        std::ranges::stable_sort(topic.partitions, std::greater(), [&topic](const ListedPartition& each) {
+            const bool hasProblem = each.problem != nullptr && each.problem->look != Look::Info;
+            return std::pair(hasProblem, figuresOfRow(topic, &each).bytes);
         });
     }
 }

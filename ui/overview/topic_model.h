@@ -25,9 +25,10 @@ struct ListedPartition {
 };
 
 struct ListedTopic {
-    core::TopicTotal total;                       // it has no partitions if all are unlisted
-    QString name;                                 // escaped
-    std::vector<ListedPartition> partitions = {}; // those with a problem first
+    core::TopicTotal total; // it has no partitions if all are unlisted
+    QString name;           // escaped
+    std::vector<ListedPartition> partitions =
+        {}; // with the states of the replicas: those with a problem first, then by size
     SharedRowProblem problem = {};
     int row = -1;                   // negative: it does not match the search
     std::vector<int> searched = {}; // the partitions that the search names; empty: all are shown
@@ -45,11 +46,10 @@ class TopicModel : public QAbstractItemModel {
     Q_OBJECT
 public:
     /// The cells of the replicas follow from FirstCell on.
-    enum Column : std::uint8_t { Name, Problem, Size, Partitions, Oldest, Retention, SetOn, Cleanup, Codec, FirstCell };
+    enum Column : std::uint8_t { Name, Size, Partitions, Oldest, Retention, SetOn, Cleanup, Codec, FirstCell };
     enum Role : std::uint16_t {
-        kAsideRole = Qt::UserRole, // what follows the name in smaller type
-        kShareRole,                // the size relative to the largest topic, from 0 to 1
-        kQuietRole                 // the value is a default, an assumption or a detail
+        kAsideRole = Qt::UserRole, // what follows the text in a quiet colour
+        kShareRole                 // the size relative to the largest topic, from 0 to 1
     };
     /// With more brokers, a partition has cells only for its replicas.
     static constexpr int kMostCells = 5;
@@ -62,7 +62,7 @@ public:
     int columnCount(const QModelIndex& above = {}) const override;
     QVariant data(const QModelIndex& at, int role) const override;
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
-    /// Topics that are equal in the column stay in the order of their sizes. The first order is that by problem.
+    /// Topics that are equal in the column stay in the order of their sizes. The first order is that by size.
     void sort(int column, Qt::SortOrder order) override;
 
     /// `states` may be null. Otherwise it must outlive the model, and each evaluate() be followed by this call.
@@ -71,9 +71,7 @@ public:
 
     const TopicSearch& search() const { return search_; }
     bool hasSizes() const { return inventory_->depth != core::InventoryDepth::Names; }
-    bool hasProblems() const { return hasProblems_; }
-    /// Without any problem, the order by problem is that by size.
-    int sortColumn() const { return sortColumn_ == Problem && !hasProblems_ ? Size : sortColumn_; }
+    int sortColumn() const { return sortColumn_; }
     Qt::SortOrder sortOrder() const { return sortOrder_; }
     int cellColumns() const { return cellColumns_; }
     bool hasCellForEachBroker() const { return states_ == nullptr || std::ssize(states_->brokers()) <= kMostCells; }
@@ -116,10 +114,8 @@ private:
     /// `partition` is null for the row of the topic.
     QString textOf(const ListedTopic& topic, const ListedPartition* partition, int column) const;
     QString textAt(const QModelIndex& at) const;
-    QString asideOf(const ListedPartition& partition) const;
-    bool showsProblem(const QModelIndex& at) const;
+    QString extentOf(const ListedPartition& partition) const;
     QString toolTipAt(const QModelIndex& at) const;
-    bool isQuiet(const QModelIndex& at) const;
 
     SharedInventory inventory_ = std::make_shared<const core::Inventory>();
     const ReplicaStates* states_ = nullptr;
@@ -129,9 +125,8 @@ private:
     std::vector<const ListedTopic*> matches_;
     mutable std::vector<QString> sortedNames_; // made on first use
     TopicSearch search_;
-    bool hasProblems_ = false;
     int cellColumns_ = 0;
-    int sortColumn_ = Problem;
+    int sortColumn_ = Size;
     Qt::SortOrder sortOrder_ = Qt::DescendingOrder;
 };
 

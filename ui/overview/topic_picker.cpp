@@ -25,6 +25,7 @@ TopicPicker::TopicPicker(Document& document, Scope listed, const QString& allTex
     });
     all->setText(allText);
     list_->addControl(all);
+    list_->tree().setAllColumns(true);
 
     connect(&list_->tree(), &TopicTree::entered, this, &TopicPicker::choose);
     connect(&list_->tree(), &TopicTree::clicked, this, &TopicPicker::choose);

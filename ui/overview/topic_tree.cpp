@@ -7,6 +7,7 @@
 
 #include <QHeaderView>
 #include <QKeyEvent>
+#include <QMenu>
 #include <QPainter>
 #include <QScopedValueRollback>
 #include <QScrollBar>
@@ -25,9 +26,8 @@ namespace ui {
 
 namespace {
 
-constexpr int kTopicIndent = 22;
-constexpr int kSizeBarWidth = 84;
-constexpr int kWidestProblem = 300;
+constexpr int kSizeBarWidth = 98;
+constexpr int kTopicHeaderHeight = 27;
 /// Affected topics open by themselves while that takes no more rows than this.
 constexpr std::size_t kMostOpenedPartitions = 12;
 
@@ -48,7 +48,7 @@ public:
 protected:
     QSize sectionSizeFromContents(int column) const override
     {
-        return {leastWidth(column), scaled(TopicDelegate::kRowHeight + 2)};
+        return {leastWidth(column), scaled(kTopicHeaderHeight)};
     }
 
     void paintSection(QPainter* painter, const QRect& area, int column) const override
@@ -59,13 +59,9 @@ protected:
 
         QRect room = area.adjusted(scaled(TopicDelegate::kPadding), 0, -scaled(TopicDelegate::kPadding), -1);
         if (column == TopicModel::Name) {
-            room.setLeft(room.left() + scaled(kTopicIndent));
+            room.setLeft(room.left() + scaled(TopicDelegate::kIndent));
         } else if (column == TopicModel::Size) { // above the numbers, not the bars
             room.setWidth(scaled(TopicDelegate::kSizeTextWidth - TopicDelegate::kPadding));
-        }
-        // A column that has shrunk to the glyphs of the problems has no title.
-        if (room.width() < titleWidth(column) + arrowWidth(column)) {
-            return;
         }
         const int alignment = model()->headerData(column, Qt::Horizontal, Qt::TextAlignmentRole).toInt();
         if ((alignment & Qt::AlignRight) != 0) {
@@ -73,7 +69,7 @@ protected:
         }
 
         const QColor ink = tints.color(Tint::Text2);
-        if (column == sortIndicatorSection()) {
+        if (arrowWidth(column) > 0) {
             drawChevron(painter, QPointF(room.left() + scaled(4), QRectF(room).center().y()),
                         sortIndicatorOrder() == Qt::DescendingOrder ? Qt::DownArrow : Qt::UpArrow, ink, scaled(3));
         }
@@ -86,15 +82,21 @@ protected:
 private:
     QString titleOf(int column) const { return model()->headerData(column, Qt::Horizontal).toString(); }
     int titleWidth(int column) const { return QFontMetrics(bold(secondaryFont())).horizontalAdvance(titleOf(column)); }
-    int arrowWidth(int column) const { return column == sortIndicatorSection() ? scaled(13) : 0; }
+
+    /// The usual order needs no arrow, since the title of the list names it.
+    int arrowWidth(int column) const
+    {
+        const bool isUsualOrder = column == TopicModel::Size && sortIndicatorOrder() == Qt::DescendingOrder;
+        return column == sortIndicatorSection() && !isUsualOrder ? scaled(13) : 0;
+    }
 };
 
-/// Numbers and times begin with the largest, and problems with the first.
+/// Numbers and times begin with the largest.
 Qt::SortOrder firstOrderOf(int column)
 {
     const bool isQuantity = column == TopicModel::Size || column == TopicModel::Partitions ||
                             column == TopicModel::Oldest || column == TopicModel::Retention;
-    return isQuantity || column == TopicModel::Problem ? Qt::DescendingOrder : Qt::AscendingOrder;
+    return isQuantity ? Qt::DescendingOrder : Qt::AscendingOrder;
 }
 
 /// One way to gain room: a column shrinks as far as needed, but not below `least`. With 0, it is hidden as a whole.
@@ -112,15 +114,11 @@ constexpr std::array kColumnSavings{
     ColumnSaving{TopicModel::Name, 420},
     ColumnSaving{TopicModel::Oldest},
     ColumnSaving{TopicModel::Name, 300},
-    ColumnSaving{TopicModel::Problem, 230},
+    ColumnSaving{TopicModel::Name, 230},
     ColumnSaving{TopicModel::Retention},
     ColumnSaving{TopicModel::Codec},
-    ColumnSaving{TopicModel::Name, 230},
-    ColumnSaving{TopicModel::Problem, 150},
-    ColumnSaving{TopicModel::Name, 170},
-    ColumnSaving{TopicModel::Size},
-    ColumnSaving{TopicModel::Problem, TopicDelegate::kGlyphWidth + TopicDelegate::kPadding},
-    ColumnSaving{TopicModel::Name, 130}};
+    ColumnSaving{TopicModel::Name, 130},
+    ColumnSaving{TopicModel::Size}};
 
 } // namespace
 
@@ -151,6 +149,28 @@ TopicTree::TopicTree(TopicModel& topics, QWidget* parent)
     connect(&topics, &TopicModel::topicsChanged, this, &TopicTree::measureColumns);
     afterRestyle(this, [this] { measureColumns(); });
     measureColumns();
+}
+
+void TopicTree::setAllColumns(bool isOn)
+{
+    hasAllColumns_ = isOn;
+    measureColumns();
+}
+
+void TopicTree::setSelectsFirstRow(bool selects)
+{
+    if (std::exchange(selectsFirstRow_, selects) != selects) {
+        restoreRows();
+    }
+}
+
+void TopicTree::addSortMenu(QMenu& menu)
+{
+    QMenu* const sorting = menu.addMenu(tr("Sort By"));
+    for (int column = 0; column < TopicModel::FirstCell; ++column) {
+        sorting->addAction(topics_.headerData(column, Qt::Horizontal, Qt::DisplayRole).toString(), this,
+                           [this, column] { sortByClick(column); });
+    }
 }
 
 void TopicTree::sortByClick(int column)
@@ -206,7 +226,7 @@ QModelIndex TopicTree::rowNamed(const RowName& name) const
     return name.partition.empty() ? topics_.indexOf(name.topic) : topics_.indexOf(name.topic, name.partition);
 }
 
-/// The cells show which replica is affected, so they should be in view without a click.
+/// The partitions show which of them and which replica is affected, so they should be in view without a click.
 void TopicTree::expandAffectedTopics()
 {
     std::size_t opened = 0;
@@ -232,9 +252,7 @@ void TopicTree::restoreRows()
             expand(topics_.indexOf(topic));
         }
     }
-    if (topics_.cellColumns() > 0) {
-        expandAffectedTopics();
-    }
+    expandAffectedTopics();
 
     QModelIndex current = rowNamed(current_);
     if (!current.isValid()) {
@@ -248,7 +266,10 @@ void TopicTree::restoreRows()
         expand(current);
         current = topics_.index(0, 0, current);
     }
-    selectionModel()->setCurrentIndex(current, QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
+    const bool isSelected = selectsFirstRow_ || !current_.topic.empty() || !topics_.search().text().isEmpty();
+    selectionModel()->setCurrentIndex(current, isSelected
+                                                   ? QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows
+                                                   : QItemSelectionModel::Clear);
 
     QItemSelection several;
     for (const RowName& name : severalSelected_) {
@@ -341,25 +362,12 @@ void TopicTree::keyPressEvent(QKeyEvent* event)
 
 void TopicTree::drawRow(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& at) const
 {
-    painter->save();
     QTreeView::drawRow(painter, option, at);
-    if (topics_.partitionAt(at) == nullptr && !isColumnHidden(TopicModel::Problem)) {
-        QRect area(columnViewportPosition(TopicModel::Problem), option.rect.top(), columnWidth(TopicModel::Problem),
-                   option.rect.height());
-        for (int column = TopicModel::FirstCell; column < topics_.columnCount(); ++column) {
-            area.setWidth(area.width() + columnWidth(column));
-        }
-        painter->setFont(font());
-        static_cast<const TopicDelegate*>(itemDelegate())
-            ->paintProblem(*painter, area, at.siblingAtColumn(TopicModel::Problem));
-    }
-    painter->restore();
 
     const QRect row(0, option.rect.top(), viewport()->width(), option.rect.height());
-    if (topics_.partitionAt(at) == nullptr && at.row() > 0) {
-        painter->fillRect(QRect(row.topLeft(), QSize(row.width(), 1)), blendedWithBase(Tint::Line, 0.5));
-    }
-    if (at.siblingAtColumn(0) == currentIndex().siblingAtColumn(0)) {
+    painter->fillRect(QRect(row.bottomLeft(), QSize(row.width(), 1)), blendedWithBase(Tint::Line, 0.5));
+    const bool isCurrent = at.siblingAtColumn(0) == currentIndex().siblingAtColumn(0);
+    if (isCurrent && (hasFocus() || selectionModel()->isSelected(at))) {
         const QColor edge = Tints::current().color(hasFocus() ? Tint::Accent : Tint::LineStrong);
         painter->fillRect(QRect(row.topLeft(), QSize(scaled(3), row.height())), edge);
     }
@@ -377,7 +385,7 @@ int TopicTree::widestName() const
     std::nth_element(names.begin(), measuredEnd, names.end(),
                      [](const QString* a, const QString* b) { return a->size() > b->size(); });
 
-    int widest = scaled(topics_.cellColumns() > 0 ? 130 : 250); // for a partition, and its offsets
+    int widest = scaled(110);
     for (auto name = names.begin(); name != measuredEnd; ++name) {
         widest = std::max(widest, fontMetrics().horizontalAdvance(**name));
     }
@@ -402,12 +410,12 @@ int TopicTree::cellWidth() const
 void TopicTree::measureColumns()
 {
     const int padding = scaled(2 * TopicDelegate::kPadding) + 1;
-    setIndentation(scaled(kTopicIndent));
-    header()->setFixedHeight(scaled(TopicDelegate::kRowHeight + 2));
+    setIndentation(scaled(TopicDelegate::kIndent));
+    header()->setFixedHeight(scaled(kTopicHeaderHeight));
     header()->setSortIndicator(topics_.sortColumn(), topics_.sortOrder());
 
     widths_.assign(static_cast<std::size_t>(topics_.columnCount()), 0);
-    widths_[TopicModel::Name] = widestName() + scaled(kTopicIndent) + padding;
+    widths_[TopicModel::Name] = widestName() + scaled(2 * TopicDelegate::kIndent) + padding;
     widths_[TopicModel::Size] = scaled(TopicDelegate::kSizeTextWidth + kSizeBarWidth) + padding;
 
     const auto widestValue = [this](int column, int least) {
@@ -416,15 +424,15 @@ void TopicTree::measureColumns()
         }
         return least;
     };
-    if (topics_.hasProblems()) {
-        const int text = std::min(widestValue(TopicModel::Problem, scaled(110)), scaled(kWidestProblem));
-        widths_[TopicModel::Problem] = text + scaled(TopicDelegate::kGlyphWidth) + padding;
-    }
 
     // The least widths fit the usual values, so that the columns stay in place while they are filled in.
     const int usualNumber = fontMetrics().horizontalAdvance(QStringLiteral("000 d"));
     const int usualWord = fontMetrics().horizontalAdvance(QStringLiteral("snappy"));
     for (int column = TopicModel::Partitions; column < topics_.columnCount(); ++column) {
+        const bool isUsual = column == TopicModel::Retention || column >= TopicModel::FirstCell;
+        if (!isUsual && !hasAllColumns_ && column != topics_.sortColumn()) {
+            continue;
+        }
         const bool alignsRight =
             (topics_.headerData(column, Qt::Horizontal, Qt::TextAlignmentRole).toInt() & Qt::AlignRight) != 0;
         const int content = column >= TopicModel::FirstCell
@@ -434,9 +442,9 @@ void TopicTree::measureColumns()
             std::max(content, static_cast<const TopicHeader*>(header())->leastWidth(column));
     }
 
-    // The cells are the last columns of the model, and are shown between the problem and the size.
+    // The cells are the last columns of the model, and are shown between the name and the size.
     for (int cell = 0; cell < topics_.cellColumns(); ++cell) {
-        header()->moveSection(header()->visualIndex(TopicModel::FirstCell + cell), TopicModel::Problem + 1 + cell);
+        header()->moveSection(header()->visualIndex(TopicModel::FirstCell + cell), TopicModel::Name + 1 + cell);
     }
     fitColumns();
 }
@@ -467,13 +475,14 @@ void TopicTree::fitColumns()
         if (lacking() <= 0) {
             break;
         }
+        if (saving.least == 0 && saving.column == topics_.sortColumn() && saving.column != TopicModel::Size) {
+            continue;
+        }
         int& pixels = shown.at(saving.column);
         pixels = saving.least == 0 ? 0 : std::max(pixels - lacking(), std::min(pixels, scaled(saving.least)));
     }
 
-    // A column that was hidden can leave room over. It goes back to the problems, and then to the names.
-    shown[TopicModel::Problem] =
-        std::min(shown[TopicModel::Problem] - std::min(lacking(), 0), widths_[TopicModel::Problem]);
+    // A column that was hidden can leave room over, which goes to the names.
     shown[TopicModel::Name] -= std::min(lacking(), 0);
 
     for (int column = 0; column < std::ssize(shown); ++column) {

@@ -8,6 +8,8 @@
 
 #include "ui/overview/topic_model.h"
 
+class QMenu;
+
 namespace ui {
 
 class TopicTree : public QTreeView {
@@ -15,7 +17,13 @@ class TopicTree : public QTreeView {
 public:
     TopicTree(TopicModel& topics, QWidget* parent);
 
-    /// The width that shows all columns.
+    /// Otherwise the tree has only the names, the replicas, the sizes, the retention and the column that it is sorted
+    /// by.
+    void setAllColumns(bool isOn);
+    bool hasAllColumns() const { return hasAllColumns_; }
+    /// Otherwise no row is selected until the user chooses or searches for one.
+    void setSelectsFirstRow(bool selects);
+    /// The width in which no column is hidden or shortened.
     int naturalWidth() const;
     /// The height that shows this many rows.
     int heightOfRows(int rows) const;
@@ -23,6 +31,8 @@ public:
     void choose(const std::string& topic, const std::string& partition = {});
     void expandTopic(const std::string& topic);
     void sortBy(int column, Qt::SortOrder order);
+    /// Makes sorting reachable by keyboard, and for hidden columns.
+    void addSortMenu(QMenu& menu);
     /// The first column of each.
     QModelIndexList selectedRows() const;
     /// For news about the replicas that changes no row's problem.
@@ -68,6 +78,8 @@ private:
     RowName current_;                        // empty: the first row is current
     std::vector<RowName> severalSelected_;   // empty while only the current row is selected
     bool restoring_ = false;
+    bool hasAllColumns_ = false;
+    bool selectsFirstRow_ = true;
 };
 
 } // namespace ui

@@ -1,4 +1,4 @@
-// The timeline of the server logs in an incident. Each story becomes a lane, with a bar for each run and marks for
+// The timeline of the server logs on the Overview. Each story becomes a lane, with a bar for each run and marks for
 // starts, ends and errors. A story is what all server logs of one broker say together, a run is one life of its
 // process, and a match is all occurrences of one message. A match is fatal if it explains why a run failed.
 //
@@ -12,10 +12,12 @@
 #include <QTimeZone>
 
 #include <algorithm>
+#include <set>
 
 #include "core/case/case_evidence.h"
+#include "core/health/model/log_answer.h"
+#include "core/io/path.h"
 #include "core/server_log/quote_text.h"
-#include "ui/document/document.h"
 #include "ui/look/fonts.h"
 #include "ui/look/icons.h"
 #include "ui/look/widgets.h"
@@ -47,16 +49,42 @@ const char* eventTickFormat(std::int64_t ms, bool withSeconds)
     return withSeconds ? "HH:mm:ss" : "HH:mm";
 }
 
-} // namespace
+/// The starts, stops and errors of the brokers belong to a problem that a log names, or that a stop can have caused.
+bool hasLogEvents(const core::Assessment& assessment, const core::CaseIncident& problem)
+{
+    const auto isLogged = [&](std::size_t i) { return assessment.findings[i].has(core::Trait::Logged); };
+    const bool answersLine = std::ranges::count(assessment.answers, problem.index, &core::LogAnswer::incident) > 0;
+    const bool isOutageOrLoss = core::isAtLeast(problem.first.severity, core::Severity::Loss);
+    return isOutageOrLoss || answersLine || std::ranges::any_of(problem.findings, isLogged);
+}
 
-std::vector<const core::LogStory*> storiesOfBrokers(const Document& document, const std::set<std::size_t>& brokers)
+/// Those with its findings, and those with another replica of its partition.
+std::set<std::size_t> brokersOfProblem(const CaseAnswer& answer, const core::CaseIncident& problem)
+{
+    const std::string partition = core::lastName(answer.finding(problem.first.cause).partition());
+    std::set<std::size_t> brokers;
+    for (const CaseReplica& replica : answer.map->replicas) {
+        if (replica.name == partition) {
+            brokers.insert(replica.broker);
+        }
+    }
+    for (std::size_t broker = 0; broker < answer.map->brokers.size(); ++broker) {
+        const auto isOnBroker = [&](std::size_t i) {
+            return std::ranges::count(answer.map->brokers[broker].logDirs, answer.finding(i).logDir) > 0;
+        };
+        if (std::ranges::any_of(problem.findings, isOnBroker)) {
+            brokers.insert(broker);
+        }
+    }
+    return brokers;
+}
+
+/// The logs of these brokers, and those of no broker in the case. Without brokers, these are all logs.
+std::vector<const core::LogStory*> storiesOfBrokers(const CaseAnswer& answer, const std::set<std::size_t>& brokers)
 {
     std::vector<const core::LogStory*> stories;
-    if (document.subject() == nullptr) {
-        return stories;
-    }
-    const std::vector<CaseBroker>& known = document.caseMap().brokers;
-    for (const core::LogStory& story : document.subject()->evidence().stories) {
+    const std::vector<CaseBroker>& known = answer.map->brokers;
+    for (const core::LogStory& story : answer.subject->evidence().stories) {
         const auto own =
             story.nodeId ? std::ranges::find(known, std::to_string(*story.nodeId), &CaseBroker::nodeId) : known.end();
         if (brokers.empty() || own == known.end() || brokers.contains(static_cast<std::size_t>(own - known.begin()))) {
@@ -66,11 +94,29 @@ std::vector<const core::LogStory*> storiesOfBrokers(const Document& document, co
     return stories;
 }
 
+} // namespace
+
+QWidget* newLogEvents(const CaseAnswer& answer, const core::CaseIncident* problem)
+{
+    if (answer.subject == nullptr || (problem != nullptr && !hasLogEvents(*answer.assessment, *problem))) {
+        return nullptr;
+    }
+    std::set<std::size_t> brokers;
+    if (problem != nullptr) {
+        brokers = brokersOfProblem(answer, *problem);
+    } else if (answer.scope.broker) {
+        brokers = {*answer.scope.broker};
+    }
+
+    auto events = std::make_unique<LogEvents>(nullptr);
+    events->setStories(storiesOfBrokers(answer, brokers));
+    return events->isEmpty() ? nullptr : events.release();
+}
+
 LogEvents::LogEvents(QWidget* parent)
     : QWidget(parent)
 {
     setObjectName(QStringLiteral("overview.events"));
-    hide();
     onToolTip(this, [this](const QPoint& place) { return tipAt(place); });
 }
 
@@ -155,7 +201,6 @@ void LogEvents::setStories(const std::vector<const core::LogStory*>& stories)
     setAccessibleName(tr("Events in the server logs"));
     setAccessibleDescription(spoken.join(u'\n'));
     setFixedHeight(laneRect(lanes_.size()).top() + scaled(8));
-    setVisible(!lanes_.empty());
     update();
 }
 

@@ -3,27 +3,26 @@
 
 #include <QWidget>
 
-#include <set>
 #include <vector>
 
 #include "core/server_log/log_story.h"
 #include "ui/chart/timeline_scale.h"
 #include "ui/look/tints.h"
+#include "ui/partitions/case_answer.h"
 
 namespace ui {
 
-class Document;
-
-/// The logs of these brokers of the document's CaseMap, and those of no broker in it. No brokers: all logs.
-std::vector<const core::LogStory*> storiesOfBrokers(const Document& document, const std::set<std::size_t>& brokers);
+/// The events that belong to a problem, or all in scope without one. Null if there are none.
+QWidget* newLogEvents(const CaseAnswer& answer, const core::CaseIncident* problem);
 
 class LogEvents : public QWidget {
     Q_OBJECT
 public:
     explicit LogEvents(QWidget* parent);
 
-    /// The widget is hidden unless one of the logs has an event with a time.
     void setStories(const std::vector<const core::LogStory*>& stories);
+    /// None of the logs has an event with a time.
+    bool isEmpty() const { return lanes_.empty(); }
 
 protected:
     void paintEvent(QPaintEvent* event) override;

@@ -1,15 +1,10 @@
 #include "ui/partitions/partitions_view.h"
 
-#include <QAbstractButton>
 #include <QClipboard>
-#include <QFrame>
 #include <QGuiApplication>
 #include <QLineEdit>
 #include <QMenu>
 #include <QPointer>
-#include <QScrollBar>
-#include <QTimer>
-#include <QToolButton>
 
 #include <algorithm>
 
@@ -17,21 +12,16 @@
 #include "ui/document/document.h"
 #include "ui/document/names.h"
 #include "ui/document/selection.h"
-#include "ui/document/start_words.h"
+#include "ui/log/record_actions.h"
 #include "ui/look/fonts.h"
 #include "ui/look/item_menu.h"
 #include "ui/look/link_button.h"
+#include "ui/look/row_table.h"
 #include "ui/look/widgets.h"
-#include "ui/look/words.h"
 #include "ui/overview/disk_bars.h"
-#include "ui/overview/disk_gauge.h"
 #include "ui/overview/sizes_pane.h"
-#include "ui/partitions/caveat_list.h"
-#include "ui/partitions/deletion_section.h"
-#include "ui/partitions/incident_card.h"
-#include "ui/partitions/incident_list.h"
+#include "ui/partitions/answer_pane.h"
 #include "ui/partitions/pasted_log.h"
-#include "ui/partitions/step_list.h"
 #include "ui/pins/pinning.h"
 #include "ui/sheets/sheet_export.h"
 
@@ -39,10 +29,12 @@ namespace ui {
 
 namespace {
 
-// The right side gets this share of the page, but at least the width that its content needs, and at most half.
-constexpr int kSidePercent = 42;
-constexpr int kLeastIncidentsWidth = 540;
-constexpr int kLeastSizesWidth = 380;
+// The list of topics has its usual share of the page. For long names or the cells of replicas it takes more, as long as
+// the answer keeps the width that it needs.
+constexpr double kUsualShareOfTopics = 0.356;
+constexpr double kLargestShareOfTopics = 0.5;
+constexpr double kShareOfAllColumns = 0.7;
+constexpr int kLeastAnswerWidth = 720;
 
 /// The newest metadata; null unless it speaks for all brokers.
 std::shared_ptr<const core::ClusterState> leadersOf(const core::Case& subject)
@@ -57,29 +49,14 @@ std::shared_ptr<const core::ClusterState> leadersOf(const core::Case& subject)
     return std::ranges::all_of(subject.brokers(), belongs) ? subject.newestMetadata(first, {}) : nullptr;
 }
 
-/// Of the incident that is unfolded; null if there is none.
-QAbstractButton* problemLink(const IncidentList& incidents)
+void goToProblem(const ViewContext& context, const SectionOffer& way)
 {
-    const auto card = std::ranges::find_if(incidents.cards(), &IncidentCard::place);
-    return card != incidents.cards().end() ? (*card)->place() : nullptr;
-}
-
-void showProblem(const ViewContext& context, QAbstractButton& link)
-{
-    link.click();
+    SectionOffer(way).run();                                    // a copy, because the move replaces the sections
     if (context.document.stage() == Document::Stage::Opening) { // a replica, whose timeline can fly once it is checked
         QObject::connect(&context.document, &Document::assessed,
                          context.actions.action(QStringLiteral("view.showPlace")), &QAction::trigger,
                          static_cast<Qt::ConnectionType>(Qt::QueuedConnection | Qt::SingleShotConnection));
     }
-}
-
-/// A note that explains a symptom, such as a consumer that does not advance, may be what the user asks about.
-bool explainsSymptom(const core::Assessment& assessment)
-{
-    return std::ranges::any_of(assessment.incidents, [&assessment](const core::CaseIncident& incident) {
-        return assessment.findings[incident.first.cause].has(core::Trait::Symptom);
-    });
 }
 
 /// The replica that a row or a cell leads to: that of the cell, else the worst, else the largest. Empty if none opens.
@@ -106,52 +83,47 @@ PartitionsView::PartitionsView(const ViewContext& context, QWidget* parent)
     , inventory_(CaseInventory::of(context.document))
     , topics_(new TopicList(this))
     , sizes_(new SizesPane(*topics_, this))
-    , incidents_(new IncidentList(context, this))
-    , caveats_(new CaveatList(context, this))
+    , records_(new RecordActions(context, this))
 {
     setObjectName(QStringLiteral("overview"));
     layOut();
     connectTopics();
-    connectSide();
+    connectAnswer();
     connectDocument();
 
     context.actions.handle(QStringLiteral("edit.filter"), this,
                            [this] { topics_->searchField().setFocus(Qt::ShortcutFocusReason); });
     context.actions.handle(
         QStringLiteral("file.export"), this, [this] { exportTopics(); },
-        [self = QPointer<PartitionsView>(this)] { return self != nullptr && !self->left_->isHidden(); });
+        [self = QPointer<PartitionsView>(this)] { return self != nullptr && !self->right_->isHidden(); });
     for (const QString& id : {QStringLiteral("go.nextProblem"), QStringLiteral("go.previousProblem")}) {
         context.actions.handle( // also while another page of the case is in front
-            id, parent != nullptr ? parent : this, [this] { showProblem(context_, *problemLink(*incidents_)); },
+            id, parent != nullptr ? parent : this, [this] { goToProblem(context_, *answer_->wayToProblem()); },
             [self = QPointer<PartitionsView>(this)] {
                 return self != nullptr && self->context_.document.isLogDir() &&
-                       problemLink(*self->incidents_) != nullptr;
+                       self->answer_->wayToProblem() != nullptr;
             });
     }
 
     load();
     afterRestyle(this, [this] {
         topicsOf_.reset(); // the bars have their texts and heights from it
-        refresh();
+        if (context_.document.isLogDir()) {
+            loadTopics();
+            showAnswer();
+        }
     });
 }
 
 PartitionsView::~PartitionsView()
 {
     // These read replicas_, and as children they would outlive it.
-    delete sideArea_;
-    delete left_;
+    delete answer_;
+    delete right_;
 }
 
 void PartitionsView::layOut()
 {
-    gauge_ = new DiskGauge(topics_);
-    gauge_->hide();
-    decode_ = newButton(topics_, "", [this] { context_.document.check(core::Depth::Decode); });
-    export_ = newButton(topics_, "overview.export", [this] { exportTopics(); });
-    topics_->addControl(gauge_);
-    topics_->addControl(decode_);
-    topics_->addControl(export_);
     topics_->tree().setSelectionMode(QAbstractItemView::ExtendedSelection); // several are repaired or reported at once
     setFocusProxy(&topics_->tree());
 
@@ -161,23 +133,11 @@ void PartitionsView::layOut()
     toMetadata_->hide();
     layColumn(topics_->tree().viewport(), {{toMetadata_, 0, Qt::AlignTop}}, {scaled(26), scaled(8), scaled(8), 0});
 
-    toCheck_ = new LinkButton(sizes_);
-    toCheck_->setObjectName(QStringLiteral("overview.toCheck"));
-    sizes_->addControl(toCheck_);
-    sizes_->addControl(
-        newPinButton(context_, sizes_, "topics.pin", [this] { pinShares(context_, this, sizes_->shares()); }));
-
-    auto* const content = new QWidget;
-    content->setBackgroundRole(QPalette::Base);
-    content->setMinimumSize(1, 1); // its height follows from its width alone
-    layColumn(content, {incidents_, {sizes_, 1}, caveats_, {filler_ = new QWidget(content), 1}});
-    sideArea_ = newScrollArea(this, content);
-    sideArea_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    sideArea_->setFocusPolicy(Qt::NoFocus);
-
-    left_ = new QWidget(this);
-    layRow(left_, {{topics_, 1}, newRule(QFrame::VLine)});
-    layRow(this, {left_, {sideArea_, 1}});
+    disks_ = new DiskBars(this);
+    answer_ = new AnswerPane(disks_, sizes_, this);
+    right_ = new QWidget(this);
+    layRow(right_, {newRule(QFrame::VLine), {topics_, 1}});
+    layRow(this, {{answer_, 1}, right_});
 }
 
 void PartitionsView::connectTopics()
@@ -186,8 +146,8 @@ void PartitionsView::connectTopics()
     connect(tree, &TopicTree::entered, this, [this](const QModelIndex& index) { open(index); });
     connect(tree, &TopicTree::rowChosen, this, [this](const QModelIndex& index) {
         const RowProblem* const problem = topics_->model().problemAt(index);
-        if (problem != nullptr && problem->incident && showsCheck()) {
-            incidents_->reveal(*problem->incident);
+        if (problem != nullptr && problem->incident) {
+            answer_->reveal(*problem->incident);
         }
     });
     connect(tree->selectionModel(), &QItemSelectionModel::selectionChanged, this, [this] {
@@ -200,17 +160,36 @@ void PartitionsView::connectTopics()
     });
     connect(ItemMenu::of(tree), &ItemMenu::aboutToShow, this, &PartitionsView::fillMenu);
 
-    // An error that is pasted into the list or its search is no name of a topic.
+    // An error that is pasted into a list or the search is a question, and no name of a topic.
     const auto answersPaste = [this](const QKeyEvent& key) {
-        return key.matches(QKeySequence::Paste) && answerPastedLog(context_, QGuiApplication::clipboard()->text(), *this);
+        return key.matches(QKeySequence::Paste) &&
+               answerPastedLog(context_, QGuiApplication::clipboard()->text(), *this);
     };
     onKey(tree, answersPaste);
+    onKey(&answer_->problems().table(), answersPaste);
     onKey(&topics_->searchField(), answersPaste);
 
-    connect(toMetadata_, &LinkButton::clicked, this, [this] { searchMetadataLog(context_, topics_->model().search().nameWords().value(0)); });
+    onKey(&answer_->problems().table(), [this](const QKeyEvent& key) {
+        const bool beginsName = !key.text().isEmpty() &&
+                                (key.text().front().isLetterOrNumber() || key.text() == u"_") &&
+                                (key.modifiers() & ~Qt::ShiftModifier) == Qt::NoModifier && !right_->isHidden();
+        if (beginsName) {
+            topics_->type(key.text());
+        }
+        return beginsName;
+    });
+
+    connect(toMetadata_, &LinkButton::clicked, this, [this] {
+        if (const CaseReplica* const metadata = metadataLogIn(context_.document.caseMap())) {
+            showFilteredRecords(context_, metadata->dir, topics_->model().search().nameWords().value(0));
+        }
+    });
     connect(&topics_->model(), &QAbstractItemModel::modelReset, this, [this] {
         const TopicModel& model = topics_->model();
-        toMetadata_->setVisible(model.matches().empty() && !model.search().nameWords().isEmpty() && context_.document.isLogDir() && hasMetadataLog(context_.document));
+        const bool findsNothing = model.matches().empty() && !model.search().nameWords().isEmpty();
+        toMetadata_->setText(tr("No topic matches. Look for its deletion in the metadata log"));
+        toMetadata_->setVisible(findsNothing && context_.document.isLogDir() &&
+                                metadataLogIn(context_.document.caseMap()) != nullptr);
     });
 
     connect(&inventory_, &CaseInventory::changed, this, [this] {
@@ -223,22 +202,17 @@ void PartitionsView::connectTopics()
     });
 }
 
-void PartitionsView::connectSide()
+void PartitionsView::connectAnswer()
 {
-    connect(toCheck_, &LinkButton::clicked, this, &PartitionsView::showCheck);
-    connect(gauge_, &DiskGauge::clicked, this, &PartitionsView::showSizes);
-    connect(incidents_, &IncidentList::sizesRequested, this, &PartitionsView::showSizes);
-    connect(incidents_, &IncidentList::revealed, this, [this](QWidget* section) {
-        // Its place is known only after the layouts have run.
-        QTimer::singleShot(0, section, [this, section] { scrollSideTo(*section); });
-    });
+    connect(answer_, &AnswerPane::segmentsWanted, this, &PartitionsView::listSegments);
+    connect(answer_, &AnswerPane::wholeCaseWanted, this, [this] { context_.document.setScope({}); });
 
     connect(sizes_, &SizesPane::recordsRequested, this,
             [this] { open(topics_->tree().currentIndex(), QStringLiteral("log")); });
     connect(sizes_, &SizesPane::sizeRequested, this, [this](const std::string& place) {
         context_.selection.visit(decodedName(place), {}, QStringLiteral("size"));
     });
-    connect(&sizes_->disks(), &DiskBars::brokerClicked, this, [this](std::size_t broker) {
+    connect(disks_, &DiskBars::brokerClicked, this, [this](std::size_t broker) {
         const Scope scope = context_.document.scope();
         context_.document.setScope({scope.broker == broker ? std::nullopt : std::optional(broker), scope.topic});
     });
@@ -255,8 +229,8 @@ void PartitionsView::connectDocument()
         }
         if (shown_.lock() != document->assessment()) {
             load();
-        } else if (side_ != sideForVerdict() || (showsCheck() && document->assessment() == nullptr)) {
-            showSide(sideForVerdict());
+        } else if (document->assessment() == nullptr) {
+            showAnswer(); // with the worst problem so far
         }
     });
     connect(document, &Document::assessed, this, [this, document] {
@@ -281,29 +255,41 @@ void PartitionsView::connectDocument()
 
 bool PartitionsView::isLoaded() const
 {
-    return !context_.document.isLogDir() || (context_.document.isAssessed() && !inventory_.isReading());
+    const bool isReading = inventory_.isReading() || isListingSegments_;
+    return !context_.document.isLogDir() || (context_.document.isAssessed() && !isReading);
 }
 
 void PartitionsView::showFormerPage(bool former)
 {
     if (former) {
-        showSizes();
+        answer_->revealSizes();
     }
 }
 
-void PartitionsView::showSizes()
+void PartitionsView::addRareActions(QMenu& more)
 {
-    chooseSide(Side::Sizes);
-    topics_->tree().sortBy(TopicModel::Size, Qt::DescendingOrder);
-}
-
-void PartitionsView::showCheck()
-{
-    const bool wasSizes = !showsCheck();
-    chooseSide(Side::Check);
-    if (wasSizes) {
-        topics_->tree().sortBy(TopicModel::Problem, Qt::DescendingOrder);
+    answer_->addRareActions(more);
+    const SharedAssessment result = context_.document.assessment();
+    if (result != nullptr && result->coverage.undecodedPartitions > 0) {
+        more.addAction(tr("Check All Records"), this, [this] { context_.document.check(core::Depth::Decode); });
     }
+    if (right_->isHidden()) {
+        return;
+    }
+
+    more.addSeparator();
+    if (!answer_->showsSizes()) {
+        more.addAction(tr("Show Disk Use"), answer_, &AnswerPane::revealSizes);
+    } else if (canPin(context_.document)) {
+        more.addAction(tr("Pin the Treemap"), this, [this] { pinChart(context_, sizes_, tr("Topics by size")); });
+    }
+    QAction* const columns = more.addAction(tr("Show All Columns of the Topics"), this, [this](bool isOn) {
+        topics_->tree().setAllColumns(isOn);
+        fit();
+    });
+    columns->setCheckable(true);
+    columns->setChecked(topics_->tree().hasAllColumns());
+    more.addAction(tr("Export the Topics…"), this, &PartitionsView::exportTopics);
 }
 
 void PartitionsView::load()
@@ -319,14 +305,14 @@ void PartitionsView::load()
         replicas_.setCase(listed_);
     }
     if (shown_.lock() != document.assessment() && hasPastedAnswer(document)) {
-        chosenSide_.reset(); // the sizes would hide the answer
-        sideArea_->verticalScrollBar()->setValue(0);
+        answer_->scrollToTop();
     }
     shown_ = document.assessment();
     replicas_.setResult(document.hasSettings() ? leadersOf(*document.subject()) : nullptr, document.assessment());
     hasNewProblems_ = true;
     inventory_.request();
-    refresh();
+    loadTopics();
+    showAnswer();
 
     const std::optional<CaseReplica> replica = std::exchange(cameFrom_, std::nullopt);
     if (replica && replica->isIn(document.scope())) {
@@ -358,83 +344,45 @@ void PartitionsView::loadTopics()
     }
 
     if (hasOtherTopics) {
-        sizes_->disks().setDisks(*inventory, document.caseMap(), scope.broker);
-        gauge_->setDisks(*inventory, document.caseMap(), scope.broker);
+        disks_->setDisks(*inventory, document.caseMap(), scope.broker);
     }
     fit();
 }
 
-/// While the check runs, the side only changes for a problem, so that a reload does not make the page flicker.
-PartitionsView::Side PartitionsView::sideForVerdict() const
+void PartitionsView::showAnswer()
 {
-    const Document& document = context_.document;
-    if (document.caseMap().replicas.empty()) {
-        return Side::Check;
-    }
-    if (chosenSide_) {
-        return *chosenSide_;
-    }
-    if (document.verdict().problem.severity) {
-        return Side::Check;
-    }
-    const SharedAssessment result = document.assessment();
-    if (result == nullptr) {
-        return side_;
-    }
-    return result->verdict.complete && !explainsSymptom(*result) ? Side::Sizes : Side::Check;
-}
+    const CaseAnswer answer = caseAnswerOf(context_, *records_);
+    isListingSegments_ = false; // a move has stopped that job, and the pane asks again if it needs the segments
+    answer_->setAnswer(answer);
+    right_->setVisible(!answer.map->replicas.empty());
+    topics_->tree().setSelectsFirstRow(answer_->showsSizes()); // which the treemap then explains
 
-void PartitionsView::chooseSide(Side side)
-{
-    const bool hadFocus = isAncestorOf(window()->focusWidget());
-    chosenSide_ = side;
-    if (context_.document.isLogDir()) {
-        showSide(sideForVerdict());
-    }
-    if (hadFocus) {
+    // The keyboard starts in the problems, unless the user has begun to work with the topics.
+    const bool leavesTopics = topics_->tree().hasFocus() && topics_->tree().selectedRows().isEmpty();
+    const bool hasProblem = answer_->selectedProblem() != nullptr;
+    setFocusProxy(hasProblem ? static_cast<QWidget*>(&answer_->problems().table()) : &topics_->tree());
+    if (leavesTopics && hasProblem) {
         setFocus(Qt::OtherFocusReason);
     }
 }
 
-void PartitionsView::showSide(Side side)
+void PartitionsView::listSegments(const std::string& dir)
 {
-    const bool changes = std::exchange(side_, side) != side;
-    sizes_->setVisible(!showsCheck());
-    filler_->setVisible(showsCheck());
-    incidents_->refresh(!showsCheck());
-    caveats_->refresh(!showsCheck());
-    fit();
-    if (changes) {
-        emit choiceChanged();
-    }
-}
-
-/// Shows as much of the section as fits, from its top on.
-void PartitionsView::scrollSideTo(const QWidget& section)
-{
-    QScrollBar* const bar = sideArea_->verticalScrollBar();
-    const int top = section.mapTo(sideArea_->widget(), QPoint()).y();
-    const int showsBottom = top + section.height() - sideArea_->viewport()->height();
-    bar->setValue(std::min(top, std::max(bar->value(), showsBottom)));
-}
-
-void PartitionsView::refresh()
-{
-    const Document& document = context_.document;
-    if (!document.isLogDir()) {
-        return;
-    }
-    roomy_ = isRoomy(*this);
-    loadTopics();
-
-    const std::shared_ptr<const core::Assessment> result = document.assessment();
-    decode_->setVisible(result != nullptr && result->coverage.undecodedPartitions > 0);
-    decode_->setText(tr("Check all records"));
-    export_->setText(tr("Export…"));
-    toMetadata_->setText(tr("No topic matches. Look for its deletion in the metadata log"));
-    toCheck_->setText(document.verdict().problem.severity ? tr("Incidents") : tr("Result of the check"));
-    left_->setVisible(!document.caseMap().replicas.empty());
-    showSide(sideForVerdict());
+    using Segments = std::vector<core::Segment>;
+    const auto list = [opened = context_.document.glance().opened,
+                       dir](const core::RunContext&) -> core::Result<Segments> {
+        const core::Opened replica = core::selectPartition(opened, dir);
+        auto files =
+            core::glancePartition(replica.directory, replica.partitionDir, std::make_shared<const core::RootState>());
+        return files ? std::move(files).value().segments : Segments();
+    };
+    const auto show = [this, dir](const core::Result<Segments>& segments) {
+        isListingSegments_ = false;
+        answer_->setSegments(dir, segments ? segments.value() : Segments());
+        emit loadedChanged();
+    };
+    isListingSegments_ = true;
+    context_.document.run<Segments>(this, QStringLiteral("segments"), {}, list, show);
 }
 
 /// Without a `page`, a replica with a problem opens on its health, and all else on its records. A topic with a single
@@ -479,10 +427,13 @@ void PartitionsView::fillMenu(QMenu* menu, const QModelIndex& index)
 
     menu->addSeparator();
     const ListedTopic* const topic = topics_->model().topicAt(index);
-    for (const core::CodecId codec : topic != nullptr ? topic->total.figures.codecs.list() : std::vector<core::CodecId>()) {
+    for (const core::CodecId codec :
+         topic != nullptr ? topic->total.figures.codecs.list() : std::vector<core::CodecId>()) {
         const QString search = TopicSearch::forCodec(codec);
-        menu->addAction(tr("Filter by %1").arg(search), this, [this, search] { topics_->searchField().setText(search); });
+        menu->addAction(tr("Filter by %1").arg(search), this,
+                        [this, search] { topics_->searchField().setText(search); });
     }
+    topics_->tree().addSortMenu(*menu);
     context_.actions.addTo(*menu, {"repair.plan", "file.report", "file.export", "view.move"});
 }
 
@@ -579,26 +530,18 @@ QString PartitionsView::nextWithProblem(const QString& dir, int step) const
 
 void PartitionsView::fit()
 {
-    // Beside the sizes alone, the list may take more than its share to show all its columns.
-    const SharedAssessment result = context_.document.assessment();
-    const bool hasSentences = result != nullptr && (!result->answers.empty() || result->deletions != nullptr);
-    const bool needsWidth = showsCheck() || hasSentences;
-    const int least = std::min(scaled(needsWidth ? kLeastIncidentsWidth : kLeastSizesWidth), width() / 2);
-    const int usual = width() - width() * kSidePercent / 100;
-    const int wanted = needsWidth ? usual : std::max(usual, topics_->tree().naturalWidth());
-    const int listWidth = std::min(wanted, width() - least);
-    left_->setFixedWidth(listWidth);
-
-    const bool hasRoomForGauge = listWidth >= scaled(decode_->isHidden() ? 740 : 900);
-    gauge_->setVisible(showsCheck() && gauge_->isKnown() && hasRoomForGauge);
+    const auto shareOfPage = [this](double share) { return qRound(width() * share); };
+    const TopicTree& tree = topics_->tree();
+    const int usual = shareOfPage(kUsualShareOfTopics);
+    const int most = tree.hasAllColumns()
+                         ? shareOfPage(kShareOfAllColumns)
+                         : std::min(shareOfPage(kLargestShareOfTopics), width() - scaled(kLeastAnswerWidth));
+    right_->setFixedWidth(std::max(usual, std::min(tree.naturalWidth(), most)));
 }
 
 void PartitionsView::resizeEvent(QResizeEvent* event)
 {
     View::resizeEvent(event);
-    if (roomy_ != isRoomy(*this)) {
-        refresh();
-    }
     fit();
 }
 

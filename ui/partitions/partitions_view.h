@@ -1,15 +1,11 @@
 #pragma once
-// The Overview of a case. On the left is the list of topics and their partitions, with their problems. On the right is
-// the answer of the check: a question, the answers to log lines, the incidents and the recent deletions. Without a
-// problem, the sizes (the disks, the treemap and the card about a topic) take the place of the incidents. A link
-// switches between the two.
+// The Overview of a case. On the left is the answer of the check, and on the right the list of topics and their
+// partitions. This class reads the document, and feeds both.
 
 #include "ui/document/view.h"
 #include "ui/overview/replica_states.h"
 
 class QMenu;
-class QPushButton;
-class QScrollArea;
 
 namespace core {
 struct Inventory;
@@ -17,11 +13,11 @@ struct Inventory;
 
 namespace ui {
 
+class AnswerPane;
 class CaseInventory;
-class CaveatList;
-class DiskGauge;
-class IncidentList;
+class DiskBars;
 class LinkButton;
+class RecordActions;
 class SizesPane;
 class TopicList;
 
@@ -34,9 +30,7 @@ public:
     bool isLoaded() const override;
     /// The former page is "Disk use", which leads to the sizes.
     void showFormerPage(bool former) override;
-    bool showsCheck() const { return side_ == Side::Check; }
-    /// Shows the incidents, also where there are only notes.
-    void showCheck();
+    void addRareActions(QMenu& more) override;
     /// The replicas in the selected rows. Empty if that is a single topic.
     std::vector<std::string> chosenDirs() const;
     bool hasChosenSeveral() const;
@@ -46,7 +40,7 @@ public:
     /// The replica with a problem after or before `dir`, worst first; empty if there is no other.
     QString nextWithProblem(const QString& dir, int step) const;
     const ReplicaStates& replicas() const { return replicas_; }
-    IncidentList& incidents() const { return *incidents_; }
+    AnswerPane& answer() const { return *answer_; }
     TopicList& topics() const { return *topics_; }
 
 signals:
@@ -56,20 +50,14 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    enum class Side : std::uint8_t { Sizes, Check };
-
     void layOut();
     void connectTopics();
-    void connectSide();
+    void connectAnswer();
     void connectDocument();
     void load();
     void loadTopics();
-    Side sideForVerdict() const;
-    void chooseSide(Side side);
-    void showSide(Side side);
-    void showSizes();
-    void scrollSideTo(const QWidget& section);
-    void refresh();
+    void showAnswer();
+    void listSegments(const std::string& dir);
     void open(const QModelIndex& index, const QString& page = {});
     void fillMenu(QMenu* menu, const QModelIndex& index);
     void exportTopics();
@@ -78,20 +66,13 @@ private:
     ReplicaStates replicas_;
     CaseInventory& inventory_;
     TopicList* topics_;
+    DiskBars* disks_ = nullptr;
     SizesPane* sizes_;
-    IncidentList* incidents_;
-    CaveatList* caveats_;
-    QWidget* left_ = nullptr;
-    QScrollArea* sideArea_ = nullptr;
-    QWidget* filler_ = nullptr; // takes the spare height while the sizes are hidden
-    DiskGauge* gauge_ = nullptr;
-    LinkButton* toCheck_ = nullptr;
+    AnswerPane* answer_ = nullptr;
+    RecordActions* records_;
+    QWidget* right_ = nullptr;
     LinkButton* toMetadata_ = nullptr;
-    QPushButton* decode_ = nullptr;
-    QPushButton* export_ = nullptr;
 
-    Side side_ = Side::Sizes;
-    std::optional<Side> chosenSide_;                // by the user; it overrules the verdict
     std::weak_ptr<const core::Inventory> topicsOf_; // what the list shows
     Scope topicsIn_;
     bool hasNewProblems_ = false;         // that the list does not show yet
@@ -99,7 +80,7 @@ private:
     std::shared_ptr<const CaseMap> listed_;
     std::weak_ptr<const core::Assessment> shown_;
     bool hadChosenSeveral_ = false;
-    bool roomy_ = false;
+    bool isListingSegments_ = false;
 };
 
 } // namespace ui

@@ -7,6 +7,7 @@
 #include <filesystem>
 #include <fstream>
 
+#include "tests/ui/more_menu.h"
 #include "tests/ui/overview/topic_rows.h"
 #include "tests/ui/window/clipped_text.h"
 #include "tests/ui/window_bench.h"
@@ -14,8 +15,7 @@
 #include "ui/overview/topic_picker.h"
 #include "ui/overview/treemap.h"
 #include "ui/overview/treemap_layout.h"
-#include "ui/partitions/incident_card.h"
-#include "ui/partitions/incident_list.h"
+#include "ui/partitions/answer_pane.h"
 #include "ui/partitions/partitions_view.h"
 
 using namespace Qt::StringLiterals;
@@ -48,7 +48,7 @@ private Q_SLOTS:
     {
         openHealthyBroker();
         const QAbstractItemModelTester tester(&list().model());
-        QVERIFY(!page().showsCheck());
+        QVERIFY(page().answer().showsSizes());
         QCOMPARE(list().model().rowCount(), 60);
         QTest::keyClicks(&list().tree(), u"T"_s);
         QTest::keyClicks(&list().searchField(), u".M5"_s);
@@ -65,6 +65,9 @@ private Q_SLOTS:
     void oneClickPutsTheUncompressedTopicsFirst()
     {
         openHealthyBroker();
+        QVERIFY(list().tree().isColumnHidden(ui::TopicModel::Codec));
+        test::chooseInMore(bench_->window(), u"Show All Columns"_s);
+        QTRY_VERIFY(!list().tree().isColumnHidden(ui::TopicModel::Codec));
         const QHeaderView& header = *list().tree().header();
         QTest::mouseClick(header.viewport(), Qt::LeftButton, {},
                           {header.sectionViewportPosition(ui::TopicModel::Codec) + 20, 10});
@@ -126,9 +129,10 @@ private Q_SLOTS:
     void aProblemTakesThePlaceOfTheTreemap()
     {
         bench_->open(QString::fromStdString(test::sourceDir() + "/resources/demo-cluster"));
-        QVERIFY(page().showsCheck() && !page().findChild<ui::Treemap*>()->isVisible());
+        QVERIFY(page().answer().problems().isVisible() && !page().findChild<ui::Treemap*>()->isVisible());
         QCOMPARE(list().model().index(0, 0).data().toString(), u"orders"_s);
-        QCOMPARE(list().model().index(1, 0).data().toString(), u"payments"_s);
+        QVERIFY(list().tree().isExpanded(list().model().indexOf("payments")));
+        QVERIFY(!list().tree().isExpanded(list().model().indexOf("__consumer_offsets")));
         QCOMPARE(list().currentTopic()->total.partitions.front().replicas, 3U);
 
         for (const QSize size : {QSize(900, 520), QSize(1000, 640), QSize(1366, 768)}) {
@@ -138,7 +142,7 @@ private Q_SLOTS:
         }
 
         bench_->workspace().showPage(u"disk"_s);
-        QVERIFY(page().findChild<ui::Treemap*>()->isVisible());
+        QVERIFY(page().findChild<ui::Treemap*>()->isVisible() && page().answer().problems().isVisible());
         click(u"overview.disk"_s, 1);
         QCOMPARE(bench_->document().scope().broker, std::optional<std::size_t>(1));
         QCOMPARE(list().currentTopic()->total.partitions.front().replicas, 1U);
@@ -176,11 +180,8 @@ private Q_SLOTS:
         const auto topicsOfOpenIncident = [&](const char* topic) {
             list().tree().setCurrentIndex(model.indexOf(topic));
             std::set<std::string> dirs;
-            for (const ui::IncidentCard* const card : page().incidents().cards()) {
-                for (const std::size_t i :
-                     card->header()->isChecked() ? card->incident().findings : std::vector<std::size_t>()) {
-                    dirs.insert(bench_->document().assessment()->findings[i].dir);
-                }
+            for (const std::size_t i : page().answer().selectedProblem()->findings) {
+                dirs.insert(bench_->document().assessment()->findings[i].dir);
             }
             return dirs;
         };
@@ -188,7 +189,6 @@ private Q_SLOTS:
         QCOMPARE(topicsOfOpenIncident("fraud-detector-prod-KSTREAM-AGGREGATE-STATE-STORE-0000000001-changelog").size(),
                  6U);
 
-        click(u"overview.toSizes"_s);
         QVERIFY(std::ranges::is_sorted(model.matches(), std::greater(),
                                        [](const ui::ListedTopic* each) { return each->total.figures.bytes; }));
     }

@@ -1,4 +1,5 @@
-// The right side of the Overview: the question, the answer to a pasted error, and the recent deletions.
+// The left pane of the Overview: the problems and their steps, the question, the answer to a pasted error, and the
+// recent deletions.
 
 #include <QClipboard>
 #include <QLineEdit>
@@ -6,11 +7,16 @@
 #include "core/health/log_answers/evidence_check.h"
 #include "core/health/model/log_answer.h"
 #include "core/health/verdict/source_question.h"
+#include "tests/support/bytes.h"
+#include "tests/ui/more_menu.h"
 #include "tests/ui/overview/topic_rows.h"
 #include "tests/ui/window/clipped_text.h"
 #include "tests/ui/window_bench.h"
+#include "ui/chart/segment_strip.h"
 #include "ui/look/elided_label.h"
+#include "ui/look/row_table.h"
 #include "ui/look/words.h"
+#include "ui/partitions/answer_pane.h"
 #include "ui/partitions/partitions_view.h"
 #include "ui/plan/plan_view.h"
 #include "ui/window/go_field.h"
@@ -73,13 +79,76 @@ private Q_SLOTS:
     void init() { bench_ = std::make_unique<test::WindowBench>(); }
     void cleanup() { bench_.reset(); }
 
+    void theProblemsHaveRowsAndTheirRepairsOneStep()
+    {
+        // Three changed bytes in the first batch of segment 554, besides the demo's wrong index in segment 1700.
+        const std::string log = bench_->orders().toStdString() + "/00000000000000000554.log";
+        auto bytes = test::readFile(log);
+        for (const std::size_t position : {100U, 101U, 102U}) {
+            bytes.at(position) ^= std::byte{1};
+        }
+        test::writeFile(log, bytes);
+        const std::int64_t lastOffset = 554 + std::to_integer<int>(bytes.at(26)); // the low byte of lastOffsetDelta
+        bench_->open(bench_->demo());
+        bench_->window().resize(1366, 768);
+
+        const ui::ProblemList& list = page().answer().problems();
+        QCOMPARE(list.rows().size(), 2U);
+        QCOMPARE(list.rows()[0].partition, u"orders-0"_s);
+        QCOMPARE(list.rows()[0].offsets, u"554 – %1"_s.arg(lastOffset));
+        QCOMPARE(list.rows()[1].label, u"WRONG RESULTS"_s);
+        QCOMPARE(list.rows()[1].offsets, u"1,981 – 2,294"_s);
+
+        const QString steps = textsIn(*shown(u"overview.steps"_s));
+        QCOMPARE(steps.count(u"Click <b>Plan repair</b> to repair orders-0."), 1);
+        QVERIFY2(steps.contains(u"You lose the records at offsets 554 to %1"_s.arg(lastOffset)), qPrintable(steps));
+        QVERIFY(shown(u"step.copy"_s) == nullptr);
+
+        // The bar has the title of the first problem, so only the second has its own on the page.
+        QVERIFY(!textsIn(page()).contains(ui::localized(result().incidents.at(0).title)));
+        QTRY_VERIFY(list.table().hasFocus());
+        QTest::keyClick(&list.table(), Qt::Key_Down);
+        QVERIFY(textsIn(*shown(u"overview.problem"_s)).contains(u"skip up to 314 records"));
+        const ui::StripRow strip = shown(u"overview.problem"_s)->findChild<ui::SegmentStrip*>()->content().rows.at(0);
+        QCOMPARE(std::ranges::count(strip.segments, 1700, [](const auto& each) { return each.offsets.from.value; }), 1);
+        fitsSmallWindows();
+
+        QTest::keyClick(&list.table(), Qt::Key_Return);
+        QTRY_COMPARE(bench_->workspace().page(), u"health"_s);
+        QTRY_COMPARE(bench_->workspace().selection().current().file, u"00000000000000001700.index"_s);
+    }
+
+    void theNotesUnfoldAndTypingSearchesTheTopics()
+    {
+        bench_->open(QString::fromStdString(test::sourceDir() + "/resources/demo-cluster"));
+        QVERIFY(shown(u"overview.noteList"_s) == nullptr);
+        click(u"overview.notes"_s);
+        const auto notes = std::ranges::count_if(
+            result().incidents, [](const auto& each) { return each.first.kind != core::Incident::Kind::Problem; });
+        QCOMPARE(qobject_cast<QTableView*>(shown(u"overview.noteList"_s))->model()->rowCount(), notes);
+        QVERIFY(textsIn(*shown(u"overview.background"_s)).contains(u"24 replicas"));
+
+        QTest::keyClick(&page().answer().problems().table(), 'p');
+        QCOMPARE(page().topics().searchField().text(), u"p"_s);
+    }
+
+    void aFullDiskHasItsBarsAboveTheSteps()
+    {
+        const QString folder = QString::fromStdString(test::fixture("account/disk-full") + "/disk-full");
+        bench_->open(folder);
+        const auto topOf = [this](const QString& name) { return shown(name)->mapTo(&page(), QPoint()).y(); };
+        QVERIFY(shown(u"overview.disk"_s) != nullptr);
+        QTRY_VERIFY(topOf(u"overview.problem"_s) < topOf(u"overview.disk"_s));
+        QVERIFY(topOf(u"overview.disk"_s) < topOf(u"overview.steps"_s));
+    }
+
     void noRepairIsOfferedUntilTheQuestionIsAnswered()
     {
         const QString cluster = bench_->demo() + u"-case"_s;
         test::copyTree(test::sourceDir() + "/resources/demo-cluster", cluster.toStdString());
         bench_->open(cluster);
         QVERIFY(result().question != nullptr && shown(u"overview.question"_s) != nullptr);
-        QVERIFY(shown(u"step.plan"_s) == nullptr && shown(u"verdict.primary"_s) == nullptr);
+        QVERIFY(!textsIn(page()).contains(u"Plan repair") && shown(u"verdict.primary"_s) == nullptr);
         QVERIFY(page().topics().model().problemAt(test::partitionRow(page().topics(), "orders-0"))->dependsOnAnswer);
         fitsSmallWindows();
 
@@ -95,9 +164,9 @@ private Q_SLOTS:
         bench_->document().goUp();
         bench_->settle();
 
-        click(u"question.no"_s);
+        click(u"verdict.crashed"_s);
         QVERIFY(bench_->document().statedSource() == core::StartOptions::Source::Crashed);
-        QVERIFY(shown(u"overview.question"_s) == nullptr && shown(u"step.plan"_s) != nullptr);
+        QVERIFY(shown(u"overview.question"_s) == nullptr && textsIn(page()).contains(u"Click <b>Plan repair</b>"));
     }
 
     void thePlanAndTheStartupPageSayThatTheQuestionIsOpen()
@@ -117,10 +186,10 @@ private Q_SLOTS:
         bench_->settle();
         const auto* const plan = qobject_cast<ui::PlanView*>(shown(u"plan"_s));
         QVERIFY(plan != nullptr);
-        QTRY_VERIFY(plan->note().contains(question));
+        QTRY_VERIFY(plan->facts().notes.join(u' ').contains(question));
 
-        click(u"verdict.crashed"_s);
-        QTRY_VERIFY(!plan->note().contains(question));
+        bench_->document().setStatedSource(core::StartOptions::Source::Crashed);
+        QTRY_VERIFY(!plan->facts().notes.join(u' ').contains(question));
     }
 
     void aPasteIsNotNamedLikeAFile()
@@ -160,11 +229,13 @@ private Q_SLOTS:
     {
         bench_->open(QString::fromStdString(test::fixture("ticket/zero-page") + "/zero-page/dmg"));
         bench_->window().resize(1366, 768);
-        const QString warning = u"Do not start broker 1 yet. Startup would fail."_s;
-        QCOMPARE(shown(u"verdict"_s)->findChild<ui::ElidedLabel*>()->text(), warning);
-        QVERIFY(!textsIn(*shown(u"overview.caveats"_s)).contains(warning));
+        for (const QString& warning : {u"Do not start broker 1 yet."_s, u"Startup would fail."_s}) {
+            const QString bar = bench_->window().verdictBar()->accessibleName();
+            QVERIFY2(bar.contains(warning), qPrintable(bar));
+            QVERIFY(!textsIn(page()).contains(warning));
+        }
 
-        const QWidget* const steps = shown(u"step.plan"_s)->parentWidget();
+        const QWidget* const steps = shown(u"overview.steps"_s);
         for (const QLabel* const label : steps->findChildren<QLabel*>()) {
             QTRY_VERIFY2(label->text().isEmpty() || label->width() > steps->width() / 3, qPrintable(label->text()));
         }
