@@ -63,7 +63,7 @@ const std::vector<std::vector<std::string_view>> kLayers = {
     {"core/report/dump", "core/report/indexes", "core/report/tables", "core/bytes"},
     {"core/report/sheets", "core/report/evidence", "core/report/ticket", "core/report/operate",
      "core/report/inventory"},
-    {"core/merge", "core/report/pins"},
+    {"core/merge", "core/report/size"},
     {"core/manual"},
     {"core/lab"},
     {"ui/jobs", "ui/look"},

@@ -11,7 +11,6 @@
 #include <QScrollBar>
 #include <QTest>
 
-#include "core/report/pins/pinned_bytes.h"
 #include "tests/support/shown_window.h"
 #include "tests/ui/explore/explorer.h"
 #include "tests/ui/run_program.h"
@@ -20,6 +19,7 @@
 #include "ui/document/selected_unit.h"
 #include "ui/document/stored_settings.h"
 #include "ui/log/record_saving.h"
+#include "ui/pins/pinning.h"
 #include "ui/replicas/compare_view.h"
 #include "ui/report/pin_card.h"
 #include "ui/report/pin_list.h"
@@ -109,6 +109,16 @@ bool showsMark(QString text)
     return text.contains(u"QQQQQQ") || text.replace(tags, u" "_s).contains(u"51 51");
 }
 
+/// The pictures in a figure, a report or a stored pin.
+std::vector<QImage> picturesIn(const QString& text)
+{
+    std::vector<QImage> pictures;
+    for (const QString& rest : text.split(u"data:image/png;base64,"_s).mid(1)) {
+        pictures.push_back(QImage::fromData(QByteArray::fromBase64(rest.section(u'"', 0, 0).toLatin1())));
+    }
+    return pictures;
+}
+
 } // namespace
 
 class TestTicketFiles : public QObject {
@@ -119,7 +129,7 @@ private Q_SLOTS:
         const test::PartitionCopy copy;
         test::ShownWindow shown(copy.dir, copy.backups());
         QTRY_VERIFY(shown.isReady());
-        for (const QString& page : {u"health"_s, u"log"_s, u"indexes"_s, u"startup"_s, u"plan"_s}) {
+        for (const QString& page : {u"health"_s, u"log"_s, u"indexes"_s, u"startup"_s}) {
             shown.workspace().showPage(page);
             QTRY_VERIFY(shown.isReady());
             QApplication::clipboard()->clear();
@@ -175,7 +185,7 @@ private Q_SLOTS:
             QTest::keyClicks(caption, u" is wrong"_s);
             chart->setFocus();
             QTest::keyClick(chart, Qt::Key_Up, Qt::ControlModifier);
-            dialog.findChild<QComboBox*>(u"report.payloads"_s)->setCurrentIndex(1);
+            dialog.pins().cards().back()->findChild<QAbstractButton*>(u"pin.allow"_s)->click();
             dialog.findChild<QComboBox*>(u"report.form"_s)->setCurrentText(u"PDF"_s);
             dialog.findChild<QLineEdit*>(u"report.file"_s)->setText(file);
             QTest::mouseClick(dialog.writeButton(), Qt::LeftButton);
@@ -188,7 +198,7 @@ private Q_SLOTS:
         }
         const QString text = reader.output.simplified().remove(u' ');
         for (QString expected : {u"Figure 1. One entry is wrong"_s, u"Figure 2. Consumers skip <b>orders</b>"_s,
-                                 u"Figure 3. It points into this record"_s, u"offsets 1600 to 2400"_s}) {
+                                 u"Figure 3. It points into this record"_s, u"orders-0, offsets 1,600"_s}) {
             QVERIFY2(text.contains(expected.remove(u' ')), qPrintable(expected));
         }
     }
@@ -198,13 +208,14 @@ private Q_SLOTS:
         Pinner user;
         user.open(user.orders());
         user.pinRange({1600, 2401}, u"before"_s);
+        const std::string before = user.pins().at(0).drawing.in({}).svg;
         QVERIFY(QFile::remove(user.orders() + u"/00000000000000001700.index"_s));
         user.open(user.orders());
         QCOMPARE(user.child<ui::TimelineCanvas>()->pins(), std::vector<std::int64_t>{1600});
         user.pinRange({1600, 2401}, u"after"_s);
         const QString text = user.report(ui::ReportForm::Markdown, false);
         QVERIFY(text.contains(u"**Figure 1.** before") && text.contains(u"**Figure 2.** after"));
-        QCOMPARE(text.count(u"| offsets 1981 to 2294 | up to 314 can be skipped |"_s), 1);
+        QVERIFY(user.pins().at(0).drawing.in({}).svg == before && user.pins().at(1).drawing.in({}).svg != before);
 
         user.inDialog([&](ui::ReportDialog& dialog) {
             auto* const menu = dialog.findChild<QAbstractButton*>(u"pin.menu"_s);
@@ -222,20 +233,42 @@ private Q_SLOTS:
         QCOMPARE(QImage(user.demo() + u".png"_s).size(), QApplication::clipboard()->image().size());
     }
 
-    void sizesArePinnedAsBars()
+    void everyPageIsPinnedAsItIsOnTheScreen()
     {
         Pinner user;
-        user.write(user.active.batch(markedBatch(core::CodecId::None)));
-        user.open(user.dir());
-        user.pinWithButton(u"size"_s, u"parts.pin"_s, u"parts"_s);
-        const QString page = user.report(ui::ReportForm::Html, false);
-        QVERIFY(page.contains(u">Batch overhead</text>") && !showsMark(page));
+        user.open(user.orders());
+        for (const QString& page : {u"health"_s, u"log"_s, u"bytes"_s, u"indexes"_s, u"size"_s, u"startup"_s}) {
+            user.workspace().showPage(page);
+            user.idle();
+            QWidget& panes = user.workspace().paneArea();
+            const QImage onScreen = panes.grab().toImage();
+            ui::pinPagePicture(user.workspace());
+            user.press(Qt::Key_Return);
 
-        user.open(user.demo());
-        user.click(user.window().findChild<QWidget*>(u"overview.toSizes"_s));
-        user.pinWithButton(user.workspace().page(), u"topics.pin"_s, u"topics"_s);
-        const QString text = user.report(ui::ReportForm::Markdown, false);
-        QVERIFY2(text.section(u"| Name | Size |"_s, 1).contains(u"orders"), qPrintable(text));
+            // The figure has twice the resolution, ends with the panes, and lacks their buttons.
+            const QImage pinned = picturesIn(user.report(ui::ReportForm::Html, true)).back();
+            QCOMPARE(pinned.width(), 2 * onScreen.width());
+            const int top = pinned.height() - 2 * onScreen.height();
+            int equal = 0;
+            for (int y = 0; y < onScreen.height(); ++y) {
+                for (int x = 0; x < onScreen.width(); ++x) {
+                    equal += pinned.pixel(2 * x, top + 2 * y) == onScreen.pixel(x, y) ? 1 : 0;
+                }
+            }
+            QVERIFY2(equal > onScreen.width() * onScreen.height() * 3 / 4, qPrintable(page));
+        }
+        QVERIFY(picturesIn(user.report(ui::ReportForm::Html, false)).empty());
+    }
+
+    void aTimelineThatShowsValuesCountsAsContents()
+    {
+        Pinner user;
+        user.child<ui::TimelineCanvas>()->zoomTo(ui::TimelineLevel::Batch, 0);
+        user.idle();
+        QTRY_VERIFY(user.child<ui::TimelineCanvas>()->level() == ui::TimelineLevel::Batch);
+        ui::pinChart(user.workspace().context(), user.workspace().timeline(), u"zoomed"_s);
+        user.press(Qt::Key_Return);
+        QVERIFY(user.pins().at(0).showsContents() && picturesIn(user.report(ui::ReportForm::Html, false)).empty());
     }
 
     void noPinGivesAwayRecordContents()
@@ -252,7 +285,7 @@ private Q_SLOTS:
         }
         user.pinRange({10, 14}, u"range"_s);
         user.pinWithButton(u"indexes"_s, u"density.pin"_s, u"density"_s);
-        user.pinWithButton(u"size"_s, u"rate.pin"_s, u"public caption"_s);
+        user.pinWithButton(u"indexes"_s, u"density.pin"_s, u"public caption"_s);
         const std::string other = user.demo().toStdString() + "-other";
         test::copyTree(QFileInfo(user.dir()).path().toStdString(), other);
         test::ByteVector log = user.active.log();
@@ -264,27 +297,30 @@ private Q_SLOTS:
         user.enter(Qt::Key_B, u"private caption"_s);
         QVERIFY(user.pins().size() == 6 && user.pins().back().kind == ui::Pin::Kind::Difference);
 
-        for (const QVariant& stored : ui::storedSettings().value(settingOfPins(user.dir())).toMap()) {
-            for (const QVariant& value : stored.toMap()) {
-                const bool isPacked = value.typeId() == QMetaType::QByteArray;
-                QVERIFY(!showsMark(isPacked ? QString::fromUtf8(qUncompress(value.toByteArray())) : value.toString()));
-            }
+        for (const QVariant& each : ui::storedSettings().value(settingOfPins(user.dir())).toMap()) {
+            const QVariantMap stored = each.toMap();
+            QCOMPARE(stored.contains(u"drawing"_s), stored[u"note"_s] != u"private caption"_s);
         }
 
         for (const bool isRestarted : {false, true}) {
             if (isRestarted) {
                 user.open(user.dir());
-                user.inDialog([](ui::ReportDialog& dialog) {
-                    dialog.findChild<QComboBox*>(u"report.payloads"_s)->setCurrentIndex(1);
-                });
+                user.idle();
             }
             for (const ui::ReportForm form : {ui::ReportForm::Html, ui::ReportForm::Markdown, ui::ReportForm::Json}) {
                 const QString text = user.report(form, false);
                 QVERIFY(text.contains(u"public caption") && !showsMark(text) && !text.contains(u"private caption"));
+                QCOMPARE(picturesIn(text).size(), form == ui::ReportForm::Html ? 3U : 0U);
             }
-            const QStringList figures = user.report(ui::ReportForm::Html, true).split(u"<figure>"_s).mid(1);
-            QCOMPARE(std::ranges::count_if(figures, showsMark), 3);
+            QCOMPARE(picturesIn(user.report(ui::ReportForm::Html, true)).size(), isRestarted ? 3U : 6U);
         }
+
+        // Pinning the place again gives the pin its picture back.
+        user.press(Qt::Key_2, Qt::ControlModifier);
+        user.enter(Qt::Key_G, u"12"_s);
+        user.enter(Qt::Key_B, {});
+        QVERIFY(user.pins().size() == 6 && user.pins().front().isDrawn());
+        QCOMPARE(user.pins().front().caption, u"private caption"_s);
 
         user.inDialog(
             [](ui::ReportDialog& dialog) { QTest::mouseDClick(dialog.pins().cards().back(), Qt::LeftButton); });
@@ -312,37 +348,6 @@ private Q_SLOTS:
         user.inDialog([](ui::ReportDialog& dialog) { QTest::keyClick(dialog.focusWidget(), Qt::Key_Return); });
         QCOMPARE(user.document().place(), replica);
         QVERIFY(user.child<ui::CompareView>()->isVisible());
-    }
-
-    void strayContentsCountInEveryFile()
-    {
-        Pinner user;
-        const core::Directory& files = *user.document().glance().opened.directory;
-        const auto draw = [&](const std::string& file, const test::ByteVector& bytes, std::uint64_t pos) {
-            test::writeFile(user.dir().toStdString() + "/" + file, bytes);
-            const auto drawn = core::drawBytes(files, {.dir = "t-0", .file = file, .pos = pos, .length = 1}, {});
-            return drawn ? drawn.value() : core::PinDrawing();
-        };
-
-        const test::ByteVector stray(100, std::byte{'Q'});
-        for (const char* const suffix : {".log", ".index", ".timeindex", ".txnindex", ".snapshot", ".other"}) {
-            QVERIFY2(draw(test::segmentName(20, suffix), stray, 30).showsContents, suffix);
-        }
-        QVERIFY(draw("leader-epoch-checkpoint", stray, 30).showsContents);
-        QVERIFY(!draw("leader-epoch-checkpoint", test::ofText("0\n1\n0 0\n"), 4).showsContents);
-
-        // As a number, "4111" is a position inside a log of 1 GiB.
-        QVERIFY(QFile::resize(user.logPath(20), qint64{1} << 30));
-        QVERIFY(draw(test::segmentName(20, ".index"), test::ofText("4111111111111111"), 4).showsContents);
-        QVERIFY(QFile::remove(user.logPath(20)));
-
-        constexpr std::uint64_t kHeaderBytes = 61;
-        const test::ByteVector log = test::SegmentBuilder(30).batch(markedBatch(core::CodecId::None)).log();
-        for (std::uint64_t pos = 0; pos < log.size(); pos += 3) {
-            const core::PinDrawing drawing = draw(test::segmentName(30, ".log"), log, pos);
-            QCOMPARE(drawing.showsContents, pos >= kHeaderBytes);
-            QVERIFY(!drawing.figures.empty());
-        }
     }
 
     void aPinFindsItsRecordAfterCompaction()
@@ -382,8 +387,20 @@ private Q_SLOTS:
 
         const std::vector<ui::Pin> pins = user.pins();
         QCOMPARE(pins.at(0).caption, u"first skipped order"_s);
-        QVERIFY(pins.at(0).isDrawn() && pins.at(1).place.file.isEmpty());
-        QCOMPARE(pins.at(1).drawing.in({}).subject, "offsets 2000 to 2400");
+        QVERIFY(pins.at(0).showsContents() && !pins.at(1).showsContents() && pins.at(1).place.file.isEmpty());
+        QVERIFY(pins.at(1).place.offset == core::Offset{2000} && pins.at(1).end == core::Offset{2401});
+    }
+
+    void aDrawnFigureOfAnEarlierReleaseStaysInTheReport()
+    {
+        Pinner user;
+        const QByteArray drawing = R"({"en":{"kind":"Timeline","subject":"offsets 0 to 9","svg":"<svg id='old'/>"}})";
+        const QVariantMap pin{{u"kind"_s, u"range"_s},    {u"offset"_s, 0LL},    {u"end"_s, 10LL},
+                              {u"pinned"_s, 1'000'000LL}, {u"note"_s, u"old"_s}, {u"drawing"_s, qCompress(drawing)}};
+        ui::storeSettings({{settingOfPins(user.dir()), QVariantMap{{u"1"_s, pin}}}});
+        user.open(user.dir());
+        user.idle();
+        QVERIFY(user.report(ui::ReportForm::Html, false).contains(u"<svg id='old'/>"));
     }
 
     void aBatchAndAValueAreSavedByteForByte()
@@ -417,3 +434,5 @@ private Q_SLOTS:
 
 QTEST_MAIN(TestTicketFiles)
 #include "tst_ticket_files.moc"
+#include "ui/window/page_picture.h"
+#include "ui/window/pane_area.h"

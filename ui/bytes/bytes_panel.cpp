@@ -77,7 +77,8 @@ BytesPanel::BytesPanel(const ViewContext& context, QWidget* parent)
     header_->add(problemStepper_);
     header_->add(space_);
     header_->add(form_);
-    header_->add(newPinButton(context, header_, "bytes.pin", [this] { pinSelectedBytes(context_, this); }));
+    header_->add(newPinButton(context, header_, "bytes.pin",
+                              [this] { pinSelection(context_, u"bytes"_s, {.parts = {this}, .title = tr("Bytes")}); }));
     form_->setObjectName(u"bytes.form"_s);
     layRow(note_, {noteGlyph_, {noteText_, 1}, noteButton_}, {12, 1, 12, 1}, 6);
     note_->setMinimumHeight(scaled(24));

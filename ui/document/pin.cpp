@@ -93,10 +93,8 @@ QVariantMap storedPin(const Pin& pin)
                           {u"pos"_s, quint64{place.pos}},
                           {u"length"_s, quint64{place.length}},
                           {u"decompressed"_s, place.decompressed},
-                          {u"other"_s, pin.compared.other},
-                          {u"ownFile"_s, pin.compared.ownFile},
-                          {u"pair"_s, pin.compared.pair},
-                          {u"part"_s, pin.compared.part},
+                          {u"other"_s, pin.comparedWith},
+                          {u"contents"_s, pin.showsContents()},
                           {u"note"_s, pin.caption},
                           {u"order"_s, pin.order}};
     if (place.batch) {
@@ -108,11 +106,15 @@ QVariantMap storedPin(const Pin& pin)
     if (pin.end) {
         stored[u"end"_s] = qint64{pin.end->value};
     }
-    if (pin.isDrawn() && pin.pinnedMs && !pin.showsContents()) {
-        stored[u"drawing"_s] = packedDrawing(pin.drawing);
+    if (pin.pinnedMs) {
         stored[u"pinned"_s] = qint64{*pin.pinnedMs};
     }
     return stored;
+}
+
+QVariantMap storedDrawing(const core::PinDrawing& drawing)
+{
+    return drawing.showsContents ? QVariantMap() : QVariantMap{{u"drawing"_s, packedDrawing(drawing)}};
 }
 
 Pin pinFromStored(const QVariantMap& stored)
@@ -124,8 +126,7 @@ Pin pinFromStored(const QVariantMap& stored)
                       .pos = stored[u"pos"_s].toULongLong(),
                       .length = stored[u"length"_s].toULongLong(),
                       .decompressed = stored[u"decompressed"_s].toBool()},
-            .compared = {stored[u"other"_s].toString(), stored[u"ownFile"_s].toString(),
-                         stored[u"pair"_s].toULongLong(), stored[u"part"_s].toULongLong()},
+            .comparedWith = stored[u"other"_s].toString(),
             .caption = stored[u"note"_s].toString(),
             .order = stored[u"order"_s].toLongLong()};
     pin.place.segment = core::parseFileName(pin.place.file.toStdString()).base;
@@ -140,11 +141,17 @@ Pin pinFromStored(const QVariantMap& stored)
     }
     if (stored.contains(u"drawing"_s)) {
         pin.drawing = unpackedDrawing(stored[u"drawing"_s].toByteArray());
+    }
+    if (stored.contains(u"pinned"_s)) {
         pin.pinnedMs = stored[u"pinned"_s].toLongLong();
     }
     if (!stored.contains(u"kind"_s)) {
         adoptBookmarkedRange(pin);
     }
+
+    // Only a picture without record contents is stored. The caption of any other can quote them.
+    const bool isAboutBytes = pin.kind == Pin::Kind::Bytes || pin.kind == Pin::Kind::Difference;
+    pin.drawing.showsContents = !pin.isDrawn() && stored.value(u"contents"_s, isAboutBytes).toBool();
     return pin;
 }
 
@@ -156,7 +163,7 @@ core::ReportPin reportedPin(const Pin& pin)
                              .file = place.file.toStdString(),
                              .offset = place.offset,
                              .caption = pin.caption.trimmed().toStdString(),
-                             .drawing = {pin.drawing.figures, pin.showsContents()},
+                             .drawing = pin.drawing,
                              .pinnedMs = pin.pinnedMs};
     if (!place.file.isEmpty()) {
         // Decompressed bytes have no position in the file, so the report names that of their batch.

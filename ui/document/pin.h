@@ -10,18 +10,12 @@ namespace ui {
 
 struct Pin {
     enum class Kind : std::uint8_t { Bytes, Range, Chart, Difference };
-    struct Compared {
-        QString other = {};   // a replica of the case, or a path
-        QString ownFile = {}; // empty: the whole log
-        quint64 pair = 0;     // see core::DiffItemId
-        quint64 part = 0;
-    };
 
     Kind kind = Kind::Bytes;
     QString page = {}; // that shows it; empty: any
     Selection place = {};
     std::optional<core::Offset> end = {}; // of a range that begins at the place's offset; exclusive
-    Compared compared = {};               // of a difference
+    QString comparedWith = {};            // of a difference: a replica of the case, or a path
     QString caption = {};
 
     std::string home = {}; // its partition directory, as the document names it; empty: the log directory
@@ -30,18 +24,16 @@ struct Pin {
     qint64 order = 0;
 
     core::PinDrawing drawing = {};
-    std::optional<std::int64_t> pinnedMs = {}; // nothing if the drawing is not the one that was pinned
+    std::optional<std::int64_t> pinnedMs = {};
 
     bool isDrawn() const { return !drawing.figures.empty(); }
-    /// Until its bytes are drawn, nothing shows that they are harmless.
-    bool showsContents() const
-    {
-        return isDrawn() ? drawing.showsContents : kind == Kind::Bytes || kind == Kind::Difference;
-    }
+    bool showsContents() const { return drawing.showsContents; }
 };
 
-/// A drawing with record contents is not stored.
+/// Without its drawing.
 QVariantMap storedPin(const Pin& pin);
+/// What it adds to a stored pin: nothing if it shows record contents.
+QVariantMap storedDrawing(const core::PinDrawing& drawing);
 /// Also reads the bookmarks of Seglens 0.1 to 0.7, which have only a place and a note.
 Pin pinFromStored(const QVariantMap& stored);
 

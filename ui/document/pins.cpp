@@ -36,24 +36,23 @@ void writePinEntry(const Pin& pin, const QVariantMap& entry)
 }
 
 /// Does nothing if the pin was removed meanwhile.
-void changeStoredPin(const Pin& pin, const std::function<void(Pin&)>& change)
+void changeStoredPin(const Pin& pin, const QVariantMap& changes)
 {
-    const QVariantMap entry = storedSettings().value(pin.group).toMap().value(pin.id).toMap();
+    QVariantMap entry = storedSettings().value(pin.group).toMap().value(pin.id).toMap();
     if (!entry.isEmpty()) {
-        Pin current = pinFromStored(entry);
-        change(current);
-        writePinEntry(pin, storedPin(current));
+        entry.insert(changes);
+        writePinEntry(pin, entry);
     }
 }
 
-/// The place of a chart or a difference does not tell what it shows.
 bool isSamePinnedPlace(const Pin& one, const Pin& other)
 {
     const auto key = [](const Pin& pin) {
         const Selection& at = pin.place;
-        return std::tie(pin.kind, pin.page, pin.end, at.file, at.batch, at.pos, at.length, at.offset);
+        return std::tie(pin.kind, pin.end, pin.comparedWith, at.file, at.batch, at.offset);
     };
-    return (one.kind == Pin::Kind::Bytes || one.kind == Pin::Kind::Range) && key(one) == key(other);
+    const bool hasPlace = one.place.offset.has_value();
+    return key(one) == key(other) && (hasPlace || one.page == other.page);
 }
 
 } // namespace
@@ -105,8 +104,7 @@ std::vector<Pin> Pins::list(std::vector<std::string> dirs) const
             pin.group = group;
             pin.id = entry.key();
             if (const auto kept = drawn_.find(QString(group + pin.id)); kept != drawn_.end()) {
-                pin.drawing = kept->drawing;
-                pin.pinnedMs = kept->pinnedMs;
+                pin.drawing = *kept;
             }
         }
     }
@@ -126,11 +124,12 @@ Pin Pins::add(Pin pin, const PinWork& draw)
     pin.pinnedMs = core::RunContext().clock().value;
     pin.order = *pin.pinnedMs; // which also orders the pins of different partitions
     for (const Pin& known : list({pin.home})) {
-        // After a repair, the same place is another figure. One that was only drawn again would not be kept.
-        const auto kept = drawn_.constFind(QString(known.group + known.id));
-        if (kept != drawn_.constEnd() && kept->pinnedMs && kept->generation == document_.generation() &&
-            isSamePinnedPlace(known, pin)) {
-            return known;
+        const bool lacksPicture = !known.isDrawn() && !beingDrawn_.contains(known.group + known.id);
+        if (lacksPicture && isSamePinnedPlace(known, pin) && known.showsContents() == pin.showsContents()) {
+            pin.id = known.id;
+            pin.caption = known.caption;
+            pin.order = known.order;
+            break;
         }
         pin.order = std::max(pin.order, known.order + 1);
     }
@@ -141,33 +140,14 @@ Pin Pins::add(Pin pin, const PinWork& draw)
     return pin;
 }
 
-void Pins::drawAgain(const Pin& pin, const PinWork& draw)
-{
-    if (!beingDrawn_.contains(pin.group + pin.id)) {
-        Pin later = pin;
-        later.pinnedMs.reset();
-        startDrawing(later, draw);
-    }
-}
-
 void Pins::startDrawing(const Pin& pin, const PinWork& draw)
 {
     const QString key = pin.group + pin.id;
-    const auto adopt = [this, pin, key,
-                        generation = document_.generation()](const core::Result<core::PinDrawing>& made) {
+    const auto adopt = [this, pin, key](const core::Result<core::PinDrawing>& made) {
         beingDrawn_.remove(key);
-        const bool isNew = pin.pinnedMs.has_value();
         if (made) {
-            drawn_.insert(key, {made.value(), pin.pinnedMs, generation});
-        }
-        if (made && isNew) {
-            changeStoredPin(pin, [&](Pin& stored) {
-                stored.drawing = made.value();
-                stored.pinnedMs = pin.pinnedMs;
-            });
-        } else if (isNew) {
-            writePinEntry(pin, {});
-            emit failed(pin.id, made.error());
+            drawn_.insert(key, made.value());
+            changeStoredPin(pin, storedDrawing(made.value()));
         }
         refresh();
     };
@@ -177,14 +157,14 @@ void Pins::startDrawing(const Pin& pin, const PinWork& draw)
 
 void Pins::setCaption(const Pin& pin, const QString& caption)
 {
-    changeStoredPin(pin, [&caption](Pin& stored) { stored.caption = caption; });
+    changeStoredPin(pin, {{u"note"_s, caption}});
 }
 
 void Pins::setOrder(const std::vector<Pin>& pins)
 {
     qint64 order = pins.empty() ? 0 : std::ranges::min_element(pins, {}, &Pin::order)->order;
     for (const Pin& pin : pins) {
-        changeStoredPin(pin, [&order](Pin& stored) { stored.order = order++; });
+        changeStoredPin(pin, {{u"order"_s, order++}});
     }
     refresh();
 }
@@ -200,7 +180,7 @@ void Pins::refresh()
 {
     places_.clear();
     for (const Pin& pin : document_.isLogDir() ? std::vector<Pin>() : list()) {
-        if (pin.kind != Pin::Kind::Chart) {
+        if (pin.kind != Pin::Kind::Chart && (pin.place.offset || !pin.place.file.isEmpty())) {
             places_.push_back(pin.place);
         }
     }

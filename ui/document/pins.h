@@ -6,7 +6,6 @@
 #include <QObject>
 #include <QSet>
 
-#include "core/base/result.h"
 #include "core/base/run_context.h"
 #include "ui/document/pin.h"
 
@@ -15,7 +14,7 @@ namespace ui {
 class Document;
 
 /// Runs in a job, so it must own all that it uses.
-using PinWork = std::function<core::Result<core::PinDrawing>(const core::RunContext&)>;
+using PinWork = std::function<core::PinDrawing(const core::RunContext&)>;
 
 class Pins : public QObject {
     Q_OBJECT
@@ -28,10 +27,8 @@ public:
     const std::vector<Selection>& places() const { return places_; }
     bool isDrawing() const { return !beingDrawn_.isEmpty(); }
 
-    /// Returns the pin with its id, while the drawing follows. If that fails, the pin is removed again.
+    /// Returns the pin with its id, while the drawing follows. It replaces a pin of the same place that has none.
     Pin add(Pin pin, const PinWork& draw);
-    /// For a pin without a stored drawing.
-    void drawAgain(const Pin& pin, const PinWork& draw);
     void setCaption(const Pin& pin, const QString& caption);
     void setOrder(const std::vector<Pin>& pins);
     void remove(const Pin& pin);
@@ -39,24 +36,17 @@ public:
 signals:
     /// Anything but a caption.
     void changed();
-    void failed(const QString& id, const core::Error& error);
     /// The page that compares is to show this pin.
     void comparisonWanted(const ui::Pin& pin);
 
 private:
-    struct Drawn {
-        core::PinDrawing drawing;
-        std::optional<std::int64_t> pinnedMs;
-        quint64 generation = 0; // of the document
-    };
-
     explicit Pins(Document& document);
     QString groupOf(const std::string& dir) const;
     void startDrawing(const Pin& pin, const PinWork& draw);
     void refresh();
 
     Document& document_;
-    QHash<QString, Drawn> drawn_; // by group and id
+    QHash<QString, core::PinDrawing> drawn_; // by group and id
     QSet<QString> beingDrawn_;
     std::vector<Selection> places_;
 };

@@ -58,12 +58,6 @@ CaptionBar::CaptionBar(const ViewContext& context, const Pin& pin, QWidget* wind
         }
     });
     connect(pins, &QObject::destroyed, this, &QObject::deleteLater);
-    connect(pins, &Pins::failed, this, [this, context, own = pin.id](const QString& id, const core::Error& error) {
-        if (id == own) {
-            finish();
-            emit context.pages.notified(tr("Nothing was pinned: %1.").arg(localized(error.message())));
-        }
-    });
     window->installEventFilter(this);
 }
 

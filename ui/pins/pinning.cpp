@@ -1,72 +1,94 @@
 #include "ui/pins/pinning.h"
 
 #include <QApplication>
+#include <QPainter>
 
-#include "core/report/pins/pinned_bytes.h"
-#include "ui/document/names.h"
+#include <algorithm>
+
 #include "ui/document/selected_unit.h"
 #include "ui/look/fonts.h"
+#include "ui/look/language.h"
+#include "ui/look/widget_picture.h"
 #include "ui/look/widgets.h"
+#include "ui/look/words.h"
 #include "ui/pins/caption_bar.h"
+#include "ui/pins/figure_picture.h"
+#include "ui/timeline/timeline_canvas.h"
 
 namespace ui {
+
+namespace {
+
+constexpr int kPinnedPixelsPerPoint = 2; // sharp in print, and still small enough for the settings
+
+/// Zoomed into one batch, the timeline writes its keys and values.
+bool hasTimelineOfOneBatch(const QWidget* part)
+{
+    const auto* const canvas = part->findChild<TimelineCanvas*>();
+    return canvas != nullptr && canvas->level() == TimelineLevel::Batch;
+}
+
+QImage pictureOfParts(const std::vector<QWidget*>& parts)
+{
+    const WidgetPicture picture({}, parts);
+    QImage image(picture.size() * kPinnedPixelsPerPoint, QImage::Format_RGB32);
+    image.setDevicePixelRatio(kPinnedPixelsPerPoint);
+    QPainter painter(&image);
+    picture.paint(painter);
+    painter.end();
+    return image;
+}
+
+} // namespace
 
 bool canPin(const Document& document)
 {
     return !document.isPrediction();
 }
 
-void pinFigure(const ViewContext& context, QWidget* origin, const Pin& pin, const PinWork& draw)
+void pinView(const ViewContext& context, const Pin& pin, const PinnedView& view)
 {
-    if (context.document.hasGlance()) {
-        CaptionBar::ask(context, Pins::of(context.document).add(pin, draw), origin->window());
+    if (!context.document.hasGlance()) {
+        return;
     }
+
+    core::PinFigure figure{.kind = view.title.toStdString(), .subject = view.subject.toStdString()};
+    if (!view.description.isEmpty()) {
+        figure.table = {{figure.kind}, {view.description.toStdString()}};
+    }
+    const bool showsContents = !view.isFreeOfContents || std::ranges::any_of(view.parts, hasTimelineOfOneBatch);
+    const auto encode = [figure, showsContents, picture = pictureOfParts(view.parts),
+                         language = currentLanguage().toStdString()](const core::RunContext&) {
+        core::PinDrawing drawing{.figures = {{language, figure}}, .showsContents = showsContents};
+        drawing.figures.at(language).svg = figureOfPicture(picture);
+        return drawing;
+    };
+
+    Pin added = pin;
+    added.drawing.showsContents = showsContents;
+    CaptionBar::ask(context, Pins::of(context.document).add(added, encode), view.parts.front()->window());
 }
 
-void pinShares(const ViewContext& context, QWidget* origin, const core::PinnedShares& shares)
+void pinChart(const ViewContext& context, QWidget* chart, const QString& title)
 {
-    if (!shares.parts.empty()) {
-        pinFigure(context, origin, {.kind = Pin::Kind::Chart, .page = context.selection.page()},
-                  [shares](const core::RunContext&) { return core::drawShares(shares); });
-    }
+    pinView(context, {.kind = Pin::Kind::Chart, .page = context.selection.page()},
+            {.parts = {chart}, .title = title, .isFreeOfContents = true});
 }
 
-void pinSelectedBytes(const ViewContext& context, QWidget* origin)
+void pinSelection(const ViewContext& context, const QString& page, PinnedView view)
 {
     const SelectedUnit& selected = SelectedUnit::of(context.document, context.selection);
-    const Unit& unit = selected.unit();
-    if (selected.isLoading()) {
-        QObject::connect(
-            &selected, &SelectedUnit::changed, origin, [context, origin] { pinSelectedBytes(context, origin); },
-            Qt::SingleShotConnection);
-        return;
-    }
-    if (unit.place.file.isEmpty()) {
-        emit context.pages.notified(CaptionBar::tr("To pin something, first select a range, a record or bytes."));
-        return;
-    }
+    const Selection place = selected.isLoading() ? context.selection.current() : selected.unit().place;
 
-    // A whole batch is pinned as its header, which every report may show.
-    Selection place = unit.place;
-    if (unit.batch && unit.stream != nullptr && !place.decompressed && place.length == unit.batch->size &&
-        place.batch == place.pos && unit.stream->filePos() > place.pos) {
-        place.length = unit.stream->filePos() - place.pos;
-        place.offset = unit.batch->baseOffset;
+    QStringList words;
+    if (place.offset) {
+        words << CaptionBar::tr("offset %1").arg(formatOffset(place.offset->value));
     }
-    pinFigure(context, origin, {.place = place}, drawingOfBytes(context.document, place));
-}
-
-PinWork drawingOfBytes(const Document& document, const Selection& place)
-{
-    const core::PinnedBytes bytes{.dir = encodedName(place.dir),
-                                  .file = encodedName(place.file),
-                                  .pos = place.pos,
-                                  .length = place.length,
-                                  .compressedBatch = place.decompressed ? place.batch : std::nullopt,
-                                  .offset = place.batch ? place.offset : std::nullopt};
-    return [directory = document.glance().opened.directory, bytes](const core::RunContext& context) {
-        return core::drawBytes(*directory, bytes, context);
-    };
+    if (!place.file.isEmpty()) {
+        words << shownName(place.file);
+    }
+    view.subject = words.join(QStringLiteral(" · "));
+    pinView(context, {.page = page, .place = place}, view);
 }
 
 QToolButton* newPinButton(const ViewContext& context, QWidget* parent, const char* name,

@@ -9,6 +9,7 @@
 #include "ui/bytes/diff_pin.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
+#include "ui/document/pins.h"
 #include "ui/document/scope_records.h"
 #include "ui/document/selection.h"
 #include "ui/look/elided_label.h"
@@ -101,7 +102,7 @@ CompareView::CompareView(const ViewContext& context, QWidget* parent)
     setFocusProxy(panel_);
     offerDifferencePin(context, *panel_, [this] { return other_; });
     connect(&Pins::of(context.document), &Pins::comparisonWanted, this, [this](const Pin& pin) {
-        compareWith(pin.compared.other);
+        compareWith(pin.comparedWith);
         pinned_ = pin.place.offset;
     });
 

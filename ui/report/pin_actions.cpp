@@ -6,15 +6,13 @@
 #include <QPainter>
 #include <QSvgRenderer>
 
-#include "ui/bytes/diff_pin.h"
 #include "ui/document/export_file.h"
 #include "ui/document/names.h"
 #include "ui/document/selected_unit.h"
 #include "ui/look/language.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
-#include "ui/pins/pinning.h"
-#include "ui/timeline/range_drawing.h"
+#include "ui/pins/figure_picture.h"
 
 namespace ui {
 
@@ -60,12 +58,12 @@ void showPinOfOpenPlace(const ViewContext& context, const Pin& pin)
     if (place.offset || !place.file.isEmpty()) {
         context.selection.select(place);
     }
-    if (pin.kind == Pin::Kind::Bytes) {
-        context.pages.show(u"bytes"_s);
-    } else if (!pin.page.isEmpty()) {
+    if (!pin.page.isEmpty()) {
         context.pages.show(pin.page);
+    } else if (pin.kind == Pin::Kind::Bytes) {
+        context.pages.show(u"bytes"_s);
     }
-    if (!pin.compared.other.isEmpty()) {
+    if (!pin.comparedWith.isEmpty()) {
         emit Pins::of(context.document).comparisonWanted(pin);
     }
     if (pin.end) {
@@ -90,24 +88,6 @@ QByteArray figureAsPng(const std::string& svg)
 
 } // namespace
 
-void drawStoredPins(Document& document, bool allowsContents)
-{
-    Pins& pins = Pins::of(document);
-    for (const Pin& pin : pins.list()) {
-        if (pin.isDrawn()) {
-            continue;
-        }
-        if (pin.kind == Pin::Kind::Bytes) {
-            pins.drawAgain(pin, drawingOfBytes(document, pinnedPlaceIn(pin.home, pin)));
-        } else if (allowsContents && !pin.compared.other.isEmpty()) {
-            pins.drawAgain(pin, drawingOfDifference(document, pin));
-        } else if (pin.kind == Pin::Kind::Range && pin.end && document.partition() != nullptr &&
-                   document.stage() == Document::Stage::Ready) {
-            pins.drawAgain(pin, drawingOfRange(document, {*pin.place.offset, *pin.end}));
-        }
-    }
-}
-
 core::PinFigure shownFigure(const Pin& pin)
 {
     return pin.drawing.in(core::reportLanguage(currentLanguage().toStdString()));
@@ -126,7 +106,7 @@ QImage figureImage(const std::string& svg, int width)
     QImage image(width, qRound(size.height()) + 2 * margin, QImage::Format_ARGB32_Premultiplied);
     image.fill(Qt::white);
     QPainter painter(&image);
-    renderer.render(&painter, QRectF(QPointF(margin, margin), size));
+    drawFigure(painter, svg, QRectF(QPointF(margin, margin), size));
     painter.end();
     return image;
 }

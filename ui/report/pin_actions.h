@@ -8,10 +8,6 @@
 
 namespace ui {
 
-/// Starts to draw the pins that were stored without their figure. A difference reads two whole logs, so it waits
-/// until the report may show it.
-void drawStoredPins(Document& document, bool allowsContents);
-
 /// In the language of the window.
 core::PinFigure shownFigure(const Pin& pin);
 /// On white paper, whatever the theme. On any thread.

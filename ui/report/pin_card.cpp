@@ -2,6 +2,7 @@
 
 #include <QPainter>
 #include <QPlainTextEdit>
+#include <QPushButton>
 
 #include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
@@ -30,7 +31,6 @@ PinCard::PinCard(const Pin& pin, QWidget* parent)
 {
     setFocusPolicy(Qt::StrongFocus);
     picture_->setFixedSize(scaled(188), scaled(84));
-    picture_->setToolTip(tr("Drag to reorder. Double-click to show it in the window."));
     title_->setFont(bold(bodyFont()));
     setQuiet(subject_, secondaryFont());
     caption_->setFrameShape(QFrame::NoFrame);
@@ -61,14 +61,14 @@ QWidget* PinCard::makeWarning()
     auto* const warning = new QWidget(this);
     auto* const lock = new QLabel(warning);
     lock->setPixmap(icon(QStringLiteral("lock")).pixmap(scaled(16)));
-    auto* const what = new QLabel(tr("Shows record contents."), warning);
-    what->setFont(bold(secondaryFont()));
-    auto* const consequence = new ElidedLabel(warning);
-    consequence->setText(tr("Left out unless keys, values and headers are shown."));
-    consequence->setFont(secondaryFont());
+    auto* const what = new ElidedLabel(warning);
+    what->setText(tr("It can show keys, values or headers."));
+    what->setFont(secondaryFont());
     setInk(what, Tints::current().foreground(Look::Slow));
-    setInk(consequence, Tints::current().foreground(Look::Slow));
-    layRow(warning, {lock, what, {consequence, 1}}, {8, 8, 8, 8}, 8);
+    QPushButton* const allow = newButton(warning, "pin.allow", [this] { emit contentsWanted(); });
+    allow->setText(tr("Show them in the report"));
+    allow->setAutoDefault(false);
+    layRow(warning, {lock, {what, 1}, allow}, {8, 4, 4, 4}, 8);
     return warning;
 }
 
@@ -78,9 +78,7 @@ void PinCard::present(const Pin& pin, std::optional<int> number)
     number_ = number;
     const core::PinFigure figure = shownFigure(pin);
     if (thumbnail_.isNull() && !figure.svg.empty()) {
-        // Drawn large and then reduced, because glyphs of a few pixels are spaced unevenly.
-        const int width = qRound((picture_->width() - 6) * devicePixelRatioF());
-        thumbnail_ = figureImage(figure.svg, 3 * width).scaledToWidth(width, Qt::SmoothTransformation);
+        thumbnail_ = figureImage(figure.svg, qRound((picture_->width() - 6) * devicePixelRatioF()));
         thumbnail_.setDevicePixelRatio(devicePixelRatioF());
     }
 
@@ -88,7 +86,10 @@ void PinCard::present(const Pin& pin, std::optional<int> number)
     setInk(title_, Tints::current().color(number ? Tint::Text : Tint::Text2));
     const QString place =
         pin.place.offset ? tr("Offset %1").arg(formatOffset(pin.place.offset->value)) : shownName(pin.place.file);
-    subject_->setText(pin.isDrawn() ? QString::fromStdString(figure.kind + " · " + figure.subject) : place);
+    const std::string subject = figure.subject.empty() ? figure.kind : figure.kind + " · " + figure.subject;
+    subject_->setText(pin.isDrawn() ? QString::fromStdString(subject) : place);
+    picture_->setToolTip(pin.isDrawn() ? tr("Drag to reorder. Double-click to show it in the window.")
+                                       : tr("Its picture was not stored. Double-click, and pin the place again."));
     warning_->setVisible(!number);
     setAccessibleName(title_->text() + u' ' + subject_->text());
     update();

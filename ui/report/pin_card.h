@@ -26,6 +26,7 @@ public:
 
 signals:
     void captionEdited(const QString& caption);
+    void contentsWanted();
     void removeWanted();
     void showWanted();
     void menuWanted(const QPoint& globalPos);

@@ -6,7 +6,6 @@
 #include <algorithm>
 
 #include "ui/look/fonts.h"
-#include "ui/look/icons.h"
 #include "ui/look/widgets.h"
 #include "ui/report/pin_actions.h"
 #include "ui/report/pin_card.h"
@@ -23,22 +22,18 @@ PinList::PinList(Pins& pins, QWidget* parent)
 {
     auto* const title = new QLabel(tr("Your evidence"), this);
     title->setFont(bold(bodyFont()));
-    auto* const hint = new QLabel(tr("To add one, pin a range, a chart or bytes"), this);
-    auto* const sign = new QLabel(this);
-    sign->setPixmap(icon(QStringLiteral("pin"), Tint::Text2).pixmap(scaled(16)));
     count_->setObjectName(QStringLiteral("pins.count"));
-    empty_->setText(
-        tr("Select something in the window and press Ctrl+B. It becomes a numbered figure in this report."));
+    empty_->setText(tr("Press Ctrl+B in the window. What it shows then becomes a numbered figure in this report."));
     empty_->setAlignment(Qt::AlignCenter);
     empty_->setWordWrap(true);
-    for (QLabel* const label : {count_, hint, empty_}) {
+    for (QLabel* const label : {count_, empty_}) {
         setQuiet(label, secondaryFont());
     }
 
     area_->setFrameShape(QFrame::StyledPanel);
     area_->setFocusPolicy(Qt::NoFocus);
     setGround(area_->widget(), Tint::Base);
-    layColumn(this, {layRow(nullptr, {title, count_, boxStretch(), hint, sign}, {}, 8), {area_, 1}}, {0, 14, 0, 10}, 9);
+    layColumn(this, {layRow(nullptr, {title, count_, boxStretch()}, {}, 8), {area_, 1}}, {0, 14, 0, 10}, 9);
 
     connect(&pins, &Pins::changed, this, &PinList::reload);
     connect(qApp, &QApplication::focusChanged, this, [this](const QWidget*, const QWidget* now) { followFocus(now); });
@@ -99,6 +94,11 @@ PinCard* PinList::makeCard(const Pin& pin)
     connect(card, &PinCard::captionEdited, this, [this, card](const QString& caption) {
         pins_.setCaption(card->pin(), caption);
         emit captionEdited();
+    });
+    connect(card, &PinCard::contentsWanted, this, [this, card] {
+        emit contentsWanted();
+        card->setFocus(); // its button is gone
+        followFocus(card);
     });
     connect(card, &PinCard::removeWanted, this, [this, card] { removeCard(card); });
     connect(card, &PinCard::showWanted, this, [this, card] { emit showWanted(card->pin()); });

@@ -27,6 +27,7 @@ public:
 
 signals:
     void captionEdited();
+    void contentsWanted();
     void figureChosen(int number);
     void showWanted(const ui::Pin& pin);
     void saveWanted(const ui::Pin& pin);

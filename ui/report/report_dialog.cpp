@@ -158,10 +158,7 @@ ReportDialog::ReportDialog(Document& document, const QString& language, std::vec
     connect(about_, &QComboBox::currentIndexChanged, this, &ReportDialog::refresh);
     connect(form_, &QComboBox::currentIndexChanged, this, &ReportDialog::changeSuffix);
     connect(language_, &QComboBox::currentIndexChanged, this, &ReportDialog::refresh);
-    connect(payloads_, &QComboBox::currentIndexChanged, this, [this] {
-        drawStoredPins(document_, request().payloads);
-        refresh();
-    });
+    connect(payloads_, &QComboBox::currentIndexChanged, this, &ReportDialog::refresh);
     connect(length_, &QComboBox::currentIndexChanged, this, &ReportDialog::refresh);
     connect(paths_, &QCheckBox::toggled, this, &ReportDialog::refresh);
     connect(ticket_, &QLineEdit::textChanged, this, &ReportDialog::refresh);
@@ -172,9 +169,9 @@ ReportDialog::ReportDialog(Document& document, const QString& language, std::vec
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(pins_, &PinList::captionEdited, this, &ReportDialog::refresh);
+    connect(pins_, &PinList::contentsWanted, this, [this] { payloads_->setCurrentIndex(1); });
     connect(pins_, &PinList::figureChosen, preview_, &ReportPreview::showFigure);
     connect(&Pins::of(document), &Pins::changed, this, &ReportDialog::refresh);
-    drawStoredPins(document, /*allowsContents=*/false);
     refresh();
     resize(QSize(scaled(1440), scaled(900)).boundedTo(parent != nullptr ? parent->size() : sizeHint()));
 }

@@ -17,6 +17,7 @@
 
 #include "core/report/text/severity_colours.h"
 #include "core/report/ticket/printed_command.h"
+#include "ui/pins/figure_picture.h"
 
 namespace ui {
 
@@ -264,13 +265,6 @@ private:
         };
     }
 
-    static void drawSvg(QPainter& painter, const std::string& svg, const QRectF& area)
-    {
-        if (!svg.empty()) {
-            QSvgRenderer(QByteArray::fromStdString(svg)).render(&painter, area);
-        }
-    }
-
     static std::vector<Run> badged(const ReportBlock& block, Type type)
     {
         const core::SeverityColours colours = coloursOfStyle(block.style);
@@ -362,7 +356,7 @@ private:
     Row pictureRow(const std::string& svg) const
     {
         const QSizeF size = QSvgRenderer(QByteArray::fromStdString(svg)).viewBoxF().size();
-        const auto picture = [svg](QPainter& painter, const QRectF& area) { drawSvg(painter, svg, area); };
+        const auto picture = [svg](QPainter& painter, const QRectF& area) { drawFigure(painter, svg, area); };
         return {.before = 10, .backdrop = picture, .leastHeight = size.height() * width_ / std::max(size.width(), 1.0)};
     }
 
@@ -417,7 +411,7 @@ private:
             row.padding = 4;
             row.backdrop = [mark = block.mark](QPainter& painter, const QRectF& area) {
                 underline(kPageRule)(painter, area);
-                drawSvg(painter, mark, {0, area.top() + 8, 19, 19});
+                drawFigure(painter, mark, {0, area.top() + 8, 19, 19});
             };
         }
         headings_.push_back(std::move(row));
@@ -489,7 +483,7 @@ private:
         const Cells& cells = block.rows.front();
         Row row = across({{cells.at(0), boldType(16)}, {" " + cells.at(1)}}, 9, 34);
         row.backdrop = [svg = block.text](QPainter& painter, const QRectF& area) {
-            drawSvg(painter, svg, {0, area.top() + 2, 22, 17});
+            drawFigure(painter, svg, {0, area.top() + 2, 22, 17});
         };
         place(row);
     }
@@ -520,7 +514,7 @@ private:
             const Type saved{.size = 15, .colour = core::kHealthyColours.foreground.light};
             const auto backdrop = [isHeader, svg = cells.swatch](QPainter& painter, const QRectF& area) {
                 underline(isHeader ? kPageQuiet : kPageRule)(painter, area);
-                drawSvg(painter, svg, {0, area.top() + 8, 20, 15.5});
+                drawFigure(painter, svg, {0, area.top() + 8, 20, 15.5});
             };
             place({.boxes = {TextBox(kFate, count - kFate, {{cells.fate, bold}}),
                              TextBox(count, offsets - count - 18, {{cells.count, bold}}, Qt::AlignRight),

@@ -21,7 +21,6 @@
 #include "ui/look/style_paint.h"
 #include "ui/look/widgets.h"
 #include "ui/pins/pinning.h"
-#include "ui/timeline/range_drawing.h"
 #include "ui/timeline/range_rows.h"
 
 namespace ui {
@@ -150,17 +149,15 @@ void RangeBar::pin()
     Pin pinned{.kind = Pin::Kind::Range,
                .place = {.dir = QFile::decodeName(partition->dir.c_str()), .offset = offsets.from},
                .end = offsets.to};
-    std::vector<core::TimelineRow> replicas;
-    if (const auto* const rows = qobject_cast<RangeRows*>(parentWidget())) {
+    if (qobject_cast<RangeRows*>(parentWidget()) != nullptr) {
         pinned.page = QStringLiteral("replicas");
-        for (const RangeRows::Row& row : rows->rows()) {
-            replicas.push_back(row.log);
-            if (row.log.name.empty()) {
-                replicas.back().name = core::sentence("%1", {core::arg::name(row.caption.toStdString())});
-            }
-        }
     }
-    pinFigure(context_, this, pinned, drawingOfRange(context_.document, offsets, std::move(replicas)));
+    pinView(context_, pinned,
+            {.parts = {parentWidget()},
+             .title = tr("Timeline"),
+             .subject = tr("offsets %1").arg(label_->text()),
+             .description = figures_->text(),
+             .isFreeOfContents = true});
 }
 
 void RangeBar::paintEvent(QPaintEvent*)

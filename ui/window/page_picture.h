@@ -1,10 +1,12 @@
 #pragma once
-// "Copy Picture": the name of what is open, the timeline with its axis and its sum, and the page.
+// The picture of a page with the timeline above it, for the clipboard and for the report.
 
 namespace ui {
 
 class Workspace;
 
 void copyPagePicture(Workspace& workspace);
+/// With the filter and the panes, as they are on the screen.
+void pinPagePicture(Workspace& workspace);
 
 } // namespace ui

@@ -338,7 +338,8 @@ std::string htmlPage(std::span<const ReportBlock> blocks, const ReportLanguage& 
 {
     return fmt::format(
         "<!DOCTYPE html>\n<html lang=\"{}\"><head><meta charset=\"utf-8\">"
-        "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src 'unsafe-inline'\">"
+        "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src 'unsafe-inline'; "
+        "img-src data:\">"
         "<meta name=\"viewport\" content=\"width=device-width\"><meta name=\"generator\" content=\"Seglens {}\">"
         "<title>{}</title><style>{}{}\n@media screen and (prefers-color-scheme:dark){{{}{}{}}}</style></head>\n"
         "<body>\n<main>\n{}</main>\n</body></html>\n",

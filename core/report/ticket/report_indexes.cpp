@@ -21,7 +21,9 @@ constexpr double kChartLeft = 112;
 constexpr double kChartTop = 44;
 constexpr double kChartLane = 72;
 constexpr double kChartLaneGap = 16;
+constexpr double kChartBottom = kChartTop + 2 * kChartLane + kChartLaneGap;
 constexpr double kChartPinRow = 20;
+constexpr double kChartFontSize = 11;
 
 /// Draws an IndexPicture as SVG. Offsets run from left to right. The offset index and the time index have a lane each,
 /// and the transaction index has a row below them if it has a pin.
@@ -39,45 +41,34 @@ public:
     std::string write()
     {
         const std::string title = language_.text(sentence(CORE_TEXT("core", "Index density")));
-        if (indexes_.only) {
-            writeVerdict(*indexes_.only);
-        } else {
-            writeTitle(title);
-        }
-
+        writeTitle(title);
         writeSegmentNames();
         for (const IndexFile file : kSparseIndexes) {
-            if (hasLane(file)) {
-                writeLane(file);
-            }
+            writeLane(file);
         }
         for (const IndexPicture::Hole& hole : picture_.holes) {
             out_ += fmt::format(
                 R"(<path d="M{:.0f} {}V{}H{:.0f}V{}z" fill="#{:06X}" stroke="#{:06X}" stroke-dasharray="3 2"/>)",
-                hole.left, bottom_, kChartTop, hole.right, bottom_, kPaper.light,
+                hole.left, kChartBottom, kChartTop, hole.right, kChartBottom, kPaper.light,
                 hole.isLoss ? coloursOf(Severity::Loss).foreground.light : kQuietInk.light);
         }
         for (const IndexPicture::Pin& pin : picture_.pins) {
-            if (hasLane(pin.file)) {
-                writePin(pin);
-            }
+            writePin(pin);
         }
         for (const IndexPicture::Stall& stall : picture_.stalls) {
             writeCentred(sentence(CORE_TEXT("core", "Stalled")), {stall.left, stall.right}, IndexFile::TimeIndex,
                          Severity::Info);
         }
 
-        const double below = takenIn(IndexFile::TxnIndex).empty() && !indexes_.only ? 0 : kChartPinRow;
-        return svgPicture(title, bottom_ + below + 6,
-                          indexes_.only ? fmt::format(R"(<g font-size="{}">{}</g>)", fontSize_, out_) : out_);
+        const double below = takenIn(IndexFile::TxnIndex).empty() ? 0 : kChartPinRow;
+        return svgPicture(title, kChartBottom + below + 6, out_);
     }
 
 private:
-    bool hasLane(IndexFile file) const { return indexes_.only.value_or(file) == file; }
     /// `height` is a share of the lane.
     double yOf(IndexFile lane, double height) const
     {
-        return (lane == IndexFile::OffsetIndex ? kChartTop + laneHeight_ : bottom_) - height * laneHeight_;
+        return (lane == IndexFile::OffsetIndex ? kChartTop + kChartLane : kChartBottom) - height * kChartLane;
     }
     std::string translated(const TextArg& value) const { return language_.text(cell::asText(value)); }
     std::vector<Extent>& takenIn(IndexFile lane) { return taken_.at(static_cast<std::size_t>(lane)); }
@@ -93,24 +84,9 @@ private:
         }
     }
 
-    void writeVerdict(IndexFile file)
-    {
-        const Text& verdict = indexes_.verdicts.of(file).headline;
-        const Text both =
-            sentence(CORE_TEXT("core", "%1: %2"), {arg::text(nameOfIndex(file)), arg::afterComma(verdict)});
-        out_ += svgText(kChartLeft, 15, language_.text(verdict.empty() ? nameOfIndex(file) : both), kInk.light,
-                        R"( font-size="15" font-weight="bold")");
-        out_ += svgText(kChartLeft, 35, language_.text(sentence(CORE_TEXT("core", "entries per MiB of log"))),
-                        kQuietInk.light);
-        if (!picture_.of(file).expected.empty()) {
-            out_ += svgText(kPictureWidth, 35, "— " + language_.text(expectedDensityLegend(indexes_.interval)),
-                            kQuietInk.light, R"( text-anchor="end")");
-        }
-    }
-
     void writeSegmentNames()
     {
-        const double baseline = indexes_.only ? bottom_ + 19 : kChartTop - 14;
+        const double baseline = kChartTop - 14;
         out_ += svgText(0, baseline, language_.text(sentence(CORE_TEXT("core", "Segment"))), kQuietInk.light);
 
         // A segment gets a line and its base offset if the label has room.
@@ -122,11 +98,11 @@ private:
                                               (kPictureWidth - kChartLeft);
             const std::string base = translated(arg::number(segment.base.value));
             const bool isBefore = segment.base < indexes_.shown.from && segment.end <= indexes_.shown.from;
-            if (!isBefore && x >= freeFrom && x + textWidth(base, fontSize_) + 3 <= kPictureWidth) {
-                out_ += fmt::format(R"(<path d="M{:.1f} {}V{}" stroke="#{:06X}"/>)", x,
-                                    indexes_.only ? kChartTop : kChartTop - 24, bottom_, kIntact.light);
+            if (!isBefore && x >= freeFrom && x + textWidth(base, kChartFontSize) + 3 <= kPictureWidth) {
+                out_ += fmt::format(R"(<path d="M{:.1f} {}V{}" stroke="#{:06X}"/>)", x, kChartTop - 24, kChartBottom,
+                                    kIntact.light);
                 out_ += svgText(x + 3, baseline, base, kQuietInk.light);
-                freeFrom = x + textWidth(base, fontSize_) + 16;
+                freeFrom = x + textWidth(base, kChartFontSize) + 16;
             }
         }
     }
@@ -144,10 +120,8 @@ private:
     {
         const IndexPicture::Lane& lane = picture_.of(file);
         const double bottom = yOf(file, 0);
-        if (!indexes_.only) {
-            out_ += svgText(0, yOf(file, 0.75) + 4, language_.text(nameOfIndex(file)), kQuietInk.light);
-        }
-        for (const double density : picture_.gridDensities((fontSize_ + 1) / laneHeight_)) {
+        out_ += svgText(0, yOf(file, 0.75) + 4, language_.text(nameOfIndex(file)), kQuietInk.light);
+        for (const double density : picture_.gridDensities((kChartFontSize + 1) / kChartLane)) {
             out_ += svgText(kChartLeft - 6, yOf(file, picture_.heightOf(density)) + 4, translated(densityArg(density)),
                             kQuietInk.light, R"( text-anchor="end")");
         }
@@ -162,7 +136,7 @@ private:
         }
         for (const IndexPicture::Box& box : picture_.boxes) {
             if (box.file == file) {
-                out_ += hatchedBox("/", box.severity, {box.left, box.right}, yOf(file, 1), laneHeight_);
+                out_ += hatchedBox("/", box.severity, {box.left, box.right}, yOf(file, 1), kChartLane);
                 writeCentred(box.label, {box.left, box.right}, file, box.severity);
             }
         }
@@ -173,9 +147,9 @@ private:
 
     void writeCentred(const Text& label, Extent extent, IndexFile lane, Severity severity)
     {
-        if (!label.empty() && hasLane(lane)) {
+        if (!label.empty()) {
             const std::string words = language_.text(label);
-            writeLabel(words, (extent.left + extent.right - textWidth(words, fontSize_) - 8) / 2, yOf(lane, 0.4),
+            writeLabel(words, (extent.left + extent.right - textWidth(words, kChartFontSize) - 8) / 2, yOf(lane, 0.4),
                        severity, takenIn(lane));
         }
     }
@@ -183,7 +157,7 @@ private:
     /// Returns false, and writes nothing, if the label would leave the chart or touch something in `taken`.
     bool writeLabel(const std::string& words, double left, double middle, Severity severity, std::vector<Extent>& taken)
     {
-        const Extent box{left, left + textWidth(words, fontSize_) + 8};
+        const Extent box{left, left + textWidth(words, kChartFontSize) + 8};
         if (box.left < kChartLeft || box.right > kPictureWidth || !reserve(taken, box)) {
             return false;
         }
@@ -196,15 +170,16 @@ private:
     void writePin(const IndexPicture::Pin& pin)
     {
         const bool inChart = pin.file != IndexFile::TxnIndex;
-        const double middle = inChart ? std::round(yOf(pin.file, 0.4)) : bottom_ + kChartPinRow / 2;
+        const double middle = inChart ? std::round(yOf(pin.file, 0.4)) : kChartBottom + kChartPinRow / 2;
         std::vector<Extent>& taken = takenIn(pin.file);
 
         // The label goes to the right of the pin, or else to its left. In the chart it can also go one row up.
         const std::string words = (pin.file == IndexFile::TxnIndex ? ".txnindex: " : "") + language_.text(pin.label);
-        const bool isBeside = writeLabel(words, pin.x + 7, middle, pin.severity, taken) ||
-                              writeLabel(words, pin.x - textWidth(words, fontSize_) - 15, middle, pin.severity, taken);
+        const bool isBeside =
+            writeLabel(words, pin.x + 7, middle, pin.severity, taken) ||
+            writeLabel(words, pin.x - textWidth(words, kChartFontSize) - 15, middle, pin.severity, taken);
         if (!isBeside && inChart) {
-            writeLabel(words, pin.x - textWidth(words, fontSize_) / 2 - 4, middle - 18, pin.severity, above_);
+            writeLabel(words, pin.x - textWidth(words, kChartFontSize) / 2 - 4, middle - 18, pin.severity, above_);
         }
 
         // The pin is a diamond on a blank background.
@@ -217,9 +192,6 @@ private:
     const ReportIndexes& indexes_;
     const IndexPicture& picture_;
     const ReportLanguage& language_;
-    double fontSize_ = indexes_.only ? 14 : 11;
-    double laneHeight_ = indexes_.only ? 1.5 * kChartLane : kChartLane;
-    double bottom_ = kChartTop + (indexes_.only ? laneHeight_ : 2 * laneHeight_ + kChartLaneGap);
     std::array<std::vector<Extent>, kIndexFiles.size()> taken_; // by labels and pins, in each lane
     std::vector<Extent> above_;                                 // by labels in the upper row of the chart
     std::string out_;

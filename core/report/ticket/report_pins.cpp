@@ -27,19 +27,13 @@ Text placeOfUndrawnPin(const ReportPin& pin)
 /// What the figure shows, and which state of the files.
 Text originOfPin(const ReportPin& pin, const PinFigure& figure, std::span<const Journal> repairs)
 {
-    if (figure.svg.empty()) {
-        // The bookmark of a range is drawn from the timeline, which only an open partition has.
-        const bool isRange = pin.file.empty() && !pin.drawing.showsContents;
-        return sentence(isRange ? CORE_TEXT("core", "%1. A report on this partition alone has the picture.")
-                                : CORE_TEXT("core", "%1. The picture could not be drawn again."),
-                        {arg::text(placeOfUndrawnPin(pin))});
+    if (figure.svg.empty() || !pin.pinnedMs) {
+        return sentence(CORE_TEXT("core", "%1. Its picture was not stored."), {arg::text(placeOfUndrawnPin(pin))});
     }
 
     const Text dir = pin.dir.empty() ? Text() : cell::asText(arg::path(pin.dir));
-    const TextArg place = arg::text(cell::list({dir, cell::asText(arg::words(figure.subject))}));
-    if (!pin.pinnedMs) {
-        return sentence(CORE_TEXT("core", "%1. Drawn from the files again after it was pinned."), {place});
-    }
+    const Text subject = cell::asText(arg::words(figure.subject.empty() ? figure.kind : figure.subject));
+    const TextArg place = arg::text(cell::list({dir, subject}));
     // The report lists the repairs with their times, so the reader can tell which came first.
     if (std::ranges::any_of(repairs, [&pin](const Journal& repair) { return repair.startedMs <= *pin.pinnedMs; })) {
         return sentence(CORE_TEXT("core", "%1. Pinned %2."), {place, arg::time(*pin.pinnedMs)});
@@ -53,8 +47,11 @@ Text originOfPin(const ReportPin& pin, const PinFigure& figure, std::span<const 
 
 PinFigure PinDrawing::in(const ReportLanguage& language) const
 {
-    const auto found = figures.find(language.code);
-    return found != figures.end() ? found->second : PinFigure();
+    if (const auto found = figures.find(language.code); found != figures.end()) {
+        return found->second;
+    }
+    // A picture of the window exists only in the language that the window had.
+    return figures.empty() ? PinFigure() : figures.begin()->second;
 }
 
 std::vector<ReportPin> allowedPins(const Report& report)
