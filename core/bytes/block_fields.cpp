@@ -9,6 +9,7 @@
 #include "core/format/field_builder.h"
 #include "core/payload/record_sentence.h"
 #include "core/query/shown_content.h"
+#include "core/schema/value_format.h"
 
 namespace core {
 
@@ -17,6 +18,8 @@ namespace {
 constexpr std::size_t kLongestFieldText = 256; // more than a row has room for
 /// Decoding a larger value for one line of text would slow down scrolling.
 constexpr std::size_t kLargestSummarizedBytes = std::size_t{64} << 10;
+/// A row for each member of a longer JSON text would be hundreds of rows that cannot be folded.
+constexpr std::size_t kLargestDividedJsonBytes = std::size_t{4} << 10;
 
 constexpr const char* kInnerFieldDoc = CORE_TEXT(
     "core", "A field inside the key or value. Its bytes include its name, tag or length, if the format stores one.");
@@ -206,6 +209,12 @@ void showAsInRecordList(ByteField& leaf, const DecodableRecord& of)
     }
 }
 
+bool isTooLongToDivide(const Field& field, Bytes origin)
+{
+    const bool isJson = formatOfValue(origin.subspan(field.pos, field.length)) == ValueFormat::Json;
+    return field.length > (isJson ? kLargestDividedJsonBytes : kLargestSummarizedBytes);
+}
+
 } // namespace
 
 std::vector<ByteField> formatFields(const Field& tree)
@@ -227,7 +236,7 @@ std::vector<ByteField> openRecordFields(const DecodableRecord& of)
         ValueTree decoded;
         if (isKeyOrValue(child) && internalFields) {
             inner.collect(*internalFields, {});
-        } else if (isKeyOrValue(child) && !of.isControl) {
+        } else if (isKeyOrValue(child) && !of.isControl && !isTooLongToDivide(child, of.origin)) {
             decoded = of.decoder.schemas().treeOf(of.record, partOfField(child));
         }
         if (decoded.root) {

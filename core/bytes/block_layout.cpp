@@ -1,14 +1,16 @@
-// Rows break between fields. Only a field that is longer than a row is wrapped, and only its first rows are shown.
+// Rows break between fields. Only a field that is longer than a row is wrapped, and long_field.h folds a long one.
 
 #include "core/bytes/block_layout.h"
 
 #include <algorithm>
 
+#include "core/bytes/long_field.h"
+
 namespace core {
 
 namespace {
 
-constexpr std::uint64_t kRowsOfLongField = 8;
+constexpr std::uint64_t kLongestShortField = 128; // a line of text can still hold most of it
 
 std::vector<std::byte> copyOfBytes(Bytes bytes, std::uint64_t pos, std::uint64_t length)
 {
@@ -57,28 +59,33 @@ ByteRow foldedRow(const ByteBlock& block, Bytes bytes, std::uint64_t perRow)
 
 class OpenRows {
 public:
-    OpenRows(ByteBlock& block, Bytes bytes, const ByteRowShape& shape, const ByteFolding& folding)
+    OpenRows(ByteBlock& block, Bytes bytes, const ByteRowsRequest& request)
         : block_(block)
         , bytes_(bytes)
-        , shape_(shape)
-        , folding_(folding)
+        , request_(request)
+        , shape_(request.shape)
     {
     }
 
     void add(std::size_t number)
     {
         const Field& field = block_.fields[number].field;
-        if (fitsInLastRow(block_.fields[number])) {
+        const bool followsLongField = number > 0 && block_.fields[number - 1].isLong;
+        if (!followsLongField && fitsInLastRow(block_.fields[number])) {
             ByteRow& row = block_.rows.back();
             row.bytes = copyOfBytes(bytes_, row.pos, field.end() - row.pos);
             row.fields.push_back(number);
+            row.kind = RowKind::Fields;
             return;
         }
 
         const std::size_t firstRow = block_.rows.size();
         const bool endsInDamage = block_.state == BlockState::Incomplete && number + 1 == block_.fields.size();
-        if (endsInDamage && field.length > shape_.bytes && moreBytesOf(field) == 0) {
+        const bool isOpened = hasOpenFoldIn(block_, {field.pos, field.end()}, request_.folding);
+        if (endsInDamage && field.length > shape_.bytes && !isOpened) {
             addBothEnds(field);
+        } else if (field.length > kLongestShortField) {
+            addRowsOfLongField(block_, block_.fields[number], bytes_, request_);
         } else {
             addWrapped(field);
         }
@@ -96,12 +103,6 @@ private:
                row.bytes.size() + next.field.length <= shape_.bytes;
     }
 
-    std::uint64_t moreBytesOf(const Field& field) const
-    {
-        const auto more = folding_.moreBytes.find(block_.placeOf(field.pos));
-        return more == folding_.moreBytes.end() ? 0 : more->second;
-    }
-
     /// The last bytes show where the damage begins.
     void addBothEnds(const Field& field)
     {
@@ -113,46 +114,34 @@ private:
 
     void addWrapped(const Field& field)
     {
-        const std::uint64_t shownEnd = field.pos + kRowsOfLongField * shape_.bytes + moreBytesOf(field);
         std::uint64_t pos = field.pos;
         do {
-            // The last row of the shown part stands for all bytes up to the end, or up to the next wrong byte.
-            const std::uint64_t rowEnd = std::min(pos + shape_.bytes, field.end());
-            const std::uint64_t end = rowEnd < shownEnd ? rowEnd : nextWrongByte(pos + 1, field.end());
+            const std::uint64_t end = std::min(pos + shape_.bytes, field.end());
             block_.rows.push_back(rowOfSpan(bytes_, {pos, end}, shape_.bytes));
+            block_.rows.back().kind = pos == field.pos ? RowKind::Fields : RowKind::Text;
             pos = end;
         } while (pos < field.end());
     }
 
-    std::uint64_t nextWrongByte(std::uint64_t from, std::uint64_t end) const
-    {
-        for (const ByteSpan& wrong : block_.wrong) {
-            if (wrong.from >= from) {
-                end = std::min(end, wrong.from);
-            }
-        }
-        return end;
-    }
-
     ByteBlock& block_;
     Bytes bytes_;
+    const ByteRowsRequest& request_;
     const ByteRowShape& shape_;
-    const ByteFolding& folding_;
 };
 
 } // namespace
 
-void layOutRows(ByteBlock& block, Bytes bytes, const ByteRowShape& shape, const ByteFolding& folding)
+void layOutRows(ByteBlock& block, Bytes bytes, const ByteRowsRequest& request)
 {
     if (block.fields.empty()) {
         block.rows.push_back({.pos = block.pos});
     } else if (block.isOpen) {
-        OpenRows rows(block, bytes, shape, folding);
+        OpenRows rows(block, bytes, request);
         for (std::size_t number = 0; number < block.fields.size(); ++number) {
             rows.add(number);
         }
     } else {
-        block.rows.push_back(foldedRow(block, bytes, shape.bytes));
+        block.rows.push_back(foldedRow(block, bytes, request.shape.bytes));
     }
 }
 

@@ -6,6 +6,6 @@
 namespace core {
 
 /// Fills in `block.rows`. `bytes` is what the block's positions count in.
-void layOutRows(ByteBlock& block, Bytes bytes, const ByteRowShape& shape, const ByteFolding& folding);
+void layOutRows(ByteBlock& block, Bytes bytes, const ByteRowsRequest& request);
 
 } // namespace core

@@ -4,6 +4,7 @@
 
 #include "core/bytes/block_fields.h"
 #include "core/bytes/block_layout.h"
+#include "core/bytes/flipped_bit.h"
 #include "core/format/batch_layout.h"
 #include "core/format/record_fields.h"
 #include "core/segment/damage_parts.h"
@@ -87,6 +88,11 @@ Text zerosHeadline(ByteSpan span)
 
 } // namespace
 
+Text batchTitleText(Offset base)
+{
+    return sentence(CORE_TEXT("core", "Batch %1"), {arg::offset(base.value)});
+}
+
 Text offsetRangeText(Offset first, Offset last)
 {
     return first == last
@@ -130,7 +136,9 @@ std::vector<ByteSpan> BlockMaker::wrongBytesIn(ByteSpan span) const
         }
     };
 
-    add(flippedByte.value_or(ByteSpan()));
+    if (flip && !flip->isInCrc) {
+        add({flip->pos, flip->pos + 1});
+    }
     const auto [first, last] = request.marks.equal_range(segment);
     for (auto each = first; each != last; ++each) {
         if (const Mark& mark = each->second; mark.isExact()) {
@@ -170,7 +178,10 @@ ByteBlock BlockMaker::finish(ByteBlock block, Bytes bytes) const
             block.fields[*number].field.damaged = true;
         }
     }
-    layOutRows(block, bytes, request.shape, request.folding);
+    if (const auto number = flip && !block.isDecompressed() ? block.fieldAt(flip->pos) : std::nullopt) {
+        block.flip = withReadings(*flip, block.fields[*number].field, bytes);
+    }
+    layOutRows(block, bytes, request);
     return block;
 }
 
@@ -194,7 +205,7 @@ ByteBlock BlockMaker::header(ByteSpan span, const std::optional<BatchRow>& batch
     block.title = sentence(CORE_TEXT("core", "Batch"));
     if (batch) {
         block.offset = batch->header.baseOffset;
-        block.title = sentence(CORE_TEXT("core", "Batch %1"), {arg::offset(block.offset->value)});
+        block.title = batchTitleText(*block.offset);
         block.note = block.isOpen ? Text() : batchSummaryText(*batch);
     }
 

@@ -35,7 +35,7 @@ struct BlockMaker {
     std::uint64_t unit = 0;
     bool isInFault = false;
     bool isInReadError = false; // that fault is no corruption
-    std::optional<ByteSpan> flippedByte = {};
+    std::optional<FlippedBit> flip = {};
 
     BytePlace placeOf(const RecordSource& source, std::uint64_t pos) const;
     bool isRunOpen(const BytePlace& first) const;
@@ -71,6 +71,8 @@ private:
     ByteBlock finish(ByteBlock block, Bytes bytes) const;
 };
 
+/// "Batch 14,235"
+Text batchTitleText(Offset base);
 /// "14,237 to 14,247"
 Text offsetRangeText(Offset first, Offset last);
 

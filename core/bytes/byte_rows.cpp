@@ -120,6 +120,12 @@ private:
 
 } // namespace
 
+std::string ByteRow::pathAt(std::uint64_t position) const
+{
+    const auto next = std::ranges::upper_bound(members, position, {}, &JsonMember::pos);
+    return next == members.begin() ? std::string() : std::prev(next)->path;
+}
+
 BytePlace ByteBlock::placeOf(std::uint64_t position) const
 {
     return isDecompressed() ? BytePlace{id.place.segment, id.place.pos, position}

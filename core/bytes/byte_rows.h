@@ -7,6 +7,7 @@
 #include <memory>
 #include <optional>
 #include <set>
+#include <string>
 #include <tuple>
 #include <vector>
 
@@ -62,7 +63,22 @@ struct ByteField {
     bool isDecoded = false;   // the label is a path in the key or value, and the value is text to be shown as it is
     bool isInSummary = false; // the folded row shows it
     bool startsRow = false;
-    Text summary = {}; // in place of the value
+    Text summary = {};   // in place of the value
+    bool isLong = false; // all its rows are text, and some can be folded
+    bool isJson = false; // of a long field
+};
+
+enum class RowKind : std::uint8_t {
+    Fields,
+    Text,  // of a single field, whose bytes are spelled beside it
+    Fold,  // stands for rows of a long field
+    Unread // stands for rows of an open fold that are far from ByteRowsRequest::focus
+};
+
+/// The bytes from `pos` on belong to this member of a JSON text.
+struct JsonMember {
+    std::uint64_t pos = 0;
+    std::string path = {}; // "lines[3229].amount"
 };
 
 struct ByteRow {
@@ -71,6 +87,35 @@ struct ByteRow {
     std::uint64_t hidden = 0;             // so many bytes follow that are not shown
     std::vector<std::byte> tail = {};     // after the hidden ones
     std::vector<std::size_t> fields = {}; // the numbers of those that are decoded beside this row
+    RowKind kind = RowKind::Fields;
+    std::vector<JsonMember> members = {}; // in a row of a long JSON text
+
+    bool shows(std::uint64_t position) const { return position >= pos && position - pos < bytes.size(); }
+    /// Empty outside the members of JSON.
+    std::string pathAt(std::uint64_t position) const;
+};
+
+/// The only bit of a batch whose change makes its CRC match.
+struct FlippedBit {
+    std::uint64_t pos = 0; // in the file
+    int bit = 0;           // 0: the least significant
+    std::byte stored = {};
+    bool isInCrc = false;
+    std::uint32_t storedCrc = 0;
+    std::uint32_t computedCrc = 0;
+    /// The number or word that has the byte. Both are empty in binary data.
+    std::string reading = {};
+    std::string rightReading = {};
+
+    std::byte right() const { return stored ^ (std::byte{1} << bit); }
+};
+
+/// What a block knows about its batch, whose header can be thousands of rows away.
+struct BatchOfBlock {
+    Text title = {}; // empty if it is unknown
+    BlockState state = BlockState::None;
+    bool failsCrc = false;
+    bool isOtherwiseIntact = false; // a CRC vouches for all bytes of the block but the wrong ones
 };
 
 struct ByteBlock {
@@ -98,6 +143,8 @@ struct ByteBlock {
     std::vector<ByteField> fields = {}; // in order, without gaps
     std::vector<ByteSpan> wrong = {};   // the very bytes that are known to be wrong
     std::vector<ByteRow> rows = {};     // at least one
+    BatchOfBlock batch = {};
+    std::optional<FlippedBit> flip = {}; // if it lies in this block
 
     bool isDecompressed() const { return id.place.inner.has_value(); }
     /// Of a position that counts as `pos` does.
@@ -121,8 +168,9 @@ enum class FaultDetail : std::uint8_t {
 /// What the user has opened and folded. Otherwise faults are open, and everything else is folded.
 struct ByteFolding {
     std::map<BlockId, bool> isOpen = {};
-    std::set<BytePlace> openUnits = {};                // batches and corrupt ranges with all their blocks open
-    std::map<BytePlace, std::uint64_t> moreBytes = {}; // of long fields, by their start
+    std::set<BytePlace> openUnits = {};  // batches and corrupt ranges with all their blocks open
+    std::set<BytePlace> openFolds = {};  // in long fields, each by any of its bytes
+    std::set<BytePlace> shownBytes = {}; // that the user went to, so that no fold hides them
     FaultDetail faults = FaultDetail::Fields;
 };
 
@@ -142,6 +190,7 @@ struct ByteRowsRequest {
     std::uint64_t maxBytes = UINT64_MAX;         // searched for matches in each direction
     std::multimap<Offset, Mark> marks = {};      // of the findings, by segment
     std::optional<BytePlace> consumersStop = {}; // at this corrupt batch
+    BytePlace focus = {};                        // an open fold has rows only around it
 };
 
 struct ByteRows {

@@ -9,10 +9,10 @@
 #include <algorithm>
 
 #include "core/bytes/block_maker.h"
+#include "core/bytes/flipped_bit.h"
 #include "core/codec/cut_stream.h"
 #include "core/format/batch_layout.h"
 #include "core/report/indexes/batch_locator.h"
-#include "core/segment/bit_flip.h"
 #include "core/segment/proven_zeros.h"
 #include "core/segment/record_stream.h"
 #include "core/segment/unverified_records.h"
@@ -83,6 +83,9 @@ public:
         // An old message that is not compressed is a batch and its record at once.
         const bool standsAlone = header.isLegacy() && !stream->isCompressed();
         const BatchRow named = namedByFirstOffset(batch, batch.crcValid ? firstOffsetIn(*stream) : expected);
+        enterBatch({.title = standsAlone ? Text() : batchTitleText(named.header.baseOffset),
+                    .state = state,
+                    .failsCrc = !batch.crcValid});
         if (!standsAlone) {
             addHeader({maker_->unit, stream->filePos()}, named, state);
         }
@@ -149,6 +152,9 @@ public:
             const CorruptPart& part = parts[i];
             const BytePlace place = placeInFile(part.bytes.from);
             const bool followsHeader = i > 0 && parts[i - 1].kind == CorruptPart::Kind::Header;
+            if (part.kind == CorruptPart::Kind::Zeros || part.kind == CorruptPart::Kind::Invalid) {
+                enterBatch({}); // they can have replaced the header of another batch
+            }
             switch (part.kind) {
             case CorruptPart::Kind::Header:
             case CorruptPart::Kind::OldMessage:
@@ -186,11 +192,21 @@ private:
     void add(const BytePlace& place, Make make)
     {
         auto& makers = place < request_.anchor ? outline_.before : outline_.after;
-        makers.emplace_back([maker = maker_, make = std::move(make)] { return make(*maker); });
+        makers.emplace_back([maker = maker_, batch = batch_, make = std::move(make)] {
+            ByteBlock block = make(*maker);
+            block.batch = *batch;
+            // One flipped bit of a compressed stream can change any of the bytes that come out of it.
+            const bool hasOnlyFlip = maker->flip && (maker->flip->isInCrc || !block.isDecompressed());
+            block.batch.isOtherwiseIntact = batch->state == BlockState::CrcValid || hasOnlyFlip;
+            return block;
+        });
         if (outline_.before.size() > request_.rowsBefore) {
             outline_.before.pop_front();
         }
     }
+
+    /// The blocks that are added from now on belong to it.
+    void enterBatch(BatchOfBlock batch) { batch_ = std::make_shared<const BatchOfBlock>(std::move(batch)); }
 
     void addHeader(ByteSpan span, const std::optional<BatchRow>& batch, BlockState state)
     {
@@ -204,6 +220,9 @@ private:
         if (part.batch && (!part.batch->isLegacy() || part.bytes.from == maker_->unit)) {
             batch = namedByFirstOffset({.header = *part.batch, .crcValid = false}, expected);
         }
+        enterBatch({.title = batch ? batchTitleText(batch->header.baseOffset) : Text(),
+                    .state = state,
+                    .failsCrc = maker_->flip.has_value()});
         addHeader(part.bytes, batch, state);
     }
 
@@ -235,7 +254,7 @@ private:
     {
         const TextArg size = arg::fileSize(stream.bytes().size());
         if (stream.state() == Decompressed::State::Whole) {
-            return sentence(CORE_TEXT("core", "The records below are decompressed: %1."), {size});
+            return sentence(CORE_TEXT("core", "Decompressed below: %1."), {size});
         }
         return sentence(stream.state() == Decompressed::State::OverLimit
                             ? CORE_TEXT("core", "Only the first %1 are decompressed here.")
@@ -245,9 +264,9 @@ private:
 
     std::optional<std::int64_t> flippedRecordOf(const RecordStream& stream) const
     {
-        const std::optional<ByteSpan>& flipped = maker_->flippedByte;
-        const bool isInRecords = flipped && !stream.isCompressed() && flipped->from >= stream.filePos();
-        const auto number = isInRecords ? stream.recordAt(flipped->from - stream.filePos()) : std::nullopt;
+        const std::optional<FlippedBit>& flip = maker_->flip;
+        const bool isInRecords = flip && !stream.isCompressed() && flip->pos >= stream.filePos();
+        const auto number = isInRecords ? stream.recordAt(flip->pos - stream.filePos()) : std::nullopt;
         return number ? std::optional(static_cast<std::int64_t>(*number)) : std::nullopt;
     }
 
@@ -321,6 +340,7 @@ private:
     const ByteRowsRequest& request_;
     const RunContext& context_;
     UnitOutline outline_;
+    std::shared_ptr<const BatchOfBlock> batch_ = std::make_shared<const BatchOfBlock>();
 
     // Of the run whose records are being added.
     RunFolding folding_;
@@ -328,17 +348,6 @@ private:
     LocatedRecord firstInFold_;
     bool isFoldOpen_ = false;
 };
-
-/// The span is empty if the bit is in the checksum itself.
-std::optional<ByteSpan> locateFlippedBit(const FileContent& log, const BatchHeader& header)
-{
-    const Bytes entry = log.bytes(static_cast<std::uint64_t>(header.pos.value), header.size);
-    const std::optional<BitFlip> flip = findBitFlip(WalkedBatch{header, computeBatchCrc(entry, header.magic)});
-    if (!flip) {
-        return std::nullopt;
-    }
-    return ByteSpan{flip->byte, flip->inChecksum ? flip->byte : flip->byte + 1};
-}
 
 /// The zeros of a preallocated active segment are no fault.
 bool precedesFault(const LogUnit& unit, Bytes log)
@@ -406,10 +415,10 @@ bool isPlaceUnknown(const BlockMaker& maker, const CorruptRange& range, const Co
 /// The most precise thing that is known about a fault.
 Text faultNote(const BlockMaker& maker, const LogUnit& unit, const CorruptRange& range, const CorruptParts& parts)
 {
-    if (const std::optional<ByteSpan>& flipped = maker.flippedByte) {
-        return flipped->from == flipped->to ? sentence(CORE_TEXT("core", "One bit of the stored CRC is flipped."))
-                                            : sentence(CORE_TEXT("core", "One bit is flipped at position %1."),
-                                                       {arg::byte(static_cast<std::int64_t>(flipped->from))});
+    if (maker.flip) {
+        return maker.flip->isInCrc ? sentence(CORE_TEXT("core", "One bit of the stored CRC is flipped."))
+                                   : sentence(CORE_TEXT("core", "One bit is flipped at position %1."),
+                                              {arg::byte(static_cast<std::int64_t>(maker.flip->pos))});
     }
     if (Text wrongField = maker.wrongFieldOf(unit.batch.header); !wrongField.empty()) {
         return wrongField;
@@ -478,7 +487,7 @@ UnitOutline UnitBlocks::outline(const LogUnit& unit)
     const Text wrongField = maker.wrongFieldOf(header);
     maker.isInFault = (isCorrupt && !isPreallocatedTail(unit)) || !wrongField.empty();
     maker.isInReadError = unit.damage && unit.damage->kind == DamageKind::Unreadable;
-    maker.flippedByte = isCorrupt && !unit.damage ? locateFlippedBit(log_, header) : std::nullopt;
+    maker.flip = isCorrupt && !unit.damage ? flippedBitOf(log_, header) : std::nullopt;
     OutlineBuilder builder(maker, context_);
 
     // The record list decides in the same way, so both show the same records.

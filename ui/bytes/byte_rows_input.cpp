@@ -11,8 +11,7 @@ namespace ui {
 
 namespace {
 
-constexpr std::uint64_t kBytesPerUnfolding = 4096; // of a long field
-constexpr int kWheelAnglePerRow = 40;              // three rows for each notch
+constexpr int kWheelAnglePerRow = 40; // three rows for each notch
 
 } // namespace
 
@@ -28,7 +27,8 @@ void ByteRowsView::choose(const Spot& spot)
     }
 }
 
-/// The first row of a block stands for all of it, and a later row for its first field.
+/// The first row of a block stands for all of it, and a later row for its first field, or in a long field for its
+/// first byte.
 void ByteRowsView::chooseLine(int line)
 {
     if (lines_.empty()) {
@@ -37,7 +37,8 @@ void ByteRowsView::chooseLine(int line)
     line = std::clamp(line, 0, static_cast<int>(lines_.size()) - 1);
     const ByteLine& chosen = lines_[static_cast<std::size_t>(line)];
     Spot spot = spotOfLine(line);
-    spot.isField = !chosen.isFirst() || (explains_ && chosen.block->isOpen && !chosen.block->fields.empty());
+    const bool isExplained = explains_ && chosen.block->isOpen && !chosen.block->fields.empty();
+    spot.isField = isExplained || (!chosen.isFirst() && chosen.longField() == nullptr);
     choose(spot);
 }
 
@@ -69,10 +70,25 @@ bool ByteRowsView::stepField(int direction)
     return false;
 }
 
+/// Within one row of a long field. Returns false at its ends, and elsewhere.
+bool ByteRowsView::stepByte(int direction)
+{
+    if (dragged_ || !selectedBytes()) {
+        return false;
+    }
+    const std::uint64_t pos = direction > 0 ? current_->pos + 1 : current_->pos - 1;
+    const bool isInRow = lines_[static_cast<std::size_t>(lineOf(current_))].bytes().shows(pos);
+    if (isInRow) {
+        choose({current_->block, pos});
+    }
+    return isInRow;
+}
+
 void ByteRowsView::setOpen(const core::ByteBlock& block, bool isOpen, Arrival arrival)
 {
     if (block.canOpen && block.isOpen != isOpen) {
         folding_.isOpen[block.id] = isOpen;
+        std::erase_if(folding_.openFolds, [&block](const core::BytePlace& place) { return block.holds(place); });
         ask(block.id.place, arrival);
     }
 }
@@ -80,11 +96,12 @@ void ByteRowsView::setOpen(const core::ByteBlock& block, bool isOpen, Arrival ar
 void ByteRowsView::showHiddenBytes(const ByteLine& line)
 {
     const core::ByteBlock& block = *line.block;
-    const std::optional<std::size_t> field = block.fieldAt(line.bytes().pos);
+    const core::ByteRow& row = line.bytes();
     if (!block.isOpen) {
         setOpen(block, true);
-    } else if (field && line.bytes().hidden > 0) {
-        folding_.moreBytes[block.placeOf(block.fields[*field].field.pos)] += kBytesPerUnfolding;
+    } else if (row.hidden > 0) {
+        // By its middle, because its edges move when the length of the rows changes.
+        folding_.openFolds.insert(block.placeOf(row.pos + row.hidden / 2));
         askAroundTop();
     }
 }
@@ -151,6 +168,10 @@ void ByteRowsView::explainCurrent()
         emit exportWanted(block->id.place);
         return;
     }
+    if (lines_[static_cast<std::size_t>(lineOf(current_))].bytes().kind == core::RowKind::Fold) {
+        unfoldCurrent();
+        return;
+    }
     if (block->fields.empty()) {
         setOpen(*block, !block->isOpen);
         return;
@@ -180,7 +201,7 @@ bool ByteRowsView::focusNextPrevChild(bool next)
 void ByteRowsView::keyPressEvent(QKeyEvent* event)
 {
     const int current = lineOf(current_);
-    const auto step = [&](int rows) { chooseLine(current < 0 ? top_ : current + rows); };
+    const auto step = [&](int rows) { chooseLine(current < 0 ? top_ : reachableLine(current, current + rows)); };
     if ((event->modifiers() & (Qt::AltModifier | Qt::MetaModifier)) != 0) {
         event->ignore();
         return;
@@ -206,10 +227,14 @@ void ByteRowsView::keyPressEvent(QKeyEvent* event)
         goToEnd(1);
         break;
     case Qt::Key_Right:
-        unfoldCurrent();
+        if (!stepByte(1)) {
+            unfoldCurrent();
+        }
         break;
     case Qt::Key_Left:
-        foldCurrent();
+        if (!stepByte(-1)) {
+            foldCurrent();
+        }
         break;
     case Qt::Key_Asterisk:
         toggleCurrentBatch();
@@ -241,7 +266,9 @@ void ByteRowsView::mousePressEvent(QMouseEvent* event)
     const ByteLine& line = lines_[static_cast<std::size_t>(number)];
     const core::ByteBlock& block = *line.block;
     const LineHit hit = painter_->hitAt(line, point.x());
-    if (hit.field) {
+    if (hit.field && line.longField() != nullptr) {
+        choose({block.id, painter_->positionNear(line, point.x())});
+    } else if (hit.field) {
         choose({block.id, std::max(block.fields[*hit.field].field.pos, line.bytes().pos), true});
     } else {
         chooseLine(number);
@@ -256,7 +283,7 @@ void ByteRowsView::mousePressEvent(QMouseEvent* event)
         showHiddenBytes(line);
     } else if (hit.part == LineHit::Part::ExportButton) {
         emit exportWanted(block.id.place);
-    } else if (hit.field && point.x() < painter_->bytesRight()) {
+    } else if (hit.field && painter_->isOnBytes(line, point.x())) {
         dragStart_ = painter_->positionNear(line, point.x());
     }
 }
@@ -275,7 +302,7 @@ void ByteRowsView::mouseDoubleClickEvent(QMouseEvent* event)
     if (hit.field) {
         mousePressEvent(event);
         explainCurrent();
-    } else if (hit.part == LineHit::Part::Row) {
+    } else if (hit.part == LineHit::Part::Row && line.longField() == nullptr) {
         setOpen(*line.block, !line.block->isOpen, Arrival::UnderPointer);
     }
 }

@@ -228,8 +228,8 @@ void ByteRowsPage::selectCurrent()
                      .finding = fault_ && block->isInFault && !block->isDecompressed() ? fault_->finding : QString()};
     const core::ByteField* const field = rows_->currentField();
     const core::ByteSpan whole{block->pos, block->pos + block->length};
-    const core::ByteSpan bytes =
-        rows_->draggedBytes().value_or(field != nullptr ? core::ByteSpan{field->field.pos, field->field.end()} : whole);
+    const core::ByteSpan bytes = rows_->selectedBytes().value_or(
+        field != nullptr ? core::ByteSpan{field->field.pos, field->field.end()} : whole);
     chosen.pos = bytes.from;
     chosen.length = bytes.to - bytes.from;
 

@@ -1,5 +1,5 @@
 #pragma once
-// Bytes beside their decoded fields: the fourth mode of the Records page, the corrupt bytes on Health, and the bytes of
+// Bytes beside their decoded fields: the third mode of the Records page, the corrupt bytes on Health, and the bytes of
 // a lesson. It reads the rows in jobs, follows the selection and sets it.
 
 #include <QTimer>

@@ -20,7 +20,7 @@ namespace {
 using core::BlockKind;
 using core::BlockState;
 
-constexpr int kByteRowHeight = 24;
+constexpr int kByteRowHeight = 22;
 constexpr int kFaultHeadingHeight = 37;
 constexpr int kZerosHeight = 48; // two lines of text
 constexpr int kFaultBarWidth = 4;
@@ -37,12 +37,13 @@ struct RowChoice {
     int decodedWidth = 0;
 };
 constexpr auto kRowChoices = std::to_array<RowChoice>({{{.bytes = 32, .fields = 5}, 520},
+                                                       {{.bytes = 32, .fields = 4}, 420},
                                                        {{.bytes = 24, .fields = 5}, 520},
                                                        {{.bytes = 16, .fields = 4}, 400},
-                                                       {{.bytes = 16, .fields = 3}, 290},
+                                                       {{.bytes = 16, .fields = 3}, 280},
                                                        {{.bytes = 8, .fields = 3}, 290},
                                                        {{.bytes = 8, .fields = 2}, 0}});
-constexpr std::size_t kUsualMostBytes = 24;
+constexpr std::size_t kUsualMostBytes = 32;
 
 class RowWords {
     Q_DECLARE_TR_FUNCTIONS(ui::ByteRows)
@@ -125,6 +126,8 @@ ByteRowsPainter::ByteRowsPainter(int width, int mostBytes, const LargestNumbers&
     for (std::size_t value = 0; value < digits_.size(); ++value) {
         digits_[value].setTextFormat(Qt::PlainText);
         digits_[value].setText(formatHex(value, 2));
+        characters_[value].setTextFormat(Qt::PlainText);
+        characters_[value].setText(value >= ' ' && value <= '~' ? QChar(static_cast<char16_t>(value)) : QChar(u'·'));
     }
     fitColumns(mostBytes, largest);
 }
@@ -231,11 +234,13 @@ QRect ByteRowsPainter::exportButtonRect(const ByteLine& line, const QRect& row) 
 
 const std::vector<RowChip>& ByteRowsPainter::chipsOf(const ByteLine& line) const
 {
-    if (!line.chips) {
+    if (line.bytes().kind != core::RowKind::Fields) {
+        line.chips.emplace();
+    } else if (!line.chips) {
         // What is wrong with a block matters more than the end of its content.
         const core::ByteBlock& block = *line.block;
         const QString warning = line.isLast() ? localized(block.loss) + localized(block.headline) : QString();
-        const int room = decodedRight_ - decodedLeft_;
+        const int room = decodedRight_ - contentLeft(line);
         const int reserved =
             warning.isEmpty() ? 0 : QFontMetrics(bold(textFont_)).horizontalAdvance(warning) + scaled(kRowMargin);
         line.chips = chipLayout_.chipsOf(block, line.bytes(), room - std::min(reserved, room / 2));
@@ -273,6 +278,10 @@ void ByteRowsPainter::paint(QPainter& painter, const ByteLine& line, int top, co
     }
 
     paintPosition(painter, line, row);
+    if (line.bytes().kind == core::RowKind::Fold || line.bytes().kind == core::RowKind::Unread) {
+        paintFold(painter, line, row);
+        return;
+    }
     if (block.id.kind == BlockKind::Run) {
         paintFoldedRun(painter, line, row);
     } else if (block.id.kind == BlockKind::Unreadable) {
@@ -296,7 +305,7 @@ void ByteRowsPainter::paintPosition(QPainter& painter, const ByteLine& line, con
 {
     const QString position = formatCount(line.bytes().pos);
     painter.setFont(hexFont_);
-    painter.setPen(tints_.color(Tint::Text2));
+    painter.setPen(line.showsFlip() ? tints_.foreground(lookOfCorruption()) : tints_.color(Tint::Text2));
     painter.drawText(QRect(0, row.top(), bytesLeft_ - scaled(kRowMargin), row.height()),
                      Qt::AlignRight | Qt::AlignVCenter, line.block->isDecompressed() ? u'+' + position : position);
 }
@@ -308,7 +317,7 @@ void ByteRowsPainter::paintGround(QPainter& painter, const ByteLine& line, const
     if (block.id.kind == BlockKind::Fault) {
         painter.fillRect(row, tints_.background(lookOfFault(block)));
     } else if (marks.isCurrent) {
-        painter.fillRect(row, tints_.color(Tint::Hover));
+        painter.fillRect(row, tints_.color(line.longField() != nullptr ? Tint::Selected : Tint::Hover));
     } else if (block.id.kind == BlockKind::Batch || block.id.kind == BlockKind::Segment) {
         painter.fillRect(row, tints_.color(Tint::Window));
     }
@@ -457,8 +466,9 @@ void ByteRowsPainter::paintFieldBox(QPainter& painter, const QRect& box, const B
         fillBlunted(painter, box, tints_.field(shown.spec->kind));
     }
 
+    // An outline around each row of a long field would mark nothing in particular.
     const bool isHovered = marks.hovered == field;
-    if (isHovered || shown.damaged) {
+    if ((isHovered || shown.damaged) && !line.block->fields[field].isLong) {
         const QColor ink = isHovered ? tints_.color(Tint::Accent) : tints_.foreground(lookOfCorruption());
         drawRounded(&painter, QRectF(box).adjusted(0.75, 0.75, -0.75, -0.75), QPen(ink, 1.5), Qt::NoBrush, 2);
     }
@@ -467,7 +477,7 @@ void ByteRowsPainter::paintFieldBox(QPainter& painter, const QRect& box, const B
 void ByteRowsPainter::paintTitle(QPainter& painter, const ByteLine& line, const QRect& row) const
 {
     const core::ByteBlock& block = *line.block;
-    if (line.row > 1) {
+    if (line.row > 1 || contentLeft(line) < decodedLeft_) {
         return;
     }
     const QRect area(titleLeft_, row.top(), decodedLeft_ - titleLeft_ - scaled(8), row.height());
@@ -534,7 +544,8 @@ void ByteRowsPainter::paintDecoded(QPainter& painter, const ByteLine& line, cons
         return;
     }
 
-    rest = paintChips(painter, line, row, marks);
+    const bool isText = line.bytes().kind == core::RowKind::Text;
+    rest = isText ? paintText(painter, line, row, marks) : paintChips(painter, line, row, marks);
     if (line.isLast()) {
         rest =
             drawWords(painter, rest, localized(block.headline), bold(textFont_), tints_.foreground(lookOfFault(block)));
@@ -548,9 +559,10 @@ QRect ByteRowsPainter::paintChips(QPainter& painter, const ByteLine& line, const
                                   const LineMarks& marks) const
 {
     const auto padding = static_cast<int>(chipLayout_.padding());
-    QRect rest(decodedLeft_ + padding, row.top(), decodedRight_ - decodedLeft_ - padding, row.height());
+    const int left = contentLeft(line);
+    QRect rest(left + padding, row.top(), decodedRight_ - left - padding, row.height());
     for (const RowChip& chip : chipsOf(line)) {
-        const QRect box(decodedLeft_ + static_cast<int>(chip.left), row.top() + scaled(2), static_cast<int>(chip.width),
+        const QRect box(left + static_cast<int>(chip.left), row.top() + scaled(2), static_cast<int>(chip.width),
                         row.height() - 2 * scaled(2));
         const bool isSelected = marks.selected == chip.field;
         paintFieldBox(painter, box, line, chip.field, marks, !chip.isUnknown);
@@ -623,8 +635,12 @@ LineHit ByteRowsPainter::hitAt(const ByteLine& line, int x) const
         return {line.bytes().hidden > 0 ? Part::HiddenCount : Part::Row};
     }
 
+    if (isOnBytes(line, x)) {
+        return {Part::Field, block.fieldAt(line.bytes().pos)};
+    }
+    const int left = contentLeft(line);
     for (const RowChip& chip : chipsOf(line)) {
-        if (x >= decodedLeft_ + chip.left && x < decodedLeft_ + chip.left + chip.width) {
+        if (x >= left + chip.left && x < left + chip.left + chip.width) {
             return {Part::Field, chip.field};
         }
     }
@@ -633,7 +649,10 @@ LineHit ByteRowsPainter::hitAt(const ByteLine& line, int x) const
 
 std::uint64_t ByteRowsPainter::positionNear(const ByteLine& line, int x) const
 {
-    const auto cell = std::min(static_cast<std::size_t>(std::max(x - bytesLeft_, 0) / cellWidth_), shape_.bytes - 1);
+    const bool isOnText = line.bytes().kind == core::RowKind::Text && x >= contentLeft(line);
+    const QRect first = isOnText ? charactersRect(line, 0, 1, {}) : QRect(bytesLeft_, 0, qRound(cellWidth_), 0);
+    const auto cell =
+        std::min(static_cast<std::size_t>(std::max(x - first.left(), 0) / first.width()), shape_.bytes - 1);
     const auto [head, tail] = runsOf(line.bytes());
     if (cell < head.bytes.size()) {
         return head.pos + cell;
@@ -641,18 +660,22 @@ std::uint64_t ByteRowsPainter::positionNear(const ByteLine& line, int x) const
     return cell >= tail.cell ? tail.pos + (cell - tail.cell) : std::max(tail.pos, head.pos + 1) - 1;
 }
 
-int ByteRowsPainter::bytesX(const ByteLine& line, std::size_t field) const
+int ByteRowsPainter::byteX(const ByteLine& line, std::uint64_t pos) const
 {
-    const std::uint64_t pos = std::max(line.block->fields[field].field.pos, line.bytes().pos);
     const std::size_t cell = std::min<std::size_t>(pos - line.bytes().pos, shape_.bytes - 1);
     return cellsRect(cell, 1, QRect(0, 0, width_, rowHeight_)).center().x();
+}
+
+int ByteRowsPainter::bytesX(const ByteLine& line, std::size_t field) const
+{
+    return byteX(line, std::max(line.block->fields[field].field.pos, line.bytes().pos));
 }
 
 std::optional<int> ByteRowsPainter::chipX(const ByteLine& line, std::size_t field) const
 {
     for (const RowChip& chip : chipsOf(line)) {
         if (chip.field == field) {
-            return decodedLeft_ + static_cast<int>(chip.left + chip.width / 2);
+            return contentLeft(line) + static_cast<int>(chip.left + chip.width / 2);
         }
     }
     return std::nullopt;

@@ -25,6 +25,9 @@ struct ByteLine {
     const core::ByteRow& bytes() const { return block->rows[row]; }
     bool isFirst() const { return row == 0; }
     bool isLast() const { return row + 1 == block->rows.size(); }
+    bool showsFlip() const { return block->isOpen && block->flip && bytes().shows(block->flip->pos); }
+    /// Null unless the row is a part of a long field.
+    const core::ByteField* longField() const;
 };
 
 /// The fields are numbers in the line's block.
@@ -67,6 +70,9 @@ public:
     int heightOf(const ByteLine& line) const;
     int bytesLeft() const { return bytesLeft_; }
     int bytesRight() const { return bytesRight_; }
+    int titleLeft() const { return titleLeft_; }
+    /// Whether `x` is on the bytes of the line, or on their text.
+    bool isOnBytes(const ByteLine& line, int x) const;
 
     void paintTitles(QPainter& painter, const QRect& area, const QString& file) const;
     void paint(QPainter& painter, const ByteLine& line, int top, const LineMarks& marks) const;
@@ -76,6 +82,8 @@ public:
     LineHit hitAt(const ByteLine& line, int x) const;
     /// The position of the line's byte that is nearest to `x`. Hidden bytes count as their last one.
     std::uint64_t positionNear(const ByteLine& line, int x) const;
+    /// The middle of a byte of this line.
+    int byteX(const ByteLine& line, std::uint64_t pos) const;
     /// The middle of the first byte that the field has in this line.
     int bytesX(const ByteLine& line, std::size_t field) const;
     std::optional<int> chipX(const ByteLine& line, std::size_t field) const;
@@ -112,12 +120,21 @@ private:
     void paintFieldBox(QPainter& painter, const QRect& box, const ByteLine& line, std::size_t field,
                        const LineMarks& marks, bool isTinted) const;
 
+    // The rows of a field that is wrapped, in byte_rows_text.cpp.
+    int contentLeft(const ByteLine& line) const;
+    QRect charactersRect(const ByteLine& line, std::size_t first, std::size_t count, const QRect& row) const;
+    /// Returns the room that is left after the text.
+    QRect paintText(QPainter& painter, const ByteLine& line, const QRect& row, const LineMarks& marks) const;
+    QRect paintTextNotes(QPainter& painter, const ByteLine& line, QRect room) const;
+    void paintFold(QPainter& painter, const ByteLine& line, const QRect& row) const;
+
     Tints tints_;
     QFont hexFont_;
     QFont smallFont_;
     QFont textFont_;
     ChipLayout chipLayout_;
     std::array<QStaticText, 256> digits_;
+    std::array<QStaticText, 256> characters_;
     double digitsWidth_ = 0;
 
     int width_;

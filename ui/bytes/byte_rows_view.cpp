@@ -13,6 +13,7 @@
 #include "ui/document/names.h"
 #include "ui/document/step_changes.h"
 #include "ui/look/fonts.h"
+#include "ui/look/payload_text.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
 
@@ -20,7 +21,9 @@ namespace ui {
 
 namespace {
 
-constexpr int kColumnTitlesHeight = 26;
+constexpr int kColumnTitlesHeight = 25;
+constexpr int kByteHeadingHeight = 31;
+constexpr int kHeightForTitlesAndHeading = 260; // below it, the rows need the room of the titles
 constexpr int kScreensBefore = 3;
 constexpr int kScreensAfter = 5;
 constexpr int kLeastScreenRows = 30;
@@ -50,6 +53,16 @@ std::vector<ByteLine> linesOfRows(const core::ByteRows& rows)
         previous = &block;
     }
     return lines;
+}
+
+bool isUnreadLine(const ByteLine& line)
+{
+    return line.bytes().kind == core::RowKind::Unread;
+}
+
+core::BytePlace placeOfLine(const ByteLine& line)
+{
+    return line.block->placeOf(line.bytes().pos);
 }
 
 double shareOfPlace(const core::PartitionDir& partition, const core::BytePlace& place)
@@ -107,6 +120,7 @@ void ByteRowsView::clear()
     rows_.reset();
     folding_ = {};
     anchor_ = {};
+    focus_ = {};
     top_ = 0;
     fault_.reset();
     dragStart_.reset();
@@ -142,6 +156,7 @@ void ByteRowsView::restyle()
         }
     }
 
+    const bool showedCurrent = painter_ != nullptr && !rectOfLine(lineOf(current_)).isNull();
     const std::unique_ptr<ByteRowsPainter> former = std::move(painter_);
     painter_ = std::make_unique<ByteRowsPainter>(viewport()->width(), mostBytesPerRow_, largest);
     for (const ByteLine& line : lines_) {
@@ -151,6 +166,9 @@ void ByteRowsView::restyle()
     const bool hasNewShape = former == nullptr || former->shape() != painter_->shape();
     if (hasNewShape && (rows_ != nullptr || isWaiting_)) {
         readAgain();
+        if (showedCurrent && arrival_ == Arrival::Stay) { // shorter rows are more, and would push it out of view
+            arrival_ = Arrival::KeepCurrent;
+        }
     }
     viewport()->update();
 }
@@ -163,12 +181,14 @@ core::ByteRowsRequest ByteRowsView::request() const
             .rowsAfter = kScreensAfter * screen,
             .shape = painter_->shape(),
             .folding = folding_,
-            .maxBytes = maxBytes_};
+            .maxBytes = maxBytes_,
+            .focus = focus_};
 }
 
-void ByteRowsView::ask(const core::BytePlace& anchor, Arrival arrival)
+void ByteRowsView::ask(const core::BytePlace& anchor, Arrival arrival, const std::optional<core::BytePlace>& focus)
 {
     anchor_ = anchor;
+    focus_ = focus.value_or(lines_.empty() ? anchor : placeOfLine(lines_.at(static_cast<std::size_t>(top_))));
     arrival_ = arrival;
     isWaiting_ = true;
     emit rowsWanted();
@@ -191,7 +211,7 @@ void ByteRowsView::readAgain()
 
 void ByteRowsView::askIfNearEdge()
 {
-    if (isWaiting_ || rows_ == nullptr) {
+    if (isWaiting_ || rows_ == nullptr || askIfNearUnreadRows()) {
         return;
     }
     const int screen = rowsInView();
@@ -209,6 +229,20 @@ void ByteRowsView::askIfNearEdge()
         maxBytes_ *= kSearchGrowth;
     }
     askAroundTop();
+}
+
+/// Of an open fold, only the rows around the focus are held.
+bool ByteRowsView::askIfNearUnreadRows()
+{
+    const int end = std::min(top_ + 2 * rowsInView(), static_cast<int>(lines_.size()));
+    for (int number = std::max(top_ - rowsInView(), 0); number < end; ++number) {
+        if (const ByteLine& line = lines_[static_cast<std::size_t>(number)]; isUnreadLine(line)) {
+            const std::uint64_t nearEdge = line.bytes().pos + (number < top_ ? line.bytes().hidden : 0);
+            ask(line.block->id.place, Arrival::Stay, line.block->placeOf(nearEdge));
+            return true;
+        }
+    }
+    return false;
 }
 
 void ByteRowsView::setRows(std::shared_ptr<const core::ByteRows> rows)
@@ -239,6 +273,9 @@ void ByteRowsView::arrive(Arrival arrival)
     case Arrival::Stay:
     case Arrival::UnderPointer:
         break;
+    case Arrival::KeepCurrent:
+        makeVisible(lineOf(current_));
+        break;
     case Arrival::ShowCurrent:
         // What was unfolded at the bottom of the view comes into it, as far as the current line stays there too.
         if (const core::ByteBlock* const block = currentBlock()) {
@@ -256,6 +293,9 @@ void ByteRowsView::arrive(Arrival arrival)
         break;
     case Arrival::Anchor:
         top_ = atAnchor;
+        if (!lines_.empty() && lines_[static_cast<std::size_t>(top_)].block->holds(anchor_)) {
+            top_ = lineOf(Spot{spotOfLine(top_).block, anchor_.pos});
+        }
         break;
     case Arrival::Fault:
         top_ = atAnchor;
@@ -278,7 +318,7 @@ void ByteRowsView::reveal(const ByteTarget& target)
     const bool isJumping = isWaiting_ && arrival_ != Arrival::Stay;
     if (isJumping || !showTarget()) {
         maxBytes_ = kFirstSearchedBytes;
-        ask(target.anchor, Arrival::Target);
+        ask(target.anchor, Arrival::Target, target.place);
     }
 }
 
@@ -296,20 +336,52 @@ bool ByteRowsView::showTarget()
     const bool hasManyFields = block.fields.size() > 1;
     const bool isField = !isWholeBlock && hasManyFields && target_.length <= block.pos + block.length - pos;
 
+    if (isWholeBlock && !target_.isTaught && showFlipInPlaceOf(block)) {
+        return true;
+    }
+
     const bool isInFold = block.id.kind == core::BlockKind::Run && target_.length != block.length;
     const bool isTaughtBlock = target_.isTaught && hasManyFields && target_.length == block.length;
     if (!block.isOpen && (isField || isInFold || isTaughtBlock) && !folding_.isOpen[block.id]) {
         folding_.isOpen[block.id] = true;
-        ask(target_.anchor, Arrival::Target);
+        ask(target_.anchor, Arrival::Target, target_.place);
+        return true;
+    }
+
+    const ByteLine& line = lines_[static_cast<std::size_t>(lineOf(Spot{block.id, pos}))];
+    const core::ByteField* const longField = isWholeBlock ? nullptr : line.longField();
+    if (longField != nullptr && !line.bytes().shows(pos) && folding_.shownBytes.insert(target_.place).second) {
+        ask(target_.anchor, Arrival::Target, target_.place);
         return true;
     }
 
     // The colour of a selected field would hide a wrong byte in it.
     const bool isWrongByte = std::ranges::count(block.wrong, pos, &core::ByteSpan::from) > 0 && !target_.isTaught;
-    current_ = Spot{block.id, isField ? pos : block.pos, isField && !isWrongByte};
+    const bool isByte = longField != nullptr && target_.length < longField->field.length;
+    current_ = Spot{block.id, isField || isByte ? pos : block.pos, isField && !isWrongByte && !isByte};
     explains_ = isField && (explains_ || target_.isTaught);
     updateExplanation();
     placeTarget(lineOf(current_));
+    return true;
+}
+
+/// Who goes to a batch or a record with a flipped bit wants to see that bit, which can be far from its start.
+bool ByteRowsView::showFlipInPlaceOf(const core::ByteBlock& block)
+{
+    const auto flipped = std::ranges::find_if(lines_, [&block](const ByteLine& line) {
+        const bool isInBatch = block.id.kind == core::BlockKind::Batch && line.block->unit == block.unit &&
+                               line.block->id.place.segment == block.id.place.segment;
+        return line.showsFlip() && (isInBatch || line.block == &block);
+    });
+    if (flipped == lines_.end()) {
+        return false;
+    }
+    current_ = Spot{flipped->block->id, flipped->block->flip->pos};
+    updateExplanation();
+    placeTarget(lineOf(current_));
+    if (selectedBytes()) {
+        emit currentChanged();
+    }
     return true;
 }
 
@@ -337,6 +409,7 @@ void ByteRowsView::placeTarget(int line)
 void ByteRowsView::showFault(const core::BytePlace& place)
 {
     clear();
+    hasHeading_ = false; // the fault has its own, which stays in view
     fault_ = place;
     fitFault();
 }
@@ -412,13 +485,52 @@ int ByteRowsView::lineOf(const std::optional<Spot>& spot) const
 
 int ByteRowsView::heightOfLine(int line) const
 {
-    const int box = explanation_ && line == explainedLine_ ? explanation_->height() : 0;
-    return painter_->heightOf(lines_[static_cast<std::size_t>(line)]) + box;
+    const int row = painter_->heightOf(lines_[static_cast<std::size_t>(line)]);
+    if (const std::optional<FlipBox> flip = flipBoxOf(line)) {
+        return row + flip->height();
+    }
+    return row + (explanation_ && line == explainedLine_ ? explanation_->height() : 0);
+}
+
+/// A line has room for one box, and the user has asked for the explanation.
+std::optional<FlipBox> ByteRowsView::flipBoxOf(int line) const
+{
+    const bool isExplained = explanation_ && line == explainedLine_;
+    if (line < 0 || isExplained || !lines_[static_cast<std::size_t>(line)].showsFlip()) {
+        return std::nullopt;
+    }
+    const int left = painter_->bytesLeft();
+    return FlipBox(*lines_[static_cast<std::size_t>(line)].block->flip, viewport()->width() - left - scaled(12),
+                   painter_->titleLeft() - left);
+}
+
+int ByteRowsView::titlesHeight() const
+{
+    const bool isLow = viewport()->height() < scaled(kHeightForTitlesAndHeading);
+    return hasHeading_ && isLow ? 0 : scaled(kColumnTitlesHeight);
+}
+
+int ByteRowsView::topOfLines() const
+{
+    return titlesHeight() + (hasHeading_ ? scaled(kByteHeadingHeight) : 0);
+}
+
+/// A step stops before rows that are not read yet, or it would skip all of them.
+int ByteRowsView::reachableLine(int from, int to) const
+{
+    const int step = to < from ? -1 : 1;
+    const auto isReachable = [this](int line) {
+        return line >= 0 && line < std::ssize(lines_) && !isUnreadLine(lines_[static_cast<std::size_t>(line)]);
+    };
+    while (from != to && isReachable(from + step)) {
+        from += step;
+    }
+    return from;
 }
 
 int ByteRowsView::roomForLines() const
 {
-    return viewport()->height() - scaled(kColumnTitlesHeight);
+    return viewport()->height() - topOfLines();
 }
 
 int ByteRowsView::rowsInView() const
@@ -428,7 +540,7 @@ int ByteRowsView::rowsInView() const
 
 QRect ByteRowsView::rectOfLine(int line) const
 {
-    int y = scaled(kColumnTitlesHeight);
+    int y = topOfLines();
     for (int each = top_; each < static_cast<int>(lines_.size()) && y < viewport()->height(); ++each) {
         if (each == line) {
             return {0, y, viewport()->width(), painter_->heightOf(lines_[static_cast<std::size_t>(line)])};
@@ -441,7 +553,7 @@ QRect ByteRowsView::rectOfLine(int line) const
 /// -1 above the lines, below them, and in the explanation.
 int ByteRowsView::lineAt(int y) const
 {
-    int top = scaled(kColumnTitlesHeight);
+    int top = topOfLines();
     for (int line = top_; line < static_cast<int>(lines_.size()) && top <= y; ++line) {
         if (y < top + painter_->heightOf(lines_[static_cast<std::size_t>(line)])) {
             return line;
@@ -471,7 +583,7 @@ void ByteRowsView::makeVisible(int line)
 void ByteRowsView::scrollByRows(int rows)
 {
     fault_.reset();
-    scrollTo(top_ + rows);
+    scrollTo(reachableLine(top_, top_ + rows));
 }
 
 void ByteRowsView::scrollTo(int line)
@@ -489,7 +601,8 @@ void ByteRowsView::updateScrollBar()
         return;
     }
     const int lastTop = lines_.empty() ? 0 : topThatShows(static_cast<int>(lines_.size()) - 1);
-    if (lines_.empty() || partition_ == nullptr || (rows_->hasStart && rows_->hasEnd)) {
+    if (lines_.empty() || partition_ == nullptr ||
+        (rows_->hasStart && rows_->hasEnd && std::ranges::none_of(lines_, isUnreadLine))) {
         bar->setRange(0, lastTop);
         bar->setPageStep(rowsInView());
         bar->setValue(top_);
@@ -497,7 +610,7 @@ void ByteRowsView::updateScrollBar()
     }
 
     const bool showsEnd = rows_->hasEnd && top_ == lastTop;
-    const double share = showsEnd ? 1 : shareOfPlace(*partition_, spotOfLine(top_).block.place);
+    const double share = showsEnd ? 1 : shareOfPlace(*partition_, placeOfLine(lines_[static_cast<std::size_t>(top_)]));
     bar->setRange(0, kByteScrollSteps);
     bar->setPageStep(kByteScrollSteps / 100);
     bar->setValue(static_cast<int>(share * kByteScrollSteps));
@@ -521,8 +634,9 @@ void ByteRowsView::followScrollBar(int action)
             scrollTo(bar->sliderPosition());
         } else if (partition_ != nullptr) {
             maxBytes_ = kFirstSearchedBytes;
-            ask(placeAtShare(*partition_, static_cast<double>(bar->sliderPosition()) / kByteScrollSteps),
-                Arrival::Anchor);
+            const core::BytePlace place =
+                placeAtShare(*partition_, static_cast<double>(bar->sliderPosition()) / kByteScrollSteps);
+            ask(place, Arrival::Anchor, place);
         }
     }
 }
@@ -538,6 +652,41 @@ const core::ByteField* ByteRowsView::currentField() const
     const core::ByteBlock* const block = currentBlock();
     const auto number = block != nullptr && current_->isField ? block->fieldAt(current_->pos) : std::nullopt;
     return number ? &block->fields[*number] : nullptr;
+}
+
+std::optional<core::ByteSpan> ByteRowsView::selectedBytes() const
+{
+    const int number = lineOf(current_);
+    if (dragged_ || number < 0) {
+        return dragged_;
+    }
+    const ByteLine& line = lines_[static_cast<std::size_t>(number)];
+    const std::uint64_t pos = current_->pos;
+    const bool isByte =
+        !current_->isField && pos != line.block->pos && line.longField() != nullptr && line.bytes().shows(pos);
+    return isByte ? std::optional(core::ByteSpan{pos, pos + 1}) : std::nullopt;
+}
+
+ByteHeading ByteRowsView::heading() const
+{
+    const int current = lineOf(current_);
+    const int first = rectOfLine(current).isNull() ? top_ : current;
+    const auto line =
+        std::find_if(lines_.begin() + first, lines_.end(), [](const ByteLine& each) { return each.block->length > 0; });
+    if (line == lines_.end()) {
+        return {};
+    }
+
+    const core::ByteField* const field =
+        first == current && currentField() != nullptr ? currentField() : line->longField();
+    ByteHeading heading = headingOfBlock(*line->block, field, painter_->shape().bytes);
+    if (dragged_) {
+        heading.selected = selectedBytesText(dragged_->size());
+    } else if (selectedBytes() && currentBlock() == line->block) {
+        const ByteLine& selected = lines_[static_cast<std::size_t>(current)];
+        heading.selected = selectedByteText(*selected.longField(), selected.bytes(), current_->pos);
+    }
+    return heading;
 }
 
 const core::ByteField* ByteRowsView::hoveredField() const
@@ -561,6 +710,9 @@ void ByteRowsView::updateExplanation()
 
 QString ByteRowsView::explanationText() const
 {
+    if (const std::optional<FlipBox> flip = flipBoxOf(lineOf(current_))) {
+        return flip->text();
+    }
     return explanation_ ? explanation_->text() : QString();
 }
 
@@ -588,6 +740,12 @@ QString ByteRowsView::spokenText() const
             words << chipName(field) + u' ' + chipValue(*block, field);
         }
     }
+    const ByteLine& line = lines_[static_cast<std::size_t>(lineOf(current_))];
+    if (line.bytes().kind == core::RowKind::Fold) {
+        words << tr("%1 bytes are folded. Right shows them.").arg(formatCount(line.bytes().hidden));
+    } else if (selectedBytes()) {
+        words = {heading().text(), payloadText(line.bytes().bytes, PayloadForm::Text)};
+    }
     words << localized(block->headline) << localized(block->loss) << localized(block->note) << explanationText();
     words.removeAll(QString());
     return words.join(QStringLiteral(", "));
@@ -613,9 +771,14 @@ void ByteRowsView::paintEvent(QPaintEvent* /*event*/)
 
     const core::Segment* const segment =
         partition_ != nullptr && !lines_.empty() ? partition_->segment(spotOfLine(top_).block.place.segment) : nullptr;
-    int y = scaled(kColumnTitlesHeight);
-    painter_->paintTitles(painter, QRect(0, 0, viewport()->width(), y),
-                          segment != nullptr ? shownName(decodedName(segment->log.name)) : QString());
+    int y = topOfLines();
+    if (titlesHeight() > 0) {
+        painter_->paintTitles(painter, QRect(0, 0, viewport()->width(), titlesHeight()),
+                              segment != nullptr ? shownName(decodedName(segment->log.name)) : QString());
+    }
+    if (hasHeading_) {
+        heading().paint(painter, QRect(0, titlesHeight(), viewport()->width(), y - titlesHeight()));
+    }
     if (lines_.empty()) {
         painter.setFont(bodyFont());
         painter.setPen(tints.color(Tint::Text2));
@@ -624,6 +787,7 @@ void ByteRowsView::paintEvent(QPaintEvent* /*event*/)
     }
 
     const int current = lineOf(current_);
+    const core::ByteSpan selected = selectedBytes().value_or(core::ByteSpan());
     for (int number = top_; number < static_cast<int>(lines_.size()) && y < viewport()->height(); ++number) {
         const ByteLine& line = lines_[static_cast<std::size_t>(number)];
         const auto fieldOf = [&line](const std::optional<Spot>& spot) {
@@ -634,11 +798,15 @@ void ByteRowsView::paintEvent(QPaintEvent* /*event*/)
                               .selected = fieldOf(current_),
                               .hovered = fieldOf(hovered_),
                               .changed = changedBytesOf(*line.block),
-                              .dragged = dragged_ && countsLikeCurrent(*line.block) ? *dragged_ : core::ByteSpan()};
+                              .dragged = countsLikeCurrent(*line.block) ? selected : core::ByteSpan()};
         painter_->paint(painter, line, y, marks);
-        if (explanation_ && number == explainedLine_ && marks.selected) {
-            explanation_->paint(painter, {painter_->bytesLeft(), y + painter_->heightOf(line)},
-                                painter_->bytesX(line, *marks.selected));
+
+        const QPoint below(painter_->bytesLeft(), y + painter_->heightOf(line));
+        if (const std::optional<FlipBox> flip = flipBoxOf(number)) {
+            painter.fillRect(QRect(0, below.y(), scaled(4), flip->height()), tints.foreground(Look::Wrong));
+            flip->paint(painter, below, painter_->byteX(line, line.block->flip->pos));
+        } else if (explanation_ && number == explainedLine_ && marks.selected) {
+            explanation_->paint(painter, below, painter_->bytesX(line, *marks.selected));
         }
         y += heightOfLine(number);
     }

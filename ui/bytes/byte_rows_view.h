@@ -8,8 +8,10 @@
 #include <optional>
 #include <vector>
 
+#include "ui/bytes/byte_heading.h"
 #include "ui/bytes/byte_rows_painter.h"
 #include "ui/bytes/explanation_box.h"
+#include "ui/bytes/flip_box.h"
 
 namespace ui {
 
@@ -56,8 +58,12 @@ public:
     const core::ByteField* currentField() const;
     /// They count as the positions of the current block do, in which the drag began.
     const std::optional<core::ByteSpan>& draggedBytes() const { return dragged_; }
+    /// Those that were dragged over, or else the current byte of a long field.
+    std::optional<core::ByteSpan> selectedBytes() const;
     const core::ByteField* hoveredField() const;
-    /// Empty unless a field is explained.
+    /// For the current line, or for the top one while the current one is out of view.
+    ByteHeading heading() const;
+    /// Empty unless a field is explained, or the current line has a flipped bit.
     QString explanationText() const;
     /// In a lesson, what the last step has changed in the block's file.
     std::vector<core::ByteSpan> changedBytesOf(const core::ByteBlock& block) const;
@@ -88,7 +94,7 @@ protected:
     void scrollContentsBy(int /*dx*/, int /*dy*/) override {}
 
 private:
-    /// A row or a field, by what stays the same when the rows are read again.
+    /// A row, a field or a byte of a long field, by what stays the same when the rows are read again.
     struct Spot {
         core::BlockId block = {};
         std::uint64_t pos = 0;
@@ -96,15 +102,28 @@ private:
         friend bool operator==(const Spot&, const Spot&) = default;
     };
     /// Where the view goes when the rows arrive.
-    enum class Arrival : std::uint8_t { Stay, UnderPointer, ShowCurrent, Target, Anchor, FirstRow, LastRow, Fault };
+    enum class Arrival : std::uint8_t {
+        Stay,
+        UnderPointer,
+        KeepCurrent,
+        ShowCurrent,
+        Target,
+        Anchor,
+        FirstRow,
+        LastRow,
+        Fault
+    };
 
     // Rows and scrolling, in byte_rows_view.cpp.
     void restyle();
-    void ask(const core::BytePlace& anchor, Arrival arrival);
+    /// The focus is at the top line, unless it is given.
+    void ask(const core::BytePlace& anchor, Arrival arrival, const std::optional<core::BytePlace>& focus = {});
     void askAroundTop();
     void askIfNearEdge();
+    bool askIfNearUnreadRows();
     void arrive(Arrival arrival);
     bool showTarget();
+    bool showFlipInPlaceOf(const core::ByteBlock& block);
     void placeTarget(int line);
     void fitFault();
     void placeFault();
@@ -113,7 +132,11 @@ private:
     int lineOf(const std::optional<Spot>& spot) const;
     int lineAt(int y) const;
     int heightOfLine(int line) const;
+    std::optional<FlipBox> flipBoxOf(int line) const;
+    int titlesHeight() const;
+    int topOfLines() const;
     int roomForLines() const;
+    int reachableLine(int from, int to) const;
     int rowsInView() const;
     int topThatShows(int line) const;
     void scrollTo(int line);
@@ -127,6 +150,7 @@ private:
     void choose(const Spot& spot);
     void chooseLine(int line);
     bool stepField(int direction);
+    bool stepByte(int direction);
     void setOpen(const core::ByteBlock& block, bool isOpen, Arrival arrival = Arrival::ShowCurrent);
     void showHiddenBytes(const ByteLine& line);
     void unfoldCurrent();
@@ -144,11 +168,13 @@ private:
 
     core::ByteFolding folding_;
     core::BytePlace anchor_;
+    core::BytePlace focus_;
     std::uint64_t maxBytes_ = 0;
     bool isWaiting_ = false;
     Arrival arrival_ = Arrival::Stay;
     ByteTarget target_;
     std::optional<core::BytePlace> fault_; // it is kept in view until the user scrolls or chooses a row
+    bool hasHeading_ = true;
 
     std::shared_ptr<const core::ByteRows> rows_;
     std::vector<ByteLine> lines_; // they point into `rows_`

@@ -16,7 +16,6 @@ namespace {
 
 using TermLook = core::ExplanationTerm::Look;
 
-constexpr int kSpaceAroundBox = 9;
 constexpr int kBoxPaddingX = 20;
 constexpr int kBoxPaddingY = 11;
 constexpr int kLeastMeaningWidth = 250;
@@ -59,6 +58,25 @@ QColor groundOfTerm(TermLook look, const Tints& tints)
 }
 
 } // namespace
+
+void drawPointingBox(QPainter& painter, const QRect& area, int pointerX, const QColor& line, const QColor& ground)
+{
+    const double space = scaled(kSpaceAroundBox);
+    const QRectF frame = QRectF(area).adjusted(0.5, space + 0.5, -0.5, -space - 0.5);
+    const double tip = std::max<double>(pointerX, area.left() + space + scaled(3));
+    QPainterPath box;
+    box.addRoundedRect(frame, scaled(6), scaled(6));
+    QPainterPath pointer;
+    pointer.addPolygon(
+        QPolygonF({{tip - space, frame.top() + 1}, {tip, area.top() + 1.0}, {tip + space, frame.top() + 1}}));
+
+    painter.save();
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(line);
+    painter.setBrush(ground);
+    painter.drawPath(box.united(pointer));
+    painter.restore();
+}
 
 ExplanationBox::ExplanationBox(core::FieldExplanation explanation, int width)
     : explanation_(std::move(explanation))
@@ -111,21 +129,10 @@ int ExplanationBox::widthOfStep(const core::ExplanationStep& step)
 void ExplanationBox::paint(QPainter& painter, QPoint topLeft, int pointerX) const
 {
     const Tints tints = Tints::current();
+    drawPointingBox(painter, QRect(topLeft, QSize(width_, height_)), pointerX, tints.color(Tint::Accent),
+                    tints.color(Tint::Raised));
     painter.save();
     painter.translate(topLeft);
-
-    const double space = scaled(kSpaceAroundBox);
-    const QRectF frame(0.5, space + 0.5, width_ - 1, height_ - 2 * space - 1);
-    const double tip = std::max<double>(pointerX - topLeft.x(), space + scaled(3));
-    QPainterPath box;
-    box.addRoundedRect(frame, scaled(6), scaled(6));
-    QPainterPath pointer;
-    pointer.addPolygon(QPolygonF({{tip - space, frame.top() + 1}, {tip, 1}, {tip + space, frame.top() + 1}}));
-    painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(tints.color(Tint::Accent));
-    painter.setBrush(tints.color(Tint::Raised));
-    painter.drawPath(box.united(pointer));
-    painter.setRenderHint(QPainter::Antialiasing, false);
 
     const QRect title(meaning_.topLeft(), QSize(meaning_.width(), scaled(kStepTitleHeight)));
     drawElided(&painter, title, localized(explanation_.title), headlineFont(), tints.color(Tint::Text));

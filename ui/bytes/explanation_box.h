@@ -2,6 +2,7 @@
 // The box below a row of bytes that explains one field. Its steps stand side by side, or below each other where the
 // window is narrow.
 
+#include <QColor>
 #include <QRect>
 #include <QString>
 
@@ -12,6 +13,11 @@
 class QPainter;
 
 namespace ui {
+
+inline constexpr int kSpaceAroundBox = 9;
+
+/// A frame in `area` that leaves kSpaceAroundBox above and below it, and points up at `pointerX`.
+void drawPointingBox(QPainter& painter, const QRect& area, int pointerX, const QColor& line, const QColor& ground);
 
 class ExplanationBox {
 public:

@@ -240,6 +240,32 @@ private:
             window_->workspace()->selection().select({.offset = core::Offset{offset}});
             timeEventLoop(name);
         }
+        timeRowsOfLongValue();
+    }
+
+    /// The record with offset 1 has the value. Its fold is opened, so every row of a frame has bytes and text.
+    void timeRowsOfLongValue()
+    {
+        window_->workspace()->selection().select({.offset = core::Offset{1}});
+        window_->showPage(u"bytes"_s);
+        settle();
+        auto& rows = child<ui::ByteRowsView>();
+        const auto press = [&](Qt::Key key) {
+            QKeyEvent event(QEvent::KeyPress, key, Qt::NoModifier);
+            QCoreApplication::sendEvent(&rows, &event);
+            settle();
+        };
+        const auto isInValue = [&rows] { return rows.selectedBytes().has_value(); };
+
+        press(Qt::Key_Right);
+        for (int row = 0; row < 10 && !isInValue(); ++row) {
+            press(Qt::Key_Down);
+        }
+        for (int row = 0; row < 10 && isInValue(); ++row) {
+            press(Qt::Key_Down);
+        }
+        press(Qt::Key_Right);
+        timeFirstPaints("frame inside a value of 10 MiB", *rows.viewport(), [&rows](int) { rows.scrollByRows(30); });
     }
 
     /// The goals apply to the default --size; a smaller one shrinks every workload.

@@ -246,7 +246,7 @@ private Q_SLOTS:
         const std::vector<core::ByteBlock> blocks = Log(files).read({.rowsAfter = kAllRows}).blocks;
         const auto record = std::ranges::find_if(blocks, [&](const auto& each) { return each.holds({{0}, flipped}); });
         QVERIFY(record->offset == core::Offset{10} && record->isOpen && record->state == BlockState::Corrupt);
-        QVERIFY(std::ranges::count(record->rows, flipped, &core::ByteRow::pos) == 1);
+        QVERIFY(std::ranges::count_if(record->rows, [&](const auto& row) { return row.shows(flipped); }) == 1);
         QCOMPARE(blocks.front().exportable, 20);
     }
 

@@ -3,6 +3,7 @@
 #include <QScrollBar>
 
 #include "tests/ui/explore/explorer.h"
+#include "tests/ui/more_menu.h"
 #include "ui/bytes/byte_rows_view.h"
 #include "ui/bytes/fields_panel.h"
 #include "ui/bytes/hex_view.h"
@@ -15,7 +16,7 @@ namespace {
 
 class BytesMode : public test::Explorer {
 public:
-    /// As the user does, with the fourth button.
+    /// As the user does, with the third button.
     void enterMode()
     {
         click(child<ui::ChoiceButtons>(u"log.mode"_s)->findChildren<QAbstractButton*>().last());
@@ -251,7 +252,7 @@ private Q_SLOTS:
             QCOMPARE(b.line(b.lineOf(u"Record 0"_s)).bytes().bytes.size(), widths.back() - 2);
         }
         widths.erase(std::unique(widths.begin(), widths.end()), widths.end());
-        QCOMPARE(widths, (std::vector<std::size_t>{24, 16, 8}));
+        QCOMPARE(widths, (std::vector<std::size_t>{32, 24, 16}));
     }
 
     void aDoubleClickOnAFaultLeadsToItsReadableRecords()
@@ -287,7 +288,8 @@ private Q_SLOTS:
         QCOMPARE(ui::localized(b.line(b.lineOf(u"Batch 14,235"_s)).block->loss), u"Consumers stop here."_s);
         QCOMPARE(b.exportReadable().count("\"p-16"), 22);
 
-        b.click(b.child<QWidget>(u"health.bytes"_s));
+        test::chooseInMore(b.window(), u"Show in Bytes"_s);
+        b.idle();
         QCOMPARE(b.workspace().page(), u"log"_s);
         QCOMPARE(b.title(), u"Batch 14,235"_s);
     }
