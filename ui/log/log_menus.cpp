@@ -1,5 +1,5 @@
-// The menus of the Records page (LogView): the context menu of a row, that of the column titles, and that of the Export
-// button. Also copies the selected rows. RecordActions does the reading and exporting.
+// The menus of the Records page (LogView): its part of More, the context menu of a row, that of the column titles, and
+// that of the Export button. Also copies the selected rows. RecordActions does the reading and exporting.
 //
 // A ListRow is a record, a whole batch, or a stand-in for corrupt bytes or for offsets that have no bytes (`absent`).
 // Its `place` identifies it by partition, segment, position and index in the batch. A filter is text in the language of
@@ -16,6 +16,8 @@
 #include "ui/log/record_actions.h"
 #include "ui/log/record_saving.h"
 #include "ui/log/record_table.h"
+#include "ui/look/filter_field.h"
+#include "ui/look/help_topic.h"
 #include "ui/look/item_menu.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
@@ -87,6 +89,16 @@ void popUpBelow(QMenu* menu, const QWidget* button)
 }
 
 } // namespace
+
+void LogView::addRareActions(QMenu& more)
+{
+    if (!showsBytes_) {
+        addValueForms(more);
+        table_->fillColumnMenu(*more.addMenu(tr("Columns")));
+        addFieldRemovals(more);
+    }
+    more.addAction(tr("Filter Fields and Examples"), this, [this] { showHelp(this, helpTopicOf(filter_)); });
+}
 
 void LogView::fillRowMenu(QMenu* menu, const QModelIndex& index)
 {

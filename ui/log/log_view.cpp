@@ -45,7 +45,9 @@ namespace {
 
 using ListRows = core::ListQuery::Rows;
 
-constexpr int kBytesMode = 3; // the modes before it are those of ListRows
+constexpr int kRecordsMode = 0;
+constexpr int kBatchesMode = 1;
+constexpr int kBytesMode = 2;
 constexpr int kTypingPauseMs = 250;
 constexpr int kMostReadingLines = 2;
 constexpr int kWidthForOneRow = 840; // of the filter and all buttons
@@ -88,7 +90,6 @@ LogView::LogView(const ViewContext& context, QWidget* parent)
     , filterBar_(new QWidget(this))
     , bar_(new QWidget(this))
     , filter_(new FilterField(filterBar_))
-    , help_(filter_->addAction(icon(QStringLiteral("info")), QLineEdit::TrailingPosition))
     , count_(new ElidedLabel(bar_))
     , readingLabel_(new ElidedLabel(bar_))
     , advice_(new QWidget(this))
@@ -98,6 +99,11 @@ LogView::LogView(const ViewContext& context, QWidget* parent)
                     [this] { useSearch(QString::fromStdString(otherReading_.value_or(core::OtherReading()).search)); }))
     , timeLinks_(new TimeLinks(bar_))
     , rows_(new ChoiceButtons(kBytesMode + 1, filterBar_))
+    , committedButton_(newButton(filterBar_, "log.readCommitted",
+                                 [this] {
+                                     rows_->setChosen(kRecordsMode);
+                                     applyListing(true);
+                                 }))
     , followButton_(newButton(filterBar_, "log.follow", [this] { context_.pages.toggleFollow(); }))
     , exportButton_(newButton(filterBar_, "log.export", [this] { showExportMenu(); }))
     , followBar_(new FollowBar(context, this))
@@ -130,7 +136,6 @@ LogView::LogView(const ViewContext& context, QWidget* parent)
     connect(rows_, &ChoiceButtons::chose, this, &LogView::chooseMode);
     connect(bytes_, &View::loadedChanged, this, &View::loadedChanged);
     connect(bytes_, &ByteRowsPage::exportWanted, recordActions_, &RecordActions::exportReadable);
-    connect(help_, &QAction::triggered, this, [this] { showHelp(this, helpTopicOf(filter_)); });
     connect(&context.document, &Document::glanceReady, this, &LogView::restart);
     connect(&context.pages, &Pages::columnRequested, this, &LogView::addField);
     connect(&matches_, &ShownMatches::changed, this, &LogView::takeCount);
@@ -195,6 +200,7 @@ void LogView::layOut()
     filter_->setObjectName(QStringLiteral("filter"));
     filter_->addAction(icon(QStringLiteral("find"), Tint::Text2), QLineEdit::LeadingPosition);
     setHelpTopic(filter_, QStringLiteral("filters"));
+    committedButton_->setCheckable(true);
     followButton_->setCheckable(true);
     readingLabel_->setWrapping(kMostReadingLines);
     adviceLabel_->setWrapping(kMostReadingLines);
@@ -202,7 +208,8 @@ void LogView::layOut()
         label->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     }
 
-    filterRow_ = layRow(filterBar_, {rows_, {filter_, 1}, followButton_, exportButton_}, {10, 5, 10, 5}, 8);
+    filterRow_ =
+        layRow(filterBar_, {rows_, {filter_, 1}, committedButton_, followButton_, exportButton_}, {16, 5, 16, 5}, 10);
     filterBar_->setObjectName(QStringLiteral("log.filterBar"));
     filterBar_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     setGround(filterBar_, Tint::Window, Qt::BottomEdge);
@@ -225,14 +232,38 @@ void LogView::chooseMode(int mode)
     if (mode == kBytesMode && context_.document.isLogDir()) {
         const Selection record = context_.selection.current();
         if (record.file.isEmpty()) {
-            rows_->setChosen(static_cast<int>(model_->listing().query.rows));
+            rows_->setChosen(model_->listing().query.rows == ListRows::Batches ? kBatchesMode : kRecordsMode);
             emit context_.pages.notified(tr("Select a record first. Bytes then opens its partition."));
         } else {
             context_.selection.visit(record.dir, record, objectName()); // restart() then shows the mode
         }
         return;
     }
+    committedButton_->setChecked(false);
     applyListing(true);
+}
+
+ListRows LogView::chosenRows() const
+{
+    if (rows_->chosen() == kBatchesMode) {
+        return ListRows::Batches;
+    }
+    return rows_->chosen() == kRecordsMode && committedButton_->isChecked() ? ListRows::ReadCommitted
+                                                                            : ListRows::Records;
+}
+
+/// They are about the list. Follow stays beside the bytes while it is on, so that it can be turned off.
+void LogView::showSwitches()
+{
+    const bool isFollowing = context_.document.isFollowing();
+    followButton_->setChecked(isFollowing);
+    followButton_->setVisible(isFollowing || (context_.document.canFollow() && !showsBytes_));
+    committedButton_->setChecked(chosenRows() == ListRows::ReadCommitted);
+    committedButton_->setVisible(!showsBytes_);
+    for (QPushButton* const button : {committedButton_, followButton_}) {
+        button->setIconSize(QSize(scaled(28), scaled(14)));
+        button->setIcon(switchIcon(button->isChecked(), button->iconSize(), devicePixelRatioF()));
+    }
 }
 
 void LogView::showBytes()
@@ -264,8 +295,9 @@ void LogView::showMode()
 /// Bytes hides no record either, so it can stay.
 void LogView::showAllRecords()
 {
+    committedButton_->setChecked(false);
     if (!showsBytes_) {
-        rows_->setChosen(static_cast<int>(ListRows::Records));
+        rows_->setChosen(kRecordsMode);
     }
 }
 
@@ -291,12 +323,11 @@ void LogView::connectList()
     connect(table_, &RowTable::pressed, this, &LogView::choose);
     connect(table_, &RowTable::rowEntered, this, [this](const QModelIndex& index) {
         choose(index); // the row may only stand for a selected batch
-        const ListRow& row = model_->at(index.row());
-        const bool isFault = row.isCorrupt() && row.kind != ListRow::Kind::Record;
         if (showIntactCopy(index.row())) {
             return;
         }
-        if (isFault) {
+        const bool isCorrected = !correctedSearch_.empty(); // such a list has no corrupt rows
+        if (model_->at(index.row()).isCorrupt() || isCorrected) {
             showBytes();
         } else {
             emit context_.pages.recordRequested();
@@ -419,15 +450,23 @@ void LogView::showChosen(const QString& filter, qint64 firstOffset, bool correct
 {
     correctedSearch_ = corrected ? filter.toStdString() : std::string();
     filter_->setText(filter);
-    rows_->setChosen(static_cast<int>(ListRows::Records));
-    // The list then starts at that place, and need not search the log up to it.
-    context_.selection.replace({.dir = context_.selection.current().dir, .offset = core::Offset{firstOffset}});
+    rows_->setChosen(kRecordsMode);
+    committedButton_->setChecked(false);
+
+    // The list then starts at that place, and need not search the log up to it. The byte that a repair corrects stays
+    // selected, because nothing else marks its record in the corrected list.
+    const Selection selected = context_.selection.current();
+    const bool isAtCorrection = corrected && !selected.finding.isEmpty() && selected.file.endsWith(u".log") &&
+                                selected.length == 1 && selected.offset >= core::Offset{firstOffset};
+    if (!isAtCorrection) {
+        context_.selection.replace({.dir = selected.dir, .offset = core::Offset{firstOffset}});
+    }
     applyListing(true);
 }
 
 void LogView::applyCorrection()
 {
-    if (search_ != correctedSearch_ || rows_->chosen() != static_cast<int>(ListRows::Records)) {
+    if (search_ != correctedSearch_ || rows_->chosen() != kRecordsMode || committedButton_->isChecked()) {
         correctedSearch_.clear();
     }
     const bool isCorrected = !correctedSearch_.empty();
@@ -486,7 +525,7 @@ void LogView::restart()
     dropFilterOfOtherTopic();
     correctedSearch_.clear();
     if (context_.document.isLogDir() && rows_->chosen() == kBytesMode) {
-        rows_->setChosen(static_cast<int>(ListRows::Records));
+        rows_->setChosen(kRecordsMode);
     }
     table_->restart(context_.document.isLogDir());
     applyListing(true);
@@ -569,10 +608,10 @@ void LogView::applyListing(bool keepSelection)
     applyCorrection();
     bytes_->setFilter(parsed.filter);
     showMode();
+    showSwitches();
 
     const bool hasOtherFields = model_->listing().fields != fields_;
-    model_->reset({.query = {.filter = parsed.filter,
-                             .rows = showsBytes_ ? ListRows::Records : static_cast<ListRows>(rows_->chosen())},
+    model_->reset({.query = {.filter = parsed.filter, .rows = chosenRows()},
                    .form = form_,
                    .sortColumn = table_->sortColumn(),
                    .descending = table_->isDescending(),
@@ -988,18 +1027,15 @@ void LogView::retranslate()
 {
     filter_->setPlaceholderText(tr("Search or filter: refund, key = A-17, 14:32…"));
     filter_->setAccessibleName(tr("Filter records"));
-    help_->setText(tr("Fields and examples (F1)"));
-    rows_->setTexts({tr("All records"), tr("As read_committed"), tr("Batches"), tr("Bytes")},
-                    {tr("Everything in the log"), tr("Only what a read_committed consumer receives"),
-                     tr("One row for each batch"), tr("The bytes of the log beside their decoded fields")});
-    const bool isFollowing = context_.document.isFollowing();
+    rows_->setTexts({tr("Records"), tr("Batches"), tr("Bytes")},
+                    {tr("Everything in the log"), tr("One row for each batch"),
+                     tr("The bytes of the log beside their decoded fields")});
+    committedButton_->setText(tr("As read_committed"));
+    committedButton_->setToolTip(tr("Only what a read_committed consumer receives"));
     followButton_->setText(tr("Follow"));
     followButton_->setToolTip(tr("Show new records as the broker writes them"));
-    followButton_->setChecked(isFollowing);
-    followButton_->setIconSize(QSize(scaled(28), scaled(14)));
-    followButton_->setIcon(switchIcon(isFollowing, followButton_->iconSize(), devicePixelRatioF()));
-    followButton_->setVisible(isFollowing || context_.document.canFollow());
-    for (QWidget* const button : {followButton_, exportButton_, otherReadingButton_}) {
+    showSwitches();
+    for (QWidget* const button : {committedButton_, followButton_, exportButton_, otherReadingButton_}) {
         button->setFixedHeight(scaled(24));
     }
     // As high as the header of Fields, which leaves room for a second line about the filter.

@@ -50,17 +50,19 @@ public:
     ~LogView() override;
 
     bool isLoaded() const override;
+    void addRareActions(QMenu& more) override;
 
     RecordListModel& model() const { return *model_; }
     RecordTable* table() const { return table_; }
     FilterField* filterField() const { return filter_; }
-    /// The modes, the filter, Follow and Export. It may be moved into a wider layout, but still belongs to this page.
+    /// The modes, the filter, the switches and Export. It may be moved into a wider layout, but still belongs to this
+    /// page.
     QWidget* filterBar() const { return filterBar_; }
     QString countText() const;
     /// The line below the filter.
     QString readingText() const;
 
-    /// The fourth mode: the bytes of the log beside their fields, in place of the list.
+    /// The third mode: the bytes of the log beside their fields, in place of the list.
     bool showsBytes() const { return showsBytes_; }
     /// Above the partitions, this opens the partition of the selected record.
     void showBytes();
@@ -78,6 +80,8 @@ private:
     void layOut();
     void chooseMode(int mode);
     void showMode();
+    core::ListQuery::Rows chosenRows() const;
+    void showSwitches();
     void showAllRecords();
     void fitToWidth();
     void connectList();
@@ -144,7 +148,6 @@ private:
     QBoxLayout* filterRow_ = nullptr;
     QBoxLayout* countRow_ = nullptr;
     FilterField* filter_;
-    QAction* help_;
     ElidedLabel* count_;
     ElidedLabel* readingLabel_;
     QWidget* advice_; // below the list, because it arrives late
@@ -152,6 +155,7 @@ private:
     QPushButton* otherReadingButton_;
     TimeLinks* timeLinks_;
     ChoiceButtons* rows_;
+    QPushButton* committedButton_;
     QPushButton* followButton_;
     QPushButton* exportButton_;
     FollowBar* followBar_;
@@ -180,8 +184,8 @@ private:
     bool keeping_ = false;      // the selected record is being looked up in another replica
     Arrival arrival_ = Arrival::Scroll;
     bool selectedElsewhere_ = true; // while another page was shown
-    bool selectionMoved_ = true; // by someone else, and the list has not followed yet
-    bool mustShow_ = false;      // the user went to this record, so no filter may hide it
+    bool selectionMoved_ = true;    // by someone else, and the list has not followed yet
+    bool mustShow_ = false;         // the user went to this record, so no filter may hide it
 };
 
 } // namespace ui

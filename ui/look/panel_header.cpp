@@ -3,6 +3,8 @@
 #include <QEvent>
 #include <QLabel>
 #include <QPushButton>
+#include <QStyleOptionButton>
+#include <QStylePainter>
 #include <QToolButton>
 
 #include "ui/look/fonts.h"
@@ -79,12 +81,49 @@ void Stepper::setAvailable(bool back, bool forward)
     forward_->setEnabled(forward);
 }
 
+namespace {
+
+/// Where it has a neighbour, its frame reaches beyond its edge, so that the row looks like one control.
+class JoinedChoiceButton : public QPushButton {
+public:
+    JoinedChoiceButton(QWidget* parent, bool isFirst, bool isLast)
+        : QPushButton(parent)
+        , isFirst_(isFirst)
+        , isLast_(isLast)
+    {
+    }
+
+protected:
+    void paintEvent(QPaintEvent* /*event*/) override
+    {
+        QStylePainter painter(this);
+        QStyleOptionButton option;
+        initStyleOption(&option);
+        QStyleOptionButton frame = option;
+        if (!hasFocus()) {
+            frame.rect.adjust(isFirst_ ? 0 : -height(), 0, isLast_ ? 0 : height(), 0);
+        }
+        painter.drawPrimitive(QStyle::PE_PanelButtonCommand, frame);
+        painter.drawControl(QStyle::CE_PushButtonLabel, option);
+        if (!isFirst_) {
+            painter.fillRect(0, 0, 1, height(), Tints::current().color(Tint::LineStrong));
+        }
+    }
+
+private:
+    bool isFirst_;
+    bool isLast_;
+};
+
+} // namespace
+
 ChoiceButtons::ChoiceButtons(int count, QWidget* parent)
     : QWidget(parent)
 {
-    QBoxLayout* const row = layRow(this, {}, {}, 6);
+    QBoxLayout* const row = layRow(this, {});
     for (int i = 0; i < count; ++i) {
-        QPushButton* const button = newButton(this, "", [this, i] {
+        auto* const button = new JoinedChoiceButton(this, /*isFirst=*/i == 0, /*isLast=*/i == count - 1);
+        connect(button, &QPushButton::clicked, this, [this, i] {
             if (std::exchange(chosen_, i) != i) {
                 emit chose(i);
             }

@@ -22,12 +22,12 @@ private Q_SLOTS:
         e.open(QString::fromStdString(test::fixture("fetches/txnindex-leak") + "/txnindex-leak/orders-0"));
         e.press(Qt::Key_2, Qt::ControlModifier);
         const auto* const warning = e.child<ui::Banner>(u"log.consumerWarning"_s);
-        const auto modes = e.child<ui::ChoiceButtons>(u"log.mode"_s)->findChildren<QAbstractButton*>();
+        auto* const readCommitted = e.child<QWidget>(u"log.readCommitted"_s);
         QVERIFY(!warning->isVisible());
 
-        e.click(modes.at(1));
+        e.click(readCommitted);
         QVERIFY(warning->isVisible() && warning->text().contains(u"128 aborted records"));
-        e.click(modes.first());
+        e.click(readCommitted);
         QVERIFY(!warning->isVisible());
     }
 
