@@ -1,8 +1,8 @@
 #pragma once
-// The answer to "Why is this partition so big, and what would make it smaller?": its figures, and the sentences about
-// them.
+// What fills a partition, and what would make it smaller.
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <vector>
 
@@ -19,11 +19,10 @@ struct SizeRange {
 
 struct SizeAnswer {
     SizeProfile profile = {};
-    Text headline = {};
-    std::vector<Text> details = {};
+    Text cause = {};                        // a clause, "one key holds half of the bytes"; empty if nothing stands out
     std::vector<SizeRange> sizeRanges = {}; // at most five, from the smallest to the largest record
     std::vector<SizeMeasure> measures = {};
-    std::vector<Text> retention = {}; // how long the stored records stay
+    std::shared_ptr<const CompactionForecast> compaction = {}; // null unless the topic is compacted
 };
 
 /// `now`: nothing for the latest time in the files. Error: Cancelled.

@@ -69,6 +69,7 @@ std::optional<SizeMeasure> compressionMeasure(const SizeProfile& profile, const 
 
     // Batches of one small record grow when they are compressed.
     const bool turnsItOff = codec->value == "none" || codec->value == "uncompressed";
+    measure.codec = turnsItOff ? "" : codec->value;
     measure.title = turnsItOff ? sentence(CORE_TEXT("core", "Turn compression off"))
                                : sentence(CORE_TEXT("core", "Compress with %1"), {arg::name(codec->value)});
 

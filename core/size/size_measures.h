@@ -21,6 +21,7 @@ struct SizeMeasure {
     std::uint64_t bytesAfter = 0;
     std::vector<Text> explanation = {};
     std::string setting = {}; // "compression.type=zstd"; empty if no setting does it
+    std::string codec = {};   // that the setting turns on
 
     std::uint64_t savedBytes() const { return bytesBefore - bytesAfter; }
 };

@@ -1,6 +1,6 @@
 // The segments are walked in order, and each batch is decoded once. Its records go into tallies of a fixed size: the
-// size classes, the intervals of the write rate, the top keys and a sample of JSON fields. Which records count as large
-// is known only at the end, so the tallies that depend on it are kept for each size class.
+// size classes, the top keys and a sample of JSON fields. Which records count as large is known only at the end, so the
+// tallies that depend on it are kept for each size class.
 
 #include "core/size/size_profile.h"
 
@@ -46,10 +46,17 @@ std::uint64_t usedIndexBytes(const PartitionDir& partition, const Segment& segme
 
 class SizeCounter {
 public:
+    SizeCounter(Offset logStart, TimestampMs expiredBefore)
+        : logStart_(logStart)
+        , expiredBefore_(expiredBefore)
+    {
+    }
+
     /// `context` gets the progress within this segment.
     void addSegment(const PartitionDir& partition, const Segment& segment, const RunContext& context)
     {
         profile_.parts.indexes += usedIndexBytes(partition, segment);
+        profile_.segments.emplace_back();
 
         std::uint64_t readBytes = 0;
         if (const Result<FileContent> log = openFile(partition, segment.log.name)) {
@@ -75,6 +82,7 @@ public:
         const std::uint64_t segmentBytes = std::max(segment.log.size, readBytes);
         profile_.logBytes += segmentBytes;
         profile_.parts.unreadable += segmentBytes - readBytes;
+        profile_.segments.back().isComplete = readBytes == segmentBytes;
     }
 
     SizeProfile finish() &&
@@ -105,8 +113,6 @@ private:
     /// False if none of its records can be decoded.
     bool addBatch(Bytes log, const BatchHeader& batch)
     {
-        // The interval is null until a batch has had a timestamp.
-        WriteInterval* const interval = profile_.writeRate.add(batch);
         if (batch.size > profile_.largestBatchBytes) {
             profile_.largestBatchBytes = batch.size;
             profile_.largestBatch = batch.baseOffset;
@@ -119,7 +125,7 @@ private:
 
         std::uint64_t recordBytes = 0;
         const DecodeOutcome outcome = decoder_.decodeInline(log, batch, [&](const Record& record) {
-            recordBytes += addRecord(record, interval);
+            recordBytes += addRecord(record);
             return true;
         });
         if (outcome.state != DecodeOutcome::State::Whole && outcome.records == 0) {
@@ -139,7 +145,7 @@ private:
     }
 
     /// Returns the size of the record.
-    std::uint64_t addRecord(const Record& record, WriteInterval* interval)
+    std::uint64_t addRecord(const Record& record)
     {
         const std::uint64_t keyBytes = record.key ? record.key->size() : 0;
         const std::uint64_t valueBytes = record.value ? record.value->size() : 0;
@@ -149,8 +155,10 @@ private:
         profile_.parts.headers += bytes - keyBytes - valueBytes;
 
         profile_.records.add(bytes, record.offset);
-        if (interval != nullptr) {
-            interval->records.add(bytes, record.offset);
+        if (record.offset >= logStart_) {
+            SegmentRecords& segment = profile_.segments.back();
+            ++segment.records;
+            segment.expired += record.timestamp.value >= 0 && record.timestamp < expiredBefore_ ? 1U : 0U;
         }
         keepIfLargest(record, bytes);
         fields_.add(record.value.value_or(Bytes()), bytes);
@@ -182,6 +190,8 @@ private:
         largest.insert(std::ranges::upper_bound(largest, bytes, std::greater<>(), &SizedRecord::bytes), sized);
     }
 
+    Offset logStart_;
+    TimestampMs expiredBefore_;
     SizeProfile profile_;
     BatchDecoder decoder_;
     DistinctCounter distinctKeys_;
@@ -193,7 +203,7 @@ private:
 
 } // namespace
 
-Result<SizeProfile> readSizeProfile(const PartitionDir& partition, const RunContext& context)
+Result<SizeProfile> readSizeProfile(const PartitionDir& partition, TimestampMs expiredBefore, const RunContext& context)
 {
     const std::uint64_t total = partition.logBytes();
     std::uint64_t before = 0;
@@ -202,7 +212,7 @@ Result<SizeProfile> readSizeProfile(const PartitionDir& partition, const RunCont
         context.report(std::min(before + done, total), total);
     };
 
-    SizeCounter counter;
+    SizeCounter counter(partition.logStart().value_or(Offset{}), expiredBefore);
     for (const Segment& segment : partition.segments) {
         counter.addSegment(partition, segment, inSegment);
         if (context.stopRequested()) {

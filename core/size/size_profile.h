@@ -1,6 +1,6 @@
 #pragma once
-// What the bytes of a partition are: by part, by record size, by key and by time. It comes from one reading of the log,
-// in memory that does not grow with it.
+// What the bytes of a partition are: by part, by record size and by key. It comes from one reading of the log, in
+// memory that grows only with the number of segments.
 
 #include <cstdint>
 #include <optional>
@@ -12,7 +12,6 @@
 #include "core/size/field_sizes.h"
 #include "core/size/size_classes.h"
 #include "core/size/top_keys.h"
-#include "core/size/write_rate.h"
 
 namespace core {
 
@@ -42,6 +41,13 @@ struct LargeRecords {
     std::optional<FieldShare> largestField = {};
 };
 
+/// The data records of one segment, from the log start offset on.
+struct SegmentRecords {
+    std::uint64_t records = 0;
+    std::uint64_t expired = 0;
+    bool isComplete = false; // all its batches could be read
+};
+
 struct SizeProfile {
     static constexpr std::size_t kListed = 20; // largest records, and top keys
 
@@ -69,7 +75,7 @@ struct SizeProfile {
     std::vector<KeyBytes> topKeys = {};
     bool areTopKeysExact = true;
 
-    WriteRate writeRate = {};
+    std::vector<SegmentRecords> segments = {}; // as those of the partition
     ActiveSegmentEnd activeSegmentEnd = {};
 
     std::uint64_t diskBytes() const { return logBytes + parts.indexes; }
@@ -77,7 +83,9 @@ struct SizeProfile {
     bool isCompressed() const { return compressedBatchBytes > 0; }
 };
 
-/// Reports its progress in bytes. What cannot be read is counted as such. Error: Cancelled.
-Result<SizeProfile> readSizeProfile(const PartitionDir& partition, const RunContext& context);
+/// Records with a timestamp before `expiredBefore` count as expired. Reports its progress in bytes. What cannot be read
+/// is counted as such. Error: Cancelled.
+Result<SizeProfile> readSizeProfile(const PartitionDir& partition, TimestampMs expiredBefore,
+                                    const RunContext& context);
 
 } // namespace core

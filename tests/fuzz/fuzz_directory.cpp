@@ -16,6 +16,8 @@
 #include "core/format/java_text.h"
 #include "core/insight/format_note.h"
 #include "core/report/sheets/lookup_replay.h"
+#include "core/report/size/segments_sheet.h"
+#include "core/report/size/size_lines.h"
 #include "core/segment/batch_finder.h"
 #include "core/segment/open.h"
 #include "core/size/size_answer.h"
@@ -118,13 +120,27 @@ void analyse(const fs::path& dir, bool atOffset)
         query.offset = core::Offset{5};
         static_cast<void>(core::replayLookup(query, true, {.threads = 1}));
     }
-    for (const auto sheet : {core::retentionSheet, core::transactionsSheet, core::compactionSheet}) {
+    for (const auto sheet : {core::retentionSheet, core::transactionsSheet}) {
         static_cast<void>(sheet(query, {.threads = 1}));
     }
     if (core::replayedTopicOf(*query.partition)) {
         static_cast<void>(core::stateSheet(query, {.threads = 1}));
     }
-    static_cast<void>(core::answerSize(*query.partition, query.settings, query.now, {.threads = 1}));
+    
+    std::vector<core::SegmentGlance> glances;
+    for (const core::Segment& segment : query.partition->segments) {
+        glances.push_back(core::glanceSegment(*query.partition, segment));
+    }
+    const core::SizeQuery size{query, std::make_shared<std::vector<core::SegmentGlance>>(std::move(glances)),
+                               core::glanceLogEnd(*query.partition)};
+    if (const core::Result<core::SizeOutlook> outlook = core::readSizeOutlook(size, {.threads = 1})) {
+        const core::MomentWords moment = [](core::TimestampMs time) { return core::arg::time(time.value); };
+        const core::SizeTrial trial{.settings = {{"retention.ms", "1"}}};
+        static_cast<void>(core::sizeHeadline(outlook.value(), moment));
+        static_cast<void>(core::retentionLines(outlook.value(), moment));
+        static_cast<void>(core::trialLines(core::trySettings(outlook.value(), trial, {.threads = 1}), moment));
+        static_cast<void>(core::segmentsSheet(outlook.value(), {}, /*isTrial=*/false, {.threads = 1}));
+    }
     static_cast<void>(core::readFormatNote(*query.partition, {.threads = 1}));
 }
 

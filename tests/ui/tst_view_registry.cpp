@@ -61,14 +61,12 @@ private Q_SLOTS:
                                            {"content", "size"},
                                            {"advice", "size"},
                                            {"disk", "size"},
-                                           {"compaction", "retention"}}) {
+                                           {"retention", "size"},
+                                           {"compaction", "size"}}) {
             shown.workspace().showPage(QLatin1String(former));
             QCOMPARE(shown.workspace().page(), QLatin1String(page));
         }
-        auto* const policy = shown.window->findChild<ui::ChoiceButtons*>(QStringLiteral("policy"));
-        QCOMPARE(policy->chosen(), 1);
-        QTest::mouseClick(policy->findChild<QAbstractButton*>(), Qt::LeftButton);
-        QVERIFY(shown.window->findChild<QWidget*>(QStringLiteral("retention.ms")) != nullptr);
+        QVERIFY(shown.window->findChild<QWidget*>(QStringLiteral("size.compaction"))->isVisible());
     }
 };
 

@@ -26,6 +26,7 @@
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
 #include "ui/plan/quick_rebuild.h"
+#include "ui/size/size_view.h"
 
 using namespace Qt::StringLiterals;
 
@@ -161,8 +162,10 @@ void LessonStage::refreshTabs()
         if (const ViewSpec* spec = findView(id); (offered_.contains(id) && id != u"lookup") || id == view_) {
             const QString title =
                 spec != nullptr ? QCoreApplication::translate("ui::View", spec->title) : tr("On disk");
-            // Compaction is a part of the page Retention, which has a tab too.
-            const int tab = tabs_->addTab(id == u"compaction" ? tr("Compaction") : title);
+            // Both are parts of the Size page.
+            const QHash<QString, QString> parts = {{u"retention"_s, tr("Retention")},
+                                                   {u"compaction"_s, tr("Compaction")}};
+            const int tab = tabs_->addTab(parts.value(id, title));
             tabs_->setTabData(tab, id);
             tabs_->setCurrentIndex(id == view_ ? tab : tabs_->currentIndex());
         }
@@ -336,6 +339,9 @@ void LessonStage::buildViews()
     }
     if (auto* const indexes = qobject_cast<IndexesView*>(main); indexes != nullptr && presenting_) {
         indexes->showOnly(indexPartsFor(focus_, frame_->focus.lookup.has_value()));
+    }
+    if (auto* const size = qobject_cast<SizeView*>(main)) {
+        size->hideContent();
     }
     for (QuickRebuild* const rebuild : holder->findChildren<QuickRebuild*>()) {
         rebuild->redirect([this] { emit rebuildRequested(); });

@@ -1,5 +1,5 @@
 // Some answers, such as what retention will delete, depend on topic settings and on the time that counts as "now". This
-// panel has a row for each setting in `scope_` and one for that time. refresh() shows the values in effect. apply()
+// panel has a row for each setting and one for that time. refresh() shows the values in effect. apply()
 // parses an edit and hands it to the document, whose settingsReady() leads to refresh() again.
 // "Given" settings are those that the user has typed or loaded. They override the cluster metadata and the defaults.
 
@@ -48,10 +48,9 @@ QString sourceToolTip(core::SettingSource source, bool isNow)
 
 } // namespace
 
-SettingsPanel::SettingsPanel(const ViewContext& context, core::SettingScope scope, QWidget* parent)
+SettingsPanel::SettingsPanel(const ViewContext& context, QWidget* parent)
     : QWidget(parent)
     , context_(context)
-    , scope_(scope)
     , title_(new QLabel(this))
     , fields_(new QWidget(this))
     , grid_(new QGridLayout(fields_))
@@ -153,7 +152,8 @@ void SettingsPanel::refresh()
         return;
     }
 
-    std::vector<core::TopicSetting> settings = core::topicSettings(*document.partition(), document.settings(), scope_);
+    std::vector<core::TopicSetting> settings =
+        core::topicSettings(*document.partition(), document.settings(), core::SettingScope::All);
     const core::TimestampMs now = document.now().value_or(core::latestFileTime(*document.partition()));
     // The time is shown without its milliseconds.
     settings.push_back({kNowRow,
@@ -189,16 +189,12 @@ void SettingsPanel::apply(const std::string& name, const QString& text)
 {
     Document& document = context_.document;
     const GoTarget time = parseGo(text, context_.preferences.zone() == ZoneChoice::Local);
-    // A duration may have a unit, as in "7d". The parser of Go To reads that with a minus sign, as a time back.
-    const GoTarget duration = name.ends_with(".ms") ? parseGo(u'-' + text, false) : GoTarget{};
-    const std::string value =
-        duration.kind == GoTarget::Kind::TimeBack ? std::to_string(duration.number) : text.toStdString();
 
     // An empty field takes the user's value back, for the time as for a setting.
     core::Settings given = document.givenSettings();
     if (name == kNowRow && (text.isEmpty() || time.kind == GoTarget::Kind::Time)) {
         document.setNow(text.isEmpty() ? std::nullopt : std::optional(core::TimestampMs{time.number}));
-    } else if (name != kNowRow && core::overrideSetting(given, *document.partition(), name, value)) {
+    } else if (name != kNowRow && core::overrideSetting(given, *document.partition(), name, text.toStdString())) {
         document.setGivenSettings(std::move(given));
     } else {
         showProblem(tr("“%1” is not a valid value for %2.").arg(text, rowOf(name).name->text()));
@@ -241,7 +237,7 @@ void showTopicSettings(const ViewContext& context, QWidget* parent)
     close->setAutoDefault(false);
     QObject::connect(close, &QPushButton::clicked, dialog, &QDialog::accept);
     auto* column = new QVBoxLayout(dialog);
-    column->addWidget(new SettingsPanel(context, core::SettingScope::All, dialog));
+    column->addWidget(new SettingsPanel(context, dialog));
     column->addWidget(close, 0, Qt::AlignRight);
     dialog->open();
 }

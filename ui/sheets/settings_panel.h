@@ -1,5 +1,6 @@
 #pragma once
-// Edits the topic settings and the reference time of a document. Nothing is written to the files or the cluster.
+// Takes the topic's real settings and the reference time from the user, where the files do not show them. They apply
+// to the whole document. Nothing is written to the files or the cluster.
 
 #include <QWidget>
 
@@ -18,7 +19,7 @@ namespace ui {
 class SettingsPanel : public QWidget {
     Q_OBJECT
 public:
-    SettingsPanel(const ViewContext& context, core::SettingScope scope, QWidget* parent);
+    SettingsPanel(const ViewContext& context, QWidget* parent);
     ~SettingsPanel() override;
 
     /// Replaces what was entered. Later files win, as on the command line.
@@ -40,7 +41,6 @@ private:
     void showProblem(const QString& problem);
 
     ViewContext context_;
-    core::SettingScope scope_;
     QLabel* title_;
     QWidget* fields_;
     QGridLayout* grid_;

@@ -9,21 +9,13 @@
 #include <QLabel>
 #include <QSplitter>
 
-#include "core/operate/advice.h"
 #include "core/report/sheets/case_sheets.h"
 #include "ui/document/document.h"
-#include "ui/look/panel_header.h"
 #include "ui/look/widgets.h"
-#include "ui/sheets/settings_panel.h"
-#include "ui/sheets/sheet_table.h"
 
 namespace ui {
 
 namespace {
-
-// The buttons of the Retention page.
-constexpr int kDeletionButton = 0;
-constexpr int kCompactionButton = 1;
 
 /// Answers for the partitions in scope, with all log dirs of their cluster as context.
 auto clusterWork(const Document& document, core::Sheet (*answer)(const core::ClusterFiles&, const core::RunContext&))
@@ -64,56 +56,7 @@ auto clusterWork(const Document& document, core::Sheet (*answer)(const core::Clu
     };
 }
 
-core::Result<core::Sheet> retentionWithAdvice(const core::SheetQuery& query, const core::RunContext& context)
-{
-    core::Result<core::Sheet> sheet = core::retentionSheet(query, context);
-    // The advice on segment settings is about the whole partition, so an answer about one offset has none.
-    if (sheet && !query.offset) {
-        for (const core::Text& advice :
-             core::partitionAdviceSentences(*query.partition, query.settings, "segment", context)) {
-            sheet.value().explanation.push_back(advice);
-        }
-    }
-    return sheet;
-}
-
 } // namespace
-
-RetentionView::RetentionView(const ViewContext& context, QWidget* parent)
-    : SheetView(context, parent)
-    , policy_(new ChoiceButtons(2, controls_))
-{
-    policy_->setObjectName(QStringLiteral("policy"));
-    connect(policy_, &ChoiceButtons::chose, this, [this](int number) { showFormerPage(number == kCompactionButton); });
-    controlRow_->addWidget(policy_);
-    controlRow_->addSpacing(12);
-    addQueryField(/*acceptsTime=*/false);
-    controlRow_->addStretch();
-    RetentionView::showFormerPage(false);
-}
-
-/// Switches between the two halves of the page. ViewSpec::formerId names the second one, compaction.
-void RetentionView::showFormerPage(bool compaction)
-{
-    policy_->setChosen(compaction ? kCompactionButton : kDeletionButton);
-    delete settings_;
-    settings_ =
-        new SettingsPanel(context_, compaction ? core::SettingScope::Compaction : core::SettingScope::Retention, this);
-    addToSide(settings_);
-    mainPane_->forgetTab();
-    invalidate();
-}
-
-SheetView::Work RetentionView::work(const core::SheetQuery& query)
-{
-    return std::bind_front(policy_->chosen() == kCompactionButton ? core::compactionSheet : retentionWithAdvice, query);
-}
-
-void RetentionView::updateControls()
-{
-    policy_->setTexts({tr("Deletion"), tr("Compaction")}, {QStringLiteral("Ctrl+4"), QStringLiteral("Ctrl+6")});
-    setQueryLabel(policy_->chosen() == kDeletionButton ? tr("Why is this offset retained or deleted?") : QString());
-}
 
 TransactionsView::TransactionsView(const ViewContext& context, QWidget* parent)
     : SheetView(context, parent)

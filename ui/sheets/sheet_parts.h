@@ -7,7 +7,6 @@
 #include <vector>
 
 #include "core/report/sheets/sheet.h"
-#include "ui/chart/timeline_scale.h"
 #include "ui/look/tints.h"
 #include "ui/look/widgets.h"
 
@@ -28,26 +27,6 @@ protected:
 
 private:
     core::SheetTone tone_;
-};
-
-/// The strips of a sheet: named lanes of coloured offset ranges on one axis.
-class SheetStrips : public QWidget {
-    Q_OBJECT
-public:
-    SheetStrips(const core::Sheet& sheet, QWidget* parent);
-
-signals:
-    void offsetChosen(core::Offset offset);
-
-protected:
-    void paintEvent(QPaintEvent* event) override;
-    void mouseReleaseEvent(QMouseEvent* event) override;
-
-private:
-    TimelineScale scale() const;
-
-    std::vector<core::SheetStrip> strips_;
-    ValueRange range_ = {INT64_MAX, INT64_MIN};
 };
 
 } // namespace ui

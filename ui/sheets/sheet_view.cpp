@@ -1,5 +1,5 @@
-// From top to bottom a page has the answer, the controls of the subclass, the explanation with cards and strips, and
-// the main tables beside the details of their current row. Notes and settings stand in a column at the right.
+// From top to bottom a page has the answer, the controls of the subclass, the explanation with cards, and
+// the main tables beside the details of their current row. Notes stand in a column at the right.
 //
 // Whatever changes the question calls invalidate(). load() then runs the subclass's work() in a job, and showSheet()
 // rebuilds the widgets from the result.
@@ -11,7 +11,6 @@
 #include <QEvent>
 #include <QFile>
 #include <QGridLayout>
-#include <QHeaderView>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
@@ -230,11 +229,6 @@ void SheetView::addKey(const QKeySequence& key, const std::function<void()>& pre
     new QShortcut(key, this, this, pressed, Qt::WidgetWithChildrenShortcut);
 }
 
-void SheetView::addToSide(QWidget* widget)
-{
-    columnOf(side_)->insertWidget(columnOf(side_)->indexOf(notes_), widget);
-}
-
 void SheetView::addQueryField(bool acceptsTime)
 {
     acceptsTime_ = acceptsTime;
@@ -384,54 +378,23 @@ void SheetView::showCards()
     cards_ = new QWidget(top_);
     cards_->setMinimumWidth(1);
     top_->layout()->addWidget(cards_);
-    int number = 0;
     for (const core::SheetCard& card : sheet_->cards) {
-        makeCard(card, ++number);
+        makeCard(card);
     }
     arrangeCards();
-    cards_->setVisible(number > 0);
-
-    if (!sheet_->strips.empty()) {
-        auto* strips = new SheetStrips(*sheet_, top_);
-        top_->layout()->addWidget(strips);
-        strips->show();
-        connect(strips, &SheetStrips::offsetChosen, this, &SheetView::chooseOffset);
-    }
-    top_->setVisible(number > 0 || !sheet_->strips.empty() || !sheet_->explanation.empty());
+    cards_->setVisible(!sheet_->cards.empty());
+    top_->setVisible(!sheet_->cards.empty() || !sheet_->explanation.empty());
 }
 
-void SheetView::makeCard(const core::SheetCard& card, int number)
+void SheetView::makeCard(const core::SheetCard& card)
 {
     auto* box = new SheetBox(card.tone, cards_);
     QBoxLayout* const column = layColumn(box, {}, marginsOf(9), 2);
-    const QString title = localizedSource(card.title);
-
-    // A step is numbered and ends with its result. Any other card has its result as the headline.
-    const bool step = sheet_->cardsAreSteps;
-    if (step) {
-        addLabel(box, QStringLiteral("%1  %2").arg(number).arg(title), bold(bodyFont()));
-    } else {
-        addLabel(box, title, bodyFont());
-        addLabel(box, localized(card.result), headlineFont());
-    }
+    addLabel(box, localizedSource(card.title), bodyFont());
+    addLabel(box, localized(card.result), headlineFont());
     addLabel(box, localized(card.rule), secondaryFont())->setPalette(Tints::current().quietPalette());
     column->addStretch();
     box->setMinimumWidth(scaled(120));
-
-    if (!card.table.columns.empty()) {
-        auto* table = new SheetTableView(box);
-        table->setFixedHeight(table->verticalHeader()->defaultSectionSize() * 5 + scaled(36));
-        table->setTable({sheet_, &card.table});
-        table->setSortingEnabled(false);
-        table->setObjectName(QStringLiteral("step%1").arg(number));
-        table->setAccessibleName(title);
-        box->setMinimumWidth(table->naturalWidth() + 18);
-        column->addWidget(table);
-        connect(table, &SheetTableView::placeChosen, this, &SheetView::choose);
-    }
-    if (step) {
-        addLabel(box, localized(card.result), bold(secondaryFont()));
-    }
 }
 
 void SheetView::arrangeCards()
@@ -441,10 +404,6 @@ void SheetView::arrangeCards()
     }
 
     constexpr int kGap = 8;
-    // addToSide() puts the settings above the notes. A narrow page hides them.
-    const bool hasSettings = columnOf(side_)->indexOf(notes_) > 0; // they also have a dialog
-    side_->setVisible(hasSettings ? width() >= scaled(800) : !sheet_->notes.empty());
-
     const QList<SheetBox*> boxes = cards_->findChildren<SheetBox*>();
     int needed = 0;
     for (const SheetBox* box : boxes) {
@@ -478,6 +437,7 @@ void SheetView::showNotes()
         }
     }
     side_->setFixedWidth(scaled(330));
+    side_->setVisible(!sheet_->notes.empty());
     arrangeCards();
 }
 
@@ -492,11 +452,6 @@ QString SheetView::plainText() const
     }
     lines.removeAll(QString());
     return lines.join(u'\n');
-}
-
-void SheetView::chooseOffset(core::Offset offset)
-{
-    choose({offset}, /*open=*/false);
 }
 
 void SheetView::choose(const core::SheetPlace& place, bool open)

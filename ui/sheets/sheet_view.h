@@ -40,7 +40,6 @@ protected:
     virtual Work work(const core::SheetQuery& query) = 0;
     /// Sets the texts and states of the page's own controls, after a new sheet, language or font.
     virtual void updateControls() = 0;
-    void chooseOffset(core::Offset offset);
 
     /// Loads the sheet again as soon as the page is visible.
     void invalidate();
@@ -52,7 +51,6 @@ protected:
     QPushButton* addButton(const char* name, const std::function<void()>& pressed);
     /// A key that works while the focus is on this page, outside text fields.
     void addKey(const QKeySequence& key, const std::function<void()>& pressed);
-    void addToSide(QWidget* widget);
 
     QWidget* controls_;
     QBoxLayout* controlRow_;
@@ -71,7 +69,7 @@ private:
     void setSheet(core::Sheet sheet, bool failed = false);
     void showSheet();
     void showCards();
-    void makeCard(const core::SheetCard& card, int number);
+    void makeCard(const core::SheetCard& card);
     void arrangeCards();
     void showNotes();
     /// Selects the place. With `open`, also shows the page of its records or bytes.

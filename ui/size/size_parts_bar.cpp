@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "ui/look/fonts.h"
+#include "ui/look/section_header.h"
 #include "ui/look/style_paint.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
@@ -14,9 +15,9 @@ namespace ui {
 
 namespace {
 
-constexpr int kPartsTitleHeight = 26;
-constexpr int kPartsBarHeight = 30;
-constexpr int kPartsLegendGap = 9;
+constexpr int kPartsTopMargin = 12;
+constexpr int kPartsBarHeight = 28;
+constexpr int kPartsLegendGap = 8;
 constexpr int kPartsLineHeight = 19;
 
 void paintPartBox(QPainter& painter, const QRectF& box, core::FieldKind kind)
@@ -33,7 +34,7 @@ SizePartsBar::SizePartsBar(QWidget* parent)
     : QWidget(parent)
 {
     const auto describe = [this] {
-        QStringList figures = {totals_};
+        QStringList figures;
         for (const Part& part : parts_) {
             figures << localizedSource(part.name) + u' ' + formatBytes(part.bytes);
         }
@@ -50,35 +51,22 @@ void SizePartsBar::setProfile(const core::SizeProfile& profile)
     using core::FieldKind;
     const core::SizeParts& parts = profile.parts;
     parts_ = {{CORE_TEXT("core", "Values"), parts.values, FieldKind::Value},
-              {CORE_TEXT("core", "Keys"), parts.keys, FieldKind::Key},
               {CORE_TEXT("core", "Headers"), parts.headers, FieldKind::Headers},
-              {CORE_TEXT("core", "Batch overhead"), parts.overhead, FieldKind::Count},
-              {CORE_TEXT("core", "Indexes"), parts.indexes, FieldKind::Epoch}};
+              {CORE_TEXT("core", "Keys"), parts.keys, FieldKind::Key},
+              {CORE_TEXT("core", "Overhead"), parts.overhead, FieldKind::Count}};
     if (parts.unreadable > 0) {
         parts_.push_back({CORE_TEXT("core", "Unreadable"), parts.unreadable, FieldKind::Crc});
     }
 
-    total_ = parts.total();
-    const QString onDisk = formatBytes(profile.diskBytes());
-    totals_ = profile.isCompressed() ? tr("%1 uncompressed, %2 on disk").arg(formatBytes(total_), onDisk)
-                                     : tr("%1 on disk").arg(onDisk);
-    setAccessibleName(localized(shares().title));
+    total_ = parts.total() - parts.indexes;
+    setAccessibleName(tr("Bytes by part"));
     updateGeometry();
     update();
 }
 
-core::PinnedShares SizePartsBar::shares() const
-{
-    core::PinnedShares all{.title = core::sentence(CORE_TEXT("core", "Bytes by part"))};
-    for (const Part& part : parts_) {
-        all.parts.push_back({core::sentence(part.name), part.bytes});
-    }
-    return all;
-}
-
 QSize SizePartsBar::minimumSizeHint() const
 {
-    return {scaled(300), scaled(kPartsTitleHeight + kPartsBarHeight + kPartsLegendGap + 2 * kPartsLineHeight)};
+    return {scaled(300), scaled(kPartsTopMargin + kPartsBarHeight + kPartsLegendGap + 2 * kPartsLineHeight)};
 }
 
 void SizePartsBar::paintBar(QPainter& painter, const QRectF& bar) const
@@ -101,8 +89,8 @@ void SizePartsBar::paintBar(QPainter& painter, const QRectF& bar) const
 
 void SizePartsBar::paintLegend(QPainter& painter, const QRectF& legend) const
 {
-    const int indent = scaled(27);
-    const int gap = scaled(8);
+    const int indent = scaled(24);
+    const int gap = scaled(6);
     const QFontMetricsF bytesMetrics(bold(secondaryFont()));
     const auto percentOf = [this](const Part& part) { return percentText(shareOf(part.bytes, total_), 1); };
     const auto entryWidth = [&](const Part& part, bool withPercent) {
@@ -110,7 +98,7 @@ void SizePartsBar::paintLegend(QPainter& painter, const QRectF& legend) const
         if (withPercent) {
             figures += gap + QFontMetricsF(secondaryFont()).horizontalAdvance(percentOf(part));
         }
-        return indent + std::max(figures, QFontMetricsF(bodyFont()).horizontalAdvance(localizedSource(part.name))) +
+        return std::max(figures, indent + QFontMetricsF(bodyFont()).horizontalAdvance(localizedSource(part.name))) +
                gap;
     };
     const auto spareWidth = [&](bool withPercent) {
@@ -131,12 +119,12 @@ void SizePartsBar::paintLegend(QPainter& painter, const QRectF& legend) const
     for (const Part& part : parts_) {
         const double pitch = entryWidth(part, showsPercents) + padding;
         const QRectF line(left + indent, legend.top(), pitch - indent - 2, scaled(kPartsLineHeight));
-        const QRectF swatch(qRound(left), qRound(line.center().y()) - scaled(6), scaled(20), scaled(13));
+        const QRectF swatch(qRound(left), qRound(line.center().y()) - scaled(6), scaled(18), scaled(13));
         paintPartBox(painter, swatch, part.colour);
         drawElided(&painter, line, localizedSource(part.name), bodyFont(), tints.color(Tint::Text));
 
         const QString bytes = formatBytes(part.bytes);
-        QRectF figures = line.translated(0, line.height());
+        QRectF figures = line.translated(0, line.height()).adjusted(-indent, 0, 0, 0);
         drawElided(&painter, figures, bytes, bold(secondaryFont()), tints.color(Tint::Text));
         if (showsPercents) {
             figures.setLeft(figures.left() + bytesMetrics.horizontalAdvance(bytes) + gap);
@@ -151,17 +139,12 @@ void SizePartsBar::paintEvent(QPaintEvent*)
     if (parts_.empty()) {
         return;
     }
-    const Tints tints = Tints::current();
     QPainter painter(this);
-
-    QRectF title(0, 0, width(), scaled(kPartsTitleHeight - 4));
-    drawElided(&painter, title, accessibleName(), bold(bodyFont()), tints.color(Tint::Text));
-    title.setLeft(QFontMetricsF(bold(bodyFont())).horizontalAdvance(accessibleName()) + scaled(10));
-    drawElided(&painter, title, totals_, secondaryFont(), tints.color(Tint::Text2));
-
-    const QRectF bar(0, scaled(kPartsTitleHeight), width(), scaled(kPartsBarHeight));
+    const int margin = scaled(kSectionMargin);
+    const QRectF bar(margin, scaled(kPartsTopMargin), width() - 2 * margin, scaled(kPartsBarHeight));
     paintBar(painter, bar);
-    paintLegend(painter, QRectF(0, bar.bottom() + scaled(kPartsLegendGap), width(), 2 * scaled(kPartsLineHeight)));
+    paintLegend(painter,
+                QRectF(margin, bar.bottom() + scaled(kPartsLegendGap), bar.width(), 2 * scaled(kPartsLineHeight)));
 }
 
 } // namespace ui

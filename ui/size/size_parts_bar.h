@@ -1,12 +1,11 @@
 #pragma once
-// The bytes of a partition as one bar of values, keys, headers, batch overhead and indexes, with its legend.
+// The bytes of a log, uncompressed, as one bar of values, headers, keys and overhead, with its legend.
 
 #include <QWidget>
 
 #include <vector>
 
 #include "core/format/field.h"
-#include "core/report/pins/pinned_charts.h"
 #include "core/size/size_profile.h"
 
 namespace ui {
@@ -17,7 +16,6 @@ public:
     explicit SizePartsBar(QWidget* parent);
 
     void setProfile(const core::SizeProfile& profile);
-    core::PinnedShares shares() const;
     QSize minimumSizeHint() const override;
 
 protected:
@@ -35,7 +33,6 @@ private:
 
     std::vector<Part> parts_;
     std::uint64_t total_ = 0;
-    QString totals_;
 };
 
 } // namespace ui

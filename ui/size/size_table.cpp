@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "ui/look/fonts.h"
+#include "ui/look/section_header.h"
 #include "ui/look/style_paint.h"
 #include "ui/look/widgets.h"
 
@@ -14,14 +15,10 @@ namespace ui {
 
 namespace {
 
-constexpr int kTableSide = 20;
-constexpr int kTableTitleHeight = 34;
 constexpr int kTableHeadHeight = 24;
-constexpr int kTableFootHeight = 32;
-constexpr int kTableColumnGap = 16;
-constexpr int kTightRowHeight = 20;
-constexpr int kRoomyRowHeight = 26;
-constexpr int kLeastTableRows = 5;
+constexpr int kTableFootHeight = 28;
+constexpr int kTableColumnGap = 28;
+constexpr int kSizeRowHeight = 21;
 
 QFont cellFont(const SizeTable::Column& column)
 {
@@ -35,7 +32,7 @@ QFont cellFont(const SizeTable::Column& column)
 
 int rowsTop()
 {
-    return scaled(kTableTitleHeight + kTableHeadHeight + 2);
+    return scaled(kTableHeadHeight + 2);
 }
 
 } // namespace
@@ -58,7 +55,7 @@ SizeTable::SizeTable(const char* name, QWidget* parent)
             for (const Column& column : content_.columns) {
                 titles << column.title;
             }
-            return point.y() < scaled(kTableTitleHeight) ? content_.title : titles.join(separator);
+            return titles.join(separator);
         }
         for (int row = 0; row < shownRows(); ++row) {
             if (rowRect(row).contains(point)) {
@@ -77,26 +74,19 @@ void SizeTable::setContent(Content content)
     content_ = std::move(content);
     current_ = 0;
     hovered_ = -1;
-    setAccessibleName(content_.title);
     updateGeometry();
     update();
 }
 
 QSize SizeTable::minimumSizeHint() const
 {
-    return {scaled(200), rowsTop() + kLeastTableRows * scaled(kTightRowHeight) + scaled(kTableFootHeight)};
-}
-
-int SizeTable::rowHeight() const
-{
-    const int room = height() - rowsTop() - scaled(kTableFootHeight);
-    return std::clamp(room / kLeastTableRows, scaled(kTightRowHeight), scaled(kRoomyRowHeight));
+    return {scaled(200), rowsTop() + content_.leastRows * scaled(kSizeRowHeight) + scaled(kTableFootHeight)};
 }
 
 int SizeTable::shownRows() const
 {
     const int room = height() - rowsTop() - scaled(kTableFootHeight);
-    return std::clamp(room / rowHeight(), 0, static_cast<int>(content_.rows.size()));
+    return std::clamp(room / scaled(kSizeRowHeight), 0, static_cast<int>(content_.rows.size()));
 }
 
 const SizeTable::Row& SizeTable::rowAt(int row) const
@@ -106,11 +96,11 @@ const SizeTable::Row& SizeTable::rowAt(int row) const
 
 QRect SizeTable::rowRect(int row) const
 {
-    const int side = scaled(kTableSide);
+    const int side = scaled(kSectionMargin);
     if (row >= shownRows()) {
         return {side, height() - scaled(kTableFootHeight), width() - 2 * side, scaled(kTableFootHeight - 6)};
     }
-    return {side, rowsTop() + row * rowHeight(), width() - 2 * side, rowHeight()};
+    return {side, rowsTop() + row * scaled(kSizeRowHeight), width() - 2 * side, scaled(kSizeRowHeight)};
 }
 
 int SizeTable::linkAt(const QPoint& point) const
@@ -194,12 +184,10 @@ void SizeTable::paintEvent(QPaintEvent*)
 {
     const Tints tints = Tints::current();
     QPainter painter(this);
-    const QRectF inner = rect().adjusted(scaled(kTableSide), 0, -scaled(kTableSide), 0);
-    drawElided(&painter, QRectF(inner.left(), scaled(10), inner.width(), scaled(kTableTitleHeight - 10)),
-               content_.title, bold(bodyFont()), tints.color(Tint::Text));
+    const QRectF inner = rect().adjusted(scaled(kSectionMargin), 0, -scaled(kSectionMargin), 0);
 
     const std::vector<int> widths = columnWidths();
-    QRectF head(inner.left(), scaled(kTableTitleHeight), 0, scaled(kTableHeadHeight));
+    QRectF head(inner.left(), 0, 0, scaled(kTableHeadHeight));
     for (std::size_t index = 0; index < widths.size(); ++index) {
         const Column& column = content_.columns[index];
         head.setWidth(widths[index]);

@@ -1,5 +1,5 @@
 #pragma once
-// A small table with a title and a footnote, whose rows are links. It shows as many rows as fit.
+// A small table with a footnote, whose rows are links. It shows as many rows as fit.
 
 #include <QWidget>
 
@@ -25,11 +25,11 @@ public:
         bool standsOut = false;           // its bar is darker
     };
     struct Content {
-        QString title = {};
         std::vector<Column> columns = {};
         std::vector<Row> rows = {};
         QString footnote = {};
         Row footnoteLink = {}; // its one cell follows the footnote
+        int leastRows = 2;
     };
 
     SizeTable(const char* name, QWidget* parent);
@@ -48,7 +48,6 @@ protected:
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
-    int rowHeight() const;
     int shownRows() const;
     const Row& rowAt(int row) const;
     /// -1 where there is no link.

@@ -1,84 +1,93 @@
 #pragma once
-// The Size page: why a partition is as big as it is, and what would make it smaller. It reads the partition on a
-// worker, and only while the page is visible.
+// The Size page: why a partition is as big as it is, and when it shrinks. It reads the document, runs the jobs while
+// the page is visible, and feeds their results to the panels and to the timeline.
 
+#include <QPointer>
 #include <QTimer>
 
+#include <array>
 #include <memory>
 
-#include "core/size/size_answer.h"
+#include "core/report/size/size_lines.h"
 #include "ui/document/view.h"
-#include "ui/size/measure_card.h"
 
+class QBoxLayout;
 class QLabel;
-class QPushButton;
+class QScrollArea;
 
 namespace ui {
 
+class ContentPanel;
 class LinkButton;
-class PanelHeader;
-class SizePartsBar;
-class SizeTable;
-class StatePage;
-class WriteRateChart;
+class SectionHeader;
+class SegmentTables;
+class SizeLinesView;
+class TrialPanel;
+
+inline constexpr auto kSizeActions = std::to_array<ActionSpec>({
+    {.id = "view.retention",
+     .text = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&Retention"),
+     .shortcut = "Ctrl+4",
+     .needs = Needs::Partition},
+    {.id = "view.compaction",
+     .text = QT_TRANSLATE_NOOP("ui::ActionRegistry", "Co&mpaction"),
+     .shortcut = "Ctrl+6",
+     .needs = Needs::Partition},
+    {.id = "analyse.topicSettings",
+     .text = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&Topic Settings…"),
+     .shortcut = "Ctrl+Shift+S",
+     .needs = Needs::Partition},
+});
 
 class SizeView : public View {
     Q_OBJECT
 public:
     SizeView(const ViewContext& context, QWidget* parent);
 
-    bool isLoaded() const override { return !stale_ && !loading_; }
-    /// Null while the partition is read, and if that failed.
-    const core::SizeAnswer* answer() const { return answer_.get(); }
+    bool isLoaded() const override;
+    /// Brings "When it shrinks" into sight.
+    void showFormerPage(bool shrinking) override;
+    void addRareActions(QMenu& more) override;
+    /// For a lesson on retention or compaction.
+    void hideContent();
 
 protected:
     void showEvent(QShowEvent* event) override;
     void hideEvent(QHideEvent* event) override;
-    void resizeEvent(QResizeEvent* event) override;
 
 private:
-    QWidget* makeCauses();
-    QWidget* makeMeasures();
+    QWidget* makeShrinkColumn();
+    void arrange();
+    void showTables(bool shows);
 
     void invalidate();
     void load();
+    void takeOutlook(const core::Result<core::SizeOutlook>& result);
+    void runTrial();
+    void takeOutcome(const core::Result<core::TrialOutcome>& result);
     void showProgress();
-    void chooseTimeAxis();
-
     void refresh();
-    void showRecordSizes();
-    void showLargestRecords();
-    void showTopKeys();
-    void showMeasures();
-    static QStringList caveatsOf(const std::vector<core::SizeMeasure>& measures);
-    MeasureCard::Action actionOf(const core::SizeMeasure& measure);
-    std::function<void()> linkToFilter(const std::string& filter);
 
-    StatePage* state_;
-    QWidget* body_;
-    WriteRateChart* chart_;
-
-    PanelHeader* causesHeader_;
+    QWidget* page_;
+    QScrollArea* scroll_;
     QLabel* headline_;
-    QLabel* details_;
-    SizePartsBar* parts_;
-    SizeTable* sizes_;
-    SizeTable* largest_;
-    SizeTable* keys_;
+    ContentPanel* content_;
+    QWidget* shrinking_;
+    SectionHeader* shrinkHeader_;
+    QLabel* policy_;
+    SizeLinesView* retention_;
+    SizeLinesView* compaction_;
+    LinkButton* tablesLink_;
+    TrialPanel* trial_;
+    QBoxLayout* columns_ = nullptr;
+    SegmentTables* tables_ = nullptr; // made on first use
+    QPointer<QWidget> scrollTarget_;  // stays at the top while the page fills, until the user scrolls
 
-    PanelHeader* measuresHeader_;
-    QPushButton* copyPicture_;
-    QWidget* cards_;
-    QLabel* caveat_;
-    LinkButton* retention_;
-
-    std::shared_ptr<const core::SizeAnswer> answer_;
-    QString failure_;
-    QTimer progress_;
-    bool stale_ = true;
-    bool loading_ = false;
-    bool hasSeenAxis_ = false;       // since the page came to the front; after that the user chooses
-    bool hasChosenTimeAxis_ = false; // for the timeline, which was on offsets before
+    std::shared_ptr<const core::SizeOutlook> outlook_;
+    std::shared_ptr<const core::TrialOutcome> outcome_;
+    QTimer progress_;   // active while the partition is read
+    bool stale_ = true; // a read is needed, and has not begun
+    bool isTrying_ = false;
 };
 
 } // namespace ui

@@ -10,11 +10,13 @@ using TrafficKind = core::SegmentTraffic::Kind;
 
 class RateBarMaker {
 public:
-    RateBarMaker(const TimelineData& data, const TimelineAxis& axis, const TimelineScale& scale, bool joinsSegments)
+    RateBarMaker(const TimelineData& data, const TimelineAxis& axis, const TimelineScale& scale, bool joinsSegments,
+                 bool hasAverages)
         : data_(data)
         , axis_(axis)
         , scale_(scale)
         , joinsSegments_(joinsSegments)
+        , hasAverages_(hasAverages)
     {
     }
 
@@ -26,7 +28,7 @@ public:
             right_ = scale_.pixelOf(axis_.segmentRange(row_).to);
             if (segment().traffic != nullptr && !segment().traffic->points.empty()) {
                 addTraffic(*segment().traffic);
-            } else if (joinsSegments_) {
+            } else if (hasAverages_) {
                 addAverage();
             }
         }
@@ -75,12 +77,13 @@ private:
         }
     }
 
-    /// The time up to the next segment counts too.
+    /// Where segments are joined, the time up to the next one counts too.
     void addAverage()
     {
-        const bool isLast = row_ + 1 == data_.segments.size();
+        const bool reachesNext = joinsSegments_ && row_ + 1 < data_.segments.size();
         const std::optional<std::int64_t> since = segment().firstTime;
-        const auto until = std::max(segment().lastTime, isLast ? std::nullopt : data_.segments[row_ + 1].firstTime);
+        const auto until =
+            std::max(segment().lastTime, reachesNext ? data_.segments[row_ + 1].firstTime : std::nullopt);
         Sums whole;
         if (since && until && *until > *since && !segment().hasTraffic(TrafficKind::OutOfOrder)) {
             whole = {.timedOffsets = static_cast<double>(segment().end - segment().base),
@@ -119,6 +122,7 @@ private:
     const TimelineAxis& axis_;
     const TimelineScale& scale_;
     bool joinsSegments_;
+    bool hasAverages_;
     std::vector<RateBar> bars_;
     Sums sums_; // of the last bar
     // The segment at hand:
@@ -132,7 +136,13 @@ private:
 std::vector<RateBar> rateBars(const TimelineData& data, const TimelineAxis& axis, const TimelineScale& scale,
                               TimelineLevel level)
 {
-    return RateBarMaker(data, axis, scale, level == TimelineLevel::Partition).make();
+    const bool isCrowded = level == TimelineLevel::Partition;
+    return RateBarMaker(data, axis, scale, /*joinsSegments=*/isCrowded, /*hasAverages=*/isCrowded).make();
+}
+
+std::vector<RateBar> averageRateBars(const TimelineData& data, const TimelineAxis& axis, const TimelineScale& scale)
+{
+    return RateBarMaker(data, axis, scale, /*joinsSegments=*/false, /*hasAverages=*/true).make();
 }
 
 std::optional<RatePeak> peakOfRates(std::span<const RateBar> bars)

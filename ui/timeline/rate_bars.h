@@ -20,6 +20,8 @@ struct RateBar {
 /// it, only those whose traffic is known have bars.
 std::vector<RateBar> rateBars(const TimelineData& data, const TimelineAxis& axis, const TimelineScale& scale,
                               TimelineLevel level = TimelineLevel::Partition);
+/// As below that level, but a segment whose traffic is unknown has its average.
+std::vector<RateBar> averageRateBars(const TimelineData& data, const TimelineAxis& axis, const TimelineScale& scale);
 
 struct RatePeak {
     double perSecond = 0;

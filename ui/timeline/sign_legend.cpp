@@ -25,12 +25,13 @@ SignLegend::SignLegend(QWidget* parent)
     setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Preferred);
 }
 
-void SignLegend::setSigns(const std::set<Look>& looks, std::int64_t matches)
+void SignLegend::setSigns(const std::set<Look>& looks, std::int64_t matches, std::vector<Entry> others)
 {
-    entries_.clear();
+    entries_ = std::move(others);
     if (matches > 0) {
         const int number = pluralCount(static_cast<std::uint64_t>(matches));
-        entries_.push_back({.text = tr("%Ln match(es)", nullptr, number)});
+        entries_.push_back(
+            {.tint = Tints::current().color(Tint::MatchBar), .text = tr("%Ln match(es)", nullptr, number)});
     }
     for (const Look look : looks) {
         entries_.push_back({.look = look, .text = timelineWords::lookName(look)});
@@ -45,9 +46,14 @@ void SignLegend::setSigns(const std::set<Look>& looks, std::int64_t matches)
     update();
 }
 
+int SignLegend::insetOf(const Entry& entry)
+{
+    return entry.look || entry.tint.isValid() ? scaled(kSignTextInset) : 0;
+}
+
 int SignLegend::widthOf(const Entry& entry)
 {
-    return scaled(kSignTextInset) + QFontMetrics(secondaryFont()).horizontalAdvance(entry.text) + 2;
+    return insetOf(entry) + QFontMetrics(secondaryFont()).horizontalAdvance(entry.text) + 2;
 }
 
 QSize SignLegend::sizeHint() const
@@ -72,10 +78,10 @@ void SignLegend::paintEvent(QPaintEvent* /*event*/)
         const QRect sign(left, (height() - side) / 2, side, side);
         if (entry.look) {
             painter.drawPixmap(sign.topLeft(), glyph(*entry.look, side, devicePixelRatioF()));
-        } else {
-            drawRounded(&painter, sign.adjusted(0, 1, 0, -1), Qt::NoPen, tints.color(Tint::MatchBar), 2);
+        } else if (entry.tint.isValid()) {
+            drawPanel(&painter, sign.adjusted(0, 1, 0, -1), entry.tint, tints.color(Tint::Line), 2);
         }
-        drawElided(&painter, rect().adjusted(left + scaled(kSignTextInset), 0, 0, 0), entry.text, secondaryFont(),
+        drawElided(&painter, rect().adjusted(left + insetOf(entry), 0, 0, 0), entry.text, secondaryFont(),
                    tints.color(Tint::Text2));
         left += widthOf(entry) + scaled(kGapBetweenSigns);
     }

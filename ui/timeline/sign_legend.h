@@ -1,5 +1,5 @@
 #pragma once
-// Says in the timeline's header what the letters of the findings and the colour of the matches stand for.
+// Says in the timeline's header what its letters and colours stand for.
 
 #include <QWidget>
 
@@ -14,20 +14,24 @@ namespace ui {
 class SignLegend : public QWidget {
     Q_OBJECT
 public:
+    /// One with neither a look nor a tint is a caption.
+    struct Entry {
+        std::optional<Look> look = {};
+        QColor tint = {};
+        QString text = {};
+    };
+
     explicit SignLegend(QWidget* parent);
 
     /// Also after a change of the language or the text size.
-    void setSigns(const std::set<Look>& looks, std::int64_t matches);
+    void setSigns(const std::set<Look>& looks, std::int64_t matches, std::vector<Entry> others);
     QSize sizeHint() const override;
 
 protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    struct Entry {
-        std::optional<Look> look = {}; // nothing: the matches
-        QString text = {};
-    };
+    static int insetOf(const Entry& entry);
     static int widthOf(const Entry& entry);
 
     std::vector<Entry> entries_;

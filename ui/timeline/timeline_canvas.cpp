@@ -16,6 +16,7 @@
 #include "ui/look/fonts.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
+#include "ui/timeline/deletion_marks.h"
 #include "ui/timeline/zoom_keys.h"
 
 namespace ui {
@@ -139,6 +140,14 @@ void TimelineCanvas::setUnread(const std::optional<UnreadPart>& unread)
     }
 }
 
+void TimelineCanvas::setRetention(std::shared_ptr<const core::RetentionForecast> retention)
+{
+    if (retention != retention_) {
+        retention_ = std::move(retention);
+        refresh();
+    }
+}
+
 void TimelineCanvas::select(const std::optional<ValueRange>& offsets)
 {
     selected_ = offsets && offsets->from < offsets->to ? offsets : std::nullopt;
@@ -249,7 +258,8 @@ TimelineScene TimelineCanvas::scene() const
             .titles = titles_,
             .rates = rates_,
             .peak = peak_,
-            .unread = unread_};
+            .unread = unread_,
+            .retention = retention_.get()};
 }
 
 /// After a change of the data, the range or the size.
@@ -261,10 +271,27 @@ void TimelineCanvas::refresh()
     // A glyph must not lie on another one.
     merged_ = mergeMarks(data_.marks, axis_, scale(), scaled(TimelinePainter::kGlyph) + 1);
     findLevel();
-    rates_ = rateBars(data_, axis_, scale(), level_);
-    peak_ = peakOfRates(rates_);
+    findRates();
     update();
     emit rangeChanged();
+}
+
+void TimelineCanvas::findRates()
+{
+    rates_ = rateBars(data_, axis_, scale(), level_);
+
+    // The Size page is about growth, so where no segment has enough time entries, it shows their averages.
+    if (rates_.empty() && retention_ != nullptr && level_ == TimelineLevel::Segments) {
+        rates_ = averageRateBars(data_, axis_, scale());
+    }
+    peak_ = peakOfRates(rates_);
+
+    // Each axis joins narrow steps into other bars, but a partition must have the same peak on every page.
+    if (peak_ && !isZoomed() && axis_.kind() != TimelineAxisKind::Offset) {
+        const TimelineAxis byOffset(data_, TimelineAxisKind::Offset);
+        const TimelineScale whole(byOffset.range(), scale().left(), scale().width());
+        peak_->perSecond = peakOfRates(rateBars(data_, byOffset, whole, level_)).value_or(*peak_).perSecond;
+    }
 }
 
 std::optional<TimelineItem> TimelineCanvas::itemAt(const QPointF& place) const
@@ -379,8 +406,11 @@ QString TimelineCanvas::itemText(const TimelineItem& item) const
         return timelineWords::epoch(data_.epochs[item.row]);
     case TimelineLane::Transactions:
         return localized(core::spanText(data_.transactions[item.row]));
-    case TimelineLane::Segments:
-        return timelineWords::segment(data_.segments[item.row]);
+    case TimelineLane::Segments: {
+        const QString words = timelineWords::segment(data_.segments[item.row]);
+        const core::SegmentFate* const fate = deletionOf(retention_.get(), data_.segments[item.row].name());
+        return fate != nullptr ? paragraphOf({words, localized(fate->sentence)}) : words;
+    }
     case TimelineLane::Findings: {
         const TimelineMark& mark = data_.marks[item.row];
         const auto merged = std::ranges::find(merged_, item.row, &MergedMark::mark);

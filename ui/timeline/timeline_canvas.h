@@ -32,6 +32,8 @@ public:
     /// The other segments keep theirs.
     void setTraffic(const TrafficBySegment& traffic);
     void setUnread(const std::optional<UnreadPart>& unread);
+    /// Tints and labels the segments by the time of their deletion. Null: by nothing.
+    void setRetention(std::shared_ptr<const core::RetentionForecast> retention);
     void setPins(std::vector<std::int64_t> offsets);
     const std::vector<std::int64_t>& pins() const { return pins_; }
     const TimelineData& data() const { return data_; }
@@ -125,6 +127,7 @@ private:
     std::pair<QLineF, double> flightTarget() const;
     std::optional<double> damageNear(double pixel) const;
     void findLevel();
+    void findRates();
     bool isNear() const;
     double focusPixel() const;
     double leastFactor(double pixel) const;
@@ -169,6 +172,7 @@ private:
     std::vector<RateBar> rates_;
     std::optional<RatePeak> peak_;
     std::optional<UnreadPart> unread_;
+    std::shared_ptr<const core::RetentionForecast> retention_;
     std::vector<std::int64_t> pins_;
     TimelineChoice choice_;
     std::optional<TimelineItem> current_;

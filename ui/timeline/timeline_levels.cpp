@@ -396,7 +396,7 @@ void TimelinePainter::missableWords(const AffectedRange& range, const TimelineSe
     const auto fits = [&](const QString& text) {
         return QFontMetricsF(boldFont_).horizontalAdvance(text) <= first.width();
     };
-    const QString offsets = rangeText(range.offsets.from.value, range.offsets.to.value - 1);
+    const QString offsets = rangeText(range.offsets.from.value, range.offsets.to.value);
     const QString count = fits(offsets) ? offsets : localized(range.count);
     if (range.offsets.from.value >= segment.base && fits(count) &&
         write(second, localized(range.effect.empty() ? range.state : range.effect), font_, ink)) {

@@ -312,7 +312,8 @@ void TimelinePainter::nowLabel()
     const QString words = tr("now %1 %2").arg(formatTimeShort(now.value), minuteOf(now));
     const double width = QFontMetricsF(boldFont_).horizontalAdvance(words) + 2 * kLabelInset;
     const TimelineBand& band = scene_.lanes.band(scene_.lanes.isFull() ? TimelineLane::Markers : TimelineLane::Ruler);
-    if (const QRectF label(scene_.scale.right() - width, band.top, width, scaled(16)); take(label.left(), label.right())) {
+    if (const QRectF label(scene_.scale.right() - width, band.top, width, scaled(16));
+        take(label.left(), label.right())) {
         drawRounded(&painter_, label, Qt::NoPen, tints_.background(Look::Info), 3);
         write(label, words, boldFont_, tints_.color(Tint::Text), Qt::AlignHCenter);
     }
@@ -342,8 +343,9 @@ void TimelinePainter::markers()
         constexpr int kRoomOfEndLabel = 100;
         const bool isNearEnd = scene_.pixelOf(scene_.data.to) - x < scaled(kRoomOfEndLabel);
         std::erase_if(group.kinds, [&](TimelineMarkerKind kind) {
-            const bool matters = kind == TimelineMarkerKind::End || kind == TimelineMarkerKind::Cut ||
-                                 (kind == TimelineMarkerKind::LastStable && !isNearEnd) || (isLogStart(kind) && endsLead);
+            const bool matters =
+                (kind == TimelineMarkerKind::End && scene_.retention == nullptr) || kind == TimelineMarkerKind::Cut ||
+                (kind == TimelineMarkerKind::LastStable && !isNearEnd) || (isLogStart(kind) && endsLead);
             return !full && !matters;
         });
         if (group.kinds.empty() || x < scene_.scale.left() - 1 || x > scene_.scale.right() + 1) {

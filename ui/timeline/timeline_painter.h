@@ -11,6 +11,7 @@
 #include <set>
 #include <span>
 
+#include "core/insight/retention.h"
 #include "core/segment/bit_flip.h"
 #include "ui/look/fonts.h"
 #include "ui/look/harm_paint.h"
@@ -52,6 +53,7 @@ struct TimelineScene {
     std::span<const RateBar> rates = {};
     std::optional<RatePeak> peak = {};
     std::optional<UnreadPart> unread = {};
+    const core::RetentionForecast* retention = nullptr; // set on the Size page
 
     double pixelOf(std::int64_t offset) const { return bounded(axis.pixelOf(scale, offset)); }
     double bounded(double pixel) const { return std::clamp(pixel, scale.left() - 40, scale.right() + 40); }
@@ -111,6 +113,9 @@ private:
     void missableWords(const AffectedRange& range, const TimelineSegment& segment, const QRectF& box, QRectF part);
     void missableStrips(const TimelineBand& band);
     static double labelTop(const QRectF& box);
+    QColor segmentTint(const TimelineSegment& segment, Tint usual) const;
+    double secondLineWidth(const TimelineSegment& segment) const;
+    void deletionLabel(const core::SegmentFate& fate, QRectF line);
     void segmentLabels(std::size_t row, QRectF box);
     void roll(const core::SegmentRoll& roll, const QRectF& room);
     void harms(const TimelineBand& band);
@@ -148,6 +153,7 @@ private:
     void transaction(const core::TransactionSpan& span, const QRectF& box);
     void belowLogStart();
     void cuts();
+    void nowLabel();
     void markers();
     std::optional<double> caretPixel() const;
     void caretLabel();

@@ -64,7 +64,8 @@ void TimelinePainter::rateColumns(const TimelineBand& band)
     for (const RateBar& bar : scene_.rates) {
         const double left = std::round(bar.left);
         QRectF box(left, band.top, std::max(1.0, std::round(bar.right) - left), band.height);
-        painter_.fillRect(box, bar.worst ? tints_.background(*bar.worst) : tints_.color(Tint::Segment));
+        painter_.fillRect(box, bar.worst ? tints_.background(*bar.worst)
+                                         : segmentTint(scene_.data.segments[bar.row], Tint::Segment));
 
         const double height = std::round(heightOfRate(bar, scene_.peak) * (band.height - 3));
         box.setTop(box.bottom() - std::max<double>(height, bar.worst ? scaled(8) : 0));
@@ -84,7 +85,9 @@ void TimelinePainter::rateArea(std::size_t row, const QRectF& box)
     constexpr double kWidestSlope = 8; // a wider bar is level in its middle, so that a pause is no valley
     const std::span bars(std::ranges::lower_bound(scene_.rates, row, {}, &RateBar::row),
                          std::ranges::upper_bound(scene_.rates, row, {}, &RateBar::row));
-    const QRectF room = box.adjusted(1, box.height() / 8, -1, -1);
+    const double headroom = scene_.retention != nullptr ? std::min<double>(scaled(36), box.height() * 0.6) // two labels
+                                                        : box.height() / 8;
+    const QRectF room = box.adjusted(1, headroom, -1, -1);
     if (bars.empty() || room.isEmpty()) {
         return;
     }
@@ -111,13 +114,11 @@ void TimelinePainter::rateArea(std::size_t row, const QRectF& box)
 /// A label stands after its line, and one row lower where the segment's size is in its way.
 void TimelinePainter::pauses(const TimelineSegment& segment, const QRectF& box)
 {
-    if (segment.traffic == nullptr) {
+    if (segment.traffic == nullptr || segment.traffic->pauses.empty()) {
         return;
     }
     const QColor ink = tints_.color(Tint::Text);
-    const QFontMetricsF metrics(font_);
-    const double sizeEnd =
-        std::max(box.left(), scene_.scale.left()) + 8 + metrics.horizontalAdvance(timelineWords::segmentSize(segment));
+    const double sizeEnd = std::max(box.left(), scene_.scale.left()) + 8 + secondLineWidth(segment);
     const double sizeTop = labelTop(box) + scaled(kRateLine);
     double freeTo = std::min(box.right(), scene_.scale.right()) - 2;
 

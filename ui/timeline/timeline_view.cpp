@@ -50,7 +50,7 @@ namespace {
 constexpr int kHeaderHeight = 30;
 constexpr int kCompactHeight = 98; // of the header and the canvas
 constexpr int kExpandedHeight = 226;
-constexpr int kUsualHeight = 116; // with more room for the write rate, in a window of kHighWindow
+constexpr int kUsualHeight = 116;      // with more room for the write rate, in a window of kHighWindow
 constexpr int kHeightOnSizePage = 132; // for two lines of labels above the write rate
 constexpr int kHighWindow = 820;
 constexpr int kLowWindow = 500; // as with large text: the page needs the room of the lane
@@ -87,7 +87,8 @@ bool suitsTimeAxis(const TimelineData& data)
     for (std::size_t row = 0; row < data.segments.size(); ++row) {
         covered += static_cast<double>(axis.segmentRange(row).span());
     }
-    const bool hasEnd = !data.segments.empty() && (data.segments.back().lastTime || data.segments.back().bytes <= data.bytes / 10);
+    const bool hasEnd =
+        !data.segments.empty() && (data.segments.back().lastTime || data.segments.back().bytes <= data.bytes / 10);
     return hasEnd && data.firstTime < data.lastTime && covered >= 0.6 * static_cast<double>(axis.range().span());
 }
 
@@ -148,7 +149,8 @@ TimelineView::TimelineView(const ViewContext& context, QWidget* parent)
     zoom_->setMenu(new QMenu(zoom_));
     header_->layout()->setSizeConstraint(QLayout::SetNoConstraint);
     header_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    layColumn(this, {header_, {canvas_, 1}, matchLane_, consumerLane_, compactionLane_, trialLane_, topic_}, {0, 0, 0, 1});
+    layColumn(this, {header_, {canvas_, 1}, matchLane_, consumerLane_, compactionLane_, trialLane_, topic_},
+              {0, 0, 0, 1});
     matchLane_->hide();
     setGround(this, Tint::Base, Qt::BottomEdge);
     onRestyle(this, [this] { retranslate(); });
@@ -623,12 +625,16 @@ void TimelineView::refreshSigns()
     if (looks.size() == 1 && isInWorkspace()) { // the bar has this sign, with its label
         looks.clear();
     }
-    signs_->setSigns(looks, matchLane_->isHidden() || matches_.countsBatches() ? 0 : matches_.count().rows,
-                     deletionLegend(isOnSizePage_ ? shrink_.marks()->retention.get() : nullptr));
+
+    // The segments have the times of their deletion as labels, so the legend of their tints is not worth the title.
+    constexpr int kWidthForTerms = 1000;
+    const std::vector<SignLegend::Entry> terms =
+        deletionLegend(width() >= scaled(kWidthForTerms) ? canvas_->scene().retention : nullptr);
+    signs_->setSigns(looks, matchLane_->isHidden() || matches_.countsBatches() ? 0 : matches_.count().rows, terms);
 
     // The letters of the findings are also explained on Health, so their legend gives way first.
     const core::Account* const account = account_.account().get();
-    sum_->setVisible(isInWorkspace() && account != nullptr && AccountLegend::isNeededFor(*account));
+    sum_->setVisible(isInWorkspace() && terms.empty() && account != nullptr && AccountLegend::isNeededFor(*account));
     constexpr int kTitleAndButtons = 600;
     const int legends = sum_->sizeHint().width() + signs_->sizeHint().width() + legend_->sizeHint().width();
     signs_->setVisible(sum_->isHidden() || legends + scaled(kTitleAndButtons) <= width());

@@ -54,7 +54,9 @@ ValueRange TimelineCanvas::offsets() const
 /// Whether so few segments are in view that their batches should be read.
 bool TimelineCanvas::isNear() const
 {
-    return data_.segments.size() == 1 || (isZoomed() && segmentsInView(data_, axis_, scale()) <= kNearSegments);
+    // The Size page labels the segment, so there the batches of a single one need a zoom too.
+    const bool opensAtOnce = data_.segments.size() == 1 && retention_ == nullptr;
+    return opensAtOnce || (isZoomed() && segmentsInView(data_, axis_, scale()) <= kNearSegments);
 }
 
 /// Sets level_, and bricks_ to the bricks that are drawn at that level.

@@ -6,7 +6,6 @@
 #include "ui/bytes/fields_panel.h"
 #include "ui/details/details_panel.h"
 #include "ui/document/document.h"
-#include "ui/document/start_words.h"
 #include "ui/document/view.h"
 #include "ui/health/health_view.h"
 #include "ui/indexes/indexes_view.h"
@@ -32,45 +31,18 @@ View* make(const ViewContext& context, QWidget* parent)
     return new T(context, parent);
 }
 
-/// The problems whose cause is in such a file, with the worst look among them. What only follows a cause is left out.
-Badge badgeOf(const Document& document, std::string_view suffix)
-{
-    Badge badge{.count = 0};
-    for (const core::Incident& incident : document.verdict().incidents) {
-        if (incident.kind == core::Incident::Kind::Problem && incident.cause < document.findings().size() &&
-            document.findings()[incident.cause].file.ends_with(suffix)) {
-            ++*badge.count;
-            badge.look = std::min(badge.look.value_or(Look::Ok), lookOf(incident.severity));
-        }
-    }
-    return badge;
-}
-
-Badge healthBadge(const Document& document)
-{
-    return badgeOf(document, "");
-}
-
-Badge indexBadge(const Document& document)
-{
-    return badgeOf(document, "index");
-}
-
-/// What the next start does, where somebody has to see to it.
-Badge startBadge(const Document& document)
-{
-    const Look look = lookOf(document.verdict().startup.rating);
-    return look < Look::Ok ? Badge{look} : Badge{};
-}
-
-Badge transactionBadge(const Document& document)
+bool hasHangingTransaction(const Document& document)
 {
     const auto whole = document.isLogDir() && !document.canGoUp() ? document.assessment() : nullptr;
-    const bool hangs =
-        std::ranges::any_of(whole != nullptr ? whole->findings : document.findings(), [](const core::Finding& finding) {
-            return finding.severity < core::Severity::Info && finding.has(core::Trait::OpenTransaction);
-        });
-    return hangs ? Badge{Look::Slow} : Badge{};
+    return std::ranges::any_of(whole != nullptr ? whole->findings : document.findings(), [](const core::Finding& finding) {
+        return finding.severity < core::Severity::Info && finding.has(core::Trait::OpenTransaction);
+    });
+}
+
+bool hasGroupsOfCase(const Document& document)
+{
+    const auto keepsGroups = [](const CaseReplica& replica) { return replica.topic == "__consumer_offsets"; };
+    return document.isLogDir() && std::ranges::any_of(document.caseMap().replicas, keepsGroups);
 }
 
 std::optional<core::InternalTopic> replayedTopicIn(const Document& document)
@@ -110,21 +82,12 @@ std::vector<ViewSpec> makeViews()
                      .title = QT_TRANSLATE_NOOP("ui::View", "Health"),
                      .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&Health"),
                      .shortcut = "Ctrl+1",
-                     .make = make<HealthView>,
-                     .badge = healthBadge});
-    views.push_back({.id = "replicas",
-                     .formerId = "compare",
-                     .title = QT_TRANSLATE_NOOP("ui::View", "Replicas"),
-                     .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "Re&plicas"),
-                     .shortcut = "Ctrl+9",
-                     .actions = kReplicasActions,
-                     .make = make<ReplicasView>,
-                     .hasTab = [](const Document& document) { return document.replicasOfPartition().size() > 1; }});
+                     .make = make<HealthView>});
     views.push_back({.id = "log",
                      .formerId = "find",
                      .aliases = {"bytes"}, // its fourth mode
                      .title = QT_TRANSLATE_NOOP("ui::View", "Records"),
-                     .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "Rec&ords"),
+                     .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&Records"),
                      .shortcut = "Ctrl+2",
                      .ofSeveral = true,
                      .docks = ViewDocks::Bytes,
@@ -136,30 +99,7 @@ std::vector<ViewSpec> makeViews()
                      .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&Indexes"),
                      .shortcut = "Ctrl+3",
                      .actions = kIndexesActions,
-                     .make = make<IndexesView>,
-                     .badge = indexBadge});
-    views.push_back({.id = "retention",
-                     .formerId = "compaction",
-                     .title = QT_TRANSLATE_NOOP("ui::View", "Retention"),
-                     .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&Retention"),
-                     .shortcut = "Ctrl+4",
-                     .actions = kRetentionActions,
-                     .make = make<RetentionView>});
-    views.push_back({.id = "groups",
-                     .title = QT_TRANSLATE_NOOP("ui::View", "Groups"),
-                     .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&Groups"),
-                     .place = ViewPlace::Closable,
-                     .ofSeveral = true,
-                     .keepsTimeline = true,
-                     .make = make<GroupsView>,
-                     .hasTab = &Document::isLogDir});
-    views.push_back({.id = "transactions",
-                     .title = QT_TRANSLATE_NOOP("ui::View", "Transactions"),
-                     .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "Tr&ansactions"),
-                     .shortcut = "Ctrl+5",
-                     .ofSeveral = true,
-                     .make = make<TransactionsView>,
-                     .badge = transactionBadge});
+                     .make = make<IndexesView>});
     // Only an internal topic has this page. For any other, its id and its key lead to Size.
     views.push_back({.id = "content",
                      .title = QT_TRANSLATE_NOOP("ui::View", "State"),
@@ -169,16 +109,41 @@ std::vector<ViewSpec> makeViews()
                      .ownTitle = stateTitle,
                      .appliesTo = [](const Document& document) { return replayedTopicIn(document).has_value(); }});
     views.push_back({.id = "size",
-                     .aliases = {"content", "advice", "disk"},
+                     .formerId = "retention",
+                     .aliases = {"compaction", "content", "advice", "disk"},
                      .title = QT_TRANSLATE_NOOP("ui::View", "Size"),
                      .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "Si&ze"),
+                     .actions = kSizeActions,
                      .make = make<SizeView>});
     views.push_back({.id = "startup",
                      .title = QT_TRANSLATE_NOOP("ui::View", "Startup"),
                      .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&Startup"),
                      .shortcut = "Ctrl+8",
-                     .make = make<StartupView>,
-                     .badge = startBadge});
+                     .make = make<StartupView>});
+    // These have a tab only where they have something to show.
+    views.push_back({.id = "replicas",
+                     .formerId = "compare",
+                     .title = QT_TRANSLATE_NOOP("ui::View", "Replicas"),
+                     .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "Re&plicas"),
+                     .shortcut = "Ctrl+9",
+                     .actions = kReplicasActions,
+                     .make = make<ReplicasView>,
+                     .hasTab = [](const Document& document) { return document.replicasOfPartition().size() > 1; }});
+    views.push_back({.id = "groups",
+                     .title = QT_TRANSLATE_NOOP("ui::View", "Groups"),
+                     .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&Groups"),
+                     .place = ViewPlace::Closable,
+                     .ofSeveral = true,
+                     .keepsTimeline = true,
+                     .make = make<GroupsView>,
+                     .hasTab = hasGroupsOfCase});
+    views.push_back({.id = "transactions",
+                     .title = QT_TRANSLATE_NOOP("ui::View", "Transactions"),
+                     .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "Tr&ansactions"),
+                     .shortcut = "Ctrl+5",
+                     .ofSeveral = true,
+                     .make = make<TransactionsView>,
+                     .hasTab = hasHangingTransaction});
     views.push_back({.id = "move",
                      .title = QT_TRANSLATE_NOOP("ui::View", "Moves"),
                      .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&Move Partitions"),
@@ -189,7 +154,6 @@ std::vector<ViewSpec> makeViews()
                      .title = QT_TRANSLATE_NOOP("ui::View", "Repair plan"),
                      .place = ViewPlace::Closable,
                      .ofSeveral = true,
-                     .keepsTimeline = true,
                      .make = make<PlanView>});
     views.push_back({.id = "bytes",
                      .title = QT_TRANSLATE_NOOP("ui::View", "Bytes"),

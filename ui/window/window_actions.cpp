@@ -135,6 +135,9 @@ void WindowActions::connectAnalyseActions()
         [](Workspace& open) {
             return !open.document().jobs().empty() || open.document().jobList().runningCount() > 0;
         });
+    onOpen(
+        u"analyse.askAgain"_s, [](Workspace& open) { open.document().setStatedSource(core::StartOptions::Source::Auto); },
+        [](Workspace& open) { return open.document().statedSource() != core::StartOptions::Source::Auto; });
     for (std::size_t line = 0; line < core::releaseLines().size(); ++line) {
         const QString id = u"analyse.release."_s + QString::fromStdString(core::releaseLines()[line]);
         onOpen(id, [line](Workspace& open) { open.document().starts().setLine(line); });
@@ -205,8 +208,7 @@ void WindowActions::connectFileActions()
         u"view.pins"_s, [this](Workspace&) { report(/*startsAtPins=*/true); },
         [isReal](Workspace& open) { return isReal(open) && open.document().hasSettings(); });
     // A range, a chart or a difference with the focus handles this first.
-    onOpen(
-        u"edit.pin"_s, [](Workspace& open) { pinSelectedBytes(open.context(), &open); }, isReal);
+    onOpen(u"edit.pin"_s, pinPagePicture, isReal);
     onOpen(
         u"file.scrub"_s, [this](Workspace& open) { (new ScrubDialog(open.document(), &window_))->open(); }, isReal);
     onOpen(u"file.close"_s, [this](Workspace&) { window_.closePath(); });
@@ -269,6 +271,7 @@ void WindowActions::connectViewActions()
             onPage(QString::fromLatin1(spec.id), false);
         }
     }
+    onPage(u"retention"_s, true);
     onPage(u"compaction"_s, true);
     onPage(u"compare"_s, true);
     onOpen(u"view.lookup"_s, [](Workspace& open) { open.pages().lookUp({}); });

@@ -201,6 +201,7 @@ void Workspace::addTab(const ViewSpec& spec)
 {
     const int tab = tabs_->addTab(View::tr(spec.title));
     tabs_->setTabData(tab, QString::fromLatin1(spec.id));
+    tabs_->setTabVisible(tab, spec.id != std::string_view("plan")); // the bar's button leads to it
     if (isPermanent(spec)) {
         for (const QTabBar::ButtonPosition side : {QTabBar::LeftSide, QTabBar::RightSide}) {
             tabs_->setTabButton(tab, side, nullptr);
@@ -318,7 +319,7 @@ void Workspace::showPage(const QString& wanted)
         makeView(*findView(QStringLiteral("overview"))); // it follows the check, whichever page is shown
     }
     View* view = makeView(spec);
-    if (wanted == QLatin1String(spec.formerId)) {
+    if (wanted == QLatin1String(spec.formerId) || wanted == u"compaction") { // Size has replaced two pages
         view->showFormerPage(true);
     }
     if (auto* const records = qobject_cast<LogView*>(view); records != nullptr && leadsToBytesMode(wanted)) {

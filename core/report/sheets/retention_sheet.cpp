@@ -3,7 +3,7 @@
 //
 // Retention deletes from the oldest segment on, and stops at the first one that must stay (`firstKept_`). So most of
 // the answer is about that segment: when it expires, or which later segments it blocks. For the window, explore() adds
-// the rules as cards, the rolls, and what other limits would delete.
+// the order of the rules, the rolls, and what other limits would delete.
 
 #include <algorithm>
 
@@ -195,9 +195,9 @@ private:
         sheet_.tables.push_back(rolls());
         // `OwnRules` marks the metadata log and stray partitions, to which topic retention does not apply.
         if (countOf(RetentionRule::OwnRules) == 0) {
-            addRules();
+            sheet_.facts.push_back(cell::fact(CORE_TEXT("core", "Order of the rules"), orderOfRules()));
             addWhatIfs();
-            sheet_.notes.push_back({CORE_TEXT("core", "Next roll"), {nextRollText(partition_, settings_)}});
+            sheet_.facts.push_back(cell::fact(CORE_TEXT("core", "Next roll"), nextRollText(partition_, settings_)));
         }
         if (query.offset) {
             answerFor(*query.offset);
@@ -238,43 +238,11 @@ private:
         }
     }
 
-    SheetCard ruleCard(const char* title, RetentionRule rule, Text condition) const
+    Text orderOfRules() const
     {
-        const std::uint64_t deleted = countOf(rule);
-        if (deleted == 0) {
-            return {title, std::move(condition), sentence(CORE_TEXT("core", "Deletes nothing")), SheetTone::Plain};
-        }
-        return {title, std::move(condition),
-                cell::counted({CORE_TEXT_N("core", "Deletes %n segments"), "Deletes %n segment"}, deleted),
-                SheetTone::Info};
-    }
-
-    /// Adds a card for each rule, in the order in which this Kafka version applies them, and one for where it stops.
-    void addRules()
-    {
-        const Text unlimited = sentence(CORE_TEXT("core", "No limit applies"));
-        const Text bySize = forecast_.limitBytes < 0
-                                ? unlimited
-                                : sentence(CORE_TEXT("core", "%1 left if deleted?"), {arg::size(forecast_.limitBytes)});
-        const Text byTime = forecast_.limitMs < 0
-                                ? unlimited
-                                : sentence(CORE_TEXT("core", "Older than %1?"), {arg::duration(forecast_.limitMs)});
-        const Text byLogStart =
-            sentence(CORE_TEXT("core", "Ends below offset %1?"), {cell::offset(forecast_.logStart.value_or(Offset{}))});
-
-        sheet_.cardsAreSteps = true;
-        sheet_.cards = {ruleCard(CORE_TEXT("core", "Log start"), RetentionRule::LogStart, byLogStart),
-                        ruleCard(CORE_TEXT("core", "Size"), RetentionRule::Size, bySize),
-                        ruleCard(CORE_TEXT("core", "Time"), RetentionRule::Time, byTime)};
-        if (!rulesOf(settings_.release).sizeRetentionFirst) {
-            std::ranges::reverse(sheet_.cards);
-        }
-
-        const Text stop = firstKept_ != nullptr
-                              ? sentence(CORE_TEXT("core", "Segment %1"), {cell::offset(firstKept_->segment)})
-                              : sentence(CORE_TEXT("core", "The log becomes empty"));
-        sheet_.cards.push_back({CORE_TEXT("core", "Stop"), sentence(CORE_TEXT("core", "First retained segment")), stop,
-                                countOf(RetentionRule::HeldBack) > 0 ? SheetTone::Degraded : SheetTone::Plain});
+        return sentence(rulesOf(settings_.release).sizeRetentionFirst
+                            ? CORE_TEXT("core", "log start offset, size, time")
+                            : CORE_TEXT("core", "time, size, log start offset"));
     }
 
     const char* reasonOf(const SegmentFate& fate) const

@@ -12,14 +12,10 @@
 #include "core/insight/segment_roll.h"
 #include "core/io/saved_text.h"
 #include "core/segment/cleanup_policy.h"
-#include "core/segment/setting_value.h"
 
 namespace core {
 
 namespace {
-
-/// In local.retention.ms and local.retention.bytes, -2 means the same limit as for the whole log.
-constexpr std::int64_t kSameAsTotalRetention = -2;
 
 SheetCell meaningOf(const TopicSetting& setting)
 {
@@ -35,18 +31,6 @@ SheetCell meaningOf(const TopicSetting& setting)
         return sentence(CORE_TEXT("core", "no limit"));
     }
     return duration ? arg::duration(*number) : arg::size(*number);
-}
-
-/// setSetting() keeps the values of some settings without looking at them, so what the user types is checked here.
-bool isPlausible(const std::string& name, const std::string& value)
-{
-    if (name.ends_with(".ratio")) {
-        const double ratio = settingRatio(value).value_or(-1);
-        return ratio >= 0 && ratio <= 1;
-    }
-    const bool canBeUnlimited = name.starts_with("retention.") || name.starts_with("local.");
-    // A value that is no number gives an empty optional, which compares as less than any number.
-    return name == "cleanup.policy" || parseTypedNumber(value) >= (canBeUnlimited ? kSameAsTotalRetention : 0);
 }
 
 std::string cleanupPolicyValue(const CleanupPolicy& policy)
@@ -77,22 +61,19 @@ std::vector<TopicSetting> topicSettings(const PartitionDir& partition, const Set
     list.push_back({"cleanup.policy", cleanupPolicyValue(policy),
                     policy.known ? SheetCell() : SheetCell(sentence(CORE_TEXT("core", "assumed"))),
                     settings.sourceOf("cleanup.policy")});
-    if (scope != SettingScope::Compaction) {
-        add("retention.ms", policy.retentionMs);
-        addGiven("retention.bytes", "log.retention.bytes", "-1");
-        if (isTiered(settings)) {
-            addGiven("local.retention.ms", "log.local.retention.ms", "-2");
-            addGiven("local.retention.bytes", "log.local.retention.bytes", "-2");
-        }
-        add("segment.bytes", settings.segmentBytes);
-        add("segment.ms", segmentMsOf(settings));
+    list.back().isAssumed = !policy.known;
+    add("retention.ms", policy.retentionMs);
+    addGiven("retention.bytes", "log.retention.bytes", "-1");
+    if (isTiered(settings)) {
+        addGiven("local.retention.ms", "log.local.retention.ms", "-2");
+        addGiven("local.retention.bytes", "log.local.retention.bytes", "-2");
     }
-    if (scope != SettingScope::Retention) {
-        addGiven("min.cleanable.dirty.ratio", "log.cleaner.min.cleanable.ratio", "0.5");
-        addGiven("min.compaction.lag.ms", "log.cleaner.min.compaction.lag.ms", "0");
-        addGiven("max.compaction.lag.ms", "log.cleaner.max.compaction.lag.ms", "9223372036854775807");
-        addGiven("delete.retention.ms", "log.cleaner.delete.retention.ms", "86400000");
-    }
+    add("segment.bytes", settings.segmentBytes);
+    add("segment.ms", segmentMsOf(settings));
+    addGiven("min.cleanable.dirty.ratio", "log.cleaner.min.cleanable.ratio", "0.5");
+    addGiven("min.compaction.lag.ms", "log.cleaner.min.compaction.lag.ms", "0");
+    addGiven("max.compaction.lag.ms", "log.cleaner.max.compaction.lag.ms", "9223372036854775807");
+    addGiven("delete.retention.ms", "log.cleaner.delete.retention.ms", "86400000");
     if (scope == SettingScope::All) {
         add("index.interval.bytes", settings.indexIntervalBytes);
         add("segment.index.bytes", settings.segmentIndexBytes);
@@ -102,6 +83,8 @@ std::vector<TopicSetting> topicSettings(const PartitionDir& partition, const Set
     // cleanup.policy comes first, and has its meaning already.
     for (TopicSetting& setting : std::span(list).subspan(1)) {
         setting.meaning = meaningOf(setting);
+        setting.isAssumed =
+            setting.name == "segment.ms" ? isSegmentMsAssumed(settings) : setting.source == SettingSource::Default;
     }
     return list;
 }
@@ -132,11 +115,11 @@ Status overrideSetting(Settings& given, const PartitionDir& partition, const std
     std::map<std::string, std::string>& values = topics[partition.name ? partition.name->topic : std::string()];
     values.erase(name);
     if (!typed.empty()) {
-        Settings parsed;
-        if (!setTypedSetting(parsed, name + '=' + typed) || !isPlausible(name, parsed.given[name])) {
+        const std::optional<std::string> value = typedSettingValue(name, typed);
+        if (!value) {
             return Error{Errc::Malformed, "invalid value for " + name};
         }
-        values[name] = parsed.given[name];
+        values[name] = *value;
         if (given.sourceOf(name) == SettingSource::Given) { // a value for all topics would win over this one
             return setSetting(given, name, values[name]);
         }

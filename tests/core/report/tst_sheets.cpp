@@ -6,6 +6,7 @@
 #include "core/bytes/diff_rows.h"
 #include "core/report/sheets/answers.h"
 #include "core/report/sheets/sheets.h"
+#include "core/report/size/segments_sheet.h"
 #include "tests/support/batch_builder.h"
 #include "tests/support/bytes.h"
 #include "tests/support/fixtures.h"
@@ -45,7 +46,14 @@ void verifySheet(const core::SheetQuery& query, const core::Result<core::Sheet>&
 
 void verifySheets(core::SheetQuery query, const std::string& other)
 {
-    verifySheet(query, core::compactionSheet(query, {}));
+    std::vector<core::SegmentGlance> glances;
+    for (const core::Segment& segment : query.partition->segments) {
+        glances.push_back(core::glanceSegment(*query.partition, segment));
+    }
+    const core::SizeQuery size{query, std::make_shared<std::vector<core::SegmentGlance>>(std::move(glances)),
+                               core::glanceLogEnd(*query.partition)};
+    verifySheet(query, core::segmentsSheet(core::readSizeOutlook(size, {}).value(), {}, /*isTrial=*/false, {}));
+
     const core::DiffInput sides = core::diffOfReplicas(*query.partition, *queryOf(other).partition).value();
     const auto difference = core::Difference::find(sides, {}).value();
     QVERIFY(core::readDiffRows(*difference, core::InternalDecoder(std::nullopt), {.itemsAfter = 100}, {}));

@@ -65,8 +65,8 @@ private Q_SLOTS:
     void aFewLargeRecordsAreNamedWithTheirField()
     {
         const core::SizeAnswer answer = sizeOf(test::glanced(test::partitionWithLargeRecords()));
-        // The wording of the headline is part of this test, because it rounds the share into words.
-        QCOMPARE(core::english(answer.headline), "Nothing is compressed, and 10 records hold a third of the bytes.");
+        // The wording of the cause is part of this test, because it rounds the share into words.
+        QCOMPARE(core::english(answer.cause), "10 records hold a third of the bytes");
         QCOMPARE(answer.sizeRanges.size(), 3U); // the small records, the empty classes between, the large records
         QCOMPARE(answer.measures.size(), 2U);
         QCOMPARE(answer.measures[0].kind, MeasureKind::Compression);
@@ -100,14 +100,6 @@ private Q_SLOTS:
         QVERIFY(measureOf(sizeOf(partition, compacted()), MeasureKind::Compaction) == nullptr);
     }
 
-    void bothRetentionLimitsAreNamed()
-    {
-        const core::SizeAnswer answer =
-            sizeOf(test::glanced(test::partitionWithLargeRecords()), {.given = {{"retention.bytes", "5000000"}}});
-        QCOMPARE(answer.retention.at(0).args.list().at(0).number, 604'800'000);
-        QCOMPARE(answer.retention.at(1).args.list().at(0).number, 5'000'000);
-    }
-
     void theSchemaOfKafkaConnectIsNamed()
     {
         const std::string schema = fmt::format(R"("schema":{{"name":"{}"}},)", std::string(479, 's')); // 500 bytes
@@ -117,7 +109,7 @@ private Q_SLOTS:
         builder.segment().batch(batch);
 
         const core::SizeAnswer answer = sizeOf(test::glanced(builder));
-        QVERIFY(core::english(answer.headline).find("Kafka Connect") != std::string::npos);
+        QVERIFY(core::english(answer.cause).find("Kafka Connect") != std::string::npos);
         const core::SizeMeasure* const measure = measureOf(answer, MeasureKind::ConnectSchema);
         QVERIFY(measure != nullptr);
         QCOMPARE((measure->savedBytes() + 25) / 50, schema.size());
@@ -132,25 +124,6 @@ private Q_SLOTS:
         QCOMPARE(profile.records.sum().records, 990U);
         QVERIFY(profile.parts.unreadable > std::uint64_t{10} * 109);
         QCOMPARE(profile.parts.total(), profile.diskBytes());
-    }
-
-    void theWriteRateHasFewIntervalsForAnyTimestamps()
-    {
-        core::WriteRate rate;
-        core::BatchHeader batch;
-        batch.size = 100;
-        for (std::int64_t second = 0; second < 1000; ++second) {
-            batch.maxTimestamp = {second * 1000};
-            rate.add(batch);
-        }
-        QCOMPARE(rate.intervalMs(), 30'000);
-        QCOMPARE(rate.intervals().size(), 34U);
-        QCOMPARE(rate.intervals().front().storedBytes, 3000U);
-
-        batch.maxTimestamp = {INT64_MAX};
-        rate.add(batch);
-        QCOMPARE(rate.intervals().size(), 2U);
-        QCOMPARE(rate.intervals().front().storedBytes, 100'000U);
     }
 
     void aLargeKeyIsFoundLateAmongTooManyToCount()

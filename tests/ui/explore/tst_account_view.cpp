@@ -9,7 +9,6 @@
 #include "core/offsets/account_text.h"
 #include "tests/ui/explore/explorer.h"
 #include "tests/ui/window/painted_text.h"
-#include "ui/health/health_list.h"
 #include "ui/health/health_view.h"
 #include "ui/look/banner.h"
 #include "ui/look/words.h"
@@ -115,19 +114,16 @@ private Q_SLOTS:
         w.idle();
         QCOMPARE(w.sum(), u"6,880 readable, 3 corrupt, at least 117 missing"_s);
         QVERIFY(w.canvas().data().holes == (std::vector<ui::AbsentRange>{{6883, 7000}}));
-        const ui::FindingModel& list = w.child<ui::HealthView>()->model();
-        QCOMPARE(list.cells(list.index(0, 0)).offsets, u"6,880 – 6,999"_s);
+        QCOMPARE(w.child<ui::HealthView>()->problems().rows().at(0).offsets, u"6,880 – 6,999"_s);
     }
 
     void problemsStandWorstFirst()
     {
         AccountWindow w;
         w.openFixture("pictured", "/data/orders-0");
-        const ui::FindingModel& list = w.child<ui::HealthView>()->model();
-        QVERIFY(w.child<ui::FindingList>()->model() == &list);
         QStringList first;
-        for (int group = 0; group < 3; ++group) {
-            first << list.cells(list.index(group, 0)).offsets;
+        for (const ui::ProblemList::Row& row : w.child<ui::HealthView>()->problems().rows()) {
+            first << row.offsets;
         }
         QCOMPARE(first.join(u'|'), u"7,812 – 9,377|11,710 – 11,810|5,366 – 5,382"_s);
         QCOMPARE(std::ranges::count_if(
@@ -295,7 +291,7 @@ private Q_SLOTS:
                 w.window().layoutOfDocks().setShown(u"files"_s, true);
             }
             const QList<QRect> first = frameOn(u"health"_s);
-            for (const QString& page : {u"log"_s, u"indexes"_s, u"retention"_s, u"startup"_s}) {
+            for (const QString& page : {u"log"_s, u"indexes"_s, u"transactions"_s, u"startup"_s}) {
                 QCOMPARE(frameOn(page), first);
                 QCOMPARE(w.window().layoutOfDocks().dock(u"files"_s)->isVisible(), files);
             }
@@ -309,7 +305,7 @@ private Q_SLOTS:
         w.enter(Qt::Key_G, u"1990"_s);
         w.canvas().showOffsets({1900, 2100});
         w.press(Qt::Key_1, Qt::ControlModifier);
-        w.click(w.child<QWidget>(u"health.rebuild"_s));
+        w.click(w.child<QWidget>(u"verdict.primary"_s));
         QTRY_VERIFY(w.document().hasWritten());
         w.idle();
         QCOMPARE(w.canvas().offsets(), (ui::ValueRange{1900, 2100}));

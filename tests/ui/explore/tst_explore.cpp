@@ -338,6 +338,8 @@ private Q_SLOTS:
     {
         Explorer e;
         e.press(Qt::Key_4, Qt::ControlModifier);
+        e.window().findChild<QAbstractButton*>(u"size.tables"_s)->click();
+        e.idle();
         QVERIFY(e.window().actions().action(u"file.export"_s)->isEnabled());
         // The first row shows its file's time, which can contain a number of up to three digits.
         QVERIFY(e.active.log().size() > 1000 && e.active.log().size() < 2000);

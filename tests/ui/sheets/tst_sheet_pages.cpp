@@ -63,12 +63,22 @@ public:
     QString answer() const { return child<ui::AnswerLine>()->sentence(); }
     const ui::Selection& selected() const { return workspace().selection().current(); }
 
-    void enter(const char* field, const QString& text) const
+    void enter(const char* field, const QString& text) const { enterInto(child<QLineEdit>(field), text); }
+    /// On the Size page.
+    void openTablesAndSettings() const
     {
-        child<QLineEdit>(field)->selectAll();
-        QTest::keyClicks(child<QLineEdit>(field), text);
-        QTest::keyClick(child<QLineEdit>(field), Qt::Key_Return);
+        window->findChild<QAbstractButton*>(u"size.tables"_s)->click();
+        workspace().context().actions.action(u"analyse.topicSettings"_s)->trigger();
         settle();
+    }
+    /// Enters one of the topic's real settings into their dialog.
+    void state(const char* setting, const QString& text) const
+    {
+        enterInto(window->findChild<QLineEdit*>(QLatin1String(setting)), text);
+    }
+    QString said(const char* part) const
+    {
+        return window->findChild<QWidget*>(QLatin1String(part))->accessibleDescription();
     }
     void press(const char* button) const
     {
@@ -120,6 +130,14 @@ public:
     }
 
 private:
+    void enterInto(QLineEdit* field, const QString& text) const
+    {
+        field->selectAll();
+        QTest::keyClicks(field, text);
+        QTest::keyClick(field, Qt::Key_Return);
+        settle();
+    }
+
     const char* id_;
 };
 
@@ -142,20 +160,22 @@ class TestSheetPages : public QObject {
 private Q_SLOTS:
     void retentionFollowsTheSettingsAndTheClock()
     {
-        const OpenPage shown(partitionIn("timestamps", "ts-future-0"), "retention", Qt::Key_4);
-        shown.enter("now", u"2024-01-01 00:00"_s);
+        const OpenPage shown(partitionIn("timestamps", "ts-future-0"), "size", Qt::Key_4);
+        shown.openTablesAndSettings();
+        shown.state("now", u"2024-01-01 00:00"_s);
+        VERIFY_HAS(shown.said("size.retention"), "Segment 0 blocks 1 later segment");
         VERIFY_HAS(shown.answer(), "Segment 0 blocks 1 later segment");
         shown.press("copyCommand"); // segment 189 has a future timestamp too
         VERIFY_HAS(QApplication::clipboard()->text(), "\"offset\":378}");
-        shown.enter("retention.bytes", u"18154"_s); // the last two segments: 16232 + 1922
+        shown.state("retention.bytes", u"18154"_s); // the last two segments: 16232 + 1922
         VERIFY_HAS(shown.answer(), "deletes 1 of 3 segments");
-        shown.enter("retention.bytes", u"18155"_s);
+        shown.state("retention.bytes", u"18155"_s);
         VERIFY_HAS(shown.answer(), "deletes nothing");
         shown.openTab(u"What if"_s);
         QCOMPARE(shown.column("what-if", 2).join(u' '), u"0 0 0 0 0 1 1 0"_s);
-        shown.enter("retention.ms", u"long"_s);
-        VERIFY_HAS(shown.child<QLabel>("settings.status")->text(), "not a valid value");
-        shown.enter("retention.ms", u"2d"_s);
+        shown.state("retention.ms", u"long"_s);
+        VERIFY_HAS(shown.window->findChild<QLabel*>(u"settings.status"_s)->text(), "not a valid value");
+        shown.state("retention.ms", u"2d"_s);
         QCOMPARE(shown.document().settings().retentionMs, 172'800'000);
         shown.enter("query", u"200"_s);
         VERIFY_HAS(shown.answer(), "segment 189. Retained until 2286-11-22 17:46:40");
@@ -165,7 +185,8 @@ private Q_SLOTS:
         shown.document().openPartition(u"ts-future-0"_s);
         shown.settle();
         QCOMPARE(shown.document().settings().retentionMs, 172'800'000);
-        shown.press("settings.reset");
+        shown.window->findChild<QPushButton*>(u"settings.reset"_s)->click();
+        shown.settle();
         QCOMPARE(shown.document().settings().retentionMs, 604'800'000);
         QVERIFY(!shown.document().now());
     }
@@ -253,17 +274,19 @@ private Q_SLOTS:
 
     void compactionExplainsAnIdleCleaner()
     {
-        const OpenPage shown(partitionIn("compacted", "latest-0"), "retention", Qt::Key_6);
-        VERIFY_HAS(shown.answer(), "8706");
-        QCOMPARE(shown.column("segments", 1).join(u' '), u"cleaned cleaned cleaned uncleanable"_s);
+        const OpenPage shown(partitionIn("compacted", "latest-0"), "size", Qt::Key_6);
+        VERIFY_HAS(shown.said("size.compaction"), "8706");
+        shown.openTablesAndSettings();
+        shown.openTab(u"Compaction"_s);
+        QCOMPARE(shown.column("cleaning", 1).join(u' '), u"cleaned cleaned cleaned uncleanable"_s);
         shown.openTab(u"Tombstones"_s);
         QCOMPARE(shown.column("tombstones", 0).size(), 76);
         shown.clickRow("tombstones", 1);
         QCOMPARE(shown.selected().offset->value, shown.column("tombstones", 0).at(1).toLongLong());
-        shown.enter("min.cleanable.dirty.ratio", u"2"_s);
-        VERIFY_HAS(shown.child<QLabel>("settings.status")->text(), "not a valid value");
-        shown.enter("cleanup.policy", u"delete"_s);
-        VERIFY_HAS(shown.answer(), "not compacted");
+        shown.state("min.cleanable.dirty.ratio", u"2"_s);
+        VERIFY_HAS(shown.window->findChild<QLabel*>(u"settings.status"_s)->text(), "not a valid value");
+        shown.state("cleanup.policy", u"delete"_s);
+        VERIFY_HAS(shown.said("size.compaction"), "not compacted");
     }
 
     void groupsAsOfAnOffsetOrTime()

@@ -10,13 +10,11 @@
 #include "tests/support/bytes.h"
 #include "tests/ui/window_bench.h"
 #include "ui/bytes/fields_panel.h"
-#include "ui/health/health_detail.h"
 #include "ui/health/place_picture.h"
 #include "ui/log/log_view.h"
 #include "ui/log/record_table.h"
 #include "ui/look/error_words.h"
 #include "ui/report/report_work.h"
-#include "ui/size/write_rate_chart.h"
 #include "ui/timeline/timeline_view.h"
 #include "ui/window/files_panel.h"
 #include "ui/window/screenshot.h"
@@ -111,7 +109,8 @@ private Q_SLOTS:
         QVERIFY(marked != place.cells.end() && marked->field.spec->kind == core::FieldKind::Value);
         QVERIFY(marked->bytes.front() != std::byte{0}); // the magic byte of a schema ID
 
-        part<QPushButton>(u"health.records"_s).click();
+        bench_->settle();
+        part<QAbstractButton>(u"health.records"_s).click();
         const auto& records = part<ui::LogView>();
         QTRY_VERIFY(records.table()->currentIndex().isValid() &&
                     records.model().at(records.table()->currentIndex().row()).selection.offset == core::Offset{5150});
@@ -124,26 +123,16 @@ private Q_SLOTS:
         QVERIFY(!fields.faultOf(*fields.rowAt(fields.index(0, 0, {})))); // or the batch would open above the value
     }
 
-    void theWriteRateHasAWidthWithoutATimeIndex()
+    void sizeKeepsTheOffsetAxisWithoutATimeIndex()
     {
         open(ticketCase("size-axis") + u"/noindex-0"_s, u"size"_s);
-        QCoreApplication::processEvents(); // the page chooses its axis after it is shown
-        const auto& chart = part<ui::WriteRateChart>();
-        QVERIFY(chart.columnOf(30).left() - chart.columnOf(0).left() > chart.width() / 2.0);
-    }
-
-    /// The batches are spaced by offset. One of the 200 was written three hours before the others.
-    void theBarsStandBelowTheirBatches()
-    {
-        open(ticketCase("size-axis") + u"/burst-0"_s, u"size"_s);
-        QTRY_COMPARE(part<ui::TimelineView>().canvas()->level(), ui::TimelineLevel::Batches);
-        const auto& chart = part<ui::WriteRateChart>();
-        QTRY_VERIFY(chart.columnOf(1).left() - chart.columnOf(0).left() < chart.width() / 10.0);
+        QCOMPARE(part<ui::TimelineView>().canvas()->axis().kind(), ui::TimelineAxisKind::Offset);
     }
 
     void noLimitIsNotShownAsANumber()
     {
         open(bench_->demo() + u"/prices-0"_s, u"compaction"_s);
+        bench_->workspace().context().actions.action(u"analyse.topicSettings"_s)->trigger();
         const auto& field = part<QLineEdit>(u"max.compaction.lag.ms"_s);
         QVERIFY(field.text().isEmpty() && !field.placeholderText().isEmpty());
     }

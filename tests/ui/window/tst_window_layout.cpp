@@ -106,7 +106,9 @@ private Q_SLOTS:
         bench.open(bench.orders());
         bench.workspace().showPage(u"retention"_s);
         bench.settle();
-        auto* const table = bench.workspace().view(u"retention"_s)->findChild<ui::SheetTableView*>(u"segments"_s);
+        bench.window().findChild<QAbstractButton*>(u"size.tables"_s)->click();
+        bench.settle();
+        auto* const table = bench.workspace().view(u"size"_s)->findChild<ui::SheetTableView*>(u"segments"_s);
         QVERIFY(table != nullptr && table->model()->rowCount() > 0);
         QTRY_VERIFY(table->width() > 0); // until it is laid out, nothing is painted
         constexpr int kReasonColumn = 3;
@@ -182,8 +184,11 @@ private Q_SLOTS:
                     &test::PlaceRecorder::paintBeforeOtherEvents);
             work();
             settle();
-            if (const QString own = recorder.moves(); !own.isEmpty()) {
-                moves += u"\n%1 on %2:\n%3"_s.arg(name, page, own);
+            // A repair replaces all panes of Health, and the notes are at the foot of both the old and the new one.
+            QStringList own = recorder.moves().split(u'\n', Qt::SkipEmptyParts);
+            own.removeIf([&](const QString& move) { return name == u"repair" && move.contains(u"health.notesRow"); });
+            if (!own.isEmpty()) {
+                moves += u"\n%1 on %2:\n%3"_s.arg(name, page, own.join(u'\n'));
             }
         };
 
@@ -203,7 +208,7 @@ private Q_SLOTS:
         record(u"indexes"_s, u"scan"_s, [&] { bench.document().reload(); });
         record(u"health"_s, u"scan"_s, [&] { bench.document().reload(); });
         record(u"health"_s, u"repair"_s, [&] {
-            window.findChild<QAbstractButton*>(u"health.rebuild"_s)->click();
+            window.findChild<QAbstractButton*>(u"verdict.primary"_s)->click();
             QTRY_VERIFY_WITH_TIMEOUT(bench.document().hasWritten(), 60'000);
         });
 
@@ -211,7 +216,7 @@ private Q_SLOTS:
         QVERIFY(QFile::remove(bench.orders() + u"/00000000000000000554.index"_s));
         bench.document().reload();
         record(u"health"_s, u"follow-up"_s, [&] { bench.document().reload(); });
-        QVERIFY(window.findChild<QWidget*>(u"health.summary"_s)->isVisible());
+        QVERIFY(window.findChild<QWidget*>(u"health.followUpsRow"_s)->isVisible());
         QVERIFY2(moves.isEmpty(), qPrintable(moves));
     }
 
@@ -220,12 +225,12 @@ private Q_SLOTS:
         ui::VerdictBar bar;
         bar.resize(900, 40);
         bar.show();
-        auto* const more = bar.findChild<QAbstractButton*>(u"verdict.more"_s);
-        bar.setWords({}, {.title = u"Short."_s});
+        auto* const more = bar.findChild<QAbstractButton*>(u"verdict.unfold"_s);
+        bar.setContent({.words = {.headline = u"Short."_s}});
         const int height = bar.sizeHint().height();
         QVERIFY(!more->isVisible());
 
-        bar.setWords({}, {.title = u"Many records are lost. "_s.repeated(16)});
+        bar.setContent({.words = {.headline = u"Many records are lost. "_s.repeated(24)}});
         QCOMPARE(bar.sizeHint().height(), height);
         QVERIFY(more->isVisible());
         more->click();
@@ -281,24 +286,6 @@ private Q_SLOTS:
         bench.window().resize(1366, 768);
         QTRY_COMPARE(bench.window().menuWidget()->width(), 1366);
         QTRY_VERIFY(bench.window().menuBar()->width() < 683);
-    }
-
-    void badgesMoveNoTab()
-    {
-        test::WindowBench bench;
-        bench.open(bench.orders());
-        const auto places = [tabs = bench.workspace().tabs()] {
-            QList<QRect> all;
-            for (int tab = 0; tab < tabs->count(); ++tab) {
-                all << tabs->tabRect(tab);
-            }
-            return all;
-        };
-        const QList<QRect> withBadges = places();
-        QVERIFY(!bench.workspace().tabs()->tabIcon(2).isNull());
-        QTest::mouseClick(bench.window().findChild<QWidget*>(u"health.rebuild"_s), Qt::LeftButton);
-        QTRY_VERIFY(bench.workspace().tabs()->tabIcon(2).isNull());
-        QCOMPARE(places(), withBadges);
     }
 
     void theSmallestWindowShowsTheRebuildButtonAndUnits()

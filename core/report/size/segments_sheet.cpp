@@ -1,0 +1,61 @@
+#include "core/report/size/segments_sheet.h"
+
+#include "core/operate/advice.h"
+#include "core/report/sheets/compaction_tables.h"
+
+namespace core {
+
+namespace {
+
+SheetTable suggestionsTable(const std::vector<SizeMeasure>& measures)
+{
+    SheetTable table{"suggestions",
+                     CORE_TEXT("core", "Suggestions"),
+                     {CORE_TEXT("core", "Change"), CORE_TEXT("core", "Saves"), CORE_TEXT("core", "Size afterwards"),
+                      CORE_TEXT("core", "Setting")},
+                     sentence(CORE_TEXT("core", "The savings overlap. Except for compaction, they apply only to new "
+                                                "records."))};
+    for (const SizeMeasure& measure : measures) {
+        SheetRow row{.cells = {measure.title, arg::fileSize(measure.savedBytes()), arg::fileSize(measure.bytesAfter),
+                               arg::name(measure.setting)},
+                     .details = measure.explanation};
+        row.details.push_back(sentence("%1", {arg::name(measure.setting)}));
+        table.add(std::move(row));
+    }
+    return table;
+}
+
+} // namespace
+
+Result<Sheet> segmentsSheet(const SizeOutlook& outlook, std::optional<Offset> offset, bool isTrial,
+                            const RunContext& context)
+{
+    SheetQuery query = outlook.query.sheet;
+    query.offset = offset;
+    Result<Sheet> result = retentionSheet(query, context);
+    if (!result || outlook.partition().segments.empty()) {
+        return result;
+    }
+    Sheet& sheet = result.value();
+
+    // The advice on segment settings is about the whole partition, so an answer about one offset has none.
+    if (!offset) {
+        std::ranges::move(partitionAdviceSentences(outlook.partition(), query.settings, "segment", context),
+                          std::back_inserter(sheet.explanation));
+    }
+    if (outlook.isPassKnown) {
+        addCompactionTables(sheet, outlook.partition(), *outlook.compaction);
+    } else if (outlook.content != nullptr) {
+        sheet.tables.push_back(frequentKeysTable(outlook.partition(), context));
+    }
+    if (outlook.content != nullptr && !outlook.content->measures.empty()) {
+        sheet.tables.push_back(suggestionsTable(outlook.content->measures));
+    }
+    if (isTrial) {
+        sheet.answer.insert(sheet.answer.begin(), sentence(CORE_TEXT("core", "These tables show the trial.")));
+        sheet.notes.clear(); // a command that deletes records must not rest on settings that the topic does not have
+    }
+    return result;
+}
+
+} // namespace core
