@@ -23,6 +23,7 @@ constexpr int kProblemSign = 16;
 constexpr int kProblemLabelLeft = 43;
 constexpr int kCurrentProblemEdge = 3;
 constexpr int kMostPercentOfColumn = 30; // so that the title keeps room
+constexpr int kLeastProblemTitle = 170;
 constexpr std::size_t kMeasuredProblems = 200;
 
 const QString& problemCellText(const ProblemList::Row& row, int column)
@@ -227,9 +228,7 @@ void ProblemList::showHeader()
     const bool namesOrder = remark_.isEmpty() && rows().size() > 1;
     header_->setTexts(title, namesOrder ? tr("worst first") : remark_);
     table_->setAccessibleName(header_->isHidden() ? tr("Notes") : title);
-
-    const bool hasOffsets = std::ranges::any_of(rows(), [](const Row& row) { return !row.offsets.isEmpty(); });
-    caption_->setText(hasOffsets ? tr("Offsets") : QString());
+    caption_->setText(tr("Offsets"));
     setQuiet(caption_, bodyFont());
 }
 
@@ -256,6 +255,13 @@ void ProblemList::fitColumns()
         table_->setColumnHidden(column, widest == 0 && column != Label);
         table_->setColumnWidth(column, margins.left() + (widest > 0 ? text + margins.right() : 0));
     }
+
+    // In a narrow list the title matters more than the offsets, which the explanation has too.
+    const int others = table_->columnWidth(Label) + table_->columnWidth(Partition) + table_->columnWidth(Offsets);
+    if (width() - others < scaled(kLeastProblemTitle)) {
+        table_->hideColumn(Offsets);
+    }
+    caption_->setVisible(!table_->isColumnHidden(Offsets));
 }
 
 void ProblemList::resizeEvent(QResizeEvent* event)

@@ -27,7 +27,7 @@ namespace ui {
 namespace {
 
 constexpr int kSizeBarWidth = 98;
-constexpr int kTopicHeaderHeight = 27;
+constexpr int kTopicTitlesHeight = 27;
 /// Affected topics open by themselves while that takes no more rows than this.
 constexpr std::size_t kMostOpenedPartitions = 12;
 
@@ -48,7 +48,7 @@ public:
 protected:
     QSize sectionSizeFromContents(int column) const override
     {
-        return {leastWidth(column), scaled(kTopicHeaderHeight)};
+        return {leastWidth(column), scaled(kTopicTitlesHeight)};
     }
 
     void paintSection(QPainter* painter, const QRect& area, int column) const override
@@ -411,7 +411,7 @@ void TopicTree::measureColumns()
 {
     const int padding = scaled(2 * TopicDelegate::kPadding) + 1;
     setIndentation(scaled(TopicDelegate::kIndent));
-    header()->setFixedHeight(scaled(kTopicHeaderHeight));
+    header()->setFixedHeight(scaled(kTopicTitlesHeight));
     header()->setSortIndicator(topics_.sortColumn(), topics_.sortOrder());
 
     widths_.assign(static_cast<std::size_t>(topics_.columnCount()), 0);

@@ -5,7 +5,6 @@
 
 #include <QMenu>
 #include <QScrollBar>
-#include <QTimer>
 
 #include <algorithm>
 
@@ -138,6 +137,11 @@ AnswerPane::AnswerPane(QWidget* disks, QWidget* treemap, QWidget* parent)
 
     connect(noteList_, &ProblemList::rowChosen, this, &AnswerPane::showNote);
     connect(fold_, &FoldRow::toggled, this, &AnswerPane::showNote);
+
+    onEvent(disks_, {QEvent::Move}, [this] { followSizes(); });
+    connect(area_->verticalScrollBar(), &QScrollBar::rangeChanged, this, &AnswerPane::followSizes);
+    connect(area_->verticalScrollBar(), &QScrollBar::actionTriggered, this, [this] { keepsSizesInView_ = false; });
+    connect(problemList_, &ProblemList::rowChosen, this, [this] { keepsSizesInView_ = false; });
 }
 
 void AnswerPane::layOut()
@@ -404,8 +408,7 @@ void AnswerPane::showNote()
     const core::CaseIncident& note = *notes_.at(static_cast<std::size_t>(noteList_->currentRow()));
     const Section explained = incidentSection(*answer_, note, {.listsFindings = listsFindings_});
     setHelpTopic(noteArea_, explained.helpTopic);
-    note_->setSections(
-        {explained, stepSection(*answer_, stepsToOffer(*answer_->assessment, note)), backgroundSection(*answer_)});
+    note_->setSections({explained, stepSection(*answer_, stepsToOffer(*answer_->assessment, note))});
 
     QWidget* previous = fold_;
     orderTabsFromTop(noteArea_, previous);
@@ -421,6 +424,7 @@ bool AnswerPane::reveal(std::size_t incident)
         problemList_->setCurrentRow(static_cast<int>(found - problems_.begin()));
         showProblem();
     }
+    keepsSizesInView_ = false;
     area_->verticalScrollBar()->setValue(problemList_->y());
     return true;
 }
@@ -431,12 +435,21 @@ void AnswerPane::revealSizes()
     if (answer_) {
         showSizes();
     }
-    // Their place is known only after the layouts have run.
-    QTimer::singleShot(0, this, [this] { area_->verticalScrollBar()->setValue(disks_->y()); });
+    keepsSizesInView_ = true;
+    followSizes();
+}
+
+/// The sizes move down while the answer above them is filled in.
+void AnswerPane::followSizes()
+{
+    if (keepsSizesInView_) {
+        area_->verticalScrollBar()->setValue(disks_->y());
+    }
 }
 
 void AnswerPane::scrollToTop()
 {
+    keepsSizesInView_ = false;
     area_->verticalScrollBar()->setValue(0);
 }
 

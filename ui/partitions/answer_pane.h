@@ -62,6 +62,7 @@ private:
     std::vector<Section> otherSections();
     Section eventSection() const;
     void showSizes();
+    void followSizes();
     void showNote();
 
     std::optional<CaseAnswer> answer_;
@@ -70,6 +71,7 @@ private:
     const core::CaseIncident* leadingNote_ = nullptr; // stands in for a problem; not among notes_
     bool listsFindings_ = false;
     bool wantsSizes_ = false;
+    bool keepsSizesInView_ = false;             // until the user scrolls or turns to a problem
     std::optional<std::size_t> wantedIncident_; // to be selected once the scope has it
     std::string segmentsOf_;
     std::vector<core::Segment> segments_;

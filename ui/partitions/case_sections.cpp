@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/case/case_evidence.h"
 #include "core/health/follow_up/follow_up_words.h"
 #include "core/health/log_answers/recent_deletions.h"
 #include "core/health/permission/permission_words.h"
@@ -49,18 +50,6 @@ QString timeOfDeletion(const core::RecentDeletion& deletion)
         return QString::fromStdString(deletion.timeText());
     }
     return formatTime(deletion.time.value).section(u'.', 0, 0);
-}
-
-/// Empty for a running broker, which has no startup ahead, and while a question leaves it open.
-QString predictedStartup(const core::Assessment& assessment)
-{
-    const core::NextStartup& startup = assessment.verdict.startup;
-    const bool isOpen = assessment.question != nullptr ||
-                        std::ranges::any_of(assessment.verdict.incidents, &core::Incident::isQuestion);
-    if (startup.outcome == core::NextStartup::Outcome::Unknown || assessment.coverage.live || isOpen) {
-        return {};
-    }
-    return localized(core::sentence(CORE_TEXT("core", "%1."), {core::arg::text(startup.headline)}));
 }
 
 } // namespace
@@ -208,6 +197,15 @@ Section caveatSection(const CaseAnswer& answer)
 {
     const core::Assessment& assessment = *answer.assessment;
     QStringList caveats{localized(assessment.onlyCopyNote)};
+
+    // The bar counts the brokers and partitions, unless a warning or the question takes that place.
+    const core::StartState start = core::toldPermission(assessment).state();
+    if (start == core::StartState::Unsafe || assessment.question != nullptr) {
+        caveats << localized(assessment.summary);
+    } else if (answer.subject != nullptr && !answer.subject->evidence().logs.empty()) {
+        caveats << splitSentence(localized(assessment.summary)).second; // which logs were read
+    }
+
     caveats << localizedAll(assessment.verdict.startup.notes)
             << localizedAll(assessment.verdict.notChecked).mid(0, kMostCaveats) << localized(answer.takenAs);
     if (!assessment.verdict.problem.severity) {
@@ -220,14 +218,6 @@ Section caveatSection(const CaseAnswer& answer)
 
     Section section{.name = "overview.caveats"};
     section.add(paragraphOf(caveats), SectionLine::Style::SmallPrint);
-    return section;
-}
-
-Section backgroundSection(const CaseAnswer& answer)
-{
-    Section section{.name = "overview.background"};
-    section.add(paragraphOf({localized(answer.assessment->summary), predictedStartup(*answer.assessment)}),
-                SectionLine::Style::SmallPrint);
     return section;
 }
 

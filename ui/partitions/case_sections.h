@@ -21,9 +21,7 @@ Section followUpSection(const CaseAnswer& answer);
 Section deletionSection(const CaseAnswer& answer);
 /// The requests for more files that no step makes.
 Section requestSection(const CaseAnswer& answer);
-/// What limits the answer, in small print.
+/// What was read, and what limits the answer, in small print.
 Section caveatSection(const CaseAnswer& answer);
-/// What was read, and what the next startup does.
-Section backgroundSection(const CaseAnswer& answer);
 
 } // namespace ui

@@ -146,7 +146,8 @@ void PartitionsView::connectTopics()
     connect(tree, &TopicTree::entered, this, [this](const QModelIndex& index) { open(index); });
     connect(tree, &TopicTree::rowChosen, this, [this](const QModelIndex& index) {
         const RowProblem* const problem = topics_->model().problemAt(index);
-        if (problem != nullptr && problem->incident) {
+        // Beside the treemap, a row is chosen for its size, and the pane must not scroll away.
+        if (problem != nullptr && problem->incident && !answer_->showsSizes()) {
             answer_->reveal(*problem->incident);
         }
     });

@@ -283,9 +283,11 @@ ProblemList::Row rowOfIncident(const CaseAnswer& answer, const core::CaseInciden
 Section incidentSection(const CaseAnswer& answer, const core::CaseIncident& incident, IncidentParts parts)
 {
     const core::Finding& cause = answer.finding(incident.first.cause);
+    const QString place = placeTitleOf(answer, cause);
+    const QString file = escapedName(core::lastName(cause.file));
     Section section{.name = "overview.problem",
-                    .title = placeTitleOf(answer, cause),
-                    .remark = cause.has(core::Trait::Logged) ? QString() : escapedName(core::lastName(cause.file)),
+                    .title = place,
+                    .remark = cause.has(core::Trait::Logged) || file == place ? QString() : file,
                     .link = offerToOpen(answer, cause),
                     .helpTopic = QString::fromStdString(cause.id)};
     if (SectionOffer compare = offerToCompare(answer, incident); !compare.text.isEmpty()) {

@@ -221,6 +221,9 @@ void SectionColumn::setSections(std::vector<Section> sections)
     content_->hide(); // otherwise its children would appear only with the next round of events
     QBoxLayout* const column = layColumn(content_, {});
     for (const Section& section : sections_) {
+        if (!section.title.isEmpty() && column->count() > 0) {
+            column->addWidget(newRule(QFrame::HLine));
+        }
         column->addWidget(widgetOfSection(section, content_));
     }
     layout()->addWidget(content_);

@@ -1,5 +1,5 @@
 // core::listingOf() orders the steps and words them for a terminal. The window differs in two ways:
-//   - One plan does all repairs, so neighbouring repairs become one step, which names the button in the bar.
+//   - The repairs that one plan does become one step, which names the button in the bar.
 //     The window then checks again by itself.
 //   - Where a button does what a command does, the command moves to the menu More.
 //
@@ -65,9 +65,15 @@ public:
         }
         section_.title = localized(listing.title());
         setUp_ = localized(listing.setUp);
+        const auto repairs = [](const core::ListedStep& each) { return each.step().repair != nullptr; };
+        hasSeveralRepairs_ = std::ranges::count_if(listing.steps, repairs) > 1;
 
+        const core::ListedStep* const onCopy = adviceOnCopy(listing);
         for (const core::ListedStep& listed : listing.steps) {
             if (isDoneByPlan(listed)) {
+                if (needsPlanOfItsOwn(listed.step())) {
+                    addPlannedSteps();
+                }
                 planned_.push_back(&listed.step());
                 continue;
             }
@@ -85,9 +91,12 @@ public:
             if (!listed.step().text.empty()) {
                 addStep(listed);
             }
+            if (&listed == onCopy) {
+                addBelowStep(tr("To restore the records from a copy, click %1.").arg(answer_.repairButton),
+                             SectionLine::Style::Quiet);
+            }
         }
         addPlannedSteps();
-        addWayToCopy(listing);
         return std::move(section_);
     }
 
@@ -100,6 +109,13 @@ private:
             step.repair != nullptr && (step.repair->verb == Verb::Findings || step.repair->verb == Verb::Rebuild);
         const bool precedesItsLoss = looksForCopy(step) && listed.number.ends_with('a');
         return !answer_.repairButton.isEmpty() && (repairsInPlace || step.takesCopy || precedesItsLoss);
+    }
+
+    /// A plan does the first repair and the losses after it. Any other repair is planned once that has run.
+    bool needsPlanOfItsOwn(const core::Step& step) const
+    {
+        const auto repairs = [](const core::Step* each) { return each->repair != nullptr; };
+        return repairs(&step) && !step.repair->acceptLoss && std::ranges::any_of(planned_, repairs);
     }
 
     /// Alternatives keep their letters, as in 2a and 2b.
@@ -181,37 +197,36 @@ private:
              .remark = paragraphOf(remarks),
              .number = number});
 
-        const auto repairs =
-            std::ranges::count_if(planned_, [](const core::Step* each) { return each->repair != nullptr; });
         QStringList commands;
         for (const core::Step* const step : std::exchange(planned_, {})) {
             // A command with a placeholder for the copy is an alternative, and would not run among the others.
             commands << QString::fromStdString(step->takesCopy ? std::string() : step->command);
-            if (repairs > 1) {
+            if (hasSeveralRepairs_) {
                 offerPlan(*step);
             }
         }
         offerToCopy(commands, number);
     }
 
-    /// No step repairs records that nothing at hand has, but the plan takes a copy of them.
-    void addWayToCopy(const core::StepListing& listing)
+    /// No step repairs records that nothing at hand has, but the plan takes a copy of them. Returns the advice that
+    /// should say so, or null. It is the last, because the first may only say how to confirm the loss.
+    const core::ListedStep* adviceOnCopy(const core::StepListing& listing) const
     {
-        const auto namesButton = [](const SectionLine& line) { return !line.stressed.isEmpty(); };
-        if (answer_.repairButton.isEmpty() || std::ranges::any_of(section_.lines, namesButton)) {
-            return;
+        const auto isPlanned = [this](const core::ListedStep& each) { return isDoneByPlan(each); };
+        if (answer_.repairButton.isEmpty() || std::ranges::any_of(listing.steps, isPlanned)) {
+            return nullptr;
         }
 
         const std::set<std::string> needy = partitionsNeedingReplica(*answer_.assessment);
-        for (const core::ListedStep& listed : listing.steps) {
-            if (const std::string name = core::lastName(listed.step().partition); needy.contains(name)) {
-                section_.lines.push_back(
-                    {.text = tr("If another broker or a backup has %1, click %2 and add that copy.")
-                                 .arg(escapedName(name), answer_.repairButton),
-                     .stressed = answer_.repairButton});
-                return;
-            }
-        }
+        const auto found =
+            std::find_if(listing.steps.rbegin(), listing.steps.rend(), [&needy](const core::ListedStep& each) {
+                const core::Step& step = each.step();
+                const bool isAdvice = step.kind == core::StepSpec::Own || step.kind == core::StepSpec::Hold;
+                const bool comesBeforeStart = !step.needsCluster && !step.startsBroker;
+                return isAdvice && comesBeforeStart && step.command.empty() &&
+                       needy.contains(core::lastName(step.partition));
+            });
+        return found != listing.steps.rend() ? &*found : nullptr;
     }
 
     void addStep(const core::ListedStep& listed)
@@ -344,6 +359,7 @@ private:
     Section section_{.name = "overview.steps"};
     std::vector<const core::Step*> planned_; // that wait for their common line
     QString setUp_;                          // what the commands need; it stands above the first
+    bool hasSeveralRepairs_ = false;
     int count_ = 0;
 };
 

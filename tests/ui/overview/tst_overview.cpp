@@ -143,6 +143,7 @@ private Q_SLOTS:
 
         bench_->workspace().showPage(u"disk"_s);
         QVERIFY(page().findChild<ui::Treemap*>()->isVisible() && page().answer().problems().isVisible());
+        QTRY_VERIFY(!page().findChild<ui::Treemap*>()->visibleRegion().isEmpty());
         click(u"overview.disk"_s, 1);
         QCOMPARE(bench_->document().scope().broker, std::optional<std::size_t>(1));
         QCOMPARE(list().currentTopic()->total.partitions.front().replicas, 1U);

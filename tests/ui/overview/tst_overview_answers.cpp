@@ -10,6 +10,7 @@
 #include "tests/support/bytes.h"
 #include "tests/ui/more_menu.h"
 #include "tests/ui/overview/topic_rows.h"
+#include "tests/ui/plan_reading.h"
 #include "tests/ui/window/clipped_text.h"
 #include "tests/ui/window_bench.h"
 #include "ui/chart/segment_strip.h"
@@ -112,6 +113,10 @@ private Q_SLOTS:
         const ui::StripRow strip = shown(u"overview.problem"_s)->findChild<ui::SegmentStrip*>()->content().rows.at(0);
         QCOMPARE(std::ranges::count(strip.segments, 1700, [](const auto& each) { return each.offsets.from.value; }), 1);
         fitsSmallWindows();
+        bench_->program().preferences().setTextPercent(200);
+        QTest::qWait(0);
+        QTRY_COMPARE(test::clippedTexts(page()).join(u'|'), QString());
+        bench_->program().preferences().setTextPercent(100);
 
         QTest::keyClick(&list.table(), Qt::Key_Return);
         QTRY_COMPARE(bench_->workspace().page(), u"health"_s);
@@ -126,7 +131,7 @@ private Q_SLOTS:
         const auto notes = std::ranges::count_if(
             result().incidents, [](const auto& each) { return each.first.kind != core::Incident::Kind::Problem; });
         QCOMPARE(qobject_cast<QTableView*>(shown(u"overview.noteList"_s))->model()->rowCount(), notes);
-        QVERIFY(textsIn(*shown(u"overview.background"_s)).contains(u"24 replicas"));
+        QVERIFY(textsIn(*shown(u"overview.caveats"_s)).contains(u"24 replicas"));
 
         QTest::keyClick(&page().answer().problems().table(), 'p');
         QCOMPARE(page().topics().searchField().text(), u"p"_s);
@@ -186,10 +191,10 @@ private Q_SLOTS:
         bench_->settle();
         const auto* const plan = qobject_cast<ui::PlanView*>(shown(u"plan"_s));
         QVERIFY(plan != nullptr);
-        QTRY_VERIFY(plan->facts().notes.join(u' ').contains(question));
+        QTRY_VERIFY(test::said(*plan, test::Band::Question).contains(question));
 
         bench_->document().setStatedSource(core::StartOptions::Source::Crashed);
-        QTRY_VERIFY(!plan->facts().notes.join(u' ').contains(question));
+        QTRY_VERIFY(!test::said(*plan, test::Band::Question).contains(question));
     }
 
     void aPasteIsNotNamedLikeAFile()
@@ -229,7 +234,7 @@ private Q_SLOTS:
     {
         bench_->open(QString::fromStdString(test::fixture("ticket/zero-page") + "/zero-page/dmg"));
         bench_->window().resize(1366, 768);
-        for (const QString& warning : {u"Do not start broker 1 yet."_s, u"Startup would fail."_s}) {
+        for (const QString& warning : {u"Do not start broker 1 yet."_s, u"The broker will not start because of"_s}) {
             const QString bar = bench_->window().verdictBar()->accessibleName();
             QVERIFY2(bar.contains(warning), qPrintable(bar));
             QVERIFY(!textsIn(page()).contains(warning));
