@@ -10,7 +10,6 @@
 #include <QBoxLayout>
 #include <QEvent>
 #include <QFile>
-#include <QGridLayout>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
@@ -77,15 +76,6 @@ void discardChildren(QWidget* parent)
     }
 }
 
-/// The cards stand in one row if they fit, otherwise in two columns or one.
-int columnsForCards(int cards, int neededWidth, int room)
-{
-    if (neededWidth <= room) {
-        return cards;
-    }
-    return neededWidth <= room * 7 / 4 ? 2 : 1;
-}
-
 QString queryFieldText(const GoTarget& target)
 {
     if (target.kind == GoTarget::Kind::Time) {
@@ -131,7 +121,6 @@ SheetView::SheetView(const ViewContext& context, QWidget* parent)
         }
         loadTimer_.start();
     });
-    onEvent(this, {QEvent::Resize}, [this] { arrangeCards(); });
     connectDocument();
     onRestyle(this, [this] { restyleTimer_.start(); });
 }
@@ -376,12 +365,11 @@ void SheetView::showCards()
     addLabel(top_, joined(sheet_->explanation), bodyFont());
 
     cards_ = new QWidget(top_);
-    cards_->setMinimumWidth(1);
+    layRow(cards_, {}, {}, 8);
     top_->layout()->addWidget(cards_);
     for (const core::SheetCard& card : sheet_->cards) {
         makeCard(card);
     }
-    arrangeCards();
     cards_->setVisible(!sheet_->cards.empty());
     top_->setVisible(!sheet_->cards.empty() || !sheet_->explanation.empty());
 }
@@ -394,32 +382,7 @@ void SheetView::makeCard(const core::SheetCard& card)
     addLabel(box, localized(card.result), headlineFont());
     addLabel(box, localized(card.rule), secondaryFont())->setPalette(Tints::current().quietPalette());
     column->addStretch();
-    box->setMinimumWidth(scaled(120));
-}
-
-void SheetView::arrangeCards()
-{
-    if (cards_ == nullptr) {
-        return;
-    }
-
-    constexpr int kGap = 8;
-    const QList<SheetBox*> boxes = cards_->findChildren<SheetBox*>();
-    int needed = 0;
-    for (const SheetBox* box : boxes) {
-        needed += box->minimumWidth() + kGap;
-    }
-    const int room = width() - 3 * kSheetMargin - (side_->isHidden() ? 0 : side_->width());
-    const int columns = columnsForCards(static_cast<int>(boxes.size()), needed, room);
-
-    delete cards_->layout();
-    auto* grid = new QGridLayout(cards_);
-    grid->setContentsMargins(0, 0, 0, 0);
-    grid->setSpacing(kGap);
-    for (int i = 0; i < boxes.size(); ++i) {
-        grid->addWidget(boxes[i], i / columns, i % columns);
-        grid->setColumnStretch(i % columns, 1);
-    }
+    cards_->layout()->addWidget(box);
 }
 
 void SheetView::showNotes()
@@ -438,7 +401,6 @@ void SheetView::showNotes()
     }
     side_->setFixedWidth(scaled(330));
     side_->setVisible(!sheet_->notes.empty());
-    arrangeCards();
 }
 
 QString SheetView::plainText() const

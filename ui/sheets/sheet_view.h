@@ -70,7 +70,6 @@ private:
     void showSheet();
     void showCards();
     void makeCard(const core::SheetCard& card);
-    void arrangeCards();
     void showNotes();
     /// Selects the place. With `open`, also shows the page of its records or bytes.
     void choose(const core::SheetPlace& place, bool open);

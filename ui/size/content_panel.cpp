@@ -26,11 +26,14 @@ ContentPanel::ContentPanel(QWidget* parent)
     , lines_(new SizeLinesView("size.content", this))
     , lists_(new QWidget(this))
     , choice_(new ChoiceButtons(SizeListButtons, lists_))
-    , table_(new SizeTable("size.table", lists_))
+    , table_(new SizeTable(lists_))
+    , footnote_(plainLabel({}, lists_))
 {
     choice_->setObjectName(QStringLiteral("size.lists"));
-    layColumn(lists_, {newRule(QFrame::HLine), {choice_, 0, Qt::AlignLeading}, {table_, 1}});
+    layColumn(lists_, {{choice_, 0, Qt::AlignLeading}, {table_, 1}, footnote_});
     layColumn(this, {header_, {state_, 1}, parts_, lines_, {lists_, 1}, boxStretch(0)});
+    setGround(lists_, Tint::Base, Qt::TopEdge);
+    connect(table_, &SizeTable::filterChosen, this, &ContentPanel::filterChosen);
     connect(choice_, &ChoiceButtons::chose, this, &ContentPanel::showTable);
 }
 
@@ -45,7 +48,8 @@ void ContentPanel::setContent(std::shared_ptr<const core::SizeAnswer> content)
     if (content_ != nullptr) {
         parts_->setProfile(content_->profile);
         lines_->setLines(core::contentLines(*content_));
-        choice_->layout()->setContentsMargins(scaled(kSectionMargin), scaled(9), 0, scaled(4));
+        lists_->layout()->setContentsMargins(scaled(kSectionMargin), scaled(10), scaled(kSectionMargin), scaled(8));
+        lists_->layout()->setSpacing(scaled(4));
         showTable();
     }
 }
@@ -55,16 +59,14 @@ void ContentPanel::showTable()
     const QStringList titles = {tr("Largest keys"), tr("Largest records"), tr("Record sizes")};
     choice_->setTexts(titles);
     table_->setAccessibleName(titles[choice_->chosen()]);
-    if (choice_->chosen() == LargestKeysButton) {
-        table_->setContent(largestKeys());
-    } else {
-        table_->setContent(choice_->chosen() == LargestRecordsButton ? largestRecords() : recordSizes());
-    }
-}
 
-std::function<void()> ContentPanel::linkTo(const std::string& filter)
-{
-    return [this, filter] { emit filterChosen(filter); };
+    SizeTable::Content list = largestKeys();
+    if (choice_->chosen() != LargestKeysButton) {
+        list = choice_->chosen() == LargestRecordsButton ? largestRecords() : recordSizes();
+    }
+    table_->setContent(list);
+    footnote_->setText(list.footnote);
+    setQuiet(footnote_, secondaryFont());
 }
 
 SizeTable::Content ContentPanel::largestKeys()
@@ -79,7 +81,7 @@ SizeTable::Content ContentPanel::largestKeys()
     for (const core::KeyBytes& key : profile.topKeys) {
         table.rows.push_back({.cells = {keyText(key.key), formatCount(key.records), formatBytes(key.bytes),
                                         percentText(shareOf(key.bytes, allBytes), 1)},
-                              .open = linkTo(core::filterOfKey(key))});
+                              .filter = core::filterOfKey(key)});
     }
     if (profile.keyedRecords == 0) {
         table.footnote = tr("No record has a key.");
@@ -108,13 +110,11 @@ SizeTable::Content ContentPanel::largestRecords()
         const QString bytes =
             record.bytes < kExactBelow ? tr("%1 B").arg(formatCount(record.bytes)) : formatBytes(record.bytes);
         table.rows.push_back({.cells = {formatOffset(record.offset.value), keyText(record.key), bytes},
-                              .open = linkTo(core::filterOfOffsets(record.offset, record.offset))});
+                              .filter = core::filterOfOffsets(record.offset, record.offset)});
     }
     if (profile.largestBatchBytes > 0) {
-        //: an offset follows
-        table.footnote = tr("Largest batch: %1 at").arg(formatBytes(profile.largestBatchBytes));
-        table.footnoteLink = {.cells = {formatOffset(profile.largestBatch.value)},
-                              .open = linkTo(core::filterOfOffsets(profile.largestBatch, profile.largestBatchLast))};
+        table.footnote = tr("The largest batch has %1, at offset %2.")
+                             .arg(formatBytes(profile.largestBatchBytes), formatOffset(profile.largestBatch.value));
     }
     return table;
 }
@@ -122,11 +122,11 @@ SizeTable::Content ContentPanel::largestRecords()
 SizeTable::Content ContentPanel::recordSizes()
 {
     const core::SizeProfile& profile = content_->profile;
-    SizeTable::Content table{.columns = {{.title = tr("Size")},
-                                         {.title = tr("Records"), .alignment = Qt::AlignRight},
-                                         {.title = tr("Share of bytes"), .stretches = true}},
-                             .footnote = tr("Key, value and headers, uncompressed."),
-                             .leastRows = static_cast<int>(content_->sizeRanges.size())};
+    SizeTable::Content table{
+        .columns = {{.title = tr("Size")},
+                    {.title = tr("Records"), .alignment = Qt::AlignRight},
+                    {.title = tr("Share of bytes"), .alignment = Qt::AlignRight, .stretches = true}},
+        .footnote = tr("Key, value and headers, uncompressed.")};
 
     const std::uint64_t allBytes = profile.records.sum().bytes;
     for (const core::SizeRange& range : content_->sizeRanges) {
@@ -134,7 +134,7 @@ SizeTable::Content ContentPanel::recordSizes()
         if (range.tally.records > 0) {
             const double share = shareOf(range.tally.bytes, allBytes);
             row.cells << percentText(share);
-            row.open = linkTo(core::filterOfSizes(range));
+            row.filter = core::filterOfSizes(range);
             row.share = share;
             row.standsOut = profile.large && range.fromClass >= profile.large->fromClass;
         }

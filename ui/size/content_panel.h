@@ -8,6 +8,8 @@
 #include "core/size/size_answer.h"
 #include "ui/size/size_table.h"
 
+class QLabel;
+
 namespace ui {
 
 class ChoiceButtons;
@@ -31,7 +33,6 @@ signals:
 
 private:
     void showTable();
-    std::function<void()> linkTo(const std::string& filter);
     SizeTable::Content largestKeys();
     SizeTable::Content largestRecords();
     SizeTable::Content recordSizes();
@@ -43,6 +44,7 @@ private:
     QWidget* lists_;
     ChoiceButtons* choice_;
     SizeTable* table_;
+    QLabel* footnote_;
     std::shared_ptr<const core::SizeAnswer> content_;
 };
 

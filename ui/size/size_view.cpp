@@ -144,9 +144,15 @@ void SizeView::addRareActions(QMenu& more)
             more.addAction(tr("Copy %1").arg(setting), this, [setting] { copyText(setting); });
         }
     }
-    if (const std::optional<core::LargeRecords>& large = content->profile.large) {
-        more.addAction(tr("Show the Large Records"), this,
-                       [this, filter = core::filterOfLargeRecords(*large)] { emit content_->filterChosen(filter); });
+    const core::SizeProfile& profile = content->profile;
+    const auto addLink = [&](const QString& text, const std::string& filter) {
+        more.addAction(text, this, [this, filter] { emit content_->filterChosen(filter); });
+    };
+    if (profile.large) {
+        addLink(tr("Show the Large Records"), core::filterOfLargeRecords(*profile.large));
+    }
+    if (profile.largestBatchBytes > 0) {
+        addLink(tr("Show the Largest Batch"), core::filterOfOffsets(profile.largestBatch, profile.largestBatchLast));
     }
     if (canPin(context_.document) && content_->parts()->isVisible()) {
         more.addAction(tr("Pin the Bytes by Part"), this,

@@ -134,7 +134,8 @@ private Q_SLOTS:
             page->findChild<QWidget*>(u"size.lists"_s)->findChildren<QAbstractButton*>().at(list)->click();
             QCoreApplication::processEvents();
             auto* const table = page->findChild<ui::SizeTable*>();
-            QTest::mouseClick(table, Qt::LeftButton, {}, table->rowRect(row).center());
+            QTest::mouseClick(table->viewport(), Qt::LeftButton, {},
+                              table->visualRect(table->model()->index(row, 0)).center());
             return filteredRecords(shown);
         };
         QCOMPARE(clickRow(Sizes, 0), 990);
