@@ -13,12 +13,10 @@
 
 #include "core/io/syscalls.h"
 #include "tests/support/shown_window.h"
-#include "ui/health/health_list.h"
-#include "ui/health/health_model.h"
+#include "tests/ui/plan_reading.h"
+#include "ui/document/navigator.h"
 #include "ui/health/health_view.h"
-#include "ui/plan/plan_checks.h"
-#include "ui/plan/plan_ladder.h"
-#include "ui/plan/plan_view.h"
+#include "ui/look/banner.h"
 
 namespace test {
 
@@ -80,21 +78,18 @@ public:
                                    [&](const core::Finding& finding) { return finding.id == id && !finding.harmless; });
     }
     QAction* action(const QString& id) const { return shown->window->actions().action(id); }
-    QMessageBox* question() const { return shown->window->findChild<QMessageBox*>(QStringLiteral("plan.question")); }
+    QMessageBox* question() const { return shown->window->findChild<QMessageBox*>(QStringLiteral("interrupted.question")); }
 
     /// P on the finding.
     void planFinding(const std::string& id) const
     {
         QTRY_VERIFY(isReady());
         QVERIFY(hasFinding(id));
-        ui::FindingList& list = shown->view<ui::HealthView>("health")->list();
-        auto* model = qobject_cast<ui::FindingModel*>(list.model());
-        QVERIFY(model != nullptr);
         const auto& findings = shown->document().findings();
         const auto found = std::ranges::find(findings, id, &core::Finding::id);
-        list.showRow(model->find(found->id, found->dir, found->file));
+        shown->workspace().navigator().goToFinding(*found);
         shown->workspace().showPage(QStringLiteral("health"));
-        list.setFocus();
+        shown->view<ui::HealthView>("health")->setFocus();
         ShownWindow::key(Qt::Key_P);
         QTRY_VERIFY(plan() != nullptr);
     }
@@ -104,17 +99,11 @@ public:
         QTRY_VERIFY(action(id)->isEnabled());
         action(id)->trigger();
     }
-    /// Presses the button, and accepts a loss.
     void execute() const
     {
         QTRY_VERIFY(isIn(ui::PlanView::State::Ready));
-        QTRY_VERIFY2(plan()->executeButton()->isEnabled(), qPrintable(plan()->checks().objection()));
-        const bool asks = plan()->executeButton()->text().endsWith(u'…');
+        QTRY_VERIFY2(plan()->executeButton()->isEnabled(), qPrintable(said(*plan(), Band::Refused)));
         plan()->executeButton()->click();
-        if (asks) {
-            QTRY_VERIFY(question() != nullptr);
-            accept(*question());
-        }
     }
     void chooseExpertRepair(ui::RepairRequest::Verb verb) const
     {
@@ -122,13 +111,24 @@ public:
         shown->workspace().pages().planRepair({.verb = verb});
         QTRY_VERIFY(isIn(ui::PlanView::State::Ready) && plan()->way().verb == verb);
     }
-    void undo() const
+    /// Answers the question about an undo or a resume, which closes the record of the plan.
+    void confirm() const
     {
-        QTRY_VERIFY(plan()->undoButton()->isVisible() && plan()->undoButton()->isEnabled());
-        plan()->undoButton()->click();
         QTRY_VERIFY(question() != nullptr);
         QTest::keyClick(question(), Qt::Key_Return);
-        QTRY_VERIFY(isIn(ui::PlanView::State::Undone));
+        QTRY_VERIFY(plan() == nullptr && question() == nullptr && isReady());
+        QApplication::setActiveWindow(shown->window.get()); // as a window manager does when a dialog closes
+    }
+    void undo() const
+    {
+        trigger(QStringLiteral("repair.undo"));
+        confirm();
+    }
+    /// After a change that has stopped halfway. Null if it can only be undone.
+    QPushButton* resumeButton() const
+    {
+        QPushButton* const first = shown->window->banner()->button();
+        return first->isVisible() && first->text() == u"Resume…" ? first : nullptr;
     }
 
     QTemporaryDir temporary;

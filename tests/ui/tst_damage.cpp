@@ -14,11 +14,8 @@
 #include "tests/ui/window/painted_text.h"
 #include "ui/bytes/bytes_panel.h"
 #include "ui/document/pins.h"
-#include "ui/health/problem_row.h"
 #include "ui/look/banner.h"
 #include "ui/look/fonts.h"
-#include "ui/plan/account_bar.h"
-#include "ui/plan/plan_transfers.h"
 #include "ui/replicas/compare_view.h"
 #include "ui/replicas/replicas_view.h"
 #include "ui/timeline/painted_log.h"
@@ -69,11 +66,14 @@ public:
         QTRY_VERIFY_WITH_TIMEOUT(shown->isReady(), 30'000);
     }
     ui::ReplicasView& replicas() const { return *shown->view<ui::ReplicasView>("replicas"); }
-    void confirm(const ui::PlanView& plan, State next) const
+    ui::PlanView* plan() const { return shown->view<ui::PlanView>("plan"); }
+    void undo() const
     {
-        QTRY_VERIFY(shown->window->findChild<QMessageBox*>(u"plan.question"_s) != nullptr);
-        QTest::keyClick(shown->window->findChild<QMessageBox*>(u"plan.question"_s), Qt::Key_Return);
-        await(plan, next);
+        ShownWindow::key(Qt::Key_Z, Qt::ControlModifier);
+        QTRY_VERIFY(shown->window->findChild<QMessageBox*>(u"interrupted.question"_s) != nullptr);
+        QTest::keyClick(shown->window->findChild<QMessageBox*>(u"interrupted.question"_s), Qt::Key_Return);
+        QTRY_VERIFY_WITH_TIMEOUT(plan() == nullptr && shown->isReady(), 30'000);
+        QApplication::setActiveWindow(shown->window.get());
     }
     void await(const ui::PlanView& plan, State next) const
     {
@@ -108,22 +108,23 @@ private Q_SLOTS:
         QVERIFY(!drill.replicas().rows().groups().empty());
 
         clickButton(drill.replicas(), u"replicas.restore"_s);
-        const ui::PlanView& plan = drill.replicas().plan();
-        QCOMPARE(plan.transfers().topLevelItemCount(), 2);
-        QCOMPARE(plan.transfers().topLevelItem(0)->text(1), u"8,500 – 8,799"_s);
-        QCOMPARE(plan.transfers().topLevelItem(0)->text(2), u"Broker 3"_s);
-        const QString proof = plan.transfers().topLevelItem(0)->text(5);
+        const ui::PlanView& plan = *drill.plan();
+        drill.await(plan, State::Ready);
+        const QStringList copies = test::bandOf(plan, test::Band::Restored).details;
+        QCOMPARE(copies.size(), 2);
+        const QString& proof = copies.front();
+        QVERIFY2(proof.contains(u"offsets 8,500 to 8,799 from broker 3"), qPrintable(proof));
         QVERIFY2(proof.contains(u"same batch") && proof.contains(u"offset 8,499"), qPrintable(proof));
         QCOMPARE(test::filesIn(drill.path), drill.before);
         clickButton(plan, u"plan.execute"_s);
         drill.await(plan, State::Done);
         QCOMPARE(drill.logsOf(1), drill.logsOf(3));
         QCOMPARE(drill.logsOf(2), drill.logsOf(3));
+        drill.shown->workspace().showPage(u"replicas"_s);
+        QTRY_VERIFY(drill.shown->isReady());
         QVERIFY(rows.size() == 3 && rows[0].log.ranges.empty() && rows[2].log.ranges.empty());
 
-        QTRY_VERIFY(plan.undoButton()->isEnabled());
-        QTest::keyClick(plan.undoButton(), Qt::Key_Z, Qt::ControlModifier);
-        drill.confirm(plan, State::Undone);
+        drill.undo();
         QCOMPARE(test::filesIn(drill.path), drill.before);
 
         // The open replica lacks the selected records, so they are shown from one that has them.
@@ -140,7 +141,6 @@ private Q_SLOTS:
         QCOMPARE(drill.shown->document().place(), u"kafka-3/orders-0"_s);
 
         drill.shown->workspace().showPage(u"replicas"_s);
-        clickButton(drill.replicas(), u"replicas.part"_s);
         auto* const compare = drill.replicas().findChild<ui::CompareView*>();
         compare->compareWith(u"kafka-2/orders-0"_s);
         QTRY_VERIFY_WITH_TIMEOUT(compare->isLoaded() && compare->diff().difference() != nullptr, 30'000);
@@ -177,20 +177,16 @@ private Q_SLOTS:
         QTRY_VERIFY(view.currentLine()->firstMarked(core::kLeftSide) == pos);
 
         clickButton(drill.replicas(), u"replicas.restore"_s);
-        QPushButton* const execute = drill.replicas().plan().executeButton();
-        QMouseEvent secondPress(QEvent::MouseButtonDblClick, {5, 5}, {5, 5}, Qt::LeftButton, Qt::LeftButton, {});
-        QCoreApplication::sendEvent(execute, &secondPress);
-        QTest::mouseRelease(execute, Qt::LeftButton);
-        QCOMPARE(drill.replicas().plan().state(), State::Ready);
-        drill.replicas().plan().findChild<QAbstractButton*>(u"plan.showBytes"_s)->click();
-        const ui::DiffPanel& change = drill.replicas().plan().bytes();
+        drill.await(*drill.plan(), State::Ready);
+        test::entryOfPlan(*drill.plan(), u"Show Bytes"_s)->trigger();
+        const ui::DiffPanel& change = drill.plan()->bytes();
         QTRY_VERIFY(change.view().currentLine() != nullptr);
         QVERIFY(change.view().currentLine()->firstMarked(core::kRightSide) == pos);
-        clickButton(drill.replicas().plan(), u"plan.execute"_s);
-        drill.await(drill.replicas().plan(), State::Done);
+        clickButton(*drill.plan(), u"plan.execute"_s);
+        drill.await(*drill.plan(), State::Done);
         QCOMPARE(drill.logsOf(1), drill.logsOf(2));
         QTRY_COMPARE(change.headline(), u"1 byte differs."_s); // from the backup
-        clickButton(drill.replicas(), u"replicas.part"_s);
+        drill.shown->workspace().showPage(u"replicas"_s);
         QTRY_COMPARE(panel.headline(), u"No difference."_s);
     }
 
@@ -224,14 +220,13 @@ private Q_SLOTS:
         const ui::PlanView& plan = *drill.shown->view<ui::PlanView>("plan");
         QTRY_VERIFY_WITH_TIMEOUT(plan.state() == State::Ready && drill.shown->isReady(), 30'000);
         QCOMPARE(plan.plan()->command, "seglens repair " + drill.path + " --lossless");
-        QVERIFY(plan.ladder().stages().copy.use == core::PlanStage::Use::Included);
-        QCOMPARE(plan.afterBar().content().account.count(core::OffsetState::Corrupt), 0);
-        QCOMPARE(plan.outlook().look, ui::Look::Ok);
+        QVERIFY(test::said(plan, test::Band::Restored).contains(u"Copy offsets "));
+        QVERIFY(!test::partsAfter(plan).isEmpty() && test::partsAfter(plan).filter(u"corrupt"_s).isEmpty());
+        QCOMPARE(test::said(plan, test::Band::Remains), QString());
         clickButton(plan, u"plan.execute"_s);
         drill.await(plan, State::Done);
         QVERIFY(drill.logsOf(1) == drill.logsOf(2) && drill.logsOf(2) == drill.logsOf(3));
-        clickButton(plan, u"plan.undo"_s);
-        drill.confirm(plan, State::Undone);
+        drill.undo();
         QCOMPARE(test::filesIn(drill.path), drill.before);
     }
 
@@ -259,20 +254,6 @@ private Q_SLOTS:
         dialog->close();
         QTRY_VERIFY(QFile::exists(file) && broken.isReady());
         QCOMPARE(std::ranges::count(test::readFile(file.toStdString()), std::byte{'\n'}), 49);
-    }
-
-    /// Of the 100 records that log recovery truncates, 10 are corrupt already.
-    void theEffectHasTheCountOfTheList()
-    {
-        core::Finding finding;
-        finding.id = "batch-crc-mismatch";
-        finding.severity = core::Severity::Loss;
-        finding.cost = {.truncates = true, .records = 100};
-        core::AffectedPartition listed;
-        listed.add({core::RecordState::Discardable, core::OffsetSet({core::OffsetSpan{{10}, {100}}}), 90});
-        const QString effect =
-            ui::problemRow(finding, 0, nullptr, nullptr, ui::OtherCopies::BackupOnly, &listed).effect;
-        QVERIFY2(effect.contains(u"90 records"), qPrintable(effect));
     }
 
     void corruptBytesStayInTheirSegment()
@@ -355,23 +336,27 @@ private Q_SLOTS:
         const ShownWindow shown(copy.dir, copy.backups());
         QTRY_VERIFY(shown.isReady());
         const ui::HealthView& health = *shown.view<ui::HealthView>("health");
-        auto* changed = health.findChild<ui::Banner*>(u"health.changed"_s);
+        const auto shownUndo = [&health]() -> QWidget* {
+            const QList<QWidget*> all = health.findChildren<QWidget*>(u"health.undo"_s);
+            const auto found = std::ranges::find_if(all, &QWidget::isVisible);
+            return found != all.end() ? *found : nullptr;
+        };
         for (const bool byKey : {true, false}) {
             {
                 test::HoldAt hold(3);
-                clickButton(health, u"health.rebuild"_s);
+                clickButton(*shown.window, u"verdict.primary"_s);
                 QTRY_VERIFY(hold.reached.load());
                 QVERIFY(std::ranges::count(shown.window->findChildren<QLabel*>(), u"Read-only"_s, &QLabel::text) == 0);
                 hold.release();
-                QTRY_VERIFY(changed->isVisible() && shown.isReady());
+                QTRY_VERIFY(shownUndo() != nullptr && shown.isReady());
             }
             QVERIFY(!shown.document().verdict().problem.severity);
             QCOMPARE(copy.read(test::kTimeIndex).size() + 120, before.at("codec-lz4-0/" + test::kTimeIndex).size());
             QCOMPARE(shown.workspace().page(), u"health"_s);
             QCoreApplication::processEvents(); // actions are enabled from the event loop
             byKey ? QTest::keyClick(shown.window.get(), Qt::Key_Z, Qt::ControlModifier)
-                  : QTest::mouseClick(changed->button(), Qt::LeftButton);
-            QTRY_VERIFY(changed->text().contains(u"was undone") && shown.isReady());
+                  : QTest::mouseClick(shownUndo(), Qt::LeftButton);
+            QTRY_VERIFY(shown.document().verdict().problem.severity && shown.isReady());
             QCOMPARE(test::filesIn(copy.logDir()), before);
         }
     }
@@ -386,7 +371,7 @@ private Q_SLOTS:
             shown.window->resize(size);
             QTRY_VERIFY(shown.isReady());
             const ui::HealthView& health = *shown.view<ui::HealthView>("health");
-            auto* const rebuild = health.findChild<QPushButton*>(u"health.rebuild"_s);
+            auto* const rebuild = shown.window->findChild<QPushButton*>(u"verdict.primary"_s);
             QTRY_VERIFY(rebuild->isVisible() && shown.isReady());
             const QRect pressed = placeOf(rebuild);
 
@@ -417,7 +402,7 @@ private Q_SLOTS:
 
         const ShownWindow shown(copy.dir, copy.backups());
         QTRY_VERIFY(shown.isReady());
-        clickButton(*shown.view<ui::HealthView>("health"), u"health.rebuild"_s);
+        clickButton(*shown.window, u"verdict.primary"_s);
         QTRY_COMPARE(shown.workspace().page(), u"plan"_s);
 
         const auto namesGroup = [](const QWidget* label) {

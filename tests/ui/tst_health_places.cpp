@@ -6,9 +6,10 @@
 #include "tests/support/damage.h"
 #include "tests/support/partition_builder.h"
 #include "tests/support/shown_window.h"
-#include "ui/health/health_list.h"
 #include "ui/health/health_view.h"
 #include "ui/look/elided_label.h"
+#include "ui/look/fold_row.h"
+#include "ui/look/row_table.h"
 #include "ui/window/window_layout.h"
 
 using namespace Qt::StringLiterals;
@@ -41,7 +42,7 @@ public:
     }
 
     void settle() const { QTRY_VERIFY_WITH_TIMEOUT(shown_->isReady(), 60'000); }
-    ui::FindingList& list() const { return shown_->view<ui::HealthView>("health")->list(); }
+    ui::HealthView& view() const { return *shown_->view<ui::HealthView>("health"); }
     ui::MainWindow& window() const { return *shown_->window; }
 
 private:
@@ -55,7 +56,7 @@ class TestHealthPlaces : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void aDoubleClickOpensThePlace_data()
+    void enterOpensThePlace_data()
     {
         QTest::addColumn<QString>("suffix");
         QTest::addColumn<bool>("removed");
@@ -65,7 +66,7 @@ private Q_SLOTS:
         QTest::newRow("an absent segment") << u".log"_s << true << u"log"_s;
     }
 
-    void aDoubleClickOpensThePlace()
+    void enterOpensThePlace()
     {
         QFETCH(QString, suffix);
         QFETCH(bool, removed);
@@ -80,8 +81,8 @@ private Q_SLOTS:
         }
 
         const HealthPage page(files);
-        QTest::mouseDClick(page.list().viewport(), Qt::LeftButton, {},
-                           page.list().visualRect(page.list().currentIndex()).center());
+        page.view().setFocus();
+        QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
         page.settle();
         QVERIFY(place == u"bytes" ? page.window().layoutOfDocks().isShown(place)
                                   : page.window().workspace()->page() == place);
@@ -100,14 +101,19 @@ private Q_SLOTS:
         QCOMPARE(std::ranges::count(labels, u"Segment 0"_s, &ui::ElidedLabel::text), 1);
     }
 
-    void withoutAProblemTheNotesAreListed()
+    void aNoteIsShownUntilTheNotesAreFolded()
     {
         const HealthPage page(shortThenLongSegments().rootFiles(false).files());
-        const QAbstractItemModel& model = *page.list().model();
-        const QModelIndex notes = model.index(model.rowCount() - 1, 0);
-        QVERIFY(model.rowCount(notes) > 0 && page.list().isExpanded(notes));
-        const QRect last = page.list().visualRect(model.index(model.rowCount(notes) - 1, 0, notes));
-        QVERIFY(page.list().viewport()->rect().contains(last.center()));
+        auto* const fold = page.view().findChild<ui::FoldRow*>(u"health.notesRow"_s);
+        QVERIFY(fold->isVisible() && page.view().chosenFinding() == nullptr);
+        fold->setChecked(true);
+        QCoreApplication::processEvents();
+
+        const ui::RowTable& notes = page.view().findChild<ui::ProblemList*>(u"health.notes"_s)->table();
+        QTest::mouseClick(notes.viewport(), Qt::LeftButton, {}, {50, 5});
+        QVERIFY(page.view().chosenFinding() != nullptr && !core::isProblem(*page.view().chosenFinding()));
+        QTest::mouseClick(fold, Qt::LeftButton);
+        QVERIFY(page.view().chosenFinding() == nullptr && !notes.isVisible());
     }
 };
 

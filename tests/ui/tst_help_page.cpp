@@ -13,7 +13,6 @@
 
 #include "tests/support/paths.h"
 #include "tests/support/shown_window.h"
-#include "ui/health/health_list.h"
 #include "ui/health/health_view.h"
 #include "ui/help/help_page.h"
 #include "ui/look/elided_label.h"
@@ -72,7 +71,7 @@ private Q_SLOTS:
         const test::PartitionCopy copy;
         const std::string cluster = test::fixture("ticket/zk-empty-last-isr") + "/zk-empty-last-isr";
         const ShownWindow shown(cluster, copy.backups());
-        const auto* const banner = shown.window->verdictBar()->findChild<ui::ElidedLabel*>();
+        const auto* const banner = shown.window->findChild<ui::ElidedLabel*>(u"verdict.secondLine"_s);
         QTRY_VERIFY_WITH_TIMEOUT(shown.isReady() && banner->text().startsWith(u"Do not start broker 2 yet"), 30'000);
 
         shown.window->explain(u"LEADER_NOT_AVAILABLE"_s);
@@ -84,8 +83,8 @@ private Q_SLOTS:
     {
         const test::PartitionCopy copy;
         const ShownWindow shown(test::fixture("ticket/repair-exits-zero") + "/repair-exits-zero/data", copy.backups());
-        const auto* const inBar = shown.window->findChild<QWidget*>(u"verdict"_s)->findChild<ui::ElidedLabel*>();
-        QTRY_VERIFY2_WITH_TIMEOUT(inBar->text().startsWith(u"Do not start broker 1 yet. "), qPrintable(inBar->text()),
+        const auto* const inBar = shown.window->findChild<ui::ElidedLabel*>(u"verdict.secondLine"_s);
+        QTRY_VERIFY2_WITH_TIMEOUT(inBar->text().startsWith(u"Do not start broker 1 yet."), qPrintable(inBar->text()),
                                   30'000);
     }
 
@@ -137,7 +136,7 @@ private Q_SLOTS:
         copy.appendZeros(kIndex, 800);
         const ShownWindow shown(copy.dir);
         QTRY_VERIFY(shown.isReady());
-        shown.view<ui::HealthView>("health")->list().setFocus();
+        shown.view<ui::HealthView>("health")->setFocus();
         ShownWindow::key(Qt::Key_F1);
         QVERIFY(helpShows(shown, u"idx-zero-tail-inactive"_s));
         ShownWindow::key(Qt::Key_F1);

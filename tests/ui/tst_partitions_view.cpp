@@ -7,15 +7,13 @@
 
 #include "core/health/check_cache.h"
 #include "tests/ui/window_bench.h"
-#include "ui/health/health_detail.h"
-#include "ui/health/health_list.h"
+#include "ui/health/finding_rows.h"
 #include "ui/partitions/partitions_view.h"
 #include "ui/report/report_work.h"
 #include "ui/window/verdict_bar.h"
 
 using namespace Qt::StringLiterals;
 using test::WindowBench;
-using ui::FindingModel;
 
 class TestPartitionsView : public QObject {
     Q_OBJECT
@@ -43,28 +41,16 @@ void TestPartitionsView::repeatsInOneRootFileStayApart()
         one.sentence = {{sentence, ""}, {}, {}};
         return one;
     };
-    FindingModel model;
-    const QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::QtTest);
     const core::Finding a = finding("Of a.", core::Severity::Wrong);
     const core::Finding b = finding("Of b.", core::Severity::Wrong);
     const core::Finding c = finding("Of c.", core::Severity::Wrong);
-    const auto sentences = [&model] {
-        QStringList all;
-        const QModelIndex group;
-        for (int row = 0; row < model.rowCount(group); ++row) {
-            all.push_back(
-                model.index(row, 0, group).data(Qt::AccessibleTextRole).toString().section(u": "_s, 1).left(4));
-        }
-        return all;
-    };
-    model.setFindings(std::vector{a});
-    model.setFindings(std::vector{a, b});
-    QCOMPARE(sentences(), (QStringList{u"Of a"_s, u"Of b"_s}));
-    QVERIFY(model.index(0, 0).data() != model.index(1, 0).data());
-    model.setFindings(std::vector{c, a, b});
-    QCOMPARE(sentences(), (QStringList{u"Of c"_s, u"Of a"_s, u"Of b"_s}));
-    model.setFindings(std::vector{b});
-    QCOMPARE(sentences(), (QStringList{u"Of b"_s}));
+    const std::vector findings{c, a, b};
+    QStringList titles;
+    for (const auto& row :
+         ui::wordProblemRows(ui::arrangeFindings(findings, {}, {}), findings, nullptr, ui::GroupBy::Incident)) {
+        titles << row.title;
+    }
+    QCOMPARE(titles, (QStringList{u"Of c"_s, u"Of a"_s, u"Of b"_s}));
 }
 
 void TestPartitionsView::theOpenPartitionIsPredictedOnce()

@@ -11,11 +11,10 @@
 
 #include "core/io/lock.h"
 #include "tests/support/shown_window.h"
+#include "tests/ui/plan_reading.h"
 #include "ui/bytes/diff_panel.h"
 #include "ui/bytes/hex_view.h"
-#include "ui/health/health_list.h"
 #include "ui/health/health_view.h"
-#include "ui/plan/plan_checks.h"
 #include "ui/plan/plan_steps_model.h"
 #include "ui/plan/plan_view.h"
 
@@ -83,12 +82,11 @@ public:
     {
         QTRY_VERIFY(isReady());
         QVERIFY(hasFinding());
-        ui::FindingList& list = shown->view<ui::HealthView>("health")->list();
-        list.setFocus();
+        shown->view<ui::HealthView>("health")->setFocus();
         ShownWindow::key(Qt::Key_P);
         QTRY_VERIFY(isIn(PlanView::State::Ready));
     }
-    QMessageBox* question() const { return shown->window->findChild<QMessageBox*>(u"plan.question"_s); }
+    QMessageBox* question() const { return shown->window->findChild<QMessageBox*>(u"interrupted.question"_s); }
 
     PartitionCopy copy;
     test::ByteVector whole;
@@ -121,28 +119,23 @@ void TestPlanView::fromFindingToUndo()
     PlanView& plan = *damaged.plan();
     QCOMPARE(plan.plan()->steps.size(), 1u);
     QCOMPARE(plan.plan()->steps.front().file, test::kTimeIndex);
-    QVERIFY(plan.checks().allOk());
     QVERIFY(plan.executeButton()->isEnabled());
     QCOMPARE(plan.executeButton()->text(), u"Change 1 file(s)"_s);
-    QVERIFY(!plan.checks().isVisible()); // they all hold
+    QVERIFY(!plan.executeButton()->property("destructive").toBool());
+    QVERIFY(test::said(plan, test::Band::Refused).isEmpty() && test::said(plan, test::Band::Lost).isEmpty());
 
     ShownWindow::key(Qt::Key_Return, Qt::ControlModifier);
     QTRY_VERIFY(damaged.isIn(PlanView::State::Done));
     QCOMPARE(damaged.copy.read(test::kTimeIndex), damaged.whole); // as the broker wrote it
     QTRY_VERIFY(!damaged.hasFinding());
-    QTRY_VERIFY(plan.answer().contains(u"were changed"_s));
-    QCOMPARE(damaged.shown->workspace().page(), u"plan"_s);
+    QCOMPARE(damaged.shown->workspace().page(), u"health"_s);
 
-    QVERIFY(plan.undoButton()->isVisible());
-    QApplication::setActiveWindow(damaged.shown->window.get()); // as a window manager does when a dialog closes
-    QTRY_VERIFY(plan.undoButton()->hasFocus());
-    ShownWindow::key(Qt::Key_Return);
+    ShownWindow::key(Qt::Key_Z, Qt::ControlModifier);
     QTRY_VERIFY(damaged.question() != nullptr);
     QTest::keyClick(damaged.question(), Qt::Key_Return);
-    QTRY_VERIFY(damaged.isIn(PlanView::State::Undone));
+    QTRY_VERIFY(damaged.plan() == nullptr && damaged.isReady());
     QCOMPARE(damaged.copy.read(test::kTimeIndex), damaged.damaged);
     QTRY_VERIFY(damaged.hasFinding());
-    QVERIFY(!plan.undoButton()->isVisible());
 }
 
 void TestPlanView::nothingIsWrittenWithoutConsent()
@@ -175,7 +168,7 @@ void TestPlanView::showsBothSides()
 {
     Damaged damaged;
     damaged.openPlan();
-    damaged.plan()->findChild<QAbstractButton*>(u"plan.showBytes"_s)->click();
+    test::entryOfPlan(*damaged.plan(), u"Show Bytes"_s)->trigger();
     const ui::DiffView& view = damaged.plan()->bytes().view();
     QTRY_VERIFY(view.currentItem() != nullptr);
     const auto& [before, after] = view.difference()->input().sides;
@@ -196,9 +189,8 @@ void TestPlanView::greyWhileABrokerRuns()
         const LockHolder broker(damaged.copy.logDir() + "/.lock");
         QVERIFY(broker.isHeld());
         QTRY_VERIFY(!plan.executeButton()->isEnabled());
-        QVERIFY(plan.checks().objection().startsWith(u"A broker has locked "_s));
+        QVERIFY(test::said(plan, test::Band::Refused).startsWith(u"A broker has locked "_s));
         QTRY_VERIFY(!damaged.shown->window->actions().action(u"repair.execute"_s)->isEnabled());
-        QVERIFY(plan.checks().isVisible());
         plan.executeButton()->click();
         QCOMPARE(plan.state(), PlanView::State::Ready);
     }
@@ -208,7 +200,7 @@ void TestPlanView::greyWhileABrokerRuns()
     const LockHolder broker(damaged.copy.logDir() + "/.lock");
     QVERIFY(broker.isHeld());
     plan.executeButton()->click();
-    QTRY_VERIFY(plan.note().startsWith(u"Nothing was changed: A broker has locked "_s));
+    QTRY_VERIFY(test::said(plan, test::Band::Refused).startsWith(u"Nothing was changed: A broker has locked "_s));
     QCOMPARE(plan.state(), PlanView::State::Ready);
     QCOMPARE(damaged.copy.read(test::kTimeIndex), damaged.damaged);
 }
@@ -220,7 +212,7 @@ void TestPlanView::changedFilesNeedANewPlan()
     PlanView& plan = *damaged.plan();
     damaged.copy.appendZeros(test::kTimeIndex, 12);
     QTRY_VERIFY(!plan.executeButton()->isEnabled());
-    QVERIFY(plan.checks().objection().contains(u"has changed since the plan was made"_s));
+    QVERIFY(test::said(plan, test::Band::Refused).contains(u"has changed since the plan was made"_s));
     QPushButton* again = plan.findChild<QPushButton*>(u"plan.again"_s);
     QVERIFY(again->isVisible());
     again->click();
@@ -242,7 +234,7 @@ void TestPlanView::nothingToRebuild()
     QTRY_COMPARE(plan.state(), PlanView::State::Ready);
     QVERIFY(plan.plan()->steps.empty());
     QVERIFY(!plan.executeButton()->isVisible());
-    QVERIFY(plan.answer().startsWith(u"Nothing to rebuild"_s));
+    QVERIFY(plan.page().content().subtitle.endsWith(u"nothing to rebuild."_s));
 }
 
 void TestPlanView::lastChangeCanBeUndoneLater()
@@ -261,13 +253,12 @@ void TestPlanView::lastChangeCanBeUndoneLater()
     QTRY_VERIFY(rebuild->isEnabled());
     rebuild->trigger();
     QTRY_VERIFY(damaged.isIn(PlanView::State::Ready));
-    QVERIFY(damaged.plan()->undoButton()->isVisible());
     QAction* undo = damaged.shown->window->actions().action(u"repair.undo"_s);
     QTRY_VERIFY(undo->isEnabled());
     undo->trigger();
     QTRY_VERIFY(damaged.question() != nullptr);
     QTest::keyClick(damaged.question(), Qt::Key_Return);
-    QTRY_VERIFY(damaged.isIn(PlanView::State::Undone));
+    QTRY_VERIFY(damaged.isIn(PlanView::State::Ready) && damaged.hasFinding());
     QCOMPARE(damaged.copy.read(test::kTimeIndex), damaged.damaged);
 }
 
@@ -302,12 +293,10 @@ void TestPlanView::modelListsOmissions()
     QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::QtTest);
     model.setPlan(plan);
     QCOMPARE(model.rowCount(), 2);
-    QCOMPARE(model.index(0, ui::PlanStepsModel::kNow).data().toString(), u"absent"_s);
-    QVERIFY(!model.isStep(1));
-    QCOMPARE(model.index(1, ui::PlanStepsModel::kStep).data().toString(), u"Skipped"_s);
-    QCOMPARE(model.index(1, ui::PlanStepsModel::kWhy).data().toString(), u"The log is damaged at byte 4,096."_s);
-    model.setExecuted(true);
-    QCOMPARE(model.headerData(ui::PlanStepsModel::kNow, Qt::Horizontal, Qt::DisplayRole).toString(), u"Before"_s);
+    QCOMPARE(model.index(0, ui::PlanStepsModel::kBefore).data().toString(), u"no file"_s);
+    QVERIFY(!model.stepAt(1));
+    QCOMPARE(model.index(1, ui::PlanStepsModel::kDir).data().toString(), u"Skipped"_s);
+    QCOMPARE(model.index(1, ui::PlanStepsModel::kChange).data().toString(), u"The log is damaged at byte 4,096."_s);
 }
 
 void TestPlanView::stepsCanBeLeftOut()
@@ -330,10 +319,10 @@ void TestPlanView::stepsCanBeLeftOut()
     QCOMPARE(plan.plan()->steps.front().file, test::kTimeIndex);
     auto* table = plan.findChild<QTableView*>(u"plan.steps"_s);
     table->setFocus();
-    table->setCurrentIndex(plan.steps().index(0, ui::PlanStepsModel::kStep));
+    table->setCurrentIndex(plan.page().files().steps().index(0, ui::PlanStepsModel::kFile));
     ShownWindow::key(Qt::Key_Space);
-    QCOMPARE(plan.steps().onCount(), 1);
-    QCOMPARE(plan.steps().index(0, ui::PlanStepsModel::kNumber).data(Qt::CheckStateRole).toInt(), Qt::Unchecked);
+    QCOMPARE(plan.page().files().steps().onCount(), 1);
+    QCOMPARE(plan.page().files().steps().index(0, ui::PlanStepsModel::kFile).data(Qt::CheckStateRole).toInt(), Qt::Unchecked);
     QAction* const copyCommand = shown.window->actions().action(u"edit.copyCommand"_s);
     QTRY_VERIFY(copyCommand->isEnabled());
     copyCommand->trigger();

@@ -16,17 +16,17 @@
 #include "core/report/ticket/report_timeline.h"
 #include "tests/cli/cli_run.h"
 #include "tests/support/bytes.h"
+#include "tests/ui/more_menu.h"
 #include "tests/ui/run_program.h"
 #include "tests/ui/overview/topic_rows.h"
 #include "tests/ui/window_bench.h"
-#include "ui/health/health_list.h"
-#include "ui/health/health_model.h"
 #include "ui/health/health_view.h"
+#include "ui/log/record_actions.h"
 #include "ui/look/banner.h"
 #include "ui/look/language.h"
 #include "ui/look/words.h"
 #include "ui/partitions/partitions_view.h"
-#include "ui/partitions/step_list.h"
+#include "ui/partitions/step_section.h"
 #include "ui/report/report_dialog.h"
 #include "ui/report/report_pdf.h"
 #include "ui/report/report_preview.h"
@@ -95,7 +95,7 @@ private Q_SLOTS:
     void aStepExportsWhatItsCommandWould();
     void findingsAreExported();
     void formulasAreDefused();
-    void selectedFindingsAreCopied();
+    void allFindingsAreCopied();
 
 private:
     QString place(const QString& name) const { return folder_->filePath(name); }
@@ -474,7 +474,9 @@ void TestReportDialog::aStepExportsWhatItsCommandWould()
     step.text = core::sentence("Export them.");
     core::setCommand(step, core::Command("seglens records %1 --from 3300 --jsonl --payload base64 > end.jsonl",
                                          {core::word::path(bench_->orders().toStdString())}));
-    const StepList steps(bench_->workspace().context(), bench_->document().assessment(), {&step, 1}, nullptr, nullptr);
+    SectionColumn steps(nullptr);
+    RecordActions records(bench_->workspace().context(), &steps);
+    steps.setSections({stepSection(caseAnswerOf(bench_->workspace().context(), records), {&step, 1})});
     auto* const button = steps.findChild<QPushButton*>(u"step.export"_s);
     QVERIFY(button != nullptr);
     button->click();
@@ -518,9 +520,7 @@ void TestReportDialog::findingsAreExported()
         return row[u"id"_s] == u"batch-crc-mismatch"_s && row[u"segment"_s] == 49 && row[u"filePos"_s] == 0;
     }));
     // What the filter hides is not exported.
-    FindingFilter filter;
-    filter.text = u"no finding says this"_s;
-    health().model().setFilter(filter);
+    health().findChild<QWidget*>(u"health.filter"_s)->findChild<QLineEdit*>()->setText(u"no finding says this"_s);
     QCOMPARE(exported(u"none.csv"_s).count(u"\r\n"_s), 1);
 }
 
@@ -539,15 +539,12 @@ void TestReportDialog::formulasAreDefused()
     QVERIFY(row("a = b").contains(u"\"a = b\""_s));
 }
 
-void TestReportDialog::selectedFindingsAreCopied()
+void TestReportDialog::allFindingsAreCopied()
 {
-    FindingList& list = health().list();
-    list.expandAll(); // what is normal is folded, and what is folded is not selected
-    list.selectAll();
-    list.setFocus();
-    QTest::keyClick(&list, Qt::Key_C);
+    bench_->workspace().showPage(u"health"_s);
+    test::chooseInMore(bench_->window(), u"Copy All Findings"_s);
     const QString text = QGuiApplication::clipboard()->text();
-    for (const core::Finding& finding : health().model().shownFindings()) {
+    for (const core::Finding& finding : bench_->document().findings()) {
         QVERIFY2(text.contains(QString::fromStdString(finding.id)), qPrintable(text));
     }
 }

@@ -82,7 +82,7 @@ private Q_SLOTS:
         // However quick the check is, its findings arrive before its result.
         bool wasOffered = false;
         const auto watching = connect(&shown.document(), &ui::Document::verdictChanged, shown.window.get(), [&] {
-            wasOffered = wasOffered || shown.window->findChild<QPushButton*>(u"preliminary.open"_s) != nullptr;
+            wasOffered = wasOffered || shown.window->findChild<QAbstractButton*>(u"preliminary.open"_s) != nullptr;
         });
         shown.document().reload();
         QTRY_VERIFY_WITH_TIMEOUT(wasOffered && shown.isReady(), kPatienceMs);
@@ -91,7 +91,7 @@ private Q_SLOTS:
         shown.document().openPartition(u"orders-0"_s);
         QTRY_VERIFY_WITH_TIMEOUT(shown.document().partition() != nullptr && shown.isReady(), kPatienceMs);
         shown.workspace().showPage(u"health"_s);
-        auto* const rebuild = shown.window->findChild<QPushButton*>(u"health.rebuild"_s);
+        auto* const rebuild = shown.window->findChild<QPushButton*>(u"verdict.primary"_s);
         QTRY_VERIFY_WITH_TIMEOUT(rebuild->isVisible() && shown.isReady(), kPatienceMs);
         rebuild->click();
         QTRY_VERIFY_WITH_TIMEOUT(shown.document().hasWritten() && shown.isReady(), kPatienceMs);
@@ -99,8 +99,7 @@ private Q_SLOTS:
         shown.document().openPartition({});
         QTRY_VERIFY_WITH_TIMEOUT(shown.document().isLogDir() && shown.isReady(), kPatienceMs);
         QVERIFY(!shown.document().verdict().problem.severity);
-        QTRY_VERIFY(
-            std::ranges::any_of(shown.window->findChildren<QLabel*>(u"overview.permission"_s), &QLabel::isVisible));
+        QTRY_VERIFY(shown.window->verdictBar()->accessibleName().contains(QRegularExpression(u"start(ed| of)"_s)));
     }
 
     /// Views read the first segment, and those from the damaged one on. So only the third tells of checks.
@@ -114,7 +113,7 @@ private Q_SLOTS:
         shown.document().openPartition(u"orders-0"_s);
         QTRY_VERIFY_WITH_TIMEOUT(shown.document().partition() != nullptr && shown.isReady(), kPatienceMs);
         shown.workspace().showPage(u"health"_s);
-        auto* const rebuild = shown.window->findChild<QPushButton*>(u"health.rebuild"_s);
+        auto* const rebuild = shown.window->findChild<QPushButton*>(u"verdict.primary"_s);
         QTRY_VERIFY_WITH_TIMEOUT(rebuild->isVisible() && shown.isReady(), kPatienceMs);
         QCOMPARE(qRound(broker.passes().third), 1);
 
@@ -137,3 +136,4 @@ private Q_SLOTS:
 QTEST_MAIN(TestWindowReads)
 
 #include "tst_window_reads.moc"
+#include "ui/window/verdict_bar.h"

@@ -216,18 +216,6 @@ QString testimonyHtml(const std::vector<Testimony>& all, int spacing)
 
 } // namespace
 
-QFont explainingFont(QFont font, int height)
-{
-    int percent = 100;
-    if (height >= scaled(400)) {
-        percent = 125;
-    } else if (height >= scaled(280)) {
-        percent = 110;
-    }
-    font.setPixelSize(QFontInfo(font).pixelSize() * percent / 100);
-    return font;
-}
-
 void askForReplica(const ViewContext& context)
 {
     const Document& document = context.document;
@@ -248,6 +236,7 @@ QString addCopyLabel(const Document& document)
 AbsencePanel::AbsencePanel(const ViewContext& context, QWidget* parent, Qt::Orientation orientation)
     : QWidget(parent)
     , context_(context)
+    , tellsFate_(orientation == Qt::Vertical)
     , headline_(plainLabel({}, this))
     , story_(plainLabel({}, this))
     , times_(new FactList(this))
@@ -262,7 +251,7 @@ AbsencePanel::AbsencePanel(const ViewContext& context, QWidget* parent, Qt::Orie
 
     const auto column = [this](const std::vector<BoxItem>& items, Qt::Edges line) {
         auto* const body = new QWidget;
-        layColumn(body, items, {scaled(22), scaled(12), scaled(16), scaled(6)}, scaled(8))->addStretch();
+        layColumn(body, items, {scaled(16), scaled(12), scaled(16), scaled(6)}, scaled(8))->addStretch();
         QScrollArea* const area = newScrollArea(this, body);
         area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
         body->setAutoFillBackground(false);
@@ -271,9 +260,8 @@ AbsencePanel::AbsencePanel(const ViewContext& context, QWidget* parent, Qt::Orie
     };
     const BoxItem addButton(add_, 0, Qt::AlignLeading);
     if (orientation == Qt::Horizontal) {
-        layRow(this, {{column({headline_, story_, times_}, {}), 30},
-                      {column({knowsTitle_, witnesses_}, Qt::LeftEdge), 38},
-                      {column({backTitle_, back_, addButton}, Qt::LeftEdge), 32}});
+        layRow(this, {{column({knowsTitle_, witnesses_}, {}), 55},
+                      {column({backTitle_, back_, addButton, boxGap(scaled(6)), story_, times_}, Qt::LeftEdge), 45}});
     } else {
         const BoxItem gap = boxGap(scaled(6));
         layRow(
@@ -299,13 +287,6 @@ void AbsencePanel::setAdvice(const QString& advice)
     refresh();
 }
 
-QFont AbsencePanel::fontForRoom(const QFont& base) const
-{
-    // The vertical layout has all three parts in a single column.
-    const int partsBelowEachOther = layout()->count() == 1 ? 3 : 1;
-    return explainingFont(base, height() / partsBelowEachOther);
-}
-
 void AbsencePanel::refresh()
 {
     const std::shared_ptr<const core::Account> account = ShownAccount::of(context_.document).account();
@@ -314,10 +295,8 @@ void AbsencePanel::refresh()
         return;
     }
 
-    headline_->setFont(fontForRoom(headlineFont()));
-    for (QLabel* const label : {story_, witnesses_, back_}) {
-        label->setFont(fontForRoom(bodyFont()));
-    }
+    headline_->setFont(headlineFont());
+    headline_->setVisible(tellsFate_);
     headline_->setText(fateHeadline(*range, account->byRetention));
     showStory(*range, account->byRetention);
 
@@ -345,6 +324,9 @@ void AbsencePanel::refresh()
         story_->setText(paragraphOf({localized(known->cause->sentence), localized(known->cause->cause), written}));
         back_->setText(advice_.isEmpty() ? localized(known->fix->repair.how) : advice_);
         add_->hide();
+    }
+    if (!tellsFate_) {
+        story_->setText(isDated(*range) ? tr("The records were written:") : QString());
     }
     if (const QString question = openQuestionLine(context_.document); !question.isEmpty() && isLoss) {
         back_->setText(question + u'\n' + back_->text());

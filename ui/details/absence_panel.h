@@ -17,9 +17,6 @@ namespace ui {
 
 class FactList;
 
-/// Enlarges the font of a short explanation in a high pane, because the picture beside it grows too.
-QFont explainingFont(QFont font, int height);
-
 /// Opens the plan page, where the user can add a replica. If the open files cannot be repaired, asks for a folder to
 /// add to the case instead.
 void askForReplica(const ViewContext& context);
@@ -29,7 +26,8 @@ QString addCopyLabel(const Document& document);
 class AbsencePanel : public QWidget {
     Q_OBJECT
 public:
-    /// Its three parts stand beside each other, or below each other in a narrow pane.
+    /// In a narrow pane, its three parts stand below each other. Side by side, it leaves out what became of the
+    /// offsets, which Health says in its own words.
     AbsencePanel(const ViewContext& context, QWidget* parent, Qt::Orientation orientation = Qt::Horizontal);
 
     /// Shows the range of the open replica's account that has this offset.
@@ -39,13 +37,13 @@ public:
 
 private:
     void refresh();
-    QFont fontForRoom(const QFont& base) const;
     void showStory(const core::AccountRange& range, bool byRetention);
     void showWitnesses(const core::AccountRange& range);
 
     ViewContext context_;
     core::Offset offset_ = {};
     QString advice_;
+    bool tellsFate_;
     QLabel* headline_;
     QLabel* story_;
     FactList* times_;

@@ -1,37 +1,26 @@
 #include "ui/health/follow_up_card.h"
 
-#include <QAction>
+#include <QDateTime>
 #include <QGridLayout>
 #include <QPainter>
 
 #include "core/base/paragraph.h"
 #include "core/health/follow_up/follow_up_words.h"
-#include "ui/document/change_work.h"
-#include "ui/document/document.h"
-#include "ui/document/failing_disk.h"
-#include "ui/document/record_choice.h"
-#include "ui/document/selection.h"
 #include "ui/document/shown_affected.h"
-#include "ui/log/record_actions.h"
-#include "ui/look/elided_label.h"
-#include "ui/look/error_words.h"
+#include "ui/document/start_words.h"
+#include "ui/health/pane_parts.h"
 #include "ui/look/fonts.h"
 #include "ui/look/icons.h"
 #include "ui/look/link_button.h"
-#include "ui/look/style_paint.h"
-#include "ui/look/widgets.h"
+#include "ui/look/section_header.h"
 #include "ui/look/words.h"
 
 namespace ui {
 
 namespace {
 
-constexpr int kFollowUpInset = 22;
-
-struct FollowUpDetails {
-    std::optional<core::RecordKinds> kinds = {};
-    bool isLastChange = false; // changes are undone in reverse order
-};
+constexpr int kFollowUpEdge = 4;
+constexpr int kGridRowsPerFact = 2; // its value, and its remark below that
 
 std::optional<core::Offset> placeOfLoss(const core::FollowUp& followUp)
 {
@@ -39,182 +28,108 @@ std::optional<core::Offset> placeOfLoss(const core::FollowUp& followUp)
     return offsets.empty() ? followUp.records.openEnd : offsets.first();
 }
 
+QString valueWithTimes(const core::FollowUpFact& fact)
+{
+    const QString value = localized(fact.value);
+    if (!fact.firstWritten) {
+        return value;
+    }
+    const std::int64_t first = fact.firstWritten->value;
+    if (!fact.lastWritten) {
+        return FollowUpCard::tr("%1, written from %2 on").arg(value, formatTime(first));
+    }
+
+    const std::int64_t last = fact.lastWritten->value;
+    if (formatTimeShort(first) != formatTimeShort(last)) {
+        return FollowUpCard::tr("%1, written from %2 to %3").arg(value, formatTime(first), formatTime(last));
+    }
+    const auto timeOfDay = [](std::int64_t ms) { return shownDateTime(ms).toString(QStringLiteral("HH:mm:ss")); };
+    return FollowUpCard::tr("%1, written on %2 from %3 to %4")
+        .arg(value, formatTimeShort(first), timeOfDay(first), timeOfDay(last));
+}
+
 } // namespace
 
-FollowUpCard::FollowUpCard(const ViewContext& context, core::FollowUp followUp, bool isBrief, RecordActions& exports,
-                           QWidget* parent)
+FollowUpCard::FollowUpCard(core::FollowUp followUp, bool tellsEvent, QWidget* parent)
     : QWidget(parent)
-    , context_(context)
     , followUp_(std::move(followUp))
+    , facts_(new QGridLayout)
 {
     setObjectName(QStringLiteral("followUp"));
     const QString title = localized(core::followUpHeadline(followUp_));
     setAccessibleName(title);
-    if (isBrief) {
-        auto* const line = new ElidedLabel(this);
-        line->setText(paragraphOf({localized(core::followUpEvent(followUp_)),
-                                   localized(core::followUpRecords(followUp_, /*mostRanges=*/2))}));
-        layRow(this, {{line, 1}, makeButtons(isBrief, exports)}, {scaled(14), 3, scaled(10), 3}, scaled(8));
-        return;
-    }
 
-    head_ = makeHead();
-    QLabel* const headline = plainLabel(title, this);
-    headline->setFont(headlineFont());
-    facts_ = new QGridLayout;
     facts_->setHorizontalSpacing(scaled(24));
-    facts_->setVerticalSpacing(scaled(7));
-    facts_->setColumnStretch(1, 2);
-    facts_->setColumnStretch(2, 3);
-    layColumn(this, {head_, layColumn(nullptr, {headline, facts_, makeButtons(isBrief, exports)},
-                                      {scaled(kFollowUpInset), scaled(10), scaled(14), scaled(12)}, scaled(10))});
-    showFacts(std::nullopt);
-    readDetails();
+    facts_->setVerticalSpacing(scaled(3));
+    facts_->setColumnStretch(1, 1);
+    int row = 0;
+    for (const core::FollowUpFact& fact : core::followUpFacts(followUp_, std::nullopt)) {
+        QLabel* const name = quietPaneLabel(localized(fact.name), this);
+        name->setWordWrap(false);
+        name->setMinimumWidth(0);
+        QLabel* const value = paneLabel(valueWithTimes(fact), paneProseFont(), this);
+        setTextWithBoldNames(*value, value->text(), localizedAll(fact.groups));
+        QLabel* const remark = plainLabel(localized(fact.remark), this);
+        setQuiet(remark, bodyFont());
+        remark->setContentsMargins(0, 0, 0, scaled(12));
+
+        facts_->addWidget(name, row, 0);
+        facts_->addWidget(value, row, 1);
+        facts_->addWidget(remark, row + 1, 1);
+        row += kGridRowsPerFact;
+    }
+    facts_->addLayout(makeButtons(), row, 1);
+
+    auto* const body = new QWidget(this);
+    layColumn(body, {paneLabel(title, paneTitleFont(), body), facts_},
+              paneMargins() + QMargins(scaled(kFollowUpEdge), 0, 0, scaled(4)), scaled(14));
+    onEvent(body, {QEvent::Paint}, [body, look = lookOf(followUp_)] {
+        QPainter(body).fillRect(0, 0, scaled(kFollowUpEdge), body->height(), Tints::current().foreground(look));
+    });
+
+    const core::Text event =
+        core::followedBy(core::followUpEvent(followUp_), core::followedBy(followUp_.done, followUp_.correction));
+    layColumn(this, {new SectionHeader(this, tr("Follow-up"), tellsEvent ? localized(event) : QString()), body,
+                     newRule(QFrame::HLine)});
 }
 
-QWidget* FollowUpCard::makeHead()
+QBoxLayout* FollowUpCard::makeButtons()
 {
-    const bool isRepair = followUp_.source == core::FollowUp::Source::Repair;
-    auto* const head = new QWidget(this);
-    auto* const sign = new QLabel(head);
-    sign->setPixmap(glyph(isRepair ? Look::Ok : Look::Info, scaled(16), devicePixelRatioF()));
-
-    auto* const done = new ElidedLabel(head);
-    done->setFont(bold(bodyFont()));
-    done->setText(localized(followUp_.done));
-    done->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
-    done->setHidden(followUp_.done.empty());
-    auto* const event = new ElidedLabel(head);
-    event->setText(localized(core::followedBy(core::followUpEvent(followUp_), followUp_.correction)));
-    setQuiet(event, bodyFont());
-
-    undo_ =
-        newButton(head, "followUp.undo", [this] { context_.actions.action(QStringLiteral("repair.undo"))->trigger(); });
-    undo_->setText(tr("Undo"));
-    undo_->setIcon(icon(QStringLiteral("undo")));
-    undo_->setEnabled(false);
-    undo_->setHidden(followUp_.journal.empty());
-    layRow(head, {sign, done, {event, 1}, undo_}, {scaled(14), scaled(6), scaled(10), scaled(6)}, scaled(10));
-    return head;
-}
-
-QBoxLayout* FollowUpCard::makeButtons(bool isBrief, RecordActions& exports)
-{
-    QBoxLayout* const row = layRow(nullptr, {}, {}, scaled(8));
-    const auto add = [&](const char* name, const QString& text, const std::function<void()>& press) {
-        QPushButton* const button = newButton(this, name, press);
-        button->setText(text);
-        row->addWidget(button);
-        return button;
+    QBoxLayout* const row = layRow(nullptr, {}, {}, scaled(14));
+    const auto addLink = [&](const char* name, const QString& text, const std::function<void()>& press) {
+        auto* const link = new LinkButton(this, text);
+        link->setObjectName(name);
+        connect(link, &LinkButton::clicked, this, press);
+        row->addWidget(link);
+        return link;
     };
 
-    if (const RecordChoice kept{core::keptOffsetsOf(followUp_)}; !kept.offsets.empty()) {
-        add("followUp.records", tr("Show records"), [this, kept] {
-            context_.pages.showRecords(kept);
-        })->setProperty("primary", !isBrief);
-        add("followUp.export", tr("Export…"), [&exports, kept] {
-            exports.exportChoice(kept);
-        })->setIcon(icon(QStringLiteral("export")));
+    if (!core::keptOffsetsOf(followUp_).empty()) {
+        QPushButton* const exporting = newButton(this, "followUp.export", [this] { emit exportWanted(); });
+        exporting->setText(tr("Export records…"));
+        exporting->setIcon(icon(QStringLiteral("export")));
+        row->addWidget(exporting);
+        addLink("followUp.records", tr("Show the records"), [this] { emit recordsWanted(); });
     } else if (const std::optional<core::Offset> place = placeOfLoss(followUp_)) {
-        add("followUp.records", tr("Show the place"), [this, place] {
-            context_.pages.filterLog({});
-            context_.selection.replace({.dir = context_.selection.current().dir, .offset = place});
-        });
-    }
-    if (!isBrief) {
-        const auto report = [this] { context_.actions.action(QStringLiteral("file.report"))->trigger(); };
-        add("followUp.report", tr("Report…"), report)->setIcon(icon(QStringLiteral("report")));
-        row->addStretch(1);
+        addLink("followUp.records", tr("Show the place"), [this, place] { emit placeWanted(*place); });
     }
 
     if (followUp_.canBeMarkedAsDone()) {
-        auto* const done = new LinkButton(this, tr("Mark as done"));
-        done->setObjectName(QStringLiteral("followUp.done"));
-        done->setToolTip(tr("Later checks and reports no longer show this follow-up. No file of Kafka is changed."));
-        connect(done, &LinkButton::clicked, this, &FollowUpCard::markAsDone);
-        row->addWidget(done);
+        addLink("followUp.done", tr("Mark as done"), [this] {
+            emit doneWanted();
+        })->setToolTip(tr("Later checks and reports no longer show this follow-up. No file of Kafka is changed."));
     }
+    row->addStretch(1);
     return row;
 }
 
-/// The rows are the same with and without `kinds`, so nothing moves when those arrive.
-void FollowUpCard::showFacts(const std::optional<core::RecordKinds>& kinds)
+void FollowUpCard::setKinds(const std::optional<core::RecordKinds>& kinds)
 {
-    const auto cell = [this](int row, int column, const core::Text& text) {
-        if (facts_->itemAtPosition(row, column) == nullptr) {
-            facts_->addWidget(plainLabel({}, this), row, column);
-        }
-        auto* const label = static_cast<QLabel*>(facts_->itemAtPosition(row, column)->widget());
-        label->setAlignment(Qt::AlignLeading | Qt::AlignTop);
-        label->setWordWrap(column > 0);
-        label->setText(localized(text));
-        return label;
-    };
-
     int row = 0;
     for (const core::FollowUpFact& fact : core::followUpFacts(followUp_, kinds)) {
-        setQuiet(cell(row, 0, fact.name), bodyFont());
-        cell(row, 1, fact.value);
-        setQuiet(cell(row, 2, fact.remark), bodyFont());
-        ++row;
+        static_cast<QLabel*>(facts_->itemAtPosition(row + 1, 1)->widget())->setText(localized(fact.remark));
+        row += kGridRowsPerFact;
     }
-}
-
-void FollowUpCard::readDetails()
-{
-    Document& document = context_.document;
-    isLoaded_ = false;
-    document.run<FollowUpDetails>(
-        this, QStringLiteral("details"), QString(),
-        [partition = document.sharedPartition(), followUp = followUp_, paths = pathsOnDisk(document),
-         backups =
-             backupRootOf(context_.preferences)](const core::RunContext& context) -> core::Result<FollowUpDetails> {
-            const std::optional<core::ChangeRecord> last = lastChangeIn(paths, backups);
-            return FollowUpDetails{.kinds = core::countRecordKinds(*partition, core::keptOffsetsOf(followUp), context),
-                                   .isLastChange = last && last->journal == followUp.journal};
-        },
-        [this](const core::Result<FollowUpDetails>& details) {
-            if (details) {
-                showFacts(details.value().kinds);
-                QString whyNot = isOnFailingDisk(context_.document) ? failingDiskText() : QString();
-                if (!details.value().isLastChange) {
-                    whyNot = tr("Only the last change of these files can be undone.");
-                }
-                undo_->setEnabled(whyNot.isEmpty());
-                undo_->setToolTip(whyNot);
-            }
-            isLoaded_ = true;
-            emit loadedChanged();
-        });
-}
-
-void FollowUpCard::markAsDone()
-{
-    context_.document.run<core::Done>(
-        &context_.pages, {QStringLiteral("done ") + QString::fromStdString(followUp_.journal), JobSlot::Lasting},
-        QString(), [followUp = followUp_](const core::RunContext&) { return core::markAsDone(followUp); },
-        [context = context_](const core::Status& marked) {
-            if (marked) {
-                context.document.reloadJournals();
-            } else {
-                emit context.pages.notified(
-                    tr("Can't mark the follow-up as done: %1.").arg(reasonText(marked.error())));
-            }
-        });
-}
-
-void FollowUpCard::paintEvent(QPaintEvent* /*event*/)
-{
-    const Tints tints = Tints::current();
-    QPainter painter(this);
-    drawPanel(&painter, rect(), tints.color(Tint::Base), tints.color(Tint::Line), kCornerRadius);
-    const int top = head_ != nullptr ? head_->height() : 1;
-    if (head_ != nullptr) {
-        drawRounded(&painter, QRectF(1, 1, width() - 2, top - 1), Qt::NoPen, tints.color(Tint::Window),
-                    kCornerRadius - 1);
-        painter.fillRect(QRect(1, top - 1, width() - 2, 1), tints.color(Tint::Line));
-    }
-    painter.fillRect(QRect(1, top, scaled(3), height() - top - 1), tints.foreground(lookOf(followUp_)));
 }
 
 } // namespace ui

@@ -1,49 +1,36 @@
 #pragma once
-// One follow-up of the open replica: what was done, which records it concerns, and the ways on from there.
+// One follow-up of the open replica: which records it concerns, who may lack them, and the ways on from there.
 
 #include <QWidget>
 
 #include "core/report/sheets/follow_up_facts.h"
-#include "ui/document/view.h"
 
 class QBoxLayout;
 class QGridLayout;
-class QPushButton;
 
 namespace ui {
-
-class RecordActions;
 
 class FollowUpCard : public QWidget {
     Q_OBJECT
 public:
-    /// A brief card is one line, and leaves the page to the problems. `exports` outlives the card, as its dialog can.
-    FollowUpCard(const ViewContext& context, core::FollowUp followUp, bool isBrief, RecordActions& exports,
-                 QWidget* parent);
+    /// `tellsEvent` is false if the page shows the repair beside it.
+    FollowUpCard(core::FollowUp followUp, bool tellsEvent, QWidget* parent);
 
-    bool isLoaded() const { return isLoaded_; }
+    /// They take a while to count.
+    void setKinds(const std::optional<core::RecordKinds>& kinds);
 
 signals:
-    void loadedChanged();
-
-protected:
-    void paintEvent(QPaintEvent* event) override;
+    void recordsWanted();
+    void exportWanted();
+    /// Of records that are no longer in the log.
+    void placeWanted(core::Offset offset);
+    void doneWanted();
 
 private:
-    QWidget* makeHead();
-    QBoxLayout* makeButtons(bool isBrief, RecordActions& exports);
-    void showFacts(const std::optional<core::RecordKinds>& kinds);
-    void readDetails();
-    void markAsDone();
+    QBoxLayout* makeButtons();
 
-    ViewContext context_;
     core::FollowUp followUp_;
-    bool isLoaded_ = true;
-
-    // Null in a brief card:
-    QWidget* head_ = nullptr;
-    QPushButton* undo_ = nullptr;
-    QGridLayout* facts_ = nullptr;
+    QGridLayout* facts_;
 };
 
 } // namespace ui

@@ -32,7 +32,6 @@ FormatLine::FormatLine(const ViewContext& context, QWidget* page)
         refresh();
     });
     connect(&context.document, &Document::stageChanged, this, &FormatLine::load);
-    connect(&context.document, &Document::verdictChanged, this, &FormatLine::refresh);
     onEvent(page, {QEvent::Show}, [this] { load(); });
     onRestyle(this, [this] { refresh(); });
     refresh();
@@ -63,11 +62,15 @@ void FormatLine::load()
         });
 }
 
+void FormatLine::setWanted(bool wanted)
+{
+    wanted_ = wanted;
+    refresh();
+}
+
 void FormatLine::refresh()
 {
-    // The picture of a problem needs the room, but a foreign record may be its cause.
-    const bool hasProblem = context_.document.verdict().problem.severity.has_value();
-    setVisible(!hasProblem || note_.firstOutlier); // also before the note is read, so that it moves nothing
+    setVisible(wanted_ || note_.firstOutlier); // also before the note is read, so that it moves nothing
     text_->setMinimumHeight(outlier_->sizeHint().height());
     text_->setText(paragraphOf(localizedAll(note_.sentences)));
     setQuiet(text_, bodyFont());

@@ -17,6 +17,8 @@ public:
     FormatLine(const ViewContext& context, QWidget* page);
 
     bool isLoaded() const { return !reading_; }
+    /// Otherwise it appears only if some records differ in format, since a foreign record may be a problem's cause.
+    void setWanted(bool wanted);
 
 signals:
     void loadedChanged();
@@ -29,6 +31,7 @@ private:
     ElidedLabel* text_;
     LinkButton* outlier_;
     core::FormatNote note_;
+    bool wanted_ = false;
     bool stale_ = true;
     bool reading_ = false;
 };

@@ -48,20 +48,14 @@ HealthFilter::HealthFilter(QWidget* parent)
 
 FindingFilter HealthFilter::filter() const
 {
-    FindingFilter filter;
-    filter.text = text_->text().trimmed();
+    FindingFilter filter{.text = text_->text().trimmed(), .by = static_cast<GroupBy>(group_->currentIndex())};
     if (severity_->currentIndex() > 0) {
         filter.group = kGroups[static_cast<std::size_t>(severity_->currentIndex()) - 1];
     }
     return filter;
 }
 
-GroupBy HealthFilter::groupBy() const
-{
-    return static_cast<GroupBy>(group_->currentIndex());
-}
-
-void HealthFilter::setCounts(int shown, int all)
+void HealthFilter::setCounts(std::size_t shown, std::size_t all)
 {
     //: findings that a filter lets through, and all of them
     count_->setText(tr("%1 of %2").arg(formatCount(shown), formatCount(all)));

@@ -3,7 +3,7 @@
 
 #include <QWidget>
 
-#include "ui/health/health_model.h"
+#include "ui/health/finding_rows.h"
 
 class QComboBox;
 class QLabel;
@@ -18,8 +18,7 @@ public:
     explicit HealthFilter(QWidget* parent);
 
     FindingFilter filter() const; // `normal` is left as it is by default
-    GroupBy groupBy() const;
-    void setCounts(int shown, int all);
+    void setCounts(std::size_t shown, std::size_t all);
     void start();  // shows it and takes the focus
     void finish(); // forgets text and severity and hides
 

@@ -1,27 +1,35 @@
 #pragma once
-// The top of the Health page: the follow-ups of the open replica and, if it has no problem, what was verified.
+// What the Health page shows while no finding is chosen, in two columns: the follow-ups and what was not checked, and
+// the last repair and what was verified. It reads all that from the document, and feeds the cards.
 
-#include <QScrollArea>
+#include <QObject>
 
+#include "core/health/follow_up/follow_up.h"
 #include "ui/document/view.h"
+#include "ui/health/repair_card.h"
+
+class QScrollArea;
 
 namespace ui {
 
 class FollowUpCard;
 class RecordActions;
 
-/// It hides itself while it has nothing to show.
-class HealthSummary : public QScrollArea {
+class HealthSummary : public QObject {
     Q_OBJECT
 public:
-    HealthSummary(const ViewContext& context, RecordActions& exports, QWidget* parent);
+    /// `exports` outlives the cards, as its dialog can.
+    HealthSummary(const ViewContext& context, RecordActions& exports, QWidget* page);
 
-    bool isLoaded() const;
-    bool hasFollowUps() const { return !cards_.empty(); }
-    bool listsVerified() const { return listsVerified_; }
-    /// Whether a card offers to undo the change with this journal.
-    bool offersUndoOf(const std::string& journal) const;
-    int contentHeight() const;
+    /// The page places them.
+    QWidget* leftColumn() const;
+    QWidget* rightColumn() const;
+
+    bool isLoaded() const { return !isReadingRepair_ && countingCards_ == 0; }
+    /// Until then, both columns are empty.
+    bool isReadingRepair() const { return isReadingRepair_; }
+    bool hasLeftColumn() const { return hasLeftColumn_; }
+    bool hasRightColumn() const { return hasRightColumn_; }
 
 signals:
     void changed();
@@ -30,13 +38,24 @@ signals:
 private:
     void refresh();
     void rebuild();
+    FollowUpCard* newCard(const core::FollowUp& followUp);
+    void countKinds(FollowUpCard* card, const core::FollowUp& followUp);
+    void markAsDone(const core::FollowUp& followUp);
 
     ViewContext context_;
     RecordActions& exports_;
-    std::vector<FollowUpCard*> cards_;
-    std::vector<std::string> journals_; // of the full cards
-    bool listsVerified_ = false;
+    QScrollArea* left_;
+    QScrollArea* right_;
     std::weak_ptr<const void> shown_; // the assessment
+    std::weak_ptr<const core::FollowUps> shownFollowUps_;
+    QString shownPlace_;
+    std::optional<LastRepair> repair_;
+    std::vector<FollowUpCard*> cards_;
+    bool isReadingRepair_ = false;
+    int countingCards_ = 0;
+    bool isNarrow_ = false; // so the left column has it all
+    bool hasLeftColumn_ = false;
+    bool hasRightColumn_ = false;
 };
 
 } // namespace ui

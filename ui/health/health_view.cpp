@@ -1,200 +1,182 @@
 #include "ui/health/health_view.h"
 
-#include <QAction>
-#include <QEvent>
-#include <QFileDialog>
-#include <QScrollBar>
-#include <QSplitter>
 #include <QStackedWidget>
 
-#include "ui/document/shown_affected.h"
-#include "core/health/catalogue/marks.h"
-#include "core/health/verdict/source_question.h"
-#include "core/report/indexes/index_health.h"
-#include "core/report/ticket/finding_list.h"
-#include "ui/document/actions.h"
-#include "ui/document/change_work.h"
+#include <algorithm>
+
+#include "core/health/follow_up/follow_up_words.h"
 #include "ui/document/document.h"
-#include "ui/document/extract.h"
 #include "ui/document/failing_disk.h"
 #include "ui/document/names.h"
 #include "ui/document/navigator.h"
-#include "ui/document/offered_steps.h"
 #include "ui/document/preferences.h"
-#include "ui/document/range_cause.h"
 #include "ui/document/scan_words.h"
 #include "ui/document/shown_account.h"
+#include "ui/document/shown_affected.h"
 #include "ui/document/start_words.h"
+#include "ui/health/finding_detail.h"
 #include "ui/health/format_line.h"
-#include "ui/health/health_delegate.h"
-#include "ui/health/health_detail.h"
 #include "ui/health/health_filter.h"
-#include "ui/health/health_list.h"
 #include "ui/health/health_summary.h"
+#include "ui/health/problem_pane.h"
+#include "ui/jobs/free_later.h"
 #include "ui/log/record_actions.h"
 #include "ui/look/banner.h"
+#include "ui/look/fold_row.h"
 #include "ui/look/fonts.h"
 #include "ui/look/help_topic.h"
-#include "ui/look/language.h"
 #include "ui/look/state_page.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
-#include "ui/plan/quick_rebuild.h"
-#include "ui/report/report_work.h"
 
 namespace ui {
 
 namespace {
 
-constexpr int kLateMs = 500; // progress is shown from then on
+constexpr int kLateCheckMs = 500;
+constexpr int kMostListedProblems = 4; // further ones scroll, as further notes do
+constexpr int kLeastHeightOfColumns = 130;
+constexpr int kLeastHeightAboveTargets = 230; // with less room, the panes scroll
 
-/// The steps of its incident that are left to the user. Empty for a note, and if a repair or a replica does all.
-QString wordSteps(const core::Assessment& assessment, const core::Finding& finding)
-{
-    if (awaitsAnswer(assessment, finding)) {
-        return HealthView::tr("Answer the question above first.") + u' ' + localized(assessment.question->meanwhile);
-    }
-
-    constexpr qsizetype kMostLines = 8;
-    const auto isIt = [&](std::size_t i) {
-        return assessment.findings[i].id == finding.id && assessment.findings[i].file == finding.file;
-    };
-    QStringList lines;
-    for (const core::Step& step : core::isProblem(finding) ? core::stepsBeforeAnswer(assessment) : std::vector<core::Step>()) {
-        const bool serves = std::ranges::any_of(step.incidents, [&](std::size_t incident) {
-            return std::ranges::any_of(assessment.incidents[incident].findings, isIt);
-        });
-        if (serves && step.repair == nullptr && !step.isShared() && !step.takesCopy) {
-            lines << localized(core::sentenceOf(step)) << QString::fromStdString(step.command);
-        }
-    }
-    lines.removeIf([&](const QString& line) { return line.isEmpty() || line == commandOf(finding); });
-    return lines.mid(0, kMostLines).join(u'\n');
-}
+// The share of the left column in the page's width, in percent.
+constexpr int kShareBesidePicture = 35;
+constexpr int kShareBesideRows = 28;
+constexpr int kShareInSummary = 51;
 
 } // namespace
 
 HealthView::HealthView(const ViewContext& context, QWidget* parent)
     : View(context, parent)
-    , model_(new FindingModel(this))
-    , list_(new FindingList(*model_, this))
-    , detail_(new FindingDetail(context, this))
-    , strip_(new Banner(this))
-    , changed_(new Banner(this))
-    , filter_(new HealthFilter(this))
-    , state_(new StatePage(this))
-    , rows_(new QWidget(this))
-    , stack_(new QStackedWidget(this))
-    , split_(new QSplitter(Qt::Vertical, this))
-    , formats_(new FormatLine(context, this))
     , exports_(new RecordActions(context, this))
-    , summary_(new HealthSummary(context, *exports_, split_))
+    , detail_(new FindingDetail(context, *exports_, this))
+    , summary_(new HealthSummary(context, *exports_, this))
+    , filter_(new HealthFilter(this))
+    , problems_(new ProblemList(this))
+    , columns_(new QWidget(this))
+    , left_(new QStackedWidget(this))
+    , right_(new QStackedWidget(this))
+    , followUpsRow_(new FoldRow(this))
+    , notesRow_(new FoldRow(this))
+    , notes_(new ProblemList(this))
+    , emptyPage_(new StatePage(this))
+    , formats_(new FormatLine(context, this))
+    , strip_(new Banner(this))
 {
     setObjectName(QStringLiteral("health"));
-    layColumn(rows_, {new FindingCaptions(rows_), {list_, 1}});
-    list_->setMinimumHeight(FindingDelegate::rowHeight());
-    stack_->addWidget(detail_);
-    stack_->addWidget(state_);
-    stack_->setMinimumHeight(scaled(60));
-    split_->addWidget(summary_);
-    split_->addWidget(rows_);
-    split_->addWidget(stack_);
-    split_->setChildrenCollapsible(false);
-    split_->setStretchFactor(split_->indexOf(stack_), 1);
-    layColumn(this, {filter_, {split_, 1}, formats_, strip_});
-    changed_->overlayParent(strip_);
-    connect(formats_, &FormatLine::loadedChanged, this, &View::loadedChanged);
-    connect(split_, &QSplitter::splitterMoved, this, [this] { splitByUser_ = true; });
-    connect(list_, &FindingList::heightChanged, this, &HealthView::fitList);
-    onEvent(split_, {QEvent::Resize, QEvent::Show}, [this] { QTimer::singleShot(0, this, &HealthView::fitList); });
-    changed_->setObjectName(QStringLiteral("health.changed"));
-    setFocusProxy(list_);
-    setFocusPolicy(Qt::ClickFocus); // the page hands the focus on to the list
-
-    Document& document = context_.document;
-    const ShownAccount& account = ShownAccount::of(document);
-    const auto takeAccount = [this, &account, &document] {
-        model_->setAccount(account.account(),
-                           hasSingleReplica(document) ? OtherCopies::BackupOnly : OtherCopies::ReplicaOrBackup,
-                           ShownAffected::of(document).ofReplica());
-    };
-    takeAccount();
-    connect(&account, &ShownAccount::changed, this, takeAccount);
-    connect(&document, &Document::settingsReady, this, takeAccount);
-    connect(&document, &Document::verdictChanged, this, takeAccount);
-    connect(&document, &Document::glanceReady, this, &HealthView::refreshFindings);
-    connect(&document, &Document::findingsChanged, this, &HealthView::refreshFindings);
-    connect(&document, &Document::stageChanged, this, [this] {
-        if (context_.document.stage() == Document::Stage::Checking && !progress_.isActive()) {
-            late_ = false;
-            progress_.start(kLateMs);
-        }
-        refreshState();
-        refreshDetail();
-        fitList();
-        emit loadedChanged();
-    });
-    connect(&document, &Document::assessed, this, &HealthView::refreshDetail);
-    connect(&document, &Document::assessed, this, &View::loadedChanged);
-    connect(&progress_, &QTimer::timeout, this, [this] {
-        late_ = true;
-        progress_.stop();
-        refreshState();
-    });
-    connect(&context_.selection, &SelectionModel::changed, this, &HealthView::followSelection);
-    connect(&context_.preferences, &Preferences::changed, this, &HealthView::applyFilter);
-    connect(filter_, &HealthFilter::changed, this, &HealthView::applyFilter);
-    connect(filter_, &HealthFilter::finished, this, [this] { list_->setFocus(Qt::OtherFocusReason); });
-    connect(list_, &FindingList::chosen, this, &HealthView::choose);
-    connect(list_, &FindingList::detailWanted, detail_, &FindingDetail::enter);
-    connect(list_, &FindingList::planWanted, this, &HealthView::plan);
-    connect(list_, &FindingList::bytesWanted, this, &HealthView::showBytes);
-    connect(detail_, &FindingDetail::bytesWanted, this, &HealthView::showBytes);
-    connect(detail_, &FindingDetail::planWanted, this, &HealthView::plan);
-    rebuild_ = new QuickRebuild(context, this);
-    connect(detail_, &FindingDetail::rebuildWanted, this, [this] {
-        if (const auto finding = model_->finding(list_->currentIndex());
-            finding != nullptr && rebuild_->allows(*finding)) {
-            rebuild_->start({finding->id});
-        }
-    });
-    connect(rebuild_, &QuickRebuild::changed, this, &HealthView::refreshOutcome);
-    connect(summary_, &HealthSummary::loadedChanged, this, &View::loadedChanged);
-    connect(summary_, &HealthSummary::changed, this, &HealthView::makeRoomForSummary);
-    connect(list_, &FindingList::flightWanted, this, &HealthView::fly);
-    connect(list_, &FindingList::placeWanted, this, &HealthView::goToPlace);
-    connect(detail_, &FindingDetail::loadedChanged, this, &View::loadedChanged);
-    connect(detail_, &FindingDetail::recordsWanted, this, &HealthView::showRecords);
-    connect(detail_, &FindingDetail::exportWanted, this, [this] { exports_->exportChoice(records_); });
-    connect(detail_, &FindingDetail::placeWanted, list_, &FindingList::stepPlace);
+    setFocusPolicy(Qt::ClickFocus); // for its keys, while it has no list
+    layOut();
+    connectDocument();
+    connectLists();
     connectActions();
-    list_->setAccessibleName(tr("Findings"));
-    applyFilter();
-    refreshFindings();
-    makeRoomForSummary();
-    onEvent(this, {QEvent::LanguageChange}, [this] {
-        list_->setAccessibleName(tr("Findings"));
-        refreshState();
-        refreshDetail();
+    takeFindings();
+
+    afterRestyle(this, [this] {
+        wordRows();
+        showSpot(chosen_);
     });
-    onEvent(this, {QEvent::Show}, [this] { list_->setFocus(Qt::OtherFocusReason); });
+    onEvent(this, {QEvent::Show}, [this] { setFocus(Qt::OtherFocusReason); });
 }
 
-void HealthView::connectActions()
+HealthView::~HealthView()
 {
-    ActionRegistry& actions = context_.actions;
-    const auto any = [this] {
-        return context_.document.partition() != nullptr && model_->nextProblem(list_->currentIndex(), 1).isValid();
-    };
-    // Steps also while another page is in front: what holds the pages is visible then, this view is not.
-    QWidget* owner = parentWidget() != nullptr ? parentWidget() : this;
-    actions.handle(
-        QStringLiteral("go.nextProblem"), owner, [this] { stepProblem(1); }, any);
-    actions.handle(
-        QStringLiteral("go.previousProblem"), owner, [this] { stepProblem(-1); }, any);
-    actions.handle(QStringLiteral("edit.filter"), this, [this] { filter_->start(); });
-    actions.handle(QStringLiteral("edit.copy"), list_, [this] { list_->copySelected(); });
-    actions.handle(QStringLiteral("file.export"), this, [this] { chooseExport(); });
+    const std::size_t count = findings_->size();
+    freeLater(std::move(findings_), count);
+}
+
+void HealthView::layOut()
+{
+    problems_->setObjectName(QStringLiteral("health.problems"));
+    notes_->setObjectName(QStringLiteral("health.notes"));
+    notesRow_->setObjectName(QStringLiteral("health.notesRow"));
+    followUpsRow_->setObjectName(QStringLiteral("health.followUpsRow"));
+    problems_->setMostRows(kMostListedProblems);
+    notes_->setMostRows(kMostListedProblems);
+    notes_->hideHeader();
+
+    left_->addWidget(detail_->problemPane());
+    left_->addWidget(summary_->leftColumn());
+    right_->addWidget(detail_->placePane());
+    right_->addWidget(summary_->rightColumn());
+    auto* const leftColumn = new QWidget(columns_);
+    layColumn(leftColumn, {{left_, 1}, followUpsRow_, notesRow_, notes_}, {0, 0, 1, 0});
+    setGround(leftColumn, Tint::Base, Qt::RightEdge);
+    left_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    leftColumn->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    right_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    layRow(columns_, {leftColumn, right_});
+
+    auto* const all = new QWidget(this);
+    all->setObjectName(QStringLiteral("health.detail"));
+    layColumn(all, {{columns_, 1}, detail_->targetsPane()});
+    panes_ = newScrollArea(this, all);
+    panes_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    panes_->setFocusPolicy(Qt::NoFocus);
+
+    layColumn(this, {filter_, problems_, {emptyPage_, 1}, {panes_, 1}, formats_, strip_});
+}
+
+void HealthView::connectDocument()
+{
+    Document& document = context_.document;
+    connect(&document, &Document::glanceReady, this, [this] {
+        hasSettled_ = false;
+        followUpsRow_->setChecked(false);
+        takeFindings();
+    });
+    connect(&document, &Document::findingsChanged, this, &HealthView::takeFindings);
+    connect(&ShownAccount::of(document), &ShownAccount::changed, this, &HealthView::wordRows);
+    connect(&document, &Document::stageChanged, this, [this] {
+        if (context_.document.stage() == Document::Stage::Checking && !lateTimer_.isActive()) {
+            isLate_ = false;
+            lateTimer_.start(kLateCheckMs);
+        }
+        showParts();
+        emit loadedChanged();
+    });
+    connect(&document, &Document::assessed, this, &View::loadedChanged);
+    lateTimer_.setSingleShot(true);
+    connect(&lateTimer_, &QTimer::timeout, this, [this] {
+        isLate_ = true;
+        showParts();
+    });
+
+    connect(&context_.selection, &SelectionModel::changed, this, [this](const Selection& now, QObject* origin) {
+        if (const std::optional<FindingSpot> spot = origin != this ? spotOf(now) : std::nullopt) {
+            showSpot(spot);
+        }
+    });
+    connect(&context_.preferences, &Preferences::changed, this, &HealthView::arrangeRows);
+
+    connect(detail_, &FindingDetail::changed, this, &HealthView::showParts);
+    connect(summary_, &HealthSummary::changed, this, &HealthView::showParts);
+    connect(detail_, &FindingDetail::loadedChanged, this, &View::loadedChanged);
+    connect(summary_, &HealthSummary::loadedChanged, this, &View::loadedChanged);
+    connect(formats_, &FormatLine::loadedChanged, this, &View::loadedChanged);
+}
+
+void HealthView::connectLists()
+{
+    connect(filter_, &HealthFilter::changed, this, &HealthView::arrangeRows);
+    connect(filter_, &HealthFilter::finished, this, [this] {
+        showParts();
+        setFocus(Qt::OtherFocusReason);
+    });
+
+    connect(problems_, &ProblemList::rowChosen, this,
+            [this](int row) { chooseSpot({rows_.problems.at(static_cast<std::size_t>(row)).findings.front()}); });
+    connect(notes_, &ProblemList::rowChosen, this,
+            [this](int row) { chooseSpot({rows_.notes.at(static_cast<std::size_t>(row))}); });
+
+    connect(notesRow_, &FoldRow::toggled, this, [this](bool isUnfolded) {
+        wordRows();
+        const bool hidesChosen = !isUnfolded && chosen_ && rows_.noteRowOf(chosen_->finding) >= 0;
+        showSpot(hidesChosen ? firstProblem() : chosen_);
+    });
+    connect(followUpsRow_, &FoldRow::toggled, this, [this](bool isUnfolded) {
+        if (isUnfolded || !chosen_) {
+            showSpot(isUnfolded ? std::nullopt : firstProblem());
+        }
+    });
 }
 
 bool HealthView::isLoaded() const
@@ -204,335 +186,263 @@ bool HealthView::isLoaded() const
            document.stage() == Document::Stage::Failed;
 }
 
-void HealthView::applyFilter()
+const core::Finding* HealthView::chosenFinding() const
+{
+    return detail_->choice().finding.get();
+}
+
+std::vector<core::Finding> HealthView::shownFindings() const
+{
+    std::vector<core::Finding> shown;
+    for (const std::size_t number : rows_.listed()) {
+        shown.push_back(findings_->at(number));
+    }
+    return shown;
+}
+
+void HealthView::takeFindings()
+{
+    const Document& document = context_.document;
+    findings_ = std::make_shared<std::vector<core::Finding>>(document.findings());
+    // Above a partition, the verdict is about other findings.
+    incidents_ = document.isLogDir() ? std::vector<core::Incident>() : document.verdict().incidents;
+    arrangeRows();
+}
+
+/// The chosen finding stays chosen for as long as it is listed.
+void HealthView::arrangeRows()
 {
     FindingFilter filter = filter_->filter();
     filter.normal = context_.preferences.showNormal();
-    relist([&] {
-        model_->setGroupBy(filter_->groupBy());
-        model_->setFilter(filter);
-    });
-}
+    rows_ = arrangeFindings(*findings_, incidents_, filter);
+    filter_->setCounts(rows_.listed().size(), findings_->size());
 
-void HealthView::refreshFindings()
-{
-    relist([this, &document = context_.document] { // above a partition, the verdict is about other findings
-        model_->setFindings(document.findings(),
-                            document.isLogDir() ? std::vector<core::Incident>() : document.verdict().incidents);
-    });
-}
-
-/// Keeps the selection and the scroll position while `change` resets the model.
-void HealthView::relist(const std::function<void()>& change)
-{
-    const auto before = model_->finding(list_->currentIndex());
-    const int scrolled = list_->verticalScrollBar()->value();
-    const QSet<QString> selected = list_->selectedKeys();
-    updating_ = true;
-    change();
-    const QModelIndex kept = before != nullptr ? model_->find(before->id, before->dir, before->file) : QModelIndex();
-    list_->showRow(kept);
-    list_->verticalScrollBar()->setValue(scrolled);
-    updating_ = false;
-    followSelection(context_.selection.current(), nullptr);
-    if (selected.size() > 1) {
-        list_->selectKeys(selected);
+    std::optional<FindingSpot> spot = spotOf(context_.selection.current());
+    const bool isFoldedAway =
+        spot && rows_.noteRowOf(spot->finding) >= 0 && !notesRow_->isHidden() && !notesRow_->isChecked();
+    if (isFoldedAway || followUpsRow_->isChecked()) {
+        spot.reset();
     }
-    refreshState();
-    fitList();
+    if (const core::Finding* const before = chosenFinding(); !spot && before != nullptr) {
+        if (const std::optional<std::size_t> kept = numberOf(before->id, before->dir, before->file)) {
+            spot = {*kept, chosen_->place < findings_->at(*kept).places.size() ? chosen_->place : 0};
+        }
+    }
+    if (!spot && !followUpsRow_->isChecked()) {
+        spot = firstProblem();
+    }
+
+    chosen_ = spot;
+    wordRows();
+    showSpot(spot);
+    if (!filter.text.isEmpty() || filter.group) {
+        notesRow_->setChecked(true);
+    }
     context_.actions.refresh();
 }
 
-void HealthView::followSelection(const Selection& current, QObject* origin)
+void HealthView::wordRows()
 {
-    if (origin == this || updating_) {
-        return;
-    }
-    QModelIndex target;
-    if (!current.finding.isEmpty()) {
-        target = model_->find(current.finding.toStdString(), encodedName(current.dir), encodedName(current.file));
-    }
-    updating_ = true;
-    if (target.isValid()) {
-        if (const std::optional<std::size_t> place = core::placeAt(*model_->finding(target), current.pos)) {
-            model_->setPlace(target, *place);
+    const GroupBy by = filter_->filter().by;
+    const std::shared_ptr<const core::Account> account = ShownAccount::of(context_.document).account();
+    problems_->setRows(wordProblemRows(rows_, *findings_, account.get(), by));
+    problems_->setRemark(by == GroupBy::File ? tr("by file") : QString());
+    problems_->setCurrentRow(chosen_ ? rows_.problemRowOf(chosen_->finding) : -1);
+    notes_->setRows(notesRow_->isChecked() ? wordNoteRows(rows_, *findings_) : std::vector<ProblemList::Row>());
+    notes_->setCurrentRow(chosen_ && notesRow_->isChecked() ? rows_.noteRowOf(chosen_->finding) : -1);
+}
+
+/// Nothing if no such finding is listed.
+std::optional<std::size_t> HealthView::numberOf(const std::string& id, const std::string& dir,
+                                                const std::string& file) const
+{
+    for (const std::size_t number : rows_.listed()) {
+        const core::Finding& finding = findings_->at(number);
+        if (finding.id == id && finding.dir == dir && finding.file == file) {
+            return number;
         }
-        if (target != list_->currentIndex()) {
-            list_->showRow(target);
+    }
+    return std::nullopt;
+}
+
+std::optional<FindingSpot> HealthView::spotOf(const Selection& selection) const
+{
+    if (selection.finding.isEmpty()) {
+        return std::nullopt;
+    }
+    const std::optional<std::size_t> number =
+        numberOf(selection.finding.toStdString(), encodedName(selection.dir), encodedName(selection.file));
+    if (!number) {
+        return std::nullopt;
+    }
+    return FindingSpot{*number, core::placeAt(findings_->at(*number), selection.pos).value_or(0)};
+}
+
+std::optional<FindingSpot> HealthView::firstProblem() const
+{
+    return rows_.problems.empty() ? std::nullopt : std::optional(FindingSpot{rows_.problems.front().findings.front()});
+}
+
+std::vector<FindingSpot> HealthView::spotsOfRow() const
+{
+    std::vector<FindingSpot> spots;
+    for (const std::size_t number : chosen_ ? rows_.rowMatesOf(chosen_->finding) : std::vector<std::size_t>()) {
+        const std::size_t places = std::max<std::size_t>(1, findings_->at(number).places.size());
+        for (std::size_t place = 0; place < places; ++place) {
+            spots.push_back({number, place});
         }
-    } else if (!list_->currentIndex().isValid() && !followUpLeads()) {
-        list_->showRow(model_->firstProblem());
     }
-    updating_ = false;
-    refreshDetail();
+    return spots;
 }
 
-void HealthView::choose(const QModelIndex& current)
+void HealthView::showSpot(std::optional<FindingSpot> spot)
 {
-    refreshDetail();
-    if (updating_) {
-        return;
+    chosen_ = spot;
+    FindingDetail::Choice choice;
+    if (spot) {
+        const auto shared = [this](std::size_t number) {
+            return std::shared_ptr<const core::Finding>(findings_, &findings_->at(number));
+        };
+        const auto incident = std::ranges::find_if(incidents_, [number = spot->finding](const core::Incident& each) {
+            return each.cause == number || std::ranges::count(each.related, number) > 0;
+        });
+        const bool isAlone = incident == incidents_.end();
+        choice = {.finding = shared(spot->finding),
+                  .place = spot->place,
+                  .cause = shared(isAlone ? spot->finding : incident->cause),
+                  .fix = shared(isAlone ? spot->finding : incident->fix)};
     }
-    if (const auto finding = model_->finding(current)) {
-        context_.selection.select(selectionOf(*finding, model_->place(current), context_.document.findings()), this);
+    setHelpTopic(this, spot ? QString::fromStdString(choice.finding->id) : QString());
+    detail_->setChoice(std::move(choice));
+
+    const int noteRow = spot ? rows_.noteRowOf(spot->finding) : -1;
+    if (spot) {
+        followUpsRow_->setChecked(false);
     }
+    if (noteRow >= 0) {
+        notesRow_->setChecked(true);
+    }
+    problems_->setCurrentRow(spot ? rows_.problemRowOf(spot->finding) : -1);
+    notes_->setCurrentRow(noteRow);
+    showParts();
 }
 
-void HealthView::stepProblem(int step)
+void HealthView::chooseSpot(FindingSpot spot)
 {
-    const QModelIndex next = model_->nextProblem(list_->currentIndex(), step);
-    if (!next.isValid()) {
-        return;
-    }
-    if (next == list_->currentIndex()) {
-        choose(next); // the only one: back to its place
-    } else {
-        list_->showRow(next);
-    }
-    fly();
+    showSpot(spot);
+    context_.selection.select(selectionOf(findings_->at(spot.finding), spot.place, *findings_), this);
 }
 
-void HealthView::fly()
+void HealthView::showParts()
 {
-    context_.actions.action(QStringLiteral("view.showPlace"))->trigger();
+    Document& document = context_.document;
+    const bool hasProblem = !rows_.problems.empty();
+    const SharedAssessment checked = document.assessment();
+    const bool isAllClear = checked != nullptr && !checked->verdict.problem.severity && checked->followUps == nullptr;
+
+    // The buttons wait for the end of the check, because the panes that come until then would move them.
+    const bool arePanesKnown = detail_->isPlaceKnown() && !summary_->isReadingRepair();
+    if (!hasSettled_ && document.stage() == Document::Stage::Ready && arePanesKnown) {
+        hasSettled_ = true;
+        if (!hasProblem && rows_.hasNotice && isAllClear) {
+            notesRow_->setChecked(true);
+        }
+    }
+    const std::vector<FindingSpot> spots = hasSettled_ ? spotsOfRow() : std::vector<FindingSpot>();
+    detail_->problemPane()->setPlace(static_cast<std::size_t>(std::ranges::find(spots, chosen_) - spots.begin()),
+                                     spots.size());
+    notesRow_->setNoteCount(hasSettled_ ? rows_.notes.size() : 0);
+    notes_->setVisible(!notesRow_->isHidden() && notesRow_->isChecked());
+    const bool hasFollowUps = hasSettled_ && hasProblem && !ShownAffected::of(document).followUps().empty();
+    followUpsRow_->setText(hasFollowUps ? localized(core::followUpTotal(ShownAffected::of(document).followUps()))
+                                        : QString());
+    followUpsRow_->setVisible(hasFollowUps);
+
+    const bool listsProblems = rows_.problems.size() > 1 || (hasProblem && !filter_->isHidden());
+    const bool hadFocus = hasFocus();
+    problems_->setVisible(listsProblems);
+    setFocusProxy(listsProblems ? problems_ : nullptr);
+    if (hadFocus) {
+        setFocus(Qt::OtherFocusReason);
+    }
+
+    const bool isFilteredOut = !filter_->isHidden() && !findings_->empty() && !hasProblem && rows_.notes.empty();
+    const bool hasSummary = summary_->hasLeftColumn() && !isFilteredOut;
+    const bool hasContent = chosen_ || hasSummary;
+    left_->setCurrentWidget(chosen_ ? detail_->problemPane() : summary_->leftColumn());
+    right_->setCurrentWidget(chosen_ ? detail_->placePane() : summary_->rightColumn());
+    left_->setVisible(hasContent);
+    right_->setVisible(chosen_ || (hasSummary && summary_->hasRightColumn()));
+    emptyPage_->setVisible(!hasContent);
+    emptyPage_->setState(isFilteredOut ? tr("No finding matches the filter.") : sentenceForEmptyPage(), {});
+    panes_->setVisible(hasContent || !notesRow_->isHidden());
+
+    int share = kShareInSummary;
+    if (hasProblem && chosen_) {
+        share = detail_->showsRows() ? kShareBesideRows : kShareBesidePicture;
+    }
+    auto* const row = static_cast<QBoxLayout*>(columns_->layout());
+    row->setStretch(0, share);
+    row->setStretch(1, 100 - share);
+    left_->setMinimumHeight(scaled(kLeastHeightOfColumns));
+    right_->setMinimumHeight(detail_->showsTargets() ? scaled(kLeastHeightAboveTargets) : 0);
+
+    formats_->setWanted(isAllClear);
+    showWhatIsUnknown();
 }
 
-/// A finding can name bytes, an index file, offsets, another file, or nothing that is on the disk.
-void HealthView::goToPlace()
-{
-    const QModelIndex current = list_->currentIndex();
-    const auto finding = model_->finding(current);
-    if (finding == nullptr) {
-        return;
-    }
-    choose(current);
-    fly();
-
-    const Selection selected = context_.selection.current();
-    const bool namesBytes = selected.length > 0;
-    if (core::indexFileOf(finding->file) && !namesBytes && !finding->has(core::Trait::MissingRecords)) {
-        context_.pages.show(QStringLiteral("indexes"));
-    } else if (selected.offset && !namesBytes) {
-        context_.pages.show(QStringLiteral("log"));
-    } else if (!finding->file.empty()) {
-        context_.pages.show(QStringLiteral("bytes"));
-    } else {
-        showHelp(this, QString::fromStdString(finding->id));
-    }
-}
-
-/// The list takes the rows that it has, as long as the place keeps enough room.
-void HealthView::fitList()
-{
-    constexpr int kPlaceHeight = 300;
-    constexpr int kNoteHeight = 230;
-    const bool hasDetail = stack_->currentWidget() == detail_;
-    const bool summaryLeads = !summary_->isHidden() && !model_->hasProblem();
-    stack_->setHidden(summaryLeads && !hasDetail && filter_->isHidden());
-
-    // Beside a problem, the summary has only a line for each follow-up. It arrives last, so it must not push the list.
-    if (const int place = model_->hasProblem() ? split_->count() - 1 : 0; split_->indexOf(summary_) != place) {
-        split_->insertWidget(place, summary_);
-    }
-    const int brief = summaryLeads ? 0 : std::min(summary_->contentHeight(), split_->height() / 5);
-    const int total = split_->height() - (brief > 0 ? brief + split_->handleWidth() : 0);
-    const int leastRows = total < scaled(kPlaceHeight) ? 1 : 2;
-    const auto* const above = rows_->findChild<FindingCaptions*>();
-    const int captions = above->isHidden() ? 0 : above->height();
-    int room = total - stack_->minimumHeight();
-    if (model_->hasProblem()) {
-        room = std::min(total / 2, total - scaled(kPlaceHeight));
-    } else if (hasDetail || summaryLeads) {
-        room = total - scaled(kNoteHeight);
-    }
-    const int most = std::max(leastRows * FindingDelegate::rowHeight(), room - captions);
-    const int height = captions + std::min(most, list_->contentHeight(most));
-    if (splitByUser_) {
-        return;
-    }
-
-    split_->refresh(); // a part that was just shown has no handle yet
-    const int rest = std::max(1, total - height - split_->handleWidth());
-    if (summaryLeads) {
-        const int below = hasDetail ? std::min(scaled(kNoteHeight), rest - summary_->minimumHeight()) : 0;
-        split_->setSizes({rest - below - (hasDetail ? split_->handleWidth() : 0), height, below});
-    } else {
-        split_->setSizes(model_->hasProblem() ? QList{height, rest, brief} : QList{brief, height, rest});
-    }
-}
-
-bool HealthView::followUpLeads() const
-{
-    return summary_->hasFollowUps() && !model_->hasProblem();
-}
-
-/// The notes that a repair leaves say less than its follow-up, so none is shown until the user chooses it.
-void HealthView::makeRoomForSummary()
-{
-    list_->setNotesFolded(summary_->hasFollowUps());
-    if (followUpLeads()) {
-        list_->selectionModel()->clear();
-        refreshDetail();
-    }
-    refreshOutcome();
-    refreshState();
-    fitList();
-}
-
-void HealthView::refreshOutcome()
-{
-    const bool isOnCard = !rebuild_->hasFailed() && summary_->offersUndoOf(rebuild_->journal());
-    changed_->replace({.text = isOnCard ? QString() : rebuild_->outcome(),
-                       .button = rebuild_->canUndo() ? tr("Undo") : QString(),
-                       .press = [this] { rebuild_->undo(); },
-                       .stays = true,
-                       .warning = rebuild_->hasFailed()});
-}
-
-/// A problem without readable records of its own leads to its place among the others.
-void HealthView::showRecords()
-{
-    choose(list_->currentIndex());
-    if (const RecordChoice records = records_; !records.offsets.empty()) {
-        context_.pages.showRecords(records);
-    } else {
-        context_.pages.filterLog({});
-    }
-}
-
-QString HealthView::reasonAgainstPlan() const
-{
-    if (!context_.document.glance().opened.directory->diskPath()) {
-        return context_.document.glance().opened.archive != nullptr
-                   ? archiveRefusalText(context_.document.glance().opened)
-                   : tr("Open the partition directory to repair it.");
-    }
-    return isOnFailingDisk(context_.document) ? failingDiskText() : QString();
-}
-
-void HealthView::plan()
-{
-    const auto finding = model_->finding(list_->currentIndex());
-    if (finding != nullptr && canPlan(*finding) && reasonAgainstPlan().isEmpty()) {
-        context_.pages.planFix(finding->id);
-    }
-}
-
-void HealthView::showBytes()
-{
-    const QModelIndex current = list_->currentIndex();
-    if (model_->finding(current) != nullptr) {
-        choose(current);
-        context_.pages.show(QStringLiteral("bytes"));
-    }
-}
-
-void HealthView::chooseExport()
-{
-    const QString file = QFileDialog::getSaveFileName(this, tr("Export the findings"),
-                                                      tr("%1 findings.md").arg(context_.document.title()),
-                                                      tr("Markdown (*.md);;JSON (*.json);;CSV (*.csv)"));
-    if (!file.isEmpty()) {
-        exportTo(file);
-    }
-}
-
-void HealthView::exportTo(const QString& file)
-{
-    const core::ReportLanguage language = reportLanguage(currentLanguage());
-    const std::vector<core::Finding> findings = model_->shownFindings();
-    std::string content;
-    if (file.endsWith(QLatin1String(".json"))) {
-        content = core::findingsJson(findings);
-    } else if (file.endsWith(QLatin1String(".csv"))) {
-        content = core::findingsCsv(findings, language);
-    } else {
-        content = core::findingsMarkdown(findings, context_.document.title().toStdString(), language);
-    }
-    exportText(context_, file, {}, [content] { return content; });
-}
-
-void HealthView::refreshDetail()
-{
-    const QModelIndex current = list_->currentIndex();
-    const auto finding = model_->finding(current);
-    const SharedAssessment checked = context_.document.assessment();
-    const bool plannable = finding != nullptr && canPlan(*finding);
-    FindingDetail::Offers offers{.rebuild = finding != nullptr && rebuild_->allows(*finding),
-                                 .obstacle = plannable ? reasonAgainstPlan() : QString()};
-    const bool barHasPlan =
-        checked != nullptr && !onlyRebuilds(*checked) &&
-        (!repairSteps(*checked, core::isProblem).empty() || !partitionsNeedingReplica(*checked).empty());
-    offers.plan =
-        plannable && offers.obstacle.isEmpty() && checked != nullptr && (!barHasPlan || !core::isProblem(*finding));
-    if (finding != nullptr && checked != nullptr && awaitsAnswer(*checked, *finding)) {
-        offers = {};
-    }
-    records_ = finding != nullptr && checked != nullptr ? recordsOfProblem(*checked, *finding) : RecordChoice();
-    offers.records = !records_.offsets.empty();
-    detail_->setFinding(*model_, current,
-                        finding != nullptr && checked != nullptr ? wordSteps(*checked, *finding) : QString(), offers);
-    setHelpTopic(this, finding == nullptr ? QString() : QString::fromStdString(finding->id));
-    QWidget* const below = finding != nullptr ? static_cast<QWidget*>(detail_) : state_;
-    if (stack_->currentWidget() != below) {
-        stack_->setCurrentWidget(below);
-        fitList();
-    }
-}
-
-void HealthView::refreshState()
+QString HealthView::sentenceForEmptyPage() const
 {
     const Document& document = context_.document;
-    const bool checking = document.stage() == Document::Stage::Checking;
-    if (!checking) {
-        progress_.stop();
+    const SharedAssessment checked = document.assessment();
+    if (document.stage() == Document::Stage::Checking && isLate_) {
+        return tr("Nothing found so far.");
     }
+    const bool isPassed = checked != nullptr && document.coverage().isComplete() && !checked->verdict.problem.severity;
+    if (!isPassed || !summary_->isLoaded()) {
+        return ScanWords::notChecked(document);
+    }
+
+    const auto segments = static_cast<int>(document.partition() != nullptr ? document.partition()->segments.size() : 0);
+    const core::CheckScanned& scanned = checked->scanned;
+    const QString read =
+        scanned.records > 0 && document.depth() == core::Depth::Decode
+            ? tr("%Ln segment(s), %1 records read.", nullptr, segments).arg(formatCount(scanned.records))
+            : tr("%Ln segment(s), %1 batches read.", nullptr, segments).arg(formatCount(scanned.batches));
+    return findings_->empty() ? tr("No findings. %1").arg(read) : read;
+}
+
+void HealthView::showWhatIsUnknown()
+{
+    const Document& document = context_.document;
+    const bool isReady = document.stage() == Document::Stage::Ready;
     // The window's own banner says what is not checked in a file that is read on its own.
-    const bool alone = document.hasGlance() && !document.glance().opened.takenAs.empty() &&
-                       !document.glance().opened.file.empty() && document.coverage().unreadable.empty();
-    const bool open = document.stage() == Document::Stage::Ready && document.partition() != nullptr &&
-                      !document.verdict().complete && !alone;
-    const bool failed = open && !document.coverage().isComplete(); // otherwise reading again would answer nothing
-    const bool partial =
-        document.stage() == Document::Stage::Ready && !failed && document.depth() != core::Depth::Decode;
-    Banner::Message unknown{.stays = true, .warning = failed};
-    unknown.press = [&opened = context_.document, failed] {
-        if (failed && isOnFailingDisk(opened)) {
-            opened.reload(); // a check alone would not try the failed pages again
-            return;
-        }
-        opened.check(failed ? opened.depth() : core::Depth::Decode);
-    };
-    if (open && ScanWords::notChecked(document).isEmpty()) { // the verdict bar tells of a stop
+    const bool isLoneFile = document.hasGlance() && !document.glance().opened.takenAs.empty() &&
+                            !document.glance().opened.file.empty() && document.coverage().unreadable.empty();
+    const bool hasGaps = isReady && document.partition() != nullptr && !document.verdict().complete && !isLoneFile;
+    const bool hasFailed = hasGaps && !document.coverage().isComplete(); // otherwise reading again answers nothing
+    const bool isUndecoded = isReady && !hasFailed && document.depth() != core::Depth::Decode;
+
+    Banner::Message unknown{.stays = true, .warning = hasFailed};
+    if (hasGaps && ScanWords::notChecked(document).isEmpty()) { // the verdict bar tells of a stop
         constexpr std::size_t kMostListed = 10;
         const std::span gaps(document.verdict().notChecked);
         unknown.text = paragraphOf(localizedAll(gaps.first(std::min(gaps.size(), kMostListed))));
-        unknown.button = failed ? tr("Try again") : partial ? tr("Check records") : QString();
-    } else if (partial) {
+    } else if (isUndecoded) {
         unknown.text = tr("Batch headers and checksums were checked; records have not been decoded yet.");
-        unknown.button = tr("Check records");
     }
+
+    if (hasFailed || isUndecoded) {
+        unknown.button = hasFailed ? tr("Try again") : tr("Check records");
+    }
+    unknown.press = [&opened = context_.document, hasFailed] {
+        if (hasFailed && isOnFailingDisk(opened)) {
+            opened.reload(); // a check alone would not try the failed pages again
+            return;
+        }
+        opened.check(hasFailed ? opened.depth() : core::Depth::Decode);
+    };
     strip_->replace(std::move(unknown));
-    filter_->setCounts(model_->shownCount(), model_->allCount());
-    // Notes alone wait for the end of the check, because the list of what was verified then comes above them.
-    const bool isListDue = document.stage() == Document::Stage::Ready || model_->firstProblem().isValid();
-    rows_->setVisible(model_->shownCount() > 0 && isListDue);
-    rows_->findChild<FindingCaptions*>()->setVisible(model_->firstProblem().isValid());
-    const auto segments = static_cast<int>(document.partition() != nullptr ? document.partition()->segments.size() : 0);
-    const auto checked = document.assessment();
-    QString sentence;
-    if (model_->shownCount() == 0 && !filter_->isHidden() && model_->allCount() > 0) {
-        sentence = tr("No finding matches the filter.");
-    } else if (checked != nullptr && !failed && !checked->verdict.problem.severity && !summary_->listsVerified()) {
-        const core::CheckScanned& scanned = checked->scanned;
-        sentence = scanned.records > 0 && !partial
-                       ? tr("%Ln segment(s), %1 records read.", nullptr, segments).arg(formatCount(scanned.records))
-                       : tr("%Ln segment(s), %1 batches read.", nullptr, segments).arg(formatCount(scanned.batches));
-        sentence = model_->allCount() == 0 ? tr("No findings. %1").arg(sentence) : sentence;
-    } else if (checking && late_ && !isListDue) {
-        sentence = tr("Nothing found so far.");
-    }
-    state_->setState(sentence.isEmpty() ? ScanWords::notChecked(document) : sentence, {});
 }
 
 } // namespace ui

@@ -33,7 +33,7 @@ constexpr int kByteWidth = 38;
 constexpr int kNarrowByteWidth = 26;
 constexpr int kCharacterWidth = 11;
 constexpr int kByteHeight = 32;
-constexpr int kCaptionHeight = 26;
+constexpr int kCaptionHeight = 22;
 constexpr int kCellGap = 3;
 constexpr int kCaptionGap = 8;
 constexpr int kAbsenceLineHeight = 20;
@@ -169,6 +169,17 @@ void PlacePicture::setPlace(core::MarkedPlace place)
     update();
 }
 
+void PlacePicture::setCorrectedPlace(core::MarkedPlace place)
+{
+    isCorrected_ = true;
+    setPlace(std::move(place));
+}
+
+Look PlacePicture::lookOfMark() const
+{
+    return isCorrected_ ? Look::Ok : lookOf(core::Harm::Corrupt);
+}
+
 const core::PlaceCell* PlacePicture::calloutCell() const
 {
     return place_.mark.field != nullptr || place_.mark.flippedBit ? place_.markedCell() : nullptr;
@@ -200,7 +211,8 @@ std::vector<PlacePicture::Reading> PlacePicture::readings() const
         return Reading{label, {part.begin(), part.end()}, markValueText(*mark.field, value), right};
     };
     return mark.stored && mark.right
-               ? std::vector{reading(tr("is"), *mark.stored, false), reading(tr("should be"), *mark.right, true)}
+               ? std::vector{reading(isCorrected_ ? tr("was") : tr("is"), *mark.stored, false),
+                             reading(isCorrected_ ? tr("is") : tr("should be"), *mark.right, true)}
                : std::vector<Reading>();
 }
 
@@ -221,7 +233,8 @@ QString PlacePicture::labelOf(const core::PlaceCell& cell) const
     const auto* const number = std::get_if<std::int64_t>(&cell.field.value);
     const core::FieldKind kind = cell.field.spec->kind;
     QString name = fieldNameText(cell.field);
-    if (place_.form == PlaceForm::Entries && number != nullptr) {
+    const bool isValueInCallout = &cell == calloutCell() && !isCorrected_ && !readings().empty();
+    if (place_.form == PlaceForm::Entries && number != nullptr && !isValueInCallout) {
         return name + u' ' + markValueText(*cell.field.spec, *number);
     }
     if (place_.form == PlaceForm::Fields && std::holds_alternative<std::string>(cell.field.value) &&
@@ -255,7 +268,7 @@ PlacePicture::Layout PlacePicture::arrangedAt(double zoom) const
     const double pitch = scaled(kByteHeight) * zoom + scaled(isText ? 20 : kCaptionHeight) * std::max(zoom, 0.85);
 
     // Flow the cells into rows. `calledRow` is the top of the row to which the callout points.
-    const core::PlaceCell* const called = readings().empty() ? nullptr : calloutCell();
+    const core::PlaceCell* const called = readings().empty() || isCorrected_ ? nullptr : calloutCell();
     std::optional<double> calledRow;
     const double absence = absenceHeight();
     QPointF at(left, 0);
@@ -285,7 +298,8 @@ PlacePicture::Layout PlacePicture::arrangedAt(double zoom) const
     // Centre the picture, and move the rows from the marked one on down to make room for the callout.
     const double callout = calledRow ? calloutHeight(2, zoom) : 0;
     layout.size.rheight() += callout + scaled(kPictureMargin);
-    const QPointF shift(std::floor(std::max(0.0, (width() - layout.size.width()) / 2)),
+    const double spare = isCorrected_ ? 0 : std::max(0.0, width() - layout.size.width());
+    const QPointF shift(std::floor(spare / 2),
                         std::floor(scaled(kPictureMargin) + std::max(0.0, (height() - layout.size.height()) / 2)));
     // Without room for all rows, the marked one stays in sight.
     const double hidden = std::max(0.0, shift.y() + calledRow.value_or(0) + callout + pitch - height());
@@ -325,7 +339,7 @@ void PlacePicture::paintBytes(QPainter& painter, const Layout& layout, const Box
 {
     const Tints tints = Tints::current();
     const core::PlaceCell& cell = *box.cell;
-    const QColor ink = tints.foreground(lookOf(core::Harm::Corrupt));
+    const QColor ink = tints.foreground(lookOfMark());
     const core::Mark wrong = place_.mark.wrongBytes();
     const bool isKnown = place_.mark.flippedBit || (place_.mark.stored && place_.mark.right);
     const auto write = [&](std::uint64_t pos, const QString& text, bool picked) {
@@ -357,7 +371,7 @@ void PlacePicture::paintCell(QPainter& painter, const Layout& layout, const Box&
 {
     const Tints tints = Tints::current();
     const core::PlaceCell& cell = *box.cell;
-    const QColor ink = tints.foreground(lookOf(core::Harm::Corrupt));
+    const QColor ink = tints.foreground(lookOfMark());
     const bool marked = isMarked(cell);
     drawRounded(&painter, box.rect, Qt::NoPen, tints.field(cell.field.spec->kind), 3);
     paintBytes(painter, layout, box);
@@ -429,6 +443,16 @@ void PlacePicture::paintCallout(QPainter& painter, const Layout& layout, const B
     }
 }
 
+void PlacePicture::paintFormerValue(QPainter& painter, const Layout& layout) const
+{
+    const Reading former = readings().front();
+    const QRectF last = layout.boxes.back().rect;
+    const QRectF rest(QPointF(last.right() + scaled(14), last.top()), QPointF(width(), last.bottom()));
+    const QString text =
+        tr("was %1 (%2 %3)").arg(hexOf(former.bytes), fieldNameText(calloutCell()->field), former.value);
+    drawElided(&painter, rest, text, bodyFont(), Tints::current().color(Tint::Text2));
+}
+
 QStringList PlacePicture::absenceLines() const
 {
     // In an index, a mark without a length stands for entries that are absent there.
@@ -492,8 +516,10 @@ void PlacePicture::paintEvent(QPaintEvent*)
     for (const Box& box : layout.boxes) {
         paintCell(painter, layout, box);
     }
-    if (const auto called = std::ranges::find(layout.boxes, calloutCell(), &Box::cell);
-        called != layout.boxes.end() && !readings().empty()) {
+    if (isCorrected_) {
+        paintFormerValue(painter, layout);
+    } else if (const auto called = std::ranges::find(layout.boxes, calloutCell(), &Box::cell);
+               called != layout.boxes.end() && !readings().empty()) {
         paintCallout(painter, layout, *called);
     } else if (place_.form == PlaceForm::Entries && place_.mark.length == 0 && !layout.boxes.empty()) {
         paintAbsence(painter, layout);

@@ -10,6 +10,7 @@
 #include <QWidget>
 
 #include "core/report/sheets/marked_place.h"
+#include "ui/look/tints.h"
 
 namespace ui {
 
@@ -27,6 +28,8 @@ public:
     explicit PlacePicture(QWidget* parent);
 
     void setPlace(core::MarkedPlace place);
+    /// For a field that a repair has corrected: it has the right value now, and the former one stands beside it.
+    void setCorrectedPlace(core::MarkedPlace place);
     const core::MarkedPlace& place() const { return place_; }
     /// "is" and "should be", as far as they are known.
     std::vector<Reading> readings() const;
@@ -62,15 +65,18 @@ private:
     double absenceHeight() const;
     const core::PlaceCell* cellAfterAbsence() const;
     const core::PlaceCell* cellAt(const QPointF& point) const;
+    Look lookOfMark() const;
     bool isMarked(const core::PlaceCell& cell) const;
     QString labelOf(const core::PlaceCell& cell) const;
     QRectF byteRect(const Layout& layout, const Box& box, std::uint64_t pos) const;
     void paintBytes(QPainter& painter, const Layout& layout, const Box& box) const;
     void paintCell(QPainter& painter, const Layout& layout, const Box& box) const;
     void paintCallout(QPainter& painter, const Layout& layout, const Box& box) const;
+    void paintFormerValue(QPainter& painter, const Layout& layout) const;
     void paintAbsence(QPainter& painter, const Layout& layout) const;
 
     core::MarkedPlace place_;
+    bool isCorrected_ = false;
 };
 
 } // namespace ui

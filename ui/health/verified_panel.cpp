@@ -1,14 +1,11 @@
 #include "ui/health/verified_panel.h"
 
-#include <QAction>
+#include <QCoreApplication>
 
-#include "ui/document/document.h"
-#include "ui/document/selection.h"
-#include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
 #include "ui/look/icons.h"
 #include "ui/look/link_button.h"
-#include "ui/look/panel_header.h"
+#include "ui/look/section_header.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
 
@@ -16,40 +13,29 @@ namespace ui {
 
 namespace {
 
-constexpr int kVerifiedRowHeight = 26;
+constexpr int kVerifiedRowHeight = 32;
+constexpr int kUncheckedRowHeight = 27;
 
-QBoxLayout* addStripedRow(QBoxLayout& column, const QPixmap& picture)
+class VerifiedText {
+    Q_DECLARE_TR_FUNCTIONS(ui::VerifiedPanel)
+};
+
+QLabel* newRowSign(const QPixmap& picture, int rowHeight, QWidget* parent)
 {
-    auto* const row = new QWidget(column.parentWidget());
-    setGround(row, column.count() % 2 == 0 ? Tint::Alternate : Tint::Base);
-    auto* const sign = new QLabel(row);
+    auto* const sign = new QLabel(parent);
     sign->setPixmap(picture);
-    sign->setMinimumHeight(scaled(kVerifiedRowHeight) - 2);
-    column.addWidget(row);
-    return layRow(row, {sign}, {scaled(16), 1, scaled(14), 1}, scaled(8));
+    sign->setMinimumHeight(scaled(rowHeight));
+    return sign;
 }
 
 } // namespace
 
-VerifiedPanel::VerifiedPanel(const ViewContext& context, const core::VerifiedList& list, bool followsRepair,
-                             QWidget* parent)
-    : QWidget(parent)
-    , context_(context)
+QWidget* newVerifiedSection(const core::VerifiedList& list, bool followsRepair, QWidget* parent)
 {
-    layRow(this, {{verifiedColumn(list, followsRepair), 5}, newRule(QFrame::VLine), {uncheckedColumn(list), 3}});
-}
-
-QWidget* VerifiedPanel::verifiedColumn(const core::VerifiedList& list, bool followsRepair)
-{
-    auto* const side = new QWidget(this);
-    side->setObjectName(QStringLiteral("health.verified"));
-    auto* const header = new PanelHeader(side, PanelHeader::kSlimHeight);
-    header->setTitle(followsRepair ? tr("Verified after the repair") : tr("Verified"));
-    auto* const extent = new ElidedLabel(header);
-    extent->setText(localized(list.extent));
-    setQuiet(extent, secondaryFont());
-    header->add(extent, 1);
-    QBoxLayout* const column = layColumn(side, {header});
+    auto* const section = new QWidget(parent);
+    section->setObjectName(QStringLiteral("health.verified"));
+    const QString title = followsRepair ? VerifiedText::tr("Verified after the repair") : VerifiedText::tr("Verified");
+    QBoxLayout* const column = layColumn(section, {new SectionHeader(section, title)});
 
     int subjectWidth = 0;
     int countWidth = 0;
@@ -59,67 +45,51 @@ QWidget* VerifiedPanel::verifiedColumn(const core::VerifiedList& list, bool foll
     }
 
     for (const core::VerifiedItem& item : list.verified) {
-        auto* const subject = new QLabel(localized(item.subject), side);
+        auto* const row = new QWidget(section);
+        setGround(row, column->count() % 2 == 0 ? Tint::Alternate : Tint::Base);
+        const QPixmap sign = glyph(item.hasNote ? Look::Info : Look::Ok, scaled(16), parent->devicePixelRatioF());
+        QLabel* const signLabel = newRowSign(sign, kVerifiedRowHeight, row);
+        auto* const subject = new QLabel(localized(item.subject), row);
         subject->setFixedWidth(subjectWidth + scaled(8));
-        auto* const count = new QLabel(formatCount(item.count), side);
+        auto* const count = new QLabel(formatCount(item.count), row);
         count->setFont(bold(bodyFont()));
         count->setAlignment(Qt::AlignTrailing | Qt::AlignVCenter);
         count->setFixedWidth(countWidth + scaled(8));
-        QLabel* const result = plainLabel(localized(item.result), side);
+        QLabel* const result = plainLabel(localized(item.result), row);
         setQuiet(result, bodyFont());
 
-        QBoxLayout* const row =
-            addStripedRow(*column, glyph(item.hasNote ? Look::Info : Look::Ok, scaled(16), devicePixelRatioF()));
-        row->addWidget(subject);
-        row->addWidget(count);
-        row->addWidget(result, 1);
+        layRow(row, {signLabel, subject, count, {result, 1}}, {scaled(kSectionMargin), 0, scaled(8), 0}, scaled(9));
+        column->addWidget(row);
     }
-    column->addStretch(1);
-    return side;
+    return section;
 }
 
-QWidget* VerifiedPanel::uncheckedColumn(const core::VerifiedList& list)
+QWidget* newUncheckedSection(const core::VerifiedList& list, const std::function<void()>& checkBroker, QWidget* parent)
 {
-    auto* const side = new QWidget(this);
-    side->setObjectName(QStringLiteral("health.unchecked"));
-    auto* const header = new PanelHeader(side, PanelHeader::kSlimHeight);
-    header->setTitle(tr("Not checked"));
-    header->addStretch();
-    QBoxLayout* const column = layColumn(side, {header});
+    auto* const section = new QWidget(parent);
+    section->setObjectName(QStringLiteral("health.unchecked"));
+    QBoxLayout* const column =
+        layColumn(section, {new SectionHeader(section, VerifiedText::tr("Not checked")), boxGap(scaled(4))});
 
     const QPixmap dash =
-        icon(QStringLiteral("minus"), Tint::Text2).pixmap(QSize(scaled(16), scaled(16)), devicePixelRatioF());
+        icon(QStringLiteral("minus"), Tint::Text2).pixmap(QSize(scaled(16), scaled(16)), parent->devicePixelRatioF());
     for (const core::UncheckedItem& item : list.unchecked) {
-        QBoxLayout* const row = addStripedRow(*column, dash);
-        row->addWidget(plainLabel(localized(item.subject), side), 1);
-        if (QWidget* const link = linkFor(item)) {
+        QLabel* const subject = plainLabel(localized(item.subject), section);
+        QBoxLayout* const row = layRow(nullptr, {newRowSign(dash, kUncheckedRowHeight, section), {subject, 1}},
+                                       {scaled(kSectionMargin + 2), 0, scaled(8), 0}, scaled(9));
+        column->addLayout(row);
+
+        if (item.isRestOfBroker && checkBroker) {
+            auto* const link = new LinkButton(section, VerifiedText::tr("Check them"));
+            link->setAccessibleDescription(subject->text());
+            QObject::connect(link, &LinkButton::clicked, link, checkBroker);
+            subject->setWordWrap(false);
+            row->setStretchFactor(subject, 0);
             row->addWidget(link);
+            row->addStretch(1);
         }
     }
-    column->addStretch(1);
-    return side;
-}
-
-QWidget* VerifiedPanel::linkFor(const core::UncheckedItem& item)
-{
-    using Needs = core::UncheckedItem::Needs;
-    const Document& document = context_.document;
-    if (item.needs == Needs::NothingHelps || document.isPrediction() ||
-        (item.needs == Needs::WholeBroker && !document.canGoUp())) {
-        return nullptr;
-    }
-
-    auto* const link = new LinkButton(this, item.needs == Needs::WholeBroker ? tr("Check them") : tr("Add…"));
-    link->setAccessibleDescription(localized(item.subject));
-    connect(link, &LinkButton::clicked, this, [context = context_, needs = item.needs] {
-        if (needs == Needs::WholeBroker) {
-            context.selection.visit({}, {}, QStringLiteral("overview"));
-        } else {
-            const char* const action = needs == Needs::ServerLog ? "file.addFiles" : "file.addFolder";
-            context.actions.action(QString::fromLatin1(action))->trigger();
-        }
-    });
-    return link;
+    return section;
 }
 
 } // namespace ui

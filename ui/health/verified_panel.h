@@ -1,25 +1,16 @@
 #pragma once
-// Two lists side by side: what was verified of a healthy replica, and what was not checked.
+// The two lists of a replica without a problem: what was verified, and what was not checked.
 
 #include <QWidget>
 
+#include <functional>
+
 #include "core/health/verdict/verified_list.h"
-#include "ui/document/view.h"
 
 namespace ui {
 
-class VerifiedPanel : public QWidget {
-    Q_OBJECT
-public:
-    VerifiedPanel(const ViewContext& context, const core::VerifiedList& list, bool followsRepair, QWidget* parent);
-
-private:
-    QWidget* verifiedColumn(const core::VerifiedList& list, bool followsRepair);
-    QWidget* uncheckedColumn(const core::VerifiedList& list);
-    /// Null if the window can do nothing about it.
-    QWidget* linkFor(const core::UncheckedItem& item);
-
-    ViewContext context_;
-};
+QWidget* newVerifiedSection(const core::VerifiedList& list, bool followsRepair, QWidget* parent);
+/// `checkBroker` leads to the broker's other partitions. It is empty if the window can't go there.
+QWidget* newUncheckedSection(const core::VerifiedList& list, const std::function<void()>& checkBroker, QWidget* parent);
 
 } // namespace ui

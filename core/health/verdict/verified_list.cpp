@@ -28,9 +28,9 @@ constexpr auto kVerifiedIndexKinds = std::to_array<VerifiedIndexKind>({
 });
 
 /// The count stands in a column of its own, so it only chooses the form of the words.
-VerifiedItem verifiedItem(const char* subject, std::int64_t count, Sentence result, TextArgs args = {})
+VerifiedItem verifiedItem(const char* subject, std::int64_t count, Sentence result)
 {
-    return {sentence(subject), count, sentence(count == 1 ? result.one : result.many, std::move(args))};
+    return {sentence(subject), count, sentence(count == 1 ? result.one : result.many)};
 }
 
 /// What a live copy or the next startup excuses is no problem, but it has not passed the check either.
@@ -47,16 +47,13 @@ VerifiedItem limitedByNotes(VerifiedItem item, Traits family, const Assessment& 
     return item;
 }
 
-VerifiedItem verifiedBatches(const Assessment& checked, const PartitionDir& files)
+VerifiedItem verifiedBatches(const Assessment& checked)
 {
-    const Text segments{{CORE_TEXT_N("core", "%n segments"), "%n segment"}, {}, std::ssize(files.segments)};
-    const Sentence allValid{CORE_TEXT("core", "batches in %1. Every CRC is valid."),
-                            CORE_TEXT("core", "batch in %1. Its CRC is valid.")};
-    const Sentence outerValid{
-        CORE_TEXT("core", "batches in %1. Their CRCs are valid, but those inside compressed messages were not read."),
-        CORE_TEXT("core", "batch in %1. Its CRC is valid, but those inside the compressed message were not read.")};
+    const Sentence allValid{CORE_TEXT("core", "have a valid CRC."), CORE_TEXT("core", "has a valid CRC.")};
+    const Sentence outerValid{CORE_TEXT("core", "have a valid CRC. Those inside compressed messages were not read."),
+                              CORE_TEXT("core", "has a valid CRC. Those inside the compressed message were not read.")};
     return verifiedItem(CORE_TEXT("core", "Batches"), static_cast<std::int64_t>(checked.scanned.batches),
-                        checked.coverage.innerCrcsUnread ? outerValid : allValid, {arg::text(segments)});
+                        checked.coverage.innerCrcsUnread ? outerValid : allValid);
 }
 
 VerifiedItem verifiedOffsets(const Account& account)
@@ -82,9 +79,7 @@ VerifiedItem verifiedOffsets(const Account& account)
 std::optional<VerifiedItem> verifiedIndexes(const VerifiedIndexKind& kind, const PartitionDir& files,
                                             std::span<const SegmentGlance> glances)
 {
-    const std::int64_t present =
-        std::ranges::count_if(files.segments, [&kind](const Segment& each) { return (each.*kind.file).has_value(); });
-    if (present == 0) {
+    if (std::ranges::none_of(files.segments, [&kind](const Segment& each) { return (each.*kind.file).has_value(); })) {
         return std::nullopt;
     }
 
@@ -92,10 +87,8 @@ std::optional<VerifiedItem> verifiedIndexes(const VerifiedIndexKind& kind, const
     for (const SegmentGlance& glance : glances) {
         entries += static_cast<std::int64_t>(glance.*kind.entries);
     }
-    const Sentence matches{CORE_TEXT("core", "entries in %1 match the log."),
-                           CORE_TEXT("core", "entry in %1 matches the log.")};
-    return verifiedItem(kind.subject, entries, entries > 0 ? matches : Sentence{CORE_TEXT("core", "entries in %1.")},
-                        {arg::text({{CORE_TEXT_N("core", "%n files"), "%n file"}, {}, present})});
+    const Sentence matches{CORE_TEXT("core", "entries match the log."), CORE_TEXT("core", "entry matches the log.")};
+    return verifiedItem(kind.subject, entries, entries > 0 ? matches : Sentence{CORE_TEXT("core", "entries.")});
 }
 
 /// The check leaves out the snapshots that the next startup deletes unread. It compares the others with the log only as
@@ -119,29 +112,31 @@ std::optional<VerifiedItem> verifiedEpochs(const PartitionDir& files)
     if (!files.leaderEpochs || files.leaderEpochs->entries.empty()) {
         return std::nullopt;
     }
-    return verifiedItem(CORE_TEXT("core", "Leader epochs"), std::ssize(files.leaderEpochs->entries),
-                        {CORE_TEXT("core", "epochs in the checkpoint match the batches."),
-                         CORE_TEXT("core", "epoch in the checkpoint matches the batches.")});
+    return verifiedItem(
+        CORE_TEXT("core", "Leader epochs"), std::ssize(files.leaderEpochs->entries),
+        {CORE_TEXT("core", "epochs match the batches."), CORE_TEXT("core", "epoch matches the batches.")});
 }
 
 std::vector<UncheckedItem> uncheckedItems(const Assessment& checked, const Case& subject, const Broker& broker)
 {
-    using Needs = UncheckedItem::Needs;
-    std::vector<UncheckedItem> items{{sentence(CORE_TEXT("core", "What consumers really received"))}};
-
     // What the user can add gets an item of its own, and the verdict words the rest.
+    std::vector<UncheckedItem> items;
     Coverage rest = checked.coverage;
     rest.uncompared = Tri::No;
     if (const std::size_t others = std::exchange(rest.otherPartitions, 0); others > 0) {
         const Sentence words{CORE_TEXT_N("core", "The broker's other %n partitions"), "The broker's other partition"};
-        items.push_back({{words, {}, static_cast<std::int64_t>(others)}, Needs::WholeBroker});
+        items.push_back({.subject = {words, {}, static_cast<std::int64_t>(others)}, .isRestOfBroker = true});
     }
-    if (subject.evidence().storyOf(broker.nodeId, /*alone=*/subject.brokers().size() == 1) == nullptr) {
-        items.push_back({sentence(CORE_TEXT("core", "The server log")), Needs::ServerLog});
+    const bool isAlone = subject.brokers().size() == 1;
+    const bool lacksServerLog = subject.evidence().storyOf(broker.nodeId, isAlone) == nullptr;
+    if (lacksServerLog && broker.peerLogDirs.empty()) {
+        items.push_back({sentence(CORE_TEXT("core", "The server log, and other brokers"))});
+    } else if (lacksServerLog) {
+        items.push_back({sentence(CORE_TEXT("core", "The server log"))});
+    } else if (broker.peerLogDirs.empty()) {
+        items.push_back({sentence(CORE_TEXT("core", "Other brokers"))});
     }
-    if (broker.peerLogDirs.empty()) {
-        items.push_back({sentence(CORE_TEXT("core", "Other brokers")), Needs::OtherBrokers});
-    }
+    items.push_back({sentence(CORE_TEXT("core", "What consumers really received"))});
     items.push_back({sentence(CORE_TEXT("core", "Disks and network"))});
 
     const Verdict verdict = verdictOf(checked.findings, checked.outlook, rest);
@@ -165,9 +160,7 @@ std::optional<VerifiedList> verifiedListOf(const Assessment& checked, const Case
 
     const ReplicaAccount& replica = checked.accounts.front();
     const Broker& broker = subject.brokerOf(subject.firstLogDirInView());
-    VerifiedList list{.extent = sentence(CORE_TEXT("core", "all %1 of %2 were read"),
-                                         {arg::fileSize(files.logBytes()), arg::path(files.dir)}),
-                      .unchecked = uncheckedItems(checked, subject, broker)};
+    VerifiedList list{.unchecked = uncheckedItems(checked, subject, broker)};
 
     const bool versionKnowsProducers = rulesOf(broker.settings.release).producerStates;
     const auto add = [&](const std::optional<VerifiedItem>& item, Traits family) {
@@ -181,8 +174,7 @@ std::optional<VerifiedList> verifiedListOf(const Assessment& checked, const Case
     };
 
     if (checked.scanned.batches > 0) {
-        add(verifiedBatches(checked, files),
-            Trait::CorruptLog | Trait::CorruptTail | Trait::CorruptHeader | Trait::WrongCrc);
+        add(verifiedBatches(checked), Trait::CorruptLog | Trait::CorruptTail | Trait::CorruptHeader | Trait::WrongCrc);
     }
     list.verified.push_back(verifiedOffsets(replica.account));
     for (const VerifiedIndexKind& kind : kVerifiedIndexKinds) {

@@ -8,20 +8,16 @@ namespace core {
 struct VerifiedItem {
     Text subject = {}; // "Offset indexes"
     std::int64_t count = 0;
-    Text result = {};     // continues the count: "entries in 6 files match the log."
+    Text result = {};     // continues the count: "entries match the log."
     bool hasNote = false; // which limits the result
 };
 
 struct UncheckedItem {
-    /// What would have it checked.
-    enum class Needs : std::uint8_t { NothingHelps, WholeBroker, ServerLog, OtherBrokers };
-
     Text subject = {};
-    Needs needs = Needs::NothingHelps;
+    bool isRestOfBroker = false; // a check of the whole broker covers it
 };
 
 struct VerifiedList {
-    Text extent = {}; // "all 238 KiB of orders-0 were read"
     std::vector<VerifiedItem> verified = {};
     std::vector<UncheckedItem> unchecked = {};
 };

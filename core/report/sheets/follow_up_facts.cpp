@@ -12,6 +12,7 @@ namespace core {
 
 namespace {
 
+constexpr std::size_t kMostNamedGroups = 8;
 constexpr std::uint64_t kMostBytesForKinds = std::uint64_t{256} << 20;
 
 void countKindOf(const RecordPlace& record, RecordKinds& kinds)
@@ -60,29 +61,25 @@ struct FollowUpPart {
         }
     }
 
-    void addTimes(std::vector<FollowUpFact>& facts) const
+    /// Its offsets, and when they were written.
+    FollowUpFact fact(const char* name, const Text& remark) const
     {
-        const std::optional<TimestampMs> first = std::ranges::min(written, {}, &DatedSpan::first).first;
-        const std::optional<TimestampMs> last = std::ranges::max(written, {}, &DatedSpan::last).last;
-        const bool hasEnd = std::ranges::all_of(written, [](const DatedSpan& each) { return each.last.has_value(); });
-        if (!first) {
-            return;
+        FollowUpFact fact{.name = sentence(name), .value = offsetsPhrase(offsets), .remark = remark};
+        fact.firstWritten = std::ranges::min(written, {}, &DatedSpan::first).first;
+        if (std::ranges::all_of(written, [](const DatedSpan& each) { return each.last.has_value(); })) {
+            fact.lastWritten = std::ranges::max(written, {}, &DatedSpan::last).last;
         }
-
-        FollowUpFact fact{.name = sentence(CORE_TEXT("core", "Written"))};
-        fact.value = hasEnd ? sentence(CORE_TEXT("core", "%1 to %2"), {arg::time(first->value), arg::time(last->value)})
-                            : sentence(CORE_TEXT("core", "from %1 on"), {arg::time(first->value)});
-        if (!std::ranges::all_of(written, &DatedSpan::isOwn)) {
-            fact.remark = sentence(CORE_TEXT("core", "These are the times of the neighbouring records."));
+        if (fact.firstWritten && !std::ranges::all_of(written, &DatedSpan::isOwn)) {
+            fact.remark =
+                followedBy(remark, sentence(CORE_TEXT("core", "These are the times of the neighbouring records.")));
         }
-        facts.push_back(std::move(fact));
+        return fact;
     }
 };
 
-/// Empty if the entries name none.
-Text groupsOfFollowUp(const FollowUp& followUp, bool isKept, std::vector<std::string> AffectedEntry::*which)
+std::vector<Text> groupsOfFollowUp(const FollowUp& followUp, bool isKept,
+                                   std::vector<std::string> AffectedEntry::*which)
 {
-    constexpr std::size_t kMostNamedGroups = 8;
     std::set<std::string> groups;
     for (const AffectedEntry& entry : followUp.records.entries) {
         if (endsIntact(entry.after) == isKept) {
@@ -92,7 +89,7 @@ Text groupsOfFollowUp(const FollowUp& followUp, bool isKept, std::vector<std::st
     std::vector<Text> names;
     std::ranges::transform(groups, std::back_inserter(names),
                            [](const std::string& each) { return sentence("%1", {arg::name(each)}); });
-    return names.empty() ? Text() : listPhrase(names, kMostNamedGroups);
+    return names;
 }
 
 /// "They had committed offset 3301." Empty if the entries do not have it.
@@ -155,16 +152,17 @@ std::vector<FollowUpFact> followUpFacts(const FollowUp& followUp, const std::opt
 {
     std::vector<FollowUpFact> facts;
     const auto addGroups = [&](bool isKept, std::vector<std::string> AffectedEntry::*which, const char* remark) {
-        if (const Text groups = groupsOfFollowUp(followUp, isKept, which); !groups.empty()) {
-            facts.push_back({sentence(CORE_TEXT("core", "Groups")), groups,
-                             followedBy(positionOfGroups(followUp, isKept, which), sentence(remark))});
+        if (const std::vector<Text> groups = groupsOfFollowUp(followUp, isKept, which); !groups.empty()) {
+            facts.push_back({.name = sentence(CORE_TEXT("core", "Groups")),
+                             .value = listPhrase(groups, kMostNamedGroups),
+                             .remark = followedBy(positionOfGroups(followUp, isKept, which), sentence(remark)),
+                             .groups = groups});
         }
     };
 
     if (const FollowUpPart lost(followUp, /*isKept=*/false); !lost.offsets.empty()) {
-        facts.push_back({sentence(CORE_TEXT("core", "Records")), offsetsPhrase(lost.offsets),
-                         sentence(CORE_TEXT("core", "They are not in the log."))});
-        lost.addTimes(facts);
+        facts.push_back(
+            lost.fact(CORE_TEXT("core", "Records"), sentence(CORE_TEXT("core", "They are not in the log."))));
         addGroups(/*isKept=*/false, &AffectedEntry::groupsBefore,
                   CORE_TEXT("core", "They had not read past these offsets."));
         addGroups(/*isKept=*/false, &AffectedEntry::groupsPast,
@@ -181,11 +179,15 @@ std::vector<FollowUpFact> followUpFacts(const FollowUp& followUp, const std::opt
             std::ranges::count(followUp.records.entries, Aftermath::MaybeSkipped, aftermathOf) > 0;
         const char* const reason =
             mayBeSkipped ? CORE_TEXT("core", "Possibly skipped") : CORE_TEXT("core", "Possibly read");
-        facts.push_back({sentence(facts.empty() ? CORE_TEXT("core", "Records") : reason), offsetsPhrase(intact.offsets),
-                         kept ? recordKindsSentence(*kept) : Text()});
-        intact.addTimes(facts);
+        const bool isFirst = facts.empty();
+        const Text kinds = kept ? recordKindsSentence(*kept) : sentence(CORE_TEXT("core", "They are in the log."));
+        const FollowUpFact records = intact.fact(isFirst ? CORE_TEXT("core", "Records") : reason, kinds);
+
+        // The groups continue the headline if that is about these records.
+        const auto place = std::ssize(facts);
         addGroups(/*isKept=*/true, &AffectedEntry::groupsPast,
                   CORE_TEXT("core", "They will not read these records again by themselves."));
+        facts.insert(isFirst ? facts.end() : facts.begin() + place, records);
     }
 
     const FollowUpAdvice advice = followUpAdvice(followUp);

@@ -25,6 +25,10 @@ struct FollowUpFact {
     Text name = {};
     Text value = {};
     Text remark = {};
+    std::vector<Text> groups = {}; // those that `value` names
+    // Of the records that `value` names. The last is unknown if they have an open end.
+    std::optional<TimestampMs> firstWritten = {};
+    std::optional<TimestampMs> lastWritten = {};
 };
 
 /// `kept` is about keptOffsetsOf().

@@ -9,11 +9,11 @@
 #include "core/health/catalogue/check_row.h"
 #include "tests/support/damage.h"
 #include "tests/ui/explore/explorer.h"
+#include "tests/ui/more_menu.h"
 #include "tests/ui/window/document_probe.h"
 #include "ui/bytes/field_tree_model.h"
 #include "ui/bytes/hex_view.h"
-#include "ui/health/health_detail.h"
-#include "ui/health/health_list.h"
+#include "ui/health/finding_detail.h"
 #include "ui/health/health_view.h"
 #include "ui/health/place_picture.h"
 #include "ui/indexes/index_diagram.h"
@@ -21,6 +21,7 @@
 #include "ui/look/words.h"
 #include "ui/overview/topic_list.h"
 #include "ui/partitions/partitions_view.h"
+#include "ui/plan/quick_rebuild.h"
 #include "ui/timeline/consumer_lane.h"
 #include "ui/timeline/timeline_canvas.h"
 
@@ -67,6 +68,15 @@ public:
     }
     ui::HealthView& health() { return *child<ui::HealthView>(); }
     const ui::PlacePicture& picture() { return health().detail().picture(); }
+    const ui::ProblemList::Row& currentProblem()
+    {
+        return health().problems().rows().at(static_cast<std::size_t>(health().problems().currentRow()));
+    }
+    void chooseProblem(int row)
+    {
+        health().problems().table().selectRow(row);
+        idle();
+    }
     ui::FieldTreeModel& fields() { return *child<ui::FieldTreeModel>(); }
     ui::TimelineCanvas& canvas() { return *child<ui::TimelineCanvas>(); }
     const std::vector<ui::ByteSpan>& wrongBytes() { return child<ui::HexView>()->marks().wrong; }
@@ -153,8 +163,7 @@ private Q_SLOTS:
 
             const ui::Look look = ui::lookOf(severity);
             const core::MarkedPlace& place = w.picture().place();
-            QVERIFY2(w.health().list().currentIndex().data(ui::FindingModel::kLook) == static_cast<int>(look),
-                     check.id);
+            QVERIFY2(w.currentProblem().look == look, check.id);
             if (finding.has(core::Trait::ReadError)) { // a picture would show zeros
                 QVERIFY(place.cells.empty());
             } else {
@@ -236,17 +245,7 @@ private Q_SLOTS:
         w.click(lane, skip->box.center().toPoint());
         QVERIFY2(labels().startsWith(u"A fetch that starts at 25,364") && labels().endsWith(u"jumps to 29,730"),
                  qPrintable(labels()));
-        QCOMPARE(w.health().model().cells(w.health().list().currentIndex()).offsets, u"25,364 – 29,729"_s);
-    }
-
-    void enterShowsWhereTheFocusWent()
-    {
-        MarkedWindow w;
-        w.openPictured();
-        w.health().list().setFocus();
-        w.press(Qt::Key_Return);
-        QVERIFY(w.health().detail().isAncestorOf(QApplication::focusWidget()));
-        QVERIFY(w.window().testAttribute(Qt::WA_KeyboardFocusChange));
+        QCOMPARE(w.currentProblem().offsets, u"25,364 – 29,729"_s);
     }
 
     void theListMarksTheRecordsOfAWrongHeader()
@@ -273,30 +272,26 @@ private Q_SLOTS:
     {
         MarkedWindow w;
         w.openPictured();
-        const ui::FindingModel& model = w.health().model();
         QStringList rows;
-        for (int row = 0; row < 3; ++row) {
-            const ui::ProblemRow cells = model.cells(model.index(row, 0));
-            rows << QStringList{cells.problem, cells.offsets, cells.effect, cells.fix}.join(u'|');
+        for (const ui::ProblemList::Row& row : w.health().problems().rows()) {
+            rows << QStringList{row.label, row.title, row.offsets}.join(u'|');
         }
-        QCOMPARE(rows, (QStringList{u"Segment 7812 is missing|7,812 – 9,377|Consumers skip these offsets without an "
-                                    "error.|1,566 records must be restored from another replica."_s,
-                                    u"4.0 KiB of zeros in segment 10942|11,710 – 11,810|Consumers stop here.|"
-                                    "101 records must be restored from another replica."_s,
-                                    u"Flipped bit in a batch length|5,366 – 5,382|Consumers stop here.|17 records can "
-                                    "be restored without a replica."_s}));
-        QCOMPARE(model.index(3, 0).data().toString(), u"2 notes, nothing to do"_s);
-        QCOMPARE(w.workspace().tabs()->tabText(0), u"Health 3"_s);
+        QCOMPARE(rows, (QStringList{u"DATA LOSS|Segment 7812 is missing|7,812 – 9,377"_s,
+                                    u"DATA LOSS|4.0 KiB of zeros in segment 10942|11,710 – 11,810"_s,
+                                    u"BLOCKED|One bit is flipped in a batch length|5,366 – 5,382"_s}));
+        QCOMPARE(w.child<QAbstractButton>(u"health.notesRow"_s)->text(), u"2 notes, nothing to do"_s);
 
-        w.health().list().showRow(model.index(2, 0));
-        w.idle();
+        w.chooseProblem(1);
+        QVERIFY(MarkedWindow::labels(w.health()).contains(u"must be restored from another replica"));
+        w.chooseProblem(2);
+        QVERIFY(MarkedWindow::labels(w.health()).contains(u"all 17 records are intact"));
         QVERIFY(!MarkedWindow::labels(w.health()).contains(u"batch-length-huge"));
-        w.click(w.child<QWidget>(u"health.details"_s));
-        QVERIFY(MarkedWindow::labels(w.health()).contains(u"batch-length-huge"));
-        w.click(w.child<QWidget>(u"health.details"_s));
-
-        w.health().list().showRow(model.index(0, 0));
+        test::chooseInMore(w.window(), u"All Facts"_s);
         w.idle();
+        QVERIFY(MarkedWindow::labels(w.health()).contains(u"batch-length-huge"));
+        test::chooseInMore(w.window(), u"All Facts"_s);
+
+        w.chooseProblem(0);
         for (const char* const witness : {"7812.snapshot", "sequence 7,811 to 9,378", "12:13:46.908"}) {
             QVERIFY2(MarkedWindow::labels(w.health()).contains(QLatin1String(witness)), witness);
         }
@@ -323,13 +318,14 @@ private Q_SLOTS:
     {
         MarkedWindow w;
         w.openFlipped(kSegment + u".log"_s, 42'800, 0x02);
-        ui::FindingList& list = w.health().list();
-        for (QWidget* const widget : std::initializer_list<QWidget*>{list.viewport(), &w.canvas()}) {
+        for (const bool isFromHealth : {true, false}) {
             w.canvas().fit();
-            const QPointF damage(w.canvas().scene().pixelOf(5370), w.canvas().height() / 3.0);
-            QTest::mouseDClick(widget, Qt::LeftButton, {},
-                               widget == &w.canvas() ? damage.toPoint()
-                                                     : list.visualRect(list.currentIndex()).center());
+            if (isFromHealth) {
+                test::chooseInMore(w.window(), u"Show on the Timeline"_s);
+            } else {
+                const QPointF damage(w.canvas().scene().pixelOf(5370), w.canvas().height() / 3.0);
+                QTest::mouseDClick(&w.canvas(), Qt::LeftButton, {}, damage.toPoint());
+            }
             w.idle();
             const ui::TimelineScene scene = w.canvas().scene();
             const double middle = (scene.scale.left() + scene.scale.right()) / 2;
@@ -364,10 +360,10 @@ private Q_SLOTS:
     {
         MarkedWindow w;
         w.openFlipped(kSegment + u".index"_s, 17, 0x02);
-        QCOMPARE(w.health().model().cells(w.health().model().index(0, 0)).offsets, u"4,983"_s);
+        QCOMPARE(w.currentProblem().offsets, u"4,983"_s);
         w.press(Qt::Key_F8);
         QVERIFY(w.canvas().level() == ui::TimelineLevel::Batches && w.canvas().offsets().contains(4983));
-        QVERIFY(w.child<QWidget>(u"health.rebuild"_s)->isVisible());
+        QVERIFY(w.child<QAbstractButton>(u"verdict.primary"_s)->text().startsWith(u"Rebuild"));
     }
 
     void f8LeadsFromTheOverviewToTheFault()
@@ -390,8 +386,6 @@ private Q_SLOTS:
         w.open(dir);
         w.idle();
         QCOMPARE(std::ranges::count(w.document().findings(), "pid-sequence-gap", &core::Finding::id), 0);
-        QCOMPARE(w.workspace().tabs()->tabText(0), u"Health 1"_s);
-        QCOMPARE(w.workspace().tabs()->tabText(2), u"Indexes"_s);
         QCOMPARE(std::ranges::count_if(w.canvas().data().marks,
                                        [](const ui::TimelineMark& mark) { return mark.look < ui::Look::Ok; }),
                  1);
@@ -414,9 +408,7 @@ private Q_SLOTS:
         QVERIFY2(title.startsWith(u"26 acknowledged records") && title.contains(u"orders-0") &&
                      title.contains(u"corrupt"),
                  qPrintable(title));
-        const ui::ProblemRow row = w.health().model().cells(w.health().model().index(0, 0));
-        QVERIFY2(!row.lossless && row.fix.startsWith(u"26 records") && row.fix.contains(u"replica"),
-                 qPrintable(row.fix));
+        QVERIFY(MarkedWindow::labels(w.health()).contains(u"must be restored from another replica"));
         w.click(w.child<QWidget>(u"verdict.primary"_s));
         QVERIFY(w.workspace().page() == u"plan" && w.child<QWidget>(u"plan.addReplica"_s)->isVisible());
     }
@@ -564,8 +556,7 @@ private Q_SLOTS:
         int indexes = 0;
         for (const core::Finding& finding : w.document().findings()) {
             if (finding.file.ends_with("index") && core::isProblem(finding)) {
-                w.health().list().showRow(w.health().model().find(finding.id, finding.dir, finding.file));
-                QVERIFY2(!w.child<QWidget>(u"health.rebuild"_s)->isVisible(), finding.id.c_str());
+                QVERIFY2(!w.child<ui::QuickRebuild>()->allows(finding), finding.id.c_str());
                 ++indexes;
             }
         }
@@ -578,12 +569,14 @@ private Q_SLOTS:
         const std::string copy = w.demo().toStdString() + "-three";
         test::copyTree(test::fixture("account/three-faults") + "/three-faults/data", copy);
         w.open(QString::fromStdString(copy + "/codec-snappy-0"));
-        w.health().list().showRow(w.health().model().index(2, 0));
         w.idle();
-        w.click(w.child<QWidget>(u"health.rebuild"_s));
+        w.chooseProblem(2);
+        w.workspace().showPage(u"indexes"_s);
+        w.idle();
+        w.click(w.child<QWidget>(u"indexes.rebuild"_s));
         QTRY_VERIFY(w.document().hasWritten());
         w.idle();
-        QCOMPARE(w.workspace().tabs()->tabText(0), u"Health 2"_s);
+        QCOMPARE(w.health().problems().rows().size(), 2U);
     }
 };
 

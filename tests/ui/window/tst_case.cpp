@@ -21,6 +21,7 @@
 #include "core/case/work_counts.h"
 #include "tests/support/batch_builder.h"
 #include "tests/support/bytes.h"
+#include "tests/ui/more_menu.h"
 #include "tests/ui/open_menu.h"
 #include "tests/ui/overview/topic_rows.h"
 #include "tests/ui/repair_case.h"
@@ -29,21 +30,16 @@
 #include "tests/ui/window_bench.h"
 #include "ui/document/recent.h"
 #include "ui/document/scope_records.h"
-#include "ui/health/health_list.h"
+#include "ui/health/health_view.h"
 #include "ui/log/log_view.h"
 #include "ui/log/record_table.h"
 #include "ui/look/row_table.h"
 #include "ui/look/words.h"
 #include "ui/overview/topic_picker.h"
-#include "ui/partitions/incident_card.h"
-#include "ui/partitions/incident_list.h"
+#include "ui/partitions/answer_pane.h"
 #include "ui/partitions/partitions_view.h"
-#include "ui/partitions/step_list.h"
 #include "ui/plan/history_dialog.h"
-#include "ui/plan/plan_ladder.h"
-#include "ui/plan/plan_transfers.h"
 #include "ui/plan/plan_view.h"
-#include "ui/plan/replica_drop.h"
 #include "ui/replicas/compare_view.h"
 #include "ui/report/report_work.h"
 #include "ui/sheets/sheet_table.h"
@@ -182,15 +178,10 @@ class TestCaseWindow : public QObject {
         return rows.join(u'\n');
     }
 
-    /// In labels, on buttons and in the list of findings.
+    /// In labels and on buttons.
     QStringList repeatedSentences() const
     {
         QStringList all = texts();
-        if (const auto* const list = window().findChild<ui::FindingList*>(); list != nullptr && list->isVisible()) {
-            for (QModelIndex at = list->model()->index(0, 0); at.isValid(); at = list->indexBelow(at)) {
-                all << at.data().toString();
-            }
-        }
         QStringList sentences = (all.join(u". "_s) + u". "_s).split(QRegularExpression(u"\\.+\\s"_s));
         sentences.removeIf([&](const QString& each) { return each.count(u' ') < 4; });
         const QStringList found = sentences;
@@ -220,16 +211,21 @@ class TestCaseWindow : public QObject {
         settle();
     }
 
-    /// Runs the plan as soon as it is made, and accepts its loss.
+    /// Unless the steps of the check have led to that already.
+    void acceptLoss()
+    {
+        if (!readyPlan()->way().acceptLoss) {
+            click(u"plan.giveUp"_s);
+        }
+    }
+
+    /// Runs the plan as soon as it is made.
     void execute()
     {
         QTRY_VERIFY_WITH_TIMEOUT(readyPlan() != nullptr, 20'000);
         const ui::PlanView& plan = *readyPlan();
-        QVERIFY2(plan.executeButton()->isEnabled(), qPrintable(plan.note()));
+        QVERIFY2(plan.executeButton()->isEnabled(), qPrintable(test::said(plan, test::Band::Refused)));
         plan.executeButton()->click();
-        if (const auto* const question = window().findChild<QMessageBox*>(u"plan.question"_s)) {
-            test::accept(*question);
-        }
         QTRY_COMPARE_WITH_TIMEOUT(plan.state(), ui::PlanView::State::Done, 20'000);
     }
 
@@ -255,7 +251,6 @@ private Q_SLOTS:
         const QModelIndex leader = test::partitionRow(list(), "orders-0").siblingAtColumn(ui::TopicModel::FirstCell);
         QVERIFY(leader.data(Qt::AccessibleTextRole).toString().contains(u"last leader"));
         QVERIFY(tree().isExpanded(leader.parent()) && leader.parent().row() == 0);
-        click(u"incident.events"_s);
         QVERIFY(showsEvents());
         const QString events = window().findChild<QWidget*>(u"overview.events"_s)->accessibleDescription();
         QCOMPARE(events.count(u"Started"), 4);
@@ -290,10 +285,10 @@ private Q_SLOTS:
     {
         const test::Files before = test::filesIn(cluster().toStdString());
         open(cluster());
-        click(u"step.copy"_s);
+        test::chooseInMore(window(), u"Copy the Command of Step"_s);
         QCOMPARE(QApplication::clipboard()->text(),
                  u"seglens repair %1 --lossless --backup %2-backups"_s.arg(cluster(), bench_->demo()));
-        click(u"step.plan"_s);
+        click(u"verdict.primary"_s);
         auto* const plan = window().findChild<ui::PlanView*>();
         QTRY_VERIFY(plan != nullptr && plan->executeButton()->isEnabled());
         QTest::mouseClick(plan->executeButton(), Qt::LeftButton);
@@ -317,8 +312,8 @@ private Q_SLOTS:
             flipBit(bench_->orders() + u"/00000000000000000554.log"_s, position);
         }
         open(bench_->demo());
-        QCOMPARE(window().overview()->incidents().cards().size(), 2);
-        QCOMPARE(window().findChildren<ui::StepList*>().size(), 1);
+        QCOMPARE(window().overview()->answer().problems().rows().size(), 2U);
+        QCOMPARE(window().findChildren<QWidget*>(u"overview.steps"_s).size(), 1);
         const core::Step stop = bench_->document().assessment()->steps.at(0);
         QVERIFY(stop.kind == core::StepSpec::Stop);
         QCOMPARE(texts().filter(ui::localized(stop.inHeading)).size(), 1);
@@ -327,11 +322,10 @@ private Q_SLOTS:
                 ui::repairSteps(*bench_->document().assessment(), core::isProblem);
             QCOMPARE(steps.size(), 2U);
             const core::Step& step = *steps[static_cast<std::size_t>(number)];
-            window().findChildren<QPushButton*>(u"step.plan"_s).at(number)->click();
+            test::chooseInMore(window(), u"Plan Only: "_s + ui::localized(step.text).left(20));
             QTRY_VERIFY_WITH_TIMEOUT(readyPlan() != nullptr, 20'000);
-            QVERIFY(!readyPlan()->ladder().giveUpBox().isChecked());
-            if (step.repair->acceptLoss) {
-                readyPlan()->ladder().giveUpBox().click();
+            if (step.repair->acceptLoss && !readyPlan()->way().acceptLoss) {
+                click(u"plan.giveUp"_s);
                 QTRY_VERIFY_WITH_TIMEOUT(readyPlan() != nullptr, 20'000);
             }
             // The window shows the loss of its plan for consent, so only the printed command needs a bound.
@@ -339,8 +333,9 @@ private Q_SLOTS:
             QCOMPARE(QString::fromStdString(readyPlan()->plan()->command),
                      QString(printed).remove(QRegularExpression(u" --only-offsets \\S+"_s)));
             QCOMPARE(step.loses.empty(), number == 0);
-            QCOMPARE(readyPlan()->losses().isEmpty(), number == 0);
-            QVERIFY(readyPlan()->losses().endsWith(ui::localized(step.loses)));
+            const QString lost = test::said(*readyPlan(), test::Band::Lost);
+            QCOMPARE(lost.isEmpty(), number == 0);
+            QVERIFY2(ui::localized(step.loses).endsWith(lost.section(u": "_s, 1)), qPrintable(lost));
             key(Qt::Key_0, Qt::ControlModifier);
         }
     }
@@ -351,14 +346,13 @@ private Q_SLOTS:
         test::copyTree(test::fixture("account/deleted-segment") + "/deleted-segment/data", copy.toStdString());
         open(copy);
         QVERIFY(!shows(u"--replica"_s) && window().actions().action(u"repair.plan"_s)->isEnabled());
-        click(u"step.replica"_s);
+        click(u"verdict.primary"_s);
         QTRY_VERIFY_WITH_TIMEOUT(readyPlan() != nullptr, 20'000);
-        const ui::PlanLadder& ladder = readyPlan()->ladder();
-        QVERIFY(ladder.drop().isVisible() && ladder.giveUpBox().isVisible() && !ladder.giveUpBox().isChecked());
-        QVERIFY(!ladder.stages().copy.command.empty() && ladder.stages().giveUp.ranges.size() == 1);
+        QVERIFY(readyPlan()->page().button(ui::PlanChoice::AddCopy)->isVisible());
+        QCOMPARE(readyPlan()->page().strips().places().size(), 1U);
         // Giving the gap up changes no file.
         const test::Files before = test::filesIn(copy.toStdString());
-        ladder.giveUpBox().click();
+        acceptLoss();
         execute();
         QTRY_VERIFY(bench_->document().isAssessed() && !bench_->document().verdict().problem.severity);
         QVERIFY(test::filesIn(copy.toStdString()) == before);
@@ -376,9 +370,9 @@ private Q_SLOTS:
         QVERIFY(bench_->document().assessment()->accounts.at(0).account.at({8000})->inferred);
         click(u"verdict.primary"_s);
         QTRY_VERIFY_WITH_TIMEOUT(readyPlan() != nullptr, 20'000);
-        const core::PlanStages& stages = readyPlan()->ladder().stages();
-        QVERIFY(stages.copy.command.starts_with("scp ") && stages.giveUp.ranges.size() == 1);
-        QVERIFY(shows(u"offsets 7,812 to 9,377"_s) && shows(u"not prove"_s));
+        QVERIFY(readyPlan()->facts().planned.balance->fetchCommand.starts_with("scp "));
+        const QString remains = test::said(*readyPlan(), test::Band::Remains);
+        QVERIFY2(remains.contains(u"7,812 to 9,377") && remains.contains(u"not prove"), qPrintable(remains));
     }
 
     void aBackupRestoresWhatAllBrokersLack()
@@ -396,8 +390,8 @@ private Q_SLOTS:
         click(u"verdict.primary"_s);
         QTRY_VERIFY_WITH_TIMEOUT(readyPlan() != nullptr, 20'000);
         ui::PlanView& plan = *readyPlan();
-        QVERIFY(plan.ladder().drop().isVisible());
-        emit plan.ladder().drop().changed({backup + "/orders-1"});
+        QVERIFY(plan.page().button(ui::PlanChoice::AddCopy)->isVisible());
+        test::dropOn(plan, backup + "/orders-1");
         execute();
         for (const QString& broker : brokers) {
             QCOMPARE(test::readFile((cluster() + broker + log).toStdString()),
@@ -414,11 +408,11 @@ private Q_SLOTS:
             QVERIFY(QDir(cluster() + dir).removeRecursively());
         }
         open(cluster());
-        click(u"step.replica"_s);
+        click(u"verdict.primary"_s);
         QTRY_VERIFY_WITH_TIMEOUT(readyPlan() != nullptr, 20'000);
         ui::PlanView& plan = *readyPlan();
-        QVERIFY(plan.ladder().drop().isVisible() && !plan.ladder().giveUpBox().isVisible());
-        emit plan.ladder().drop().changed({backup});
+        QVERIFY(plan.page().button(ui::PlanChoice::AddCopy)->isVisible() && !plan.page().button(ui::PlanChoice::AcceptLoss)->isVisible());
+        test::dropOn(plan, backup);
         execute();
         for (const QString& dir : dirs) {
             QVERIFY(test::logsIn((cluster() + dir).toStdString()) == test::logsIn(backup));
@@ -451,10 +445,10 @@ private Q_SLOTS:
         bench_->workspace().pages().planRepairOf({"kafka-1/orders-1"});
         QTRY_VERIFY_WITH_TIMEOUT(readyPlan() != nullptr, 20'000);
         ui::PlanView& plan = *readyPlan();
-        emit plan.ladder().drop().changed({backup.toStdString() + "/orders-1"});
+        test::dropOn(plan, backup.toStdString() + "/orders-1");
         QTRY_VERIFY_WITH_TIMEOUT(readyPlan() != nullptr, 20'000);
-        QVERIFY(plan.ladder().giveUpBox().isVisible());
-        plan.ladder().giveUpBox().click();
+        QVERIFY(plan.page().button(ui::PlanChoice::AcceptLoss)->isVisible());
+        plan.page().button(ui::PlanChoice::AcceptLoss)->click();
         execute();
         test::ByteVector rest = intact;
         rest.erase(rest.begin() + starts[1], rest.begin() + starts[2]);
@@ -487,7 +481,7 @@ private Q_SLOTS:
         work();
         open(bench_->orders());
         QCOMPARE(work(), (QList<std::size_t>{1, 3})); // the batches, the records, and the rehearsal on its overlay
-        click(u"health.rebuild"_s);
+        click(u"verdict.primary"_s);
         QTRY_VERIFY(window().isLoaded() && !bench_->document().verdict().problem.severity);
         // The plan on its overlay, the rebuilt segment for the follow-up, and the files as they are now.
         QCOMPARE(work(), (QList<std::size_t>{1, 3}));
@@ -503,7 +497,7 @@ private Q_SLOTS:
         bench_->document().openPartition(u"prod.payments.ledger.tx-0"_s);
         settle();
         clickTab(u"health"_s);
-        click(u"health.rebuild"_s);
+        click(u"verdict.primary"_s);
         QTRY_VERIFY(window().isLoaded() && !bench_->document().verdict().problem.severity);
         settle();
 
@@ -553,19 +547,19 @@ private Q_SLOTS:
         key(Qt::Key_F12);
         QTRY_VERIFY_WITH_TIMEOUT(readyPlan() != nullptr, 20'000);
         const ui::PlanView& plan = *readyPlan();
+        test::entryOfPlan(plan, u"Show Bytes"_s)->trigger();
         QTRY_VERIFY(!plan.bytes().view().message().isEmpty());
         const QString preview = plan.bytes().view().message();
         execute();
         settle();
         QCOMPARE(bench_->document().place(), u"prices-0"_s);
-        QVERIFY(plan.isVisible() && plan.state() == ui::PlanView::State::Done);
+        QCOMPARE(plan.state(), ui::PlanView::State::Done);
         QVERIFY2(preview.contains(u"whole directory"), qPrintable(preview));
         // The rest of the log dir was not checked again.
         QCOMPARE(bench_->program().recent().entries().front().problem.has_value(), !given.isEmpty());
         key(Qt::Key_Z, Qt::ControlModifier);
-        confirm(u"plan.question"_s);
+        confirm(u"interrupted.question"_s);
         QCOMPARE(bench_->document().place(), u"prices-0_old"_s);
-        QVERIFY(plan.isVisible() && plan.state() == ui::PlanView::State::Undone);
         key(Qt::Key_Left, Qt::AltModifier);
         QVERIFY(bench_->document().stage() != ui::Document::Stage::Failed);
     }
@@ -660,11 +654,12 @@ private Q_SLOTS:
 
     void aClickOnTheSelectedFindingSelectsItAgain()
     {
+        flipBit(bench_->orders() + u"/00000000000000000554.index"_s, 7); // a single problem has no list
         open(bench_->orders());
         ui::SelectionModel& selection = bench_->workspace().selection();
         const QString file = selection.current().file;
         selection.select({.file = u"00000000000000000000.log"_s});
-        const auto* const list = window().findChild<ui::FindingList*>();
+        const ui::RowTable* const list = &window().findChild<ui::HealthView*>()->problems().table();
         QTest::mouseClick(list->viewport(), Qt::LeftButton, {}, list->visualRect(list->currentIndex()).center());
         QCOMPARE(selection.current().file, file);
     }
@@ -682,7 +677,7 @@ private Q_SLOTS:
             settle();
             key(Qt::Key_F12);
             QTRY_VERIFY_WITH_TIMEOUT(readyPlan() != nullptr, 20'000);
-            QVERIFY2(readyPlan()->answer().endsWith(u" 2 partitions"), qPrintable(readyPlan()->answer()));
+            QCOMPARE(readyPlan()->facts().subject, other == "orders-0" ? u"orders-0"_s : u"orders-1 and orders-2"_s);
             QCOMPARE(readyPlan()->plan()->steps.empty(), other != "orders-0");
             for (const core::PlanStep& step : readyPlan()->plan()->steps) {
                 QVERIFY2(step.file.empty() || step.path().find("payments") == std::string::npos, step.path().c_str());
@@ -696,10 +691,10 @@ private Q_SLOTS:
         choose(u"topic"_s, u"orders"_s);
         key(Qt::Key_F12);
         QTRY_VERIFY_WITH_TIMEOUT(readyPlan() != nullptr, 20'000);
-        QVERIFY2(readyPlan()->answer().endsWith(u" of orders-0"), qPrintable(readyPlan()->answer()));
+        QVERIFY(readyPlan()->plan()->command.find("--partition orders-0") != std::string::npos);
         choose(u"topic"_s, u"All topics"_s);
         QTRY_VERIFY_WITH_TIMEOUT(readyPlan() != nullptr, 20'000);
-        QVERIFY2(readyPlan()->answer().endsWith(u"this case"), qPrintable(readyPlan()->answer()));
+        QVERIFY(readyPlan()->plan()->command.find("--partition") == std::string::npos);
         clickTab(u"overview"_s);
         choose(u"topic"_s, u"__consumer_offsets"_s);
         QTRY_VERIFY(!window().actions().action(u"repair.plan"_s)->isEnabled());
@@ -708,7 +703,7 @@ private Q_SLOTS:
     void aRefusedUndoSaysWhyWithoutAsking()
     {
         open(bench_->orders());
-        click(u"health.rebuild"_s);
+        click(u"verdict.primary"_s);
         QTRY_VERIFY(window().isLoaded() && !bench_->document().verdict().problem.severity);
         flipBit(bench_->orders() + u"/00000000000000001700.index"_s, 7);
         open(bench_->orders());
@@ -725,7 +720,9 @@ private Q_SLOTS:
         test::writeFile(cluster().toStdString() + "/kafka-2/replication-offset-checkpoint",
                         test::ByteVector(4, std::byte{'x'}));
         open(cluster());
-        window().findChildren<QPushButton*>(u"step.plan"_s).back()->click();
+        QCOMPARE(texts().filter(u"Click <b>Plan repair</b>"_s).size(), 2); // the first plan only restores the records
+        const core::Step& last = *ui::repairSteps(*bench_->document().assessment(), core::isProblem).back();
+        test::chooseInMore(window(), u"Plan Only: "_s + ui::localized(last.text).left(20));
         QTRY_VERIFY_WITH_TIMEOUT(readyPlan() != nullptr, 20'000);
         QCOMPARE(std::ranges::count(readyPlan()->plan()->steps, "kafka-2/replication-offset-checkpoint",
                                     &core::PlanStep::path),
@@ -850,8 +847,8 @@ private Q_SLOTS:
         open(lone);
         key(Qt::Key_F12);
         QTRY_VERIFY_WITH_TIMEOUT(readyPlan() != nullptr, 20'000);
-        const auto* const line = readyPlan()->checks().findChild<ui::ElidedLabel*>();
-        QVERIFY(line->text().endsWith(u"cannot be detected.") && !line->accessibleName().startsWith(u"Passed"));
+        const ui::PlanStatement note = test::bandOf(*readyPlan(), test::Band::Note);
+        QVERIFY2(note.text.endsWith(u"cannot be detected.") && note.look == ui::Look::Info, qPrintable(note.text));
     }
 
     void compareWithoutAPeerSaysWhatBIs()
@@ -892,7 +889,7 @@ private Q_SLOTS:
         const QString copy = bench_->demo() + u"-flipped"_s;
         test::copyTree(test::fixture("situations/31-one-damage-among-fifty-empty-partitions"), copy.toStdString());
         open(copy);
-        click(u"step.plan"_s);
+        click(u"verdict.primary"_s);
         const auto* const plan = window().findChild<ui::PlanView*>();
         QTRY_VERIFY_WITH_TIMEOUT(plan != nullptr && plan->state() == ui::PlanView::State::Ready, 20'000);
         QVERIFY2(plan->plan()->command.find("--restore-bits") != std::string::npos, plan->plan()->command.c_str());
@@ -906,13 +903,13 @@ private Q_SLOTS:
         QVERIFY(QDir(copy).mkdir(u"kafka-logs/old_copy"_s));
         click(u"step.check"_s);
         QTRY_VERIFY(shows(u"old_copy"_s) && shows(u"FATAL"_s));
-        const QList<ui::IncidentCard*> cards = window().overview()->incidents().cards();
-        QVERIFY(cards.size() >= 2);
+        const ui::ProblemList& problems = window().overview()->answer().problems();
+        QVERIFY(problems.rows().size() >= 2);
         const QString proof = ui::localized(bench_->document().assessment()->incidents.at(1).why.at(0));
         QVERIFY(!shows(proof));
-        cards[1]->header()->setFocus();
-        key(Qt::Key_Space);
-        QVERIFY(shows(proof) && !cards[0]->header()->isChecked());
+        problems.table().setFocus();
+        key(Qt::Key_Down);
+        QVERIFY(shows(proof) && problems.currentRow() == 1);
     }
 
     void theBreadcrumbNarrowsAndBackRetraces()
@@ -952,7 +949,8 @@ private Q_SLOTS:
         key(Qt::Key_Return);
         QCOMPARE(bench_->document().place(), u"kafka-2/orders-0"_s);
         click(u"crumb.case"_s);
-        click(u"incident.replicas"_s);
+        test::chooseInMore(window(), u"Show the Replicas"_s);
+        settle();
         QCOMPARE(bench_->workspace().page(), u"replicas"_s);
         key(Qt::Key_0, Qt::ControlModifier);
         click(u"incident.place"_s);
@@ -1090,6 +1088,7 @@ private Q_SLOTS:
         test::writeFile(bench_->demo().toStdString() + "/replication-offset-checkpoint",
                         test::ByteVector(3, std::byte{'x'}));
         open(bench_->demo());
+        test::chooseInMore(window(), u"List All Findings"_s);
         QVERIFY(shows(u"ck-malformed"_s));
         click(u"incident.place"_s);
         QCOMPARE(bench_->workspace().selection().current().file, u"replication-offset-checkpoint"_s);
@@ -1103,17 +1102,9 @@ private Q_SLOTS:
         QCOMPARE(bench_->workspace().selection().current().file, u"00000000000000001700.index"_s);
     }
 
-    void theStartPageLeadsToAnswers()
+    void theStartPageLeadsToTheDemoCluster()
     {
         bench_->open({});
-        QTest::mouseClick(window().findChildren<QAbstractButton*>(u"start.question"_s).at(2), Qt::LeftButton);
-        auto* const dialog = window().findChild<QFileDialog*>();
-        QVERIFY(dialog != nullptr);
-        dialog->hide();
-        emit dialog->fileSelected(cluster());
-        settle();
-        QCOMPARE(bench_->workspace().page(), u"groups"_s);
-        window().closePath();
         QTRY_VERIFY(window().actions().action(u"file.demoCluster"_s)->isEnabled());
         click(u"start.cluster"_s);
         QTRY_VERIFY_WITH_TIMEOUT(shows(u"3 crashed brokers"_s), 20'000);
@@ -1123,7 +1114,6 @@ private Q_SLOTS:
     {
         open(bench_->orders());
         QVERIFY(window().findChild<QMenu*>(u"menu.view"_s)->actions().size() <= 26);
-        QVERIFY(window().findChild<QMenu*>(u"menu.repair"_s)->actions().size() <= 10);
     }
 };
 

@@ -8,11 +8,9 @@
 #include "tests/support/sample.h"
 #include "tests/ui/window/clipped_text.h"
 #include "tests/ui/window_bench.h"
-#include "ui/health/health_detail.h"
 #include "ui/health/health_view.h"
 #include "ui/look/banner.h"
 #include "ui/look/words.h"
-#include "ui/window/start_selectors.h"
 #include "ui/window/verdict_bar.h"
 
 using namespace Qt::StringLiterals;
@@ -104,7 +102,7 @@ private Q_SLOTS:
         QCOMPARE(bench.document().glance().partitionDirs,
                  (std::vector<std::string>{"broker-1/orders-0", "broker-2/orders-0"}));
         QVERIFY(shownText(bench.window()).contains(u"2 brokers of one cluster"_s));
-        QCOMPARE(bench.window().startSelectors()->kindButton()->text(), u"Clean shutdown"_s);
+        QCOMPARE(bench.window().findChild<QLabel*>(u"status.release"_s)->toolTip(), u"Clean shutdown"_s);
         bench.document().starts().setLine(1);
         bench.document().openPartition(u"broker-2/orders-0"_s);
         bench.settle();
@@ -114,7 +112,7 @@ private Q_SLOTS:
         bench.window().openAll({cluster + u"broker-1"_s, bench.orders(), bench.demo() + u"/prices-0"_s});
         bench.settle();
         QCOMPARE(bench.document().glance().partitionDirs.size(), 3U);
-        QCOMPARE(bench.window().startSelectors()->kindButton()->text(), u"Mixed shutdowns"_s);
+        QCOMPARE(bench.window().findChild<QLabel*>(u"status.release"_s)->toolTip(), u"Mixed shutdowns"_s);
 
         bench.window().openAll({cluster + u"broker-1"_s, cluster + u"absent"_s});
         bench.settle();
@@ -186,11 +184,9 @@ private Q_SLOTS:
             return;
         }
         QCOMPARE(bar.look, worst);
-        QString detail;
-        for (const QLabel* label : bench.window().findChild<ui::FindingDetail*>()->findChildren<QLabel*>()) {
-            detail += label->text() + u'\n';
-        }
-        QVERIFY2(detail.contains(bar.details.front()), qPrintable(detail));
+        const core::Finding* const shown = bench.window().findChild<ui::HealthView*>()->chosenFinding();
+        QVERIFY(shown != nullptr);
+        QCOMPARE(ui::localized(shown->sentence), bar.details.front());
 
         const core::Assessment& checked = *bench.document().assessment();
         if (!ui::repairSteps(checked, core::isProblem).empty() && !ui::onlyRebuilds(checked)) {

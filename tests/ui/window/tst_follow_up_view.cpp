@@ -8,12 +8,14 @@
 #include "core/bytes/diff_rows.h"
 #include "tests/support/bytes.h"
 #include "tests/support/partition_builder.h"
+#include "tests/ui/more_menu.h"
+#include "tests/ui/plan_reading.h"
 #include "tests/ui/window/clipped_text.h"
 #include "tests/ui/window_bench.h"
+#include "ui/health/place_picture.h"
 #include "ui/log/log_view.h"
 #include "ui/log/record_table.h"
 #include "ui/look/banner.h"
-#include "ui/plan/account_bar.h"
 #include "ui/plan/plan_view.h"
 #include "ui/report/report_dialog.h"
 #include "ui/timeline/timeline_canvas.h"
@@ -56,7 +58,8 @@ public:
         for (const QWidget* each : part != nullptr ? part->findChildren<QWidget*>() << part : QList<QWidget*>()) {
             const auto* const elided = qobject_cast<const ui::ElidedLabel*>(each);
             if (each->isVisible()) {
-                texts << (elided != nullptr ? elided->text() : each->property("text").toString());
+                const QString text = elided != nullptr ? elided->text() : each->property("text").toString();
+                texts << QString(text).remove(u"<b>"_s).remove(u"</b>"_s);
             }
         }
         texts.removeAll(QString());
@@ -84,11 +87,12 @@ public:
         return offsets;
     }
 
-    /// One member of each record that the button exports.
+    /// One member of each record that the button exports. Without a button, it is the entry of the menu More.
     QVariantList exported(const QString& button, const QString& member)
     {
         QFile file(demo() + u'-' + button + u".jsonl"_s);
-        click(button);
+        idle();
+        button.isEmpty() ? test::chooseInMore(window(), u"Export Records"_s) : click(button);
         const QList<QFileDialog*> dialogs = window().findChildren<QFileDialog*>();
         if (dialogs.isEmpty()) {
             return {};
@@ -163,7 +167,7 @@ private Q_SLOTS:
     {
         AffectedWindow w;
         w.open(w.orders());
-        QCOMPARE(w.exported(u"health.export"_s, u"offset"_s), offsetsFromTo<QVariantList>(1981, 2294));
+        QCOMPARE(w.exported({}, u"offset"_s), offsetsFromTo<QVariantList>(1981, 2294));
         w.click(u"health.records"_s);
         QCOMPARE(w.listedOffsets(), offsetsFromTo(1981, 2294));
         w.workspace().pages().filterLog(u"offset = 1970..2300"_s);
@@ -171,25 +175,30 @@ private Q_SLOTS:
         QCOMPARE(w.listedOffsets(ui::Look::Wrong), offsetsFromTo(1981, 2294));
 
         w.workspace().showPage(u"health"_s);
-        w.click(u"health.rebuild"_s);
+        w.click(u"verdict.primary"_s);
         for (const bool isRestarted : {false, true}) {
             if (isRestarted) {
                 w.open(w.orders());
                 w.idle();
             }
-            w.expect(u"verdict"_s, {u"The files are repaired. 314 records need a follow-up."_s});
-            QVERIFY(!w.textOf(u"verdict"_s).contains(u"Nothing to do") && w.shown(u"health.changed"_s) == nullptr);
+            w.expect(u"verdict"_s, {u"has no problem now. 314 records need a follow-up."_s});
+            QVERIFY(!w.textOf(u"verdict"_s).contains(u"Nothing to do"));
             w.expect(u"followUp"_s, {u"up to 314 records"_s, u"1,981 to 2,294"_s, u"16:14:24"_s, u"16:37:35"_s,
                                      u"invoices and warehouse"_s, u"292 ordinary or committed, 15 aborted and 7 "_s});
-            w.expect(u"followUp"_s, {u"now points to position 14,844, not 31,228"_s, u"committed offset 3,301"_s});
+            w.expect(u"followUp"_s, {u"committed offset 3,301"_s});
+            w.expect(u"health.repair"_s, {u"Rebuilt 00000000000000001700.index"_s, u"-backups/"_s,
+                                          u"One byte changed, in the entry for offset 1,981."_s});
+            const core::Mark& changed =
+                qobject_cast<ui::PlacePicture*>(w.shown(u"health.changedEntry"_s))->place().mark;
+            QVERIFY(changed.pos == 20 && changed.stored == 31'228 && changed.right == 14'844);
             const auto& painted = w.window().findChild<ui::TimelineCanvas*>()->data().missable;
             QVERIFY(painted.size() == 1 && painted.front().offsets == core::OffsetSpan({{1981}, {2295}}));
         }
-        w.expect(u"health.verified"_s, {u"Batches 276 "_s, u"3,369 from 0 to 3,368"_s, u"46 entries in 6 files match"_s,
-                                        u"51 entries in 6 files match"_s, u"18 entries"_s, u"6 epochs"_s});
+        w.expect(u"health.verified"_s, {u"Batches 276 "_s, u"3,369 from 0 to 3,368"_s, u"46 entries match"_s,
+                                        u"51 entries match"_s, u"18 entries"_s, u"6 epochs"_s});
         w.expect(u"health.unchecked"_s, {u"other 4 partitions"_s, u"The server log"_s});
 
-        const QString report = w.reportedBy(u"followUp.report"_s).remove(u',');
+        const QString report = w.reportedBy(u"verdict.report"_s).remove(u',');
         for (const QString& fact :
              {u"1981 to 2294"_s, u"2025-03-04 between 16:14 and 16:38"_s, u"invoices"_s, u"warehouse"_s}) {
             QVERIFY2(report.contains(fact), qPrintable(fact + u" is not in: "_s + report));
@@ -206,12 +215,12 @@ private Q_SLOTS:
     {
         AffectedWindow w;
         w.open(w.orders());
-        w.click(u"health.rebuild"_s);
+        w.click(u"verdict.primary"_s);
         w.open(w.demo());
         w.expect(u"overview.followUps"_s, {u"314 records"_s});
         w.click(u"overview.followUp"_s);
 
-        w.click(u"followUp.undo"_s);
+        w.click(u"health.undo"_s);
         QTRY_VERIFY(w.window().findChild<QMessageBox*>() != nullptr); // the journal is read first
         const auto* const question = w.window().findChild<QMessageBox*>();
         const QList<QAbstractButton*> answers = question->buttons();
@@ -219,13 +228,30 @@ private Q_SLOTS:
         w.idle();
         QVERIFY(w.document().verdict().problem.severity && w.shown(u"followUp"_s) == nullptr);
 
-        w.click(u"health.rebuild"_s);
+        w.click(u"verdict.primary"_s);
         const QStringList files = namesAndTimesBelow(w.demo());
         w.click(u"followUp.done"_s);
         QTRY_VERIFY_WITH_TIMEOUT(w.shown(u"followUp"_s) == nullptr && w.shown(u"health.verified"_s) != nullptr, 60'000);
         QCOMPARE(namesAndTimesBelow(w.demo()), files);
         w.open(w.orders());
         QVERIFY(w.shown(u"verdict.followUp"_s) == nullptr);
+    }
+
+    void besideAProblemTheFollowUpIsFolded()
+    {
+        AffectedWindow w;
+        w.open(w.orders());
+        w.click(u"verdict.primary"_s);
+        overwriteInFile(w.orders() + u"/00000000000000000554.log"_s, 9, "\x04");
+        w.open(w.orders());
+        w.idle();
+        QVERIFY(w.shown(u"health.problem"_s) != nullptr && w.shown(u"followUp"_s) == nullptr);
+
+        w.click(u"health.followUpsRow"_s);
+        w.expect(u"followUp"_s, {u"1,981 to 2,294"_s});
+        QVERIFY(w.shown(u"health.verified"_s) == nullptr);
+        w.click(u"health.followUpsRow"_s);
+        QVERIFY(w.shown(u"health.problem"_s) != nullptr);
     }
 
     void aFollowUpStaysWithItsBroker()
@@ -243,8 +269,8 @@ private Q_SLOTS:
 
         w.open(cluster);
         visit(u"b/orders-0"_s);
-        QVERIFY(w.shown(u"health.export"_s) != nullptr);
-        w.click(u"health.rebuild"_s);
+        QVERIFY(test::entryOfMore(w.window(), u"Export Records"_s) != nullptr);
+        w.click(u"verdict.primary"_s);
         w.expect(u"followUp"_s, {u"1,981 to 2,294"_s});
         visit(u"a/orders-0"_s);
         QVERIFY(w.shown(u"followUp"_s) == nullptr);
@@ -254,13 +280,13 @@ private Q_SLOTS:
     {
         AffectedWindow w;
         w.open(w.orders());
-        w.click(u"health.rebuild"_s);
+        w.click(u"verdict.primary"_s);
         QVERIFY(QDir(w.demo()).removeRecursively());
         test::copyTree(test::sourceDir() + "/resources/demo", w.demo().toStdString());
 
         w.open(w.orders());
         QVERIFY(w.shown(u"followUp"_s) == nullptr);
-        w.click(u"health.rebuild"_s);
+        w.click(u"verdict.primary"_s);
         w.expect(u"verdict"_s, {u" 314 records"_s});
     }
 
@@ -292,7 +318,7 @@ private Q_SLOTS:
         test::writeFile(dir.toStdString() + "/00000000000000000000.log", log);
         test::writeFile(dir.toStdString() + "/00000000000000000000.index", test::ByteVector());
         w.open(dir);
-        QCOMPARE(w.exported(u"health.export"_s, u"key"_s).mid(0, 2), (QVariantList{u"b0"_s, u"b1"_s}));
+        QCOMPARE(w.exported({}, u"key"_s).mid(0, 2), (QVariantList{u"b0"_s, u"b1"_s}));
 
         w.click(u"health.records"_s);
         QCOMPARE(w.listedOffsets().mid(0, 2), offsetsFromTo(2, 3));
@@ -317,13 +343,11 @@ private Q_SLOTS:
         overwriteInFile(w.orders() + u"/00000000000000001700.log"_s, 100, "overwritten");
         overwriteInFile(w.orders() + u"/00000000000000000554.log"_s, 9, "\x04");
         w.open(w.orders());
-        w.workspace().pages().planFix();
+        w.workspace().pages().planRepair({.verb = ui::RepairRequest::Verb::Findings, .lossless = true});
         w.idle();
 
-        const core::AffectedPartition& left = w.window().findChild<ui::PlanView*>()->afterBar().content().affected;
-        QVERIFY(left.at(core::Offset{554}) == nullptr);
-        QVERIFY(left.offsetsIn(core::RecordState::Misindexed) == core::OffsetSet({{{1981}, {2295}}}));
-        w.expect(u"plan.affected"_s, {u"314 records"_s});
+        const QString left = test::said(*w.window().findChild<ui::PlanView*>(), test::Band::Remains);
+        QVERIFY2(left.contains(u"A wrong index still puts") && left.contains(u"314 records"), qPrintable(left));
     }
 
     void aLostEndStaysOnTheTimeline()
@@ -400,7 +424,7 @@ private Q_SLOTS:
         w.workspace().showPage(u"health"_s);
         w.idle();
         w.expect(u"health.unchecked"_s, {u"checkpoints"_s});
-        w.expect(u"health.verified"_s, {u"Every CRC is valid"_s});
+        w.expect(u"health.verified"_s, {u"have a valid CRC"_s});
         QVERIFY(!w.textOf(u"health.verified"_s).contains(u"Transaction indexes"));
 
         const QString index = w.demo() + u"-index/00000000000000000554.index"_s;

@@ -15,12 +15,12 @@
 #include <QTest>
 #include <QTreeView>
 
+#include "tests/ui/more_menu.h"
 #include "tests/ui/repair_case.h"
 #include "tests/ui/window_bench.h"
-#include "ui/health/health_detail.h"
+#include "ui/health/health_view.h"
 #include "ui/overview/topic_list.h"
 #include "ui/partitions/partitions_view.h"
-#include "ui/plan/plan_partitions.h"
 #include "ui/window/files_panel.h"
 #include "ui/window/verdict_bar.h"
 
@@ -104,19 +104,12 @@ private Q_SLOTS:
         for (int segment = 0; segment < 20; ++segment) {
             add("idx-missing", core::Severity::Degraded, segment, "Rebuild.");
         }
-        ui::FindingModel model;
-        const QAbstractItemModelTester tester(&model);
-        ui::FindingList list(model, nullptr);
-        model.setGroupBy(ui::GroupBy::Incident);
-        model.setFindings(findings, core::incidentsOf(findings));
-        QCOMPARE(model.rowCount(), 2);
-        const QModelIndex effect = model.index(0, 0, model.index(0, 0));
-        QCOMPARE(model.explanation(effect).fix->id, "log-torn-tail");
-        for (const char* id : {"log-torn-tail", "idx-missing", "log-torn-tail"}) {
-            list.showRow(model.nextProblem(list.currentIndex(), 1));
-            QCOMPARE(model.finding(list.currentIndex())->id, id);
-            QVERIFY(!list.isExpanded(model.index(1, 0)));
-        }
+        const std::vector<core::Incident> incidents = core::incidentsOf(findings);
+        const ui::FindingRows rows = ui::arrangeFindings(findings, incidents, {});
+        QCOMPARE(rows.problems.size(), 2U);
+        QCOMPARE(rows.problems.front().findings, (std::vector<std::size_t>{0, 1}));
+        QCOMPARE(findings[rows.problems.front().incident->fix].id, "log-torn-tail");
+        QCOMPARE(rows.problems.back().repeats, 20U);
     }
 
     void copiesFromMenusAndSelectedText()
@@ -124,14 +117,17 @@ private Q_SLOTS:
         test::WindowBench bench;
         bench.open(bench.orders());
         const auto* health = bench.window().findChild<ui::HealthView*>();
-        const auto labels = health->detail().findChildren<QLabel*>();
+        const auto labels = health->findChildren<QLabel*>();
         QLabel* sentence =
-            *std::ranges::find_if(labels, [](const QLabel* label) { return label->text().startsWith(u"Corrupt"_s); });
+            *std::ranges::find_if(labels, [](const QLabel* label) {
+                return label->isVisible() && label->text().startsWith(u"One bit"_s);
+            });
         sentence->setFocus();
         sentence->setSelection(0, 7);
         trigger(bench, u"edit.copy"_s);
-        QCOMPARE(QApplication::clipboard()->text(), u"Corrupt"_s);
-        QVERIFY(copyFromMenu(&health->list(), u"Copy as JSON"_s).contains(u"idx-positions-not-increasing"_s));
+        QCOMPARE(QApplication::clipboard()->text(), u"One bit"_s);
+        test::chooseInMore(bench.window(), u"Copy as JSON"_s);
+        QVERIFY(QApplication::clipboard()->text().contains(u"idx-positions-not-increasing"_s));
         QCOMPARE(copyFromMenu(bench.window().layoutOfDocks().files()->tree(), u"Copy Path"_s),
                  bench.orders() + u"/00000000000000001700.index"_s);
     }
@@ -142,13 +138,14 @@ private Q_SLOTS:
         bench.open(QString::fromStdString(test::fixture("situations/31-one-damage-among-fifty-empty-partitions")));
         trigger(bench, u"repair.plan"_s);
         const auto* plan = bench.window().findChild<ui::PlanView*>();
-        QTRY_COMPARE(plan->partitions().topLevelItem(0)->text(2), u"0"_s);
+        QTRY_VERIFY(plan->facts().outcome.has_value());
+        QCOMPARE(test::said(*plan, test::Band::Remains), QString());
         bench.document().openPartition(u"orders-0"_s);
         bench.settle();
         trigger(bench, u"repair.other.recover"_s);
-        QTRY_VERIFY(plan->outcome() != nullptr);
-        QVERIFY(plan->outlook().look != ui::Look::Ok);
-        QVERIFY2(plan->outlook().headline.contains(u" offset "), qPrintable(plan->outlook().headline));
+        QTRY_VERIFY(plan->way().verb == ui::RepairRequest::Verb::Recover && plan->facts().outcome);
+        const ui::PlanStatement remains = test::bandOf(*plan, test::Band::Remains);
+        QVERIFY2(remains.look != ui::Look::Ok && remains.text.contains(u" offset "), qPrintable(remains.text));
     }
 
     void aDowngradeNeedsAReadableMetadataLog()
@@ -233,7 +230,7 @@ private Q_SLOTS:
         QVERIFY(broken.now() == broken.before);
         QVERIFY(std::ranges::any_of(broken.plan()->findChildren<QWidget*>(), [](const QWidget* label) {
             return label->isVisible() &&
-                   (label->accessibleName() + label->property("text").toString()).startsWith(u"Nothing was changed");
+                   label->accessibleName().startsWith(u"Nothing was changed");
         }));
         QVERIFY(broken.shown->window->close());
     }
@@ -250,7 +247,7 @@ private Q_SLOTS:
             trigger(bench, u"file.reload"_s);
             bench.document().goUp();
             bench.settle();
-            return bench.window().verdictBar()->words().headline;
+            return bench.window().verdictBar()->words().details.value(0);
         };
         flip();
         QVERIFY(afterReloadOf(u"prices-0"_s).contains(u"CRC"));
@@ -267,19 +264,16 @@ private Q_SLOTS:
         const ui::VerdictWords& bar = bench.window().verdictBar()->words();
         QCOMPARE(bar.look, ui::Look::Slow);
         QVERIFY(bar.details.front().contains(u"orders-0 ends at 42"));
-        QCOMPARE(bench.workspace().tabs()->tabText(5), u"Group history"_s);
+        QCOMPARE(bench.workspace().tabs()->tabText(3), u"Group history"_s);
     }
 
-    void aVerdictThatDependsOnSettingsLinksToThem()
+    void moreLeadsToTheTopicSettings()
     {
         test::WindowBench bench;
         bench.open(QString::fromStdString(test::fixture("situations/09-not-compacted")));
-        auto* const link = bench.window().findChild<QAbstractButton*>(u"verdict.settings"_s);
-        QVERIFY(link != nullptr && !link->isVisible());
         bench.document().openPartition(u"customer-profiles-0"_s);
         bench.settle();
-        QTRY_VERIFY(link->isVisible() && bench.window().actions().action(u"analyse.topicSettings"_s)->isEnabled());
-        QTest::mouseClick(link, Qt::LeftButton);
+        test::chooseInMore(bench.window(), u"Topic Settings"_s);
         QTRY_VERIFY(QApplication::activeModalWidget() != nullptr);
         QCOMPARE(QApplication::activeModalWidget()->windowTitle(), u"Topic settings"_s);
     }

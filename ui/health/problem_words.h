@@ -1,0 +1,61 @@
+#pragma once
+// What the Health page says of one finding. The bar above it has the harm of the first problem and the repair, so
+// these words are about the cause.
+
+#include <QStringList>
+
+#include "core/health/assessment.h"
+#include "core/health/catalogue/marks.h"
+#include "core/report/sheets/marked_place.h"
+#include "ui/look/fact_list.h"
+
+namespace ui {
+
+/// A finding at one of its places, with what is known around it.
+struct ProblemFacts {
+    const core::Finding& finding;
+    std::size_t place = 0;
+    const core::MarkedPlace& marked;           // empty until it is read
+    const core::Finding& cause;                // of its incident; may be the finding itself
+    const core::Finding& fix;                  // the one of its incident whose fix comes first
+    const core::Account* account = nullptr;    // null until the offsets are known
+    const core::Assessment* checked = nullptr; // null while the check runs
+    std::optional<core::Offset> nextSegment = {};
+    bool isOnlyReplica = false;
+    QString obstacle = {}; // why these files can't be repaired
+
+    /// The corrupt or absent offsets at this place; null if the finding is about something else.
+    const core::AccountRange* range() const;
+    /// The finding is about offsets of which no bytes are left.
+    bool isAboutAbsence() const;
+    /// Null while the check runs, and for a normal state.
+    const core::CaseIncident* incident() const;
+    /// What consumers meet at this place.
+    core::ConsumerEffects effectsHere() const;
+};
+
+struct ManualStep {
+    QString text = {};
+    std::string command = {};
+    friend bool operator==(const ManualStep&, const ManualStep&) = default;
+};
+
+struct ProblemWords {
+    QString title = {};
+    QString explanation = {};
+    QString affected = {};   // who meets the problem, and what becomes of the records
+    QStringList groups = {}; // the names in `affected`
+    QString likelyCause = {};
+    std::vector<ManualStep> toDo = {}; // only what no repair does
+    friend bool operator==(const ProblemWords&, const ProblemWords&) = default;
+};
+
+/// The step is about the problem itself, and no plan does it.
+bool needsPerson(const core::Step& step);
+/// Names the cause if the evidence tells it. Otherwise it is the finding's title. `range` may be null.
+QString causeTitle(const core::Finding& finding, const core::Mark& mark, const core::AccountRange* range);
+ProblemWords problemWords(const ProblemFacts& facts);
+/// The facts of the finding that `said` lacks.
+FactList::Facts furtherFacts(const ProblemFacts& facts, const ProblemWords& said);
+
+} // namespace ui
