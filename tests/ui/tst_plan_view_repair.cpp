@@ -12,11 +12,8 @@
 #include "tests/support/step_faults.h"
 #include "tests/ui/repair_case.h"
 #include "ui/bytes/diff_panel.h"
-#include "ui/look/elided_label.h"
-#include "ui/look/widgets.h"
-#include "ui/plan/account_bar.h"
+#include "ui/look/fonts.h"
 #include "ui/plan/history_dialog.h"
-#include "ui/plan/plan_checks.h"
 #include "ui/plan/plan_view.h"
 
 using namespace Qt::StringLiterals;
@@ -49,7 +46,6 @@ private Q_SLOTS:
     void failureHalfWay();
     void stoppedHalfWay();
     void resumesAfterAFailure();
-    void conditionsAreWhole();
     void historyUndoes();
     void releaseReplans();
     void fieldsOfBothSides();
@@ -83,8 +79,8 @@ void TestPlanViewRepair::salvageAndPutInPlace()
     QTRY_VERIFY(broken.isIn(State::Ready));
     PlanView& plan = *broken.plan();
     broken.chooseExpertRepair(Verb::Salvage);
-    const core::AccountRange* const skipped = plan.afterBar().content().account.at(core::Offset{49});
-    QVERIFY(skipped != nullptr && skipped->state == core::OffsetState::GivenUp && skipped->offsets.from.value == 49);
+    const ui::StripPart skipped = plan.page().strips().places().at(0).strip.rows.back().parts.at(0);
+    QVERIFY2(skipped.label.endsWith(u" lost") && skipped.offsets.from.value == 49, qPrintable(skipped.label));
     broken.execute();
     QTRY_VERIFY(broken.isIn(State::Done));
     QCOMPARE(broken.now(), broken.before); // the original is only read
@@ -122,7 +118,7 @@ void TestPlanViewRepair::sameAsTheBroker()
     PlanView& plan = *broken.plan();
     broken.chooseExpertRepair(Verb::Recover);
     QVERIFY(!plan.plan()->lost.empty());
-    QVERIFY2(plan.losses().contains(u" offsets 49 to 180 "), qPrintable(plan.losses())); // the log ends at 181
+    QVERIFY2(test::said(plan, test::Band::Lost).contains(u" offsets 49 to 180 "), qPrintable(test::said(plan, test::Band::Lost))); // the log ends at 181
     broken.execute();
     QTRY_VERIFY(broken.isIn(State::Done));
     QCOMPARE(logsIn(broken.dir), logsIn(broken.brokerMade())); // as the broker itself left them
@@ -149,12 +145,10 @@ void TestPlanViewRepair::truncation()
     QCOMPARE(whole.plan()->plan()->lost.front().from.value, base);
     QVERIFY(whole.plan()->plan()->command.ends_with(" --to-offset " + std::to_string(base)));
     QTRY_VERIFY(whole.plan()->executeButton()->isEnabled());
+    const QString lost = test::said(*whole.plan(), test::Band::Lost);
+    QVERIFY2(lost.contains(u": offsets %1 to "_s.arg(QLocale().toString(qint64{base}))), qPrintable(lost));
+    QVERIFY(whole.plan()->page().button(ui::PlanChoice::ChooseOffset)->isVisible());
     whole.plan()->executeButton()->click();
-    QTRY_VERIFY(whole.question() != nullptr);
-    const QString asked = whole.question()->informativeText();
-    QVERIFY2(asked.startsWith(u"What is lost: the records at offsets %1 to "_s.arg(QLocale().toString(qint64{base}))),
-             qPrintable(asked));
-    test::accept(*whole.question());
     QTRY_VERIFY(whole.isIn(State::Done));
     whole.undo();
     QCOMPARE(whole.now(), whole.before);
@@ -177,39 +171,10 @@ void TestPlanViewRepair::resumesAfterAFailure()
         QTRY_VERIFY(broken.isIn(State::Failed));
     }
     QVERIFY(broken.hasFinding("batch-crc-mismatch"));
-    QTRY_VERIFY(broken.plan()->resumeButton()->isVisible());
-    QTest::mouseClick(broken.plan()->resumeButton(), Qt::LeftButton);
-    QTRY_VERIFY(broken.question() != nullptr);
-    QTest::keyClick(broken.question(), Qt::Key_Return);
-    QTRY_VERIFY(broken.isIn(State::Done));
+    QTRY_VERIFY(broken.resumeButton() != nullptr);
+    QTest::mouseClick(broken.resumeButton(), Qt::LeftButton);
+    broken.confirm();
     QCOMPARE(test::logsIn(broken.dir), test::logsIn(broken.brokerMade()));
-}
-
-void TestPlanViewRepair::conditionsAreWhole()
-{
-    const core::Text condition =
-        core::sentence("The result is written to /tmp/copy; /var/lib/kafka/orders-0 is not modified");
-    QWidget page;
-    auto* const checks = new ui::PlanChecks(&page);
-    ui::layColumn(&page, {checks, ui::boxStretch()});
-    checks->setLines({{true, condition}, {true, condition}, {true, condition}});
-    page.show();
-    const QList<ui::ElidedLabel*> lines = checks->findChildren<ui::ElidedLabel*>();
-    QCOMPARE(lines.size(), 3);
-    // Two stand side by side, so each must wrap in the first width and fits in the second, whatever the font.
-    const int whole = lines.front()->fontMetrics().horizontalAdvance(lines.front()->text());
-    for (const int width : {whole, 3 * whole}) {
-        page.resize(width, 30 * lines.front()->fontMetrics().lineSpacing());
-        for (const ui::ElidedLabel* line : lines) {
-            QTRY_COMPARE(line->width() < whole, width == whole);
-            QTRY_VERIFY(!line->isElided() && line->height() >= line->heightAt(line->width()) &&
-                        line->visibleRegion() == QRegion(line->rect()));
-            const auto overlaps = [line](const QWidget* other) {
-                return other->geometry().intersects(line->geometry());
-            };
-            QTRY_COMPARE(std::ranges::count_if(lines, overlaps), 1);
-        }
-    }
 }
 
 void TestPlanViewRepair::leftovers()
@@ -257,7 +222,6 @@ void TestPlanViewRepair::failureHalfWay()
     const Case broken(kBadBatch);
     broken.planFinding("batch-crc-mismatch");
     QTRY_VERIFY(broken.isIn(State::Ready));
-    PlanView& plan = *broken.plan();
     broken.chooseExpertRepair(Verb::Recover);
     std::size_t calls = 0;
     {
@@ -275,17 +239,18 @@ void TestPlanViewRepair::failureHalfWay()
     for (int at = static_cast<int>(calls) - 2; at > static_cast<int>(calls) - 30; at -= 5) {
         QVERIFY(broken.hasFinding("batch-crc-mismatch"));
         broken.shown->workspace().pages().planRepair({.verb = Verb::Recover});
+        const PlanView& plan = *broken.plan();
         QTRY_VERIFY(broken.isIn(State::Ready) && plan.way().verb == Verb::Recover);
         {
             test::FaultAt fault(test::Fault::Refuse, at, EIO);
             broken.execute();
-            QTRY_VERIFY(plan.state() != State::Ready || !plan.note().isEmpty());
+            QTRY_VERIFY(plan.state() != State::Ready || !test::said(plan, test::Band::Refused).isEmpty());
             QTRY_VERIFY(plan.state() != State::Executing && broken.isReady());
         }
         if (plan.state() == State::Ready) {
-            QVERIFY(plan.note().startsWith(u"Nothing was changed: "_s));
+            QVERIFY(test::said(plan, test::Band::Refused).startsWith(u"Nothing was changed: "_s));
         } else if (plan.state() == State::Failed) {
-            QVERIFY(plan.note().startsWith(u"Stopped: "_s));
+            QVERIFY(test::said(plan, test::Band::Refused).startsWith(u"Stopped: "_s));
             ++failed;
             broken.undo();
         } else {
@@ -315,7 +280,7 @@ void TestPlanViewRepair::stoppedHalfWay()
         QTRY_VERIFY(plan.state() != State::Executing);
     }
     QCOMPARE(plan.state(), State::Ready); // and it can be done again
-    QVERIFY2(plan.note().startsWith(u"Nothing was changed: "_s), qPrintable(plan.note()));
+    QVERIFY2(test::said(plan, test::Band::Refused).startsWith(u"Nothing was changed: "_s), qPrintable(test::said(plan, test::Band::Refused)));
     QCOMPARE(broken.now(), broken.before);
     broken.execute();
     QTRY_VERIFY(broken.isIn(State::Done));
@@ -366,7 +331,13 @@ void TestPlanViewRepair::fieldsOfBothSides()
     const std::vector<core::PlanStep>& steps = broken.plan()->plan()->steps;
     const auto index = std::ranges::find_if(steps, [](const auto& each) { return each.file.ends_with(".index"); });
     QVERIFY(index != steps.end());
-    broken.plan()->findChild<QTableView*>(u"plan.steps"_s)->selectRow(static_cast<int>(index - steps.begin()));
+    ui::PlanFiles& files = broken.plan()->page().files();
+    for (int row = 0; files.steps().stepAt(row); ++row) {
+        if (std::cmp_equal(*files.steps().stepAt(row), index - steps.begin())) {
+            files.selectRow(row);
+        }
+    }
+    QTest::keyClick(&files, Qt::Key_Return);
     const ui::DiffView& view = broken.plan()->bytes().view();
     QTRY_VERIFY(view.isVisible() && !view.items().empty());
     std::set<std::string> names;
@@ -384,16 +355,17 @@ void TestPlanViewRepair::largeText()
     broken.planFinding("batch-crc-mismatch");
     QTRY_VERIFY(broken.isIn(State::Ready));
     PlanView& plan = *broken.plan();
-    broken.shown->preferences.setTextPercent(200);
+    ui::applyFonts(200);
+    const auto restore = qScopeGuard([] { ui::applyFonts(100); });
+    QCoreApplication::processEvents();
     const auto whole = [&](const QWidget& widget) {
         const QRect place(widget.mapTo(&plan, QPoint(0, 0)), widget.size());
         return widget.isVisible() && plan.rect().contains(place) && widget.width() >= widget.sizeHint().width();
     };
     QTRY_VERIFY(whole(*plan.executeButton()));
     QVERIFY(whole(*plan.findChild<QPushButton*>(u"plan.copy"_s)));
-    QVERIFY(whole(plan.afterBar()));
+    QVERIFY(plan.page().strips().isVisible() && plan.page().strips().width() <= plan.width());
     QCOMPARE(broken.shown->window->width(), 1440);
-    broken.shown->preferences.setTextPercent(100);
 }
 
 void TestPlanViewRepair::aLossIsNamedAndNeedsItsOwnButton()
@@ -408,18 +380,21 @@ void TestPlanViewRepair::aLossIsNamedAndNeedsItsOwnButton()
     broken.planFinding("batch-crc-mismatch");
     QTRY_VERIFY(broken.isIn(State::Ready));
     const PlanView& plan = *broken.plan();
-    QVERIFY(!plan.way().acceptLoss && plan.losses().isEmpty());
-    plan.ladder().giveUpBox().click();
-    QTRY_VERIFY(broken.isIn(State::Ready) && plan.way().acceptLoss);
-    QVERIFY2(plan.losses().startsWith(u"What is lost: the records at offsets 49 to ") &&
-                 plan.losses().endsWith(u" of crc-s1-first-unclean-0."),
-             qPrintable(plan.losses()));
-    plan.executeButton()->click();
-    QTRY_VERIFY(broken.question() != nullptr);
-    QVERIFY(broken.question()->informativeText().startsWith(plan.losses()));
-    QTest::keyClick(broken.question(), Qt::Key_Return);
-    QTRY_VERIFY(broken.question() == nullptr);
+    const QString lost = test::said(plan, test::Band::Lost);
+    QVERIFY2(lost.contains(u": offsets 49 to ") && lost.endsWith(u" of crc-s1-first-unclean-0."), qPrintable(lost));
+    QCOMPARE(plan.executeButton()->text(), u"Discard %1 and repair"_s.arg(lost.section(u':', 0, 0).toLower()));
+
+    // Neither the keys that run a lossless plan, nor a held Enter, nor the end of a double click runs this one.
+    ShownWindow::key(Qt::Key_Return, Qt::ControlModifier);
+    QVERIFY(plan.executeButton()->hasFocus());
+    QKeyEvent held(QEvent::KeyPress, Qt::Key_Return, {}, {}, /*autorep=*/true);
+    QCoreApplication::sendEvent(plan.executeButton(), &held);
+    QMouseEvent secondPress(QEvent::MouseButtonDblClick, {5, 5}, {5, 5}, Qt::LeftButton, Qt::LeftButton, {});
+    QCoreApplication::sendEvent(plan.executeButton(), &secondPress);
+    QTest::mouseRelease(plan.executeButton(), Qt::LeftButton);
     QCOMPARE(plan.state(), State::Ready);
+    QCOMPARE(broken.now(), broken.before);
+
     broken.execute();
     QTRY_VERIFY(broken.isIn(State::Done));
     QVERIFY(!broken.shown->document().verdict().problem.severity);

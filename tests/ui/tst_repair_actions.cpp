@@ -183,11 +183,11 @@ void TestRepairActions::outcomeComesTrue()
     const Case broken(name.toStdString());
     broken.trigger(u"repair.other.recover"_s);
     QTRY_VERIFY(broken.isIn(State::Ready) && broken.plan()->isLoaded());
-    QVERIFY(broken.plan()->outcome() != nullptr && !broken.plan()->outlook().headline.isEmpty());
-    const core::Verdict said = broken.plan()->outcome()->verdict;
+    QVERIFY(broken.plan()->facts().outcome && *broken.plan()->facts().outcome);
+    const core::Verdict said = broken.plan()->facts().outcome->value().verdict;
     broken.execute();
     QTRY_VERIFY(broken.isIn(State::Done));
-    QVERIFY(broken.plan()->outlook().headline.isEmpty()); // now it is no longer a plan
+    QVERIFY(test::said(*broken.plan(), test::Band::Remains).isEmpty()); // now it is no longer a plan
     const core::Verdict& now = broken.shown->document().verdict();
     QCOMPARE(core::english(core::headlineOf(said.problem)), core::english(core::headlineOf(now.problem)));
     QCOMPARE(core::english(said.startup.headline), core::english(now.startup.headline));
@@ -240,24 +240,21 @@ void TestRepairActions::failedAndResumed()
             const test::FaultAt full(test::Fault::Refuse, at, ENOSPC);
             broken.execute();
             QTRY_VERIFY(broken.plan()->state() != State::Executing &&
-                        (broken.plan()->state() != State::Ready || !broken.plan()->note().isEmpty()));
+                        (broken.plan()->state() != State::Ready || !test::said(*broken.plan(), test::Band::Refused).isEmpty()));
         }
         QTRY_VERIFY(broken.isReady());
         if (broken.plan()->state() != State::Failed) {
             QCOMPARE(broken.now() == planned, broken.plan()->state() == State::Done);
             continue;
         }
-        QVERIFY(broken.plan()->note().startsWith(u"Stopped: "_s));
-        QTRY_VERIFY(broken.plan()->undoButton()->isEnabled());
-        if (!broken.plan()->resumeButton()->isVisible()) {
+        QVERIFY(test::said(*broken.plan(), test::Band::Refused).startsWith(u"Stopped: "_s));
+        if (broken.resumeButton() == nullptr) {
             broken.undo();
             QCOMPARE(broken.now(), broken.before);
             continue;
         }
-        broken.plan()->resumeButton()->click();
-        QTRY_VERIFY(broken.question() != nullptr);
-        QTest::keyClick(broken.question(), Qt::Key_Return);
-        QTRY_VERIFY(broken.isIn(State::Done));
+        broken.resumeButton()->click();
+        broken.confirm();
         QCOMPARE(broken.now(), planned);
         ++resumed;
         broken.undo();
@@ -266,7 +263,7 @@ void TestRepairActions::failedAndResumed()
     QVERIFY(resumed > 0);
 }
 
-/// F12, Ctrl+Enter; then Undo has the focus: Space, Enter. No pointer anywhere.
+/// F12, Ctrl+Enter; then Ctrl+Z, Enter. No pointer anywhere.
 void TestRepairActions::keyboardAllTheWay()
 {
     const Case broken("lepoch-text-unclean");
@@ -279,12 +276,8 @@ void TestRepairActions::keyboardAllTheWay()
     ShownWindow::key(Qt::Key_Return, Qt::ControlModifier);
     QTRY_VERIFY(broken.isIn(State::Done));
     QVERIFY(broken.now() != broken.before);
-    QApplication::setActiveWindow(broken.shown->window.get()); // as a window manager does when a dialog closes
-    QTRY_VERIFY(broken.plan()->undoButton()->hasFocus());
-    ShownWindow::key(Qt::Key_Space);
-    QTRY_VERIFY(broken.question() != nullptr);
-    QTest::keyClick(broken.question(), Qt::Key_Return);
-    QTRY_VERIFY(broken.isIn(State::Undone));
+    ShownWindow::key(Qt::Key_Z, Qt::ControlModifier);
+    broken.confirm();
     QCOMPARE(broken.now(), broken.before);
 }
 
@@ -293,7 +286,7 @@ void TestRepairActions::topicIdIsTyped()
     Case broken("pmeta-empty-unclean");
     broken.planFinding("pmeta-empty");
     QTRY_VERIFY(broken.isIn(State::Ready));
-    ui::PlanTopicId& asked = broken.plan()->topicId();
+    ui::PlanTopicId& asked = broken.plan()->page().topicId();
     QVERIFY(asked.isVisible());
     QVERIFY(asked.field()->text().isEmpty());
     QVERIFY(broken.plan()->plan()->steps.empty());
@@ -330,7 +323,7 @@ void TestRepairActions::topicIdIsKnown()
     broken.open();
     broken.planFinding("pmeta-empty");
     QTRY_VERIFY(broken.isIn(State::Ready));
-    QVERIFY(!broken.plan()->topicId().isVisible()); // there is nothing to ask
+    QVERIFY(!broken.plan()->page().topicId().isVisible()); // there is nothing to ask
     broken.execute();
     QTRY_VERIFY(broken.isIn(State::Done));
     QCOMPARE(test::readFile(broken.dir + "/partition.metadata"),

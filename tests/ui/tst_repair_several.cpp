@@ -13,7 +13,6 @@
 #include "tests/ui/overview/topic_rows.h"
 #include "ui/partitions/partitions_view.h"
 #include "ui/plan/history_dialog.h"
-#include "ui/plan/plan_partitions.h"
 #include "ui/plan/plan_steps_model.h"
 #include "ui/window/verdict_bar.h"
 
@@ -97,18 +96,17 @@ public:
     void execute() const
     {
         QTRY_VERIFY(isIn(State::Ready));
-        QTRY_VERIFY2(plan()->executeButton()->isEnabled(), qPrintable(plan()->checks().objection()));
+        QTRY_VERIFY2(plan()->executeButton()->isEnabled(), qPrintable(test::said(*plan(), test::Band::Refused)));
         plan()->executeButton()->click();
     }
-    QMessageBox* question() const { return shown.window->findChild<QMessageBox*>(u"plan.question"_s); }
+    QMessageBox* question() const { return shown.window->findChild<QMessageBox*>(u"interrupted.question"_s); }
 
     ShownWindow shown;
 };
 
 int stepsOf(const ui::PlanView& plan, const std::string& dir)
 {
-    const auto rows = plan.partitions().findItems(QString::fromStdString(dir), Qt::MatchExactly);
-    return rows.isEmpty() ? 0 : rows.front()->text(1).toInt();
+    return static_cast<int>(std::ranges::count(plan.plan()->steps, dir, &core::PlanStep::dir));
 }
 
 } // namespace
@@ -133,18 +131,13 @@ void TestRepairSeveral::allThatNeedSomeone()
     ShownWindow::key(Qt::Key_Space);
     QTRY_VERIFY(window.isIn(State::Ready));
     ui::PlanView& plan = *window.plan();
-    QVERIFY2(plan.answer().startsWith(u"Repair 3 partition"_s), qPrintable(plan.answer()));
-    plan.filesButton()->click();
-    QVERIFY(plan.partitions().isVisible());
+    QVERIFY2(plan.page().content().title.contains(u" codec-gzip-0, codec-lz4-0 and codec-zstd-0"), qPrintable(plan.page().content().title));
     for (const std::string& dir : kDamaged) {
         QVERIFY2(stepsOf(plan, dir) > 0, dir.c_str());
     }
     QTRY_VERIFY(plan.isLoaded());
-    QCOMPARE(plan.outlook().headline, u"After this plan, the check finds no problem."_s);
-    // A partition leads to its steps.
-    plan.partitions().setCurrentItem(plan.partitions().topLevelItem(2));
-    const auto* table = plan.findChild<QTableView*>(u"plan.steps"_s);
-    QVERIFY(plan.plan()->steps[static_cast<std::size_t>(table->currentIndex().row())].dir == kDamaged[2]);
+    QCOMPARE(test::said(plan, test::Band::Remains), QString());
+    QCOMPARE(plan.page().files().steps().index(2, ui::PlanStepsModel::kDir).data().toString(), u"codec-zstd-0"_s);
 
     window.execute();
     QTRY_VERIFY(window.isIn(State::Done));
@@ -153,11 +146,13 @@ void TestRepairSeveral::allThatNeedSomeone()
     QCOMPARE(logDir.now(), expected);
     QCOMPARE(core::changesOf(logDir.path(), logDir.backups()).size(), 1U);
     QTRY_VERIFY(!window.primary()->isVisible()); // nothing needs anybody any more
-    QTRY_VERIFY(plan.undoButton()->isEnabled());
-    plan.undoButton()->click();
+    QCOMPARE(window.shown.workspace().page(), u"overview"_s);
+    QCOMPARE(window.shown.window->banner()->button()->text(), u"Undo…"_s);
+    window.shown.window->banner()->button()->click();
     QTRY_VERIFY(window.question() != nullptr);
     QTest::keyClick(window.question(), Qt::Key_Return);
-    QTRY_VERIFY(window.isIn(State::Undone));
+    QTRY_VERIFY(window.plan() == nullptr && window.isReady());
+    QVERIFY(window.shown.window->banner()->text().isEmpty());
     QCOMPARE(logDir.now(), logDir.before);
 }
 
@@ -177,7 +172,7 @@ void TestRepairSeveral::restoresFromOtherReplicas()
     QTRY_VERIFY(window.primary()->isVisible());
     window.primary()->click();
     QTRY_VERIFY(window.plan() != nullptr && window.plan()->state() == State::Ready);
-    QTRY_VERIFY2(window.plan()->executeButton()->isEnabled(), qPrintable(window.plan()->checks().objection()));
+    QTRY_VERIFY2(window.plan()->executeButton()->isEnabled(), qPrintable(test::said(*window.plan(), test::Band::Refused)));
     window.plan()->executeButton()->click();
     QTRY_VERIFY(window.plan()->state() == State::Done);
     QCOMPARE(test::readFile(cluster + "/kafka-1" + log), intact);
@@ -227,7 +222,7 @@ void TestRepairSeveral::upLeadsBack()
     QTRY_VERIFY(window.shown.isReady() && window.shown.document().partition() != nullptr);
     window.shown.window->actions().action(u"repair.plan"_s)->trigger();
     QTRY_VERIFY(window.plan() != nullptr && window.plan()->state() == State::Ready);
-    QVERIFY(!window.plan()->partitions().isVisible());
+    QCOMPARE(window.plan()->page().content().title, u"Repair plan for codec-lz4-0"_s);
     test::verifyCommandGivesSamePlan(*window.plan()->plan());
     window.shown.document().goUp();
     QTRY_VERIFY(window.isReady() && window.shown.document().isLogDir());

@@ -42,6 +42,32 @@ core::Offset endOfStoredOffsets(const core::Account& account)
     return last == account.ranges.rend() ? core::Offset{} : last->offsets.to;
 }
 
+/// The ranges without records. Neighbours in the same state become one, and so do those that are too many to draw.
+std::vector<core::AccountRange> joinedLacks(const core::Account& account, ValueRange offsets)
+{
+    std::vector<core::AccountRange> joined;
+    for (const core::AccountRange& range : account.ranges) {
+        const bool lacksRecords = core::isDamage(range.state) || range.state == core::OffsetState::GivenUp;
+        if (!lacksRecords || !liesInStrip(range.offsets, offsets)) {
+            continue;
+        }
+        const bool continuesLast = !joined.empty() && joined.back().offsets.to == range.offsets.from &&
+                                   joined.back().state == range.state && joined.back().unless == range.unless;
+        if (!continuesLast && joined.size() < kMostStripParts) {
+            joined.push_back(range);
+            continue;
+        }
+
+        const core::SumPart first = core::sumPartOf(joined.back());
+        const core::SumPart next = core::sumPartOf(range);
+        joined.back().listed = {first.offsets, first.bound};
+        joined.back().listed->add({.count = next.offsets, .bound = next.bound});
+        joined.back().offsets.to = range.offsets.to;
+        joined.back().inferred = first.inferred || next.inferred;
+    }
+    return joined;
+}
+
 StripPart stripPartOf(const core::Account& account, const core::AccountRange& range)
 {
     StripPart part{.offsets = range.offsets,
@@ -127,7 +153,7 @@ private:
 
         constexpr int kWrapped = Qt::AlignCenter | Qt::TextWordWrap;
         const bool isHatched = part.pattern && part.pattern != core::Harm::Missing;
-        const QRectF inside = box.adjusted(2, 0, -2, 0);
+        const QRectF inside = box.adjusted(2, 3, -2, -3);
         if (!isHatched && inside.contains(metrics.boundingRect(inside, kWrapped, part.label))) {
             painter_.drawText(inside, kWrapped, part.label);
             return;
@@ -233,11 +259,8 @@ StripRow stripRowOf(const QString& caption, ValueRange offsets, std::span<const 
         }
     }
 
-    for (const core::AccountRange& range : account.ranges) {
-        const bool lacksRecords = core::isDamage(range.state) || range.state == core::OffsetState::GivenUp;
-        if (lacksRecords && liesInStrip(range.offsets, offsets) && row.parts.size() < kMostStripParts) {
-            row.parts.push_back(stripPartOf(account, range));
-        }
+    for (const core::AccountRange& range : joinedLacks(account, offsets)) {
+        row.parts.push_back(stripPartOf(account, range));
     }
     return row;
 }

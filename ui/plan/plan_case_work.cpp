@@ -2,8 +2,7 @@
 // settings. The partitions in view are those to check and repair, and the rest is only context. makeCasePlan()
 // 1. reuses the window's check of the case (`source.found`), unless files have changed since;
 // 2. lets the core make one plan for each log dir, and collects in `notes` what it finds out on the way;
-// 3. returns these as `parts`, which are executed, and joined as `plan`, which is shown. `earlier` is the newest change
-// of these log dirs that can still be undone.
+// 3. returns these as `parts`, which are executed, and joined as `plan`, which is shown.
 
 #include "ui/plan/plan_case_work.h"
 
@@ -11,7 +10,6 @@
 
 #include "core/health/replicas/replica_survey.h"
 #include "core/repair/planner/plan_case_repair.h"
-#include "ui/document/change_work.h"
 #include "ui/document/document.h"
 
 namespace ui {
@@ -43,7 +41,7 @@ void appendLogDirPlan(core::RepairPlan& all, const core::RepairPlan& plan, const
     }
     // An omission says what the plan leaves out and why, or gives a warning.
     for (core::PlanOmission omission : plan.omissions) {
-        omission.file = core::joinPath(name, omission.file);
+        omission.file = omission.file.empty() ? std::string() : core::joinPath(name, omission.file);
         all.omissions.push_back(std::move(omission));
     }
 
@@ -67,17 +65,6 @@ core::RepairPlan joinedPlan(const std::vector<core::RepairPlan>& plans, const co
         appendLogDirPlan(all, plan, logDir == subject.logDirs().end() ? plan.rootPath : logDir->path);
     }
     return all;
-}
-
-std::vector<std::string> logDirsOnDisk(const core::Case& subject)
-{
-    std::vector<std::string> logDirs;
-    for (const core::CaseLogDir& logDir : subject.logDirs()) {
-        logDirs.push_back(logDir.directory->diskPath().value_or(""));
-    }
-    // A log dir in an archive has no path on disk.
-    std::erase(logDirs, "");
-    return logDirs;
 }
 
 } // namespace
@@ -128,7 +115,6 @@ core::Result<PlannedRepair> makeCasePlan(const PlanSource& source, RepairRequest
     planned.plan = std::make_shared<const core::RepairPlan>(joinedPlan(plans, subject));
     std::erase_if(plans, [](const core::RepairPlan& plan) { return plan.isEmpty(); });
     planned.parts = std::make_shared<const std::vector<core::RepairPlan>>(std::move(plans));
-    planned.earlier = lastChangeIn(logDirsOnDisk(subject), source.backupRoot);
     return planned;
 }
 

@@ -1,198 +1,226 @@
 #include "ui/plan/plan_steps_model.h"
 
 #include <algorithm>
+#include <numeric>
 
-#include "core/format/index_size.h"
+#include "core/report/plan/file_change_words.h"
 #include "ui/document/names.h"
 #include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
-#include "ui/look/tints.h"
+#include "ui/look/icons.h"
 #include "ui/look/words.h"
+#include "ui/plan/plan_words.h"
 
 namespace ui {
 
 namespace {
 
-bool existsAfter(const core::PlanStep& step)
+bool isStepOfLog(const core::PlanStep& step)
 {
-    return step.kind != core::StepKind::Unlink && step.kind != core::StepKind::MoveOut;
+    return step.file.ends_with(".log");
 }
 
-/// Adds the zeros at the end of an index to the text about its entries.
-QString withPreallocatedRest(const QString& text, const std::string& file, std::uint64_t bytes, std::optional<std::size_t> entries)
+QString fileSizeText(bool exists, std::uint64_t bytes, std::optional<std::size_t> entries)
 {
-    const std::uint64_t rest = entries ? core::preallocatedBytes(file, bytes, *entries) : 0;
-    //: "13 entries, and 10.0 MiB preallocated"
-    return rest == 0 ? text : PlanStepsModel::tr("%1, and %2 preallocated").arg(text, formatBytes(rest));
+    if (!exists) {
+        return PlanStepsModel::tr("no file");
+    }
+    if (entries) {
+        return PlanStepsModel::tr("%Ln entries", nullptr, pluralCount(*entries));
+    }
+    return bytes == 1 ? PlanStepsModel::tr("1 byte") : PlanStepsModel::tr("%1 bytes").arg(formatCount(bytes));
+}
+
+QString sizeBeforeOrAfter(const core::PlanStep& step, int column, bool countsEntries)
+{
+    if (column == PlanStepsModel::kBefore) {
+        return fileSizeText(step.before.exists, step.before.size, countsEntries ? step.entriesBefore : std::nullopt);
+    }
+    const bool existsAfter = step.kind != core::StepKind::Unlink && step.kind != core::StepKind::MoveOut;
+    return fileSizeText(existsAfter, step.sizeAfter, countsEntries ? step.entriesAfter : std::nullopt);
 }
 
 } // namespace
 
-void PlanStepsModel::setPlan(std::shared_ptr<const core::RepairPlan> plan)
+void PlanStepsModel::setPlan(std::shared_ptr<const core::RepairPlan> plan, bool isChoosable,
+                             CheckpointChanges checkpoints)
 {
-    beginResetModel(); // another plan, nothing of the old one stays
-    plan_ = std::move(plan);
-    executed_ = false;
-    choosable_ = false;
-    on_.assign(plan_ != nullptr ? plan_->steps.size() : 0, true);
-    endResetModel();
-}
+    beginResetModel();
+    plan_ = plan != nullptr ? std::move(plan) : std::make_shared<const core::RepairPlan>();
+    choosable_ = isChoosable;
+    checkpoints_ = std::move(checkpoints);
+    on_.assign(plan_->steps.size(), true);
 
-void PlanStepsModel::setExecuted(bool executed)
-{
-    if (executed_ != executed) {
-        executed_ = executed;
-        emit headerDataChanged(Qt::Horizontal, kNow, kAfter);
-    }
-}
+    // Each partition begins with its logs, and the files of a log dir itself come last.
+    order_.resize(plan_->steps.size());
+    std::iota(order_.begin(), order_.end(), 0);
+    std::ranges::stable_sort(order_, {}, [this](std::size_t index) {
+        const core::PlanStep& step = plan_->steps[index];
+        return std::tuple<bool, std::string_view, bool>(step.dir.empty(), step.dir, !isStepOfLog(step));
+    });
 
-void PlanStepsModel::setChoosable(bool choosable)
-{
-    if (choosable_ != choosable) {
-        choosable_ = choosable;
-        if (rowCount() > 0) {
-            emit dataChanged(index(0, kNumber), index(rowCount() - 1, kNumber));
+    dirsWithNewLog_.clear();
+    for (const core::PlanStep& step : plan_->steps) {
+        if (isStepOfLog(step)) {
+            dirsWithNewLog_.insert(step.dir);
         }
     }
+    skipped_.clear();
+    for (const core::PlanOmission& omission : plan_->omissions) {
+        if (!isWarning(omission)) {
+            skipped_.push_back(&omission);
+        }
+    }
+    endResetModel();
 }
 
 int PlanStepsModel::onCount() const
 {
-    return static_cast<int>(std::count(on_.begin(), on_.end(), true));
+    return static_cast<int>(std::ranges::count(on_, true));
+}
+
+std::optional<std::size_t> PlanStepsModel::stepAt(int row) const
+{
+    return row >= 0 && row < std::ssize(order_) ? std::optional(order_[static_cast<std::size_t>(row)]) : std::nullopt;
 }
 
 void PlanStepsModel::toggle(int row)
 {
-    if (choosable_ && isStep(row)) {
-        const auto step = static_cast<std::size_t>(row);
-        on_[step] = !on_[step];
-        emit dataChanged(index(row, 0), index(row, kColumns - 1));
+    if (const std::optional<std::size_t> step = stepAt(row); step && choosable_) {
+        on_[*step] = !on_[*step];
+        retranslate(); // the header counts the steps
         emit choiceChanged();
     }
 }
 
 Qt::ItemFlags PlanStepsModel::flags(const QModelIndex& index) const
 {
-    Qt::ItemFlags flags = QAbstractTableModel::flags(index);
-    if (choosable_ && index.column() == kNumber && isStep(index.row())) {
-        flags |= Qt::ItemIsUserCheckable;
-    }
-    return flags;
+    const bool hasBox = choosable_ && index.column() == kFile && stepAt(index.row());
+    return QAbstractTableModel::flags(index).setFlag(Qt::ItemIsUserCheckable, hasBox);
 }
 
 bool PlanStepsModel::setData(const QModelIndex& index, const QVariant& value, int role)
 {
-    if (role != Qt::CheckStateRole || !choosable_ || index.column() != kNumber || !isStep(index.row())) {
+    if (role != Qt::CheckStateRole || !flags(index).testFlag(Qt::ItemIsUserCheckable)) {
         return false;
     }
-    if ((value.toInt() == Qt::Checked) != on_[static_cast<std::size_t>(index.row())]) {
+    if (value.toInt() != index.data(role).toInt()) {
         toggle(index.row());
     }
     return true;
 }
 
-bool PlanStepsModel::isStep(int row) const
+/// A loss has no file of its own, so this goes by the log that shrinks in the partition with the loss.
+bool PlanStepsModel::losesRecords(const core::PlanStep& step) const
 {
-    return plan_ != nullptr && row >= 0 && static_cast<std::size_t>(row) < plan_->steps.size();
+    const bool shrinks = step.kind == core::StepKind::Unlink || step.sizeAfter < step.before.size;
+    return isStepOfLog(step) && shrinks && std::ranges::any_of(plan_->lost, [&step](const core::LostRange& lost) {
+               return lost.dir.empty() || lost.dir == core::lastName(step.dir);
+           });
 }
 
-/// From the partition dir where the plan is about one.
-std::string PlanStepsModel::nameOf(const core::PlanStep& step) const
-{
-    const bool inside = !step.file.empty() && core::joinPath(plan_->rootPath, step.dir) == plan_->partitionPath;
-    return inside ? step.file : step.path();
-}
-
-QString PlanStepsModel::sizeText(bool exists, std::uint64_t bytes, const std::optional<std::size_t>& entries)
-{
-    if (!exists) {
-        //: the file is not there
-        return tr("absent");
-    }
-    return entries ? tr("%Ln entries", nullptr, pluralCount(*entries)) : formatBytes(bytes);
-}
-
-QString PlanStepsModel::stepText(const core::PlanStep& step, int row, int column) const
+QString PlanStepsModel::stepText(const core::PlanStep& step, int column) const
 {
     switch (column) {
-    case kNumber:
-        return formatCount(row + 1);
-    case kStep:
-        return localized(step.what);
+    case kDir:
+        return escapedName(step.dir.empty() ? core::lastName(plan_->rootPath) : step.dir);
     case kFile:
-        return shortenedName(escapedName(nameOf(step)));
-    case kNow:
-        return step.file.empty() ? QString() : withPreallocatedRest(sizeText(step.before.exists, step.before.size, step.entriesBefore), step.file, step.before.size, step.entriesBefore);
-    case kAfter:
-        return step.file.empty() ? QString() : withPreallocatedRest(sizeText(existsAfter(step), step.sizeAfter, step.entriesAfter), step.file, step.sizeAfter, step.entriesAfter);
-    case kWhy:
-        return localized(step.why);
-    default:
-        return {};
+        return shortensNames_ ? shortenedName(escapedName(step.file)) : escapedName(step.file);
+    case kChange: {
+        const bool followsItsLog = !isStepOfLog(step) && step.segment && dirsWithNewLog_.contains(step.dir);
+        return withoutOptions(localized(core::stepSentences(step, /*givesReason=*/!followsItsLog)));
     }
-}
-
-QString PlanStepsModel::omissionText(const core::PlanOmission& omission, int column) const
-{
-    switch (column) {
-    case kStep:
-        if (omission.file.empty() && !omission.segment) { // it is about the plan, and names nothing that is left out
-            return tr("Note");
+    case kArrow:
+        return step.file.empty() ? QString() : QStringLiteral("→");
+    case kBefore:
+    case kAfter: {
+        if (const auto entry = checkpoints_.find(step.path()); entry != checkpoints_.end()) {
+            const core::Offset offset = column == kBefore ? entry->second.before : entry->second.after;
+            return tr("offset %1").arg(formatOffset(offset.value));
         }
-        //: in the place of a step: this file is not changed
-        return tr("Skipped");
-    case kFile:
-        return omission.file.empty() && omission.segment ? tr("segment %1").arg(formatSegment(omission.segment->value))
-                                                         : escapedName(omission.file);
-    case kWhy:
-        return localized(omission.why);
+        // An index that only loses the zeros at its end has as many entries as before.
+        const bool onlySizeDiffers = step.entriesBefore == step.entriesAfter && step.before.size != step.sizeAfter;
+        return step.file.empty() ? QString() : sizeBeforeOrAfter(step, column, !onlySizeDiffers);
+    }
     default:
         return {};
+    }
+}
+
+QString PlanStepsModel::textAt(int row, int column) const
+{
+    if (const std::optional<std::size_t> step = stepAt(row)) {
+        const std::optional<std::size_t> above = stepAt(row - 1);
+        const bool repeatsDir = column == kDir && above && plan_->steps[*above].dir == plan_->steps[*step].dir;
+        return repeatsDir ? QString() : stepText(plan_->steps[*step], column);
+    }
+
+    const core::PlanOmission& omission = *skipped_[static_cast<std::size_t>(row) - order_.size()];
+    switch (column) {
+    case kDir:
+        //: in the place of a directory: the files below are not changed
+        return row == std::ssize(order_) ? tr("Skipped") : QString();
+    case kFile:
+        return omission.file.empty() ? tr("segment %1").arg(formatSegment(omission.segment->value))
+                                     : escapedName(omission.file);
+    case kChange:
+        return withoutOptions(localized(omission.why));
+    default:
+        return {};
+    }
+}
+
+QString PlanStepsModel::toolTipAt(int row, int column) const
+{
+    const std::optional<std::size_t> index = stepAt(row);
+    if (!index) {
+        return textAt(row, column);
+    }
+    const core::PlanStep& step = plan_->steps[*index];
+    switch (column) {
+    case kSign:
+        return losesRecords(step) ? tr("This change loses data.") : QString();
+    case kChange:
+        return localized(core::stepSentences(step, /*givesReason=*/true));
+    case kBefore:
+    case kAfter:
+        return step.file.empty() ? QString() : sizeBeforeOrAfter(step, column, /*countsEntries=*/false);
+    default:
+        return escapedName(step.path());
     }
 }
 
 QVariant PlanStepsModel::data(const QModelIndex& index, int role) const
 {
-    if (!checkIndex(index, CheckIndexOption::IndexIsValid) || plan_ == nullptr) {
+    if (!checkIndex(index, CheckIndexOption::IndexIsValid)) {
         return {};
     }
-    const int row = index.row();
-    const bool step = isStep(row);
+    const int column = index.column();
+    const std::optional<std::size_t> step = stepAt(index.row());
+    const bool isTaken = step && on_[*step];
     switch (role) {
     case Qt::DisplayRole:
-    case Qt::ToolTipRole: {
-        if (step) {
-            const core::PlanStep& at = plan_->steps[static_cast<std::size_t>(row)];
-            if (role == Qt::ToolTipRole && index.column() == kNow) {
-                return at.before.exists ? formatBytes(at.before.size) : QVariant();
-            }
-            if (role == Qt::ToolTipRole && index.column() == kAfter) {
-                return existsAfter(at) ? formatBytes(at.sizeAfter) : QVariant();
-            }
-            if (role == Qt::ToolTipRole && index.column() == kFile) {
-                return literalToolTip(escapedName(nameOf(at)));
-            }
-        }
-        if (role == Qt::ToolTipRole) {
-            return literalToolTip(index.data().toString());
-        }
-        return step ? stepText(plan_->steps[static_cast<std::size_t>(row)], row, index.column())
-                    : omissionText(plan_->omissions[static_cast<std::size_t>(row) - plan_->steps.size()],
-                                   index.column());
-    }
-    case Qt::TextAlignmentRole: {
-        const bool number = index.column() == kNow || index.column() == kAfter;
-        return static_cast<int>(Qt::AlignVCenter | (number ? Qt::AlignRight : Qt::AlignLeft));
-    }
+        return textAt(index.row(), column);
+    case Qt::AccessibleTextRole:
+        return column == kDir || column == kSign ? toolTipAt(index.row(), column) : textAt(index.row(), column);
+    case Qt::ToolTipRole:
+        return literalToolTip(toolTipAt(index.row(), column));
+    case Qt::DecorationRole:
+        return column == kSign && step && losesRecords(plan_->steps[*step]) ? glyphIcon(Look::Loss) : QVariant();
+    case Qt::TextAlignmentRole:
+        return (Qt::AlignVCenter | head(column).alignment).toInt();
     case Qt::CheckStateRole:
-        if (choosable_ && step && index.column() == kNumber) {
-            return on_[static_cast<std::size_t>(row)] ? Qt::Checked : Qt::Unchecked;
+        if (!flags(index).testFlag(Qt::ItemIsUserCheckable)) {
+            return {};
         }
-        return {};
+        return isTaken ? Qt::Checked : Qt::Unchecked;
     case Qt::FontRole:
-        return index.column() == kStep && step ? QVariant(bold(bodyFont())) : QVariant();
+        if (column == kDir) {
+            return bold(bodyFont());
+        }
+        return column == kFile ? fixedFont() : bodyFont();
     case Qt::ForegroundRole:
-        return step && on_[static_cast<std::size_t>(row)] ? QVariant() : QVariant(Tints::current().color(Tint::Text2));
+        return Tints::current().color(isTaken && column != kBefore && column != kArrow ? Tint::Text : Tint::Text2);
     default:
         return {};
     }
@@ -200,11 +228,23 @@ QVariant PlanStepsModel::data(const QModelIndex& index, int role) const
 
 TableModel::Head PlanStepsModel::head(int column) const
 {
-    //: number of a step
-    const QStringList titles = {
-        tr("#"),     tr("Step"), tr("File"), executed_ ? tr("Before") : tr("Now"), executed_ ? tr("Now") : tr("After"),
-        tr("Reason")};
-    return {titles[column], column == kNow || column == kAfter ? Qt::AlignRight : Qt::AlignLeft};
+    switch (column) {
+    case kDir:
+        return {.title = onCount() == 0 ? tr("No file changes") : tr("%Ln file(s) change", nullptr, onCount()),
+                .spoken = tr("Directory")};
+    case kFile:
+        return {tr("File")};
+    case kSign:
+        return {tr("Loss")};
+    case kChange:
+        return {tr("Change")};
+    case kBefore:
+        return {tr("Before"), Qt::AlignRight};
+    case kAfter:
+        return {tr("After"), Qt::AlignRight};
+    default:
+        return {QStringLiteral("→"), Qt::AlignHCenter};
+    }
 }
 
 } // namespace ui

@@ -1,6 +1,7 @@
 #pragma once
-// The steps of a plan, a row each; behind them what was asked for and is left out, with the reason.
+// The steps of a plan by directory, a row each; behind them what was asked for and is left out, with the reason.
 
+#include <map>
 #include <memory>
 #include <vector>
 
@@ -9,24 +10,30 @@
 
 namespace ui {
 
+/// The one entry of an offset checkpoint that a step changes.
+struct CheckpointChange {
+    core::Offset before = {};
+    core::Offset after = {};
+};
+using CheckpointChanges = std::map<std::string, CheckpointChange>; // by the path of the step
+
 class PlanStepsModel : public TableModel {
     Q_OBJECT
 public:
-    enum Column { kNumber, kStep, kFile, kNow, kAfter, kWhy, kColumns };
+    enum Column { kDir, kFile, kSign, kChange, kBefore, kArrow, kAfter, kColumns };
 
     using TableModel::TableModel;
 
-    /// Null: no rows.
-    void setPlan(std::shared_ptr<const core::RepairPlan> plan);
-    /// The plan was carried out: "now" is what the steps made.
-    void setExecuted(bool executed);
-    /// Steps that don't hang on each other can be left out one by one.
-    void setChoosable(bool choosable);
+    /// Null: no rows. With `isChoosable`, steps can be left out one by one.
+    void setPlan(std::shared_ptr<const core::RepairPlan> plan, bool isChoosable = false,
+                 CheckpointChanges checkpoints = {});
+    void setShortensNames(bool shortens) { shortensNames_ = shortens; }
     bool isChoosable() const { return choosable_; }
     const std::vector<bool>& on() const { return on_; } // by step
     int onCount() const;
     void toggle(int row);
-    bool isStep(int row) const; // else an omission
+    /// Its index in the plan; nothing for an omission.
+    std::optional<std::size_t> stepAt(int row) const;
 
     QVariant data(const QModelIndex& index, int role) const override;
     Qt::ItemFlags flags(const QModelIndex& index) const override;
@@ -36,17 +43,21 @@ signals:
     void choiceChanged();
 
 private:
-    std::size_t rows() const override { return plan_ == nullptr ? 0 : plan_->steps.size() + plan_->omissions.size(); }
+    std::size_t rows() const override { return order_.size() + skipped_.size(); }
     int columns() const override { return kColumns; }
     Head head(int column) const override;
-    std::string nameOf(const core::PlanStep& step) const;
-    static QString sizeText(bool exists, std::uint64_t bytes, const std::optional<std::size_t>& entries);
-    QString stepText(const core::PlanStep& step, int row, int column) const;
-    QString omissionText(const core::PlanOmission& omission, int column) const;
+    QString textAt(int row, int column) const;
+    QString stepText(const core::PlanStep& step, int column) const;
+    QString toolTipAt(int row, int column) const;
+    bool losesRecords(const core::PlanStep& step) const;
 
     std::shared_ptr<const core::RepairPlan> plan_;
-    bool executed_ = false;
+    std::vector<std::size_t> order_; // the steps in the order of the rows
+    std::vector<const core::PlanOmission*> skipped_;
+    std::set<std::string> dirsWithNewLog_;
+    CheckpointChanges checkpoints_;
     bool choosable_ = false;
+    bool shortensNames_ = false;
     std::vector<bool> on_;
 };
 

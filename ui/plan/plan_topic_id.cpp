@@ -29,7 +29,7 @@ PlanTopicId::PlanTopicId(QWidget* parent)
     , hint_(new QLabel(this))
 {
     setObjectName(QStringLiteral("plan.topicId"));
-    layRow(this, {label_, field_, {hint_, 1}}, {12, 8, 12, 8}, 10);
+    layRow(this, {label_, field_, {hint_, 1}}, {16, 8, 16, 8}, 10);
     label_->setBuddy(field_);
     field_->setObjectName(QStringLiteral("plan.topicId.field"));
     field_->setMaxLength(kMostCharacters);

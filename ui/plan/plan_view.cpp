@@ -1,23 +1,30 @@
+// The plan page: what it shows of the document, and what its buttons do.
+
 #include "ui/plan/plan_view.h"
 
-#include <QFileDialog>
+#include <QDropEvent>
 #include <QLineEdit>
+#include <QMenu>
+#include <QMimeData>
 #include <QProgressBar>
-#include <QTableView>
 
-#include "core/health/replicas/replica_survey.h"
-#include "core/repair/planner/case_repair.h"
+#include "core/health/replicas/replica_phrases.h"
 #include "ui/bytes/diff_panel.h"
-#include "ui/document/actions.h"
+#include "ui/bytes/diff_pin.h"
+#include "ui/document/change_work.h"
 #include "ui/document/document.h"
-#include "ui/document/failing_disk.h"
 #include "ui/document/names.h"
+#include "ui/document/offered_steps.h"
 #include "ui/document/preferences.h"
-#include "ui/look/elided_label.h"
+#include "ui/log/record_actions.h"
+#include "ui/log/step_export.h"
+#include "ui/look/error_words.h"
+#include "ui/look/item_menu.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
-#include "ui/plan/plan_checks.h"
-#include "ui/plan/plan_steps_model.h"
+#include "ui/plan/plan_files.h"
+#include "ui/plan/plan_page.h"
+#include "ui/plan/plan_strips.h"
 #include "ui/plan/plan_topic_id.h"
 
 namespace ui {
@@ -26,215 +33,408 @@ namespace {
 
 constexpr int kRecheckMs = 1000; // a broker may start, files may change
 
+QStringList droppedFiles(const QDropEvent& drop)
+{
+    QStringList files;
+    for (const QUrl& url : drop.mimeData()->urls()) {
+        if (url.isLocalFile()) {
+            files.push_back(QDir::cleanPath(url.toLocalFile()));
+        }
+    }
+    return files;
+}
+
 } // namespace
 
-PlanView::PlanView(const ViewContext& context, QWidget* parent, bool belowReplicas)
+PlanView::PlanView(const ViewContext& context, QWidget* parent)
     : View(context, parent)
-    , belowReplicas_(belowReplicas)
-    , model_(new PlanStepsModel(this))
+    , page_(new PlanPage(this))
+    , exports_(new RecordActions(context, this))
 {
-    setObjectName(belowReplicas ? QStringLiteral("replicas.plan") : QStringLiteral("plan"));
+    setObjectName(QStringLiteral("plan"));
     setFocusPolicy(Qt::ClickFocus); // the page hands the focus on to its proxy
-    build();
-    connectActions();
+    setAcceptDrops(true);
+    layColumn(this, {page_});
+    buildBytesPane();
+
+    connect(page_, &PlanPage::chosen, this, &PlanView::choose);
+    connect(page_, &PlanPage::pressed, this, &PlanView::press);
+    connect(&page_->topicId(), &PlanTopicId::chosen, this, &PlanView::takeTopicId);
+    connect(&page_->files().steps(), &PlanStepsModel::choiceChanged, this, &PlanView::checkOutcome);
+
+    auto* const more = new QMenu(this);
+    connect(more, &QMenu::aboutToShow, this, [this, more] {
+        more->clear();
+        addRareActions(*more);
+    });
+    page_->more().setMenu(more);
+    connect(ItemMenu::of(&page_->files()), &ItemMenu::aboutToShow, this, [this](QMenu* menu) {
+        menu->addSeparator();
+        addRareActions(*menu);
+    });
+
     recheck_.setInterval(kRecheckMs);
     connect(&recheck_, &QTimer::timeout, this, &PlanView::checkNow);
-    if (!belowReplicas) {
-        connect(&context_.pages, &Pages::repairRequested, this, &PlanView::startAnew);
-    }
+    connectDocument();
+    connectActions();
+    startAnew();
+    afterRestyle(this, [this] {
+        page_->strips().setPlaces(placesOf(facts_.planned));
+        refresh();
+    });
+}
+
+void PlanView::buildBytesPane()
+{
+    bytes_ = new DiffPanel(context_.document, page_);
+    bytes_->hide();
+    offerDifferencePin(context_, *bytes_);
+    QToolButton* const close = newIconButton(bytes_, "close", "plan.hideBytes", [this] { leave(); });
+    setName(close, tr("Close"));
+    bytes_->toolbar().addWidget(close);
+    page_->addPane(bytes_);
+
+    connect(&bytes_->view(), &DiffView::changed, this, &View::loadedChanged, Qt::QueuedConnection);
+    connect(&page_->files(), &RowTable::rowEntered, this, &PlanView::showBytes);
+    connect(&page_->files(), &RowTable::rowChosen, this, &PlanView::loadStep);
+}
+
+void PlanView::connectDocument()
+{
     Document& document = context_.document;
+    connect(&context_.pages, &Pages::repairRequested, this, &PlanView::startAnew);
     connect(&document, &Document::glanceReady, this, &PlanView::takeGlance);
+    connect(&document, &Document::filesChanged, this, &PlanView::checkNow);
+    connect(&context_.preferences, &Preferences::changed, this, &PlanView::checkNow); // of the backup folder
+
     // Queued, so that the check for the new choices has begun.
     connect(&document, &Document::settingsChanged, this, &PlanView::takeSettings, Qt::QueuedConnection);
-    for (const auto progressed : {&Document::stageChanged, &Document::settingsReady, &Document::assessed}) {
-        connect(&document, progressed, this, &PlanView::takeStage, Qt::QueuedConnection);
-    }
     connect(&document.starts(), &Starts::contextChanged, this, &PlanView::takeSettings, Qt::QueuedConnection);
-    connect(&document, &Document::verdictChanged, this, &PlanView::refreshButtons);
-    connect(&document, &Document::filesChanged, this, &PlanView::checkNow);
-    connect(&document, &Document::filesChanged, this, &PlanView::lookAhead);
+    for (const auto progressed : {&Document::stageChanged, &Document::settingsReady, &Document::assessed}) {
+        connect(
+            &document, progressed, this, [this] { waiting_ ? makePlan() : refresh(); }, Qt::QueuedConnection);
+    }
+
     connect(&document, &Document::jobFinished, this, &View::loadedChanged, Qt::QueuedConnection);
     connect(&document, &Document::jobStarted, this, [this](JobHandle* job) {
-        if (isBusy() && job_.isNull()) {
+        if (state() == State::Executing && job_.isNull()) {
             job_ = job;
-            connect(job, &JobHandle::progressed, progress_, &QProgressBar::setValue);
+            connect(job, &JobHandle::progressed, &page_->progress(), &QProgressBar::setValue);
+        } else if (isRecord() && job_.isNull() && context_.document.isWriting()) { // an undo outdates the record
+            emit context_.pages.hideRequested(objectName());
         }
     });
-    connect(&context_.preferences, &Preferences::changed, this, [this] {
-        checkNow(); // the backup folder may be another one
-        retranslate();
-    });
-    startAnew();
-    onRestyle(this, [this] { retranslate(); });
-    setGround(this, Tint::Base);
 }
 
 void PlanView::connectActions()
 {
     ActionRegistry& actions = context_.actions;
     actions.handle(
-        QStringLiteral("repair.execute"), this, [this] { askToExecute(); },
-        [this] { return canExecute() && (!belowReplicas_ || isVisible()); });
+        QStringLiteral("repair.execute"), this,
+        // A key does not name the loss, so it only leads to the button that does.
+        [this] { page_->content().losesRecords ? executeButton()->setFocus(Qt::ShortcutFocusReason) : execute(); },
+        [this] { return facts_.canExecute() && isVisible(); });
     actions.handle(
-        QStringLiteral("repair.undo"), this, [this] { askToEnd(ChangeEnd::Undo); }, [this] { return canUndo(); });
+        QStringLiteral("repair.savePlan"), this, [this] { savePlan(); }, [this] { return facts_.hasWork(); });
     actions.handle(
-        QStringLiteral("repair.savePlan"), this, [this] { savePlan(); }, [this] { return hasWork(); });
-    actions.handle(
-        QStringLiteral("edit.copyCommand"), this, [this] { copyCommand(); },
-        [this] { return plan() != nullptr && !plan()->command.empty(); });
+        QStringLiteral("edit.copyCommand"), this, [this] { press(PlanButton::CopyCommand); },
+        [this] { return !facts_.command.empty() && isVisible(); });
 }
 
 bool PlanView::isLoaded() const
 {
-    const bool planned = state_ == State::Ready && hasWork();
-    return state_ != State::Planning && !isBusy() && (!lastChange() || outlook_) && (!planned || outcome_) &&
-           !isComparingStep_ && bytes_->view().isLoaded();
+    const bool isBusy = state() == State::Planning || state() == State::Executing;
+    const bool awaitsOutcome = state() == State::Ready && facts_.hasWork() && !facts_.outcome;
+    return !isBusy && !awaitsOutcome && !isComparingStep_ && bytes_->view().isLoaded();
 }
 
-std::string PlanView::backupRoot() const
+QPushButton* PlanView::executeButton() const
 {
-    return backupRootOf(context_.preferences);
+    return page_->button(PlanButton::Execute);
 }
 
-bool PlanView::isOfCase(const RepairRequest& way) const
+void PlanView::addRareActions(QMenu& more)
 {
-    const Document& document = context_.document;
-    const auto replicasDiffer = [checked = document.assessment()] { return checked && !checked->replicas.empty(); };
-    return document.hasGlance() && document.glance().opened.logDirs != nullptr && isStaged(way) &&
-           (belowReplicas_ || document.isLogDir() ||
-            (way.ids.empty() ? replicasDiffer() : core::restoresFromReplicas(way)));
-}
+    more.addAction(tr("Show Bytes Before and After"), this, &PlanView::showBytes)->setEnabled(facts_.steps > 0);
+    const auto addSwitch = [&](const QString& text, bool isOn, const std::function<void(bool)>& set) {
+        QAction* const action = more.addAction(text);
+        action->setCheckable(true);
+        action->setChecked(isOn);
+        connect(action, &QAction::triggered, this, set);
+    };
+    addSwitch(tr("Show Details"), page_->showsDetails(), [this](bool on) { page_->setShowsDetails(on); });
 
-bool PlanView::isOfSeveral() const
-{
-    return context_.document.isLogDir() || isOfCase(way());
-}
-
-std::vector<std::string> PlanView::dirs() const
-{
-    if (!context_.pages.repairDirs().empty() || plan() == nullptr) {
-        return context_.pages.repairDirs();
-    }
-    std::set<std::string> changed;
-    for (const core::PlanStep& step : plan()->steps) {
-        changed.insert(step.dir);
-    }
-    changed.erase("");
-    return {changed.begin(), changed.end()};
-}
-
-std::set<std::string> PlanView::casePartitions() const
-{
-    if (const core::PartitionDir* const partition = context_.document.partition()) {
-        return wholeCase_ ? std::set<std::string>() : std::set{partition->dir};
-    }
-    std::set<std::string> names;
-    for (const std::string& dir : context_.pages.repairDirs()) {
-        names.insert(core::lastName(dir));
-    }
-    return names;
-}
-
-QString PlanView::partitionName() const
-{
-    const std::set<std::string> names = casePartitions();
-    if (isOfCase(way()) && names.empty()) {
-        return tr("this case");
-    }
-    if (!context_.document.isLogDir()) {
-        return context_.document.title();
-    }
-    const std::vector<std::string> several = isOfCase(way()) ? std::vector(names.begin(), names.end()) : dirs();
-    return several.empty()       ? tr("this case")
-           : several.size() == 1 ? escapedName(several.front())
-                                 : tr("%Ln partition(s)", nullptr, static_cast<int>(several.size()));
-}
-
-int PlanView::stepCount() const
-{
-    return model_->onCount();
-}
-
-bool PlanView::hasWork() const
-{
-    return stepCount() > 0 || (plan() != nullptr && plan()->steps.empty() && !plan()->isEmpty());
-}
-
-core::RepairPlan PlanView::chosenPlan() const
-{
-    core::Settings settings = context_.document.settings();
-    settings.release = context_.document.starts().release();
-    return chooseSteps(*plan(), model_->on(), settings);
-}
-
-bool PlanView::isInArchive() const
-{
-    const Document& document = context_.document;
-    return document.hasGlance() && document.glance().opened.archive != nullptr;
-}
-
-bool PlanView::canExecute() const
-{
-    return state_ == State::Ready && hasWork() && checks_->allOk() && question_.isNull();
-}
-
-bool PlanView::canUndo() const
-{
-    return !isBusy() && question_.isNull() && lastChange() && outlook_ && !outlook_->undo &&
-           !isOnFailingDisk(context_.document);
-}
-
-bool PlanView::canResume() const
-{
-    return !isBusy() && question_.isNull() && lastChange() && outlook_ && !outlook_->resume &&
-           !isOnFailingDisk(context_.document);
-}
-
-void PlanView::planAgain()
-{
-    if (!isBusy()) {
-        replan_ = true;
-        if (change_) { // its choices were for the files as they were before
-            asked_ = asked_ && !(isStaged(request_) && state_ == State::Done);
-            way_ = request_.acceptLoss && asked_ ? 1 : 0;
-            if (isOfCase(way()) && state_ == State::Done) { // the brokers now have what the copies had
-                replicas_.clear();
-            }
+    if (state() == State::Ready && isStaged(way())) {
+        more.addSeparator();
+        more.addAction(tr("Add a Copy…"), this, &PlanView::offerCopySources);
+        if (way().acceptLoss) {
+            more.addAction(tr("Plan Without the Loss"), this, [this] { setAcceptsLoss(false); });
         }
-        setChange(std::nullopt);
-        copied_.clear();
-        context_.document.reloadChangedFiles(); // takeGlance() goes on
+        if (isOfCase(way()) && !context_.document.isLogDir()) {
+            addSwitch(tr("Plan for the Whole Case"), wholeCase_, [this](bool on) {
+                wholeCase_ = on;
+                makePlan();
+            });
+        }
+    }
+    more.addSeparator();
+    for (const char* const id : {"repair.savePlan", "repair.history"}) {
+        more.addAction(context_.actions.action(QString::fromLatin1(id)));
     }
 }
 
-void PlanView::checkNow()
+void PlanView::setState(State state)
 {
-    if (state_ != State::Ready || !hasWork()) {
+    facts_.state = state;
+    state == State::Ready ? recheck_.start() : recheck_.stop();
+    refresh();
+    loadStep();
+}
+
+QString PlanView::subjectName() const
+{
+    std::set<std::string> names;
+    for (const core::RepairPlan& each : plan() != nullptr ? facts_.planned.plans() : std::span<core::RepairPlan>()) {
+        names.merge(core::dirsWithChangedRecords(each));
+        std::ranges::transform(each.steps, std::inserter(names, names.end()), &core::PlanStep::dir);
+    }
+    names.erase("");
+    if (names.empty()) {
+        names = casePartitions();
+    }
+    if (names.empty() && plan() != nullptr && !facts_.hasWork()) {
+        std::ranges::transform(facts_.planned.summary->replicas, std::inserter(names, names.end()),
+                               &core::PlanSummary::Replica::partition);
+    }
+    return names.empty() ? context_.document.title() : localized(core::partitionDirsPhrase(names));
+}
+
+QString PlanView::brokerName() const
+{
+    const Document& document = context_.document;
+    const std::shared_ptr<const core::Case> subject = document.subject();
+    if (!document.isLogDir() || subject == nullptr || subject->brokers().size() != 1) {
+        return {};
+    }
+    const std::optional<std::int32_t> node = subject->brokers().front().nodeId;
+    return node ? localized(core::nodesPhrase({*node})) : QString();
+}
+
+void PlanView::refresh()
+{
+    const Document& document = context_.document;
+    facts_.subject = subjectName();
+    facts_.broker = brokerName();
+    facts_.backupRoot = backupRootOf(context_.preferences);
+    facts_.question = openQuestionLine(document);
+    facts_.note.clear();
+    if (const auto subject = document.subject(); subject != nullptr && subject->hasLiveCopy()) {
+        facts_.note = localizedSource(
+            CORE_TEXT("core", "These files were copied from a running broker. They are treated as if the broker had "
+                              "crashed, which is also how Kafka treats them at startup."));
+    }
+    page_->setContent(wordPlan(facts_));
+    setAccessibleName(paragraphOf({page_->content().title, page_->content().subtitle}));
+
+    const bool isAhead = state() == State::Planning || state() == State::Ready;
+    const bool asksForTopicId = isAhead && needsTopicId(way(), document.findings());
+    page_->topicId().setVisible(asksForTopicId);
+    if (asksForTopicId) {
+        page_->topicId().setId(way().topicId, knownTopicId(way()));
+    }
+    context_.actions.refresh();
+    emit loadedChanged();
+}
+
+void PlanView::showEvent(QShowEvent* event)
+{
+    View::showEvent(event);
+    if (state() == State::Idle) {
+        makePlan();
+    }
+    context_.actions.refresh();
+    focusFiles();
+}
+
+/// Never a button: the Enter that opened the page may be pressed once too often.
+void PlanView::focusFiles()
+{
+    QWidget* next = page_->files().isHidden() ? static_cast<QWidget*>(page_) : &page_->files();
+    if (!page_->topicId().isHidden() && (way().topicId.empty() || page_->topicId().field()->hasFocus())) {
+        next = page_->topicId().field();
+    }
+    setFocusProxy(next); // whoever gives the focus to the page means this
+    if (isVisible()) {
+        next->setFocus(Qt::OtherFocusReason);
+    }
+}
+
+/// While files are being written, Esc stays the window's action that asks whether to stop.
+bool PlanView::event(QEvent* event)
+{
+    const bool isKey = event->type() == QEvent::ShortcutOverride || event->type() == QEvent::KeyPress;
+    if (!isKey || static_cast<QKeyEvent*>(event)->key() != Qt::Key_Escape || state() == State::Executing) {
+        return View::event(event);
+    }
+    event->accept();
+    if (event->type() == QEvent::KeyPress) {
+        leave();
+    }
+    return true;
+}
+
+/// Closes the bytes if they are open, and otherwise the page.
+void PlanView::leave()
+{
+    if (bytes_->isHidden()) {
+        press(PlanButton::Cancel);
+    } else {
+        bytes_->hide();
+        focusFiles();
+    }
+}
+
+void PlanView::choose(PlanChoice choice)
+{
+    switch (choice) {
+    case PlanChoice::AddCopy:
+        return offerCopySources();
+    case PlanChoice::UseCopy:
+        return addCopies({decodedName(facts_.planned.offered.front())});
+    case PlanChoice::RemoveCopy:
+        return setCopies({copies_.begin(), copies_.end() - 1});
+    case PlanChoice::Export:
+        return exportLostRecords();
+    case PlanChoice::AcceptLoss:
+        return setAcceptsLoss(true);
+    case PlanChoice::ChooseFolder:
+        return chooseOutput();
+    case PlanChoice::ChooseOffset:
+        return context_.actions.action(QStringLiteral("repair.other.truncate"))->trigger();
+    }
+}
+
+void PlanView::press(PlanButton button)
+{
+    switch (button) {
+    case PlanButton::CopyCommand:
+        return copyText(QString::fromStdString(facts_.command));
+    case PlanButton::Cancel:
+        emit context_.pages.hideRequested(objectName());
+        return;
+    case PlanButton::Undo:
+        return context_.actions.action(QStringLiteral("repair.undo"))->trigger();
+    case PlanButton::PlanAgain:
+        return context_.document.reloadChangedFiles(); // takeGlance() goes on
+    case PlanButton::Place:
+        return context_.pages.planRepair({.verb = RepairRequest::Verb::Place, .output = facts_.planned.output});
+    case PlanButton::Stop:
+        return job_.isNull() ? void() : job_->stop();
+    case PlanButton::Execute:
+        return execute();
+    }
+}
+
+/// A file dialog selects either a folder or a file, so a menu asks which.
+void PlanView::offerCopySources()
+{
+    const auto browse = [this](QFileDialog::FileMode mode) {
+        QFileDialog* const dialog = newFileDialog(this, tr("Add a copy of another replica"), mode);
+        connect(dialog, &QFileDialog::filesSelected, this, &PlanView::addCopies);
+        dialog->open();
+    };
+    QMenu* const menu = newPopupMenu(this);
+    menu->setObjectName(QStringLiteral("plan.copySources"));
+    menu->addAction(tr("Folder…"), this, [browse] { browse(QFileDialog::Directory); });
+    menu->addAction(tr("Archive or segment…"), this, [browse] { browse(QFileDialog::ExistingFiles); });
+    if (const std::string command = facts_.planned.balance->fetchCommand; !command.empty()) {
+        menu->addSeparator();
+        menu->addAction(tr("Copy the command that fetches it from another broker"), this,
+                        [command] { copyText(QString::fromStdString(command)); });
+    }
+    const QWidget* const button = page_->button(PlanChoice::AddCopy);
+    const QWidget* const above = button->isVisible() ? button : &page_->more();
+    menu->popup(above->mapToGlobal(above->rect().bottomLeft()));
+}
+
+void PlanView::addCopies(const QStringList& files)
+{
+    std::vector<std::string> paths = copies_;
+    for (const QString& file : files) {
+        if (const std::string path = encodedName(file); std::ranges::count(paths, path) == 0) {
+            paths.push_back(path);
+        }
+    }
+    setCopies(paths);
+}
+
+/// The window would otherwise open what is dropped in place of the case.
+void PlanView::dragEnterEvent(QDragEnterEvent* event)
+{
+    const bool takesCopies = isStaged(way()) && (state() == State::Ready || state() == State::Planning);
+    event->setDropAction(Qt::LinkAction); // whatever is dropped stays where it is
+    event->setAccepted(takesCopies && !droppedFiles(*event).isEmpty());
+}
+
+void PlanView::dropEvent(QDropEvent* event)
+{
+    event->setDropAction(Qt::LinkAction);
+    event->accept();
+    addCopies(droppedFiles(*event));
+}
+
+void PlanView::exportLostRecords()
+{
+    if (const auto& intact = facts_.planned.balance->intactLoss) {
+        const std::string filter = "offset >= " + std::to_string(intact->offsets.from.value) + " and offset < " +
+                                   std::to_string(intact->offsets.to.value);
+        exports_->exportForStep({{intact->path}, filter, context_.document.title() + QStringLiteral("-discarded")});
         return;
     }
-    context_.document.run<Preflight>(
-        this, QStringLiteral("preflight"), QString(),
-        [planned = planned_, root = backupRoot()](const core::RunContext&) -> core::Result<Preflight> {
-            return checkPlan(planned, root);
-        },
-        [this, plan = planned_.plan](const core::Result<Preflight>& result) {
-            if (result && state_ == State::Ready && plan == planned_.plan) {
-                planned_.checks = result.value();
-                checks_->setLines(planned_.checks.lines);
-                refreshButtons();
-                context_.actions.refresh();
-            }
-        });
+    StepExport wanted{.filter = "corrupt", .fileName = context_.document.title() + QStringLiteral("-unverified")};
+    std::ranges::transform(facts_.planned.balance->readableLosses, std::back_inserter(wanted.partitionPaths),
+                           &core::PlanSummary::ReadableLoss::path);
+    exports_->exportForStep(wanted);
+}
+
+void PlanView::chooseOutput()
+{
+    QFileDialog* const dialog = newFileDialog(this, tr("Folder for the copy"), QFileDialog::Directory);
+    connect(dialog, &QFileDialog::fileSelected, this, [this](const QString& folder) {
+        if (state() == State::Ready && way().isCopy()) {
+            asked_ = way();
+            asked_->output = core::joinPath(encodedName(folder), context_.document.partition()->dir);
+            makePlan();
+        }
+    });
+    dialog->open();
+}
+
+void PlanView::savePlan()
+{
+    const QString name = QFileDialog::getSaveFileName(
+        this, tr("Save the plan"), tr("%1 plan.json").arg(context_.document.title()), tr("JSON (*.json)"));
+    if (!name.isEmpty() && plan() != nullptr) {
+        exportText(context_, name, {}, [text = planDocument(chosenPlan(), facts_.planned)] { return text; });
+    }
+}
+
+void PlanView::showBytes()
+{
+    PlanFiles& files = page_->files();
+    if (!files.currentIndex().isValid()) {
+        files.showRow(0);
+    }
+    bytes_->show();
+    loadStep();
 }
 
 void PlanView::loadStep()
 {
-    const int row = table_->currentIndex().row();
-    const auto step = static_cast<std::size_t>(row);
-    const bool isOfDirectory = model_->isStep(row) && plan()->steps[step].file.empty();
+    const std::optional<std::size_t> step = page_->files().steps().stepAt(page_->files().currentIndex().row());
+    const bool isOfDirectory = step && plan()->steps[*step].file.empty();
     bytes_->view().setMessage(isOfDirectory ? tr("This step applies to the whole directory.") : QString());
-    // Hidden files are compared when the user unfolds them, and changing ones when the change has ended.
-    isComparingStep_ = model_->isStep(row) && !isOfDirectory && bytes_->isVisible() && !isBusy();
+    isComparingStep_ = step && !isOfDirectory && !bytes_->isHidden() && state() != State::Executing;
     if (!isComparingStep_) {
         context_.document.stop(this, QStringLiteral("step"));
         return;
@@ -243,8 +443,8 @@ void PlanView::loadStep()
     using Shared = std::shared_ptr<const core::Difference>;
     context_.document.run<Shared>(
         this, QStringLiteral("step"), QString(),
-        [planned = planned_, step, done = state_ == State::Done ? journals_ : std::vector<std::string>()](
-            const core::RunContext& context) { return ui::loadStep(planned, step, done, context); },
+        [planned = facts_.planned, step, done = state() == State::Done ? journals_ : std::vector<std::string>()](
+            const core::RunContext& context) { return ui::loadStep(planned, *step, done, context); },
         [this](const core::Result<Shared>& result) {
             if (!std::exchange(isComparingStep_, false)) {
                 return;
@@ -258,83 +458,53 @@ void PlanView::loadStep()
         });
 }
 
-void PlanView::copyCommand()
+void PlanView::execute()
 {
-    if (plan() != nullptr) {
-        copyText(QString::fromStdString(chosenPlan().command));
+    Document& document = context_.document;
+    if (!facts_.canExecute() || document.isWriting()) {
+        return;
     }
-}
-
-void PlanView::savePlan()
-{
-    const QString name = QFileDialog::getSaveFileName(this, tr("Save the plan"),
-                                                      tr("%1 plan.json").arg(partitionName()), tr("JSON (*.json)"));
-    if (!name.isEmpty() && plan() != nullptr) {
-        exportText(context_, name, {}, [text = planDocument(chosenPlan(), planned_)] { return text; });
+    if (PlanStepsModel& steps = page_->files().steps(); steps.isChoosable()) { // the record is of what is done
+        facts_.planned.plan = std::make_shared<const core::RepairPlan>(chosenPlan());
+        steps.setPlan(facts_.planned.plan);
     }
+    facts_.failure.clear();
+    job_ = nullptr;
+    focusFiles(); // or the focus would pass from the button to Stop
+    setState(State::Executing);
+
+    // The document's job: closing the page must not stop what is being written.
+    document.run<ExecutedRepair>(
+        &document, {QStringLiteral("write"), JobSlot::Writing},
+        (way().isCopy() ? tr("Writing a copy of %1") : tr("Repairing %1")).arg(facts_.subject),
+        [planned = facts_.planned, root = facts_.backupRoot](const core::RunContext& context)
+            -> core::Result<ExecutedRepair> { return carryOut(planned, root, context); },
+        [&document, self = QPointer<PlanView>(this)](const core::Result<ExecutedRepair>& result) {
+            const ExecutedRepair executed = result ? result.value() : ExecutedRepair{{}, {}, result.error()};
+            if (self != nullptr) {
+                self->takeExecuted(executed);
+            }
+            if (executed.change) {
+                reloadAfter(document, *executed.change);
+            }
+        });
 }
 
-void PlanView::setState(State state)
+void PlanView::takeExecuted(const ExecutedRepair& executed)
 {
-    const bool wasBusy = isBusy();
-    state_ = state;
-    if (wasBusy != isBusy()) {
-        loadStep();
+    change_ = executed.change;
+    journals_ = executed.journals;
+    if (executed.failure) {
+        facts_.failure =
+            (change_ ? tr("Stopped: %1.") : tr("Nothing was changed: %1.")).arg(reasonText(*executed.failure));
+        setState(change_ ? State::Failed : State::Ready);
+        checkNow();
+        return;
     }
-    if (state == State::Ready) {
-        recheck_.start();
-    } else {
-        recheck_.stop();
-    }
-    refresh();
-    emit loadedChanged();
-}
 
-QString PlanView::answer() const
-{
-    return answer_->text();
-}
-
-QString PlanView::losses() const
-{
-    return losses_->text();
-}
-
-QString PlanView::note() const
-{
-    return note_->text();
-}
-
-void PlanView::showEvent(QShowEvent* event)
-{
-    View::showEvent(event);
-    prepare();
-    context_.actions.refresh();
-    focusNext();
-}
-
-void PlanView::prepare()
-{
-    if (state_ == State::Idle) {
-        makePlan();
-    }
-}
-
-void PlanView::focusNext()
-{
-    QWidget* next = stack_->currentWidget() == content_ ? table_ : stack_->currentWidget();
-    next = topicId_->isVisibleTo(this) && wantsTopicId() ? topicId_->field() : next;
-    // Not a button that writes without a question: the Enter that opened the page may be pressed once too often.
-    const bool offersPlan = execute_->isVisibleTo(this) && execute_->isEnabled();
-    for (QPushButton* button : {undo_, place_, again_}) {
-        if (!offersPlan && button->isVisibleTo(this) && button->isEnabled()) {
-            next = button;
-            break;
-        }
-    }
-    setFocusProxy(next); // whoever gives the focus to the page means this
-    if (isVisible() && (!belowReplicas_ || change_)) {
-        next->setFocus(Qt::OtherFocusReason);
+    setState(State::Done);
+    if (change_ && isVisible()) {
+        context_.pages.show(context_.document.isLogDir() ? QStringLiteral("overview") : QStringLiteral("health"));
     }
 }
 

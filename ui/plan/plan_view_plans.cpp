@@ -1,41 +1,88 @@
-// The plan page: what it is asked for, and how its plans are made.
-
-#include <QApplication>
-#include <QFileDialog>
-#include <QTableView>
-#include <QToolButton>
+// The plan page: what it is asked for, and how its plan is made. Every change of a choice, of the settings or of the
+// files makes a new plan, so the one that runs is always the one that is shown.
 
 #include "core/io/spool.h"
+#include "core/repair/planner/case_repair.h"
+#include "ui/document/change_work.h"
 #include "ui/document/document.h"
-#include "ui/document/names.h"
+#include "ui/document/extract.h"
 #include "ui/look/error_words.h"
-#include "ui/look/words.h"
-#include "ui/plan/plan_checks.h"
-#include "ui/plan/plan_ladder.h"
-#include "ui/plan/plan_partitions.h"
-#include "ui/plan/plan_steps_model.h"
-#include "ui/plan/plan_topic_id.h"
-#include "ui/plan/plan_transfers.h"
+#include "ui/plan/plan_files.h"
+#include "ui/plan/plan_page.h"
+#include "ui/plan/plan_strips.h"
 #include "ui/plan/plan_view.h"
 
 namespace ui {
 
-void PlanView::setRequest(RepairRequest request)
+void PlanView::startAnew()
 {
-    request_ = std::move(request);
-    replicas_ = request_.replicas;
-    way_ = request_.acceptLoss ? 1 : 0;
-    typedTopicId_.reset();
-    setChange(std::nullopt);
-    copied_.clear();
-    files_->setChecked(false);
-    resetWays();
+    if (state() != State::Executing) { // otherwise the page shows what is being written
+        setRequest(context_.pages.repairRequest());
+        aim_ = context_.pages.repairAim();
+        makePlan();
+    }
 }
 
-void PlanView::resetWays()
+void PlanView::setRequest(std::optional<RepairRequest> request)
 {
-    ++round_;
-    ways_ = {Way{withChoices(request_, replicas_, false)}, Way{withChoices(request_, replicas_, true)}};
+    asked_ = std::move(request);
+    aim_.clear();
+    copies_ = asked_ ? asked_->replicas : std::vector<std::string>();
+    acceptsLoss_.reset();
+    typedTopicId_.reset();
+}
+
+void PlanView::takeGlance()
+{
+    const Document& document = context_.document;
+    const CaseReplica* const open = document.openReplica();
+    const bool wasRenamed = change_ && open != nullptr && !replica_.empty() &&
+                            document.caseMap().find(replica_) == nullptr &&
+                            std::ranges::count(change_->dirs, open->name) > 0;
+    if (wasRenamed) {
+        path_ = pathOnDisk(document);
+        replica_ = open->dir;
+    }
+
+    const bool isSamePlace = pathOnDisk(document) == path_;
+    if (state() == State::Executing || (isSamePlace && isRecord())) {
+        loadStep();
+        return;
+    }
+    if (!isSamePlace) {
+        setRequest(std::nullopt);
+    }
+    makePlan();
+}
+
+void PlanView::takeSettings()
+{
+    if (state() != State::Executing && !isRecord()) {
+        makePlan();
+    }
+}
+
+bool PlanView::isOfCase(const RepairRequest& request) const
+{
+    const Document& document = context_.document;
+    if (!document.hasGlance() || document.glance().opened.logDirs == nullptr || !isStaged(request)) {
+        return false;
+    }
+    const SharedAssessment checked = document.assessment();
+    const bool replicasDiffer = checked != nullptr && !checked->replicas.empty();
+    return document.isLogDir() || (request.ids.empty() ? replicasDiffer : core::restoresFromReplicas(request));
+}
+
+std::set<std::string> PlanView::casePartitions() const
+{
+    if (const core::PartitionDir* const partition = context_.document.partition()) {
+        return wholeCase_ ? std::set<std::string>() : std::set{partition->dir};
+    }
+    std::set<std::string> names;
+    for (const std::string& dir : context_.pages.repairDirs()) {
+        names.insert(core::lastName(dir));
+    }
+    return names;
 }
 
 /// The repairs of the assessment for what is in view.
@@ -51,93 +98,92 @@ std::vector<const core::Step*> PlanView::advisedSteps() const
     return checked ? repairSteps(*checked, concerns) : std::vector<const core::Step*>();
 }
 
-/// The last stage is never chosen for the user.
+/// It accepts a loss only if a step of the check does.
 RepairRequest PlanView::advisedRequest() const
 {
-    if (const std::vector<const core::Step*> steps = advisedSteps(); !steps.empty()) {
-        return withChoices(*steps.front()->repair, {}, false);
+    const std::vector<const core::Step*> steps = advisedSteps();
+    if (steps.empty()) { // a note, what startup would repair, or what needs a topic ID
+        const Document& document = context_.document;
+        RepairRequest request{.verb = RepairRequest::Verb::Findings,
+                              .ids = aim_.empty() ? std::set<std::string>() : std::set{aim_}};
+        request.lossless =
+            document.isLogDir() || isOfCase(request) || (aim_.empty() && lacksRecords(document.findings()));
+        return request;
     }
-    // A note, what startup would repair, or what needs a topic ID.
-    const Document& document = context_.document;
-    RepairRequest request{.verb = RepairRequest::Verb::Findings,
-                          .ids = aim_.empty() ? std::set<std::string>() : std::set{aim_}};
-    request.lossless = document.isLogDir() || isOfCase(request) || (aim_.empty() && lacksRecords(document.findings()));
+
+    // The terminal has one step for what loses nothing, and further ones for the losses. One plan does them all.
+    RepairRequest request = *steps.front()->repair;
+    for (const core::Step* const step : steps) {
+        const RepairRequest& next = *step->repair;
+        if (!isStaged(request) || !next.acceptLoss) {
+            continue;
+        }
+        request.acceptLoss = true;
+        if (request.partitions.empty() || next.partitions.empty()) {
+            request.partitions.clear();
+        } else {
+            request.partitions.insert(next.partitions.begin(), next.partitions.end());
+        }
+    }
     return request;
 }
 
-void PlanView::setReplicas(const std::vector<std::string>& paths)
+RepairRequest PlanView::chosenRequest() const
 {
-    if (paths != replicas_ && !isBusy()) {
-        replicas_ = paths;
-        resetWays();
-        chooseWay(0); // with other replicas, the last stage gives up other records
+    RepairRequest request = asked_ ? *asked_ : advisedRequest();
+    if (isStaged(request)) {
+        request = withChoices(request, copies_, acceptsLoss_.value_or(request.acceptLoss));
     }
+    if (needsTopicId(request, context_.document.findings())) {
+        request.topicId = typedTopicId_ ? *typedTopicId_ : knownTopicId(request);
+    }
+    return request;
 }
 
-bool PlanView::copiesFromAddedReplica() const
+/// With other copies, other records would be lost, so the plan first shows what the copies restore.
+void PlanView::setCopies(std::vector<std::string> paths)
 {
-    const bool ahead = state_ == State::Planning || state_ == State::Ready || state_ == State::Executing;
-    return ahead && !replicas_.empty() && summary_ != nullptr && !summary_->copied.empty();
-}
-
-void PlanView::setGivingUp(bool givesUp)
-{
-    // Until the plan is rehearsed, the page shows what is expected of it.
-    if (givesUp && summary_ != nullptr) {
-        summary_ = std::make_shared<const core::PlanSummary>(summary_->givingUpTheRest());
-    }
-    chooseWay(givesUp ? 1 : 0);
-}
-
-void PlanView::startAnew()
-{
-    if (isBusy()) {
-        return; // the page shows what is being written
-    }
-    const std::optional<RepairRequest> wanted = belowReplicas_ ? std::nullopt : context_.pages.repairRequest();
-    asked_ = wanted.has_value();
-    aim_ = belowReplicas_ ? std::string() : context_.pages.repairAim();
-    setRequest(wanted.value_or(RepairRequest{.verb = RepairRequest::Verb::Findings}));
-    makePlan();
-}
-
-void PlanView::takeGlance()
-{
-    const Document& document = context_.document;
-    const CaseReplica* const open = document.openReplica();
-    if (change_ && open != nullptr && !replica_.empty() && document.caseMap().find(replica_) == nullptr &&
-        std::ranges::count(change_->dirs, open->name) > 0) { // the change has renamed it
-        path_ = pathOnDisk(document);
-        replica_ = open->dir;
-    }
-    const bool same = pathOnDisk(document) == path_;
-    const bool record = state_ == State::Done || state_ == State::Undone || (state_ == State::Failed && change_);
-    if (isBusy() || (same && !replan_ && record)) {
-        refresh(); // the record stays
-        lookAhead();
-        loadStep();
-        return;
-    }
-    if (!same) {
-        asked_ = false;
-        aim_.clear();
-        setRequest({.verb = RepairRequest::Verb::Findings});
-    }
-    makePlan();
-}
-
-void PlanView::takeSettings()
-{
-    if (!isBusy() && !change_ && copied_.empty()) {
+    if (paths != copies_ && state() != State::Executing) {
+        copies_ = std::move(paths);
+        acceptsLoss_ = copies_.empty() ? std::nullopt : std::optional(false);
         makePlan();
     }
 }
 
-PlanSource PlanView::source(const RepairRequest& way) const
+void PlanView::setAcceptsLoss(bool accepts)
+{
+    if (state() == State::Ready) {
+        acceptsLoss_ = accepts;
+        makePlan();
+    }
+}
+
+std::string PlanView::knownTopicId(const RepairRequest& request) const
 {
     const Document& document = context_.document;
-    PlanSource source = planSourceOf(document, backupRoot());
-    if (isOfCase(way)) {
+    const std::string told = proposedTopicId(request, document.findings());
+    const core::PartitionDir* partition = document.partition();
+    if (!told.empty() || document.cluster() == nullptr || partition == nullptr || !partition->name) {
+        return told;
+    }
+    const core::ClusterTopic* topic = document.cluster()->topicNamed(partition->name->topic);
+    return topic != nullptr ? topic->id : std::string();
+}
+
+/// The plan follows what is typed, as soon as that is an id.
+void PlanView::takeTopicId(const QString& id)
+{
+    typedTopicId_ = id.toStdString();
+    if (way().topicId != *typedTopicId_ && state() != State::Executing) {
+        makePlan();
+    }
+}
+
+PlanSource PlanView::source() const
+{
+    const Document& document = context_.document;
+    PlanSource source = planSourceOf(document, backupRootOf(context_.preferences));
+    if (isOfCase(way())) {
         source.ofCase = casePartitions();
         source.subject = document.wholeCase();
         source.found = source.found != nullptr && document.usesCaseAssessment() ? document.caseAssessment() : nullptr;
@@ -153,245 +199,137 @@ PlanSource PlanView::source(const RepairRequest& way) const
     return source;
 }
 
-void PlanView::forgetPlans()
+/// Empty if these files can be planned.
+QString PlanView::whyNoPlan() const
 {
-    planned_ = {};
-    outcome_.reset();
-    failure_.clear();
-    refused_ = false;
-    model_->setPlan(nullptr);
-    transfers_->setPlan(planned_);
-    loadStep();
-    checks_->setLines({});
+    const Document& document = context_.document;
+    if (const auto& archive = document.glance().opened.archive) {
+        return archive->isCollected
+                   ? tr("the files are the collector's copy; the report has the steps for the broker's host")
+                   : tr("the files are in an archive and cannot be modified; extract it first");
+    }
+    if (document.isPrediction()) {
+        return tr("this is a simulation of the log directory after startup; it does not exist on disk");
+    }
+    return document.isAssessed() && !document.hasSettings() ? tr("the check was stopped") : QString();
 }
 
 void PlanView::makePlan()
 {
     Document& document = context_.document;
-    replan_ = false;
-    resetWays();
-    summary_.reset();
-    forgetPlans();
+    ++round_;
+    facts_ = {.request = asked_.value_or(RepairRequest{.verb = RepairRequest::Verb::Findings})};
+    change_.reset();
+    waiting_ = false;
+    page_->files().steps().setPlan(nullptr);
+    page_->strips().setPlaces({});
+    bytes_->hide();
     path_ = pathOnDisk(document);
     replica_ = document.openReplica() != nullptr ? document.openReplica()->dir : std::string();
-    const bool isOnShownPage = belowReplicas_ && parentWidget()->isVisible() && document.partition() != nullptr;
-    if (belowReplicas_ ? !isOnShownPage || document.replicasOfPartition().size() < 2
-                       : document.partition() == nullptr && (!document.isLogDir() || (!isVisible() && !asked_))) {
+
+    // A plan for a whole log dir is too much work for a page that nobody looks at.
+    if (document.partition() == nullptr && (!document.isLogDir() || (!isVisible() && !asked_))) {
         setState(State::Idle);
         return;
     }
-    if (isInArchive()) {
-        const auto& archive = document.glance().opened.archive;
-        failure_ = archive != nullptr && archive->isCollected
-                       ? tr("the files are the collector's copy; the report has the steps for the broker's host")
-                       : tr("the files are in an archive and cannot be modified; extract it first");
+    if (const QString reason = whyNoPlan(); !reason.isEmpty()) {
+        const core::Opened& opened = document.glance().opened;
+        facts_.failure = tr("No plan: %1.").arg(reason);
+        facts_.sealed = opened.archive != nullptr ? archiveRefusalText(opened) : QString();
         setState(State::Failed);
         return;
     }
-    if (document.isPrediction()) {
-        failure_ = tr("this is a simulation of the log directory after startup; it does not exist on disk");
-        setState(State::Failed);
-        return;
-    }
-    waiting_ =
-        !document.isAssessed() && (!asked_ || way().verb == RepairRequest::Verb::Findings || !document.hasSettings());
+    waiting_ = !document.isAssessed() && (way().verb == RepairRequest::Verb::Findings || !document.hasSettings());
     if (waiting_) {
         setState(State::Planning);
         return;
     }
-    if (!document.hasSettings()) {
-        failure_ = tr("the check was stopped");
-        setState(State::Failed);
-        return;
-    }
-    if (!asked_) {
-        request_ = advisedRequest();
-        resetWays();
-    }
-    advisedLoss_ = {};
-    for (const core::Step* const step : advisedSteps()) {
-        advisedLoss_ = step->repair->acceptLoss ? step->loses : advisedLoss_;
-    }
-    chooseWay(way_);
-}
 
-void PlanView::takeStage()
-{
-    (waiting_ && state_ == State::Planning) ? makePlan() : refresh();
-}
-
-void PlanView::chooseWay(std::size_t way)
-{
-    if (isBusy() || waiting_ || !context_.document.hasSettings()) {
-        return;
-    }
-    way_ = way;
-    setChange(std::nullopt);
-    copied_.clear();
-    forgetPlans();
-    if (ways_[way].planned || !ways_[way].failure.isEmpty()) {
-        showPlan();
-        return;
-    }
-    core::Spool::offerFolder(backupRoot());
+    facts_.request = chosenRequest();
+    facts_.isLossAdvised =
+        copies_.empty() && // the check has not seen them
+        std::ranges::any_of(advisedSteps(), [](const core::Step* step) { return step->repair->acceptLoss; });
     setState(State::Planning);
-    suggestTopicId(ways_[way].request);
-    context_.document.run<PlannedRepair>(this, QStringLiteral("plan"), tr("Planning the repair"),
-                                         std::bind_front(ui::makePlan, source(ways_[way].request), ways_[way].request),
-                                         [this, way, round = round_](const core::Result<PlannedRepair>& result) {
-                                             if (round != round_ || way != way_ || state_ != State::Planning) {
-                                                 return;
-                                             }
-                                             if (result) {
-                                                 ways_[way].planned = result.value();
-                                                 ways_[way].outcome = result.value().outcome;
-                                             } else if (context_.document.stage() == Document::Stage::Opening) {
-                                                 return; // a reload stopped it, and takeGlance() goes on
-                                             } else {
-                                                 ways_[way].failure = reasonText(result.error());
-                                             }
-                                             showPlan();
-                                         });
+    focusFiles();
+    core::Spool::offerFolder(facts_.backupRoot);
+    document.run<PlannedRepair>(this, QStringLiteral("plan"), tr("Planning the repair"),
+                                std::bind_front(ui::makePlan, source(), way()),
+                                [this, round = round_](const core::Result<PlannedRepair>& result) {
+                                    if (round == round_) {
+                                        takePlan(result);
+                                    }
+                                });
 }
 
-void PlanView::takeOutcome(const core::Result<PlanOutcome>& outcome)
+void PlanView::takePlan(const core::Result<PlannedRepair>& result)
 {
-    outcome_ = outcome;
-    if (stepCount() == std::ssize(plan()->steps)) {
-        ways_[way_].outcome = outcome;
-    }
-    if (outcome) {
-        partitions_->setRemaining(outcome.value().problems);
-    }
-    refresh();
-}
-
-void PlanView::showPlan()
-{
-    const Way& way = ways_[way_];
-    const bool isChoosing = summary_ != nullptr && ladder_->isAncestorOf(QApplication::focusWidget());
-    if (!way.failure.isEmpty()) {
-        failure_ = way.failure;
-        summary_.reset();
-        setState(State::Failed);
-        return;
-    }
-    if (way.planned) {
-        planned_ = *way.planned;
-        summary_ = planned_.summary;
-        model_->setPlan(planned_.plan);
-        model_->setChoosable(isChoosable(*planned_.plan) && way.request.verb == RepairRequest::Verb::Rebuild);
-        checks_->setLines(planned_.checks.lines);
-        transfers_->setPlan(planned_);
-        if (isOfSeveral() && !isOfCase(way.request)) {
-            partitions_->setPlan(dirs(), planned_.plan.get());
+    if (!result) {
+        if (context_.document.stage() != Document::Stage::Opening) { // or a reload stopped it, and takeGlance() goes on
+            facts_.failure = tr("No plan: %1.").arg(reasonText(result.error()));
+            setState(State::Failed);
         }
-        fitColumns();
+        return;
     }
-    setState(State::Ready);
-    lookAhead();
-    lookAfter();
-    if (model_->rowCount() > 0) { // the bytes of a root file say least about the repair
-        const auto rank = [](const core::PlanStep& step) {
-            return step.file.ends_with(".log") ? 2 : step.segment ? 1 : 0;
-        };
-        const auto row = std::ranges::max_element(plan()->steps, {}, rank) - plan()->steps.begin();
-        table_->setCurrentIndex(model_->index(static_cast<int>(row), PlanStepsModel::kStep));
-    }
-    if (!isChoosing && !topicId_->isAncestorOf(QApplication::focusWidget())) {
-        focusNext();
-    }
+    facts_.planned = result.value();
+    facts_.state = State::Ready;
+    page_->files().steps().setPlan(facts_.planned.plan,
+                                   isChoosable(*plan()) && way().verb == RepairRequest::Verb::Rebuild,
+                                   facts_.planned.checkpoints);
+    page_->strips().setPlaces(placesOf(facts_.planned));
+    checkOutcome();
+    focusFiles();
 }
 
-/// The directory that the chosen steps leave is checked in memory, and its start predicted.
-void PlanView::lookAfter()
+core::RepairPlan PlanView::chosenPlan() const
 {
-    outcome_.reset();
-    if (state_ != State::Ready || plan() == nullptr || !context_.document.hasSettings() || planned_.refusal ||
-        (plan()->isEmpty() && (isOfCase(way()) || showsStages()))) {
+    core::Settings settings = context_.document.settings();
+    settings.release = context_.document.starts().release();
+    return chooseSteps(*plan(), page_->files().steps().on(), settings);
+}
+
+/// The directory that the chosen steps leave is checked in memory, and its startup predicted.
+void PlanView::checkOutcome()
+{
+    core::RepairPlan chosen = chosenPlan();
+    facts_.steps = page_->files().steps().onCount();
+    const bool takesAllSteps = facts_.steps == std::ssize(plan()->steps);
+    facts_.command = chosen.command;
+    facts_.backupBytes = chosen.backupBytes();
+    facts_.outcome = takesAllSteps ? facts_.planned.outcome : std::nullopt;
+    setState(State::Ready);
+    if (facts_.outcome || !facts_.hasWork()) {
         return;
     }
-    if (const auto known = ways_[way_].outcome; known && *known && stepCount() == std::ssize(plan()->steps)) {
-        takeOutcome(*known);
-        return;
-    }
-    context_.document.run<PlanOutcome>(
+
+    context_.document.run<core::PlanOutcome>(
         this, QStringLiteral("outcome"), tr("Checking the result of the plan"),
-        [source = source(way()), plan = chosenPlan(), parts = planned_.parts](const core::RunContext& context) {
+        [source = source(), plan = std::move(chosen), parts = facts_.planned.parts](const core::RunContext& context) {
             return planOutcome(source, parts != nullptr ? std::span(*parts) : std::span(&plan, 1), context);
         },
-        [this, plan = planned_.plan](const core::Result<PlanOutcome>& result) {
-            if (plan == planned_.plan && state_ != State::Done) {
-                takeOutcome(result);
+        [this, round = round_](const core::Result<core::PlanOutcome>& result) {
+            if (round == round_) {
+                facts_.outcome = result;
+                refresh();
             }
         });
 }
 
-PlanOutlook PlanView::outlook() const
+/// Whether the plan may still run.
+void PlanView::checkNow()
 {
-    const bool ahead = state_ == State::Planning ? summary_ != nullptr : state_ == State::Ready && hasWork();
-    core::PlanStages stages = ladder_->stages();
-    if (!isStaged(way())) { // the page has no steps 2 and 3 then
-        stages.remedy = {};
-    }
-    if (state_ == State::Ready && !ahead && showsStages() && !stages.remedy.empty()) {
-        return {tr("The records cannot be restored from these files alone."), localized(stages.remedy), Look::Loss};
-    }
-    return ahead ? wordOutlook(stages, asksFirst(), outcome_) : PlanOutlook();
-}
-
-void PlanView::planPlace()
-{
-    setRequest({.verb = RepairRequest::Verb::Place, .output = copied_});
-    asked_ = true; // or else the findings would choose the request again
-    makePlan();
-}
-
-std::string PlanView::knownTopicId(const RepairRequest& request) const
-{
-    const Document& document = context_.document;
-    const std::string told = proposedTopicId(request, document.findings());
-    const core::PartitionDir* partition = document.partition();
-    if (!told.empty() || document.cluster() == nullptr || partition == nullptr || !partition->name) {
-        return told;
-    }
-    const core::ClusterTopic* topic = document.cluster()->topicNamed(partition->name->topic);
-    return topic != nullptr ? topic->id : std::string();
-}
-
-void PlanView::suggestTopicId(RepairRequest& request) const
-{
-    if (needsTopicId(request, context_.document.findings())) {
-        request.topicId = typedTopicId_ ? *typedTopicId_ : knownTopicId(request);
-    }
-}
-
-/// The plan follows what is typed, as soon as that is an id.
-void PlanView::takeTopicId(const QString& id)
-{
-    typedTopicId_ = id.toStdString();
-    bool changed = false;
-    for (Way& way : ways_) {
-        if (needsTopicId(way.request, context_.document.findings()) && way.request.topicId != *typedTopicId_) {
-            way.planned.reset();
-            way.failure.clear();
-            changed = true;
-        }
-    }
-    if (changed && !isBusy()) {
-        chooseWay(way_);
-    }
-}
-
-void PlanView::chooseOutput()
-{
-    const QString parent = QFileDialog::getExistingDirectory(this, tr("Folder for the copy"));
-    if (parent.isEmpty() || isBusy() || !way().isCopy()) {
+    if (state() != State::Ready || !facts_.hasWork()) {
         return;
     }
-    request_.output = core::joinPath(encodedName(parent), context_.document.partition()->dir);
-    resetWays();
-    chooseWay(way_);
+    context_.document.run<Preflight>(
+        this, QStringLiteral("preflight"), QString(),
+        [planned = facts_.planned, root = backupRootOf(context_.preferences)](
+            const core::RunContext&) -> core::Result<Preflight> { return checkPlan(planned, root); },
+        [this, round = round_](const core::Result<Preflight>& result) {
+            if (result && round == round_ && state() == State::Ready) {
+                facts_.planned.checks = result.value();
+                refresh();
+            }
+        });
 }
 
 } // namespace ui

@@ -4,10 +4,11 @@
 #include <QRegularExpression>
 
 #include <algorithm>
-#include <limits>
 
-#include "core/report/plan/damage_phrases.h"
-#include "core/steps/rehearsal/loss_text.h"
+#include "core/offsets/affected_names.h"
+#include "ui/document/names.h"
+#include "ui/document/start_words.h"
+#include "ui/look/error_words.h"
 #include "ui/look/words.h"
 
 namespace ui {
@@ -15,128 +16,67 @@ namespace ui {
 namespace {
 
 using Verb = RepairRequest::Verb;
+using StatementKind = PlanStatement::Kind;
 
 class Say {
     Q_DECLARE_TR_FUNCTIONS(ui::Plan)
 };
 
-} // namespace
-
+/// A translation has spaces around a name, which are wrong where Chinese words take its place.
 QString withoutSpacesInChinese(QString text)
 {
     static const QRegularExpression between(QStringLiteral(R"((?<=\p{Han}) (?=\p{Han}))"));
     return text.remove(between);
 }
 
-bool losesRecords(const core::RepairPlan& plan)
+QString recordsText(core::AffectedTotal total)
 {
-    // As for a startup, bytes without a complete batch are no loss to consumers.
-    return !plan.transactions.empty() || std::ranges::any_of(plan.lost, [](const core::LostRange& range) {
-        return range.from < range.to || range.records > 0;
-    });
+    return localized(core::boundedRecordsPhrase(total.count, total.bound));
 }
 
-QString wordLosses(const core::RepairPlan& plan)
+QString asSentenceStart(const QString& phrase)
 {
-    std::vector<core::LostRange> lost = plan.lost;
-    for (core::LostRange& range : lost) {
-        range.dir = range.dir.empty() ? core::lastName(plan.partitionPath) : range.dir;
+    return phrase.left(1).toUpper() + phrase.mid(1);
+}
+
+/// The first few of many sentences. A statement has them all among its details.
+QString firstSentences(QStringList sentences)
+{
+    constexpr qsizetype kMostSentences = 3;
+    if (const qsizetype unsaid = sentences.size() - kMostSentences; unsaid > 1) {
+        sentences.resize(kMostSentences);
+        sentences.push_back(Say::tr("Show Details in More has %1 further lines.").arg(formatCount(unsaid)));
     }
-    const core::Text text = core::lossText(lost, plan.transactions);
-    return lost.empty() ? localized(text) : Say::tr("What is lost: %1").arg(localized(text));
+    return paragraphOf(sentences);
 }
 
-QString wordOmissions(const core::RepairPlan& plan, const core::PlanSummary& summary, bool reasons)
+// The heading.
+
+QString planTitle(const PlanFacts& facts)
 {
-    constexpr qsizetype kMostOmissions = 3; // the list of files has all
-    QStringList lines;
-    for (const core::PlanOmission& each : plan.omissions) {
-        const bool isWarning = each.file.empty() && !each.segment;
-        const bool isReason = reasons && !summary.remaining.empty() && !summary.explainedFiles.contains(each.file);
-        if ((isWarning || isReason) && lines.size() < kMostOmissions) {
-            lines.push_back(localized(each.why));
-        }
+    if (facts.state == PlanState::Done) {
+        return (facts.request.isCopy() ? Say::tr("The copy of %1 was written") : Say::tr("The repair of %1 is done"))
+            .arg(facts.subject);
     }
-    return lines.join(u'\n');
-}
-
-QString wordPlanning(const RepairRequest& way, const QString& partition)
-{
-    switch (way.verb) {
-    case Verb::Rebuild:
-        return Say::tr("Planning the rebuild of %1").arg(partition);
-    case Verb::Salvage:
-        return Say::tr("Planning the salvage of %1").arg(partition);
-    default:
-        return Say::tr("Planning the repair of %1").arg(partition);
+    if (facts.state == PlanState::Failed && facts.planned.plan != nullptr) {
+        return Say::tr("The change to %1 is incomplete").arg(facts.subject);
     }
+    return facts.broker.isEmpty() ? Say::tr("Repair plan for %1").arg(facts.subject)
+                                  : Say::tr("Repair plan for %1 on %2").arg(facts.subject, facts.broker);
 }
 
-QString wordReady(const RepairRequest& way, const core::RepairPlan& plan, const QString& partition, int steps)
+QString whyNothingToDo(const PlanFacts& facts)
 {
-    switch (way.verb) {
-    case Verb::Rebuild:
-        if (losesRecords(plan)) {
-            return Say::tr("Rebuilding %1 replaces the only evidence of missing records").arg(partition);
-        }
-        return Say::tr("Rebuild %Ln index file(s) of %1, no loss", nullptr, steps).arg(partition);
-    case Verb::Recover:
-        return Say::tr("Apply the broker's startup changes to %1: %Ln step(s)", nullptr, steps).arg(partition);
-    case Verb::Truncate:
-        return Say::tr("Truncate %1 at offset %2: %Ln step(s)", nullptr, steps)
-            .arg(partition, formatOffset(way.to.value));
-    case Verb::Salvage:
-        return Say::tr("Salvage %1 into a copy: %Ln step(s)", nullptr, steps).arg(partition);
-    case Verb::Clean:
-        return Say::tr("Remove %Ln leftover file(s) from %1", nullptr, steps).arg(partition);
-    case Verb::Place:
-        return Say::tr("Replace %1 with the copy").arg(partition);
-    default:
-        return Say::tr("Repair %1: %Ln step(s)", nullptr, steps).arg(partition);
+    if (!facts.planned.plan->steps.empty()) {
+        return Say::tr("No file is selected.");
     }
-}
-
-QString wordNothing(const RepairRequest& way, const QString& partition)
-{
-    switch (way.verb) {
-    case Verb::Rebuild:
-        return Say::tr("Nothing to rebuild in %1").arg(partition);
-    default:
-        return Say::tr("Nothing to change in %1").arg(partition);
+    if (!facts.planned.balance->remaining.text.empty()) {
+        return Say::tr("The records cannot be restored from these files alone.");
     }
-}
-
-QString wordExecuting(const RepairRequest& way, const QString& partition, int steps)
-{
-    switch (way.verb) {
-    case Verb::Rebuild:
-        return Say::tr("Rebuilding %Ln index file(s) of %1", nullptr, steps).arg(partition);
-    case Verb::Salvage:
-        return Say::tr("Writing a copy of %1").arg(partition);
-    default:
-        return Say::tr("Changing %1: %Ln step(s)", nullptr, steps).arg(partition);
+    if (!facts.planned.plan->omissions.empty() || facts.planned.refusal) {
+        return Say::tr("This plan changes nothing.");
     }
-}
-
-QString wordDone(const RepairRequest& way, const QString& partition, int files)
-{
-    switch (way.verb) {
-    case Verb::Rebuild:
-        return Say::tr("%Ln file(s) of %1 were rebuilt", nullptr, files).arg(partition);
-    case Verb::Salvage:
-        return Say::tr("The copy of %1 was written").arg(partition);
-    case Verb::Place:
-        return Say::tr("The copy has replaced %1").arg(partition);
-    default:
-        return (files == 0 ? Say::tr("The loss in %1 was recorded")
-                           : Say::tr("%Ln file(s) of %1 were changed", nullptr, files))
-            .arg(partition);
-    }
-}
-
-QString wordWhyNothing(const RepairRequest& way)
-{
-    switch (way.verb) {
+    switch (facts.request.verb) {
     case Verb::Rebuild:
         return Say::tr("All index files match their logs. There is nothing to rebuild.");
     case Verb::Recover:
@@ -148,25 +88,409 @@ QString wordWhyNothing(const RepairRequest& way)
     case Verb::Clean:
         return Say::tr("There are no leftover files that are safe to delete.");
     default:
-        return Say::tr("No changes are needed.");
+        return Say::tr(
+            "No repair applies to these files. If there is a problem, the Overview has the steps to fix it.");
     }
 }
 
-QString wordAction(const RepairRequest& way, const core::PlanSummary& summary, bool asks, int steps)
+QString purposeOfPlan(const PlanFacts& facts)
 {
-    const auto recordsOf = [](const std::vector<core::DamagedRecords>& ranges) {
-        return localized(core::recordsPhrase(core::countOf(ranges)));
-    };
-    if (way.isCopy()) {
+    switch (facts.request.verb) {
+    case Verb::Rebuild:
+        return facts.losesRecords() ? Say::tr("The rebuild replaces the only evidence of missing records.") : QString();
+    case Verb::Recover:
+        return Say::tr("The plan makes the changes that the broker would make at startup.");
+    case Verb::Salvage:
+        return Say::tr("The plan writes the valid batches to a copy.");
+    case Verb::Place:
+        return Say::tr("The copy replaces the original.");
+    default:
+        return {};
+    }
+}
+
+QString whatFollowsThePlan(const PlanFacts& facts)
+{
+    if (facts.request.isCopy()) {
+        return {};
+    }
+    return facts.broker.isEmpty()
+               ? Say::tr("After the repair, Seglens checks the files again.")
+               : Say::tr("After the repair, Seglens checks the files again, and says whether %1 can be started.")
+                     .arg(facts.broker);
+}
+
+QString planSubtitle(const PlanFacts& facts)
+{
+    switch (facts.state) {
+    case PlanState::Idle:
+    case PlanState::Planning:
+        return Say::tr("Reading the logs to determine the correct file contents.");
+    case PlanState::Ready:
+        return facts.hasWork() ? paragraphOf({purposeOfPlan(facts), Say::tr("Nothing has been written yet."),
+                                              whatFollowsThePlan(facts)})
+                               : whyNothingToDo(facts);
+    case PlanState::Executing:
+        return Say::tr("The files are being written.");
+    case PlanState::Done:
+        return facts.request.isCopy() ? Say::tr("The copy is in %1; %2 is unchanged.")
+                                            .arg(escapedName(facts.planned.output), facts.subject)
+                                      : Say::tr("This is the plan that was carried out.");
+    case PlanState::Failed:
+        return facts.planned.plan != nullptr ? Say::tr("Do not start the broker before you resume or undo the change.")
+                                             : Say::tr("Nothing has been written.");
+    }
+    return {};
+}
+
+// The statements. One without a lead, a text and details is left out.
+
+QStringList preflightTexts(const PlanFacts& facts, const std::function<bool(const core::PreflightLine&)>& isWanted)
+{
+    QStringList lines;
+    for (const core::PreflightLine& line : facts.planned.checks.lines) {
+        if (facts.state == PlanState::Ready && facts.hasWork() && isWanted(line)) {
+            lines.push_back(withoutOptions(localized(line.text)));
+        }
+    }
+    lines.removeDuplicates(); // each log dir has its own
+    return lines;
+}
+
+PlanStatement refusedStatement(const PlanFacts& facts)
+{
+    QStringList reasons = preflightTexts(facts, [](const core::PreflightLine& line) { return !line.ok; });
+    if (facts.planned.refusal) {
+        reasons.push_back(Say::tr("No plan: %1.").arg(reasonText(*facts.planned.refusal)));
+    }
+    if (!facts.failure.isEmpty()) {
+        // A change that was refused at the last moment gives the reason of a check that fails now.
+        reasons.removeIf([&facts](const QString& reason) { return facts.failure.contains(reason.chopped(1)); });
+        reasons.prepend(facts.failure);
+    }
+    const bool hasStopped = facts.state == PlanState::Failed && facts.planned.plan != nullptr;
+    return {.kind = StatementKind::Refused,
+            .look = Look::Block,
+            .caption = hasStopped ? Say::tr("Failed") : Say::tr("Refused"),
+            .text = withoutOptions(paragraphOf(reasons))};
+}
+
+PlanStatement lostStatement(const PlanFacts& facts)
+{
+    const core::PlanBalance& balance = *facts.planned.balance;
+    const QStringList others = localizedAll(balance.otherLosses);
+    PlanStatement lost{.kind = StatementKind::Lost,
+                       .look = facts.losesRecords() ? Look::Loss : Look::Info,
+                       .caption = Say::tr("Lost"),
+                       .text = firstSentences(others),
+                       .details = localizedAll(balance.lost.details) + others};
+    const QString records = asSentenceStart(recordsText(balance.lost.records));
+    if (!balance.lost.text.empty()) {
+        lost.lead = Say::tr("%1:").arg(records);
+        lost.text = paragraphOf({Say::tr("%1.").arg(localized(balance.lost.text)), lost.text});
+    } else if (balance.lost.records.count > 0) {
+        lost.lead = Say::tr("%1.").arg(records);
+    }
+    return lost;
+}
+
+PlanStatement restoredStatement(const core::PlanBalance& balance)
+{
+    const core::BalanceItem& restored = balance.restored;
+    const bool hasRecords = restored.records.count > 0;
+    return {.kind = StatementKind::Restored,
+            .look = Look::Ok,
+            .caption = Say::tr("Restored"),
+            .lead = hasRecords ? Say::tr("%1.").arg(asSentenceStart(recordsText(restored.records))) : QString(),
+            .text = localized(restored.text),
+            .details = localizedAll(restored.details)};
+}
+
+PlanStatement keptStatement(const PlanFacts& facts)
+{
+    const core::BalanceItem& kept = facts.planned.balance->kept;
+    PlanStatement statement{.kind = StatementKind::Kept, .look = Look::Ok, .caption = Say::tr("Kept")};
+    if (kept.records.count == 0) {
+        statement.text = facts.losesRecords() ? QString() : Say::tr("The repair discards no record.");
+        return statement;
+    }
+
+    // A correction can give a batch other offsets than it seems to have.
+    const QString records = recordsText(kept.records);
+    if (!facts.planned.summary->corrections.empty() || facts.planned.balance->restored.records.count > 0) {
+        statement.lead = Say::tr("%1,").arg(records);
+        statement.text = Say::tr("including the restored ones");
+    } else {
+        const bool isEverything = !facts.losesRecords() && facts.planned.balance->remainingOffsets.empty();
+        statement.lead = (isEverything ? Say::tr("All %1,") : Say::tr("%1,")).arg(records);
+        statement.text = Say::tr("at their present offsets");
+    }
+    statement.text = kept.text.empty() ? Say::tr("%1.").arg(statement.text)
+                                       : Say::tr("%1: %2.").arg(statement.text, localized(kept.text));
+    return statement;
+}
+
+/// What the summary knows of the records, and what a check of the simulated result finds.
+PlanStatement remainsStatement(const PlanFacts& facts)
+{
+    const core::BalanceItem& remaining = facts.planned.balance->remaining;
+    PlanStatement remains{.kind = StatementKind::Remains,
+                          .look = Look::Loss,
+                          .caption = Say::tr("Remains"),
+                          .text = localized(remaining.text),
+                          .details = localizedAll(remaining.details)};
+    if (!facts.hasWork() && !remains.details.isEmpty()) { // there is no "after this plan"
+        remains.text = paragraphOf({firstSentences(remains.details), localized(facts.planned.balance->doubt)});
+    }
+    if (!facts.outcome || !facts.hasWork()) {
+        return remains;
+    }
+    if (!*facts.outcome) {
+        remains.text = paragraphOf({remains.text, Say::tr("The result could not be checked.")});
+        return remains;
+    }
+
+    const core::PlanOutcome& outcome = facts.outcome->value();
+    if (remains.text.isEmpty() || outcome.verdict.startup.rating == core::Rating::Blocked) {
+        const auto translate = [](const core::Text& text) { return localized(text).toStdString(); };
+        const QStringList left = localizedAll(core::remainingAfter(outcome, translate));
+        remains.text = withoutOptions(paragraphOf(left + QStringList{remains.text}));
+        remains.look = lookOf(outcome.rating());
+    }
+    return remains;
+}
+
+PlanStatement noteStatement(const PlanFacts& facts)
+{
+    QStringList warnings;
+    bool warnsOfLoss = false;
+    if (facts.planned.plan != nullptr) {
+        for (const core::PlanOmission& omission : facts.planned.plan->omissions) {
+            if (isWarning(omission) || omission.warnsOfLoss) {
+                warnings.insert(omission.warnsOfLoss ? 0 : warnings.size(), withoutOptions(localized(omission.why)));
+                warnsOfLoss = warnsOfLoss || omission.warnsOfLoss;
+            }
+        }
+    }
+    warnings.removeDuplicates();
+    const QStringList unverified = preflightTexts(facts, [](const auto& line) { return line.ok && line.unverified; });
+    const QString first = firstSentences(warnings);
+    return {.kind = StatementKind::Note,
+            .look = warnsOfLoss ? Look::Loss : Look::Info,
+            .caption = Say::tr("Note"),
+            .text = paragraphOf(QStringList{facts.note, first} + unverified),
+            .details = first == paragraphOf(warnings) ? QStringList() : warnings};
+}
+
+std::vector<PlanStatement> planStatements(const PlanFacts& facts)
+{
+    std::vector<PlanStatement> statements{refusedStatement(facts)};
+    if (facts.state == PlanState::Ready) {
+        statements.push_back({.kind = StatementKind::Question, .caption = Say::tr("Question"), .text = facts.question});
+    }
+    const bool hasPlan = facts.planned.plan != nullptr && facts.state != PlanState::Failed;
+    if (hasPlan && facts.hasWork()) {
+        statements.insert(statements.end(),
+                          {lostStatement(facts), restoredStatement(*facts.planned.balance), keptStatement(facts)});
+    }
+    if (hasPlan && facts.state != PlanState::Done) {
+        statements.push_back(remainsStatement(facts));
+        statements.push_back(noteStatement(facts));
+    }
+    statements.push_back(
+        {.kind = StatementKind::Checked,
+         .caption = Say::tr("Checked"),
+         .details = preflightTexts(facts, [](const auto& line) { return line.ok && !line.unverified; })});
+
+    std::erase_if(statements,
+                  [](const PlanStatement& each) { return each.sentence().isEmpty() && each.details.isEmpty(); });
+    return statements;
+}
+
+// The choices and the footer.
+
+/// All replicas of a partition have the same name, so this also names the directory above.
+QString nameOfCopy(const std::string& path)
+{
+    return escapedName(core::joinPath(core::lastName(core::parentPath(path)), core::lastName(path)));
+}
+
+void offerCopies(const PlanFacts& facts, std::map<PlanChoice, PlanOffer>& offers)
+{
+    const core::Text& advice = facts.planned.balance->copyAdvice;
+    if (!advice.empty() && facts.planned.offered.empty()) {
+        offers[PlanChoice::AddCopy] = {withoutOptions(localized(advice)), Say::tr("Add a copy…")};
+    } else if (!advice.empty()) {
+        offers[PlanChoice::UseCopy] = {
+            Say::tr("The open copy %1 may have the records.").arg(nameOfCopy(facts.planned.offered.front())),
+            Say::tr("Use the copy")};
+    }
+
+    QStringList added;
+    std::ranges::transform(facts.request.replicas, std::back_inserter(added), nameOfCopy);
+    if (!added.isEmpty()) {
+        offers[PlanChoice::RemoveCopy] = {Say::tr("Added: %1").arg(added.join(QStringLiteral(", "))),
+                                          added.size() == 1 ? Say::tr("Remove") : Say::tr("Remove the last")};
+    }
+}
+
+std::map<PlanChoice, PlanOffer> planOffers(const PlanFacts& facts)
+{
+    std::map<PlanChoice, PlanOffer> offers;
+    if (facts.state != PlanState::Ready) {
+        return offers;
+    }
+    const core::PlanBalance& balance = *facts.planned.balance;
+    if (isStaged(facts.request)) {
+        offerCopies(facts, offers);
+    }
+    if (isStaged(facts.request) && !facts.request.acceptLoss && (balance.canAcceptLoss || facts.isLossAdvised)) {
+        const QString when = balance.copyAdvice.empty() ? Say::tr("The rest cannot be repaired without a loss.")
+                                                        : Say::tr("If no copy has them:");
+        offers[PlanChoice::AcceptLoss] = {when, Say::tr("Plan with the loss")};
+    }
+    if (balance.intactLoss && !facts.request.isCopy()) {
+        offers[PlanChoice::Export] = {Say::tr("The plan discards intact records."), Say::tr("Export records…")};
+    } else if (!balance.readableLosses.empty() && !facts.request.isCopy()) {
+        const int readable = pluralCount(static_cast<std::uint64_t>(balance.readableRecords));
+        offers[PlanChoice::Export] = {
+            readable > 0 ? Say::tr("%Ln lost record(s) are still readable, but unverified.", nullptr, readable)
+                         : Say::tr("Some of the lost records may still be readable."),
+            Say::tr("Export records…")};
+    }
+    if (facts.request.isCopy() && facts.hasWork()) {
+        offers[PlanChoice::ChooseFolder] = {
+            Say::tr("The copy is written to %1.").arg(escapedName(facts.planned.output)), Say::tr("Folder…")};
+    }
+    if (facts.request.verb == Verb::Truncate) {
+        offers[PlanChoice::ChooseOffset] = {
+            Say::tr("The log is truncated at offset %1.").arg(formatOffset(facts.request.to.value)),
+            Say::tr("Change offset…")};
+    }
+    return offers;
+}
+
+QString executeText(const PlanFacts& facts)
+{
+    const core::PlanBalance& balance = *facts.planned.balance;
+    if (facts.request.isCopy()) {
         return Say::tr("Write copy");
     }
-    if (asks) {
-        return summary.lost.empty() ? Say::tr("Accept the loss…")
-                                    : Say::tr("Accept the loss of %1…").arg(recordsOf(summary.lost));
+    if (balance.lost.records.count > 0) {
+        return (balance.discardsRecords ? Say::tr("Discard %1 and repair") : Say::tr("Accept the loss of %1"))
+            .arg(recordsText(balance.lost.records));
     }
-    const std::vector<core::DamagedRecords> recovered = summary.recovered();
-    return recovered.empty() ? Say::tr("Change %Ln file(s)", nullptr, steps)
-                             : Say::tr("Restore %1").arg(recordsOf(recovered));
+    if (const std::size_t transactions = facts.planned.summary->transactions.size(); transactions > 0) {
+        return Say::tr("Change %Ln transaction(s) and repair", nullptr, pluralCount(transactions));
+    }
+    if (facts.losesRecords()) {
+        return Say::tr("Accept the loss and repair");
+    }
+    return balance.restored.records.count > 0 ? Say::tr("Restore %1").arg(recordsText(balance.restored.records))
+                                              : Say::tr("Change %Ln file(s)", nullptr, facts.steps);
+}
+
+std::map<PlanButton, QString> planButtons(const PlanFacts& facts)
+{
+    if (facts.state == PlanState::Executing) {
+        return {{PlanButton::Stop, Say::tr("Stop")}};
+    }
+    const bool isAhead = facts.state == PlanState::Ready && facts.hasWork();
+    std::map<PlanButton, QString> buttons;
+    buttons[PlanButton::Cancel] = isAhead || facts.state == PlanState::Planning ? Say::tr("Cancel") : Say::tr("Close");
+    if (isAhead) {
+        buttons[PlanButton::CopyCommand] = Say::tr("Copy as command");
+        buttons[PlanButton::Execute] = withoutSpacesInChinese(executeText(facts));
+    } else if (!facts.sealed.isEmpty()) {
+        buttons[PlanButton::Execute] = Say::tr("Repair");
+    }
+
+    const bool hasNoPlan = facts.state == PlanState::Failed && facts.planned.plan == nullptr && facts.sealed.isEmpty();
+    if (hasNoPlan || (isAhead && facts.planned.checks.filesChanged)) {
+        buttons[PlanButton::PlanAgain] = Say::tr("Plan again");
+    }
+    if (facts.state == PlanState::Done && facts.request.isCopy()) {
+        buttons[PlanButton::Place] = Say::tr("Replace original…");
+    } else if (facts.state == PlanState::Done) {
+        buttons[PlanButton::Undo] = Say::tr("Undo…");
+    }
+    return buttons;
+}
+
+void wordBackup(const PlanFacts& facts, PlanContent& content)
+{
+    if (!facts.hasWork() || (facts.state != PlanState::Ready && facts.state != PlanState::Executing)) {
+        return;
+    }
+    if (facts.request.isCopy()) {
+        content.promise = Say::tr("%1 is not modified.").arg(facts.subject);
+        return;
+    }
+    if (facts.steps == 0) {
+        content.promiseRest = Say::tr("No files are changed. Later checks no longer count these offsets as a problem.");
+        return;
+    }
+
+    content.promise = Say::tr("The old files are backed up first, and the repair can be undone");
+    content.promiseRest = Say::tr("until the broker writes to them.");
+    content.backup =
+        Say::tr("The backup takes %1 in %2.").arg(formatBytes(facts.backupBytes), escapedName(facts.backupRoot));
+}
+
+} // namespace
+
+bool PlanFacts::hasWork() const
+{
+    return steps > 0 || (planned.plan != nullptr && planned.plan->steps.empty() && !planned.plan->isEmpty());
+}
+
+bool PlanFacts::canExecute() const
+{
+    const std::vector<core::PreflightLine>& checks = planned.checks.lines;
+    return state == PlanState::Ready && hasWork() && !checks.empty() &&
+           std::ranges::all_of(checks, &core::PreflightLine::ok);
+}
+
+bool PlanFacts::losesRecords() const
+{
+    // As for a startup, bytes without a complete batch are no loss to consumers.
+    const auto hasRecords = [](const core::LostRange& range) { return range.from < range.to || range.records > 0; };
+    return planned.plan != nullptr && (planned.balance->lost.records.count > 0 || !planned.plan->transactions.empty() ||
+                                       std::ranges::any_of(planned.plan->lost, hasRecords));
+}
+
+PlanContent wordPlan(const PlanFacts& facts)
+{
+    PlanContent content{.title = withoutSpacesInChinese(planTitle(facts)),
+                        .subtitle = planSubtitle(facts),
+                        .statements = planStatements(facts),
+                        .offers = planOffers(facts),
+                        .buttons = planButtons(facts),
+                        .canExecute = facts.canExecute(),
+                        .losesRecords = facts.losesRecords() && !facts.request.isCopy(),
+                        .command = QString::fromStdString(facts.command)};
+    if (!content.canExecute) {
+        content.whyNotExecute = facts.sealed.isEmpty() ? refusedStatement(facts).text : facts.sealed;
+    }
+    wordBackup(facts, content);
+    return content;
+}
+
+bool isWarning(const core::PlanOmission& omission)
+{
+    return !omission.segment && omission.file.empty();
+}
+
+QString withoutOptions(const QString& text)
+{
+    static const QRegularExpression option(QStringLiteral(R"((?<![A-Za-z0-9_/.-])--[a-z]{2})"));
+    static const QRegularExpression sentenceEnd(QStringLiteral(R"((?<=[.?]) |(?<=[。？]))"));
+    if (!text.contains(option)) {
+        return text;
+    }
+    QStringList sentences = text.split(sentenceEnd, Qt::SkipEmptyParts);
+    sentences.removeIf([](const QString& sentence) { return sentence.contains(option); });
+    return sentences.isEmpty() ? text : paragraphOf(sentences);
 }
 
 } // namespace ui

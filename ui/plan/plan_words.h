@@ -1,34 +1,50 @@
 #pragma once
-// What the plan page says of a request, before it is carried out and afterwards.
+// What the plan page says in each state, and which choices and buttons it offers.
 
-#include <QString>
-
-#include <vector>
-
-#include "core/report/plan/plan_summary.h"
-#include "ui/document/repair_request.h"
+#include "ui/plan/plan_content.h"
+#include "ui/plan/plan_work.h"
 
 namespace ui {
 
-/// A translation has spaces around a name, which are wrong where Chinese words take its place.
-QString withoutSpacesInChinese(QString text);
+enum class PlanState {
+    Idle, // nothing was planned yet
+    Planning,
+    Ready, // a plan with steps, or with reasons for having none
+    Executing,
+    Done,
+    Failed // there is no plan, or the change has stopped halfway
+};
 
-/// The plan removes records, or changes the outcome of a transaction.
-bool losesRecords(const core::RepairPlan& plan);
-/// Every loss with its partition, in whole sentences. Empty if there is none.
-QString wordLosses(const core::RepairPlan& plan);
-/// What the plan warns of. With `reasons`, also why it leaves records unreadable.
-QString wordOmissions(const core::RepairPlan& plan, const core::PlanSummary& summary, bool reasons);
+struct PlanFacts {
+    PlanState state = PlanState::Idle;
+    RepairRequest request = {};
+    PlannedRepair planned = {};                                  // without a plan until it is made
+    std::optional<core::Result<core::PlanOutcome>> outcome = {}; // of the chosen steps, once it is known
+    int steps = 0;                                               // that are chosen
+    std::string command = {};                                    // that takes those
+    std::uint64_t backupBytes = 0;
+    std::string backupRoot = {};
 
-/// Headlines of the page.
-QString wordPlanning(const RepairRequest& way, const QString& partition);
-QString wordReady(const RepairRequest& way, const core::RepairPlan& plan, const QString& partition, int steps);
-QString wordNothing(const RepairRequest& way, const QString& partition);
-QString wordExecuting(const RepairRequest& way, const QString& partition, int steps);
-QString wordDone(const RepairRequest& way, const QString& partition, int files);
-/// The sentence of a page without steps.
-QString wordWhyNothing(const RepairRequest& way);
-/// On the button that carries a plan out. It ends in dots if a question follows.
-QString wordAction(const RepairRequest& way, const core::PlanSummary& summary, bool asks, int steps);
+    QString subject = {};       // "orders-0 and orders-1"
+    QString broker = {};        // "broker 1"; empty unless the plan is for the log dirs of one known broker
+    QString question = {};      // that the user should answer first
+    QString note = {};          // what else the user should know about the files
+    QString failure = {};       // why there is no plan, or why the change has not ended
+    QString sealed = {};        // why nothing can be written to these files; mostly empty
+    bool isLossAdvised = false; // the steps of the check accept one
+
+    /// It has steps, or a loss that only the journal records.
+    bool hasWork() const;
+    bool canExecute() const;
+    /// The plan removes records, accepts their loss, or changes the outcome of a transaction.
+    bool losesRecords() const;
+};
+
+PlanContent wordPlan(const PlanFacts& facts);
+
+/// It is about the whole plan, and names no file that is left out.
+bool isWarning(const core::PlanOmission& omission);
+/// Leaves out the sentences that advise an option of the command line, unless nothing else is said.
+QString withoutOptions(const QString& text);
 
 } // namespace ui

@@ -4,6 +4,7 @@
 #include <map>
 
 #include "core/change/change_store.h"
+#include "core/change/plan_after.h"
 #include "core/change/planned_content.h"
 #include "core/change/preflight.h"
 #include "core/change/write_copy.h"
@@ -133,7 +134,6 @@ core::Result<PlannedRepair> makeDirectoryPlan(const PlanSource& source, RepairRe
     core::RepairPlan& plan = made.value().plan;
     PlannedRepair planned;
     planned.output = request.isCopy() ? request.output : "";
-    planned.earlier = core::lastChange(plan.partitionPath, source.backupRoot);
     planned.plan = std::make_shared<const core::RepairPlan>(std::move(plan));
     return planned;
 }
@@ -182,6 +182,86 @@ std::vector<std::string> unusedCopies(const core::Case& subject, const core::Pla
     return paths;
 }
 
+/// Nothing unless the step changes exactly one offset, and no other line.
+std::optional<CheckpointChange> checkpointChangeOf(const core::RepairPlan& plan, const core::PlanStep& step)
+{
+    const core::Result<core::FileContent> file = core::openDiskFile(plan.pathOf(step));
+    if (!file) {
+        return std::nullopt;
+    }
+    const core::OffsetCheckpoint before = core::readOffsetCheckpoint(file.value().bytes());
+    const core::OffsetCheckpoint after = core::readOffsetCheckpoint(step.content.bytes());
+    if (before.fault || before.entries.size() != after.entries.size()) {
+        return std::nullopt;
+    }
+
+    std::optional<CheckpointChange> change;
+    for (const core::PartitionOffset& entry : after.entries) {
+        const std::optional<core::Offset> former = before.find(entry.topic, entry.partition);
+        if (former == entry.offset) {
+            continue;
+        }
+        if (!former || change) {
+            return std::nullopt;
+        }
+        change = {*former, entry.offset};
+    }
+    return change;
+}
+
+CheckpointChanges checkpointChangesOf(const PlannedRepair& planned)
+{
+    CheckpointChanges changes;
+    auto shown = planned.plan->steps.begin(); // has the steps of all plans in their order, with longer paths
+    for (const core::RepairPlan& plan : planned.plans()) {
+        for (const core::PlanStep& step : plan.steps) {
+            const bool isCheckpoint = step.kind == core::StepKind::Write && step.file.ends_with("offset-checkpoint");
+            if (const auto change = isCheckpoint ? checkpointChangeOf(plan, step) : std::nullopt) {
+                changes[shown->path()] = *change;
+            }
+            ++shown;
+        }
+    }
+    return changes;
+}
+
+/// Only lists the directories. Where that fails, the strip has no segments.
+std::vector<ReplicaSegments> segmentsAroundPlan(const PlannedRepair& planned, const core::Case& subject)
+{
+    std::map<std::size_t, std::shared_ptr<const core::Directory>> logDirsAfter;
+    const auto logDirAfter = [&](std::size_t logDir) {
+        const std::shared_ptr<const core::Directory>& before = subject.logDirs()[logDir].directory;
+        const auto [known, isNew] = logDirsAfter.try_emplace(logDir, before);
+        const auto plans = planned.plans();
+        const auto plan = std::ranges::find(plans, before->diskPath().value_or(""), &core::RepairPlan::rootPath);
+        if (isNew && plan != plans.end()) {
+            const auto overlay = core::directoryAfter(*plan, before);
+            known->second = overlay ? overlay.value() : nullptr;
+        }
+        return known->second;
+    };
+
+    const auto noRoot = std::make_shared<const core::RootState>();
+    const std::span replicas = planned.summary->replicas;
+    std::vector<ReplicaSegments> all;
+    for (const core::PlanSummary::Replica& replica : replicas.first(std::min(replicas.size(), kMostPlanPlaces))) {
+        ReplicaSegments& segments = all.emplace_back();
+        const std::size_t logDir = replica.before.logDir;
+        if (auto before = core::glancePartition(subject.logDirs()[logDir].directory, replica.partition(), noRoot)) {
+            segments.before = std::move(before.value().segments);
+        }
+        const std::shared_ptr<const core::Directory> changed = logDirAfter(logDir);
+        if (changed == nullptr) {
+            continue;
+        }
+        if (auto after = core::glancePartition(changed, replica.partitionAfter, noRoot)) {
+            segments.logEndAfter = core::glanceLogEnd(after.value());
+            segments.after = std::move(after.value().segments);
+        }
+    }
+    return all;
+}
+
 core::Result<PlannedRepair> planAndSummarize(const PlanSource& source, const RepairRequest& request,
                                              const core::RunContext& context)
 {
@@ -199,6 +279,8 @@ core::Result<PlannedRepair> planAndSummarize(const PlanSource& source, const Rep
         }
         return PlannedRepair{.plan = std::make_shared<const core::RepairPlan>(),
                              .summary = summary,
+                             .balance = std::make_shared<const core::PlanBalance>(
+                                 core::balanceOf(*summary, {}, notes, !request.replicas.empty())),
                              .refusal = made.error(),
                              .offered = unusedCopies(*source.subject, *summary, request)};
     }
@@ -212,6 +294,10 @@ core::Result<PlannedRepair> planAndSummarize(const PlanSource& source, const Rep
     }
     planned.summary = std::make_shared<const core::PlanSummary>(core::summarize(
         planned.plans(), *source.subject, notes, planned.outcome ? &*planned.outcome : nullptr, context));
+    planned.balance = std::make_shared<const core::PlanBalance>(
+        core::balanceOf(*planned.summary, planned.plans(), notes, !request.replicas.empty()));
+    planned.segments = segmentsAroundPlan(planned, *source.subject);
+    planned.checkpoints = checkpointChangesOf(planned);
     prepareForJournals(planned, *source.subject, notes, context);
     planned.offered = unusedCopies(*source.subject, *planned.summary, request);
     planned.checks = checkPlan(planned, source.backupRoot);

@@ -11,10 +11,11 @@
 #include "core/compare/difference.h"
 #include "core/health/catalogue/finding.h"
 #include "core/repair/planner/plan_outcome.h"
-#include "core/report/plan/plan_summary.h"
+#include "core/report/plan/plan_balance.h"
 #include "core/segment/partition.h"
 #include "core/start/start.h"
 #include "ui/document/repair_request.h"
+#include "ui/plan/plan_steps_model.h"
 
 namespace ui {
 
@@ -40,16 +41,26 @@ struct Preflight {
     bool filesChanged = false; // since the plan: a new one is needed
 };
 
+inline constexpr std::size_t kMostPlanPlaces = 60; // that are drawn
+
+struct ReplicaSegments {
+    std::vector<core::Segment> before = {};
+    std::vector<core::Segment> after = {};
+    std::optional<core::Offset> logEndAfter = {};
+};
+
 struct PlannedRepair {
     std::shared_ptr<const core::RepairPlan> plan = {}; // never null; of a case, the steps of `parts` in one list
     std::shared_ptr<const std::vector<core::RepairPlan>> parts = {}; // one for each log dir of a case; else null
     std::shared_ptr<const core::PlanSummary> summary = {};           // never null
+    std::shared_ptr<const core::PlanBalance> balance = {};           // never null
+    std::vector<ReplicaSegments> segments = {};                      // of the first replicas of the summary
     std::optional<core::PlanOutcome> outcome = {};                   // if the summary needed it
     std::optional<core::Error> refusal = {};                         // why there are no steps
     std::string output = {};                                         // of a copy
     std::vector<std::string> offered = {}; // copies among the opened paths that it does not use
+    CheckpointChanges checkpoints = {};
     Preflight checks = {};
-    std::optional<core::ChangeRecord> earlier = {}; // the newest change here that can be taken back
 
     std::span<const core::RepairPlan> plans() const { return parts ? std::span(*parts) : std::span(plan.get(), 1); }
 };
@@ -58,7 +69,8 @@ Preflight checkPlan(const PlannedRepair& planned, const std::string& backupRoot)
 /// Errors: as the verbs; Unsupported when the partition is not on disk.
 core::Result<PlannedRepair> makePlan(const PlanSource& source, const RepairRequest& request,
                                      const core::RunContext& context);
-/// Its plan is shown as three stages. The other requests do one thing, and show their files.
+/// It corrects what it can, then copies from other replicas, and can accept the loss of the rest. The other requests do
+/// one thing.
 bool isStaged(const RepairRequest& request);
 
 /// Takes the steps in memory, checks the result and predicts its startup.

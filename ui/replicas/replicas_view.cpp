@@ -1,13 +1,11 @@
 // The Replicas page. load() gets a survey on a worker: what each replica of the open partition holds, from reading its
 // batches, and how they compare. refresh() turns it into a row of coloured offset ranges for each replica, with lanes
-// for the leader epochs and the consumer groups. The plan and the comparison below are views that load by themselves.
+// for the leader epochs and the consumer groups. The comparison below is a view that loads by itself.
 // `subject` is the case, that is, all log dirs that the user has opened, and an assessment is the result of their
 // health check. An account says what became of each offset of a replica. A harm is the kind of problem that colours a
 // range. glanceReady() means that the document has moved to other files or reloaded them.
 
 #include "ui/replicas/replicas_view.h"
-
-#include <QStackedWidget>
 
 #include <algorithm>
 
@@ -20,7 +18,6 @@
 #include "ui/look/fonts.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
-#include "ui/plan/plan_view.h"
 #include "ui/replicas/compare_view.h"
 #include "ui/replicas/restore_bar.h"
 #include "ui/timeline/painted_log.h"
@@ -33,13 +30,6 @@ namespace {
 
 constexpr std::size_t kMostReplicaRows = 9;
 
-/// The plan's button appears where Restore was, so the second half of a double click would write the files.
-class DoubleClickGuard : public QObject {
-public:
-    using QObject::QObject;
-    bool eventFilter(QObject*, QEvent* event) override { return event->type() == QEvent::MouseButtonDblClick; }
-};
-
 } // namespace
 
 ReplicasView::ReplicasView(const ViewContext& context, QWidget* parent)
@@ -47,25 +37,19 @@ ReplicasView::ReplicasView(const ViewContext& context, QWidget* parent)
     , top_(new QWidget(this))
     , legend_(new HarmLegend(top_))
     , hint_(new ElidedLabel(top_))
-    , part_(newButton(top_, "replicas.part", [this] { showPlan(!showsPlan_); }))
     , rows_(new RangeRows(top_))
     , range_(new RangeBar(context, rows_, /*zooms=*/false))
-    , below_(new QStackedWidget(this))
-    , plan_(new PlanView(context, below_, /*belowReplicas=*/true))
-    , compare_(new CompareView(context, below_))
+    , compare_(new CompareView(context, this))
     , restore_(new RestoreBar(this))
 {
     setObjectName(QStringLiteral("replicas"));
     rows_->setObjectName(QStringLiteral("replicas.rows"));
     rows_->setLanes({}, {});
     setGround(top_, Tint::Base);
-    plan_->executeButton()->installEventFilter(new DoubleClickGuard(this));
-    below_->addWidget(plan_);
-    below_->addWidget(compare_);
-    layColumn(top_, {layRow(nullptr, {legend_, {hint_, 1}, part_}, {12, 6, 12, 0}, kUsualSpacing), rows_});
-    layColumn(this, {top_, {below_, 1}, restore_});
+    setFocusProxy(compare_);
+    layColumn(top_, {layRow(nullptr, {legend_, {hint_, 1}}, {12, 6, 12, 0}, kUsualSpacing), rows_});
+    layColumn(this, {top_, {compare_, 1}, restore_});
     connect(restore_, &RestoreBar::planRequested, this, &ReplicasView::planRestore);
-    connect(plan_, &View::loadedChanged, this, &ReplicasView::refreshRestore);
     connect(&compare_->diff(), &DiffView::changed, this, &ReplicasView::refreshRestore);
 
     range_->setSource([this](const ValueRange& range) { return sourceOf(range); });
@@ -77,7 +61,6 @@ ReplicasView::ReplicasView(const ViewContext& context, QWidget* parent)
         }
     });
 
-    connect(plan_, &View::loadedChanged, this, &View::loadedChanged);
     connect(compare_, &View::loadedChanged, this, &View::loadedChanged);
     connect(&context.document, &Document::glanceReady, this, [this] {
         loaded_.reset();
@@ -91,43 +74,27 @@ ReplicasView::ReplicasView(const ViewContext& context, QWidget* parent)
     });
     refresh();
     onRestyle(this, [this] { refresh(); });
-    onEvent(this, {QEvent::Show}, [this] {
-        load();
-        plan_->prepare();
-    });
+    onEvent(this, {QEvent::Show}, [this] { load(); });
 }
 
 bool ReplicasView::isLoaded() const
 {
-    return !loading_ && plan_->isLoaded() && compare_->isLoaded();
-}
-
-/// Both ids of the page lead to the difference.
-void ReplicasView::showFormerPage(bool /*compares*/)
-{
-    showPlan(false);
-}
-
-void ReplicasView::showPlan(bool shows)
-{
-    showsPlan_ = shows;
-    refresh();
+    return !loading_ && compare_->isLoaded();
 }
 
 void ReplicasView::refreshRestore()
 {
     const DiffView& diff = compare_->diff();
-    const bool showsDifference = below_->currentWidget() == compare_;
-    restore_->offer(showsDifference ? diff.difference().get() : nullptr, compare_->isOtherInCase() ? plan_ : nullptr);
+    restore_->offer(diff.difference().get(), compare_->isOtherInCase());
 
-    const core::DiffItem* const item = showsDifference ? diff.currentItem() : nullptr;
+    const core::DiffItem* const item = diff.currentItem();
     rows_->setPointer(item != nullptr && core::isDifference(item->state) ? core::valueOf(item->offset) : std::nullopt);
 }
 
 void ReplicasView::planRestore()
 {
     if (compare_->isOtherInCase()) {
-        showPlan(true);
+        context_.pages.planFix();
     } else {
         const RepairRequest repair{.verb = RepairRequest::Verb::Findings};
         context_.pages.planRepair(withChoices(repair, {encodedName(compare_->other())}, /*givesUp=*/false));
@@ -286,9 +253,7 @@ void ReplicasView::refresh()
     const Document& document = context_.document;
     const bool alone = document.replicasOfPartition().size() < 2;
     top_->setVisible(!alone);
-    below_->setCurrentWidget(showsPlan_ && !alone ? static_cast<QWidget*>(plan_) : compare_);
     refreshRestore();
-    setFocusProxy(below_->currentWidget() == plan_ ? static_cast<QWidget*>(rows_) : compare_);
 
     std::vector<RangeRows::Row> rows;
     std::vector<core::HarmedRange> ranges;
@@ -312,7 +277,6 @@ void ReplicasView::refresh()
     legend_->setRanges(ranges);
     setQuiet(hint_, secondaryFont());
     hint_->setText(hintText(shownCopies, !ranges.empty()));
-    part_->setText(showsPlan_ ? tr("Show differences") : tr("Repair plan"));
     setAccessibleName(tr("Replicas of %1").arg(document.title()));
 }
 

@@ -1,6 +1,6 @@
 #pragma once
-// A partition on all its brokers, one row each, and below them its difference from one of them, or on request the plan
-// that restores the replicas from each other. A partition without other replicas has only the difference.
+// A partition on all its brokers, one row each, and below them its difference from one of them. A partition without
+// other replicas has only the difference.
 
 #include <memory>
 
@@ -9,15 +9,11 @@
 #include "ui/timeline/range_rows.h"
 #include "ui/timeline/timeline_data.h"
 
-class QPushButton;
-class QStackedWidget;
-
 namespace ui {
 
 class CompareView;
 class ElidedLabel;
 class HarmLegend;
-class PlanView;
 class RangeBar;
 class RestoreBar;
 
@@ -34,9 +30,7 @@ public:
     ReplicasView(const ViewContext& context, QWidget* parent);
 
     bool isLoaded() const override;
-    void showFormerPage(bool compares) override;
     RangeRows& rows() const { return *rows_; }
-    PlanView& plan() const { return *plan_; }
 
 private:
     struct Loaded {
@@ -46,7 +40,6 @@ private:
     };
     void load();
     void refresh();
-    void showPlan(bool shows);
     void refreshRestore();
     void planRestore();
     std::vector<RangeRows::Row> rowsOfReplicas() const;
@@ -58,15 +51,11 @@ private:
     std::shared_ptr<const Loaded> loaded_;
     bool stale_ = true;
     bool loading_ = false;
-    bool showsPlan_ = false;
     QWidget* top_;
     HarmLegend* legend_;
     ElidedLabel* hint_;
-    QPushButton* part_; // changes between the difference and the plan
     RangeRows* rows_;
     RangeBar* range_;
-    QStackedWidget* below_;
-    PlanView* plan_;
     CompareView* compare_;
     RestoreBar* restore_;
 };

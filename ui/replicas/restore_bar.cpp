@@ -7,7 +7,6 @@
 #include "ui/look/icons.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
-#include "ui/plan/plan_view.h"
 
 namespace ui {
 
@@ -28,13 +27,11 @@ RestoreBar::RestoreBar(QWidget* parent)
     hide();
 }
 
-void RestoreBar::offer(const core::Difference* difference, const PlanView* plan)
+void RestoreBar::offer(const core::Difference* difference, bool isRightSideInCase)
 {
     const std::optional<std::size_t> donor = difference != nullptr ? core::diffDonorSide(*difference) : std::nullopt;
-    const core::RepairPlan* const planned =
-        plan != nullptr && plan->state() == PlanView::State::Ready ? plan->plan() : nullptr;
-    const bool isTargetInCase = plan != nullptr || donor == core::kRightSide;
-    if (!donor || !isTargetInCase || (planned != nullptr && planned->steps.empty())) {
+    const bool isTargetInCase = isRightSideInCase || donor == core::kRightSide;
+    if (!donor || !isTargetInCase) {
         hide();
         return;
     }
@@ -48,19 +45,9 @@ void RestoreBar::offer(const core::Difference* difference, const PlanView* plan)
     setQuiet(reasons_, bodyFont());
     reasons_->setText(paragraphOfTexts(words.reasons));
     setQuiet(changes_, bodyFont());
-    changes_->setText(planned != nullptr
-                          ? tr("The plan changes %Ln file(s). It makes a backup first, and can be undone.", nullptr,
-                               pluralCount(planned->steps.size()))
-                          : tr("You see the plan before any file changes."));
+    changes_->setText(tr("You see the plan before any file changes."));
 
-    // The plan may prefer a third replica that has the same records.
-    const core::Text& target = difference->input().sides[core::oppositeOf(*donor)].name;
-    core::Text source = difference->input().sides[*donor].name;
-    const auto copies = planned != nullptr ? plan->copies() : std::span<const core::CopiedBatches>();
-    const auto copy = std::ranges::find(copies, target, &core::CopiedBatches::target);
-    if (copy != copies.end() && copy->sourceNode) {
-        source = copy->source;
-    }
+    const core::Text& source = difference->input().sides[*donor].name;
     restore_->setIcon(icon(QStringLiteral("wrench"), Tint::OnAccent));
     restore_->setText(
         localized(core::Text{{CORE_TEXT_N("core", "Restore %n records from %1…"), "Restore %n record from %1…"},

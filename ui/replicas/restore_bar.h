@@ -11,16 +11,14 @@ class QPushButton;
 namespace ui {
 
 class ElidedLabel;
-class PlanView;
 
 class RestoreBar : public QWidget {
     Q_OBJECT
 public:
     explicit RestoreBar(QWidget* parent);
 
-    /// Hides the bar if nothing can be restored. `plan` is that of all brokers, and null if the right side is none of
-    /// them. `difference` may be null too.
-    void offer(const core::Difference* difference, const PlanView* plan);
+    /// Hides the bar if nothing can be restored. `difference` may be null.
+    void offer(const core::Difference* difference, bool isRightSideInCase);
 
 signals:
     void planRequested();

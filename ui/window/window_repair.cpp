@@ -22,6 +22,7 @@
 #include "ui/look/words.h"
 #include "ui/partitions/partitions_view.h"
 #include "ui/plan/history_dialog.h"
+#include "ui/plan/plan_view.h"
 
 namespace ui {
 
@@ -153,6 +154,7 @@ void RepairActions::lookForInterrupted()
     if (paths.empty()) {
         return;
     }
+    offerUndoOfPlan();
     using Found = std::optional<InterruptedChange>;
     document.run<Found>(
         workspace(), QStringLiteral("interrupted"), QString(),
@@ -164,6 +166,26 @@ void RepairActions::lookForInterrupted()
                 tellOfInterrupted(*result.value());
             }
         });
+}
+
+/// A partition's Health page has an Undo of its own, but the Overview has none.
+void RepairActions::offerUndoOfPlan()
+{
+    const QString id = QStringLiteral("repaired");
+    const auto* const plan = qobject_cast<const PlanView*>(workspace()->view(QStringLiteral("plan")));
+    if (plan == nullptr || plan->state() != PlanState::Done || !plan->change() || !workspace()->document().isLogDir()) {
+        window_.banner()->remove(id);
+        return;
+    }
+    const core::ChangeRecord& change = *plan->change();
+    if (std::exchange(offeredJournal_, change.journal) != change.journal) {
+        window_.banner()->show({.id = id,
+                                .text = MainWindow::tr("The repair of %1 is done.").arg(plan->facts().subject),
+                                .button = MainWindow::tr("Undo…"),
+                                .press = [this] { undoLastChange(); },
+                                .stays = true,
+                                .warning = false});
+    }
 }
 
 void RepairActions::tellOfInterrupted(const InterruptedChange& interrupted)
@@ -208,6 +230,7 @@ void RepairActions::askToEndChange(ChangeEnd how, const core::ChangeRecord& chan
                 return;
             }
             window_.banner()->remove(QString::fromLatin1("interrupted"));
+            window_.banner()->remove(QStringLiteral("repaired"));
             endChange(
                 *document, how, change, backupRootOf(preferences_),
                 [self = QPointer<RepairActions>(this), how, change](const core::Result<core::ChangeRecord>& result) {

@@ -18,6 +18,7 @@ public:
 
 private:
     Workspace* workspace() const { return window_.workspace(); }
+    void offerUndoOfPlan();
     void tellOfInterrupted(const InterruptedChange& interrupted);
     void askToEndChange(ChangeEnd how, const core::ChangeRecord& change);
     void undoLastChange();
@@ -26,6 +27,7 @@ private:
     MainWindow& window_;
     ActionRegistry& actions_;
     Preferences& preferences_;
+    std::string offeredJournal_; // of the last repair whose undo was offered
 };
 
 } // namespace ui

@@ -53,8 +53,8 @@ void printUnlisted(Session& session, const std::string& indent, const core::Text
 
 void printRanges(Session& session, const core::RangeTable& ranges, const std::string& indent, core::Tone tone)
 {
-    for (const core::RangeWords& range : ranges.rows) {
-        printPlanLine(session, indent, range.line, tone);
+    for (const core::Text& row : ranges.rows) {
+        printPlanLine(session, indent, row, tone);
     }
     printUnlisted(session, indent, ranges.unlisted);
 }

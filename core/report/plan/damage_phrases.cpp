@@ -141,19 +141,6 @@ Text acceptedLossSentence(std::span<const DamagedRecords> lost)
                     {arg::text(recordsByStatePhrase(discarded)), arg::text(recordsByStatePhrase(missing))});
 }
 
-Text statePhrase(const DamagedRecords& range)
-{
-    const TextArg count = arg::count(range.size());
-    switch (range.state) {
-    case OffsetState::Corrupt:
-        return sentence(CORE_TEXT("core", "%1 corrupt"), {count});
-    case OffsetState::Missing:
-        return sentence(CORE_TEXT("core", "%1 missing"), {count});
-    default:
-        return recordsPhrase(countOf({&range, 1}));
-    }
-}
-
 Text timeSpanPhrase(const DamagedRecords& range)
 {
     const std::optional<DateAndMinute> from = dateAndMinuteOf(range.writtenAfter, Rounding::Down);

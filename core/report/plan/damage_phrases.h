@@ -32,10 +32,6 @@ Text recordsByStatePhrase(std::span<const DamagedRecords> ranges);
 /// already. `lost` must not be empty, and has each range in its state before the repair.
 Text acceptedLossSentence(std::span<const DamagedRecords> lost);
 
-/// Returns "1,566 missing" or "17 corrupt". For a range in any other state, it returns recordsPhrase().
-/// The first two forms count offsets and do not speak of records, so they need no "up to".
-Text statePhrase(const DamagedRecords& range);
-
 /// Returns "2026-12-28 between 12:13 and 13:35 UTC", or an empty text if no time is known. The times are rounded
 /// outward to whole minutes, so that the span still covers all records.
 Text timeSpanPhrase(const DamagedRecords& range);

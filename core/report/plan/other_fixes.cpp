@@ -1,7 +1,6 @@
 #include "core/report/plan/other_fixes.h"
 
 #include <algorithm>
-#include <map>
 
 #include "core/format/file_name.h"
 #include "core/health/replicas/replica_phrases.h"
@@ -9,13 +8,6 @@
 namespace core {
 
 namespace {
-
-/// The changes of a plan (PlanStep) that have the same description, each to another file. The reason of the first is
-/// shown for all. Descriptions that differ in a number are different kinds.
-struct StepsOfOneKind {
-    const PlanStep* example = nullptr; // the first of them
-    std::int64_t files = 0;
-};
 
 /// Returns the partitions in which the summary lists recovered, copied or lost records.
 std::set<std::string> partitionsWithListedRecords(const PlanSummary& summary)
@@ -44,18 +36,6 @@ bool followsChangedLog(const PlanStep& step, const std::set<std::string>& change
 {
     const bool isInRoot = step.dir.empty();
     return isInRoot ? !changedPartitions.empty() : changedPartitions.contains(step.dir);
-}
-
-/// Returns "FILE and 3 more: What is done. Why."
-Text describeFix(const StepsOfOneKind& steps)
-{
-    const PlanStep& example = *steps.example;
-    const TextArg file = arg::path(example.path());
-    const Text files = steps.files == 1
-                           ? sentence("%1", {file})
-                           : sentence(CORE_TEXT("core", "%1 and %2 more"), {file, arg::count(steps.files - 1)});
-    return sentence(CORE_TEXT("core", "%1: %2. %3"),
-                    {arg::text(files), arg::text(example.what), arg::text(example.why)});
 }
 
 /// Returns what a person calls all files of this kind.
@@ -134,30 +114,12 @@ void addOtherFixes(PlanSummary& summary, std::span<const RepairPlan> plans)
     const std::set<std::string> tieredPartitions = partitionsLeftToTieredStorage(summary);
     std::vector<const PlanStep*> stepsOfAction;
 
-    // The key is the English description, so the lines have the same order in every language.
-    std::map<std::string, StepsOfOneKind> stepsByKind;
     for (const RepairPlan& plan : plans) {
         for (const PlanStep& step : plan.steps) {
-            if (followsChangedLog(step, changedPartitions)) {
-                if (!step.file.empty() && parseFileName(step.file).kind != FileKind::Log) {
-                    ++summary.filesFollowingLogs;
-                }
-                continue;
-            }
-            StepsOfOneKind& steps = stepsByKind[english(step.what)];
-            if (steps.example == nullptr) {
-                steps.example = &step;
-            }
-            ++steps.files;
-            ++summary.otherFiles;
-            if (!followsChangedLog(step, tieredPartitions)) {
+            if (!followsChangedLog(step, changedPartitions) && !followsChangedLog(step, tieredPartitions)) {
                 stepsOfAction.push_back(&step);
             }
         }
-    }
-
-    for (const auto& [description, steps] : stepsByKind) {
-        summary.otherFixes.push_back(describeFix(steps));
     }
     summary.otherFixesAction = describeAllFixes(stepsOfAction);
 }

@@ -1,6 +1,6 @@
 #pragma once
-// The numbered actions of a plan in the terminal: what it does to the records, with the loss last. Unlike the stages of
-// the window (plan_stages.h), they leave out what the plan could do, and the single files, which are listed below them.
+// The numbered actions of a plan in the terminal: what it does to the records, with the loss last. They leave out what
+// the plan could do, and the single files, which are listed below them.
 
 #include "core/report/plan/plan_remainder.h"
 

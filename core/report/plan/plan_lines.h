@@ -1,5 +1,5 @@
 #pragma once
-// The sentences about single ranges of a plan, which the window (plan_stages.h) and the terminal (plan_actions.h)
+// The sentences about single ranges of a plan, which the window (plan_balance.h) and the terminal (plan_actions.h)
 // share.
 
 #include "core/report/plan/plan_summary.h"

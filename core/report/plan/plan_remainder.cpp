@@ -76,24 +76,13 @@ std::string PlanRemainder::fetchCommand(const std::string& partition) const
     return "scp -rp OTHER-BROKER:" + shellWord(replica->path) + " /var/tmp/";
 }
 
-Text PlanRemainder::offsetsOf(const DamagedRecords& range) const
-{
-    const Text offsets = lines_.offsetsOf(range.partition, range.offsets);
-    // Only `scattered` of the range's offsets are damaged, in too many places to list.
-    return range.scattered > 0 ? sentence(CORE_TEXT("core", "scattered over %1"), {arg::text(offsets)}) : offsets;
-}
-
 RangeTable PlanRemainder::tableOf(std::span<const DamagedRecords> ranges, std::size_t mostRows) const
 {
     const std::size_t listed = listedRowsOf(ranges.size(), mostRows);
 
     RangeTable table;
     for (const DamagedRecords& range : ranges.first(listed)) {
-        table.rows.push_back({.state = range.state,
-                              .count = statePhrase(range),
-                              .offsets = offsetsOf(range),
-                              .written = writtenPhrase(range),
-                              .line = lines_.damageLine(range)});
+        table.rows.push_back(lines_.damageLine(range));
     }
 
     // The rest is counted in offsets and not in rows, so that the table adds up to the total above it.

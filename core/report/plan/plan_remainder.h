@@ -1,33 +1,22 @@
 #pragma once
-// What a plan leaves unreadable, sorted by what can still be done about it. The window words this as stages that the
-// user can add (plan_stages.h), and the terminal as advice with options (plan_advice.h).
+// What a plan leaves unreadable, sorted by what can still be done about it. The window offers choices for it
+// (plan_balance.h), and the terminal gives advice with options (plan_advice.h).
 
 #include "core/report/plan/plan_lines.h"
 
 namespace core {
 
-/// One row in a table of damaged ranges.
-struct RangeWords {
-    OffsetState state = OffsetState::Missing;
-    Text count = {};   // "1,566 missing"
-    Text offsets = {}; // "offsets 7812 to 9377"
-    Text written = {}; // "written on 2026-12-28 between 12:13 and 13:35 UTC"; empty if the times are unknown
-    Text line = {};    // all of this as one sentence, for the terminal
-};
-
 /// What the wording depends on besides the summary.
 struct StageOptions {
-    bool hasCopies = false;     // the request names other replicas, as with --replica
-    Text otherLoss = {};        // what accepting the loss would discard although no record is corrupt or missing
-    std::size_t mostRows = 20;  // in each list
-    bool hasUnusedCopy = false; // the opened paths include a replica that the request does not name
-    bool acceptsLoss = false;   // the request has --accept-loss
+    bool hasCopies = false;    // the request names other replicas, as with --replica
+    std::size_t mostRows = 20; // in each list
+    bool acceptsLoss = false;  // the request has --accept-loss
 };
 
 /// The first rows of a list of ranges.
 struct RangeTable {
-    std::vector<RangeWords> rows = {};
-    Text unlisted = {}; // "280 more offsets are not listed."; empty if all ranges have a row
+    std::vector<Text> rows = {}; // a sentence for each range
+    Text unlisted = {};          // "280 more offsets are not listed."; empty if all ranges have a row
 };
 
 class PlanRemainder {
@@ -56,8 +45,6 @@ public:
     /// Returns a shell command that copies the partition from another broker. It is empty if no path is known.
     std::string fetchCommand(const std::string& partition) const;
 
-    /// Returns "offsets 5 to 9", or "offsets 5 to 9 of orders-0".
-    Text offsetsOf(const DamagedRecords& range) const;
     RangeTable tableOf(std::span<const DamagedRecords> ranges, std::size_t mostRows) const;
     /// Says where consumers stop after the plan. Empty if they do not.
     Text stillCorruptSentence() const;

@@ -1,5 +1,5 @@
-// The summary is filled elsewhere. This file derives two things from it and from the plans: which replicas a plan's
-// journal must describe, and an estimate of the summary if the user also accepts the loss of what has no copy.
+// The summary is filled elsewhere. This file derives from it and from the plans which replicas a plan's journal must
+// describe.
 //
 // A plan is a list of steps on the files of one log dir, and its journal records them when it is executed. An account
 // says what became of every offset of one replica, and a FormerLog is the account before the repair, as the journal
@@ -23,19 +23,6 @@ bool canChangeRecords(const PlanStep& step)
     const bool becomesLogFile = step.kind == StepKind::Rename && step.to.ends_with(".log"); // as from ".log.bak"
     // An Attributes step leaves the content of its file as it is.
     return step.kind != StepKind::Attributes && (isAboutDirectory || step.file.ends_with(".log") || becomesLogFile);
-}
-
-void giveUpDamageAt(Account& account, OffsetSpan offsets)
-{
-    offsets.to = std::min(offsets.to, account.end());
-    if (offsets.empty()) {
-        return;
-    }
-    for (AccountRange* const range : account.cutOut(offsets)) {
-        if (isDamage(range->state)) {
-            range->state = OffsetState::GivenUp;
-        }
-    }
 }
 
 } // namespace
@@ -85,30 +72,6 @@ std::vector<FormerLog> PlanSummary::formerLogsOf(const RepairPlan& plan) const
         }
     }
     return logs;
-}
-
-PlanSummary PlanSummary::givingUpTheRest() const
-{
-    const auto hasNoCopy = [](const DamagedRecords& range) {
-        return range.prospect == DamagedRecords::Prospect::NoCopy;
-    };
-
-    PlanSummary estimate = *this;
-    std::ranges::copy_if(remaining, std::back_inserter(estimate.lost), hasNoCopy);
-    std::erase_if(estimate.remaining, hasNoCopy);
-
-    std::map<std::string, std::vector<OffsetSpan>> givenUp;
-    for (const DamagedRecords& range : remaining) {
-        if (hasNoCopy(range)) {
-            givenUp[range.partition].push_back(range.offsets);
-        }
-    }
-    for (Replica& replica : estimate.replicas) {
-        for (const OffsetSpan& offsets : givenUp[replica.partition()]) {
-            giveUpDamageAt(replica.after, offsets);
-        }
-    }
-    return estimate;
 }
 
 std::set<std::string> dirsWithChangedRecords(const RepairPlan& plan)

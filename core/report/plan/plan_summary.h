@@ -1,7 +1,7 @@
 #pragma once
 // What a repair does to the records: which it recovers by a correction or a copy, which it gives up, and which stay
 // unreadable. A repair has one plan for each log dir, and one summary for all of them. summarize_plans.h makes the
-// summary, plan_stages.h and plan_actions.h put it into words, and the journal keeps a part of it for the report
+// summary, plan_balance.h and plan_actions.h put it into words, and the journal keeps a part of it for the report
 // (journaled_account.h).
 
 #include <map>
@@ -51,12 +51,9 @@ struct PlanSummary {
 
     // What the plans correct.
     std::vector<Correction> corrections = {};
-    /// The changes to files that are not a mere consequence of a changed log, with one line for each kind of change. An
-    /// example is an index that is rebuilt because it is corrupt itself.
-    std::vector<Text> otherFixes = {};
-    std::size_t otherFiles = 0;         // how many files `otherFixes` stands for
-    Text otherFixesAction = {};         // all of them in one sentence: "Repair the indexes of orders-0."; may be empty
-    std::size_t filesFollowingLogs = 0; // indexes and checkpoints that are rewritten along with a changed log
+    /// The changes to files that are not a mere consequence of a changed log, in one sentence: "Repair the indexes of
+    /// orders-0." An example is an index that is rebuilt because it is corrupt itself. May be empty.
+    Text otherFixesAction = {};
 
     // What the plans copy from other replicas.
     std::vector<CopiedBatches> copies = {};  // the batches that are taken over, by partition and log dir
@@ -102,9 +99,6 @@ struct PlanSummary {
     std::vector<DamagedRecords> recovered() const;
     /// Returns the accounts that the journal of this plan keeps: those of the replicas whose records it changes.
     std::vector<FormerLog> formerLogsOf(const RepairPlan& plan) const;
-    /// Estimates the summary of a repair that also gives up the records that have no copy. The window shows this
-    /// estimate until that repair has been planned.
-    PlanSummary givingUpTheRest() const;
 };
 
 /// Returns the partition dirs whose records the plan changes or gives up. A renamed dir is there under both names.

@@ -429,14 +429,11 @@ private Q_SLOTS:
             shown.window->actions().action(u"repair.plan"_s)->trigger();
         }
         QTRY_VERIFY_WITH_TIMEOUT(planIs(ui::PlanView::State::Ready), 60'000);
-        if (auto* const acceptLoss = shown.window->findChild<QCheckBox*>(u"plan.giveUp"_s); acceptLoss->isVisible()) {
+        if (auto* const acceptLoss = shown.window->findChild<QPushButton*>(u"plan.giveUp"_s); acceptLoss->isVisible()) {
             acceptLoss->click();
             QTRY_VERIFY_WITH_TIMEOUT(planIs(ui::PlanView::State::Ready), 60'000);
         }
         shown.window->findChild<QPushButton*>(u"plan.execute"_s)->click();
-        if (const auto* const question = shown.window->findChild<QMessageBox*>(u"plan.question"_s)) {
-            QVERIFY(clickOffered(*question, u"Accept the loss"_s));
-        }
         QTRY_VERIFY_WITH_TIMEOUT(planIs(ui::PlanView::State::Done), 60'000);
 
         QVERIFY(clickOffered(room.window, u"Check my repair"_s));
