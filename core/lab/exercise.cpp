@@ -266,7 +266,7 @@ public:
         return {.file = fmt::format("{}{}", kExercisePrefix, seed_),
                 .title = say(CORE_TEXT("core", "Exercise %1"), {arg::name(std::to_string(seed_))}),
                 .steps = {std::move(what), std::move(where), std::move(effect), std::move(solution), std::move(repair)},
-                .next = fmt::format("{}{}", kExercisePrefix, exerciseAfter(seed_)),
+                .next = nameAfterExercise(seed_),
                 .isExercise = true,
                 .practice = ExercisePractice{std::move(practice), task.isRepairable}};
     }
@@ -469,6 +469,11 @@ private:
 };
 
 } // namespace
+
+std::string nameAfterExercise(std::uint64_t seed)
+{
+    return fmt::format("{}{}", kExercisePrefix, exerciseAfter(seed));
+}
 
 Lesson exerciseLesson(std::uint64_t seed, std::string_view language)
 {

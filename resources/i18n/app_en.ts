@@ -12,6 +12,23 @@
     </message>
 </context>
 <context>
+    <name>ui::ByteHeading</name>
+    <message numerus="yes">
+        <source>%Ln byte(s)</source>
+        <translation>
+            <numerusform>%Ln byte</numerusform>
+            <numerusform>%Ln bytes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Selected: %Ln byte(s)</source>
+        <translation>
+            <numerusform>Selected: %Ln byte</numerusform>
+            <numerusform>Selected: %Ln bytes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ui::BytesPanel</name>
     <message numerus="yes">
         <source>position %1, length %Ln</source>
@@ -28,6 +45,16 @@
         <translation>
             <numerusform>Restore %Ln file of %1?</numerusform>
             <numerusform>Restore %Ln files of %1?</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::ContentPanel</name>
+    <message numerus="yes">
+        <source>%Ln key(s) in all.</source>
+        <translation>
+            <numerusform>%Ln key in all.</numerusform>
+            <numerusform>%Ln keys in all.</numerusform>
         </translation>
     </message>
 </context>
@@ -77,29 +104,22 @@
     </message>
 </context>
 <context>
-    <name>ui::FindingDetail</name>
-    <message numerus="yes">
-        <source>With a length of %1, the CRC matches, so all %Ln record(s) are intact.</source>
-        <translation>
-            <numerusform>With a length of %1, the CRC matches, so the %Ln record is intact.</numerusform>
-            <numerusform>With a length of %1, the CRC matches, so all %Ln records are intact.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>ui::FindingModel</name>
-    <message numerus="yes">
-        <source>%Ln note(s), nothing to do</source>
-        <translation>
-            <numerusform>%Ln note, nothing to do</numerusform>
-            <numerusform>%Ln notes, nothing to do</numerusform>
-        </translation>
-    </message>
+    <name>ui::FindingRows</name>
     <message numerus="yes">
         <source>%Ln file(s)</source>
         <translation>
             <numerusform>%Ln file</numerusform>
             <numerusform>%Ln files</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::FoldRow</name>
+    <message numerus="yes">
+        <source>%Ln note(s), nothing to do</source>
+        <translation>
+            <numerusform>%Ln note, nothing to do</numerusform>
+            <numerusform>%Ln notes, nothing to do</numerusform>
         </translation>
     </message>
 </context>
@@ -143,40 +163,6 @@
             <numerusform>%Ln segments, %1 records read.</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>Checking %1 of %2; %Ln finding(s) so far</source>
-        <translation>
-            <numerusform>Checking %1 of %2; %Ln finding so far</numerusform>
-            <numerusform>Checking %1 of %2; %Ln findings so far</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>ui::IncidentCard</name>
-    <message numerus="yes">
-        <source>%Ln finding(s)</source>
-        <translation>
-            <numerusform>%Ln finding</numerusform>
-            <numerusform>%Ln findings</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>ui::IncidentList</name>
-    <message numerus="yes">
-        <source>%Ln note(s)</source>
-        <translation>
-            <numerusform>%Ln note</numerusform>
-            <numerusform>%Ln notes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln more</source>
-        <translation>
-            <numerusform>%Ln more</numerusform>
-            <numerusform>%Ln more</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
     <name>ui::IndexDiagram</name>
@@ -195,16 +181,6 @@
         <translation>
             <numerusform>Rebuild %Ln index</numerusform>
             <numerusform>Rebuild %Ln indexes</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>ui::IndexesView</name>
-    <message numerus="yes">
-        <source>%Ln entry(s)</source>
-        <translation>
-            <numerusform>%Ln entry</numerusform>
-            <numerusform>%Ln entries</numerusform>
         </translation>
     </message>
 </context>
@@ -247,16 +223,6 @@
     </message>
 </context>
 <context>
-    <name>ui::MainWindow</name>
-    <message numerus="yes">
-        <source>%Ln more problem(s).</source>
-        <translation>
-            <numerusform>%Ln more problem.</numerusform>
-            <numerusform>%Ln more problems.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>ui::MatchLane</name>
     <message numerus="yes">
         <source>%Ln match(es) starting at offset %1</source>
@@ -286,73 +252,17 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Rebuild %Ln index file(s) of %1, no loss</source>
+        <source>%Ln lost record(s) are still readable, but unverified.</source>
         <translation>
-            <numerusform>Rebuild %Ln index file of %1, no loss</numerusform>
-            <numerusform>Rebuild %Ln index files of %1, no loss</numerusform>
+            <numerusform>%Ln lost record is still readable, but unverified.</numerusform>
+            <numerusform>%Ln lost records are still readable, but unverified.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>Truncate %1 at offset %2: %Ln step(s)</source>
+        <source>Change %Ln transaction(s) and repair</source>
         <translation>
-            <numerusform>Truncate %1 at offset %2: %Ln step</numerusform>
-            <numerusform>Truncate %1 at offset %2: %Ln steps</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Salvage %1 into a copy: %Ln step(s)</source>
-        <translation>
-            <numerusform>Salvage %1 into a copy: %Ln step</numerusform>
-            <numerusform>Salvage %1 into a copy: %Ln steps</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Repair %1: %Ln step(s)</source>
-        <translation>
-            <numerusform>Repair %1: %Ln step</numerusform>
-            <numerusform>Repair %1: %Ln steps</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Rebuilding %Ln index file(s) of %1</source>
-        <translation>
-            <numerusform>Rebuilding %Ln index file of %1</numerusform>
-            <numerusform>Rebuilding %Ln index files of %1</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Changing %1: %Ln step(s)</source>
-        <translation>
-            <numerusform>Changing %1: %Ln step</numerusform>
-            <numerusform>Changing %1: %Ln steps</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln file(s) of %1 were rebuilt</source>
-        <translation>
-            <numerusform>%Ln file of %1 was rebuilt</numerusform>
-            <numerusform>%Ln files of %1 were rebuilt</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln file(s) of %1 were changed</source>
-        <translation>
-            <numerusform>%Ln file of %1 was changed</numerusform>
-            <numerusform>%Ln files of %1 were changed</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Apply the broker&apos;s startup changes to %1: %Ln step(s)</source>
-        <translation>
-            <numerusform>Apply the broker&apos;s startup changes to %1: %Ln step</numerusform>
-            <numerusform>Apply the broker&apos;s startup changes to %1: %Ln steps</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Remove %Ln leftover file(s) from %1</source>
-        <translation>
-            <numerusform>Remove %Ln leftover file from %1</numerusform>
-            <numerusform>Remove %Ln leftover files from %1</numerusform>
+            <numerusform>Change %Ln transaction and repair</numerusform>
+            <numerusform>Change %Ln transactions and repair</numerusform>
         </translation>
     </message>
 </context>
@@ -363,6 +273,13 @@
         <translation>
             <numerusform>%Ln entry</numerusform>
             <numerusform>%Ln entries</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln file(s) change</source>
+        <translation>
+            <numerusform>%Ln file changes</numerusform>
+            <numerusform>%Ln files change</numerusform>
         </translation>
     </message>
 </context>
@@ -377,64 +294,22 @@
     </message>
 </context>
 <context>
-    <name>ui::PlanView</name>
+    <name>ui::ProblemList</name>
     <message numerus="yes">
-        <source>Change %Ln file(s) of %1?</source>
+        <source>%Ln problem(s)</source>
         <translation>
-            <numerusform>Change %Ln file of %1?</numerusform>
-            <numerusform>Change %Ln files of %1?</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln partition(s)</source>
-        <translation>
-            <numerusform>%Ln partition</numerusform>
-            <numerusform>%Ln partitions</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln file(s) of %1 were restored</source>
-        <translation>
-            <numerusform>%Ln file of %1 was restored</numerusform>
-            <numerusform>%Ln files of %1 were restored</numerusform>
+            <numerusform>%Ln problem</numerusform>
+            <numerusform>%Ln problems</numerusform>
         </translation>
     </message>
 </context>
 <context>
-    <name>ui::ProblemRow</name>
+    <name>ui::ProblemWords</name>
     <message numerus="yes">
-        <source>%Ln record(s) must be restored from another replica.</source>
+        <source>With a length of %1, the CRC matches, so all %Ln record(s) are intact.</source>
         <translation>
-            <numerusform>%Ln record must be restored from another replica.</numerusform>
-            <numerusform>%Ln records must be restored from another replica.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Consumers can skip up to %Ln record(s), with no error.</source>
-        <translation>
-            <numerusform>Consumers can skip %Ln record, with no error.</numerusform>
-            <numerusform>Consumers can skip up to %Ln records, with no error.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln record(s) can be restored without a replica.</source>
-        <translation>
-            <numerusform>%Ln record can be restored without a replica.</numerusform>
-            <numerusform>%Ln records can be restored without a replica.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Up to %Ln record(s) must be restored from another replica.</source>
-        <translation>
-            <numerusform>%Ln record must be restored from another replica.</numerusform>
-            <numerusform>Up to %Ln records must be restored from another replica.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The next startup discards %Ln record(s).</source>
-        <translation>
-            <numerusform>The next startup discards %Ln record.</numerusform>
-            <numerusform>The next startup discards %Ln records.</numerusform>
+            <numerusform>With a length of %1, the CRC matches, so the %Ln record is intact.</numerusform>
+            <numerusform>With a length of %1, the CRC matches, so all %Ln records are intact.</numerusform>
         </translation>
     </message>
 </context>
@@ -499,23 +374,6 @@
         <translation>
             <numerusform>%Ln match</numerusform>
             <numerusform>%Ln matches</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>ui::SizeView</name>
-    <message numerus="yes">
-        <source>%Ln key(s); the largest holds %1.</source>
-        <translation>
-            <numerusform>%Ln key; it holds %1.</numerusform>
-            <numerusform>%Ln keys; the largest holds %1.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Show the %Ln record(s)</source>
-        <translation>
-            <numerusform>Show the %Ln record</numerusform>
-            <numerusform>Show the %Ln records</numerusform>
         </translation>
     </message>
 </context>
@@ -635,44 +493,24 @@
 <context>
     <name>ui::VerdictBar</name>
     <message numerus="yes">
-        <source>%Ln incident(s) in this case</source>
-        <translation>
-            <numerusform>%Ln incident in this case</numerusform>
-            <numerusform>%Ln incidents in this case</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Plan repair of %Ln partition(s)…</source>
         <translation>
             <numerusform>Plan repair of %Ln partition…</numerusform>
             <numerusform>Plan repair of %Ln partitions…</numerusform>
         </translation>
     </message>
-</context>
-<context>
-    <name>ui::WriteRateChart</name>
     <message numerus="yes">
-        <source>%Ln large record(s)</source>
+        <source>%Ln more problem(s).</source>
         <translation>
-            <numerusform>%Ln large record</numerusform>
-            <numerusform>%Ln large records</numerusform>
+            <numerusform>%Ln more problem.</numerusform>
+            <numerusform>%Ln more problems.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln record(s)</source>
+        <source>%Ln problem(s) in this case</source>
         <translation>
-            <numerusform>%Ln record</numerusform>
-            <numerusform>%Ln records</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>ui::RestoreBar</name>
-    <message numerus="yes">
-        <source>The plan changes %Ln file(s). It makes a backup first, and can be undone.</source>
-        <translation>
-            <numerusform>The plan changes %Ln file. It makes a backup first, and can be undone.</numerusform>
-            <numerusform>The plan changes %Ln files. It makes a backup first, and can be undone.</numerusform>
+            <numerusform>%Ln problem in this case</numerusform>
+            <numerusform>%Ln problems in this case</numerusform>
         </translation>
     </message>
 </context>

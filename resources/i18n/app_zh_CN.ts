@@ -3917,7 +3917,7 @@
     </message>
     <message>
         <source>Committed offset</source>
-        <translation>已提交偏移量</translation>
+        <translation>已提交的偏移量</translation>
     </message>
     <message>
         <source>Committed at</source>
@@ -5896,24 +5896,8 @@
         <translation>首个不可清理偏移量</translation>
     </message>
     <message>
-        <source>Open transaction</source>
-        <translation>未结束的事务</translation>
-    </message>
-    <message>
         <source>Active segment</source>
         <translation>活跃段</translation>
-    </message>
-    <message>
-        <source>Dirty ratio</source>
-        <translation>脏数据比例</translation>
-    </message>
-    <message>
-        <source>Must exceed %1 %</source>
-        <translation>须超过 %1 %</translation>
-    </message>
-    <message>
-        <source>%1 % (%2 of %3)</source>
-        <translation>%1 %（%2 / %3）</translation>
     </message>
     <message>
         <source>This topic is not compacted.</source>
@@ -5922,14 +5906,6 @@
     <message>
         <source>Nothing shows that this topic is compacted.</source>
         <translation>没有迹象表明此主题启用了日志压实。</translation>
-    </message>
-    <message>
-        <source>Enter compact as cleanup.policy to see what the log cleaner would remove.</source>
-        <translation>把 cleanup.policy 改为 compact，可查看日志清理线程会删除什么。</translation>
-    </message>
-    <message>
-        <source>If the cleaner ran now</source>
-        <translation>如果现在运行清理</translation>
     </message>
     <message>
         <source>Different entries</source>
@@ -6152,46 +6128,12 @@
         <translation>偏移量 %1 属于日志段 %2。</translation>
     </message>
     <message>
-        <source>Deletes nothing</source>
-        <translation>不删除</translation>
-    </message>
-    <message numerus="yes">
-        <source>Deletes %n segments</source>
-        <translation>
-            <numerusform>删除 %n 个日志段</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>No limit applies</source>
         <translation>无限制</translation>
     </message>
     <message>
         <source>Log start</source>
         <translation>日志起始偏移量</translation>
-    </message>
-    <message>
-        <source>Ends below offset %1?</source>
-        <translation>结束于偏移量 %1 之前？</translation>
-    </message>
-    <message>
-        <source>%1 left if deleted?</source>
-        <translation>删除后仍有 %1？</translation>
-    </message>
-    <message>
-        <source>Older than %1?</source>
-        <translation>超过 %1？</translation>
-    </message>
-    <message>
-        <source>Stop</source>
-        <translation>停止</translation>
-    </message>
-    <message>
-        <source>First retained segment</source>
-        <translation>第一个保留的日志段</translation>
-    </message>
-    <message>
-        <source>The log becomes empty</source>
-        <translation>日志将被清空</translation>
     </message>
     <message>
         <source>below the log start offset</source>
@@ -8790,10 +8732,6 @@
     <message>
         <source>What to do</source>
         <translation>处理步骤</translation>
-    </message>
-    <message>
-        <source>What is lost: %1</source>
-        <translation>将丢失：%1</translation>
     </message>
     <message>
         <source>Evidence</source>
@@ -14911,7 +14849,7 @@
     </message>
     <message>
         <source>computed CRC</source>
-        <translation>计算出的 CRC</translation>
+        <translation>计算的 CRC</translation>
     </message>
     <message>
         <source>CRC valid</source>
@@ -20650,52 +20588,12 @@
         <translation>执行此方案后，仍有副本缺少 %1。</translation>
     </message>
     <message>
-        <source>Restores %1</source>
-        <translation>恢复 %1</translation>
-    </message>
-    <message>
         <source>%1 of %2</source>
         <translation>%1 / %2</translation>
     </message>
     <message>
         <source>written %1</source>
         <translation>写入于 %1</translation>
-    </message>
-    <message>
-        <source>Repair using the partition&apos;s own files</source>
-        <translation>根据分区自身的文件修复</translation>
-    </message>
-    <message>
-        <source>Nothing to correct</source>
-        <translation>没有可更正的内容</translation>
-    </message>
-    <message>
-        <source>Not in this plan</source>
-        <translation>不在此方案中</translation>
-    </message>
-    <message>
-        <source>Copy from another replica</source>
-        <translation>从其他副本复制</translation>
-    </message>
-    <message>
-        <source>Not needed</source>
-        <translation>不需要</translation>
-    </message>
-    <message>
-        <source>Makes the replicas agree</source>
-        <translation>使各副本一致</translation>
-    </message>
-    <message>
-        <source>May restore %1</source>
-        <translation>可能恢复：%1</translation>
-    </message>
-    <message>
-        <source>To fetch %1 from %2:</source>
-        <translation>从 %2 获取 %1：</translation>
-    </message>
-    <message>
-        <source>In this plan</source>
-        <translation>在此方案中</translation>
     </message>
     <message numerus="yes">
         <source>%n files change.</source>
@@ -20872,12 +20770,6 @@
     <message>
         <source>It is not known whether the broker can start.</source>
         <translation>无法确定 broker 能否启动。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Repairs %n files</source>
-        <translation>
-            <numerusform>修复 %n 个文件</numerusform>
-        </translation>
     </message>
     <message>
         <source>These partitions have no directory on {broker}: {partitions}. If such a replica is elected, the others delete their records.</source>
@@ -21066,10 +20958,6 @@
     <message>
         <source>segments of %1 were not sent</source>
         <translation>%1 的日志段未发送</translation>
-    </message>
-    <message>
-        <source>No broker has %1, but a backup may.</source>
-        <translation>没有任何 broker 有%1，但备份中可能有。</translation>
     </message>
     <message>
         <source>the change is incomplete: run %2 to complete it, or %1 to revert it</source>
@@ -21673,18 +21561,6 @@
         <source>%1 % of the bytes</source>
         <translation> %1% 的字节</translation>
     </message>
-    <message>
-        <source>Nothing is compressed</source>
-        <translation>数据没有压缩</translation>
-    </message>
-    <message>
-        <source>Only some batches are compressed</source>
-        <translation>只有部分批次经过压缩</translation>
-    </message>
-    <message>
-        <source>The batches are compressed with %1</source>
-        <translation>批次使用 %1 压缩</translation>
-    </message>
     <message numerus="yes">
         <source>%n records hold %1</source>
         <translation>
@@ -21694,10 +21570,6 @@
     <message>
         <source>one key holds %1</source>
         <translation>一个键占了%1</translation>
-    </message>
-    <message>
-        <source>values take %1</source>
-        <translation>值占了%1</translation>
     </message>
     <message>
         <source>keys take %1</source>
@@ -21712,10 +21584,6 @@
         <translation>批次开销占了%1</translation>
     </message>
     <message>
-        <source>%1, and %2.</source>
-        <translation>%1，%2。</translation>
-    </message>
-    <message>
         <source>No record could be read.</source>
         <translation>无法读取任何消息。</translation>
     </message>
@@ -21726,36 +21594,6 @@
     <message>
         <source>The large records take %1 on average, and the others %2.</source>
         <translation>大消息平均每条 %1，其他消息平均每条 %2。</translation>
-    </message>
-    <message numerus="yes">
-        <source>On average, a record takes %1 and a batch has %n records.</source>
-        <translation>
-            <numerusform>平均每条消息 %1，每个批次 %n 条消息。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The figures leave out %1 that could not be read.</source>
-        <translation>这些数字不含无法读取的 %1。</translation>
-    </message>
-    <message>
-        <source>Retention is unlimited.</source>
-        <translation>保留策略没有上限。</translation>
-    </message>
-    <message>
-        <source>Retention keeps %1 of this partition.</source>
-        <translation>保留策略为该分区保留 %1。</translation>
-    </message>
-    <message>
-        <source>Records are retained for %1.</source>
-        <translation>消息保留 %1。</translation>
-    </message>
-    <message>
-        <source>Records are retained for %1 (assumed).</source>
-        <translation>消息保留 %1（假定值）。</translation>
-    </message>
-    <message>
-        <source>The next retention check deletes %1.</source>
-        <translation>下一次保留检查将删除 %1。</translation>
     </message>
     <message>
         <source>Topic setting:</source>
@@ -21854,14 +21692,6 @@
     <message>
         <source>The large record takes %1, and the others %2 on average.</source>
         <translation>这条大消息为 %1，其他消息平均每条 %2。</translation>
-    </message>
-    <message>
-        <source>Compaction keeps the latest record of each key.</source>
-        <translation>日志压实会保留每个键的最新消息。</translation>
-    </message>
-    <message>
-        <source>The oldest %1 expires at %2.</source>
-        <translation>最早的 %1 将于 %2 过期。</translation>
     </message>
     <message numerus="yes">
         <source>%n days</source>
@@ -22331,10 +22161,6 @@
         <source>another broker</source>
         <translation>其他 broker</translation>
     </message>
-    <message>
-        <source>scattered over %1</source>
-        <translation>分散在%1</translation>
-    </message>
     <message numerus="yes">
         <source>%n records in batches that repeat earlier offsets</source>
         <translation>
@@ -22374,14 +22200,6 @@
         <translation>接受事务结果可能改变。</translation>
     </message>
     <message>
-        <source>A repair with --restore-bits restores these records without any loss.</source>
-        <translation>使用 --restore-bits 修复可无损恢复这些消息。</translation>
-    </message>
-    <message>
-        <source>A repair with --lossless restores these records.</source>
-        <translation>使用 --lossless 修复可恢复这些消息。</translation>
-    </message>
-    <message>
         <source>Restore %1 from another replica.</source>
         <translation>从其他副本恢复 %1。</translation>
     </message>
@@ -22390,44 +22208,8 @@
         <translation>从其他副本复制批次，使各副本一致。</translation>
     </message>
     <message>
-        <source>Another replica or tiered storage has these records, but this plan does not copy them.</source>
-        <translation>其他副本或分层存储中有这些消息，但本方案不复制它们。</translation>
-    </message>
-    <message>
-        <source>Another replica is open, but this plan does not use it yet.</source>
-        <translation>已打开另一个副本，但本方案尚未使用它。</translation>
-    </message>
-    <message>
-        <source>No other replica was given.</source>
-        <translation>未提供其他副本。</translation>
-    </message>
-    <message>
         <source>The given replicas do not have all of the records.</source>
         <translation>已给出的副本中消息不全。</translation>
-    </message>
-    <message>
-        <source>Accept the loss</source>
-        <translation>接受丢失</translation>
-    </message>
-    <message>
-        <source>Discards %1</source>
-        <translation>丢弃 %1</translation>
-    </message>
-    <message>
-        <source>Accept the loss of %1</source>
-        <translation>接受 %1 的丢失</translation>
-    </message>
-    <message>
-        <source>Do this only if no replica or backup has these records.</source>
-        <translation>仅当所有副本和备份中都没有这些消息时才这样做。</translation>
-    </message>
-    <message>
-        <source>Copy the records from another replica (step 2), or accept their loss (step 3).</source>
-        <translation>请从其他副本复制这些消息（第 2 步），或接受丢失（第 3 步）。</translation>
-    </message>
-    <message>
-        <source>Only another replica or a backup can restore these records (step 2).</source>
-        <translation>只能从其他副本或备份恢复这些消息（第 2 步）。</translation>
     </message>
     <message>
         <source>The header field %1 is corrected from %2 to %3.</source>
@@ -23731,12 +23513,6 @@
         <source>%n more offsets are not listed.</source>
         <translation>
             <numerusform>另有 %n 个偏移量未列出。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more lines are not shown.</source>
-        <translation>
-            <numerusform>另有 %n 行未显示。</numerusform>
         </translation>
     </message>
     <message>
@@ -25492,10 +25268,6 @@
         <translation>%1 是 %2 位整数</translation>
     </message>
     <message>
-        <source>The records below are decompressed: %1.</source>
-        <translation>下面是解压后的消息：%1。</translation>
-    </message>
-    <message>
         <source>Only the first %1 are decompressed here.</source>
         <translation>这里只解压了前 %1。</translation>
     </message>
@@ -25777,7 +25549,7 @@
     </message>
     <message>
         <source>The records are intact.</source>
-        <translation>消息完好无损。</translation>
+        <translation>消息完好。</translation>
     </message>
     <message>
         <source>The check has read these files since, and they are valid now.</source>
@@ -25864,10 +25636,6 @@
         <translation>Kafka Connect 在每条消息中重复的 schema 占%1</translation>
     </message>
     <message>
-        <source>They are deleted sooner if the partition exceeds %1.</source>
-        <translation>如果分区超过 %1，消息会更早被删除。</translation>
-    </message>
-    <message>
         <source>Leave out Kafka Connect&apos;s schema</source>
         <translation>去掉 Kafka Connect 的 schema</translation>
     </message>
@@ -25915,10 +25683,6 @@
         <source>The records marked as unverified are in corrupt data, so their contents may be wrong. Run seglens check for details.</source>
         <translation>标为“未经校验”的消息位于损坏的数据中，其内容可能有误。运行 seglens check 查看详情。</translation>
     </message>
-    <message>
-        <source>Not sure? %1</source>
-        <translation>不确定？%1</translation>
-    </message>
     <message numerus="yes">
         <source>Export %n records…</source>
         <translation>
@@ -25928,12 +25692,6 @@
     <message>
         <source>Some corrupt data in %1 could not be searched. Run seglens check for details.</source>
         <translation>%1 中的部分损坏数据无法搜索。运行 seglens check 查看详情。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n incidents</source>
-        <translation>
-            <numerusform>%n 个故障</numerusform>
-        </translation>
     </message>
     <message>
         <source>The broker logged this only while it was starting, and then became ready.</source>
@@ -26203,7 +25961,7 @@
     </message>
     <message>
         <source>is</source>
-        <translation>实际</translation>
+        <translation>现为</translation>
     </message>
     <message>
         <source>should be</source>
@@ -26680,10 +26438,6 @@
     <message>
         <source>after a gap</source>
         <translation>之前有空缺</translation>
-    </message>
-    <message>
-        <source>Indexes and other files are brought in line with the repaired log.</source>
-        <translation>索引和其他文件将与修复后的日志保持一致。</translation>
     </message>
     <message>
         <source>The problem above remains.</source>
@@ -28830,10 +28584,6 @@
         <translation>在日志中完好：%1。</translation>
     </message>
     <message>
-        <source>from %1 on</source>
-        <translation>%1 起</translation>
-    </message>
-    <message>
         <source>These are the times of the neighbouring records.</source>
         <translation>这是相邻消息的时间。</translation>
     </message>
@@ -28881,20 +28631,6 @@
         <source>checked. See the notes.</source>
         <translation>个已检查，请查看提示。</translation>
     </message>
-    <message numerus="yes">
-        <source>%n segments</source>
-        <translation>
-            <numerusform>%n 个日志段</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>batches in %1. Every CRC is valid.</source>
-        <translation>个批次（%1），CRC 全部有效。</translation>
-    </message>
-    <message>
-        <source>batch in %1. Its CRC is valid.</source>
-        <translation>个批次（%1），CRC 有效。</translation>
-    </message>
     <message>
         <source>from %1 to %2, without gaps.</source>
         <translation>个，从 %1 到 %2，连续无缺失。</translation>
@@ -28908,24 +28644,6 @@
         <translation>个，其中：%1。</translation>
     </message>
     <message>
-        <source>entries in %1 match the log.</source>
-        <translation>个索引项（%1）与日志一致。</translation>
-    </message>
-    <message>
-        <source>entry in %1 matches the log.</source>
-        <translation>个索引项（%1）与日志一致。</translation>
-    </message>
-    <message>
-        <source>entries in %1.</source>
-        <translation>个索引项（%1）。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n files</source>
-        <translation>
-            <numerusform>%n 个文件</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Producer snapshots</source>
         <translation>生产者快照</translation>
     </message>
@@ -28936,14 +28654,6 @@
     <message>
         <source>file is valid, and does not contradict the log.</source>
         <translation>个文件有效，且与日志没有矛盾。</translation>
-    </message>
-    <message>
-        <source>epochs in the checkpoint match the batches.</source>
-        <translation>个检查点条目与批次一致。</translation>
-    </message>
-    <message>
-        <source>epoch in the checkpoint matches the batches.</source>
-        <translation>个检查点条目与批次一致。</translation>
     </message>
     <message>
         <source>What consumers really received</source>
@@ -28966,10 +28676,6 @@
     <message>
         <source>Disks and network</source>
         <translation>磁盘和网络</translation>
-    </message>
-    <message>
-        <source>all %1 of %2 were read</source>
-        <translation>已读取 %2 的全部 %1</translation>
     </message>
     <message>
         <source>need a follow-up</source>
@@ -30292,10 +29998,6 @@
         <translation>日志清理线程反复压实 {topicPartition}，其他分区可能一直得不到压实。</translation>
     </message>
     <message>
-        <source>To keep the corrupt records that are still readable, export them first.</source>
-        <translation>如需保留仍可读取的损坏消息，请先导出。</translation>
-    </message>
-    <message>
         <source>The next step includes a start. Take it only when Seglens has previewed the broker&apos;s files and allows it.</source>
         <translation>下一步包含启动操作。须经 Seglens 预览该 broker 的文件并允许后才能执行。</translation>
     </message>
@@ -30503,67 +30205,11 @@
         <source>The files in %1 cannot be read.</source>
         <translation>无法读取 %1 中的文件。</translation>
     </message>
-    <message>
-        <source>position %1 of %2</source>
-        <translation>%2 的物理位置 %1</translation>
-    </message>
-    <message>
-        <source>the file does not have these bytes</source>
-        <translation>文件中没有这些字节</translation>
-    </message>
-    <message>
-        <source>Gaps of up to</source>
-        <translation>间隔上限</translation>
-    </message>
-    <message>
-        <source>Gaps between index entries</source>
-        <translation>索引项之间的间隔</translation>
-    </message>
-    <message>
-        <source>At the start</source>
-        <translation>开始时</translation>
-    </message>
-    <message>
-        <source>At the peak</source>
-        <translation>峰值时</translation>
-    </message>
-    <message>
-        <source>At the end</source>
-        <translation>结束时</translation>
-    </message>
-    <message>
-        <source>The rest is not shown.</source>
-        <translation>其余部分未显示。</translation>
-    </message>
-    <message>
-        <source>Difference</source>
-        <translation>差异</translation>
-    </message>
-    <message>
-        <source>Timeline</source>
-        <translation>时间线</translation>
-    </message>
-    <message>
-        <source>A fetch that starts at %1 to %2</source>
-        <translation>从 %1 至 %2 开始的拉取</translation>
-    </message>
-    <message>
-        <source>Where</source>
-        <translation>位置</translation>
-    </message>
     <message numerus="yes">
         <source>%n offsets</source>
         <translation>
             <numerusform>%n 个偏移量</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>%1. The picture could not be drawn again.</source>
-        <translation>%1。无法重新绘制此图。</translation>
-    </message>
-    <message>
-        <source>%1. Drawn from the files again after it was pinned.</source>
-        <translation>%1。此图在固定之后根据文件重新绘制。</translation>
     </message>
     <message>
         <source>%1. Pinned %2.</source>
@@ -30586,14 +30232,6 @@
         <translation>
             <numerusform>有 %n 张图因显示消息内容而未收入。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Write rate</source>
-        <translation>写入速率</translation>
-    </message>
-    <message>
-        <source>bytes written per %1</source>
-        <translation>每 %1写入的字节数</translation>
     </message>
     <message>
         <source>No finding affects what consumers read after startup.</source>
@@ -30972,14 +30610,6 @@
         <translation>如需指定主题，请使用 --topic %1；如需搜索文本，请使用 --filter %1</translation>
     </message>
     <message>
-        <source>Open a private copy of the faulty files in the ordinary window. No broker will start on them, so do its work: choose Repair &gt; Other Repairs &gt; Plan Broker Recovery. Then come back and check your repair.</source>
-        <translation>在普通窗口中打开故障文件的一份专用拷贝。不会有 broker 在这些文件上启动，因此请代它完成：选择“修复 &gt; 其他修复 &gt; 查看 broker 日志恢复方案”，然后回到这里检查修复结果。</translation>
-    </message>
-    <message>
-        <source>%1 can be skipped</source>
-        <translation>%1 条可能被跳过</translation>
-    </message>
-    <message>
         <source>%1 requires a value, such as %1 %2</source>
         <translation>%1 需要一个值，例如 %1 %2</translation>
     </message>
@@ -31020,32 +30650,8 @@
         <translation>与 --jsonl --depth glance 一起使用时，仍然读取已停止 broker 的这个分区；可重复</translation>
     </message>
     <message>
-        <source>%1. A report on this partition alone has the picture.</source>
-        <translation>%1。单独针对该分区的报告中有此图。</translation>
-    </message>
-    <message>
-        <source>All others</source>
-        <translation>其余全部</translation>
-    </message>
-    <message>
-        <source>Topics by size</source>
-        <translation>各主题的大小</translation>
-    </message>
-    <message>
-        <source>Batch overhead</source>
-        <translation>批次开销</translation>
-    </message>
-    <message>
-        <source>Indexes</source>
-        <translation>索引</translation>
-    </message>
-    <message>
         <source>Unreadable</source>
         <translation>无法读取</translation>
-    </message>
-    <message>
-        <source>Bytes by part</source>
-        <translation>各部分的字节数</translation>
     </message>
     <message>
         <source>Take this step only if you cannot get that result.</source>
@@ -31462,14 +31068,6 @@
     <message>
         <source>%1 may have the records from offset %2 on, and cannot be read. Make it readable or unpack it before you accept a loss. If it is of no use, move it out of the log directory.</source>
         <translation>%1 可能含有从偏移量 %2 开始的消息，但无法读取。接受丢失之前，请先使其可读或将其解压。如果它没有用，请将其移出日志目录。</translation>
-    </message>
-    <message>
-        <source>batches in %1. Their CRCs are valid, but those inside compressed messages were not read.</source>
-        <translation>个批次（%1），CRC 全部有效，但未读取压缩消息内部的 CRC。</translation>
-    </message>
-    <message>
-        <source>batch in %1. Its CRC is valid, but those inside the compressed message were not read.</source>
-        <translation>个批次（%1），CRC 有效，但未读取压缩消息内部的 CRC。</translation>
     </message>
     <message>
         <source>The CRCs inside compressed messages of the formats v0 and v1 were not verified. Add --depth decode for that.</source>
@@ -31932,10 +31530,6 @@
         <translation>如果 log.preallocate 为 true，请在每个 broker 上将其设为 false，并逐个重启。否则，请将该分区目录及其 .log 文件交给 seglens check。</translation>
     </message>
     <message>
-        <source>The oldest %1 expires %2.</source>
-        <translation>最早的 %1 将在%2过期。</translation>
-    </message>
-    <message>
         <source>If you cannot enlarge the volume, limit each partition of %1 to %2, and wait until the broker has deleted the older segments. That frees %3 here.</source>
         <translation>如果无法扩容该卷，请把 %1 的每个分区限制为 %2，并等待 broker 删除较旧的日志段。这会在此处释放 %3。</translation>
     </message>
@@ -32209,6 +31803,570 @@
         <source>Point log.dirs at the old data. If that is gone, back up the other replicas, because leaderless partitions come back empty. Only then remove the new meta.properties, and set the old broker.id and broker.id.generation.enable=false.</source>
         <translation>将 log.dirs 指向旧数据。如果旧数据已不存在，请先备份其他副本，因为没有 leader 的分区恢复后是空的。仅在此之后，删除新的 meta.properties，并设置旧的 broker.id 和 broker.id.generation.enable=false。</translation>
     </message>
+    <message>
+        <source>have a valid CRC.</source>
+        <translation>个，CRC 均有效。</translation>
+    </message>
+    <message>
+        <source>has a valid CRC.</source>
+        <translation>个，CRC 有效。</translation>
+    </message>
+    <message>
+        <source>have a valid CRC. Those inside compressed messages were not read.</source>
+        <translation>个，CRC 均有效。未读取压缩消息内部的 CRC。</translation>
+    </message>
+    <message>
+        <source>has a valid CRC. Those inside the compressed message were not read.</source>
+        <translation>个，CRC 有效。未读取压缩消息内部的 CRC。</translation>
+    </message>
+    <message>
+        <source>entries match the log.</source>
+        <translation>个索引项与日志一致。</translation>
+    </message>
+    <message>
+        <source>entry matches the log.</source>
+        <translation>个索引项与日志一致。</translation>
+    </message>
+    <message>
+        <source>entries.</source>
+        <translation>个索引项。</translation>
+    </message>
+    <message>
+        <source>epochs match the batches.</source>
+        <translation>个 Epoch 与批次一致。</translation>
+    </message>
+    <message>
+        <source>epoch matches the batches.</source>
+        <translation>个 Epoch 与批次一致。</translation>
+    </message>
+    <message>
+        <source>The server log, and other brokers</source>
+        <translation>服务端日志和其他 Broker</translation>
+    </message>
+    <message>
+        <source>Open a private copy of the faulty files in the ordinary window. No broker will start on them, so do its work: choose More &gt; Other Repairs &gt; Plan Broker Recovery. Then come back and check your repair.</source>
+        <translation>在普通窗口中打开故障文件的一份专用拷贝。不会有 broker 在这些文件上启动，因此请代它完成：选择“更多 &gt; 其他修复 &gt; 查看 broker 日志恢复方案”，然后回到这里检查修复结果。</translation>
+    </message>
+    <message>
+        <source>offsets %1 to at least %2 of %3</source>
+        <translation>%3 的偏移量 %1 到至少 %2</translation>
+    </message>
+    <message>
+        <source>A wrong index still puts %1 at risk.</source>
+        <translation>错误的索引仍会危及 %1。</translation>
+    </message>
+    <message>
+        <source>Another replica or tiered storage has %1, but this plan does not copy them.</source>
+        <translation>另一个副本或分层存储中有 %1，但此方案不复制它们。</translation>
+    </message>
+    <message>
+        <source>A copy of these partitions may have the lost records.</source>
+        <translation>这些分区的拷贝中可能有丢失的消息。</translation>
+    </message>
+    <message>
+        <source>Another replica or a backup of %1 may have these records.</source>
+        <translation>%1 的另一个副本或备份中可能有这些消息。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n bytes changed, in the entry for offset %1.</source>
+        <translation>
+            <numerusform>偏移量 %1 的索引项中有 %n 个字节被更改。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>to offset %1, which is in no batch of this segment.</source>
+        <translation>偏移量 %1，该日志段的任何批次都不包含它。</translation>
+    </message>
+    <message>
+        <source>to offset %1, in %2.</source>
+        <translation>偏移量 %1，位于%2。</translation>
+    </message>
+    <message>
+        <source>batch %1 to %2</source>
+        <translation>批次 %1 至 %2</translation>
+    </message>
+    <message>
+        <source>to a negative position, before the start of the file.</source>
+        <translation>负的物理位置，在文件开头之前。</translation>
+    </message>
+    <message>
+        <source>into corrupt bytes.</source>
+        <translation>损坏的字节。</translation>
+    </message>
+    <message>
+        <source>to the header of %1.</source>
+        <translation>%1 的批次头。</translation>
+    </message>
+    <message>
+        <source>into the middle of the header of %1.</source>
+        <translation>%1 的批次头中间。</translation>
+    </message>
+    <message>
+        <source>into the compressed records of %1.</source>
+        <translation>%1 的压缩消息内部。</translation>
+    </message>
+    <message>
+        <source>into a record value of %1.</source>
+        <translation>%1 中某条消息的值内部。</translation>
+    </message>
+    <message>
+        <source>into a record of %1.</source>
+        <translation>%1 中某条消息的内部。</translation>
+    </message>
+    <message>
+        <source>%1. Its picture was not stored.</source>
+        <translation>%1。图片没有保存。</translation>
+    </message>
+    <message>
+        <source>Compaction</source>
+        <translation>日志压实</translation>
+    </message>
+    <message>
+        <source>Order of the rules</source>
+        <translation>规则的顺序</translation>
+    </message>
+    <message>
+        <source>log start offset, size, time</source>
+        <translation>日志起始偏移量、大小、时间</translation>
+    </message>
+    <message>
+        <source>time, size, log start offset</source>
+        <translation>时间、大小、日志起始偏移量</translation>
+    </message>
+    <message>
+        <source>compaction is due</source>
+        <translation>已达到压实条件</translation>
+    </message>
+    <message>
+        <source>the log cleaner is idle</source>
+        <translation>清理线程空闲</translation>
+    </message>
+    <message>
+        <source>The dirty ratio is %1, which exceeds %2.</source>
+        <translation>脏数据比例为 %1，已超过 %2。</translation>
+    </message>
+    <message>
+        <source>The dirty ratio is %1. It must exceed %2.</source>
+        <translation>脏数据比例为 %1，须超过 %2。</translation>
+    </message>
+    <message>
+        <source>A pass of the log cleaner would free nothing.</source>
+        <translation>清理一轮不会释放空间。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n superseded records</source>
+        <translation>
+            <numerusform>%n 条已被覆盖的消息</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The next pass removes %1 and frees %2.</source>
+        <translation>下一轮清理将移除 %1，释放 %2。</translation>
+    </message>
+    <message>
+        <source>If it ran now, it would remove %1 and free %2.</source>
+        <translation>若现在运行，将移除 %1，释放 %2。</translation>
+    </message>
+    <message>
+        <source>There is no dirty data that may be cleaned.</source>
+        <translation>没有可清理的脏数据。</translation>
+    </message>
+    <message>
+        <source>active, uncleanable</source>
+        <translation>活跃段，不可清理</translation>
+    </message>
+    <message>
+        <source>uncleanable: open transaction</source>
+        <translation>不可清理：未结束的事务</translation>
+    </message>
+    <message>
+        <source>uncleanable: min.compaction.lag.ms</source>
+        <translation>不可清理：min.compaction.lag.ms</translation>
+    </message>
+    <message>
+        <source>cleaned · %1</source>
+        <translation>已清理 · %1</translation>
+    </message>
+    <message>
+        <source>dirty · %1</source>
+        <translation>脏数据 · %1</translation>
+    </message>
+    <message>
+        <source>%1, in part</source>
+        <translation>%1（部分）</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 per record, %n records per batch</source>
+        <translation>
+            <numerusform>每条消息 %1，每个批次 %n 条</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Indexes add %1</source>
+        <translation>索引另占 %1</translation>
+    </message>
+    <message>
+        <source>The parts take %1 before compression.</source>
+        <translation>各部分在压缩前共 %1。</translation>
+    </message>
+    <message>
+        <source>%1 would save about %2 % on new records</source>
+        <translation>%1 可为新消息节省约 %2 %</translation>
+    </message>
+    <message>
+        <source>%1 to save about %2 % on new records.</source>
+        <translation>%1，可为新消息节省约 %2 %。</translation>
+    </message>
+    <message>
+        <source>no time limit</source>
+        <translation>不限时间</translation>
+    </message>
+    <message>
+        <source>no size limit</source>
+        <translation>不限大小</translation>
+    </message>
+    <message>
+        <source>%1 · assumed</source>
+        <translation>%1 · 假设</translation>
+    </message>
+    <message>
+        <source>%1 · on this disk</source>
+        <translation>%1 · 本地磁盘</translation>
+    </message>
+    <message>
+        <source>%1 · topic setting</source>
+        <translation>%1 · 主题配置</translation>
+    </message>
+    <message>
+        <source>%1 · broker setting</source>
+        <translation>%1 · broker 配置</translation>
+    </message>
+    <message numerus="yes">
+        <source>The next retention check deletes %n segments. That frees %1.</source>
+        <translation>
+            <numerusform>下一次保留检查将删除 %n 个日志段，释放 %1。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Segment %1 expires next, %2. That frees %3.</source>
+        <translation>日志段 %1 最先过期（%2），可释放 %3。</translation>
+    </message>
+    <message>
+        <source>The active segment expires %2, unless it gets newer records. That frees %3.</source>
+        <translation>若不再写入更新的消息，活跃段将过期（%2），可释放 %3。</translation>
+    </message>
+    <message>
+        <source>Segment %1 expires next, %2. That frees %3 once it is uploaded.</source>
+        <translation>日志段 %1 最先过期（%2），上传后可释放 %3。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n of its %1 records are already older than %2.</source>
+        <translation>
+            <numerusform>它的 %1 条消息中已有 %n 条超过 %2。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Some of its records are already older than %1.</source>
+        <translation>它的部分消息已超过 %1。</translation>
+    </message>
+    <message>
+        <source>The size limit deletes segment %1 once the log has grown by another %2.</source>
+        <translation>日志再增长 %2 后，大小限制将删除日志段 %1。</translation>
+    </message>
+    <message>
+        <source>Nothing is deleted by time or size, because cleanup.policy does not include delete.</source>
+        <translation>cleanup.policy 不含 delete，因此不会按时间或大小删除。</translation>
+    </message>
+    <message>
+        <source>Segment %1: %2</source>
+        <translation>日志段 %1：%2</translation>
+    </message>
+    <message>
+        <source>The active segment rolls at %1, or after %2.</source>
+        <translation>活跃段在达到 %1 或经过 %2 后滚动。</translation>
+    </message>
+    <message>
+        <source>No forecast: %1.</source>
+        <translation>无法预测：%1。</translation>
+    </message>
+    <message>
+        <source>There is nothing to delete.</source>
+        <translation>没有可删除的内容。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 They stay, because a segment is deleted only when its newest record has expired.</source>
+        <translation>
+            <numerusform>%1日志段要等其中最新的消息过期才会删除，所以它们仍然保留。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The files do not show retention.ms, so Kafka&apos;s default is assumed. Enter the real value in Topic Settings.</source>
+        <translation>文件中没有体现 retention.ms，因此假设为 Kafka 的默认值。请在“主题配置”中输入真实值。</translation>
+    </message>
+    <message>
+        <source>Suggestions</source>
+        <translation>建议</translation>
+    </message>
+    <message>
+        <source>Saves</source>
+        <translation>可节省</translation>
+    </message>
+    <message>
+        <source>Size afterwards</source>
+        <translation>之后的大小</translation>
+    </message>
+    <message>
+        <source>The savings overlap. Except for compaction, they apply only to new records.</source>
+        <translation>各项节省互有重叠。除日志压实外，它们只对新消息有效。</translation>
+    </message>
+    <message>
+        <source>These tables show the trial.</source>
+        <translation>这些表格显示的是试用结果。</translation>
+    </message>
+    <message>
+        <source>%1 days</source>
+        <translation>%1 天</translation>
+    </message>
+    <message>
+        <source>%1 hours</source>
+        <translation>%1 小时</translation>
+    </message>
+    <message>
+        <source>%1 minutes</source>
+        <translation>%1 分钟</translation>
+    </message>
+    <message>
+        <source>segment %1 blocks the deletion of later ones</source>
+        <translation>日志段 %1 阻止了后续日志段的删除</translation>
+    </message>
+    <message>
+        <source>it keeps records that compaction has yet to remove</source>
+        <translation>其中有日志压实尚未移除的消息</translation>
+    </message>
+    <message>
+        <source>it keeps %1 of uncompressed records</source>
+        <translation>它保存了 %1的未压缩消息</translation>
+    </message>
+    <message>
+        <source>it keeps %1 of records</source>
+        <translation>它保存了 %1的消息</translation>
+    </message>
+    <message>
+        <source>it shrinks %2 at the earliest</source>
+        <translation>最早会变小的时间：%2</translation>
+    </message>
+    <message>
+        <source>it shrinks by %1 %2 at the latest</source>
+        <translation>最迟 %2 会减少 %1</translation>
+    </message>
+    <message>
+        <source>it shrinks by %1 %2</source>
+        <translation>%2 会减少 %1</translation>
+    </message>
+    <message>
+        <source>it shrinks by %1 at the next retention check</source>
+        <translation>下一次保留检查时会减少 %1</translation>
+    </message>
+    <message>
+        <source>it shrinks by %1 at the next compaction</source>
+        <translation>下一次日志压实时会减少 %1</translation>
+    </message>
+    <message>
+        <source>it shrinks once segment %1 is in tiered storage</source>
+        <translation>日志段 %1 进入分层存储后才会变小</translation>
+    </message>
+    <message>
+        <source>it shrinks once the high watermark has passed segment %1</source>
+        <translation>高水位越过日志段 %1 后才会变小</translation>
+    </message>
+    <message>
+        <source>topic retention does not apply to it</source>
+        <translation>主题的保留策略对它不适用</translation>
+    </message>
+    <message>
+        <source>only compaction shrinks it</source>
+        <translation>只有日志压实能使它变小</translation>
+    </message>
+    <message>
+        <source>no retention limit shrinks it</source>
+        <translation>没有保留限制使它变小</translation>
+    </message>
+    <message>
+        <source>it shrinks once it has grown by another %1</source>
+        <translation>再增长 %1 后才会变小</translation>
+    </message>
+    <message>
+        <source>the files do not show when it shrinks</source>
+        <translation>从文件看不出何时会变小</translation>
+    </message>
+    <message>
+        <source>This partition</source>
+        <translation>此分区</translation>
+    </message>
+    <message>
+        <source>%1 has no segment here.</source>
+        <translation>%1 在这里没有日志段。</translation>
+    </message>
+    <message>
+        <source>%1 has no records on this disk.</source>
+        <translation>%1 在此磁盘上没有消息。</translation>
+    </message>
+    <message>
+        <source>%1 takes %2, and %4.</source>
+        <translation>%1 占用 %2；%4。</translation>
+    </message>
+    <message>
+        <source>%1 takes %2 because %3, and %4.</source>
+        <translation>%1 占用 %2，因为%3；%4。</translation>
+    </message>
+    <message>
+        <source>These segments are also in tiered storage. Retention there is not predicted, and can delete their records.</source>
+        <translation>这些日志段也在分层存储中。那里的保留策略未作预测，仍可能删除其中的消息。</translation>
+    </message>
+    <message numerus="yes">
+        <source>lose %n unexpired records</source>
+        <translation>
+            <numerusform>丢失 %n 条未过期的消息</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>lose up to %n unexpired records</source>
+        <translation>
+            <numerusform>最多丢失 %n 条未过期的消息</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The %n segments hold offsets %1 to %2.</source>
+        <translation>
+            <numerusform>这 %n 个日志段包含偏移量 %1 至 %2。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The other %n segments hold offsets %1 to %2.</source>
+        <translation>
+            <numerusform>另外 %n 个日志段包含偏移量 %1 至 %2。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 Of the %2 records there, %n are older than %3.</source>
+        <translation>
+            <numerusform>%1其中的 %2 条消息里有 %n 条超过 %3。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 Kafka cannot bring deleted records back.</source>
+        <translation>%1Kafka 无法找回已删除的消息。</translation>
+    </message>
+    <message>
+        <source>The next retention check would</source>
+        <translation>下一次保留检查将</translation>
+    </message>
+    <message>
+        <source>free nothing</source>
+        <translation>不释放任何空间</translation>
+    </message>
+    <message>
+        <source>free %1</source>
+        <translation>释放 %1</translation>
+    </message>
+    <message>
+        <source>%1 would be left</source>
+        <translation>剩余 %1</translation>
+    </message>
+    <message>
+        <source>With the topic&apos;s own settings, it frees %1.</source>
+        <translation>按主题自己的配置，会释放 %1。</translation>
+    </message>
+    <message>
+        <source>the next retention check would delete nothing</source>
+        <translation>下一次保留检查不会删除任何内容</translation>
+    </message>
+    <message numerus="yes">
+        <source>the next retention check would delete these %n segments</source>
+        <translation>
+            <numerusform>下一次保留检查将删除这 %n 个日志段</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>With %1, %2</source>
+        <translation>若 %1，%2</translation>
+    </message>
+    <message>
+        <source>the log would start at offset %1</source>
+        <translation>日志将从偏移量 %1 开始</translation>
+    </message>
+    <message>
+        <source>Overhead</source>
+        <translation>开销</translation>
+    </message>
+    <message>
+        <source>Enter the date like this: 2025-11-28 09:00.</source>
+        <translation>请按此格式输入日期：2025-11-28 09:00。</translation>
+    </message>
+    <message>
+        <source>Type a limit, such as 3 d or 10 GiB, to see what it would free and which records it would delete.</source>
+        <translation>输入一个限制（例如 3 d 或 10 GiB），查看会释放多少空间、删除哪些消息。</translation>
+    </message>
+    <message>
+        <source>The active segment rolls at the next write (segment.ms).</source>
+        <translation>活跃段将在下一次写入时滚动（segment.ms）。</translation>
+    </message>
+    <message>
+        <source>The active segment can roll %1 (segment.ms).</source>
+        <translation>活跃段最早可在%1 滚动（segment.ms）。</translation>
+    </message>
+    <message>
+        <source>all %2 of %1</source>
+        <translation>%1 的全部 %2 条</translation>
+    </message>
+    <message>
+        <source>%2 of %1</source>
+        <translation>%1 的 %2 条</translation>
+    </message>
+    <message>
+        <source>Segment %1 has a timestamp in the future, %2. It cannot expire before then.</source>
+        <translation>日志段 %1 含有未来的时间戳（%2），在此之前不会过期。</translation>
+    </message>
+    <message>
+        <source>segment %1 has a timestamp in the future</source>
+        <translation>日志段 %1 含有未来的时间戳</translation>
+    </message>
+    <message>
+        <source>its size limit keeps at least %1</source>
+        <translation>大小限制至少保留 %1</translation>
+    </message>
+    <message>
+        <source>it cannot shrink before that time</source>
+        <translation>在那之前它不会变小</translation>
+    </message>
+    <message>
+        <source>free up to %1</source>
+        <translation>最多释放 %1</translation>
+    </message>
+    <message>
+        <source>segments would be deleted here once they are uploaded</source>
+        <translation>日志段上传后才会从本地删除</translation>
+    </message>
+    <message>
+        <source>At the date of the trial, %1</source>
+        <translation>在试用的日期，%1</translation>
+    </message>
+    <message>
+        <source>This is not a valid value for %1. Enter one such as %2.</source>
+        <translation>这不是 %1 的有效值。请输入类似 %2 的值。</translation>
+    </message>
+    <message>
+        <source>They are in the log.</source>
+        <translation>这些消息在日志中。</translation>
+    </message>
+    <message>
+        <source>Decompressed below: %1.</source>
+        <translation>下方为解压后的内容：%1。</translation>
+    </message>
+    <message>
+        <source>past the end of the file, which has %1 bytes.</source>
+        <translation>文件末尾之后，文件只有 %1 字节。</translation>
+    </message>
 </context>
 <context>
     <name>ui::AbsenceCover</name>
@@ -32460,13 +32618,6 @@
     <message>
         <source>One of its indexes points past the end of its .log file.</source>
         <translation>它的某个索引指向了 .log 文件末尾之后。</translation>
-    </message>
-</context>
-<context>
-    <name>ui::AccountBar</name>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
     </message>
 </context>
 <context>
@@ -32904,10 +33055,6 @@
         <translation>副本(&amp;P)</translation>
     </message>
     <message>
-        <source>Rec&amp;ords</source>
-        <translation>消息(&amp;O)</translation>
-    </message>
-    <message>
         <source>&amp;Groups</source>
         <translation>消费者组(&amp;G)</translation>
     </message>
@@ -33031,28 +33178,44 @@
         <source>Pi&amp;ns…</source>
         <translation>已固定的图(&amp;N)…</translation>
     </message>
+    <message>
+        <source>Change the Answer About a Live Copy</source>
+        <translation>更改关于运行中拷贝的回答</translation>
+    </message>
+    <message>
+        <source>&amp;Records</source>
+        <translation>消息(&amp;R)</translation>
+    </message>
 </context>
 <context>
-    <name>ui::AnswerSection</name>
+    <name>ui::AnswerPane</name>
     <message>
-        <source>Paste another</source>
-        <translation>再粘贴一条</translation>
+        <source>Result of the check</source>
+        <translation>检查结论</translation>
     </message>
     <message>
-        <source>Paste an error</source>
-        <translation>粘贴报错</translation>
+        <source>Notes</source>
+        <translation>说明</translation>
     </message>
     <message>
-        <source>In your log</source>
-        <translation>你的日志中</translation>
-    </message>
-    <message>
-        <source>Show the incident</source>
-        <translation>查看故障</translation>
+        <source>no records are lost</source>
+        <translation>没有消息丢失</translation>
     </message>
     <message>
         <source>Why</source>
         <translation>原因</translation>
+    </message>
+    <message>
+        <source>Simulating the repairs…</source>
+        <translation>正在模拟修复…</translation>
+    </message>
+    <message>
+        <source>Explain</source>
+        <translation>解释</translation>
+    </message>
+    <message>
+        <source>List All Findings</source>
+        <translation>列出所有检查结果</translation>
     </message>
 </context>
 <context>
@@ -33092,6 +33255,47 @@
         <source>unknown</source>
         <extracomment>the time of a record</extracomment>
         <translation>未知</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ByteHeading</name>
+    <message>
+        <source>CRC mismatch</source>
+        <translation>CRC 不匹配</translation>
+    </message>
+    <message>
+        <source>key %1</source>
+        <translation>键 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln byte(s)</source>
+        <translation>
+            <numerusform>%Ln 字节</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>JSON, %1 bytes in %2 rows</source>
+        <translation>JSON，%1 字节，共 %2 行</translation>
+    </message>
+    <message>
+        <source>%1 bytes in %2 rows</source>
+        <translation>%1 字节，共 %2 行</translation>
+    </message>
+    <message>
+        <source>Selected: byte %1 of the %2</source>
+        <extracomment>%2 is the name of a field, such as &quot;value&quot;</extracomment>
+        <translation>已选：%2 的字节 %1</translation>
+    </message>
+    <message>
+        <source>Selected: %1, byte %2 of the %3</source>
+        <extracomment>%1 is a JSON path, and %3 the name of a field, such as &quot;value&quot;</extracomment>
+        <translation>已选：%1，%3 的字节 %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>Selected: %Ln byte(s)</source>
+        <translation>
+            <numerusform>已选：%Ln 字节</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -33160,6 +33364,31 @@
         <source>doubtful</source>
         <translation>存疑</translation>
     </message>
+    <message>
+        <source>%1 bytes without a fault</source>
+        <translation>%1 字节，没有故障</translation>
+    </message>
+    <message>
+        <source>%1 bytes, unverified</source>
+        <translation>%1 字节，未经校验</translation>
+    </message>
+    <message>
+        <source>%1 bytes</source>
+        <translation>%1 字节</translation>
+    </message>
+    <message>
+        <source>flipped bit here</source>
+        <translation>此处比特翻转</translation>
+    </message>
+    <message>
+        <source>end of %1</source>
+        <extracomment>%1 is the name of a field, such as &quot;value&quot;</extracomment>
+        <translation>%1 结束</translation>
+    </message>
+    <message>
+        <source>+%1 rows</source>
+        <translation>+%1 行</translation>
+    </message>
 </context>
 <context>
     <name>ui::ByteRowsPage</name>
@@ -33217,6 +33446,10 @@
     <message>
         <source>position %1, length %2</source>
         <translation>物理位置 %1，长度 %2</translation>
+    </message>
+    <message>
+        <source>%1 bytes are folded. Right shows them.</source>
+        <translation>已折叠 %1 字节。按右方向键显示。</translation>
     </message>
 </context>
 <context>
@@ -33436,16 +33669,12 @@
         <translation>报告…</translation>
     </message>
     <message>
-        <source>Nothing was pinned: %1.</source>
-        <translation>未能固定：%1。</translation>
-    </message>
-    <message>
-        <source>To pin something, first select a range, a record or bytes.</source>
-        <translation>请先选择要固定的范围、消息或字节。</translation>
-    </message>
-    <message>
         <source>Pin to the report (Ctrl+B)</source>
         <translation>固定到报告（Ctrl+B）</translation>
+    </message>
+    <message>
+        <source>offset %1</source>
+        <translation>偏移量 %1</translation>
     </message>
 </context>
 <context>
@@ -33457,13 +33686,6 @@
     <message>
         <source>Broker %1</source>
         <translation>broker %1</translation>
-    </message>
-</context>
-<context>
-    <name>ui::CaveatList</name>
-    <message>
-        <source>Add files…</source>
-        <translation>添加文件…</translation>
     </message>
 </context>
 <context>
@@ -33585,11 +33807,6 @@
         <translation>位于 %1 · 积压 %2</translation>
     </message>
     <message>
-        <source>%1 and %2 more</source>
-        <extracomment>consumer groups: &quot;billing and 2 more&quot;</extracomment>
-        <translation>%1 及另外 %2 个</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <extracomment>a consumer group and its lag</extracomment>
         <translation>%1：%2</translation>
@@ -33630,16 +33847,87 @@
         <source>no committed offsets found</source>
         <translation>未找到已提交的偏移量</translation>
     </message>
+    <message>
+        <source>%1 groups</source>
+        <extracomment>consumer groups, at least two</extracomment>
+        <translation>%1 个消费者组</translation>
+    </message>
 </context>
 <context>
-    <name>ui::DeletionSection</name>
+    <name>ui::ContentPanel</name>
     <message>
-        <source>Recent deletions</source>
-        <translation>最近的删除</translation>
+        <source>What fills it</source>
+        <translation>空间构成</translation>
     </message>
     <message>
-        <source>All deleted topics</source>
-        <translation>所有已删除的主题</translation>
+        <source>Largest keys</source>
+        <translation>最大的键</translation>
+    </message>
+    <message>
+        <source>Largest records</source>
+        <translation>最大的消息</translation>
+    </message>
+    <message>
+        <source>Record sizes</source>
+        <translation>消息大小</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>Records</source>
+        <translation>消息</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>大小</translation>
+    </message>
+    <message>
+        <source>At least</source>
+        <translation>不小于</translation>
+    </message>
+    <message>
+        <source>Share</source>
+        <translation>占比</translation>
+    </message>
+    <message>
+        <source>No record has a key.</source>
+        <translation>所有消息都没有键。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) in all.</source>
+        <translation>
+            <numerusform>共 %Ln 个键。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>About %1 keys in all.</source>
+        <translation>共约 %1 个键。</translation>
+    </message>
+    <message>
+        <source>No key explains the size.</source>
+        <translation>没有哪个键特别占空间。</translation>
+    </message>
+    <message>
+        <source>Offset</source>
+        <translation>偏移量</translation>
+    </message>
+    <message>
+        <source>%1 B</source>
+        <translation>%1 B</translation>
+    </message>
+    <message>
+        <source>Share of bytes</source>
+        <translation>字节占比</translation>
+    </message>
+    <message>
+        <source>Key, value and headers, uncompressed.</source>
+        <translation>键、值和消息头，未压缩。</translation>
+    </message>
+    <message>
+        <source>The largest batch has %1, at offset %2.</source>
+        <translation>最大的批次为 %1，位于偏移量 %2。</translation>
     </message>
 </context>
 <context>
@@ -33710,6 +33998,10 @@
         <source>Next difference</source>
         <translation>下一处差异</translation>
     </message>
+    <message>
+        <source>Difference</source>
+        <translation>差异</translation>
+    </message>
 </context>
 <context>
     <name>ui::DiffView</name>
@@ -33768,20 +34060,9 @@
         <source>stopped</source>
         <translation>已停止</translation>
     </message>
-</context>
-<context>
-    <name>ui::DiskGauge</name>
     <message>
-        <source>Disks up to %1 % used</source>
-        <translation>磁盘最高已用 %1 %</translation>
-    </message>
-    <message>
-        <source>Disk %1 % used</source>
-        <translation>磁盘已用 %1 %</translation>
-    </message>
-    <message>
-        <source>Show what fills the disk</source>
-        <translation>查看磁盘被什么占用</translation>
+        <source>Disk use</source>
+        <translation>磁盘占用</translation>
     </message>
 </context>
 <context>
@@ -33830,6 +34111,22 @@
     <message>
         <source>These are stored results of seglens check. The report has all incidents and steps.</source>
         <translation>这些是 seglens check 保存的结果。报告中有全部故障和步骤。</translation>
+    </message>
+</context>
+<context>
+    <name>ui::EntryTargetsPane</name>
+    <message>
+        <source>Bytes</source>
+        <translation>字节</translation>
+    </message>
+    <message>
+        <source>The entry points</source>
+        <extracomment>a place follows, such as &quot;into a record value of batch 2,188 to 2,209.&quot;</extracomment>
+        <translation>该索引项指向</translation>
+    </message>
+    <message>
+        <source>It should point</source>
+        <translation>它应当指向</translation>
     </message>
 </context>
 <context>
@@ -34262,241 +34559,33 @@
     </message>
 </context>
 <context>
-    <name>ui::FindingCaptions</name>
-    <message>
-        <source>Problem</source>
-        <translation>问题</translation>
-    </message>
-    <message>
-        <source>Offsets</source>
-        <translation>偏移量</translation>
-    </message>
-    <message>
-        <source>Effect</source>
-        <translation>影响</translation>
-    </message>
-    <message>
-        <source>Fix</source>
-        <translation>解决方法</translation>
-    </message>
-</context>
-<context>
     <name>ui::FindingDetail</name>
-    <message>
-        <source>Explain</source>
-        <translation>解释</translation>
-    </message>
-    <message>
-        <source>%1 in total</source>
-        <translation>共 %1 处</translation>
-    </message>
-    <message>
-        <source>Likely cause</source>
-        <translation>可能原因</translation>
-    </message>
-    <message>
-        <source>Broker</source>
-        <translation>broker</translation>
-    </message>
-    <message>
-        <source>Detail: %1</source>
-        <extracomment>the detail of a finding, as a screen reader speaks it</extracomment>
-        <translation>详情：%1</translation>
-    </message>
-    <message>
-        <source>No finding selected</source>
-        <translation>未选择检查结果</translation>
-    </message>
-    <message>
-        <source>Occurrences</source>
-        <translation>出现次数</translation>
-    </message>
-    <message>
-        <source>%1 in total, of which %2 can be viewed</source>
-        <translation>共 %1 处，可查看其中 %2 处</translation>
-    </message>
-    <message>
-        <source>Occurrence %1 of %2</source>
-        <translation>第 %1 处，共 %2 处</translation>
-    </message>
-    <message>
-        <source>Previous occurrence</source>
-        <translation>上一处</translation>
-    </message>
-    <message>
-        <source>Next occurrence</source>
-        <translation>下一处</translation>
-    </message>
-    <message>
-        <source>Location</source>
-        <translation>位置</translation>
-    </message>
-    <message>
-        <source>Cost</source>
-        <translation>代价</translation>
-    </message>
-    <message>
-        <source>For this file</source>
-        <translation>针对此文件</translation>
-    </message>
-    <message>
-        <source>Command</source>
-        <translation>命令</translation>
-    </message>
-    <message>
-        <source>Copy command</source>
-        <translation>复制命令</translation>
-    </message>
-    <message>
-        <source>See it happen in lesson %1</source>
-        <translation>在第 %1 课中观察这一过程</translation>
-    </message>
-    <message>
-        <source>Rebuild now</source>
-        <translation>立即重建</translation>
-    </message>
-    <message>
-        <source>Show plan</source>
-        <translation>查看方案</translation>
-    </message>
-    <message>
-        <source>The length is negative.</source>
-        <translation>长度为负数。</translation>
-    </message>
-    <message>
-        <source>The stored batch length is %1 bytes too large.</source>
-        <translation>存储的批次长度比实际多 %1 字节。</translation>
-    </message>
-    <message>
-        <source>The stored batch length is %1 bytes too small.</source>
-        <translation>存储的批次长度比实际少 %1 字节。</translation>
-    </message>
-    <message numerus="yes">
-        <source>With a length of %1, the CRC matches, so all %Ln record(s) are intact.</source>
-        <translation>
-            <numerusform>长度为 %1 时 CRC 匹配，因此全部 %Ln 条消息完好。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Finding</source>
-        <translation>检查结果</translation>
-    </message>
-    <message>
-        <source>Show records</source>
-        <translation>显示消息</translation>
-    </message>
     <message>
         <source>Where are offsets %1?</source>
         <translation>偏移量 %1 在哪里？</translation>
-    </message>
-    <message>
-        <source>%1 · position %2</source>
-        <translation>%1 · 物理位置 %2</translation>
-    </message>
-    <message>
-        <source>All facts</source>
-        <translation>全部信息</translation>
-    </message>
-    <message>
-        <source>One bit is flipped in the %1 field.</source>
-        <translation>%1 字段中有一位被翻转。</translation>
-    </message>
-    <message>
-        <source>Copy picture</source>
-        <translation>复制图片</translation>
-    </message>
-    <message>
-        <source>Restoring this bit makes the CRC match, and nothing is lost.</source>
-        <translation>恢复这一位后 CRC 即可匹配，不会丢失任何数据。</translation>
-    </message>
-    <message>
-        <source>%1 is %2,
-should be %3.</source>
-        <translation>%1 是 %2，
-应为 %3。</translation>
-    </message>
-    <message>
-        <source>Finding id</source>
-        <translation>检查结果 ID</translation>
-    </message>
-    <message>
-        <source>Consumers</source>
-        <translation>消费者</translation>
-    </message>
-    <message>
-        <source>Show in Bytes</source>
-        <translation>在“字节”中显示</translation>
     </message>
     <message>
         <source>Corrupt bytes</source>
         <translation>损坏的字节</translation>
     </message>
     <message>
-        <source>Export any readable records first.</source>
-        <translation>如有可读的消息，请先导出。</translation>
+        <source>Open the partition directory to repair it.</source>
+        <translation>请打开分区目录进行修复。</translation>
     </message>
     <message>
-        <source>The plan&apos;s lossless repair alone ends the outage.</source>
-        <translation>仅执行计划中的无损修复即可恢复服务。</translation>
+        <source>What to do</source>
+        <translation>处理步骤</translation>
     </message>
     <message>
-        <source>Details</source>
-        <translation>详情</translation>
-    </message>
-    <message>
-        <source>Only occurrence 1 has further facts.</source>
-        <translation>只有第 1 处有更多信息。</translation>
-    </message>
-    <message>
-        <source>Rebuilds the indexes that have this problem. No .log file is changed, and the rebuild can be undone.</source>
-        <translation>重建有此问题的索引。不会改动任何 .log 文件，且重建可以撤销。</translation>
-    </message>
-    <message>
-        <source>Export…</source>
-        <translation>导出…</translation>
+        <source>Facts</source>
+        <translation>详细信息</translation>
     </message>
 </context>
 <context>
-    <name>ui::FindingList</name>
+    <name>ui::FindingRows</name>
     <message>
-        <source>Plan Repair…</source>
-        <translation>查看修复方案…</translation>
-    </message>
-    <message>
-        <source>Show Bytes</source>
-        <translation>显示字节</translation>
-    </message>
-    <message>
-        <source>Explain</source>
-        <translation>解释</translation>
-    </message>
-    <message>
-        <source>Copy Finding</source>
-        <translation>复制检查结果</translation>
-    </message>
-    <message>
-        <source>Copy as JSON</source>
-        <translation>复制为 JSON</translation>
-    </message>
-    <message>
-        <source>Copy Command</source>
-        <translation>复制命令</translation>
-    </message>
-    <message>
-        <source>Show on the Timeline</source>
-        <translation>在时间线上显示</translation>
-    </message>
-</context>
-<context>
-    <name>ui::FindingModel</name>
-    <message>
-        <source>%1 · %2</source>
-        <extracomment>a group of findings and how many are in it</extracomment>
-        <translation>%1 · %2</translation>
-    </message>
-    <message>
-        <source>Whole partition</source>
-        <translation>整个分区</translation>
+        <source>segment %1</source>
+        <translation>日志段 %1</translation>
     </message>
     <message numerus="yes">
         <source>%Ln file(s)</source>
@@ -34509,16 +34598,49 @@ should be %3.</source>
         <extracomment>the offsets of one occurrence, and how many others there are</extracomment>
         <translation>%1（+%2）</translation>
     </message>
+</context>
+<context>
+    <name>ui::FlipBox</name>
+    <message>
+        <source>Byte at position %1</source>
+        <translation>物理位置 %1 的字节</translation>
+    </message>
+    <message>
+        <source>stored CRC</source>
+        <translation>存储的 CRC</translation>
+    </message>
+    <message>
+        <source>computed CRC</source>
+        <translation>计算的 CRC</translation>
+    </message>
+    <message>
+        <source>is</source>
+        <translation>现为</translation>
+    </message>
+    <message>
+        <source>does not match</source>
+        <translation>不匹配</translation>
+    </message>
+    <message>
+        <source>should be</source>
+        <translation>应为</translation>
+    </message>
+    <message>
+        <source>matches, and no other single bit makes it match</source>
+        <translation>匹配，且改动其他任何一个比特都不会匹配</translation>
+    </message>
+    <message>
+        <source>matches</source>
+        <translation>匹配</translation>
+    </message>
+</context>
+<context>
+    <name>ui::FoldRow</name>
     <message numerus="yes">
         <source>%Ln note(s), nothing to do</source>
         <translation>
             <numerusform>%Ln 条提示，无需处理</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>%1: %2. %3 %4</source>
-        <extracomment>a finding as a screen reader speaks it: its severity, its sentence, its effect and its fix</extracomment>
-        <translation>%1：%2。%3%4</translation>
     </message>
 </context>
 <context>
@@ -34555,24 +34677,8 @@ should be %3.</source>
 <context>
     <name>ui::FollowUpCard</name>
     <message>
-        <source>Undo</source>
-        <translation>撤销</translation>
-    </message>
-    <message>
-        <source>Show records</source>
-        <translation>显示消息</translation>
-    </message>
-    <message>
-        <source>Export…</source>
-        <translation>导出…</translation>
-    </message>
-    <message>
         <source>Show the place</source>
         <translation>显示所在位置</translation>
-    </message>
-    <message>
-        <source>Report…</source>
-        <translation>报告…</translation>
     </message>
     <message>
         <source>Mark as done</source>
@@ -34583,19 +34689,28 @@ should be %3.</source>
         <translation>之后的检查和报告不再显示此跟进事项。不会更改 Kafka 的任何文件。</translation>
     </message>
     <message>
-        <source>Only the last change of these files can be undone.</source>
-        <translation>只能撤销对这些文件的最近一次更改。</translation>
+        <source>%1, written from %2 on</source>
+        <translation>%1，写入时间自 %2 起</translation>
     </message>
     <message>
-        <source>Can&apos;t mark the follow-up as done: %1.</source>
-        <translation>无法将跟进事项标记为已完成：%1。</translation>
+        <source>%1, written from %2 to %3</source>
+        <translation>%1，写入于 %2 至 %3</translation>
     </message>
-</context>
-<context>
-    <name>ui::FollowUpSection</name>
+    <message>
+        <source>%1, written on %2 from %3 to %4</source>
+        <translation>%1，写入于 %2 %3 至 %4</translation>
+    </message>
     <message>
         <source>Follow-up</source>
         <translation>跟进事项</translation>
+    </message>
+    <message>
+        <source>Export records…</source>
+        <translation>导出消息…</translation>
+    </message>
+    <message>
+        <source>Show the records</source>
+        <translation>显示消息</translation>
     </message>
 </context>
 <context>
@@ -34803,16 +34918,20 @@ should be %3.</source>
 <context>
     <name>ui::HealthSummary</name>
     <message>
-        <source>Follow-ups and verified files</source>
-        <translation>跟进事项和已验证的文件</translation>
+        <source>Follow-ups, and what was not checked</source>
+        <translation>跟进事项和未检查的内容</translation>
+    </message>
+    <message>
+        <source>The last repair, and what was verified</source>
+        <translation>上次修复和已验证的内容</translation>
+    </message>
+    <message>
+        <source>Can&apos;t mark the follow-up as done: %1.</source>
+        <translation>无法将跟进事项标记为已完成：%1。</translation>
     </message>
 </context>
 <context>
     <name>ui::HealthView</name>
-    <message>
-        <source>Findings</source>
-        <translation>检查结果</translation>
-    </message>
     <message>
         <source>Try again</source>
         <translation>重试</translation>
@@ -34845,14 +34964,6 @@ should be %3.</source>
         <source>Batch headers and checksums were checked; records have not been decoded yet.</source>
         <translation>已检查批次头和校验和；尚未检查消息。</translation>
     </message>
-    <message>
-        <source>Open the partition directory to repair it.</source>
-        <translation>请打开分区目录进行修复。</translation>
-    </message>
-    <message>
-        <source>Undo</source>
-        <translation>撤销</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln segment(s), %1 records read.</source>
         <translation>
@@ -34870,8 +34981,60 @@ should be %3.</source>
         <translation>未发现问题。%1</translation>
     </message>
     <message>
-        <source>Answer the question above first.</source>
-        <translation>请先回答上方的问题。</translation>
+        <source>Filter and Group Findings</source>
+        <translation>筛选和分组检查结果</translation>
+    </message>
+    <message>
+        <source>Copy All Findings</source>
+        <translation>复制全部检查结果</translation>
+    </message>
+    <message>
+        <source>Export Findings…</source>
+        <translation>导出检查结果…</translation>
+    </message>
+    <message>
+        <source>All Facts</source>
+        <translation>全部信息</translation>
+    </message>
+    <message>
+        <source>Explain</source>
+        <translation>解释</translation>
+    </message>
+    <message>
+        <source>See It Happen in Lesson %1</source>
+        <translation>在第 %1 课中观察其过程</translation>
+    </message>
+    <message>
+        <source>Show on the Timeline</source>
+        <translation>在时间线上显示</translation>
+    </message>
+    <message>
+        <source>Show in Bytes</source>
+        <translation>在“字节”中显示</translation>
+    </message>
+    <message>
+        <source>Show Plan</source>
+        <translation>显示方案</translation>
+    </message>
+    <message>
+        <source>Export Records…</source>
+        <translation>导出消息…</translation>
+    </message>
+    <message>
+        <source>Copy Finding</source>
+        <translation>复制检查结果</translation>
+    </message>
+    <message>
+        <source>Copy as JSON</source>
+        <translation>复制为 JSON</translation>
+    </message>
+    <message>
+        <source>Copy Command</source>
+        <translation>复制命令</translation>
+    </message>
+    <message>
+        <source>by file</source>
+        <translation>按文件</translation>
     </message>
 </context>
 <context>
@@ -35168,67 +35331,10 @@ should be %3.</source>
     </message>
 </context>
 <context>
-    <name>ui::IncidentCard</name>
+    <name>ui::IndexChart</name>
     <message>
-        <source>%1 (inferred)</source>
-        <translation>%1（推断）</translation>
-    </message>
-    <message>
-        <source>Explain</source>
-        <translation>解释</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln finding(s)</source>
-        <translation>
-            <numerusform>%Ln 项检查结果</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1, position %2</source>
-        <translation>%1，物理位置 %2</translation>
-    </message>
-    <message>
-        <source>Open %1</source>
-        <translation>打开 %1</translation>
-    </message>
-</context>
-<context>
-    <name>ui::IncidentList</name>
-    <message numerus="yes">
-        <source>%Ln more</source>
-        <translation>
-            <numerusform>还有 %Ln 个</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln note(s)</source>
-        <translation>
-            <numerusform>%Ln 条提示</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>No problems found in %1</source>
-        <translation>%1 中未发现问题</translation>
-    </message>
-    <message>
-        <source>Simulating the repairs…</source>
-        <translation>正在模拟修复…</translation>
-    </message>
-    <message>
-        <source>with either answer</source>
-        <translation>无论如何回答都存在</translation>
-    </message>
-    <message>
-        <source>no records are lost</source>
-        <translation>没有消息丢失</translation>
-    </message>
-    <message>
-        <source>Result of the check</source>
-        <translation>检查结论</translation>
-    </message>
-    <message>
-        <source>Topics by size</source>
-        <translation>按大小显示主题</translation>
+        <source>Index density</source>
+        <translation>索引密度</translation>
     </message>
 </context>
 <context>
@@ -35383,14 +35489,6 @@ should be %3.</source>
         </translation>
     </message>
     <message>
-        <source>Plan repair…</source>
-        <translation>制定修复方案…</translation>
-    </message>
-    <message>
-        <source>Show plan</source>
-        <translation>查看方案</translation>
-    </message>
-    <message>
         <source>Undo</source>
         <translation>撤销</translation>
     </message>
@@ -35497,34 +35595,8 @@ should be %3.</source>
         <translation>索引项</translation>
     </message>
     <message>
-        <source>Show bytes</source>
-        <translation>显示字节</translation>
-    </message>
-    <message>
-        <source>Show batch</source>
-        <translation>显示批次</translation>
-    </message>
-    <message>
-        <source>Next problem</source>
-        <translation>下一个问题</translation>
-    </message>
-    <message>
-        <source>Previous problem</source>
-        <translation>上一个问题</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln entry(s)</source>
-        <translation>
-            <numerusform>%Ln 个索引项</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>segment %1</source>
         <translation>日志段 %1</translation>
-    </message>
-    <message>
-        <source>%1, %2 wrong</source>
-        <translation>%1，%2 个错误</translation>
     </message>
     <message>
         <source>The log is intact.</source>
@@ -35533,6 +35605,26 @@ should be %3.</source>
     <message>
         <source>Slow, but correct.</source>
         <translation>较慢，但结果正确。</translation>
+    </message>
+    <message>
+        <source>Show the Entry&apos;s Bytes</source>
+        <translation>显示该索引项的字节</translation>
+    </message>
+    <message>
+        <source>Show the Entry&apos;s Batch</source>
+        <translation>显示该索引项的批次</translation>
+    </message>
+    <message>
+        <source>Next Index Problem</source>
+        <translation>下一个索引问题</translation>
+    </message>
+    <message>
+        <source>Previous Index Problem</source>
+        <translation>上一个索引问题</translation>
+    </message>
+    <message>
+        <source>Index and log</source>
+        <translation>索引与日志</translation>
     </message>
 </context>
 <context>
@@ -35817,6 +35909,10 @@ should be %3.</source>
         <source>Compaction</source>
         <translation>日志压实</translation>
     </message>
+    <message>
+        <source>Retention</source>
+        <translation>保留策略</translation>
+    </message>
 </context>
 <context>
     <name>ui::LessonView</name>
@@ -36077,14 +36173,6 @@ should be %3.</source>
         <translation>使用该筛选条件</translation>
     </message>
     <message>
-        <source>Fields and examples (F1)</source>
-        <translation>字段和示例 (F1)</translation>
-    </message>
-    <message>
-        <source>All records</source>
-        <translation>全部消息</translation>
-    </message>
-    <message>
         <source>As read_committed</source>
         <translation>按 read_committed</translation>
     </message>
@@ -36196,6 +36284,14 @@ should be %3.</source>
         <source>%1 found, then stopped</source>
         <translation>找到 %1 条后停止</translation>
     </message>
+    <message>
+        <source>Columns</source>
+        <translation>列</translation>
+    </message>
+    <message>
+        <source>Filter Fields and Examples</source>
+        <translation>筛选字段与示例</translation>
+    </message>
 </context>
 <context>
     <name>ui::MainWindow</name>
@@ -36216,10 +36312,6 @@ should be %3.</source>
         <translation>重新加载</translation>
     </message>
     <message>
-        <source>Read-only</source>
-        <translation>只读</translation>
-    </message>
-    <message>
         <source>Seglens</source>
         <extracomment>title of the window: what is open</extracomment>
         <translation>Seglens</translation>
@@ -36230,7 +36322,6 @@ should be %3.</source>
     </message>
     <message>
         <source>Open</source>
-        <extracomment>short text of the button in the tool bar</extracomment>
         <translation>打开</translation>
     </message>
     <message>
@@ -36299,10 +36390,6 @@ should be %3.</source>
         <translation>这是启动后日志目录的模拟结果。它只存在于内存中，无法修复。</translation>
     </message>
     <message>
-        <source>A broker is running on this log directory, so its files may change at any time.</source>
-        <translation>有 broker 正在使用此日志目录，其中的文件随时可能变化。</translation>
-    </message>
-    <message>
         <source>These files are in the archive %1, which is read-only. Extract it to repair them.</source>
         <translation>这些文件在只读的归档 %1 中。要修复请先解压。</translation>
     </message>
@@ -36351,21 +36438,8 @@ should be %3.</source>
         <translation>继续运行</translation>
     </message>
     <message>
-        <source>Writing</source>
-        <extracomment>sign in the tool bar: files are being changed</extracomment>
-        <translation>正在写入</translation>
-    </message>
-    <message>
         <source>Extract…</source>
         <translation>解压…</translation>
-    </message>
-    <message>
-        <source>No problems found in %1</source>
-        <translation>%1 中未发现问题</translation>
-    </message>
-    <message>
-        <source>Opening files never modifies them. Only a repair does, and repairs can be undone.</source>
-        <translation>打开从不修改文件。只有修复会修改文件，并且可以撤销。</translation>
     </message>
     <message>
         <source>Pages</source>
@@ -36416,31 +36490,12 @@ Uses Qt %1.</source>
         <translation>关闭</translation>
     </message>
     <message>
-        <source>Files changed</source>
-        <translation>文件已更改</translation>
-    </message>
-    <message>
         <source>The clipboard could not be saved to a temporary file: %1</source>
         <translation>无法把剪贴板内容保存到临时文件：%1</translation>
     </message>
     <message>
         <source>The clipboard does not contain a batch. Copy the batch from its first byte, as hex, base64 or the output of xxd or hexdump.</source>
         <translation>剪贴板中没有批次。请从第一个字节开始复制，格式可以是十六进制、base64，或 xxd、hexdump 的输出。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln more problem(s).</source>
-        <translation>
-            <numerusform>另有 %Ln 个问题。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Broker is running</source>
-        <translation>broker 正在运行</translation>
-    </message>
-    <message>
-        <source>Unchanged</source>
-        <extracomment>sign in the tool bar: Seglens has written nothing to the open files</extracomment>
-        <translation>未修改</translation>
     </message>
     <message>
         <source>These files are the collector&apos;s copy. The report has the steps for the broker&apos;s host.</source>
@@ -36487,12 +36542,12 @@ Uses Qt %1.</source>
         <translation>此磁盘有读取错误。请把日志目录复制到另一块磁盘，再修复拷贝。</translation>
     </message>
     <message>
-        <source>Offsets %1 to %2 are missing.</source>
-        <translation>偏移量 %1 至 %2 缺失。</translation>
-    </message>
-    <message>
         <source>Lessons – Seglens</source>
         <translation>课程 – Seglens</translation>
+    </message>
+    <message>
+        <source>The repair of %1 is done.</source>
+        <translation>%1 的修复已完成。</translation>
     </message>
 </context>
 <context>
@@ -36506,30 +36561,6 @@ Uses Qt %1.</source>
     <message>
         <source>Matches</source>
         <translation>匹配项</translation>
-    </message>
-</context>
-<context>
-    <name>ui::MeasureCard</name>
-    <message>
-        <source>saves %1</source>
-        <translation>节省 %1</translation>
-    </message>
-    <message>
-        <source>instead of %1</source>
-        <extracomment>follows a size, as in &quot;496 KiB instead of 3.0 MiB&quot;</extracomment>
-        <translation>（现为 %1）</translation>
-    </message>
-    <message>
-        <source>%1 less</source>
-        <translation>减少 %1</translation>
-    </message>
-    <message>
-        <source>Setting</source>
-        <translation>配置项</translation>
-    </message>
-    <message>
-        <source>Copy</source>
-        <translation>复制</translation>
     </message>
 </context>
 <context>
@@ -36547,24 +36578,20 @@ Uses Qt %1.</source>
         <translation>视图(&amp;V)</translation>
     </message>
     <message>
-        <source>&amp;Go</source>
-        <translation>转到(&amp;G)</translation>
-    </message>
-    <message>
-        <source>&amp;Repair</source>
-        <translation>修复(&amp;R)</translation>
-    </message>
-    <message>
         <source>&amp;Help</source>
         <translation>帮助(&amp;H)</translation>
     </message>
     <message>
-        <source>&amp;Panels</source>
-        <translation>面板(&amp;P)</translation>
-    </message>
-    <message>
         <source>&amp;Other Repairs</source>
         <translation>其他修复(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Pan&amp;els</source>
+        <translation>面板(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Go &amp;To</source>
+        <translation>转到(&amp;T)</translation>
     </message>
 </context>
 <context>
@@ -36662,6 +36689,149 @@ Uses Qt %1.</source>
     </message>
 </context>
 <context>
+    <name>ui::Overview</name>
+    <message>
+        <source>Rebuild index</source>
+        <translation>重建索引</translation>
+    </message>
+    <message>
+        <source>Plan repair</source>
+        <translation>制定修复方案</translation>
+    </message>
+    <message>
+        <source>Preliminary</source>
+        <translation>初步结果</translation>
+    </message>
+    <message>
+        <source>the worst problem so far</source>
+        <translation>目前最严重的问题</translation>
+    </message>
+    <message>
+        <source>Open the partition</source>
+        <translation>打开分区</translation>
+    </message>
+    <message>
+        <source>To get its steps now, check only this partition.</source>
+        <translation>要立即获得处理步骤，请只检查这个分区。</translation>
+    </message>
+    <message>
+        <source>In your log</source>
+        <translation>你的日志中</translation>
+    </message>
+    <message>
+        <source>Show the problem</source>
+        <translation>显示该问题</translation>
+    </message>
+    <message>
+        <source>Why the start is not proven safe: %1</source>
+        <translation>无法证明启动安全的原因：%1</translation>
+    </message>
+    <message>
+        <source>Follow-up</source>
+        <translation>跟进事项</translation>
+    </message>
+    <message>
+        <source>Recent deletions</source>
+        <translation>最近的删除</translation>
+    </message>
+    <message>
+        <source>All deleted topics</source>
+        <translation>所有已删除的主题</translation>
+    </message>
+    <message>
+        <source>Further files</source>
+        <translation>还需要的文件</translation>
+    </message>
+    <message>
+        <source>%1 – at least %2</source>
+        <translation>%1 – 至少 %2</translation>
+    </message>
+    <message>
+        <source>Server log</source>
+        <translation>服务端日志</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>详情</translation>
+    </message>
+    <message>
+        <source>Show the bytes</source>
+        <translation>显示字节</translation>
+    </message>
+    <message>
+        <source>Show the Replicas</source>
+        <translation>显示副本</translation>
+    </message>
+    <message>
+        <source>Copy the question</source>
+        <translation>复制问题</translation>
+    </message>
+    <message>
+        <source>This is inferred: the files do not prove it.</source>
+        <translation>这是推断的结果，文件不能证明这一点。</translation>
+    </message>
+    <message>
+        <source>%1, position %2</source>
+        <translation>%1，物理位置 %2</translation>
+    </message>
+    <message>
+        <source>Click %1 to repair the files.</source>
+        <translation>单击“%1”来修复这些文件。</translation>
+    </message>
+    <message>
+        <source>Click %1 to repair %2.</source>
+        <translation>单击“%1”来修复 %2。</translation>
+    </message>
+    <message>
+        <source>Click %1 to repair %2 partitions.</source>
+        <translation>单击“%1”来修复 %2 个分区。</translation>
+    </message>
+    <message>
+        <source>If another broker or a backup has %1, add a copy of it to the plan.</source>
+        <translation>如果其他 broker 或备份中有 %1，请把它的一份拷贝添加到修复方案。</translation>
+    </message>
+    <message>
+        <source>Unless you add a copy from another broker or a backup, you lose %1</source>
+        <translation>除非添加来自其他 broker 或备份的拷贝，否则将丢失：%1</translation>
+    </message>
+    <message>
+        <source>The repair can be undone.</source>
+        <translation>修复可以撤销。</translation>
+    </message>
+    <message>
+        <source>Check now</source>
+        <translation>立即检查</translation>
+    </message>
+    <message>
+        <source>Show groups</source>
+        <translation>查看消费者组</translation>
+    </message>
+    <message>
+        <source>Export records…</source>
+        <translation>导出消息…</translation>
+    </message>
+    <message>
+        <source>Copy the Command of Step %1</source>
+        <translation>复制第 %1 步的命令</translation>
+    </message>
+    <message>
+        <source>Show the Records of Step %1</source>
+        <translation>显示第 %1 步的消息</translation>
+    </message>
+    <message>
+        <source>Plan Only: %1…</source>
+        <translation>仅为此项制定方案：%1…</translation>
+    </message>
+    <message>
+        <source>If something is still wrong, add the broker&apos;s server log from the menu More.</source>
+        <translation>如果仍有异常，请通过“更多”菜单添加 broker 的服务端日志。</translation>
+    </message>
+    <message>
+        <source>To restore the records from a copy, click %1.</source>
+        <translation>要从拷贝恢复这些消息，请单击“%1”。</translation>
+    </message>
+</context>
+<context>
     <name>ui::PaneArea</name>
     <message>
         <source>Fields and Bytes</source>
@@ -36671,32 +36841,40 @@ Uses Qt %1.</source>
 <context>
     <name>ui::PartitionsView</name>
     <message>
-        <source>Check all records</source>
-        <translation>检查所有消息</translation>
-    </message>
-    <message>
         <source>Open</source>
         <translation>打开</translation>
-    </message>
-    <message>
-        <source>Export…</source>
-        <translation>导出…</translation>
     </message>
     <message>
         <source>No topic matches. Look for its deletion in the metadata log</source>
         <translation>没有匹配的主题。在元数据日志中查找它是否被删除</translation>
     </message>
     <message>
-        <source>Incidents</source>
-        <translation>故障</translation>
-    </message>
-    <message>
-        <source>Result of the check</source>
-        <translation>检查结论</translation>
-    </message>
-    <message>
         <source>Filter by %1</source>
         <translation>按 %1 筛选</translation>
+    </message>
+    <message>
+        <source>Check All Records</source>
+        <translation>检查全部消息</translation>
+    </message>
+    <message>
+        <source>Show Disk Use</source>
+        <translation>显示磁盘占用</translation>
+    </message>
+    <message>
+        <source>Pin the Treemap</source>
+        <translation>固定矩形树图</translation>
+    </message>
+    <message>
+        <source>Topics by size</source>
+        <translation>按大小显示主题</translation>
+    </message>
+    <message>
+        <source>Show All Columns of the Topics</source>
+        <translation>显示主题的所有列</translation>
+    </message>
+    <message>
+        <source>Export the Topics…</source>
+        <translation>导出主题…</translation>
     </message>
 </context>
 <context>
@@ -36737,14 +36915,6 @@ Uses Qt %1.</source>
         <translation>取消固定</translation>
     </message>
     <message>
-        <source>Shows record contents.</source>
-        <translation>含有消息内容。</translation>
-    </message>
-    <message>
-        <source>Left out unless keys, values and headers are shown.</source>
-        <translation>只有显示键、值和消息头时才会收入报告。</translation>
-    </message>
-    <message>
         <source>Figure %1</source>
         <translation>图 %1</translation>
     </message>
@@ -36760,20 +36930,24 @@ Uses Qt %1.</source>
         <source>No picture</source>
         <translation>没有图片</translation>
     </message>
+    <message>
+        <source>It can show keys, values or headers.</source>
+        <translation>它可能显示键、值或消息头。</translation>
+    </message>
+    <message>
+        <source>Show them in the report</source>
+        <translation>在报告中显示这些内容</translation>
+    </message>
+    <message>
+        <source>Its picture was not stored. Double-click, and pin the place again.</source>
+        <translation>图片没有保存。请双击，然后重新固定该位置。</translation>
+    </message>
 </context>
 <context>
     <name>ui::PinList</name>
     <message>
         <source>Your evidence</source>
         <translation>你的证据</translation>
-    </message>
-    <message>
-        <source>To add one, pin a range, a chart or bytes</source>
-        <translation>固定范围、图表或字节即可添加</translation>
-    </message>
-    <message>
-        <source>Select something in the window and press Ctrl+B. It becomes a numbered figure in this report.</source>
-        <translation>在窗口中选中内容并按 Ctrl+B，它就会成为本报告中带编号的插图。</translation>
     </message>
     <message>
         <source>1 figure</source>
@@ -36807,6 +36981,10 @@ Uses Qt %1.</source>
         <source>Move Down</source>
         <translation>下移</translation>
     </message>
+    <message>
+        <source>Press Ctrl+B in the window. What it shows then becomes a numbered figure in this report.</source>
+        <translation>在窗口中按 Ctrl+B，当时的画面就会成为本报告中带编号的插图。</translation>
+    </message>
 </context>
 <context>
     <name>ui::Pins</name>
@@ -36827,7 +37005,7 @@ Uses Qt %1.</source>
     </message>
     <message>
         <source>is</source>
-        <translation>实际</translation>
+        <translation>现为</translation>
     </message>
     <message>
         <source>should be</source>
@@ -36835,7 +37013,7 @@ Uses Qt %1.</source>
     </message>
     <message>
         <source>Byte at position %1</source>
-        <translation>物理位置 %1 处的字节</translation>
+        <translation>物理位置 %1 的字节</translation>
     </message>
     <message>
         <source>Bytes from position %1</source>
@@ -36855,108 +37033,20 @@ Uses Qt %1.</source>
         <source>%1 at offset %2</source>
         <translation>%1，偏移量 %2</translation>
     </message>
+    <message>
+        <source>was</source>
+        <translation>原为</translation>
+    </message>
+    <message>
+        <source>was %1 (%2 %3)</source>
+        <translation>原为 %1（%2 %3）</translation>
+    </message>
 </context>
 <context>
     <name>ui::Plan</name>
     <message>
-        <source>Planning the rebuild of %1</source>
-        <translation>正在为 %1 生成重建方案</translation>
-    </message>
-    <message>
-        <source>Planning the salvage of %1</source>
-        <translation>正在生成 %1 的抢救方案</translation>
-    </message>
-    <message>
-        <source>Planning the repair of %1</source>
-        <translation>正在为 %1 生成修复方案</translation>
-    </message>
-    <message>
-        <source>Rebuilding %1 replaces the only evidence of missing records</source>
-        <translation>重建 %1 会替换消息缺失的唯一证据</translation>
-    </message>
-    <message numerus="yes">
-        <source>Rebuild %Ln index file(s) of %1, no loss</source>
-        <translation>
-            <numerusform>重建 %1 的 %Ln 个索引文件，无丢失</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Truncate %1 at offset %2: %Ln step(s)</source>
-        <translation>
-            <numerusform>在偏移量 %2 处截断 %1：%Ln 个步骤</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Salvage %1 into a copy: %Ln step(s)</source>
-        <translation>
-            <numerusform>将 %1 的数据抢救到新目录：%Ln 个步骤</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Repair %1: %Ln step(s)</source>
-        <translation>
-            <numerusform>修复 %1：%Ln 个步骤</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Nothing to rebuild in %1</source>
-        <translation>%1 中没有需要重建的内容</translation>
-    </message>
-    <message>
-        <source>Nothing to change in %1</source>
-        <translation>%1 中没有需要更改的内容</translation>
-    </message>
-    <message numerus="yes">
-        <source>Rebuilding %Ln index file(s) of %1</source>
-        <translation>
-            <numerusform>正在重建 %1 的 %Ln 个索引文件</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Writing a copy of %1</source>
-        <translation>正在写入 %1 的拷贝</translation>
-    </message>
-    <message numerus="yes">
-        <source>Changing %1: %Ln step(s)</source>
-        <translation>
-            <numerusform>正在更改 %1：%Ln 个步骤</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln file(s) of %1 were rebuilt</source>
-        <translation>
-            <numerusform>已重建 %1 的 %Ln 个文件</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln file(s) of %1 were changed</source>
-        <translation>
-            <numerusform>已更改 %1 的 %Ln 个文件</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Apply the broker&apos;s startup changes to %1: %Ln step(s)</source>
-        <translation>
-            <numerusform>现在执行 broker 会对 %1 做的操作：%Ln 个步骤</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Remove %Ln leftover file(s) from %1</source>
-        <translation>
-            <numerusform>移除 %1 的 %Ln 个残留文件</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Replace %1 with the copy</source>
-        <translation>用拷贝替换 %1</translation>
-    </message>
-    <message>
         <source>The copy of %1 was written</source>
         <translation>%1 的拷贝已写入</translation>
-    </message>
-    <message>
-        <source>The copy has replaced %1</source>
-        <translation>拷贝已替换 %1</translation>
     </message>
     <message>
         <source>All index files match their logs. There is nothing to rebuild.</source>
@@ -36979,32 +37069,8 @@ Uses Qt %1.</source>
         <translation>没有可以安全删除的残留文件。</translation>
     </message>
     <message>
-        <source>No changes are needed.</source>
-        <translation>此处无需更改。</translation>
-    </message>
-    <message>
-        <source>Checking the result</source>
-        <translation>正在检查结果</translation>
-    </message>
-    <message>
-        <source>What is lost: %1</source>
-        <translation>将丢失：%1</translation>
-    </message>
-    <message>
-        <source>No other problem remains afterwards.</source>
-        <translation>执行后没有其他遗留问题。</translation>
-    </message>
-    <message>
-        <source>After this plan, the check finds no problem.</source>
-        <translation>执行此方案后，检查不再发现问题。</translation>
-    </message>
-    <message>
         <source>Write copy</source>
         <translation>写出拷贝</translation>
-    </message>
-    <message>
-        <source>Accept the loss…</source>
-        <translation>接受丢失…</translation>
     </message>
     <message numerus="yes">
         <source>Change %Ln file(s)</source>
@@ -37017,71 +37083,322 @@ Uses Qt %1.</source>
         <translation>恢复 %1</translation>
     </message>
     <message>
-        <source>The loss in %1 was recorded</source>
-        <translation>已记录 %1 中的丢失</translation>
+        <source>Show Details in More has %1 further lines.</source>
+        <translation>“更多”中的“显示详情”还有 %1 行。</translation>
     </message>
     <message>
-        <source>Accept the loss of %1…</source>
-        <translation>接受丢失 %1…</translation>
+        <source>The repair of %1 is done</source>
+        <translation>%1 的修复已完成</translation>
     </message>
     <message>
-        <source>This plan loses records.</source>
-        <translation>本方案会丢失消息。</translation>
+        <source>The change to %1 is incomplete</source>
+        <translation>对 %1 的更改未完成</translation>
     </message>
     <message>
-        <source>The result could not be checked</source>
-        <translation>无法验证修复后的结果</translation>
+        <source>Repair plan for %1</source>
+        <translation>%1 的修复方案</translation>
+    </message>
+    <message>
+        <source>No file is selected.</source>
+        <translation>未选择任何文件。</translation>
+    </message>
+    <message>
+        <source>The records cannot be restored from these files alone.</source>
+        <translation>仅凭这些文件无法恢复这些消息。</translation>
+    </message>
+    <message>
+        <source>This plan changes nothing.</source>
+        <translation>此方案不做任何更改。</translation>
+    </message>
+    <message>
+        <source>No repair applies to these files. If there is a problem, the Overview has the steps to fix it.</source>
+        <translation>没有适用于这些文件的修复。如果存在问题，“概览”中有解决步骤。</translation>
+    </message>
+    <message>
+        <source>The rebuild replaces the only evidence of missing records.</source>
+        <translation>重建会替换消息缺失的唯一证据。</translation>
+    </message>
+    <message>
+        <source>The plan makes the changes that the broker would make at startup.</source>
+        <translation>此方案执行 broker 启动时会做的更改。</translation>
+    </message>
+    <message>
+        <source>The plan writes the valid batches to a copy.</source>
+        <translation>此方案把有效的批次写入一份拷贝。</translation>
+    </message>
+    <message>
+        <source>The copy replaces the original.</source>
+        <translation>拷贝将替换原目录。</translation>
+    </message>
+    <message>
+        <source>After the repair, Seglens checks the files again.</source>
+        <translation>修复后，Seglens 会再次检查文件。</translation>
+    </message>
+    <message>
+        <source>After the repair, Seglens checks the files again, and says whether %1 can be started.</source>
+        <translation>修复后，Seglens 会再次检查文件，并说明 %1 是否可以启动。</translation>
+    </message>
+    <message>
+        <source>Reading the logs to determine the correct file contents.</source>
+        <translation>正在读取日志，以确定其各文件应有的内容。</translation>
+    </message>
+    <message>
+        <source>Nothing has been written yet.</source>
+        <translation>尚未写入任何内容。</translation>
+    </message>
+    <message>
+        <source>The files are being written.</source>
+        <translation>正在写入文件。</translation>
+    </message>
+    <message>
+        <source>The copy is in %1; %2 is unchanged.</source>
+        <translation>拷贝位于 %1；%2 保持原样。</translation>
+    </message>
+    <message>
+        <source>This is the plan that was carried out.</source>
+        <translation>这是已执行的方案。</translation>
+    </message>
+    <message>
+        <source>Do not start the broker before you resume or undo the change.</source>
+        <translation>在继续或撤销此更改之前，请勿启动 broker。</translation>
+    </message>
+    <message>
+        <source>Nothing has been written.</source>
+        <translation>未写入任何内容。</translation>
+    </message>
+    <message>
+        <source>No plan: %1.</source>
+        <translation>没有方案：%1。</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>失败</translation>
+    </message>
+    <message>
+        <source>Refused</source>
+        <translation>已拒绝</translation>
+    </message>
+    <message>
+        <source>Lost</source>
+        <translation>丢失</translation>
+    </message>
+    <message>
+        <source>%1:</source>
+        <translation>%1：</translation>
+    </message>
+    <message>
+        <source>%1.</source>
+        <translation>%1。</translation>
+    </message>
+    <message>
+        <source>Restored</source>
+        <translation>恢复</translation>
+    </message>
+    <message>
+        <source>Kept</source>
+        <translation>保留</translation>
+    </message>
+    <message>
+        <source>The repair discards no record.</source>
+        <translation>修复不会丢弃任何消息。</translation>
+    </message>
+    <message>
+        <source>%1,</source>
+        <translation>%1，</translation>
+    </message>
+    <message>
+        <source>including the restored ones</source>
+        <translation>含恢复的消息</translation>
+    </message>
+    <message>
+        <source>All %1,</source>
+        <translation>全部 %1，</translation>
+    </message>
+    <message>
+        <source>at their present offsets</source>
+        <translation>偏移量不变</translation>
+    </message>
+    <message>
+        <source>%1: %2.</source>
+        <translation>%1：%2。</translation>
+    </message>
+    <message>
+        <source>Remains</source>
+        <translation>遗留</translation>
+    </message>
+    <message>
+        <source>The result could not be checked.</source>
+        <translation>无法检查结果。</translation>
+    </message>
+    <message>
+        <source>Note</source>
+        <translation>备注</translation>
+    </message>
+    <message>
+        <source>Checked</source>
+        <translation>已检查</translation>
+    </message>
+    <message>
+        <source>Add a copy…</source>
+        <translation>添加拷贝…</translation>
+    </message>
+    <message>
+        <source>The open copy %1 may have the records.</source>
+        <translation>已打开的拷贝 %1 中可能有这些消息。</translation>
+    </message>
+    <message>
+        <source>Use the copy</source>
+        <translation>使用该拷贝</translation>
+    </message>
+    <message>
+        <source>Added: %1</source>
+        <translation>已添加：%1</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>移除</translation>
+    </message>
+    <message>
+        <source>Remove the last</source>
+        <translation>移除最后一个</translation>
+    </message>
+    <message>
+        <source>If no copy has them:</source>
+        <translation>如果任何拷贝中都没有：</translation>
+    </message>
+    <message>
+        <source>Plan with the loss</source>
+        <translation>接受丢失并重新规划</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln lost record(s) are still readable, but unverified.</source>
+        <translation>
+            <numerusform>%Ln 条丢失的消息仍可读取，但未经校验。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Some of the lost records may still be readable.</source>
+        <translation>部分丢失的消息可能仍可读取。</translation>
+    </message>
+    <message>
+        <source>Export records…</source>
+        <translation>导出消息…</translation>
+    </message>
+    <message>
+        <source>The copy is written to %1.</source>
+        <translation>拷贝将写入 %1。</translation>
+    </message>
+    <message>
+        <source>Folder…</source>
+        <translation>文件夹…</translation>
+    </message>
+    <message>
+        <source>The log is truncated at offset %1.</source>
+        <translation>日志将在偏移量 %1 处截断。</translation>
+    </message>
+    <message>
+        <source>Change offset…</source>
+        <translation>更改偏移量…</translation>
+    </message>
+    <message>
+        <source>Discard %1 and repair</source>
+        <translation>丢弃 %1 并修复</translation>
+    </message>
+    <message>
+        <source>Accept the loss of %1</source>
+        <translation>接受 %1 的丢失</translation>
+    </message>
+    <message numerus="yes">
+        <source>Change %Ln transaction(s) and repair</source>
+        <translation>
+            <numerusform>改变 %Ln 个事务的结果并修复</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Accept the loss and repair</source>
+        <translation>接受丢失并修复</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>停止</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Copy as command</source>
+        <translation>复制为命令</translation>
+    </message>
+    <message>
+        <source>Repair</source>
+        <translation>修复</translation>
+    </message>
+    <message>
+        <source>Plan again</source>
+        <translation>重新生成方案</translation>
+    </message>
+    <message>
+        <source>Replace original…</source>
+        <translation>替换原目录…</translation>
+    </message>
+    <message>
+        <source>Undo…</source>
+        <translation>撤销…</translation>
+    </message>
+    <message>
+        <source>%1 is not modified.</source>
+        <translation>%1 不会被修改。</translation>
+    </message>
+    <message>
+        <source>No files are changed. Later checks no longer count these offsets as a problem.</source>
+        <translation>不更改任何文件。之后的检查不再把这些偏移量算作问题。</translation>
+    </message>
+    <message>
+        <source>The old files are backed up first, and the repair can be undone</source>
+        <translation>旧文件会先备份，修复可以撤销，</translation>
+    </message>
+    <message>
+        <source>until the broker writes to them.</source>
+        <translation>直到 broker 写入这些文件为止。</translation>
+    </message>
+    <message>
+        <source>The backup takes %1 in %2.</source>
+        <translation>备份占用 %1，位于 %2。</translation>
+    </message>
+    <message>
+        <source>Repair plan for %1 on %2</source>
+        <translation>%2 上 %1 的修复方案</translation>
+    </message>
+    <message>
+        <source>Question</source>
+        <translation>待确认</translation>
+    </message>
+    <message>
+        <source>The rest cannot be repaired without a loss.</source>
+        <translation>其余问题无法无损修复。</translation>
+    </message>
+    <message>
+        <source>The plan discards intact records.</source>
+        <translation>此方案会丢弃完好的消息。</translation>
     </message>
 </context>
 <context>
-    <name>ui::PlanChecks</name>
+    <name>ui::PlanFiles</name>
     <message>
-        <source>Passed: %1</source>
-        <extracomment>a condition of a repair, as a screen reader speaks it</extracomment>
-        <translation>检查通过：%1</translation>
-    </message>
-    <message>
-        <source>Failed: %1</source>
-        <translation>检查未通过：%1</translation>
+        <source>Files that change</source>
+        <translation>将更改的文件</translation>
     </message>
 </context>
 <context>
-    <name>ui::PlanLadder</name>
+    <name>ui::PlanPage</name>
     <message>
-        <source>Copy command line</source>
-        <translation>复制命令行</translation>
-    </message>
-    <message>
-        <source>Show bytes</source>
-        <translation>显示字节</translation>
-    </message>
-    <message>
-        <source>Export…</source>
-        <translation>导出…</translation>
-    </message>
-</context>
-<context>
-    <name>ui::PlanPartitions</name>
-    <message>
-        <source>Partition</source>
-        <extracomment>columns of a list: how many steps a plan takes there, how many findings it leaves</extracomment>
-        <translation>分区</translation>
-    </message>
-    <message>
-        <source>Steps</source>
-        <translation>步骤</translation>
-    </message>
-    <message>
-        <source>Remaining</source>
-        <translation>剩余问题</translation>
-    </message>
-    <message>
-        <source>Partitions in the plan</source>
-        <translation>方案中的分区</translation>
-    </message>
-    <message>
-        <source>Top-level files</source>
-        <translation>顶层文件</translation>
+        <source>More</source>
+        <translation>更多</translation>
     </message>
 </context>
 <context>
@@ -37093,22 +37410,8 @@ Uses Qt %1.</source>
         </translation>
     </message>
     <message>
-        <source>absent</source>
-        <extracomment>the file is not there</extracomment>
-        <translation>不存在</translation>
-    </message>
-    <message>
         <source>segment %1</source>
         <translation>日志段 %1</translation>
-    </message>
-    <message>
-        <source>#</source>
-        <extracomment>number of a step</extracomment>
-        <translation>#</translation>
-    </message>
-    <message>
-        <source>Step</source>
-        <translation>步骤</translation>
     </message>
     <message>
         <source>File</source>
@@ -37119,30 +37422,94 @@ Uses Qt %1.</source>
         <translation>之前</translation>
     </message>
     <message>
-        <source>Now</source>
-        <translation>现在</translation>
+        <source>After</source>
+        <translation>之后</translation>
+    </message>
+    <message>
+        <source>Skipped</source>
+        <extracomment>in the place of a directory: the files below are not changed</extracomment>
+        <translation>已跳过</translation>
+    </message>
+    <message>
+        <source>no file</source>
+        <translation>无文件</translation>
+    </message>
+    <message>
+        <source>1 byte</source>
+        <translation>1 字节</translation>
+    </message>
+    <message>
+        <source>%1 bytes</source>
+        <translation>%1 字节</translation>
+    </message>
+    <message>
+        <source>This change loses data.</source>
+        <translation>此更改会丢失数据。</translation>
+    </message>
+    <message>
+        <source>No file changes</source>
+        <translation>没有文件更改</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln file(s) change</source>
+        <translation>
+            <numerusform>更改 %Ln 个文件</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Directory</source>
+        <translation>目录</translation>
+    </message>
+    <message>
+        <source>Loss</source>
+        <translation>丢失</translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <translation>变化</translation>
+    </message>
+    <message>
+        <source>offset %1</source>
+        <translation>偏移量 %1</translation>
+    </message>
+</context>
+<context>
+    <name>ui::PlanStrips</name>
+    <message>
+        <source>New records start at offset %1.</source>
+        <translation>新消息从偏移量 %1 开始。</translation>
+    </message>
+    <message>
+        <source>Consumers skip the gap.</source>
+        <translation>消费者会跳过缺口。</translation>
+    </message>
+    <message>
+        <source>Before</source>
+        <translation>之前</translation>
+    </message>
+    <message>
+        <source>Consumers stop at %1.</source>
+        <translation>消费者停在 %1。</translation>
     </message>
     <message>
         <source>After</source>
         <translation>之后</translation>
     </message>
     <message>
-        <source>Skipped</source>
-        <extracomment>in the place of a step: this file is not changed</extracomment>
-        <translation>已跳过</translation>
+        <source>%1 restored</source>
+        <translation>%1 条已恢复</translation>
     </message>
     <message>
-        <source>Reason</source>
-        <translation>原因</translation>
+        <source>around the loss</source>
+        <translation>丢失处附近</translation>
     </message>
     <message>
-        <source>Note</source>
-        <translation>备注</translation>
+        <source>around the damage</source>
+        <translation>损坏处附近</translation>
     </message>
     <message>
-        <source>%1, and %2 preallocated</source>
-        <extracomment>&quot;13 entries, and 10.0 MiB preallocated&quot;</extracomment>
-        <translation>%1，另有 %2 预分配空间</translation>
+        <source>Segments before and after the repair</source>
+        <translation>修复前后的日志段</translation>
     </message>
 </context>
 <context>
@@ -37179,56 +37546,7 @@ Uses Qt %1.</source>
     </message>
 </context>
 <context>
-    <name>ui::PlanTransfers</name>
-    <message>
-        <source>Partition</source>
-        <translation>分区</translation>
-    </message>
-    <message>
-        <source>Offsets</source>
-        <translation>偏移量</translation>
-    </message>
-    <message>
-        <source>Source</source>
-        <translation>来源</translation>
-    </message>
-    <message>
-        <source>Target</source>
-        <translation>目标</translation>
-    </message>
-    <message>
-        <source>Size</source>
-        <translation>大小</translation>
-    </message>
-    <message>
-        <source>Proof</source>
-        <translation>依据</translation>
-    </message>
-    <message>
-        <source>Batches to copy</source>
-        <translation>要复制的批次</translation>
-    </message>
-    <message>
-        <source>Every CRC is valid. %1</source>
-        <translation>所有 CRC 均有效。%1</translation>
-    </message>
-</context>
-<context>
     <name>ui::PlanView</name>
-    <message numerus="yes">
-        <source>Change %Ln file(s) of %1?</source>
-        <translation>
-            <numerusform>要更改 %1 的 %Ln 个文件吗？</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Execute</source>
-        <translation>执行</translation>
-    </message>
-    <message>
-        <source>Undo</source>
-        <translation>撤销</translation>
-    </message>
     <message>
         <source>Can&apos;t read the file: %1.</source>
         <translation>无法读取文件：%1。</translation>
@@ -37246,49 +37564,12 @@ Uses Qt %1.</source>
         <translation>JSON (*.json)</translation>
     </message>
     <message>
-        <source>No plan</source>
-        <translation>没有方案</translation>
-    </message>
-    <message>
-        <source>%1. %2</source>
-        <extracomment>the plan page as a screen reader speaks it: what it holds, what is to be known of it</extracomment>
-        <translation>%1。%2</translation>
-    </message>
-    <message>
-        <source>Undo…</source>
-        <translation>撤销…</translation>
-    </message>
-    <message>
-        <source>Undo last change…</source>
-        <translation>撤销上次更改…</translation>
-    </message>
-    <message>
         <source>Nothing was changed: %1.</source>
         <translation>未做任何更改：%1。</translation>
     </message>
     <message>
         <source>No plan: %1.</source>
         <translation>没有方案：%1。</translation>
-    </message>
-    <message>
-        <source>Show findings</source>
-        <translation>显示检查结果</translation>
-    </message>
-    <message>
-        <source>Plan again</source>
-        <translation>重新生成方案</translation>
-    </message>
-    <message>
-        <source>Save plan…</source>
-        <translation>保存方案…</translation>
-    </message>
-    <message>
-        <source>Copy command line</source>
-        <translation>复制命令行</translation>
-    </message>
-    <message>
-        <source>Stop</source>
-        <translation>停止</translation>
     </message>
     <message>
         <source>Planning the repair</source>
@@ -37303,37 +37584,6 @@ Uses Qt %1.</source>
         <translation>文件夹…</translation>
     </message>
     <message>
-        <source>Resume</source>
-        <translation>继续</translation>
-    </message>
-    <message>
-        <source>Undo is not possible: %1</source>
-        <extracomment>a change that was made before: the reason is a sentence of its own</extracomment>
-        <translation>无法撤销：%1</translation>
-    </message>
-    <message>
-        <source>The last change can&apos;t be undone: %1</source>
-        <translation>无法撤销上次更改：%1</translation>
-    </message>
-    <message>
-        <source>Resume…</source>
-        <translation>继续…</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln partition(s)</source>
-        <translation>
-            <numerusform>%Ln 个分区</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The copy is written to %1. %2 is not modified.</source>
-        <translation>将写入 %1。%2 保持原样。</translation>
-    </message>
-    <message>
-        <source>The originals are backed up to %1 first. Undo restores them.</source>
-        <translation>原文件会先备份到 %1。“撤销”可还原它们。</translation>
-    </message>
-    <message>
         <source>the files are in an archive and cannot be modified; extract it first</source>
         <translation>文件在归档中，不会向其中写入任何内容；请先解压</translation>
     </message>
@@ -37346,146 +37596,12 @@ Uses Qt %1.</source>
         <translation>正在检查方案执行后的剩余问题</translation>
     </message>
     <message>
-        <source>No step selected</source>
-        <translation>未选择方案中的任何步骤</translation>
-    </message>
-    <message>
-        <source>The copy is in %1; %2 is unchanged.</source>
-        <translation>拷贝位于 %1；%2 保持原样。</translation>
-    </message>
-    <message>
-        <source>Restoring the files of %1</source>
-        <translation>正在恢复 %1 的文件</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln file(s) of %1 were restored</source>
-        <translation>
-            <numerusform>%1 的 %Ln 个文件已恢复原样</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The change to %1 is incomplete</source>
-        <translation>对 %1 的更改未完成</translation>
-    </message>
-    <message>
-        <source>Can&apos;t create a plan for %1</source>
-        <translation>无法为 %1 生成方案</translation>
-    </message>
-    <message>
         <source>Stopped: %1.</source>
         <translation>已中断：%1。</translation>
     </message>
     <message>
-        <source>Reading the logs to determine the correct file contents.</source>
-        <translation>正在读取日志，以确定其各文件应有的内容。</translation>
-    </message>
-    <message>
-        <source>The files were restored to their state before the change.</source>
-        <translation>文件已恢复到更改之前。</translation>
-    </message>
-    <message>
-        <source>Replace original…</source>
-        <translation>替换原目录…</translation>
-    </message>
-    <message>
-        <source>Plan steps</source>
-        <translation>方案的步骤</translation>
-    </message>
-    <message>
-        <source>this case</source>
-        <translation>此案例</translation>
-    </message>
-    <message>
-        <source>Whole case</source>
-        <translation>整个案例</translation>
-    </message>
-    <message>
-        <source>Batches</source>
-        <translation>批次</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>文件</translation>
-    </message>
-    <message>
-        <source>Level of detail of the plan</source>
-        <translation>方案的详细程度</translation>
-    </message>
-    <message>
-        <source>Scope of the plan</source>
-        <translation>方案的范围</translation>
-    </message>
-    <message>
-        <source>Restore the replicas of %1</source>
-        <translation>恢复 %1 的副本</translation>
-    </message>
-    <message>
-        <source>No file repair applies to %1</source>
-        <translation>没有适用于 %1 的文件修复</translation>
-    </message>
-    <message>
-        <source>There is nothing to restore from another replica, and no lossless repair to make. If there is a problem, the overview lists the steps to fix it.</source>
-        <translation>没有需要从其他副本恢复的内容，也没有可执行的无损修复。如有问题，概览中列有相应步骤。</translation>
-    </message>
-    <message>
-        <source>Accept the loss and execute</source>
-        <translation>接受损失并执行</translation>
-    </message>
-    <message>
         <source>the check was stopped</source>
         <translation>检查已停止</translation>
-    </message>
-    <message>
-        <source>Nothing has been written yet.</source>
-        <translation>尚未写入任何内容。</translation>
-    </message>
-    <message>
-        <source>File changes</source>
-        <translation>文件更改</translation>
-    </message>
-    <message>
-        <source>No file changes.</source>
-        <translation>不更改任何文件。</translation>
-    </message>
-    <message>
-        <source>Now</source>
-        <translation>现在</translation>
-    </message>
-    <message>
-        <source>After</source>
-        <translation>之后</translation>
-    </message>
-    <message>
-        <source>Stages of the repair</source>
-        <translation>修复的各个阶段</translation>
-    </message>
-    <message>
-        <source>No lossless plan for %1</source>
-        <translation>%1 没有无损的方案</translation>
-    </message>
-    <message>
-        <source>The records cannot be restored from these files alone.</source>
-        <translation>仅凭这些文件无法恢复这些消息。</translation>
-    </message>
-    <message>
-        <source>Repair %1</source>
-        <translation>修复 %1</translation>
-    </message>
-    <message>
-        <source>Record the loss in %1?</source>
-        <translation>要记录 %1 中的丢失吗？</translation>
-    </message>
-    <message>
-        <source>No files are changed. Later checks no longer count these offsets as a problem.</source>
-        <translation>不更改任何文件。之后的检查不再把这些偏移量算作问题。</translation>
-    </message>
-    <message>
-        <source>The loss in %1 is no longer recorded</source>
-        <translation>已撤销 %1 中的丢失记录</translation>
-    </message>
-    <message>
-        <source>The topic ID of %1 is needed</source>
-        <translation>需要 %1 的主题 ID</translation>
     </message>
     <message>
         <source>the files are the collector&apos;s copy; the report has the steps for the broker&apos;s host</source>
@@ -37494,6 +37610,50 @@ Uses Qt %1.</source>
     <message>
         <source>This step applies to the whole directory.</source>
         <translation>此步骤作用于整个目录。</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Show Bytes Before and After</source>
+        <translation>显示更改前后的字节</translation>
+    </message>
+    <message>
+        <source>Show Details</source>
+        <translation>显示详情</translation>
+    </message>
+    <message>
+        <source>Add a Copy…</source>
+        <translation>添加拷贝…</translation>
+    </message>
+    <message>
+        <source>Plan Without the Loss</source>
+        <translation>不接受丢失并重新规划</translation>
+    </message>
+    <message>
+        <source>Plan for the Whole Case</source>
+        <translation>为整个案例规划</translation>
+    </message>
+    <message>
+        <source>Add a copy of another replica</source>
+        <translation>添加其他副本的拷贝</translation>
+    </message>
+    <message>
+        <source>Archive or segment…</source>
+        <translation>归档或日志段…</translation>
+    </message>
+    <message>
+        <source>Copy the command that fetches it from another broker</source>
+        <translation>复制从另一个 broker 获取拷贝的命令</translation>
+    </message>
+    <message>
+        <source>Writing a copy of %1</source>
+        <translation>正在写入 %1 的拷贝</translation>
+    </message>
+    <message>
+        <source>Repairing %1</source>
+        <translation>正在修复 %1</translation>
     </message>
 </context>
 <context>
@@ -37524,41 +37684,164 @@ Uses Qt %1.</source>
     </message>
 </context>
 <context>
-    <name>ui::PreliminarySection</name>
+    <name>ui::ProblemList</name>
     <message>
-        <source>Preliminary</source>
-        <translation>初步结果</translation>
+        <source>Effect</source>
+        <translation>影响</translation>
     </message>
     <message>
-        <source>the worst problem so far</source>
-        <translation>目前最严重的问题</translation>
+        <source>Partition</source>
+        <translation>分区</translation>
     </message>
     <message>
-        <source>To get its steps now, check only this partition.</source>
-        <translation>要立即获得处理步骤，请只检查这个分区。</translation>
+        <source>Problem</source>
+        <translation>问题</translation>
     </message>
     <message>
-        <source>Open partition</source>
-        <translation>打开分区</translation>
+        <source>Offsets</source>
+        <translation>偏移量</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln problem(s)</source>
+        <translation>
+            <numerusform>%Ln 个问题</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>worst first</source>
+        <translation>按严重程度排序</translation>
+    </message>
+    <message>
+        <source>Notes</source>
+        <translation>说明</translation>
     </message>
 </context>
 <context>
-    <name>ui::ProblemRow</name>
+    <name>ui::ProblemPane</name>
     <message>
-        <source>Flipped bit in a batch length</source>
-        <translation>批次长度中有一位翻转</translation>
+        <source>Place %1 of %2</source>
+        <translation>第 %1 处，共 %2 处</translation>
     </message>
     <message>
-        <source>Flipped bit in a base offset</source>
-        <translation>基准偏移量中有一位翻转</translation>
+        <source>Previous place</source>
+        <translation>上一处</translation>
     </message>
     <message>
-        <source>Flipped bit in a batch header</source>
-        <translation>批次头中有一位翻转</translation>
+        <source>Next place</source>
+        <translation>下一处</translation>
     </message>
     <message>
-        <source>Flipped bit in a batch</source>
-        <translation>批次中有一位翻转</translation>
+        <source>Note</source>
+        <translation>备注</translation>
+    </message>
+    <message>
+        <source>Problem</source>
+        <translation>问题</translation>
+    </message>
+    <message>
+        <source>Show the records</source>
+        <translation>显示消息</translation>
+    </message>
+    <message>
+        <source>What to do</source>
+        <translation>处理步骤</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ProblemWords</name>
+    <message>
+        <source>One bit is flipped in the offset index</source>
+        <translation>偏移量索引中有一个比特位翻转</translation>
+    </message>
+    <message>
+        <source>One bit is flipped in the time index</source>
+        <translation>时间索引中有一个比特位翻转</translation>
+    </message>
+    <message>
+        <source>One bit is flipped in the transaction index</source>
+        <translation>事务索引中有一个比特位翻转</translation>
+    </message>
+    <message>
+        <source>One bit is flipped in a batch</source>
+        <translation>批次中有一个比特位翻转</translation>
+    </message>
+    <message>
+        <source>One bit is flipped in a batch length</source>
+        <translation>批次长度中有一个比特位翻转</translation>
+    </message>
+    <message>
+        <source>One bit is flipped in a base offset</source>
+        <translation>基准偏移量中有一个比特位翻转</translation>
+    </message>
+    <message>
+        <source>One bit is flipped in a batch header</source>
+        <translation>批次头中有一个比特位翻转</translation>
+    </message>
+    <message>
+        <source>The stored batch length is %1 bytes too large.</source>
+        <translation>存储的批次长度比实际多 %1 字节。</translation>
+    </message>
+    <message>
+        <source>The stored batch length is %1 bytes too small.</source>
+        <translation>存储的批次长度比实际少 %1 字节。</translation>
+    </message>
+    <message>
+        <source>The length is negative.</source>
+        <translation>长度为负数。</translation>
+    </message>
+    <message numerus="yes">
+        <source>With a length of %1, the CRC matches, so all %Ln record(s) are intact.</source>
+        <translation>
+            <numerusform>长度为 %1 时 CRC 匹配，因此全部 %Ln 条消息完好。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The entry for offset %1 points to the wrong position in the log.</source>
+        <translation>偏移量 %1 的索引项指向了日志中错误的物理位置。</translation>
+    </message>
+    <message>
+        <source>The broker finds no batch there, and answers from the next segment.</source>
+        <translation>Broker 在那里找不到批次，于是从下一个日志段返回消息。</translation>
+    </message>
+    <message>
+        <source>Group %1 is past these offsets, and may have to read them again.</source>
+        <translation>消费者组 %1 已越过这些偏移量，可能需要重新读取。</translation>
+    </message>
+    <message>
+        <source>Groups %1 are past these offsets, and may have to read them again.</source>
+        <translation>消费者组 %1 已越过这些偏移量，可能需要重新读取。</translation>
+    </message>
+    <message>
+        <source>The records are intact.</source>
+        <translation>消息完好。</translation>
+    </message>
+    <message>
+        <source>Restoring this bit makes the CRC match, and nothing is lost.</source>
+        <translation>恢复这一位后 CRC 即可匹配，不会丢失任何数据。</translation>
+    </message>
+    <message>
+        <source>The records can be restored without a replica.</source>
+        <translation>无需其他副本即可恢复这些消息。</translation>
+    </message>
+    <message>
+        <source>Tiered storage has offsets %1.</source>
+        <translation>分层存储中有偏移量 %1。</translation>
+    </message>
+    <message>
+        <source>The records can be copied from another replica.</source>
+        <translation>可以从另一个副本复制这些消息。</translation>
+    </message>
+    <message>
+        <source>There is no other replica, so only a backup can have these records.</source>
+        <translation>没有其他副本，因此只有备份中可能还有这些消息。</translation>
+    </message>
+    <message>
+        <source>The records must be restored from another replica.</source>
+        <translation>这些消息必须从其他副本恢复。</translation>
+    </message>
+    <message>
+        <source>Answer the question above first.</source>
+        <translation>请先回答上方的问题。</translation>
     </message>
     <message>
         <source>%1 of zeros in segment %2</source>
@@ -37569,111 +37852,68 @@ Uses Qt %1.</source>
         <translation>日志段 %1 缺失</translation>
     </message>
     <message>
-        <source>The broker will not start.</source>
-        <translation>broker 将无法启动。</translation>
+        <source>%1.</source>
+        <translation>%1。</translation>
     </message>
     <message>
-        <source>The log directory will go offline.</source>
-        <translation>日志目录将离线。</translation>
+        <source>This follows from: %1</source>
+        <translation>这是由以下问题引起的：%1</translation>
     </message>
     <message>
-        <source>Consumers stop here.</source>
-        <translation>消费者会停在这里。</translation>
+        <source>Likely cause: %1</source>
+        <translation>可能的原因：%1</translation>
     </message>
     <message>
-        <source>Consumers skip these offsets without an error.</source>
-        <translation>消费者会跳过这些偏移量，且不报错。</translation>
+        <source>Finding</source>
+        <translation>检查结果</translation>
     </message>
     <message>
-        <source>The records can be restored without a replica.</source>
-        <translation>无需其他副本即可恢复这些消息。</translation>
+        <source>Likely cause</source>
+        <translation>可能原因</translation>
     </message>
     <message>
-        <source>Tiered storage has these records.</source>
-        <translation>分层存储中有这些消息。</translation>
+        <source>Broker</source>
+        <translation>broker</translation>
     </message>
     <message>
-        <source>The records can be copied from another replica.</source>
-        <translation>可以从另一个副本复制这些消息。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Up to %Ln record(s) must be restored from another replica.</source>
-        <translation>
-            <numerusform>最多 %Ln 条消息需从其他副本恢复。</numerusform>
-        </translation>
+        <source>Consumers</source>
+        <translation>消费者</translation>
     </message>
     <message>
-        <source>segment %1</source>
-        <translation>日志段 %1</translation>
+        <source>Fix</source>
+        <translation>解决方法</translation>
     </message>
     <message>
-        <source>The broker serves the wrong value.</source>
-        <translation>broker 会返回错误的值。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Consumers can skip up to %Ln record(s), with no error.</source>
-        <translation>
-            <numerusform>消费者可能跳过最多 %Ln 条消息，且不报错。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln record(s) can be restored without a replica.</source>
-        <translation>
-            <numerusform>无需其他副本即可恢复 %Ln 条消息。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln record(s) must be restored from another replica.</source>
-        <translation>
-            <numerusform>%Ln 条消息需从其他副本恢复。</numerusform>
-        </translation>
+        <source>Command</source>
+        <translation>命令</translation>
     </message>
     <message>
-        <source>Consumers cannot read these records.</source>
-        <translation>消费者无法读取这些消息。</translation>
+        <source>Cost</source>
+        <translation>代价</translation>
     </message>
     <message>
-        <source>No other replica: add a backup, or accept the loss.</source>
-        <translation>没有其他副本：请添加备份，或接受丢失。</translation>
+        <source>Occurrences</source>
+        <translation>出现次数</translation>
     </message>
     <message>
-        <source>The effect on consumers is unknown.</source>
-        <translation>对消费者的影响未知。</translation>
+        <source>%1 in total, of which %2 can be viewed</source>
+        <translation>共 %1 处，可查看其中 %2 处</translation>
     </message>
     <message>
-        <source>The effect on lookups by time is unknown.</source>
-        <translation>对按时间查找的影响未知。</translation>
+        <source>Location</source>
+        <translation>位置</translation>
     </message>
     <message>
-        <source>The effect on read_committed consumers is unknown.</source>
-        <translation>对 read_committed 消费者的影响未知。</translation>
+        <source>Finding id</source>
+        <translation>检查结果 ID</translation>
     </message>
     <message>
-        <source>The records must be restored from another replica.</source>
-        <translation>这些消息必须从其他副本恢复。</translation>
+        <source>Details</source>
+        <translation>详情</translation>
     </message>
     <message>
-        <source>Consumers can skip records, with no error.</source>
-        <translation>消费者可能跳过消息，且不会报错。</translation>
-    </message>
-    <message>
-        <source>The next startup truncates the log, which puts %1 at risk.</source>
-        <translation>下次启动会截断日志，%1面临风险。</translation>
-    </message>
-    <message>
-        <source>The next startup truncates the log.</source>
-        <translation>下次启动会截断日志。</translation>
-    </message>
-    <message>
-        <source>Tiered storage has offsets %1.</source>
-        <translation>分层存储中有偏移量 %1。</translation>
-    </message>
-</context>
-<context>
-    <name>ui::QuestionSection</name>
-    <message>
-        <source>Copy this question for the customer</source>
-        <translation>复制此问题以发给客户</translation>
+        <source>Only occurrence 1 has further facts.</source>
+        <translation>只有第 1 处有更多信息。</translation>
     </message>
 </context>
 <context>
@@ -37720,6 +37960,14 @@ Uses Qt %1.</source>
     <message>
         <source>Pin</source>
         <translation>固定</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <translation>时间线</translation>
+    </message>
+    <message>
+        <source>offsets %1</source>
+        <translation>偏移量 %1</translation>
     </message>
 </context>
 <context>
@@ -37986,7 +38234,7 @@ Uses Qt %1.</source>
     </message>
     <message>
         <source>flipped bit here</source>
-        <translation>此处有位翻转</translation>
+        <translation>此处比特翻转</translation>
     </message>
     <message>
         <source>unverified</source>
@@ -38030,38 +38278,31 @@ Uses Qt %1.</source>
     </message>
 </context>
 <context>
-    <name>ui::ReplicaDrop</name>
+    <name>ui::RepairCard</name>
     <message>
-        <source>Folder…</source>
-        <translation>文件夹…</translation>
+        <source>Rebuilt %1 from the log.</source>
+        <translation>已根据日志重建 %1。</translation>
     </message>
     <message>
-        <source>Archive or segment…</source>
-        <translation>归档或日志段…</translation>
+        <source>Undo</source>
+        <translation>撤销</translation>
     </message>
     <message>
-        <source>Add a copy of another replica</source>
-        <translation>添加其他副本的拷贝</translation>
+        <source>The old file is in the backup:</source>
+        <translation>旧文件在备份中：</translation>
     </message>
     <message>
-        <source>Add a replica…</source>
-        <translation>添加副本…</translation>
+        <source>The backup is in:</source>
+        <translation>备份位于：</translation>
     </message>
     <message>
-        <source>Add another…</source>
-        <translation>再添加一个…</translation>
+        <source>Repair</source>
+        <extracomment>a day and a time of day</extracomment>
+        <translation>修复</translation>
     </message>
     <message>
-        <source>or drop its folder or archive here</source>
-        <translation>或将其文件夹或归档拖到这里</translation>
-    </message>
-    <message>
-        <source>Remove %1 from the plan</source>
-        <translation>从方案中移除 %1</translation>
-    </message>
-    <message>
-        <source>Use %1</source>
-        <translation>使用 %1</translation>
+        <source>%1, %2</source>
+        <translation>%1，%2</translation>
     </message>
 </context>
 <context>
@@ -38117,14 +38358,6 @@ Uses Qt %1.</source>
     <message>
         <source>Not read</source>
         <translation>未读取</translation>
-    </message>
-    <message>
-        <source>Repair plan</source>
-        <translation>修复方案</translation>
-    </message>
-    <message>
-        <source>Show differences</source>
-        <translation>显示差异</translation>
     </message>
 </context>
 <context>
@@ -38314,30 +38547,9 @@ Uses Qt %1.</source>
 </context>
 <context>
     <name>ui::RestoreBar</name>
-    <message numerus="yes">
-        <source>The plan changes %Ln file(s). It makes a backup first, and can be undone.</source>
-        <translation>
-            <numerusform>该计划将修改 %Ln 个文件。修改前会先备份，修复可以撤销。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>You see the plan before any file changes.</source>
         <translation>修改任何文件之前会先显示计划。</translation>
-    </message>
-</context>
-<context>
-    <name>ui::RetentionView</name>
-    <message>
-        <source>Why is this offset retained or deleted?</source>
-        <translation>此偏移量为何被保留或删除？</translation>
-    </message>
-    <message>
-        <source>Deletion</source>
-        <translation>删除</translation>
-    </message>
-    <message>
-        <source>Compaction</source>
-        <translation>日志压实</translation>
     </message>
 </context>
 <context>
@@ -38436,6 +38648,39 @@ Uses Qt %1.</source>
     <message>
         <source>No copy was written: %1</source>
         <translation>未写出拷贝：%1</translation>
+    </message>
+</context>
+<context>
+    <name>ui::SectionColumn</name>
+    <message>
+        <source>Copy command</source>
+        <translation>复制命令</translation>
+    </message>
+</context>
+<context>
+    <name>ui::SegmentStrip</name>
+    <message>
+        <source>%1 · active</source>
+        <translation>%1 · 活跃段</translation>
+    </message>
+    <message>
+        <source>Segments</source>
+        <translation>日志段</translation>
+    </message>
+    <message>
+        <source>Segments around offsets %1</source>
+        <translation>偏移量 %1 附近的日志段</translation>
+    </message>
+    <message>
+        <source>Offset</source>
+        <translation>偏移量</translation>
+    </message>
+</context>
+<context>
+    <name>ui::SegmentTables</name>
+    <message>
+        <source>Why is this offset retained or deleted?</source>
+        <translation>此偏移量为何被保留或删除？</translation>
     </message>
 </context>
 <context>
@@ -38647,13 +38892,6 @@ Uses Qt %1.</source>
     </message>
 </context>
 <context>
-    <name>ui::SheetStrips</name>
-    <message>
-        <source>Offset ranges</source>
-        <translation>偏移量范围</translation>
-    </message>
-</context>
-<context>
     <name>ui::SheetView</name>
     <message>
         <source>Offset or time</source>
@@ -38738,6 +38976,17 @@ Uses Qt %1.</source>
     </message>
 </context>
 <context>
+    <name>ui::ShrinkLane</name>
+    <message>
+        <source>Trial</source>
+        <translation>试用</translation>
+    </message>
+    <message>
+        <source>Compaction</source>
+        <translation>日志压实</translation>
+    </message>
+</context>
+<context>
     <name>ui::SignLegend</name>
     <message numerus="yes">
         <source>%Ln match(es)</source>
@@ -38749,12 +38998,8 @@ Uses Qt %1.</source>
 <context>
     <name>ui::SizePartsBar</name>
     <message>
-        <source>%1 uncompressed, %2 on disk</source>
-        <translation>未压缩 %1，磁盘上 %2</translation>
-    </message>
-    <message>
-        <source>%1 on disk</source>
-        <translation>磁盘上 %1</translation>
+        <source>Bytes by part</source>
+        <translation>各部分的字节数</translation>
     </message>
 </context>
 <context>
@@ -38776,113 +39021,60 @@ Uses Qt %1.</source>
         <translation>重试</translation>
     </message>
     <message>
-        <source>Why is it this big?</source>
-        <translation>为什么这么大？</translation>
+        <source>Hide the Table of Segments</source>
+        <translation>隐藏日志段表</translation>
     </message>
     <message>
-        <source>Record sizes</source>
-        <translation>消息大小</translation>
+        <source>Show the Table of Segments</source>
+        <translation>显示日志段表</translation>
+    </message>
+    <message>
+        <source>Copy %1</source>
+        <translation>复制 %1</translation>
+    </message>
+    <message>
+        <source>Show the Large Records</source>
+        <translation>显示大消息</translation>
+    </message>
+    <message>
+        <source>Pin the Bytes by Part</source>
+        <translation>固定各部分的字节数</translation>
+    </message>
+    <message>
+        <source>Trying the log cleaner</source>
+        <translation>正在模拟清理线程</translation>
+    </message>
+    <message>
+        <source>When it shrinks</source>
+        <translation>何时变小</translation>
+    </message>
+    <message>
+        <source>Hide the table of segments</source>
+        <translation>隐藏日志段表</translation>
+    </message>
+    <message>
+        <source>Show the table of segments</source>
+        <translation>显示日志段表</translation>
     </message>
     <message>
         <source>Size</source>
         <translation>大小</translation>
     </message>
     <message>
-        <source>Records</source>
-        <translation>消息</translation>
+        <source>on %1 at %2</source>
+        <translation>%1 %2</translation>
     </message>
     <message>
-        <source>Share of bytes</source>
-        <translation>字节占比</translation>
+        <source>%1 at %2</source>
+        <translation>%1 %2</translation>
     </message>
     <message>
-        <source>Key, value and headers, uncompressed.</source>
-        <translation>键、值和消息头，未压缩。</translation>
+        <source>Show the Largest Batch</source>
+        <translation>显示最大的批次</translation>
     </message>
     <message>
-        <source>Largest records</source>
-        <translation>最大的消息</translation>
-    </message>
-    <message>
-        <source>Offset</source>
-        <translation>偏移量</translation>
-    </message>
-    <message>
-        <source>Key</source>
-        <translation>键</translation>
-    </message>
-    <message>
-        <source>%1 B</source>
-        <translation>%1 B</translation>
-    </message>
-    <message>
-        <source>Largest batch: %1 at</source>
-        <extracomment>an offset follows</extracomment>
-        <translation>最大的批次：%1，位于</translation>
-    </message>
-    <message>
-        <source>Top keys</source>
-        <translation>主要的键</translation>
-    </message>
-    <message>
-        <source>Top keys (estimated)</source>
-        <translation>主要的键（估算）</translation>
-    </message>
-    <message>
-        <source>No record has a key.</source>
-        <translation>所有消息都没有键。</translation>
-    </message>
-    <message>
-        <source>About %1 keys; none stands out.</source>
-        <translation>约 %1 个键，没有特别大的。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln key(s); the largest holds %1.</source>
-        <translation>
-            <numerusform>%Ln 个键，最大的占 %1。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>About %1 keys; the largest holds %2.</source>
-        <translation>约 %1 个键，最大的占 %2。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Show the %Ln record(s)</source>
-        <translation>
-            <numerusform>显示这 %Ln 条消息</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Open Compaction</source>
-        <translation>打开“日志压实”</translation>
-    </message>
-    <message>
-        <source>What would make it smaller?</source>
-        <translation>怎样让它变小？</translation>
-    </message>
-    <message>
-        <source>Copy picture</source>
-        <translation>复制图片</translation>
-    </message>
-    <message>
-        <source>Nothing worth changing.</source>
-        <translation>没有值得改动的地方。</translation>
-    </message>
-    <message>
-        <source>The savings overlap.</source>
-        <translation>各项节省互有重叠。</translation>
-    </message>
-    <message>
-        <source>Open Retention</source>
-        <translation>打开“保留策略”</translation>
-    </message>
-    <message>
-        <source>The savings overlap, and apply only to new records.</source>
-        <translation>各项节省互有重叠，且只对新消息有效。</translation>
-    </message>
-    <message>
-        <source>The saving applies only to new records.</source>
-        <translation>节省只对新消息有效。</translation>
+        <source>Try More Settings, or Another Date</source>
+        <translation>试用更多配置或其他日期</translation>
     </message>
 </context>
 <context>
@@ -38910,18 +39102,6 @@ Uses Qt %1.</source>
     <message>
         <source>All topics by size</source>
         <translation>按大小显示所有主题</translation>
-    </message>
-    <message>
-        <source>Show records</source>
-        <translation>显示消息</translation>
-    </message>
-    <message>
-        <source>matches the search</source>
-        <translation>匹配搜索</translation>
-    </message>
-    <message>
-        <source>No topic matches this search.</source>
-        <translation>没有主题匹配此搜索。</translation>
     </message>
     <message>
         <source>No segment of this topic is in these files.</source>
@@ -39070,30 +39250,6 @@ Uses Qt %1.</source>
         <translation>快速上手</translation>
     </message>
     <message>
-        <source>Why does the broker not start?</source>
-        <translation>broker 为什么无法启动？</translation>
-    </message>
-    <message>
-        <source>Did we lose data?</source>
-        <translation>数据丢失了吗？</translation>
-    </message>
-    <message>
-        <source>Why is a consumer stuck or behind?</source>
-        <translation>消费者为什么卡住或积压？</translation>
-    </message>
-    <message>
-        <source>Was this record written?</source>
-        <translation>这条消息写入了吗？</translation>
-    </message>
-    <message>
-        <source>Why is the disk full?</source>
-        <translation>磁盘为什么满了？</translation>
-    </message>
-    <message>
-        <source>Why was this data deleted, or not deleted?</source>
-        <translation>这些数据为什么被删除，或为什么没有删除？</translation>
-    </message>
-    <message>
         <source>Folder…</source>
         <translation>文件夹…</translation>
     </message>
@@ -39112,53 +39268,6 @@ Uses Qt %1.</source>
     <message>
         <source>three brokers after a power failure, with their server logs</source>
         <translation>断电后的三个 broker 及其服务端日志</translation>
-    </message>
-    <message>
-        <source>Start with a question</source>
-        <translation>从问题开始</translation>
-    </message>
-</context>
-<context>
-    <name>ui::StartSelectors</name>
-    <message>
-        <source>Kafka version: %1</source>
-        <translation>Kafka 版本：%1</translation>
-    </message>
-    <message>
-        <source>%1, assumed</source>
-        <translation>%1，假设</translation>
-    </message>
-    <message>
-        <source>.kafka_cleanshutdown exists: the last shutdown was clean.</source>
-        <translation>.kafka_cleanshutdown 存在：上次为正常关闭。</translation>
-    </message>
-    <message>
-        <source>.kafka_cleanshutdown is absent: the broker assumes an unclean shutdown.</source>
-        <translation>.kafka_cleanshutdown 不存在：broker 按非正常关闭处理。</translation>
-    </message>
-    <message>
-        <source>The top-level files of the log directory are not included.</source>
-        <translation>缺少日志目录的顶层文件。</translation>
-    </message>
-    <message>
-        <source>Only some log directories have .kafka_cleanshutdown. Each is judged by its own files.</source>
-        <translation>只有部分日志目录含有 .kafka_cleanshutdown。每个目录按其自身的文件判断。</translation>
-    </message>
-    <message>
-        <source>Shutdown unknown</source>
-        <translation>关闭方式未知</translation>
-    </message>
-    <message>
-        <source>Mixed shutdowns</source>
-        <translation>关闭方式不一</translation>
-    </message>
-    <message>
-        <source>Clean shutdown</source>
-        <translation>正常关闭</translation>
-    </message>
-    <message>
-        <source>Unclean shutdown</source>
-        <translation>非正常关闭</translation>
     </message>
 </context>
 <context>
@@ -39229,10 +39338,6 @@ Uses Qt %1.</source>
 <context>
     <name>ui::StartupLog</name>
     <message>
-        <source>Copy</source>
-        <translation>复制</translation>
-    </message>
-    <message>
         <source>Expected server log</source>
         <translation>预计的 broker 服务端日志</translation>
     </message>
@@ -39241,8 +39346,8 @@ Uses Qt %1.</source>
         <translation>服务端日志行</translation>
     </message>
     <message>
-        <source>Copy all lines. &quot;…&quot; marks the parts that cannot be predicted.</source>
-        <translation>复制所有行。行中事先无法得知的部分以“…”表示。</translation>
+        <source>&quot;…&quot; marks the parts that cannot be predicted.</source>
+        <translation>“…”表示无法预测的部分。</translation>
     </message>
 </context>
 <context>
@@ -39344,10 +39449,6 @@ Uses Qt %1.</source>
         <translation>丢失：%1</translation>
     </message>
     <message>
-        <source>What if all index files are deleted?</source>
-        <translation>如果删除所有索引文件会怎样？</translation>
-    </message>
-    <message>
         <source>Without indexes</source>
         <translation>删除索引后</translation>
     </message>
@@ -39358,6 +39459,14 @@ Uses Qt %1.</source>
     <message>
         <source>up to %1</source>
         <translation>最多 %1</translation>
+    </message>
+    <message>
+        <source>The next startup</source>
+        <translation>下次启动</translation>
+    </message>
+    <message>
+        <source>Kafka version: %1</source>
+        <translation>Kafka 版本：%1</translation>
     </message>
 </context>
 <context>
@@ -39386,6 +39495,14 @@ Uses Qt %1.</source>
     <message>
         <source>%1 after startup of Kafka %2 (unclean shutdown)</source>
         <translation>Kafka %2 启动后的 %1（非正常关闭）</translation>
+    </message>
+    <message>
+        <source>What If All Index Files Are Deleted?</source>
+        <translation>如果删除所有索引文件会怎样？</translation>
+    </message>
+    <message>
+        <source>Copy the Expected Server Log</source>
+        <translation>复制预期的服务端日志</translation>
     </message>
 </context>
 <context>
@@ -39428,7 +39545,7 @@ Uses Qt %1.</source>
     </message>
     <message>
         <source>Committed offset</source>
-        <translation>已提交偏移量</translation>
+        <translation>已提交的偏移量</translation>
     </message>
 </context>
 <context>
@@ -39452,10 +39569,6 @@ Uses Qt %1.</source>
     <message>
         <source>Checking batches</source>
         <translation>正在检查批次</translation>
-    </message>
-    <message>
-        <source>All records read · %1</source>
-        <translation>已读取全部消息 · %1</translation>
     </message>
     <message>
         <source>Stop</source>
@@ -39503,47 +39616,57 @@ Uses Qt %1.</source>
         <translation>所有 CRC 均已校验；正在解码消息</translation>
     </message>
     <message>
-        <source>All CRCs checked, records not decoded · %1</source>
-        <translation>所有 CRC 均已校验，消息未解码 · %1</translation>
-    </message>
-</context>
-<context>
-    <name>ui::StepList</name>
-    <message>
-        <source>Copy command</source>
-        <translation>复制命令</translation>
+        <source>Writing</source>
+        <extracomment>in the status bar: files are being changed</extracomment>
+        <translation>正在写入</translation>
     </message>
     <message>
-        <source>Plan repair…</source>
-        <translation>制定修复方案…</translation>
+        <source>Broker is running</source>
+        <translation>broker 正在运行</translation>
     </message>
     <message>
-        <source>Check now</source>
-        <translation>立即检查</translation>
+        <source>Files changed</source>
+        <translation>文件已更改</translation>
     </message>
     <message>
-        <source>Show groups</source>
-        <translation>查看消费者组</translation>
+        <source>Read-only</source>
+        <translation>只读</translation>
     </message>
     <message>
-        <source>Show records</source>
-        <translation>显示消息</translation>
+        <source>All records read</source>
+        <translation>已读取全部消息</translation>
     </message>
     <message>
-        <source>Add a replica…</source>
-        <translation>添加副本…</translation>
+        <source>All CRCs checked, records not decoded</source>
+        <translation>已校验全部 CRC，未解码消息</translation>
     </message>
     <message>
-        <source>If another broker or a backup has %1, add a copy of it to the plan.</source>
-        <translation>如果其他 broker 或备份中有 %1，请把它的一份拷贝添加到修复方案。</translation>
+        <source>Shutdown unknown</source>
+        <translation>关闭方式未知</translation>
     </message>
     <message>
-        <source>Review the loss…</source>
-        <translation>查看损失…</translation>
+        <source>Mixed shutdowns</source>
+        <translation>关闭方式不一</translation>
     </message>
     <message>
-        <source>Export…</source>
-        <translation>导出…</translation>
+        <source>Clean shutdown</source>
+        <translation>正常关闭</translation>
+    </message>
+    <message>
+        <source>Unclean shutdown</source>
+        <translation>非正常关闭</translation>
+    </message>
+    <message>
+        <source>%1 · %2, assumed</source>
+        <translation>%1 · %2（假定）</translation>
+    </message>
+    <message>
+        <source>The check took %1.</source>
+        <translation>检查用时 %1。</translation>
+    </message>
+    <message>
+        <source>Opening files never modifies them. Only a repair does, and repairs can be undone.</source>
+        <translation>打开从不修改文件。只有修复会修改文件，并且可以撤销。</translation>
     </message>
 </context>
 <context>
@@ -39642,23 +39765,6 @@ Uses Qt %1.</source>
     <message>
         <source>%1 · active</source>
         <translation>%1 · 活跃段</translation>
-    </message>
-    <message>
-        <source>%1 (%2)</source>
-        <extracomment>a button and its key</extracomment>
-        <translation>%1（%2）</translation>
-    </message>
-    <message>
-        <source>Zoom out</source>
-        <translation>缩小</translation>
-    </message>
-    <message>
-        <source>Show the whole partition</source>
-        <translation>显示整个分区</translation>
-    </message>
-    <message>
-        <source>Zoom in</source>
-        <translation>放大</translation>
     </message>
     <message>
         <source>Timeline</source>
@@ -39761,10 +39867,6 @@ Uses Qt %1.</source>
         <translation>
             <numerusform>%Ln 个日志段</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Timeline axis</source>
-        <translation>时间线坐标轴</translation>
     </message>
     <message>
         <source>log start offset</source>
@@ -39926,14 +40028,6 @@ Uses Qt %1.</source>
         </translation>
     </message>
     <message>
-        <source>Hide the lanes</source>
-        <translation>隐藏各轨道</translation>
-    </message>
-    <message>
-        <source>Show all lanes</source>
-        <translation>显示所有轨道</translation>
-    </message>
-    <message>
         <source>The visible part of the partition</source>
         <translation>分区的可见部分</translation>
     </message>
@@ -40085,6 +40179,75 @@ Uses Qt %1.</source>
         <source>Clear the range</source>
         <translation>清除所选范围</translation>
     </message>
+    <message>
+        <source>Whole Partition</source>
+        <translation>整个分区</translation>
+    </message>
+    <message>
+        <source>Zoom In</source>
+        <translation>放大</translation>
+    </message>
+    <message>
+        <source>Zoom Out</source>
+        <translation>缩小</translation>
+    </message>
+    <message>
+        <source>Zoomed in</source>
+        <translation>已放大</translation>
+    </message>
+    <message>
+        <source>Whole partition</source>
+        <translation>整个分区</translation>
+    </message>
+    <message>
+        <source>Zoom and axis of the timeline</source>
+        <translation>时间线的缩放和坐标轴</translation>
+    </message>
+    <message>
+        <source>today</source>
+        <translation>今天</translation>
+    </message>
+    <message>
+        <source>d MMM</source>
+        <extracomment>in QDate::toString() form, as in &quot;5 Jan&quot;</extracomment>
+        <translation>M月d日</translation>
+    </message>
+    <message>
+        <source>next check</source>
+        <translation>下一次检查</translation>
+    </message>
+    <message>
+        <source>%1 or later</source>
+        <translation>%1或更晚</translation>
+    </message>
+    <message>
+        <source>Retention (assumed) deletes the segment:</source>
+        <translation>保留策略（假设）删除日志段：</translation>
+    </message>
+    <message>
+        <source>Retention deletes the segment:</source>
+        <translation>保留策略删除日志段：</translation>
+    </message>
+    <message>
+        <source>within 24 h</source>
+        <translation>24 小时内</translation>
+    </message>
+    <message>
+        <source>within 3 days</source>
+        <translation>3 天内</translation>
+    </message>
+    <message>
+        <source>later</source>
+        <translation>更晚</translation>
+    </message>
+    <message>
+        <source>now %1 %2</source>
+        <translation>当前 %1 %2</translation>
+    </message>
+    <message>
+        <source>after the year 9999</source>
+        <translation>9999 年之后</translation>
+    </message>
 </context>
 <context>
     <name>ui::TopicList</name>
@@ -40113,6 +40276,10 @@ Uses Qt %1.</source>
     <message>
         <source>The cells show the broker and its log end offset. A star marks the last leader.</source>
         <translation>各格显示 broker 及其日志末端偏移量。星号表示最后的 leader。</translation>
+    </message>
+    <message>
+        <source>Topics by size</source>
+        <translation>按大小显示主题</translation>
     </message>
 </context>
 <context>
@@ -40202,16 +40369,8 @@ Uses Qt %1.</source>
         <translation>副本 %1</translation>
     </message>
     <message>
-        <source>Problem</source>
-        <translation>问题</translation>
-    </message>
-    <message>
         <source>%1 more</source>
         <translation>另有 %1 个</translation>
-    </message>
-    <message>
-        <source>first at offset %1</source>
-        <translation>始于偏移量 %1</translation>
     </message>
 </context>
 <context>
@@ -40316,6 +40475,13 @@ Uses Qt %1.</source>
     </message>
 </context>
 <context>
+    <name>ui::TopicTree</name>
+    <message>
+        <source>Sort By</source>
+        <translation>排序方式</translation>
+    </message>
+</context>
+<context>
     <name>ui::TransactionsView</name>
     <message>
         <source>Fetch with read_committed from</source>
@@ -40335,6 +40501,49 @@ Uses Qt %1.</source>
     <message>
         <source>Reading the sizes…</source>
         <translation>正在读取大小…</translation>
+    </message>
+</context>
+<context>
+    <name>ui::TrialPanel</name>
+    <message>
+        <source>Date (%1)</source>
+        <translation>日期（%1）</translation>
+    </message>
+    <message>
+        <source>Trial of %1</source>
+        <translation>试用 %1</translation>
+    </message>
+    <message>
+        <source>Try other settings</source>
+        <translation>试用其他配置</translation>
+    </message>
+    <message>
+        <source>TRIAL</source>
+        <translation>试用</translation>
+    </message>
+    <message>
+        <source>End trial</source>
+        <translation>结束试用</translation>
+    </message>
+    <message>
+        <source>Fewer settings</source>
+        <translation>收起配置</translation>
+    </message>
+    <message>
+        <source>More settings</source>
+        <translation>更多配置</translation>
+    </message>
+    <message>
+        <source>Trial</source>
+        <translation>试用</translation>
+    </message>
+    <message>
+        <source>Topic has</source>
+        <translation>主题现值</translation>
+    </message>
+    <message>
+        <source>This is only a trial. It changes nothing in Kafka, on other pages or in the report, and ends when you leave this page.</source>
+        <translation>这只是试用。它不会改变 Kafka、其他页面或报告，离开本页即结束。</translation>
     </message>
 </context>
 <context>
@@ -40370,27 +40579,13 @@ Uses Qt %1.</source>
         <translation>显示解决方法</translation>
     </message>
     <message>
-        <source>Topic settings</source>
-        <translation>主题配置</translation>
-    </message>
-    <message>
         <source>Check again</source>
         <translation>再次检查</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln incident(s) in this case</source>
-        <translation>
-            <numerusform>此案例中有 %Ln 个故障</numerusform>
-        </translation>
     </message>
     <message>
         <source>Verdict: %1. %2</source>
         <extracomment>the verdict as a screen reader speaks it: what is wrong, and the details</extracomment>
         <translation>结论：%1。%2</translation>
-    </message>
-    <message>
-        <source>Add files</source>
-        <translation>添加文件</translation>
     </message>
     <message>
         <source>These files were copied from a running broker.</source>
@@ -40401,32 +40596,64 @@ Uses Qt %1.</source>
         <translation>这些文件来自崩溃或被强制终止的 broker。</translation>
     </message>
     <message>
-        <source>Change answer</source>
-        <translation>更改回答</translation>
-    </message>
-    <message>
-        <source>Change your answer about whether the broker was running or had crashed.</source>
-        <translation>重新选择 broker 当时是在运行还是已崩溃。</translation>
-    </message>
-    <message>
         <source>%1 (assumed)</source>
         <translation>%1（假设）</translation>
     </message>
     <message>
-        <source>One question before the verdict.</source>
-        <translation>给出结论之前，请先回答一个问题。</translation>
-    </message>
-    <message>
-        <source>The files are repaired.</source>
-        <translation>文件已修复。</translation>
-    </message>
-    <message>
         <source>More</source>
-        <translation>展开</translation>
+        <translation>更多</translation>
     </message>
     <message>
-        <source>Less</source>
+        <source>Offsets %1 to %2 are missing.</source>
+        <translation>偏移量 %1 至 %2 缺失。</translation>
+    </message>
+    <message>
+        <source>No problems found in %1</source>
+        <translation>%1 中未发现问题</translation>
+    </message>
+    <message>
+        <source>REPAIRED</source>
+        <translation>已修复</translation>
+    </message>
+    <message>
+        <source>%1 has no problem now.</source>
+        <translation>%1 现在没有问题了。</translation>
+    </message>
+    <message>
+        <source>The rebuild loses nothing, and can be undone.</source>
+        <translation>重建不会丢失任何内容，并且可以撤销。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more problem(s).</source>
+        <translation>
+            <numerusform>另有 %Ln 个问题。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Rebuild indexes</source>
+        <translation>重建索引</translation>
+    </message>
+    <message>
+        <source>Rebuild index</source>
+        <translation>重建索引</translation>
+    </message>
+    <message>
+        <source>Next exercise</source>
+        <translation>下一个练习</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln problem(s) in this case</source>
+        <translation>
+            <numerusform>此案例中有 %Ln 个问题</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Show less</source>
         <translation>收起</translation>
+    </message>
+    <message>
+        <source>Show all</source>
+        <translation>展开</translation>
     </message>
 </context>
 <context>
@@ -40446,10 +40673,6 @@ Uses Qt %1.</source>
     <message>
         <source>Check them</source>
         <translation>检查它们</translation>
-    </message>
-    <message>
-        <source>Add…</source>
-        <translation>添加…</translation>
     </message>
 </context>
 <context>
@@ -40481,10 +40704,6 @@ Uses Qt %1.</source>
     <message>
         <source>Startup</source>
         <translation>启动</translation>
-    </message>
-    <message>
-        <source>Retention</source>
-        <translation>保留策略</translation>
     </message>
     <message>
         <source>Transactions</source>
@@ -40608,65 +40827,12 @@ Uses Qt %1.</source>
         <translation>正在打开 %1</translation>
     </message>
     <message>
-        <source>%1 %2</source>
-        <extracomment>a tab with a count, as in &quot;Health 7&quot;</extracomment>
-        <translation>%1 %2</translation>
-    </message>
-    <message>
         <source>%1 is a top-level file of a log directory.</source>
         <translation>%1 是日志目录的顶层文件。</translation>
     </message>
     <message>
         <source>Report…</source>
         <translation>报告…</translation>
-    </message>
-</context>
-<context>
-    <name>ui::WriteRateChart</name>
-    <message>
-        <source>Write rate</source>
-        <translation>写入速率</translation>
-    </message>
-    <message>
-        <source>%1/s</source>
-        <translation>%1/秒</translation>
-    </message>
-    <message>
-        <source>%1/h</source>
-        <translation>%1/h</translation>
-    </message>
-    <message>
-        <source>%1 at %2, offsets %3 to %4</source>
-        <translation>%2 时为 %1，偏移量 %3 至 %4</translation>
-    </message>
-    <message>
-        <source>Average %1 · one bar is %2</source>
-        <translation>平均 %1 · 每个柱形为 %2</translation>
-    </message>
-    <message>
-        <source>at %1</source>
-        <extracomment>follows a write rate, as in &quot;23 KiB/s at 06:47:00&quot;</extracomment>
-        <translation>出现在 %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln large record(s)</source>
-        <translation>
-            <numerusform>%Ln 条大消息</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln record(s)</source>
-        <translation>
-            <numerusform>%Ln 条消息</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 at offset %2</source>
-        <translation>%1，偏移量 %2</translation>
-    </message>
-    <message>
-        <source>%1, offsets %2 to %3</source>
-        <translation>%1，偏移量 %2 至 %3</translation>
     </message>
 </context>
 </TS>

@@ -126,7 +126,7 @@ void analyse(const fs::path& dir, bool atOffset)
     if (core::replayedTopicOf(*query.partition)) {
         static_cast<void>(core::stateSheet(query, {.threads = 1}));
     }
-    
+
     std::vector<core::SegmentGlance> glances;
     for (const core::Segment& segment : query.partition->segments) {
         glances.push_back(core::glanceSegment(*query.partition, segment));

@@ -23,7 +23,7 @@ private Q_SLOTS:
         }
     }
 
-    void everyPageHasItsKeyAndNoMenuRepeatsATab()
+    void everyPageHasItsKeyAndIsInTheViewMenu()
     {
         const test::PartitionCopy copy;
         const test::ShownWindow shown(copy.dir);
@@ -38,7 +38,7 @@ private Q_SLOTS:
             }
             const QString id = QString::fromLatin1(spec.id);
             QAction* action = shown.window->actions().action(QStringLiteral("view.") + id);
-            QCOMPARE(menu->actions().contains(action), spec.place == ui::ViewPlace::Closable);
+            QVERIFY2(menu->actions().contains(action) || spec.appliesTo, spec.id); // an internal topic's is a tab
             QCOMPARE(action->shortcut().toString(), QString::fromLatin1(spec.shortcut));
             QTRY_VERIFY(action->isEnabled());
             if (action->shortcut().isEmpty()) {

@@ -219,6 +219,7 @@ std::span<const ActionSpec> ActionRegistry::ofWindow()
          .group = "startKind"},
         {.id = "analyse.startKind.unclean", .text = QT_TR_NOOP("&Unclean"), .needs = kDocument, .group = "startKind"},
         {.id = "analyse.startKind.clean", .text = QT_TR_NOOP("&Clean"), .needs = kDocument, .group = "startKind"},
+        {.id = "analyse.askAgain", .text = QT_TR_NOOP("Change the Answer About a Live Copy"), .needs = kDocument},
         {.id = "analyse.stop", .text = QT_TR_NOOP("&Stop"), .shortcut = "Esc", .needs = kDocument},
 
         {.id = "repair.plan",

@@ -1,3 +1,4 @@
+#include "core/lab/exercise.h"
 #include "ui/document/demo.h"
 
 #include <QCoreApplication>
@@ -127,7 +128,8 @@ bool isInExercise(const QString& path)
 QString exerciseAfter(const QString& path)
 {
     static const QRegularExpression folder(QStringLiteral("/exercise-(\\d+)(/|$)"));
-    return QStringLiteral("exercise:%1").arg(folder.match(path).captured(1).toULongLong() + 1);
+    const std::uint64_t seed = folder.match(path).captured(1).toULongLong();
+    return QString::fromStdString(core::nameAfterExercise(seed));
 }
 
 } // namespace ui

@@ -38,8 +38,6 @@ struct TimelineSight {
     /// On whichever axis is chosen. Empty before the timeline has a partition.
     std::function<double(std::int64_t offset)> pixelOf = {};
     std::function<std::int64_t(double pixel)> offsetAt = {};
-    /// Empty unless the axis is time.
-    std::function<double(std::int64_t ms)> pixelOfTime = {};
 };
 
 class SelectionModel : public QObject {

@@ -88,7 +88,7 @@ signals:
     void appliedFilterChanged();
     void followToggled();
     void recordRequested(); // the selected record in full
-    void hideRequested(const QString& panelId);
+    void hideRequested(const QString& viewId); // a panel, or a page that can be closed
     void notified(const QString& sentence); // for the banner
     void afterRequested(const ui::LogDirAfter& after, const QString& title);
     void showRequested(const QString& viewId);
@@ -146,12 +146,6 @@ protected:
     ViewContext context_;
 };
 
-/// Glyph and count on a tab.
-struct Badge {
-    std::optional<Look> look = {};
-    std::optional<qint64> count = {}; // 0 is not shown; nothing: this tab never counts
-};
-
 enum class ViewPlace {
     Page,     // a tab that is always there
     Closable, // a tab on demand
@@ -169,7 +163,6 @@ struct ViewSpec {
     std::vector<const char*> aliases = {};
     const char* title = ""; // QT_TRANSLATE_NOOP("ui::View", ...)
     /// Of the action "view.ID", which shows the page: QT_TRANSLATE_NOOP("ui::ActionRegistry", ...). Empty: no action.
-    /// Only a Closable page has it in the View menu.
     const char* menuText = "";
     const char* shortcut = "";
     const char* icon = "";
@@ -180,7 +173,6 @@ struct ViewSpec {
     ViewDocks docks = ViewDocks::None;
     std::span<const ActionSpec> actions = {}; // commands that come with this view
     std::function<View*(const ViewContext&, QWidget*)> make;
-    std::function<Badge(const Document&)> badge = {};
     std::function<const char*(const Document&)> ownTitle = {}; // replaces `title` on the tab
     std::function<bool(const Document&)> hasTab = {};          // overrules `place` for this document
     std::function<bool(const Document&)> appliesTo = {};       // false: this document has no such page

@@ -15,6 +15,7 @@
 
 #include "core/health/incident_text.h"
 #include "core/health/model/listed_steps.h"
+#include "core/health/model/loss_words.h"
 #include "core/health/model/step_command.h"
 #include "core/health/model/step_role.h"
 #include "core/io/path.h"
@@ -164,7 +165,8 @@ private:
 
     QStringList plannedLosses() const
     {
-        QStringList sentences;
+        // No step names what is gone already, but the plan counts it among its losses.
+        QStringList sentences{localized(core::destroyedSentence(answer_.assessment->verdict.loss))};
         bool copyHelps = false;
         for (const core::Step* const step : planned_) {
             // Every repair has one caveat, on its risk, which the loss replaces. Further ones are worth reading.

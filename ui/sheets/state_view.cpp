@@ -14,7 +14,6 @@
 
 #include <algorithm>
 
-#include "core/report/pins/pinned_charts.h"
 #include "ui/chart/history_chart.h"
 #include "ui/document/document.h"
 #include "ui/document/navigator.h"
@@ -211,7 +210,8 @@ void StateView::showHistory()
                        height() > scaled(420);
     if (history_ == nullptr && shown) {
         history_ = new HistoryChart(mainColumn_);
-        QToolButton* const pin = newPinButton(context_, history_, "history.pin", [this] { pinHistory(); });
+        QToolButton* const pin = newPinButton(context_, history_, "history.pin",
+                                              [this] { pinChart(context_, history_, tr("Committed offset")); });
         history_->addButton(pin);
         pinOnShortcut(context_, history_, pin);
         mainColumn_->setSizes({1000, 1000});
@@ -222,25 +222,6 @@ void StateView::showHistory()
     if (shown) {
         history_->setHistory(tr("Committed offset"), cellText(row->cells.front()), row->history);
     }
-}
-
-void StateView::pinHistory()
-{
-    const core::SheetRow* const row = detailPane_->table()->currentRow();
-    if (row == nullptr || row->history.empty()) {
-        return;
-    }
-    core::PinnedSeries series{.title = core::sentence(CORE_TEXT("core", "Committed offset")),
-                              .subject = core::cell::asText(row->cells.front()),
-                              .unit = core::TextArg::Kind::LogOffset};
-    for (const core::MinMax& commit : row->history) {
-        if (!series.steps.empty()) {
-            series.steps.back().toMs = commit.x;
-        }
-        series.steps.push_back({commit.x, commit.x, commit.max});
-    }
-    pinFigure(context_, this, {.kind = Pin::Kind::Chart, .page = context_.selection.page()},
-              [series](const core::RunContext&) { return core::drawSeries(series); });
 }
 
 } // namespace ui

@@ -48,7 +48,6 @@ private:
     void stepToEvent(int direction);
     void togglePlaying();
     void showHistory();
-    void pinHistory();
 
     OffsetSlider* slider_ = nullptr;
     Stepper* records_ = nullptr;

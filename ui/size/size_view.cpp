@@ -134,6 +134,7 @@ void SizeView::addRareActions(QMenu& more)
 {
     more.addAction(tablesLink_->isChecked() ? tr("Hide the Table of Segments") : tr("Show the Table of Segments"),
                    tablesLink_, &LinkButton::toggle);
+    more.addAction(tr("Try More Settings, or Another Date"), trial_, &TrialPanel::showAllSettings);
     const core::SizeAnswer* const content = outlook_ != nullptr ? outlook_->content.get() : nullptr;
     if (content == nullptr) {
         return;

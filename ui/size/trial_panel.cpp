@@ -44,7 +44,7 @@ TrialPanel::TrialPanel(QWidget* parent)
     , badge_(new QLabel(header_))
     , end_(newButton(header_, "trial.end",
                      [this] {
-                         more_->setFocus(); // the button goes away
+                         setFocus(); // the button goes away
                          endTrial();
                      }))
     , grid_(new QGridLayout)
@@ -148,6 +148,12 @@ void TrialPanel::readFields()
     refresh();
 }
 
+void TrialPanel::showAllSettings()
+{
+    more_->setChecked(true);
+    more_->setFocus();
+}
+
 void TrialPanel::refresh()
 {
     const Tints tints = Tints::current();
@@ -169,7 +175,7 @@ void TrialPanel::refresh()
     grid_->setHorizontalSpacing(scaled(14));
     grid_->setVerticalSpacing(scaled(4));
     more_->setText(more_->isChecked() ? tr("Fewer settings") : tr("More settings"));
-    more_->setEnabled(!rows_.empty());
+    more_->setVisible(!rows_.empty() && (isOn() || more_->isChecked())); // until then, More has it
     trialCaption_->setText(tr("Trial"));
     realCaption_->setText(tr("Topic has"));
     setQuiet(trialCaption_, bold(secondaryFont()));

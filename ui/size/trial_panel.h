@@ -29,6 +29,7 @@ public:
     /// Empty while a field has an invalid value.
     const core::SizeTrial& trial() const { return trial_; }
     void endTrial();
+    void showAllSettings();
 
 signals:
     void trialChanged();

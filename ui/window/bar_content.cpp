@@ -28,13 +28,14 @@ namespace {
 using BarButton = VerdictWords::Button;
 
 /// Some of core's sentences are headings, and come without a full stop.
-QString closedParagraphOf(const QStringList& sentences)
+QString closedParagraphOf(QStringList sentences)
 {
-    QString all = paragraphOf(sentences);
-    if (all.isEmpty() || QStringView(u".?!…。？！").contains(all.back())) {
-        return all;
+    for (QString& each : sentences) {
+        if (!each.isEmpty() && !QStringView(u".?!…。？！").contains(each.back())) {
+            each = localized(core::sentence(CORE_TEXT("core", "%1."), {core::arg::words(each.toStdString())}));
+        }
     }
-    return localized(core::sentence(CORE_TEXT("core", "%1."), {core::arg::words(all.toStdString())}));
+    return paragraphOf(sentences);
 }
 
 VerdictWords wordsSoFar(const Document& document)
@@ -148,7 +149,9 @@ QString addRepairs(Document& document, BarContent& bar)
         bar.words.headline =
             paragraphOf({VerdictBar::tr("%1 has no problem now.").arg(document.scopeTitle()), bar.words.givenUp});
     }
-    bar.words.headline = paragraphOf({bar.words.headline, total});
+    if (!total.isEmpty()) {
+        bar.words.headline = closedParagraphOf({bar.words.headline, total});
+    }
     return {};
 }
 
@@ -199,7 +202,10 @@ QString addStart(const Document& document, BarContent& bar)
     }
     start.look = std::min(start.look, Look::Loss);
     bar.warning = start.headline;
-    return splitSentence(sentences.front()).second;
+
+    // The reason for the objection is often the headline itself.
+    const QString reason = splitSentence(sentences.front()).second;
+    return bar.words.headline.contains(reason) ? QString() : reason;
 }
 
 void chooseButton(const Document& document, const QuickRebuild& rebuild, const BarPlace& place, VerdictWords& words)

@@ -142,6 +142,7 @@ void GoField::start()
 {
     before_ = QApplication::focusWidget();
     setFocus(Qt::ShortcutFocusReason);
+    wasChosen_ = true; // also if it had the focus already
     selectAll();
     refresh();
 }
@@ -433,6 +434,9 @@ void GoField::keyPressEvent(QKeyEvent* event)
 void GoField::focusInEvent(QFocusEvent* event)
 {
     QLineEdit::focusInEvent(event);
+    if (event->reason() != Qt::ActiveWindowFocusReason) {
+        wasChosen_ = event->reason() == Qt::MouseFocusReason || event->reason() == Qt::ShortcutFocusReason;
+    }
     if (!text().isEmpty()) {
         refresh();
     }

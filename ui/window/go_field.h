@@ -34,6 +34,8 @@ public:
     void startCommand(); // Ctrl+Shift+P: focus with ">"
     QListWidget* list() const { return list_; }
 
+    /// Qt also gives it the focus merely because no page can take that yet.
+    bool isInUse() const { return hasFocus() && (wasChosen_ || !text().isEmpty()); }
     /// `add` fills a menu with the rare actions of the page in front, which are then listed among the commands.
     void setPageActions(std::function<void(QMenu&)> add) { addPageActions_ = std::move(add); }
 
@@ -67,6 +69,7 @@ private:
     std::unique_ptr<QMenu> ofPage_; // holds the actions that are listed
     Navigator* navigator_ = nullptr;
     std::shared_ptr<const CaseMap> map_;
+    bool wasChosen_ = false; // by a click or a key
     bool ofCase_ = false;
     QFrame* popup_;
     QListWidget* list_;

@@ -656,7 +656,7 @@ void MainWindow::focusPage()
 {
     // The keyboard is in the page as soon as there is something in it, unless it is wanted elsewhere.
     const QWidget* focus = QApplication::focusWidget();
-    const bool idle = focus == nullptr || !focus->isVisible() || (tools_->isAncestorOf(focus) && focus != go_);
+    const bool idle = focus == nullptr || !focus->isVisible() || (tools_->isAncestorOf(focus) && !go_->isInUse());
     if (workspace_ != nullptr && isActiveWindow() && idle) {
         workspace_->focusPage();
     }

@@ -26,7 +26,7 @@ constexpr int kLeastPaneWidth = 490;
 constexpr int kMostPaneWidth = 620;
 constexpr int kLeastListWidth = 700;
 constexpr int kLeastListWidthBesideDock = 510; // the inspector and the help page are of no use without the bytes
-constexpr int kFieldsHeightPercent = 54;
+constexpr int kFieldsHeightPercent = 51;
 constexpr int kLeastHeightToStack = 330; // in a lower pane, the panels stand side by side
 
 // Below the page.

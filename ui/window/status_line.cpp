@@ -253,7 +253,7 @@ void StatusLine::restyle()
     stop_->setFont(secondaryFont());
 
     // The bar is as high with a job as without one.
-    for (QWidget* part : std::initializer_list<QWidget*>{place_, selected_, task_, remaining_, stop_, depth_, zone_}) {
+    for (QWidget* part : std::initializer_list<QWidget*>{place_, selected_, release_, task_, remaining_, stop_, depth_, access_, zone_}) {
         part->setFixedHeight(std::max(scaled(17), zone_->fontMetrics().height()));
     }
     progress_->setFixedSize(scaled(90), scaled(10));

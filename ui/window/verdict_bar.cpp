@@ -42,13 +42,15 @@ protected:
         const int step = fontMetrics().lineSpacing();
         int baseline = fontMetrics().ascent();
         qsizetype begin = 0;
+        QFont plain = font();
+        plain.setWeight(QFont::Normal);
 
         for (const QString& line : wrapText(text(), font(), width(), height() / step)) {
             const QString lead = line.left(std::max<qsizetype>(0, restBegins - begin));
             painter.setFont(font());
             painter.setPen(palette().color(QPalette::WindowText));
             painter.drawText(0, baseline, lead);
-            painter.setFont(bodyFont());
+            painter.setFont(plain);
             painter.setPen(Tints::current().color(Tint::Text2));
             painter.drawText(fontMetrics().horizontalAdvance(lead), baseline, line.mid(lead.size()));
 

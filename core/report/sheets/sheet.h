@@ -73,7 +73,6 @@ struct SheetCard {
     Text rule = {};
     Text result = {};
     SheetTone tone = SheetTone::Plain;
-    SheetTable table = {};
 };
 
 struct SheetNote {
@@ -87,12 +86,6 @@ struct SheetSpan {
     Offset to = {}; // exclusive
     Text label = {};
     SheetTone tone = SheetTone::Plain;
-};
-
-/// A bar in the window that shows ranges of offsets.
-struct SheetStrip {
-    std::string name = {};
-    std::vector<SheetSpan> spans = {};
 };
 
 /// How far an internal topic was replayed.
@@ -109,9 +102,7 @@ struct Sheet {
     std::vector<Text> explanation = {};
     SheetTone tone = SheetTone::Info;
     std::optional<SheetPlace> place = {};
-    bool cardsAreSteps = false;
     std::vector<SheetCard> cards = {};
-    std::vector<SheetStrip> strips = {}; // on one offset axis
     std::vector<SheetTable> tables = {};
     std::vector<SheetTable> detailTables = {};
     std::vector<SheetNote> notes = {};

@@ -21,7 +21,6 @@ struct SheetQuery {
 Result<Sheet> retentionSheet(const SheetQuery& query, const RunContext& context);
 /// With an `offset`, lists what a consumer meets from there on.
 Result<Sheet> transactionsSheet(const SheetQuery& query, const RunContext& context);
-Result<Sheet> compactionSheet(const SheetQuery& query, const RunContext& context);
 
 /// Nothing unless stateSheet() can replay this partition.
 std::optional<InternalTopic> replayedTopicOf(const PartitionDir& partition);

@@ -14,8 +14,7 @@ struct ReportIndexes {
     DensityVerdicts verdicts = {};
     std::int64_t interval = 0; // index.interval.bytes
     ReportGaps gaps = {};
-    OffsetSpan shown = {};              // by the picture
-    std::optional<IndexFile> only = {}; // the chart has just this lane, under its verdict
+    OffsetSpan shown = {}; // by the picture
 };
 
 /// Fills the picture from profiles that are read already. `indexes` has its verdicts and its interval.

@@ -19,7 +19,7 @@ struct PinFigure {
     std::vector<std::vector<std::string>> table = {}; // for Markdown; the first row is the header
 };
 
-/// A pin outlives the files that it shows, so it is drawn in every language at once.
+/// A picture of the window has one language. The drawings of Seglens 0.8 have all.
 struct PinDrawing {
     std::map<std::string, PinFigure> figures = {}; // by ReportLanguage::code
     bool showsContents = false;                    // of keys, values or headers, or bytes that may be such
@@ -36,7 +36,7 @@ struct ReportPin {
     std::optional<FilePos> pos = {};
     std::string caption = {};
     PinDrawing drawing = {};
-    std::optional<std::int64_t> pinnedMs = {}; // nothing if the figure was drawn again later
+    std::optional<std::int64_t> pinnedMs = {}; // nothing for a bookmark
 };
 
 /// A caption can quote what its figure shows, so the two are left out together.

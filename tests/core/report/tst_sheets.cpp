@@ -30,9 +30,6 @@ void verifySheet(const core::SheetQuery& query, const core::Result<core::Sheet>&
     QVERIFY(!sheet.answer.empty());
     std::vector<core::SheetTable> tables = sheet.tables;
     tables.insert(tables.end(), sheet.detailTables.begin(), sheet.detailTables.end());
-    for (const core::SheetCard& card : sheet.cards) {
-        tables.push_back(card.table);
-    }
     for (const core::SheetTable& table : tables) {
         for (const core::SheetRow& row : table.rows) {
             QCOMPARE(row.cells.size(), table.columns.size());

@@ -142,7 +142,7 @@ private Q_SLOTS:
         const std::vector<ui::ConsumerLane::Flag> flags = lane->flags();
         QVERIFY(lane->isVisible() && flags.size() == 2);
         QCOMPARE(flags[0].count, 2U);
-        QVERIFY2(flags[0].name.contains(u"meter") && flags[0].name.contains(u"1 more"), qPrintable(flags[0].name));
+        QCOMPARE(flags[0].name, u"2 groups"_s);
         QVERIFY2(flags[0].lag.contains(u" 9 ") && flags[0].lag.contains(u"up to 73"), qPrintable(flags[0].lag));
         e.click(lane, flags[0].box.center().toPoint());
         QCOMPARE(e.records()->currentIndex().siblingAtColumn(Records::LogOffset).data().toString(), u"9"_s);

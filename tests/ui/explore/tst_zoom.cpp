@@ -249,7 +249,8 @@ private Q_SLOTS:
         Zoomer z;
         QVERIFY(z.paints(u"5,000"_s) && !z.paints(u"Findings"_s));
         QVERIFY(!z.window().actions().action(u"view.timeline"_s)->isChecked());
-        z.click(z.child<QToolButton>(u"timeline.expand"_s));
+        z.window().actions().action(u"view.timeline"_s)->trigger();
+        QCoreApplication::processEvents();
         QVERIFY(z.paints(u"CRC mismatch"_s) && !z.paints(u"Epochs"_s)); // there is only one
         QVERIFY(z.paints(u"Findings"_s) && z.window().actions().action(u"view.timeline"_s)->isChecked());
         z.goTo(3042, Qt::Key_4);

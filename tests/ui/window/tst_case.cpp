@@ -411,7 +411,8 @@ private Q_SLOTS:
         click(u"verdict.primary"_s);
         QTRY_VERIFY_WITH_TIMEOUT(readyPlan() != nullptr, 20'000);
         ui::PlanView& plan = *readyPlan();
-        QVERIFY(plan.page().button(ui::PlanChoice::AddCopy)->isVisible() && !plan.page().button(ui::PlanChoice::AcceptLoss)->isVisible());
+        QVERIFY(plan.page().button(ui::PlanChoice::AddCopy)->isVisible() &&
+                !plan.page().button(ui::PlanChoice::AcceptLoss)->isVisible());
         test::dropOn(plan, backup);
         execute();
         for (const QString& dir : dirs) {

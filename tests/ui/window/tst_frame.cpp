@@ -1,15 +1,14 @@
 // What is around every page: four menus, one bar with one repair button, the tabs, and few controls in all.
 
-#include <QHeaderView>
-#include <QListWidget>
 #include <QMenuBar>
 #include <QPushButton>
-#include <QScrollArea>
 #include <QTabBar>
 
+#include "core/lab/exercise.h"
 #include "tests/support/bytes.h"
 #include "tests/ui/more_menu.h"
 #include "tests/ui/window_bench.h"
+#include "ui/lesson/lesson_view.h"
 #include "ui/look/banner.h"
 #include "ui/window/go_field.h"
 
@@ -17,7 +16,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Every menu, tab, button, link, field, list and chart that can be operated. A list or a chart counts once.
+/// Every menu, tab, button, link, field and list.
 QStringList controlsOf(ui::MainWindow& window)
 {
     QStringList controls;
@@ -26,16 +25,16 @@ QStringList controlsOf(ui::MainWindow& window)
     }
     for (const QWidget* const widget : window.findChildren<QWidget*>()) {
         const bool isPartOfField = qobject_cast<QLineEdit*>(widget->parentWidget()) != nullptr;
-        const bool onlyScrolls = qobject_cast<const QScrollArea*>(widget) != nullptr;
-        const bool takesFocus = (widget->focusPolicy() & Qt::TabFocus) != 0 && widget->focusProxy() == nullptr;
-        if (!widget->isVisible() || widget->visibleRegion().isEmpty() || isPartOfField || onlyScrolls) {
+        const bool isList = widget->inherits("QAbstractItemView") && !widget->inherits("QHeaderView");
+        const bool isField = widget->inherits("QLineEdit") || widget->inherits("QComboBox");
+        if (!widget->isVisible() || widget->visibleRegion().isEmpty() || isPartOfField) {
             continue;
         }
         if (const auto* const tabs = qobject_cast<const QTabBar*>(widget)) {
             for (int tab = 0; tab < tabs->count(); ++tab) {
                 controls << tabs->tabText(tab);
             }
-        } else if (takesFocus || qobject_cast<const QAbstractButton*>(widget) != nullptr) {
+        } else if (isList || isField || widget->inherits("QAbstractButton")) {
             controls << QLatin1String(widget->metaObject()->className()) + u' ' + widget->objectName();
         }
     }
@@ -163,6 +162,24 @@ private Q_SLOTS:
         QTest::keyClicks(bench.window().goField(), u"entry's batch"_s);
         QTest::keyClick(bench.window().goField(), Qt::Key_Return);
         QCOMPARE(bench.workspace().page(), u"log"_s);
+    }
+
+    void aRepairedExerciseLeadsToTheNextOne()
+    {
+        test::WindowBench bench;
+        const QString files = ui::newExerciseFolder().value() + u"/exercise-7"_s;
+        test::copyTree(bench.demo().toStdString(), files.toStdString());
+        bench.open(files + u"/orders-0"_s);
+        QPushButton* const button = bench.window().verdictBar()->primaryButton();
+        QTest::mouseClick(button, Qt::LeftButton);
+        QTRY_COMPARE_WITH_TIMEOUT(button->text(), u"Next exercise"_s, 60'000);
+        bench.settle();
+
+        QTest::mouseClick(button, Qt::LeftButton);
+        QTRY_VERIFY(!bench.window().isVisible() && qobject_cast<ui::MainWindow*>(QApplication::activeWindow()));
+        ui::LessonView* const lesson = qobject_cast<ui::MainWindow*>(QApplication::activeWindow())->lesson();
+        QVERIFY(lesson != nullptr);
+        QTRY_COMPARE_WITH_TIMEOUT(lesson->player().lesson().file, core::exerciseLesson(7, "en").next, 60'000);
     }
 
     void aNoticeGoesWithItsPage()

@@ -198,8 +198,8 @@ private Q_SLOTS:
         audit.inspect(u"compared"_s);
         audit.workspace().pages().planRepair({.verb = ui::RepairRequest::Verb::Truncate, .to = {0}});
         audit.inspect(u"plan"_s);
-        for (const QString& id : {u"repair.history"_s, u"repair.other.truncate"_s,
-                                  u"file.report"_s, u"analyse.topicSettings"_s, u"edit.settings"_s}) {
+        for (const QString& id : {u"repair.history"_s, u"repair.other.truncate"_s, u"file.report"_s,
+                                  u"analyse.topicSettings"_s, u"edit.settings"_s}) {
             audit.inspectDialog(id);
         }
 

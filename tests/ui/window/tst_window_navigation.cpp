@@ -118,10 +118,8 @@ private Q_SLOTS:
         bench.open(bench.orders());
         const auto* health = bench.window().findChild<ui::HealthView*>();
         const auto labels = health->findChildren<QLabel*>();
-        QLabel* sentence =
-            *std::ranges::find_if(labels, [](const QLabel* label) {
-                return label->isVisible() && label->text().startsWith(u"One bit"_s);
-            });
+        QLabel* sentence = *std::ranges::find_if(
+            labels, [](const QLabel* label) { return label->isVisible() && label->text().startsWith(u"One bit"_s); });
         sentence->setFocus();
         sentence->setSelection(0, 7);
         trigger(bench, u"edit.copy"_s);
@@ -229,8 +227,7 @@ private Q_SLOTS:
         QTRY_VERIFY(broken.isIn(ui::PlanView::State::Ready));
         QVERIFY(broken.now() == broken.before);
         QVERIFY(std::ranges::any_of(broken.plan()->findChildren<QWidget*>(), [](const QWidget* label) {
-            return label->isVisible() &&
-                   label->accessibleName().startsWith(u"Nothing was changed");
+            return label->isVisible() && label->accessibleName().startsWith(u"Nothing was changed");
         }));
         QVERIFY(broken.shown->window->close());
     }
