@@ -14,11 +14,11 @@
 #include "ui/health/finding_detail.h"
 #include "ui/health/health_filter.h"
 #include "ui/health/health_view.h"
-#include "ui/health/pane_parts.h"
 #include "ui/health/problem_pane.h"
 #include "ui/look/banner.h"
 #include "ui/look/row_table.h"
 #include "ui/look/state_page.h"
+#include "ui/look/widgets.h"
 #include "ui/look/words.h"
 
 using namespace Qt::StringLiterals;
@@ -256,9 +256,9 @@ private Q_SLOTS:
 
     void boldNamesStayText()
     {
-        QLabel label;
-        ui::setTextWithBoldNames(label, u"Groups <i> and a are past."_s, {u"<i>"_s, u"a"_s});
-        QCOMPARE(label.text(), u"Groups <b>&lt;i&gt;</b> and <b>a</b> are past."_s);
+        QLabel label(u"Groups <i>, a and a.b are past."_s);
+        ui::stressWords(label, {u"<i>"_s, u"a"_s, u"a.b"_s});
+        QCOMPARE(label.text(), u"Groups <b>&lt;i&gt;</b>, <b>a</b> and <b>a.b</b> are past."_s);
     }
 
     void firstFindingIsSelected()

@@ -1,5 +1,5 @@
 // The panel only puts into words what the offset summary (core::Account) has found. Its three parts are:
-// - what became of the offsets: fateHeadline() and showStory()
+// - what became of the offsets: fateHeadline() and fateStory()
 // - "How Seglens knows": a claim with its proof for each core::Witness, which is a file or setting that shows it
 // - "How to get them back": wayBack()
 // If an incident knows that the records were not lost (causeOtherThanLoss()), its cause and its fix replace the first
@@ -8,8 +8,7 @@
 #include "ui/details/absence_panel.h"
 
 #include <QAction>
-#include <QLabel>
-#include <QPushButton>
+#include <QCoreApplication>
 
 #include <algorithm>
 
@@ -22,10 +21,7 @@
 #include "ui/document/offered_steps.h"
 #include "ui/document/range_cause.h"
 #include "ui/document/shown_account.h"
-#include "ui/look/fact_list.h"
-#include "ui/look/fonts.h"
-#include "ui/look/icons.h"
-#include "ui/look/widgets.h"
+#include "ui/look/section.h"
 #include "ui/look/words.h"
 
 namespace ui {
@@ -126,11 +122,6 @@ bool lacksSegment(const core::AccountRange& range)
                                [&](const auto& each) { return each.isOrphan() && each.offset == range.offsets.from; });
 }
 
-bool isDated(const core::AccountRange& range)
-{
-    return range.writtenAfter && range.writtenBefore && core::isLostOrNotSent(range.state);
-}
-
 /// NotSent means that the broker has the .log file, and only this copy of its files leaves it out. `unless` names an
 /// unknown fact that would explain missing offsets: compaction, or that only the newest segments were copied.
 QString fateHeadline(const core::AccountRange& range, bool byRetention)
@@ -198,20 +189,101 @@ void addSequenceJumps(std::vector<Testimony>& all, const core::AccountRange& ran
     }
 }
 
-/// A claim that several witnesses make is shown once, with the first proof.
-QString testimonyHtml(const std::vector<Testimony>& all, int spacing)
+std::vector<Testimony> allTestimony(const core::AccountRange& range, const Document& document)
 {
-    QString html;
-    for (auto each = all.begin(); each != all.end(); ++each) {
-        const bool isRepeated =
-            std::any_of(all.begin(), each, [&](const Testimony& other) { return other.claim == each->claim; });
-        if (!isRepeated) {
-            html += QStringLiteral("<p style='margin:0 0 %4px 0'><b>%1</b><br><span style='color:%2'>%3</span></p>")
-                        .arg(each->claim.toHtmlEscaped(), Tints::current().color(Tint::Text2).name(),
-                             each->proof.toHtmlEscaped(), QString::number(spacing));
+    std::vector<Testimony> all;
+    all.reserve(range.witnesses.size());
+    for (const core::Witness& witness : range.witnesses) {
+        all.push_back(testimonyOf(witness, range));
+    }
+    addSequenceJumps(all, range, document.findings());
+
+    // Retention deletes segments from the start of the log, so it cannot explain a gap behind a segment that remains.
+    const core::PartitionDir* const partition = document.partition();
+    const auto older = partition == nullptr ? 0 : std::ranges::count_if(partition->segments, [&](const auto& each) {
+        return each.nextBase && each.base < range.offsets.from && each.log.size > 0;
+    });
+    if (range.state == core::OffsetState::Deleted) {
+        all.push_back({AbsenceText::tr("The log starts at %1.").arg(formatOffset(range.offsets.to.value)),
+                       AbsenceText::tr("Kafka serves nothing below the log start offset.")});
+    } else if (range.state == core::OffsetState::Missing && older > 0) {
+        all.push_back({AbsenceText::tr("Retention did not remove the records."),
+                       AbsenceText::tr("Retention deletes the oldest segment first, and %Ln older segment(s) remain.",
+                                       nullptr, static_cast<int>(older))});
+    }
+
+    return all;
+}
+
+/// A claim that several witnesses make is shown once, with the first proof.
+Section witnessSection(const std::vector<Testimony>& all)
+{
+    Section section;
+    section.add(AbsenceText::tr("How Seglens knows"), SectionLine::Style::Subheading);
+    for (const Testimony& each : all) {
+        if (std::ranges::count(section.lines, each.claim, &SectionLine::text) == 0) {
+            section.lines.push_back({.text = each.claim, .style = SectionLine::Style::Strong, .remark = each.proof});
         }
     }
-    return html;
+    if (all.empty()) {
+        section.add(AbsenceText::tr("This is consistent with the topic's settings and the files around this range."));
+    }
+    return section;
+}
+
+QString fateStory(const core::AccountRange& range, bool byRetention, core::Offset offset)
+{
+    if (!Fate{range.state, range.unless}.isLoss()) {
+        // The sentence leaves out the times, because they have their own lines below it.
+        core::Account undated{{range}, byRetention};
+        undated.ranges.front().writtenAfter.reset();
+        return localized(core::fateSentence(undated, offset));
+    }
+
+    const QString first = formatOffset(range.offsets.from.value);
+    const QString last = formatOffset(range.offsets.to.value - 1);
+    const QString what = lacksSegment(range)
+                             ? AbsenceText::tr("The .log file of segment %1 was deleted or lost.")
+                                   .arg(formatSegment(range.offsets.from.value))
+                             : AbsenceText::tr("Offsets %1 to %2 are missing for an unknown reason.").arg(first, last);
+    return paragraphOf(
+        {what, range.inferred ? AbsenceText::tr("The files suggest this, but do not prove it.") : QString()});
+}
+
+void addWritingTimes(Section& section, const core::AccountRange& range)
+{
+    if (range.writtenAfter && range.writtenBefore && core::isLostOrNotSent(range.state)) {
+        const auto time = [](core::TimestampMs at) { return formatTime(at.value) + u' ' + zoneName(); };
+        section.add(AbsenceText::tr("The records were written:"));
+        section.lines.push_back({.text = time(*range.writtenAfter), .caption = AbsenceText::tr("after")});
+        section.lines.push_back({.text = time(*range.writtenBefore), .caption = AbsenceText::tr("before")});
+    }
+}
+
+/// `advice` and `known` may be empty.
+Section wayBackSection(const ViewContext& context, const core::AccountRange& range, const QString& advice,
+                       const std::optional<RangeCause>& known)
+{
+    const Document& document = context.document;
+    const bool isLoss = Fate{range.state, range.unless}.isLoss();
+    const auto mayBeHeldOpen = [](const core::Finding& each) { return each.has(core::Trait::MayBeHeldOpen); };
+
+    Section section;
+    section.add(AbsenceText::tr("How to get them back"), SectionLine::Style::Subheading);
+    section.add(isLoss ? openQuestionLine(document) : QString());
+    if (known) {
+        section.add(advice.isEmpty() ? localized(known->fix->repair.how) : advice);
+    } else if (range.state == core::OffsetState::Missing && std::ranges::any_of(document.findings(), mayBeHeldOpen)) {
+        section.add(localized(core::fixByRescue()));
+    } else {
+        section.add(advice.isEmpty() || isLoss ? wayBack(range, hasSingleReplica(document)) : advice);
+    }
+
+    if (!known && core::isLostOrNotSent(range.state) && !range.onOtherReplica && !range.uploaded) {
+        const SectionOffer add{"absence.add", addCopyLabel(document), [context] { askForReplica(context); }, "plus"};
+        section.lines.push_back({.offers = {add}});
+    }
+    return section;
 }
 
 } // namespace
@@ -236,43 +308,19 @@ QString addCopyLabel(const Document& document)
 AbsencePanel::AbsencePanel(const ViewContext& context, QWidget* parent, Qt::Orientation orientation)
     : QWidget(parent)
     , context_(context)
-    , tellsFate_(orientation == Qt::Vertical)
-    , headline_(plainLabel({}, this))
-    , story_(plainLabel({}, this))
-    , times_(new FactList(this))
-    , knowsTitle_(new QLabel(this))
-    , witnesses_(plainLabel({}, this))
-    , backTitle_(new QLabel(this))
-    , back_(plainLabel({}, this))
-    , add_(newButton(this, "absence.add", [this] { askForReplica(context_); }))
+    , first_(new SectionArea(this))
 {
     setObjectName(QStringLiteral("absence"));
-    witnesses_->setTextFormat(Qt::RichText);
-
-    const auto column = [this](const std::vector<BoxItem>& items, Qt::Edges line) {
-        auto* const body = new QWidget;
-        layColumn(body, items, {scaled(16), scaled(12), scaled(16), scaled(6)}, scaled(8))->addStretch();
-        QScrollArea* const area = newScrollArea(this, body);
-        area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-        body->setAutoFillBackground(false);
-        setGround(body, Tint::Base, line);
-        return area;
-    };
-    const BoxItem addButton(add_, 0, Qt::AlignLeading);
     if (orientation == Qt::Horizontal) {
-        layRow(this, {{column({knowsTitle_, witnesses_}, {}), 55},
-                      {column({backTitle_, back_, addButton, boxGap(scaled(6)), story_, times_}, Qt::LeftEdge), 45}});
+        second_ = new SectionArea(this);
+        layRow(this, {{first_, 55}, newRule(QFrame::VLine), {second_, 45}});
     } else {
-        const BoxItem gap = boxGap(scaled(6));
-        layRow(
-            this,
-            {column({headline_, story_, times_, gap, knowsTitle_, witnesses_, gap, backTitle_, back_, addButton}, {})});
+        layRow(this, {first_});
     }
 
     connect(&ShownAccount::of(context.document), &ShownAccount::changed, this, &AbsencePanel::refresh);
     connect(&context.document, &Document::verdictChanged, this, &AbsencePanel::refresh);
-    onRestyle(this, [this] { refresh(); });
-    onEvent(this, {QEvent::Resize}, [this] { refresh(); });
+    afterRestyle(this, [this] { refresh(); });
 }
 
 void AbsencePanel::setOffset(core::Offset offset)
@@ -295,96 +343,22 @@ void AbsencePanel::refresh()
         return;
     }
 
-    headline_->setFont(headlineFont());
-    headline_->setVisible(tellsFate_);
-    headline_->setText(fateHeadline(*range, account->byRetention));
-    showStory(*range, account->byRetention);
-
-    for (const auto& [label, text] :
-         {std::pair(knowsTitle_, tr("How Seglens knows")), std::pair(backTitle_, tr("How to get them back"))}) {
-        label->setText(text);
-        setQuiet(label, bold(secondaryFont()));
-    }
-    showWitnesses(*range);
-
-    const bool isLoss = Fate{range->state, range->unless}.isLoss();
-    back_->setText(advice_.isEmpty() || isLoss ? wayBack(*range, hasSingleReplica(context_.document)) : advice_);
-    const auto mayBeHeldOpen = [](const core::Finding& each) { return each.has(core::Trait::MayBeHeldOpen); };
-    if (range->state == core::OffsetState::Missing &&
-        std::ranges::any_of(context_.document.findings(), mayBeHeldOpen)) {
-        back_->setText(localized(core::fixByRescue()));
-    }
-    add_->setText(addCopyLabel(context_.document));
-    add_->setIcon(icon(QStringLiteral("plus")));
-    add_->setVisible(core::isLostOrNotSent(range->state) && !range->onOtherReplica && !range->uploaded);
-
-    if (const std::optional<RangeCause> known = causeOtherThanLoss(context_.document, *account, *range)) {
-        const QString written = isDated(*range) ? tr("The records were written:") : QString();
-        headline_->setText(titleOf(*known->cause));
-        story_->setText(paragraphOf({localized(known->cause->sentence), localized(known->cause->cause), written}));
-        back_->setText(advice_.isEmpty() ? localized(known->fix->repair.how) : advice_);
-        add_->hide();
-    }
-    if (!tellsFate_) {
-        story_->setText(isDated(*range) ? tr("The records were written:") : QString());
-    }
-    if (const QString question = openQuestionLine(context_.document); !question.isEmpty() && isLoss) {
-        back_->setText(question + u'\n' + back_->text());
-    }
-}
-
-void AbsencePanel::showStory(const core::AccountRange& range, bool byRetention)
-{
-    QStringList story;
-    if (Fate{range.state, range.unless}.isLoss()) {
-        const QString first = formatOffset(range.offsets.from.value);
-        const QString last = formatOffset(range.offsets.to.value - 1);
-        story << (lacksSegment(range) ? tr("The .log file of segment %1 was deleted or lost.")
-                                            .arg(formatSegment(range.offsets.from.value))
-                                      : tr("Offsets %1 to %2 are missing for an unknown reason.").arg(first, last));
-        story << (range.inferred ? tr("The files suggest this, but do not prove it.") : QString());
-    } else {
-        // The sentence leaves out the times, because they have their own lines below it.
-        core::Account undated{{range}, byRetention};
-        undated.ranges.front().writtenAfter.reset();
-        story << localized(core::fateSentence(undated, offset_));
+    const std::optional<RangeCause> known = causeOtherThanLoss(context_.document, *account, *range);
+    const Section witnesses = witnessSection(allTestimony(*range, context_.document));
+    const Section back = wayBackSection(context_, *range, advice_, known);
+    Section fate;
+    if (second_ != nullptr) {
+        addWritingTimes(fate, *range);
+        first_->column().setSections({witnesses});
+        second_->column().setSections({back, fate});
+        return;
     }
 
-    story << (isDated(range) ? tr("The records were written:") : QString());
-    story_->setText(paragraphOf(story));
-
-    const auto time = [](core::TimestampMs at) { return formatTime(at.value) + u' ' + zoneName(); };
-    times_->setFacts(isDated(range) ? FactList::Facts{{tr("after"), time(*range.writtenAfter)},
-                                                      {tr("before"), time(*range.writtenBefore)}}
-                                    : FactList::Facts());
-}
-
-void AbsencePanel::showWitnesses(const core::AccountRange& range)
-{
-    std::vector<Testimony> all;
-    all.reserve(range.witnesses.size());
-    for (const core::Witness& witness : range.witnesses) {
-        all.push_back(testimonyOf(witness, range));
-    }
-    addSequenceJumps(all, range, context_.document.findings());
-
-    // Retention deletes segments from the start of the log, so it cannot explain a gap behind a segment that remains.
-    const core::PartitionDir* const partition = context_.document.partition();
-    const auto older = partition == nullptr ? 0 : std::ranges::count_if(partition->segments, [&](const auto& each) {
-        return each.nextBase && each.base < range.offsets.from && each.log.size > 0;
-    });
-    if (range.state == core::OffsetState::Deleted) {
-        all.push_back({tr("The log starts at %1.").arg(formatOffset(range.offsets.to.value)),
-                       tr("Kafka serves nothing below the log start offset.")});
-    } else if (range.state == core::OffsetState::Missing && older > 0) {
-        all.push_back({tr("Retention did not remove the records."),
-                       tr("Retention deletes the oldest segment first, and %Ln older segment(s) remain.", nullptr,
-                          static_cast<int>(older))});
-    }
-
-    const QString html = testimonyHtml(all, height() < scaled(240) ? 2 : 8);
-    witnesses_->setText(
-        html.isEmpty() ? tr("This is consistent with the topic's settings and the files around this range.") : html);
+    fate.add(known ? titleOf(*known->cause) : fateHeadline(*range, account->byRetention), SectionLine::Style::Title);
+    fate.add(known ? paragraphOf({localized(known->cause->sentence), localized(known->cause->cause)})
+                   : fateStory(*range, account->byRetention, offset_));
+    addWritingTimes(fate, *range);
+    first_->column().setSections({fate, witnesses, back});
 }
 
 } // namespace ui

@@ -6,16 +6,9 @@
 
 #include "ui/document/view.h"
 
-class QLabel;
-class QPushButton;
-
-namespace core {
-struct AccountRange;
-}
-
 namespace ui {
 
-class FactList;
+class SectionArea;
 
 /// Opens the plan page, where the user can add a replica. If the open files cannot be repaired, asks for a folder to
 /// add to the case instead.
@@ -37,21 +30,12 @@ public:
 
 private:
     void refresh();
-    void showStory(const core::AccountRange& range, bool byRetention);
-    void showWitnesses(const core::AccountRange& range);
 
     ViewContext context_;
     core::Offset offset_ = {};
     QString advice_;
-    bool tellsFate_;
-    QLabel* headline_;
-    QLabel* story_;
-    FactList* times_;
-    QLabel* knowsTitle_;
-    QLabel* witnesses_;
-    QLabel* backTitle_;
-    QLabel* back_;
-    QPushButton* add_;
+    SectionArea* first_;
+    SectionArea* second_ = nullptr; // only side by side
 };
 
 } // namespace ui

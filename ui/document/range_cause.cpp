@@ -52,6 +52,11 @@ core::OffsetSpan harmedSpan(const core::Finding& finding, const core::Account* a
             return {skips->from, skips->resumesAt};
         }
     }
+    if (finding.consumers != nullptr) {
+        if (const auto missed = finding.consumers->total(core::FetchEffect::Kind::MissedByTime)) {
+            return {missed->from, missed->to};
+        }
+    }
     return {};
 }
 

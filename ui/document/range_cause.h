@@ -11,7 +11,8 @@ class Document;
 /// The corrupt or absent offsets at that place; null if the finding is about something else.
 const core::AccountRange* harmedRange(const core::Finding& finding, std::size_t place, const core::Account* account);
 
-/// The offsets at the finding's first place, or those that consumers skip because of it. Empty if there are none.
+/// The offsets at the finding's first place, or those that a fetch or a lookup by time misses because of it.
+/// Empty if there are none.
 core::OffsetSpan harmedSpan(const core::Finding& finding, const core::Account* account);
 
 /// An incident that explains absent offsets by something other than a loss, such as a renamed segment.

@@ -24,7 +24,6 @@
 #include "ui/document/selection.h"
 #include "ui/document/shown_account.h"
 #include "ui/health/entry_targets_pane.h"
-#include "ui/health/pane_parts.h"
 #include "ui/health/place_picture.h"
 #include "ui/health/problem_pane.h"
 #include "ui/log/record_actions.h"
@@ -84,14 +83,13 @@ FindingDetail::FindingDetail(const ViewContext& context, RecordActions& exports,
     , placeViews_(new QStackedWidget(place_))
     , picture_(new PlacePicture(place_))
     , absence_(new AbsencePanel(context, place_))
-    , steps_(newPaneArea(place_))
-    , factsArea_(newPaneArea(place_))
+    , steps_(new SectionArea(place_))
     , facts_(new FactList(place_))
+    , factsArea_(new SectionArea(place_, {withSectionMargins(facts_)}))
     , targetsPane_(new EntryTargetsPane(page))
 {
     place_->setObjectName(QStringLiteral("health.placePane"));
     steps_->setObjectName(QStringLiteral("health.steps"));
-    fillPaneArea(*factsArea_, {facts_}, paneMargins());
     for (QWidget* const view : std::initializer_list<QWidget*>{picture_, absence_, steps_, factsArea_}) {
         placeViews_->addWidget(view);
     }
@@ -311,9 +309,7 @@ QWidget* FindingDetail::stepsOf(const core::CaseIncident& incident)
     if (listedIncident_.lock().get() != &incident) {
         const SharedAssessment checked = context_.document.assessment();
         listedIncident_ = std::shared_ptr<const core::CaseIncident>(checked, &incident);
-        auto* const list = new SectionColumn(steps_);
-        list->setSections({stepSection(caseAnswerOf(context_, exports_), stepsToOffer(*checked, incident))});
-        fillPaneArea(*steps_, {list});
+        steps_->column().setSections({stepSection(caseAnswerOf(context_, exports_), stepsToOffer(*checked, incident))});
     }
     return steps_;
 }

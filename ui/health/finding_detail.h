@@ -11,7 +11,6 @@
 #include "ui/document/view.h"
 #include "ui/health/problem_words.h"
 
-class QScrollArea;
 class QStackedWidget;
 
 namespace ui {
@@ -22,6 +21,7 @@ class EntryTargetsPane;
 class PlacePicture;
 class ProblemPane;
 class RecordActions;
+class SectionArea;
 class SectionHeader;
 
 /// Why the open files can't be repaired; empty if they can.
@@ -90,9 +90,9 @@ private:
     QStackedWidget* placeViews_;
     PlacePicture* picture_;
     AbsencePanel* absence_;
-    QScrollArea* steps_;
-    QScrollArea* factsArea_;
+    SectionArea* steps_;
     FactList* facts_;
+    SectionArea* factsArea_;
     ByteRowsPage* rows_ = nullptr; // made when it is first needed
     EntryTargetsPane* targetsPane_;
 };

@@ -176,7 +176,6 @@ std::vector<ProblemList::Row> wordProblemRows(const FindingRows& rows, std::span
         if (problem.incident != nullptr) {
             row.look = lookOf(problem.incident->severity);
             row.mark = markOfIncident(*problem.incident);
-            row.mark = markOfIncident(*problem.incident);
             row.label = localized(core::labelOf(*problem.incident).banner);
         }
 

@@ -10,9 +10,6 @@
 #include "ui/document/record_choice.h"
 #include "ui/document/selection.h"
 #include "ui/document/shown_affected.h"
-#include "ui/health/follow_up_card.h"
-#include "ui/health/pane_parts.h"
-#include "ui/health/verified_panel.h"
 #include "ui/log/record_actions.h"
 #include "ui/look/error_words.h"
 #include "ui/look/fonts.h"
@@ -21,7 +18,7 @@ namespace ui {
 
 namespace {
 
-constexpr std::size_t kMostFollowUpCards = 20; // the report has all
+constexpr std::size_t kMostListedFollowUps = 20; // the report has all
 constexpr int kWidthForTwoColumns = 1000;
 
 /// The last change is the one that Undo takes back. Nothing unless it is one of the finished `repairs`.
@@ -45,8 +42,8 @@ HealthSummary::HealthSummary(const ViewContext& context, RecordActions& exports,
     : QObject(page)
     , context_(context)
     , exports_(exports)
-    , left_(newPaneArea(page))
-    , right_(newPaneArea(page))
+    , left_(new SectionArea(page))
+    , right_(new SectionArea(page))
 {
     left_->setObjectName(QStringLiteral("health.followUps"));
     right_->setObjectName(QStringLiteral("health.summary"));
@@ -61,17 +58,7 @@ HealthSummary::HealthSummary(const ViewContext& context, RecordActions& exports,
     refresh();
 }
 
-QWidget* HealthSummary::leftColumn() const
-{
-    return left_;
-}
-
-QWidget* HealthSummary::rightColumn() const
-{
-    return right_;
-}
-
-/// The cards wait for the repair, since it stands above the others and would move them.
+/// The sections wait for the repair, since it stands above the others and would move them.
 void HealthSummary::refresh()
 {
     Document& document = context_.document;
@@ -81,7 +68,7 @@ void HealthSummary::refresh()
     }
     shown_ = checked;
 
-    // The steps follow in a second assessment of the same files, and the cards must not blink then.
+    // The steps follow in a second assessment of the same files, and the sections must not blink then.
     const auto followUps = checked != nullptr ? checked->followUps : nullptr;
     if (followUps != nullptr && followUps == shownFollowUps_.lock() && document.place() == shownPlace_) {
         return;
@@ -89,6 +76,7 @@ void HealthSummary::refresh()
     shownFollowUps_ = followUps;
     shownPlace_ = document.place();
 
+    countKinds();
     repair_.reset();
     isReadingRepair_ = followUps != nullptr && !followUps->repairs.empty() && document.partition() != nullptr;
     rebuild();
@@ -111,28 +99,32 @@ void HealthSummary::refresh()
         });
 }
 
+std::span<const core::FollowUp> HealthSummary::listedFollowUps() const
+{
+    const std::span all(ShownAffected::of(context_.document).followUps());
+    return all.first(std::min(all.size(), kMostListedFollowUps));
+}
+
 void HealthSummary::rebuild()
 {
     Document& document = context_.document;
     const SharedAssessment checked = document.assessment();
-    cards_.clear();
-    countingCards_ = 0;
-    std::vector<BoxItem> left;
-    std::vector<BoxItem> right;
-    std::vector<BoxItem>& second = isNarrow_ ? left : right;
+    std::vector<Section> left;
+    std::vector<Section> right;
+    std::vector<Section>& second = isNarrow_ ? left : right;
 
     if (checked != nullptr && document.partition() != nullptr && document.subject() != nullptr && !isReadingRepair_) {
         if (repair_) {
-            auto* const card =
-                new RepairCard(*repair_, isOnFailingDisk(document) ? failingDiskText() : QString(), right_);
-            connect(card, &RepairCard::undoWanted, context_.actions.action(QStringLiteral("repair.undo")),
-                    &QAction::trigger);
-            second.emplace_back(card);
+            const auto undo = [this] { context_.actions.action(QStringLiteral("repair.undo"))->trigger(); };
+            second.push_back(repairSection(*repair_, undo, isOnFailingDisk(document) ? failingDiskText() : QString()));
         }
 
-        const std::span followUps(ShownAffected::of(document).followUps());
-        for (const core::FollowUp& followUp : followUps.first(std::min(followUps.size(), kMostFollowUpCards))) {
-            left.emplace_back(newCard(followUp));
+        const std::span<const core::FollowUp> followUps = listedFollowUps();
+        for (std::size_t i = 0; i < followUps.size(); ++i) {
+            const bool isOfShownRepair = repair_ && repair_->change.journal == followUps[i].journal;
+            left.push_back(sectionOfFollowUp(followUps[i], i < kinds_.size() ? kinds_[i] : std::nullopt,
+                                             /*tellsEvent=*/!isOfShownRepair));
+            left.back().lines.push_back({.offers = offersOf(followUps[i])});
         }
 
         if (const auto list = core::verifiedListOf(*checked, *document.subject(), *document.partition(),
@@ -141,54 +133,76 @@ void HealthSummary::rebuild()
             if (document.canGoUp() && !document.isPrediction()) {
                 checkBroker = [this] { context_.selection.visit({}, {}, QStringLiteral("overview")); };
             }
-            second.emplace_back(newVerifiedSection(*list, repair_.has_value(), right_));
-            left.emplace_back(newUncheckedSection(*list, checkBroker, left_));
+            second.push_back(verifiedSection(*list, repair_.has_value()));
+            left.push_back(uncheckedSection(*list, checkBroker));
         }
     }
 
-    hasLeftColumn_ = !left.empty();
-    hasRightColumn_ = !right.empty();
-    fillPaneArea(*left_, left);
-    fillPaneArea(*right_, right);
+    left_->column().setSections(std::move(left));
+    right_->column().setSections(std::move(right));
     left_->setAccessibleName(tr("Follow-ups, and what was not checked"));
     right_->setAccessibleName(tr("The last repair, and what was verified"));
     emit changed();
     emit loadedChanged();
 }
 
-FollowUpCard* HealthSummary::newCard(const core::FollowUp& followUp)
+std::vector<SectionOffer> HealthSummary::offersOf(const core::FollowUp& followUp)
 {
-    const bool isOfShownRepair = repair_ && repair_->change.journal == followUp.journal;
-    auto* const card = new FollowUpCard(followUp, /*tellsEvent=*/!isOfShownRepair, left_);
-    cards_.push_back(card);
-
     const RecordChoice kept{core::keptOffsetsOf(followUp)};
-    connect(card, &FollowUpCard::recordsWanted, this, [this, kept] { context_.pages.showRecords(kept); });
-    connect(card, &FollowUpCard::exportWanted, this, [this, kept] { exports_.exportChoice(kept); });
-    connect(card, &FollowUpCard::doneWanted, this, [this, followUp] { markAsDone(followUp); });
-    connect(card, &FollowUpCard::placeWanted, this, [this](core::Offset place) {
-        context_.pages.filterLog({});
-        context_.selection.replace({.dir = context_.selection.current().dir, .offset = place});
-    });
-    countKinds(card, followUp);
-    return card;
+    const core::OffsetSet all = followUp.records.offsets();
+    const std::optional<core::Offset> placeOfLoss = all.empty() ? followUp.records.openEnd : all.first();
+
+    std::vector<SectionOffer> offers;
+    if (!kept.offsets.empty()) {
+        const auto save = [this, kept] { exports_.exportChoice(kept); };
+        const auto show = [this, kept] { context_.pages.showRecords(kept); };
+        offers.push_back({.name = "followUp.export", .text = tr("Export records…"), .run = save, .icon = "export"});
+        offers.push_back({.name = "followUp.records", .text = tr("Show the records"), .run = show, .isLink = true});
+    } else if (placeOfLoss) {
+        const auto show = [this, placeOfLoss] {
+            context_.pages.filterLog({});
+            context_.selection.replace({.dir = context_.selection.current().dir, .offset = placeOfLoss});
+        };
+        offers.push_back({.name = "followUp.records", .text = tr("Show the place"), .run = show, .isLink = true});
+    }
+
+    if (followUp.canBeMarkedAsDone()) {
+        offers.push_back(
+            {.name = "followUp.done",
+             .text = tr("Mark as done"),
+             .run = [this, followUp] { markAsDone(followUp); },
+             .isLink = true,
+             .hint = tr("Later checks and reports no longer show this follow-up. No file of Kafka is changed.")});
+    }
+    return offers;
 }
 
-void HealthSummary::countKinds(FollowUpCard* card, const core::FollowUp& followUp)
+void HealthSummary::countKinds()
 {
-    using Kinds = std::optional<core::RecordKinds>;
-    ++countingCards_;
-    context_.document.run<Kinds>(
-        card, QStringLiteral("kinds"), QString(),
-        [partition = context_.document.sharedPartition(),
-         offsets = core::keptOffsetsOf(followUp)](const core::RunContext& context) -> core::Result<Kinds> {
-            return core::countRecordKinds(*partition, offsets, context);
+    Document& document = context_.document;
+    std::vector<core::OffsetSet> kept;
+    std::ranges::transform(listedFollowUps(), std::back_inserter(kept), core::keptOffsetsOf);
+    kinds_.clear();
+    isCountingKinds_ = !kept.empty() && document.partition() != nullptr && document.assessment() != nullptr;
+    if (!isCountingKinds_) {
+        document.stop(this, QStringLiteral("kinds"));
+        return;
+    }
+
+    using Kinds = std::vector<std::optional<core::RecordKinds>>;
+    document.run<Kinds>(
+        this, QStringLiteral("kinds"), QString(),
+        [partition = document.sharedPartition(), kept](const core::RunContext& context) -> core::Result<Kinds> {
+            Kinds kinds;
+            for (const core::OffsetSet& offsets : kept) {
+                kinds.push_back(core::countRecordKinds(*partition, offsets, context));
+            }
+            return kinds;
         },
-        [this, card](const core::Result<Kinds>& kinds) {
-            if (std::ranges::count(cards_, card) > 0) { // otherwise it is about to be deleted
-                card->setKinds(kinds ? kinds.value() : std::nullopt);
-                --countingCards_;
-                emit loadedChanged();
+        [this](const core::Result<Kinds>& counted) {
+            if (std::exchange(isCountingKinds_, false)) {
+                kinds_ = counted ? counted.value() : Kinds();
+                rebuild();
             }
         });
 }

@@ -1,35 +1,32 @@
 #pragma once
 // What the Health page shows while no finding is chosen, in two columns: the follow-ups and what was not checked, and
-// the last repair and what was verified. It reads all that from the document, and feeds the cards.
+// the last repair and what was verified. It reads all that from the document, and feeds the sections.
 
 #include <QObject>
 
 #include "core/health/follow_up/follow_up.h"
 #include "ui/document/view.h"
-#include "ui/health/repair_card.h"
-
-class QScrollArea;
+#include "ui/health/summary_sections.h"
 
 namespace ui {
 
-class FollowUpCard;
 class RecordActions;
 
 class HealthSummary : public QObject {
     Q_OBJECT
 public:
-    /// `exports` outlives the cards, as its dialog can.
+    /// `exports` outlives the sections, as its dialog can.
     HealthSummary(const ViewContext& context, RecordActions& exports, QWidget* page);
 
     /// The page places them.
-    QWidget* leftColumn() const;
-    QWidget* rightColumn() const;
+    QWidget* leftColumn() const { return left_; }
+    QWidget* rightColumn() const { return right_; }
 
-    bool isLoaded() const { return !isReadingRepair_ && countingCards_ == 0; }
+    bool isLoaded() const { return !isReadingRepair_ && !isCountingKinds_; }
     /// Until then, both columns are empty.
     bool isReadingRepair() const { return isReadingRepair_; }
-    bool hasLeftColumn() const { return hasLeftColumn_; }
-    bool hasRightColumn() const { return hasRightColumn_; }
+    bool hasLeftColumn() const { return !left_->column().sections().empty(); }
+    bool hasRightColumn() const { return !right_->column().sections().empty(); }
 
 signals:
     void changed();
@@ -38,24 +35,23 @@ signals:
 private:
     void refresh();
     void rebuild();
-    FollowUpCard* newCard(const core::FollowUp& followUp);
-    void countKinds(FollowUpCard* card, const core::FollowUp& followUp);
+    std::span<const core::FollowUp> listedFollowUps() const;
+    std::vector<SectionOffer> offersOf(const core::FollowUp& followUp);
+    void countKinds();
     void markAsDone(const core::FollowUp& followUp);
 
     ViewContext context_;
     RecordActions& exports_;
-    QScrollArea* left_;
-    QScrollArea* right_;
+    SectionArea* left_;
+    SectionArea* right_;
     std::weak_ptr<const void> shown_; // the assessment
     std::weak_ptr<const core::FollowUps> shownFollowUps_;
     QString shownPlace_;
     std::optional<LastRepair> repair_;
-    std::vector<FollowUpCard*> cards_;
+    std::vector<std::optional<core::RecordKinds>> kinds_; // of each listed follow-up; empty until they are counted
     bool isReadingRepair_ = false;
-    int countingCards_ = 0;
+    bool isCountingKinds_ = false;
     bool isNarrow_ = false; // so the left column has it all
-    bool hasLeftColumn_ = false;
-    bool hasRightColumn_ = false;
 };
 
 } // namespace ui

@@ -516,7 +516,7 @@ void PlacePicture::paintEvent(QPaintEvent*)
     for (const Box& box : layout.boxes) {
         paintCell(painter, layout, box);
     }
-    if (isCorrected_) {
+    if (isCorrected_ && !readings().empty()) {
         paintFormerValue(painter, layout);
     } else if (const auto called = std::ranges::find(layout.boxes, calloutCell(), &Box::cell);
                called != layout.boxes.end() && !readings().empty()) {

@@ -1,12 +1,9 @@
 #include "ui/health/problem_pane.h"
 
-#include "ui/health/pane_parts.h"
-#include "ui/look/fonts.h"
-#include "ui/look/link_button.h"
 #include "ui/look/panel_header.h"
+#include "ui/look/section.h"
 #include "ui/look/section_header.h"
 #include "ui/look/words.h"
-#include "ui/partitions/section.h"
 
 namespace ui {
 
@@ -14,7 +11,7 @@ ProblemPane::ProblemPane(QWidget* parent)
     : QWidget(parent)
     , header_(new SectionHeader(this))
     , stepper_(new Stepper(header_))
-    , area_(newPaneArea(this))
+    , area_(new SectionArea(this))
 {
     setObjectName(QStringLiteral("health.problem"));
     header_->addAtEnd(stepper_);
@@ -47,17 +44,19 @@ void ProblemPane::rebuild()
     area_->setAccessibleName(heading);
     setAccessibleName(words.title);
 
-    QLabel* const affected = paneLabel(words.affected, paneProseFont(), this);
-    setTextWithBoldNames(*affected, words.affected, words.groups);
-    std::vector<BoxItem> items{paneLabel(words.title, paneTitleFont(), this),
-                               paneLabel(words.explanation, paneProseFont(), this), affected,
-                               quietPaneLabel(words.likelyCause, this)};
-
+    Section cause;
+    cause.add(words.title, SectionLine::Style::Title);
+    cause.add(words.explanation);
+    if (!words.affected.isEmpty()) {
+        cause.lines.push_back({.text = words.affected, .stressed = words.groups});
+    }
+    cause.add(words.likelyCause, SectionLine::Style::Quiet);
     if (content_.offersRecords) {
-        auto* const records = new LinkButton(this, tr("Show the records"));
-        records->setObjectName(QStringLiteral("health.records"));
-        connect(records, &LinkButton::clicked, this, &ProblemPane::recordsWanted);
-        items.emplace_back(records, 0, Qt::AlignLeading);
+        const SectionOffer records{.name = "health.records",
+                                   .text = tr("Show the records"),
+                                   .run = [this] { emit recordsWanted(); },
+                                   .isLink = true};
+        cause.lines.push_back({.offers = {records}});
     }
 
     Section toDo{.name = "health.toDo", .title = tr("What to do")};
@@ -65,9 +64,7 @@ void ProblemPane::rebuild()
         toDo.add(step.text);
         toDo.add(QString::fromStdString(step.command), SectionLine::Style::Command);
     }
-    auto* const steps = new SectionColumn(this);
-    steps->setSections({std::move(toDo)});
-    fillPaneArea(*area_, {layColumn(nullptr, items, paneMargins(), scaled(10)), steps});
+    area_->column().setSections({std::move(cause), std::move(toDo)});
 }
 
 } // namespace ui

@@ -5,10 +5,9 @@
 
 #include "ui/health/problem_words.h"
 
-class QScrollArea;
-
 namespace ui {
 
+class SectionArea;
 class SectionHeader;
 class Stepper;
 
@@ -39,7 +38,7 @@ private:
     Content content_;
     SectionHeader* header_;
     Stepper* stepper_;
-    QScrollArea* area_;
+    SectionArea* area_;
 };
 
 } // namespace ui

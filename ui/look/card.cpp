@@ -70,8 +70,7 @@ void Card::paintEvent(QPaintEvent*)
         drawElided(&painter, room, shortcut_, secondaryFont(), tints.color(Tint::Text2), Qt::AlignRight);
         room.adjust(0, 0, -lineMetrics.horizontalAdvance(shortcut_) - scaled(12), 0);
     }
-    QFont title = bold(bodyFont());
-    title.setPixelSize(scaled(14));
+    const QFont title = bold(proseFont());
     const int titleHeight = QFontMetrics(title).height();
     const int y = (height() - titleHeight - lineMetrics.height() - 2) / 2;
     drawElided(&painter, QRect(room.left(), y, room.width(), titleHeight), text(), title,

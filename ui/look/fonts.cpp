@@ -11,6 +11,7 @@ namespace {
 int g_percent = 100; // only the GUI thread asks
 
 constexpr int kBodyPx = 13;
+constexpr int kProsePx = 14;
 constexpr int kSecondaryPx = 12;
 constexpr int kSmallPx = 11;
 constexpr int kHeadlinePx = 16;
@@ -45,6 +46,11 @@ void applyFonts(int percent)
 QFont bodyFont()
 {
     return sized(QApplication::font(), kBodyPx);
+}
+
+QFont proseFont()
+{
+    return sized(QApplication::font(), kProsePx);
 }
 
 QFont secondaryFont()

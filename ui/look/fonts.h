@@ -1,5 +1,5 @@
 #pragma once
-// The type of the window: the system's UI font in four sizes, and its fixed font. Sizes follow the text size that the
+// The type of the window: the system's UI font in five sizes, and its fixed font. Sizes follow the text size that the
 // user chose; a widget that keeps one of these fonts asks again on QEvent::ApplicationFontChange.
 
 #include <QFont>
@@ -10,6 +10,7 @@ namespace ui {
 void applyFonts(int percent);
 
 QFont bodyFont();      // 13 px
+QFont proseFont();     // 14 px: whole sentences
 QFont secondaryFont(); // 12 px
 QFont smallFont();     // 11 px: chart labels, column captions
 QFont headlineFont();  // 16 px, bold

@@ -1,7 +1,4 @@
-#include "core/health/incident.h"
 #include "ui/look/icons.h"
-#include "ui/look/problem_glyph.h"
-#include "ui/look/question_glyph.h"
 
 #include <QFile>
 #include <QFont>
@@ -13,6 +10,8 @@
 
 #include <array>
 #include <functional>
+
+#include "core/health/incident.h"
 
 namespace ui {
 
@@ -150,6 +149,21 @@ void paintLetteredShape(QPainter& painter, Look look, ProblemMark mark, const Ti
     painter.fillPath(letterPath(letter), isRisk ? ink : tints.color(Tint::OnAccent));
 }
 
+void paintQuestionMark(QPainter& painter, const Tints& tints)
+{
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(tints.color(Tint::Accent));
+    painter.drawEllipse(QRectF(0.5, 0.5, 15, 15));
+
+    QPainterPath hook(QPointF(5.7, 6.1));
+    hook.cubicTo(5.8, 3.3, 10.3, 3.3, 10.3, 6.1);
+    hook.cubicTo(10.3, 7.6, 8, 7.6, 8, 9.3);
+    painter.setPen(QPen(tints.color(Tint::OnAccent), 1.8, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
+    painter.setBrush(Qt::NoBrush);
+    painter.drawPath(hook);
+    painter.drawPoint(QPointF(8, 12));
+}
+
 } // namespace
 
 QIcon icon(const QString& name, Tint tint)
@@ -180,10 +194,6 @@ QPixmap glyph(Look look, int size, qreal dpr)
 
 QPixmap problemGlyph(Look look, ProblemMark mark, int size, qreal dpr)
 {
-    if (mark == ProblemMark::Question) {
-        return questionGlyph(size, dpr);
-    }
-
     const Tints tints = Tints::current();
     const QString key = QStringLiteral("glyph/%1/%2/%3/%4/%5")
                             .arg(static_cast<int>(look))
@@ -202,7 +212,9 @@ QPixmap problemGlyph(Look look, ProblemMark mark, int size, qreal dpr)
     painter.setRenderHint(QPainter::Antialiasing);
     painter.scale(size / 16.0, size / 16.0);
     const QColor color = tints.foreground(look);
-    if (look < Look::Ok) {
+    if (mark == ProblemMark::Question) {
+        paintQuestionMark(painter, tints);
+    } else if (look < Look::Ok) {
         paintLetteredShape(painter, look, mark, tints);
     } else {
         painter.setPen(QPen(color, 1.6, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));

@@ -6,11 +6,20 @@
 
 #include "ui/look/tints.h"
 
+namespace core {
+struct Incident;
+}
+
 namespace ui {
 
 /// "open", "back", "log", "offset-index" ... (resources/icons).
 QIcon icon(const QString& name, Tint tint = Tint::Text);
 QPixmap glyph(Look look, int size, qreal dpr); // shape with letter
 QIcon glyphIcon(Look look);
+
+/// Where the label of a problem names another harm than the severity's letter does, its glyph follows the label.
+enum class ProblemMark : std::uint8_t { OfSeverity, Blocked, RiskOfLoss, Question };
+ProblemMark markOfIncident(const core::Incident& incident);
+QPixmap problemGlyph(Look look, ProblemMark mark, int size, qreal dpr);
 
 } // namespace ui

@@ -5,7 +5,7 @@
 
 #include <vector>
 
-#include "ui/look/problem_glyph.h"
+#include "ui/look/icons.h"
 
 class QLabel;
 

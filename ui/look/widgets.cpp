@@ -7,6 +7,7 @@
 #include <QHelpEvent>
 #include <QLabel>
 #include <QPainter>
+#include <QRegularExpression>
 #include <QTimer>
 #include <QToolTip>
 
@@ -209,6 +210,32 @@ QLabel* plainLabel(const QString& text, QWidget* parent)
     label->setMinimumWidth(1); // a long word must not widen the window
     label->setText(text);
     return label;
+}
+
+void stressWords(QLabel& label, QStringList words)
+{
+    const QString text = label.text();
+    words.removeIf([&text](const QString& word) { return word.isEmpty() || !text.contains(word); });
+    if (words.isEmpty()) {
+        return;
+    }
+
+    // One name can begin with another, as "billing.eu" does with "billing".
+    std::sort(words.begin(), words.end(), [](const QString& a, const QString& b) { return a.size() > b.size(); });
+    for (QString& word : words) {
+        word = QRegularExpression::escape(word);
+    }
+    const QRegularExpression anyWord(QStringLiteral(R"((?<![\w.-])(%1)(?![\w-]))").arg(words.join(u'|')));
+
+    QString html;
+    qsizetype done = 0;
+    for (const QRegularExpressionMatch& word : anyWord.globalMatch(text)) {
+        html += text.mid(done, word.capturedStart() - done).toHtmlEscaped();
+        html += QStringLiteral("<b>%1</b>").arg(word.captured().toHtmlEscaped());
+        done = word.capturedEnd();
+    }
+    label.setTextFormat(Qt::RichText);
+    label.setText(html + text.mid(done).toHtmlEscaped());
 }
 
 void setQuiet(QWidget* label, const QFont& font)

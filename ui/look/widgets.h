@@ -75,6 +75,8 @@ void setSpokenValue(QWidget* widget, QAccessible::Role role, const std::function
 void offerButton(QAbstractButton* button, const QString& text);
 /// Wraps, can be selected, and never interprets its text as markup.
 QLabel* plainLabel(const QString& text, QWidget* parent);
+/// Shows `words` in bold where they stand in the label's plain text. All of it stays literal.
+void stressWords(QLabel& label, QStringList words);
 /// Secondary text. It must be set again after a change of the theme.
 void setQuiet(QWidget* label, const QFont& font);
 void setInk(QWidget* label, const QColor& colour);

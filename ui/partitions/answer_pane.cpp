@@ -16,11 +16,10 @@
 #include "ui/chart/segment_strip.h"
 #include "ui/document/offered_steps.h"
 #include "ui/look/fold_row.h"
-#include "ui/look/fonts.h"
+#include "ui/look/harm_paint.h"
 #include "ui/look/help_topic.h"
 #include "ui/look/item_menu.h"
 #include "ui/look/row_table.h"
-#include "ui/look/section_header.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
 #include "ui/partitions/case_sections.h"
@@ -74,26 +73,6 @@ std::vector<ProblemList::Row> rowsOfIncidents(const CaseAnswer& answer,
     return rows;
 }
 
-QWidget* withSectionMargins(QWidget* picture)
-{
-    auto* const frame = new QWidget;
-    layColumn(frame, {picture}, {scaled(kSectionMargin), scaled(6), scaled(kSectionMargin), 0});
-    return frame;
-}
-
-QScrollArea* newSectionArea(QWidget* parent, const std::vector<BoxItem>& items)
-{
-    auto* const content = new QWidget;
-    content->setBackgroundRole(QPalette::Base);
-    content->setMinimumSize(1, 1); // its height follows from its width alone
-    layColumn(content, items);
-
-    QScrollArea* const area = newScrollArea(parent, content);
-    area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    area->setFocusPolicy(Qt::TabFocus); // so that the keyboard can scroll past text without a button
-    return area;
-}
-
 /// New widgets come last in the window's tab order, but these belong where they stand.
 void orderTabsFromTop(QWidget* widget, QWidget*& previous)
 {
@@ -118,11 +97,10 @@ AnswerPane::AnswerPane(QWidget* disks, QWidget* treemap, QWidget* parent)
     , disks_(disks)
     , others_(new SectionColumn(this))
     , treemap_(treemap)
-    , end_(new SectionColumn(this))
-    , filler_(new QWidget(this))
+    , area_(new SectionArea(this, {lead_, problemList_, problem_, disks_, others_, {treemap_, 1}}))
     , fold_(new FoldRow(this))
     , noteList_(new ProblemList(this))
-    , note_(new SectionColumn(this))
+    , noteArea_(new SectionArea(this, {noteList_}))
 {
     layOut();
 
@@ -146,15 +124,13 @@ AnswerPane::AnswerPane(QWidget* disks, QWidget* treemap, QWidget* parent)
 
 void AnswerPane::layOut()
 {
-    area_ = newSectionArea(this, {lead_, problemList_, problem_, disks_, others_, {treemap_, 1}, end_, {filler_, 1}});
-    noteArea_ = newSectionArea(this, {noteList_, note_, boxStretch()});
     layColumn(this, {{area_, 1}, fold_, {noteArea_, 1}});
 
     problemList_->table().setObjectName(QStringLiteral("overview.problems"));
     noteList_->table().setObjectName(QStringLiteral("overview.noteList"));
     fold_->setObjectName(QStringLiteral("overview.notes"));
     noteList_->hideHeader();
-    for (QWidget* const absent : std::initializer_list<QWidget*>{problemList_, filler_, fold_, noteArea_}) {
+    for (QWidget* const absent : std::initializer_list<QWidget*>{problemList_, fold_, noteArea_}) {
         absent->hide();
     }
 }
@@ -249,7 +225,8 @@ void AnswerPane::showProblem()
     lead_->setSections(isChecked ? answerSections(/*pasted=*/true) : std::vector{preliminarySection(*answer_)});
     problem_->setSections(std::move(explained));
     others_->setSections(std::move(others));
-    end_->setSections(isChecked ? std::vector{eventSection(), caveatSection(*answer_)} : std::vector<Section>());
+    area_->column().setSections(isChecked ? std::vector{eventSection(), caveatSection(*answer_)}
+                                          : std::vector<Section>());
 
     QWidget* previous = area_;
     for (QWidget* const part :
@@ -302,8 +279,15 @@ void AnswerPane::fillStrip()
     const HarmedOffsets harmed =
         selectedProblem() != nullptr ? harmedOffsetsOf(*answer_, *selectedProblem()) : HarmedOffsets();
     if (strip_ != nullptr && harmed.replica != nullptr) {
-        strip_->setContent(
-            stripOfReplica(harmed.offsets, segments_, *harmed.replica, answer_->assessment->verdict.affected()));
+        StripContent content =
+            stripOfReplica(harmed.offsets, segments_, *harmed.replica, answer_->assessment->verdict.affected());
+        // Records that only a wrong index endangers are in no list, but the picture must still show where they are.
+        if (std::vector<StripPart>& parts = content.rows.front().parts; parts.empty()) {
+            parts.push_back({.offsets = harmed.offsets,
+                             .look = lookOf(selectedProblem()->first.severity),
+                             .label = rangeText(harmed.offsets.from.value, harmed.offsets.to.value)});
+        }
+        strip_->setContent(std::move(content));
     }
 }
 
@@ -392,7 +376,6 @@ void AnswerPane::showSizes()
 
     disks_->setVisible(shown);
     treemap_->setVisible(shown);
-    filler_->setVisible(!shown);
 }
 
 void AnswerPane::showNote()
@@ -400,7 +383,7 @@ void AnswerPane::showNote()
     const bool isUnfolded = fold_->isChecked() && !notes_.empty();
     noteArea_->setVisible(isUnfolded);
     if (!isUnfolded) {
-        note_->setSections({});
+        noteArea_->column().setSections({});
         return;
     }
 
@@ -408,7 +391,7 @@ void AnswerPane::showNote()
     const core::CaseIncident& note = *notes_.at(static_cast<std::size_t>(noteList_->currentRow()));
     const Section explained = incidentSection(*answer_, note, {.listsFindings = listsFindings_});
     setHelpTopic(noteArea_, explained.helpTopic);
-    note_->setSections({explained, stepSection(*answer_, stepsToOffer(*answer_->assessment, note))});
+    noteArea_->column().setSections({explained, stepSection(*answer_, stepsToOffer(*answer_->assessment, note))});
 
     QWidget* previous = fold_;
     orderTabsFromTop(noteArea_, previous);
@@ -481,7 +464,7 @@ void AnswerPane::addRareActions(QMenu& menu)
         findings->setChecked(listsFindings_);
     }
 
-    for (const SectionColumn* const column : {problem_, others_, note_}) {
+    for (const SectionColumn* const column : {problem_, others_, &noteArea_->column()}) {
         for (const Section& section : column->sections()) {
             for (const SectionOffer& offer : section.rareOffers) {
                 menu.addAction(QString(offer.text).replace(u'&', QStringLiteral("&&")), this, offer.run)

@@ -11,7 +11,6 @@
 #include "ui/partitions/problem_section.h"
 
 class QMenu;
-class QScrollArea;
 
 namespace ui {
 
@@ -77,7 +76,6 @@ private:
     std::vector<core::Segment> segments_;
 
     // From the top.
-    QScrollArea* area_ = nullptr;
     SectionColumn* lead_;
     ProblemList* problemList_;
     SectionColumn* problem_;
@@ -85,12 +83,10 @@ private:
     QWidget* disks_;
     SectionColumn* others_;
     QWidget* treemap_;
-    SectionColumn* end_;
-    QWidget* filler_; // takes the spare height while the treemap is hidden
+    SectionArea* area_; // has all of these, and ends with sections of its own
     FoldRow* fold_;
-    QScrollArea* noteArea_ = nullptr;
     ProblemList* noteList_;
-    SectionColumn* note_;
+    SectionArea* noteArea_;
 };
 
 } // namespace ui

@@ -158,7 +158,7 @@ Section deletionSection(const CaseAnswer& answer)
                     .title = CaseWords::tr("Recent deletions"),
                     .remark = localized(deletions->sources())};
     for (const core::RecentDeletion& deletion : deletions->lines) {
-        section.lines.push_back({.text = localized(deletion.text), .time = timeOfDeletion(deletion)});
+        section.lines.push_back({.text = localized(deletion.text), .caption = timeOfDeletion(deletion)});
     }
 
     if (const CaseReplica* const metadata = metadataLogIn(*answer.map)) {

@@ -3,8 +3,8 @@
 // the first need an assessment.
 
 #include "core/health/model/log_answer.h"
+#include "ui/look/section.h"
 #include "ui/partitions/case_answer.h"
-#include "ui/partitions/section.h"
 
 namespace ui {
 

@@ -195,11 +195,11 @@ void explainQuestion(Section& section, const core::SourceQuestion& question)
         return SectionLine{
             .text = paragraphOf({localized(core::sentence(CORE_TEXT("core", "%1."), {core::arg::text(reply)})),
                                  localized(consequence)}),
-            .stressed = localized(reply)};
+            .stressed = {localized(reply)}};
     };
-    section.add(localized(question.reason));
-    section.lines.back().button = {"question.copy", IncidentWords::tr("Copy the question"),
-                                   [message = localized(question.asMessage())] { copyText(message); }, "copy"};
+    const auto copy = [message = localized(question.asMessage())] { copyText(message); };
+    section.lines.push_back({.text = localized(question.reason),
+                             .button = {"question.copy", IncidentWords::tr("Copy the question"), copy, "copy"}});
     section.lines.push_back(outcome(question.yes, question.ifYes));
     section.lines.push_back(outcome(question.no, question.ifNo));
 }

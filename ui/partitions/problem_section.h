@@ -3,8 +3,8 @@
 // have one cause. It is a problem if it is worse than informational, and otherwise a note.
 
 #include "ui/look/problem_list.h"
+#include "ui/look/section.h"
 #include "ui/partitions/case_answer.h"
-#include "ui/partitions/section.h"
 
 namespace ui {
 

@@ -195,7 +195,7 @@ private:
         const QString number = nextNumber({});
         section_.lines.push_back(
             {.text = paragraphOf({clickSentence(), loses ? tr("The repair can be undone.") : QString()}),
-             .stressed = answer_.repairButton,
+             .stressed = {answer_.repairButton},
              .remark = paragraphOf(remarks),
              .number = number});
 

@@ -3,8 +3,8 @@
 
 #include <span>
 
+#include "ui/look/section.h"
 #include "ui/partitions/case_answer.h"
-#include "ui/partitions/section.h"
 
 namespace ui {
 

@@ -527,7 +527,8 @@ private Q_SLOTS:
             return absent;
         };
         // These had no other replica.
-        QCOMPARE(tiles("jbod-first-disk-replaced").first(2), (QStringList{u"solo-0 Broker 1"_s, u"solo-1 Broker 1"_s}));
+        QCOMPARE(tiles("jbod-first-disk-replaced").filter(u"solo"_s),
+                 (QStringList{u"solo-0 Broker 1"_s, u"solo-1 Broker 1"_s}));
         QCOMPARE(tiles("disk-replaced-named-dirs").filter(u"Broker 2"_s).size(), 11);
     }
 

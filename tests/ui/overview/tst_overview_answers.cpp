@@ -80,6 +80,20 @@ private Q_SLOTS:
     void init() { bench_ = std::make_unique<test::WindowBench>(); }
     void cleanup() { bench_.reset(); }
 
+    void aTimeIndexThatEndsInZerosShowsTheOffsetsOfItsSegment()
+    {
+        const std::string index = bench_->orders().toStdString() + "/00000000000000000554.timeindex";
+        auto bytes = test::readFile(index);
+        bytes.resize(bytes.size() + 24);
+        test::writeFile(index, bytes);
+        bench_->open(bench_->demo());
+
+        // The next segment begins at 1178.
+        QCOMPARE(page().answer().problems().rows().at(0).offsets, u"554 – 1,177"_s);
+        const ui::StripRow strip = shown(u"overview.problem"_s)->findChild<ui::SegmentStrip*>()->content().rows.at(0);
+        QCOMPARE(std::ranges::count(strip.parts, core::OffsetSpan{{554}, {1178}}, &ui::StripPart::offsets), 1);
+    }
+
     void theProblemsHaveRowsAndTheirRepairsOneStep()
     {
         // Three changed bytes in the first batch of segment 554, besides the demo's wrong index in segment 1700.
@@ -193,7 +207,9 @@ private Q_SLOTS:
         QVERIFY(plan != nullptr);
         QTRY_VERIFY(test::said(*plan, test::Band::Question).contains(question));
 
-        bench_->document().setStatedSource(core::StartOptions::Source::Crashed);
+        QVERIFY(shown(u"plan.copied"_s) != nullptr && shown(u"plan.crashed"_s) != nullptr);
+        click(u"plan.crashed"_s);
+        QVERIFY(bench_->document().statedSource() == core::StartOptions::Source::Crashed);
         QTRY_VERIFY(!test::said(*plan, test::Band::Question).contains(question));
     }
 

@@ -69,7 +69,7 @@ private Q_SLOTS:
         const QWidget& detail = part(u"health.detail"_s);
         QTRY_VERIFY2(shownTextIn(detail).contains(u"The file was renamed"_s), qPrintable(shownTextIn(detail)));
         QVERIFY(shownTextIn(detail).contains(u"Restore the file's original name."_s));
-        QVERIFY(!detail.findChild<QPushButton*>(u"absence.add"_s)->isVisible());
+        QVERIFY(std::ranges::none_of(detail.findChildren<QPushButton*>(u"absence.add"_s), &QWidget::isVisible));
 
         bench_->window().showPage(u"log"_s);
         bench_->workspace().navigator().goToOffset(core::Offset{600});

@@ -1,4 +1,4 @@
-#include "ui/partitions/section.h"
+#include "ui/look/section.h"
 
 #include <QPainter>
 
@@ -11,7 +11,6 @@
 #include "ui/look/link_button.h"
 #include "ui/look/section_header.h"
 #include "ui/look/style_paint.h"
-#include "ui/look/widgets.h"
 
 namespace ui {
 
@@ -19,13 +18,7 @@ namespace {
 
 constexpr int kSectionSignSide = 24;
 constexpr int kSectionSignGap = 12;
-
-QFont sectionTextFont()
-{
-    QFont font = bodyFont();
-    font.setPixelSize(scaled(14));
-    return font;
-}
+constexpr int kSectionEdge = 4;
 
 QPixmap numberOnDisc(const QString& number, qreal pixelRatio)
 {
@@ -45,16 +38,12 @@ QPixmap numberOnDisc(const QString& number, qreal pixelRatio)
 /// Null if nothing stands before the text.
 QLabel* signOfSectionLine(const SectionLine& line, QWidget* parent)
 {
-    if (line.number.isEmpty() && !line.look && line.time.isEmpty() && !line.continuesStep) {
+    if (line.number.isEmpty() && !line.look && !line.continuesStep) {
         return nullptr;
     }
 
     auto* const sign = new QLabel(parent);
-    sign->setTextFormat(Qt::PlainText);
-    if (!line.time.isEmpty()) {
-        sign->setText(line.time);
-        setQuiet(sign, sectionTextFont());
-    } else if (line.look) {
+    if (line.look) {
         sign->setPixmap(glyph(*line.look, scaled(16), parent->devicePixelRatioF()));
     } else if (!line.number.isEmpty()) {
         sign->setPixmap(numberOnDisc(line.number, parent->devicePixelRatioF()));
@@ -67,7 +56,7 @@ QLabel* signOfSectionLine(const SectionLine& line, QWidget* parent)
 }
 
 /// Unlike a QLabel, it also wraps inside a long path.
-ElidedLabel* fixedTextLabel(const QString& text, int mostLines, QWidget* parent)
+ElidedLabel* anywhereWrappingLabel(const QString& text, int mostLines, QWidget* parent)
 {
     auto* const label = new ElidedLabel(parent);
     label->setFont(fixedFont());
@@ -83,7 +72,8 @@ QWidget* commandBox(const QString& command, QWidget* parent)
     QToolButton* const copy = newIconButton(box, "copy", "step.copy", [command] { copyText(command); });
     copy->setAccessibleName(SectionColumn::tr("Copy command"));
     copy->setToolTip(literalToolTip(copy->accessibleName() + u'\n' + command));
-    layRow(box, {{fixedTextLabel(command, 12, box), 1}, {copy, 0, Qt::AlignTop}}, {scaled(8), 2, 2, 2}, scaled(6));
+    layRow(box, {{anywhereWrappingLabel(command, 12, box), 1}, {copy, 0, Qt::AlignTop}}, {scaled(8), 2, 2, 2},
+           scaled(6));
     return box;
 }
 
@@ -92,7 +82,7 @@ QWidget* quoteBox(const QString& quote, QWidget* parent)
 {
     auto* const box = new QWidget(parent);
     setGround(box, Tint::Base, Qt::LeftEdge);
-    ElidedLabel* const text = fixedTextLabel(quote, 2, box);
+    ElidedLabel* const text = anywhereWrappingLabel(quote, 2, box);
     setQuiet(text, fixedFont());
     layRow(box, {{text, 1}}, {scaled(10), 0, 0, 0});
     return box;
@@ -107,35 +97,61 @@ QWidget* textOfSectionLine(const SectionLine& line, QWidget* parent)
     if (line.style == Style::Quote) {
         return quoteBox(line.text, parent);
     }
+    if (line.style == Style::Path) {
+        ElidedLabel* const path = anywhereWrappingLabel(line.text, 12, parent);
+        setQuiet(path, bodyFont());
+        return path;
+    }
 
     QLabel* const label = plainLabel(line.text, parent);
     label->setAlignment(Qt::AlignTop);
     label->setContentsMargins(0, scaled(3), 0, 0); // the first line is level with the sign
-    if (line.style == Style::SmallPrint) {
-        setQuiet(label, secondaryFont());
+    if (line.style == Style::SmallPrint || line.style == Style::Subheading) {
+        setQuiet(label, line.style == Style::Subheading ? bold(secondaryFont()) : secondaryFont());
     } else if (line.style == Style::Quiet) {
-        setQuiet(label, sectionTextFont());
+        setQuiet(label, proseFont());
+    } else if (line.style == Style::Title) {
+        label->setFont(headlineFont());
     } else {
-        label->setFont(line.style == Style::Strong ? bold(sectionTextFont()) : sectionTextFont());
+        label->setFont(line.style == Style::Strong ? bold(proseFont()) : proseFont());
     }
-
-    if (const qsizetype at = line.text.indexOf(line.stressed); at >= 0 && !line.stressed.isEmpty()) {
-        const QString after = line.text.mid(at + line.stressed.size());
-        label->setTextFormat(Qt::RichText);
-        label->setText(line.text.left(at).toHtmlEscaped() + QStringLiteral("<b>") + line.stressed.toHtmlEscaped() +
-                       QStringLiteral("</b>") + after.toHtmlEscaped());
-    }
+    stressWords(*label, line.stressed);
     return label;
 }
 
-QBoxLayout* rowOfSectionLine(const SectionLine& line, QWidget* parent)
+QAbstractButton* controlOfOffer(const SectionOffer& offer, bool isLink, QWidget* parent)
+{
+    QAbstractButton* const control = isLink ? static_cast<QAbstractButton*>(new LinkButton(parent, offer.text))
+                                            : new QPushButton(offer.text, parent);
+    control->setObjectName(offer.name);
+    control->setToolTip(literalToolTip(offer.hint));
+    control->setEnabled(offer.run != nullptr);
+    if (*offer.icon != '\0') {
+        control->setIcon(icon(QString::fromLatin1(offer.icon)));
+    }
+    QObject::connect(control, &QAbstractButton::clicked, control, offer.run);
+    return control;
+}
+
+QBoxLayout* rowOfSectionLine(const SectionLine& line, int captionWidth, QWidget* parent)
 {
     QBoxLayout* const row = layRow(nullptr, {}, {}, scaled(kSectionSignGap));
     if (QLabel* const sign = signOfSectionLine(line, parent)) {
         row->addWidget(sign, 0, Qt::AlignTop);
     }
+    const bool isIndentedButtonRow = captionWidth > 0 && !line.offers.empty();
+    if (!line.caption.isEmpty() || isIndentedButtonRow) {
+        QWidget* const caption = textOfSectionLine({line.caption, SectionLine::Style::Quiet}, parent);
+        static_cast<QLabel*>(caption)->setWordWrap(false);
+        caption->setFixedWidth(captionWidth + scaled(4));
+        row->addWidget(caption, 0, Qt::AlignTop);
+    }
+    for (const SectionOffer& offer : line.offers) {
+        row->addWidget(controlOfOffer(offer, offer.isLink, parent), 0, Qt::AlignVCenter);
+    }
 
-    QBoxLayout* const words = layColumn(nullptr, {textOfSectionLine(line, parent)}, {}, scaled(4));
+    QWidget* const text = line.picture != nullptr ? line.picture : textOfSectionLine(line, parent);
+    QBoxLayout* const words = layColumn(nullptr, {text}, {}, scaled(4));
     row->addLayout(words, 1);
     if (!line.remark.isEmpty()) {
         QLabel* const remark = plainLabel(line.remark, parent);
@@ -144,26 +160,32 @@ QBoxLayout* rowOfSectionLine(const SectionLine& line, QWidget* parent)
     }
 
     if (!line.button.text.isEmpty()) {
-        QPushButton* const button = newButton(parent, line.button.name, line.button.run);
-        button->setText(line.button.text);
-        if (*line.button.icon != '\0') {
-            button->setIcon(icon(QString::fromLatin1(line.button.icon)));
-        }
+        QAbstractButton* const button = controlOfOffer(line.button, line.button.isLink, parent);
+        button->setAccessibleDescription(line.text);
         row->addWidget(button, 0, Qt::AlignVCenter);
     }
     return row;
 }
 
-QWidget* headerOfSection(const Section& section, QWidget* parent)
+QBoxLayout* bodyOfSection(const Section& section, QWidget* parent)
 {
-    auto* const header = new SectionHeader(parent, section.title, section.remark);
-    if (!section.link.text.isEmpty()) {
-        auto* const link = new LinkButton(header, section.link.text);
-        link->setObjectName(section.link.name);
-        QObject::connect(link, &LinkButton::clicked, link, section.link.run);
-        header->addAtEnd(link);
+    int captionWidth = 0;
+    for (const SectionLine& line : section.lines) {
+        captionWidth = std::max(captionWidth, QFontMetrics(proseFont()).horizontalAdvance(line.caption));
     }
-    return header;
+
+    using Style = SectionLine::Style;
+    const int margin = scaled(kSectionMargin);
+    QBoxLayout* const body = layColumn(nullptr, {}, {margin, scaled(8), margin, scaled(14)}, scaled(5));
+    for (const SectionLine& line : section.lines) {
+        const bool isHeading = line.style == Style::Title || line.style == Style::Subheading;
+        const bool isFact = !line.caption.isEmpty() && !line.remark.isEmpty();
+        const bool standsApart = isHeading || isFact || !line.offers.empty();
+        body->addSpacing(line.number.isEmpty() ? 0 : scaled(9));
+        body->addSpacing(standsApart ? scaled(4) : 0);
+        body->addLayout(rowOfSectionLine(line, captionWidth, parent));
+    }
+    return body;
 }
 
 QWidget* widgetOfSection(const Section& section, QWidget* parent)
@@ -176,18 +198,21 @@ QWidget* widgetOfSection(const Section& section, QWidget* parent)
 
     QBoxLayout* const column = layColumn(widget, {});
     if (!section.title.isEmpty()) {
-        column->addWidget(headerOfSection(section, widget));
+        auto* const header = new SectionHeader(widget, section.title, section.remark);
+        if (!section.link.text.isEmpty()) {
+            header->addAtEnd(controlOfOffer(section.link, /*isLink=*/true, header));
+        }
+        column->addWidget(header);
     }
     if (section.picture != nullptr) {
         column->addWidget(section.picture);
     }
+    column->addLayout(bodyOfSection(section, widget));
 
-    const int margin = scaled(kSectionMargin);
-    QBoxLayout* const body = layColumn(nullptr, {}, {margin, scaled(8), margin, scaled(14)}, scaled(5));
-    column->addLayout(body);
-    for (const SectionLine& line : section.lines) {
-        body->addSpacing(line.number.isEmpty() ? 0 : scaled(9));
-        body->addLayout(rowOfSectionLine(line, widget));
+    if (section.edge) {
+        onEvent(widget, {QEvent::Paint}, [widget, look = *section.edge] {
+            QPainter(widget).fillRect(0, 0, scaled(kSectionEdge), widget->height(), Tints::current().foreground(look));
+        });
     }
     return widget;
 }
@@ -228,6 +253,30 @@ void SectionColumn::setSections(std::vector<Section> sections)
     }
     layout()->addWidget(content_);
     content_->show();
+}
+
+SectionArea::SectionArea(QWidget* parent, std::vector<BoxItem> items)
+    : QScrollArea(parent)
+    , column_(new SectionColumn(this))
+{
+    auto* const content = new QWidget;
+    content->setBackgroundRole(QPalette::Base);
+    content->setMinimumSize(1, 1); // its height follows from its width alone
+    items.insert(items.end(), {column_, boxStretch(0)});
+    layColumn(content, items);
+
+    setWidget(content);
+    setWidgetResizable(true);
+    setFrameShape(QFrame::NoFrame);
+    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    setFocusPolicy(Qt::TabFocus); // so that the keyboard can scroll past text without a button
+}
+
+QWidget* withSectionMargins(QWidget* inner)
+{
+    auto* const frame = new QWidget;
+    layColumn(frame, {inner}, {scaled(kSectionMargin), scaled(10), scaled(kSectionMargin), 0});
+    return frame;
 }
 
 } // namespace ui
