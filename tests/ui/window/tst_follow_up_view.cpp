@@ -163,6 +163,22 @@ QStringList namesAndTimesBelow(const QString& dir)
 class TestFollowUpView : public QObject {
     Q_OBJECT
 private Q_SLOTS:
+    void largeTextPutsTheSummaryIntoOneColumn()
+    {
+        AffectedWindow w;
+        w.open(w.orders());
+        w.window().resize(1366, 768);
+        w.program().preferences().setTextPercent(200);
+        const auto restore = qScopeGuard([&w] { w.program().preferences().setTextPercent(100); });
+        w.idle();
+        QTRY_COMPARE(test::clippedTexts(*w.shown(u"health"_s)).join(u'|'), QString());
+
+        w.click(u"verdict.primary"_s);
+        QVERIFY(w.shown(u"health.summary"_s) == nullptr);
+        w.expect(u"health.followUps"_s, {u"One byte changed"_s, u"up to 314 records"_s, u"Batches 276 "_s});
+        QTRY_COMPARE(test::clippedTexts(*w.shown(u"health"_s)).join(u'|'), QString());
+    }
+
     void theDemoLeadsThroughRebuildAndRestartToTheReport()
     {
         AffectedWindow w;
