@@ -1,5 +1,5 @@
 // 1. The field is divided into rows of equal length. Those at both ends are kept, and those around the edges of wrong
-//    bytes and around the bytes that the user went to.
+//    bytes, around the bytes that the user went to, and around the first places of a searched text.
 // 2. Each gap between kept rows becomes one fold, unless it is short, has wrong bytes, or was opened.
 // 3. An open gap can have 300,000 rows, so only those around the request's focus are made.
 // 4. In JSON, each row is told which members it has.
@@ -9,6 +9,7 @@
 #include <algorithm>
 
 #include "core/bytes/json_paths.h"
+#include "core/query/match_finder.h"
 #include "core/schema/value_format.h"
 
 namespace core {
@@ -25,11 +26,20 @@ struct RowRange {
     std::uint64_t to = 0;
 };
 
+RecordField::Part searchedPartOf(FieldKind kind)
+{
+    if (kind == FieldKind::Key) {
+        return RecordField::Part::Key;
+    }
+    return kind == FieldKind::Value ? RecordField::Part::Value : RecordField::Part::Header;
+}
+
 class LongFieldRows {
 public:
     LongFieldRows(const ByteBlock& block, const Field& field, Bytes bytes, const ByteRowsRequest& request)
         : block_(block)
         , field_{field.pos, field.end()}
+        , part_(searchedPartOf(field.spec->kind))
         , bytes_(bytes)
         , request_(request)
         , count_((field.length + request.shape.bytes - 1) / request.shape.bytes)
@@ -76,6 +86,12 @@ private:
         for (const BytePlace& place : request_.folding.shownBytes) {
             if (block_.holds(place)) {
                 keepAround(place.inner.value_or(place.pos));
+            }
+        }
+        if (block_.isMatch) {
+            const std::string_view content = textOf(bytes_.subspan(field_.from, field_.size()));
+            for (const MatchedRange& match : MatchFinder(request_.filter).findText(part_, content)) {
+                keepAround(field_.from + match.from);
             }
         }
         std::ranges::sort(kept, {}, &RowRange::from);
@@ -137,6 +153,7 @@ private:
 
     const ByteBlock& block_;
     const ByteSpan field_;
+    const RecordField::Part part_;
     Bytes bytes_;
     const ByteRowsRequest& request_;
     const std::uint64_t count_;

@@ -187,6 +187,21 @@ private Q_SLOTS:
         QCOMPARE(user.folds().size(), 1U);
     }
 
+    void noFoldHidesASearchedText()
+    {
+        LongValues user;
+        user.openWith({"k", invoice()});
+        user.openRecord();
+        const auto showsMatch = [pos = user.positionOf("132.02")](const ui::ByteLine& line) {
+            return line.bytes().shows(pos);
+        };
+        QVERIFY(std::ranges::none_of(user.rows().lines(), showsMatch));
+
+        user.enter(Qt::Key_F, u"\"132.02\""_s);
+        QVERIFY(std::ranges::any_of(user.rows().lines(), showsMatch));
+        QCOMPARE(user.folds().size(), 2U);
+    }
+
     void goingToAPositionInAFoldShowsItsRow()
     {
         LongValues user;
