@@ -97,7 +97,16 @@ void SizeTable::setContent(const Content& content)
 
     constexpr int kLeastRows = 3;
     horizontalHeader()->setFixedHeight(scaled(24));
-    setMinimumHeight(horizontalHeader()->height() + kLeastRows * verticalHeader()->defaultSectionSize());
+    setMinimumHeight(horizontalHeader()->height() + kLeastRows * verticalHeader()->minimumSectionSize());
+}
+
+/// The rows share the room that is too low for another one, which would be cut in half.
+void SizeTable::resizeEvent(QResizeEvent* event)
+{
+    RowTable::resizeEvent(event);
+    if (const int rows = viewport()->height() / verticalHeader()->minimumSectionSize(); rows > 0) {
+        verticalHeader()->setDefaultSectionSize(viewport()->height() / rows);
+    }
 }
 
 } // namespace ui

@@ -37,6 +37,9 @@ public:
 
 signals:
     void filterChosen(const std::string& filter);
+
+protected:
+    void resizeEvent(QResizeEvent* event) override;
 };
 
 } // namespace ui

@@ -102,6 +102,7 @@ SizeView::SizeView(const ViewContext& context, QWidget* parent)
 
 QWidget* SizeView::makeShrinkColumn()
 {
+    policy_->setTextFormat(Qt::PlainText);
     shrinkHeader_->addAtEnd(policy_);
     tablesLink_->setObjectName(QStringLiteral("size.tables"));
     tablesLink_->setCheckable(true);

@@ -93,6 +93,7 @@ void TrialPanel::setRow(const std::string& name, const QString& title, const QSt
     if (row.field == nullptr) {
         row = {new QLabel(this), new QLineEdit(this), new QLabel(this)};
         row.field->setObjectName(QString::fromStdString("trial." + name));
+        row.real->setTextFormat(Qt::PlainText);
         const int line = grid_->rowCount();
         grid_->addWidget(row.name, line, 0);
         grid_->addWidget(row.field, line, 1, 1, name == kTrialDateRow ? 2 : 1);

@@ -1,3 +1,4 @@
+#include <algorithm>
 #include <cmath>
 
 #include "core/report/size/size_lines.h"
@@ -21,8 +22,15 @@ Text cleanerAside(const SizeOutlook& outlook)
                                      : CORE_TEXT("core", "the log cleaner is idle"));
 }
 
-SizeLines dirtyRatioLines(const CompactionForecast& forecast)
+SizeLines dirtyRatioLines(const SizeOutlook& outlook)
 {
+    const CompactionForecast& forecast = *outlook.compaction;
+    const bool isAssumed = std::ranges::any_of(outlook.settings, [](const TopicSetting& setting) {
+        return setting.name == "min.cleanable.dirty.ratio" && setting.isAssumed;
+    });
+    const Text minimum = withOrigin(cell::asText(wholePercentArg(100 * forecast.settings.minDirtyRatio)),
+                                    isAssumed ? LimitOrigin::Assumed : LimitOrigin::None);
+
     // Rounded away from the minimum, so that the two numbers never contradict the sentence.
     constexpr double kRoundingError = 1e-9;
     const CleanableRange& range = forecast.range;
@@ -33,7 +41,7 @@ SizeLines dirtyRatioLines(const CompactionForecast& forecast)
 
     return {{.text = sentence(exceeds ? CORE_TEXT("core", "The dirty ratio is %1, which exceeds %2.")
                                       : CORE_TEXT("core", "The dirty ratio is %1. It must exceed %2."),
-                              {ratio, wholePercentArg(100 * forecast.settings.minDirtyRatio)}),
+                              {ratio, arg::text(minimum)}),
              .stressed = {ratio}},
             {.style = SizeLine::Style::Remark,
              .text = sentence(CORE_TEXT("core", "%1 of %2"),
@@ -92,7 +100,7 @@ SizeLines compactionLines(const SizeOutlook& outlook)
     const CompactionForecast& forecast = *outlook.compaction;
     lines.front().aside = cleanerAside(outlook);
     if (forecast.range.dirtyBytes > 0) {
-        std::ranges::move(dirtyRatioLines(forecast), std::back_inserter(lines));
+        std::ranges::move(dirtyRatioLines(outlook), std::back_inserter(lines));
     } else {
         lines.push_back({.text = sentence(CORE_TEXT("core", "There is no dirty data that may be cleaned."))});
     }

@@ -22,6 +22,12 @@ TextArg roundedWaitArg(std::int64_t ms)
     return arg::text(sentence(CORE_TEXT("core", "in %1"), {arg::duration(ms)}));
 }
 
+bool isSettingAssumed(const SizeOutlook& outlook, std::string_view name)
+{
+    const auto setting = std::ranges::find(outlook.settings, name, &TopicSetting::name);
+    return setting != outlook.settings.end() && setting->isAssumed;
+}
+
 /// "7 d, no size limit · topic setting"
 Text limitsAside(const SizeOutlook& outlook)
 {
@@ -29,10 +35,17 @@ Text limitsAside(const SizeOutlook& outlook)
     if (forecast.limitMs < 0 && forecast.limitBytes < 0) {
         return {};
     }
-    const Text limits = cell::list({forecast.limitMs >= 0 ? cell::asText(arg::duration(forecast.limitMs))
-                                                          : sentence(CORE_TEXT("core", "no time limit")),
-                                    forecast.limitBytes >= 0 ? cell::asText(arg::size(forecast.limitBytes))
-                                                             : sentence(CORE_TEXT("core", "no size limit"))});
+    const Text timeLimit = forecast.limitMs >= 0 ? cell::asText(arg::duration(forecast.limitMs))
+                                                 : sentence(CORE_TEXT("core", "no time limit"));
+
+    // An absent size limit that is only assumed must not pass for a setting of the topic or the broker.
+    Text sizeLimit;
+    if (forecast.limitBytes >= 0) {
+        sizeLimit = cell::asText(arg::size(forecast.limitBytes));
+    } else if (forecast.isLimitAssumed || !isSettingAssumed(outlook, "retention.bytes")) {
+        sizeLimit = sentence(CORE_TEXT("core", "no size limit"));
+    }
+    const Text limits = cell::list({timeLimit, sizeLimit});
 
     const char* origin = "%1";
     if (forecast.isLimitAssumed) {
@@ -199,8 +212,11 @@ SizeLine rollLine(const SizeOutlook& outlook, const MomentWords& moment)
 
     SizeLine line{.style = SizeLine::Style::Remark};
     if (!first || rollsBySizeFirst || isSegmentMsAssumed(settings) || limitMs > INT64_MAX - first->value) {
+        const Text bytes =
+            withOrigin(cell::asText(arg::size(settings.segmentBytes)),
+                       isSettingAssumed(outlook, "segment.bytes") ? LimitOrigin::Assumed : LimitOrigin::None);
         line.text = sentence(CORE_TEXT("core", "The active segment rolls at %1, or after %2."),
-                             {arg::size(settings.segmentBytes), arg::text(segmentMsText(settings))});
+                             {arg::text(bytes), arg::text(segmentMsText(settings))});
     } else if (*first + limitMs < outlook.retention.now) {
         line.text = sentence(CORE_TEXT("core", "The active segment rolls at the next write (segment.ms)."));
     } else {

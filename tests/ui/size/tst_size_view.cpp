@@ -216,6 +216,30 @@ private Q_SLOTS:
         QVERIFY(!week.part("trial.end").isVisible() && !week.part("timeline.trial").isVisible());
     }
 
+    void noRowOfATableIsCutInHalf()
+    {
+        ui::SizeTable table(nullptr);
+        table.setContent({.columns = {{.title = u"Key"_s}}, .rows = std::vector<ui::SizeTable::Row>(20)});
+        table.show();
+        for (int height = 140; height < 170; ++height) {
+            table.resize(300, height);
+            const int room = table.viewport()->height();
+            QVERIFY(room % table.rowHeight(0) < room / table.rowHeight(0)); // less than a pixel for each row
+        }
+    }
+
+    void noDefaultPassesForASetting()
+    {
+        const WeekOfRecords week;
+        core::Settings settings = week.shown->document().givenSettings();
+        QVERIFY(core::setSetting(settings, "cleanup.policy", "compact,delete"));
+        week.shown->document().setGivenSettings(settings);
+        showAndWait(*week.shown, u"size"_s);
+        QVERIFY(!week.said("size.retention").contains(u"no size limit"));
+        VERIFY_SAYS(week.said("size.retention"), u"1.0 GiB (assumed)");
+        VERIFY_SAYS(week.said("size.compaction"), u"50 % (assumed)");
+    }
+
     void bothRetentionLimitsAreNamed()
     {
         const WeekOfRecords week;
