@@ -391,6 +391,22 @@ private Q_SLOTS:
         QVERIFY(pins.at(1).place.offset == core::Offset{2000} && pins.at(1).end == core::Offset{2401});
     }
 
+    void aPinReplacesNoOtherOneOfTheSameFile()
+    {
+        Pinner user;
+        user.open(user.demo() + u"/orders-0"_s);
+        user.idle();
+        const auto pinAt = [&user](std::uint64_t pos) {
+            const ui::Pin pin{.place = {.dir = u"orders-0"_s, .file = u"leader-epoch-checkpoint"_s, .pos = pos}};
+            ui::Pins::of(user.document()).add(pin, [](const core::RunContext&) { return core::PinDrawing(); });
+            QTRY_VERIFY(!ui::Pins::of(user.document()).isDrawing());
+        };
+        pinAt(0);
+        pinAt(4);
+        pinAt(4);
+        QCOMPARE(user.pins().size(), 2U);
+    }
+
     void aDrawnFigureOfAnEarlierReleaseStaysInTheReport()
     {
         Pinner user;

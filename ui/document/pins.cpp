@@ -51,8 +51,8 @@ bool isSamePinnedPlace(const Pin& one, const Pin& other)
         const Selection& at = pin.place;
         return std::tie(pin.kind, pin.end, pin.comparedWith, at.file, at.batch, at.offset);
     };
-    const bool hasPlace = one.place.offset.has_value();
-    return key(one) == key(other) && (hasPlace || one.page == other.page);
+    const bool isSameView = one.page == other.page && one.place.pos == other.place.pos;
+    return key(one) == key(other) && (one.place.offset || isSameView);
 }
 
 } // namespace
