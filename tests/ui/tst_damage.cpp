@@ -163,7 +163,9 @@ private Q_SLOTS:
         const ui::DiffPanel& panel = drill.replicas().findChild<ui::CompareView*>()->panel();
         ui::DiffView& view = panel.view();
         QCOMPARE(panel.headline(), u"1 byte differs."_s);
-        QCOMPARE(core::english(view.currentItems().at(2).headline), "Record 3010, value: one bit differs in byte 3.");
+        const auto batch = std::ranges::find(view.items(), view.currentItem()->id.pair,
+                                             [](const core::DiffItem& item) { return item.id.pair; });
+        QCOMPARE(core::english(batch[2].headline), "Record 3010, value: one bit differs in byte 3.");
         QCOMPARE(drill.shown->workspace().selection().current().pos, pos);
         QVERIFY(view.currentItem()->provenSide == core::kRightSide);
 

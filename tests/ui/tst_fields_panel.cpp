@@ -14,6 +14,7 @@
 #include "tests/ui/open_menu.h"
 #include "tests/ui/opened_partition.h"
 #include "ui/bytes/bytes_panel.h"
+#include "ui/bytes/field_note.h"
 #include "ui/bytes/fields_panel.h"
 #include "ui/look/elided_label.h"
 #include "ui/look/field_text.h"
@@ -378,8 +379,8 @@ void TestFieldsPanel::recordOfKafkasOwnTopics()
     shown.select(u"00000000000000000000.log"_s, 66, 2); // in the key of the first record
     QVERIFY(shown.loaded());
     QTRY_VERIFY(shown.top().isValid());
-    QVERIFY2(shown.panel.docText().contains(u"<b>OffsetCommit</b> group app-1, orders-0: offset 42"_s),
-             qPrintable(shown.panel.docText()));
+    const QString note = shown.panel.findChild<ui::FieldNote*>()->text();
+    QVERIFY2(note.contains(u"<b>OffsetCommit</b> group app-1, orders-0: offset 42"_s), qPrintable(note));
     // The free text of the client is not shown.
     QVERIFY(!shown.model().match(shown.top(), Qt::DisplayRole, u"hidden"_s, 1, Qt::MatchRecursive).isEmpty());
 }
@@ -445,7 +446,7 @@ void TestFieldsPanel::documentationOfTheField()
     Shown shown(partition().files());
     shown.select(kLog, 8, 4);
     QVERIFY(shown.loaded());
-    const QString doc = shown.panel.docText();
+    const QString doc = shown.panel.findChild<ui::FieldNote*>()->text();
     QVERIFY(doc.startsWith(u"<b>batchLength</b> "_s));
     QVERIFY(doc.contains(u"Number of bytes after this field"_s));
     QVERIFY(doc.contains(u"Unit: bytes."_s));
@@ -531,7 +532,7 @@ void TestFieldsPanel::modelHoldsItsRules()
     test::SegmentBuilder segment;
     segment.records(20, 5);
     const auto tree = std::make_shared<const core::Field>(core::batchFields(segment.log(), 0, 10));
-    model.setTree(tree);
+    model.setRows({ui::rowOfField(*tree, tree->pos)}, tree);
     model.setRaw(true);
     model.setHovered(17, 4);
     QCOMPARE(model.indexOf(17, 4).data().toString(), u"crc"_s);
@@ -540,10 +541,10 @@ void TestFieldsPanel::modelHoldsItsRules()
     QVERIFY(!model.indexOf(segment.log().size() + 5, 1).isValid());
     // A part of the tree alone.
     const core::Field& record = tree->children.back().children[3];
-    model.setTree({tree, &record});
+    model.setRows({ui::rowOfField(record, record.pos)}, tree);
     QCOMPARE(model.index(0, 0).data().toString(), u"record 3"_s);
     QCOMPARE(model.indexOf(record.pos, record.length).data().toString(), u"record 3"_s);
-    model.clear();
+    model.setRows({}, nullptr);
     QCOMPARE(model.rowCount(), 0);
 }
 

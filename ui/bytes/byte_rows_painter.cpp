@@ -1,6 +1,5 @@
 #include "ui/bytes/byte_rows_painter.h"
 
-#include <QCoreApplication>
 #include <QPainter>
 
 #include <algorithm>
@@ -44,10 +43,6 @@ constexpr auto kRowChoices = std::to_array<RowChoice>({{{.bytes = 32, .fields = 
                                                        {{.bytes = 8, .fields = 3}, 290},
                                                        {{.bytes = 8, .fields = 2}, 0}});
 constexpr std::size_t kUsualMostBytes = 32;
-
-class RowWords {
-    Q_DECLARE_TR_FUNCTIONS(ui::ByteRows)
-};
 
 QFont rowHexFont()
 {
@@ -147,7 +142,7 @@ ByteRowsPainter ByteRowsPainter::ofColumn(int width, const core::ByteRowShape& s
 void ByteRowsPainter::fitColumns(int mostBytes, const LargestNumbers& largest)
 {
     const int positions = std::max(QFontMetrics(hexFont_).horizontalAdvance(formatCount(largest.position)),
-                                   QFontMetrics(bold(smallFont_)).horizontalAdvance(RowWords::tr("Position")));
+                                   QFontMetrics(bold(smallFont_)).horizontalAdvance(tr("Position")));
     cellWidth_ = std::round(digitsWidth_ + scaled(width_ < scaled(kWidthForAiryCells) ? 5 : 7));
     bytesLeft_ = positions + 2 * scaled(kRowMargin);
     decodedRight_ = width_ - scaled(kRowMargin) / 2;
@@ -187,15 +182,15 @@ QString ByteRowsPainter::stateText(BlockState state)
 {
     switch (state) {
     case BlockState::CrcValid:
-        return RowWords::tr("CRC valid");
+        return tr("CRC valid");
     case BlockState::Corrupt:
-        return RowWords::tr("corrupt");
+        return tr("corrupt");
     case BlockState::Doubtful:
-        return RowWords::tr("doubtful");
+        return tr("doubtful");
     case BlockState::Unverified:
-        return RowWords::tr("unverified");
+        return tr("unverified");
     case BlockState::Incomplete:
-        return RowWords::tr("incomplete");
+        return tr("incomplete");
     case BlockState::None:
         break;
     }
@@ -255,13 +250,13 @@ void ByteRowsPainter::paintTitles(QPainter& painter, const QRect& area, const QS
 
     const QColor ink = tints_.color(Tint::Text2);
     const auto column = [&area](int left, int right) { return QRect(left, area.top(), right - left, area.height()); };
-    drawElided(&painter, column(0, bytesLeft_ - scaled(kRowMargin)), RowWords::tr("Position"), bold(smallFont_), ink,
+    drawElided(&painter, column(0, bytesLeft_ - scaled(kRowMargin)), tr("Position"), bold(smallFont_), ink,
                Qt::AlignRight);
-    const QRect rest = drawWords(painter, column(bytesLeft_, titleLeft_ - scaled(kRowMargin)), RowWords::tr("Bytes"),
-                                 bold(smallFont_), ink);
+    const QRect rest =
+        drawWords(painter, column(bytesLeft_, titleLeft_ - scaled(kRowMargin)), tr("Bytes"), bold(smallFont_), ink);
     drawWords(painter, rest, QFontMetrics(smallFont_).elidedText(file, Qt::ElideLeft, rest.width() - 2), smallFont_,
               ink);
-    drawWords(painter, column(titleLeft_, decodedRight_), RowWords::tr("Decoded"), bold(smallFont_), ink);
+    drawWords(painter, column(titleLeft_, decodedRight_), tr("Decoded"), bold(smallFont_), ink);
 }
 
 void ByteRowsPainter::paint(QPainter& painter, const ByteLine& line, int top, const LineMarks& marks) const
@@ -500,7 +495,7 @@ void ByteRowsPainter::paintTitle(QPainter& painter, const ByteLine& line, const 
         if (!hasRoomForState) {
             drawWords(painter, area, state, stateFont, inkOfState(block.state));
         } else if (block.id.kind == BlockKind::Batch && std::ranges::any_of(block.fields, isWrongCrc)) {
-            drawWords(painter, area, RowWords::tr("CRC does not match"), textFont_, tints_.color(Tint::Text2));
+            drawWords(painter, area, tr("CRC does not match"), textFont_, tints_.color(Tint::Text2));
         }
         return;
     }
@@ -669,16 +664,6 @@ int ByteRowsPainter::byteX(const ByteLine& line, std::uint64_t pos) const
 int ByteRowsPainter::bytesX(const ByteLine& line, std::size_t field) const
 {
     return byteX(line, std::max(line.block->fields[field].field.pos, line.bytes().pos));
-}
-
-std::optional<int> ByteRowsPainter::chipX(const ByteLine& line, std::size_t field) const
-{
-    for (const RowChip& chip : chipsOf(line)) {
-        if (chip.field == field) {
-            return contentLeft(line) + static_cast<int>(chip.left + chip.width / 2);
-        }
-    }
-    return std::nullopt;
 }
 
 } // namespace ui

@@ -2,6 +2,7 @@
 // Draws the rows of core/bytes, and knows where their parts are. From left to right, a row has its position, its bytes,
 // the fold mark with the block's title and state, and the decoded fields.
 
+#include <QCoreApplication>
 #include <QRect>
 #include <QStaticText>
 
@@ -59,6 +60,8 @@ void drawFoldLine(QPainter& painter, const QRect& area, const QString& text, con
 
 /// Made for one width, text size, theme and language.
 class ByteRowsPainter {
+    Q_DECLARE_TR_FUNCTIONS(ui::ByteRows)
+
 public:
     /// `mostBytes`: the user's limit for a row, or 0.
     ByteRowsPainter(int width, int mostBytes, const LargestNumbers& largest);
@@ -69,7 +72,6 @@ public:
     int rowHeight() const { return rowHeight_; }
     int heightOf(const ByteLine& line) const;
     int bytesLeft() const { return bytesLeft_; }
-    int bytesRight() const { return bytesRight_; }
     int titleLeft() const { return titleLeft_; }
     /// Whether `x` is on the bytes of the line, or on their text.
     bool isOnBytes(const ByteLine& line, int x) const;
@@ -86,7 +88,6 @@ public:
     int byteX(const ByteLine& line, std::uint64_t pos) const;
     /// The middle of the first byte that the field has in this line.
     int bytesX(const ByteLine& line, std::size_t field) const;
-    std::optional<int> chipX(const ByteLine& line, std::size_t field) const;
 
     static QString stateText(core::BlockState state);
 

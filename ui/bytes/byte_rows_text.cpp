@@ -1,7 +1,5 @@
 // How ByteRowsPainter draws a field that takes several rows: the text beside its bytes, and the folds of a long one.
 
-#include <QCoreApplication>
-
 #include <algorithm>
 #include <bit>
 
@@ -16,10 +14,6 @@ namespace ui {
 namespace {
 
 constexpr int kTextPadding = 3;
-
-class TextRowWords {
-    Q_DECLARE_TR_FUNCTIONS(ui::ByteRows)
-};
 
 /// The UTF-8 sequence of several bytes at the start of `bytes`. Empty unless it is whole, and a visible character that
 /// leaves its neighbours alone.
@@ -48,9 +42,10 @@ bool hasNoControlBytes(core::Bytes bytes)
 QString foldedBytesText(const core::ByteBlock& block, std::uint64_t count)
 {
     if (block.batch.isOtherwiseIntact) {
-        return TextRowWords::tr("%1 bytes without a fault").arg(formatCount(count));
+        return ByteRowsPainter::tr("%1 bytes without a fault").arg(formatCount(count));
     }
-    const QString words = block.isInFault ? TextRowWords::tr("%1 bytes, unverified") : TextRowWords::tr("%1 bytes");
+    const QString words =
+        block.isInFault ? ByteRowsPainter::tr("%1 bytes, unverified") : ByteRowsPainter::tr("%1 bytes");
     return words.arg(formatCount(count));
 }
 
@@ -136,7 +131,7 @@ QRect ByteRowsPainter::paintTextNotes(QPainter& painter, const ByteLine& line, Q
         const QColor ink = tints_.foreground(lookOf(core::Harm::Corrupt));
         const QString path = shownName(QString::fromStdString(shown.pathAt(line.block->flip->pos)));
         room = drawWords(painter, room, path, bold(textFont_), ink);
-        return drawWords(painter, room, TextRowWords::tr("flipped bit here"), bold(textFont_), ink);
+        return drawWords(painter, room, tr("flipped bit here"), bold(textFont_), ink);
     }
 
     QString note;
@@ -144,7 +139,7 @@ QRect ByteRowsPainter::paintTextNotes(QPainter& painter, const ByteLine& line, Q
         note = chipName(field);
     } else if (shown.shows(field.field.end() - 1)) {
         //: %1 is the name of a field, such as "value"
-        note = TextRowWords::tr("end of %1").arg(chipName(field));
+        note = tr("end of %1").arg(chipName(field));
     }
     return drawWords(painter, room, note, textFont_, tints_.color(Tint::Text2));
 }
@@ -157,7 +152,7 @@ void ByteRowsPainter::paintFold(QPainter& painter, const ByteLine& line, const Q
         return;
     }
 
-    const QString label = TextRowWords::tr("+%1 rows").arg(formatCount(line.bytes().hidden / shape_.bytes));
+    const QString label = tr("+%1 rows").arg(formatCount(line.bytes().hidden / shape_.bytes));
     QRect pill(0, 0, QFontMetrics(bold(textFont_)).horizontalAdvance(label) + scaled(20), row.height() - 2);
     pill.moveCenter(cells.center());
     drawFoldLine(painter, QRect(cells.topLeft(), QPoint(pill.left() - scaled(8), cells.bottom())), {}, tints_);

@@ -56,9 +56,8 @@ public:
 
     const core::ByteBlock* currentBlock() const;
     const core::ByteField* currentField() const;
-    /// They count as the positions of the current block do, in which the drag began.
-    const std::optional<core::ByteSpan>& draggedBytes() const { return dragged_; }
-    /// Those that were dragged over, or else the current byte of a long field.
+    /// Those that were dragged over, or else the current byte of a long field. They count as the positions of the
+    /// current block do.
     std::optional<core::ByteSpan> selectedBytes() const;
     const core::ByteField* hoveredField() const;
     /// For the current line, or for the top one while the current one is out of view.

@@ -3,21 +3,14 @@
 #include <QShortcut>
 
 #include "core/bytes/diff_words.h"
+#include "ui/document/start_words.h"
 #include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
+#include "ui/pins/pinning.h"
 
 namespace ui {
-
-QString paragraphOfTexts(const std::vector<core::Text>& sentences)
-{
-    QStringList translated;
-    for (const core::Text& each : sentences) {
-        translated << localized(each);
-    }
-    return paragraphOf(translated);
-}
 
 DiffPanel::DiffPanel(Document& document, QWidget* parent)
     : QWidget(parent)
@@ -50,6 +43,22 @@ DiffPanel::DiffPanel(Document& document, QWidget* parent)
     refresh();
 }
 
+void DiffPanel::offerPin(const ViewContext& context, const std::function<QString()>& other)
+{
+    QToolButton* const button = newPinButton(context, this, "diff.pin", [this, context, other] {
+        const core::DiffItem* const current = view_->currentItem();
+        const Pin pin{.kind = Pin::Kind::Difference,
+                      .page = other ? QStringLiteral("compare") : QString(),
+                      .place = {.offset = current != nullptr ? current->offset : std::nullopt},
+                      .comparedWith = other ? other() : QString()};
+        pinView(context, pin, {.parts = {this}, .title = tr("Difference")});
+    });
+    toolbar_->addWidget(button);
+    pinOnShortcut(context, this, button);
+    button->setEnabled(false);
+    connect(view_, &DiffView::changed, button, [this, button] { button->setEnabled(view_->currentItem() != nullptr); });
+}
+
 QString DiffPanel::headline() const
 {
     return headline_->text();
@@ -66,7 +75,7 @@ void DiffPanel::refresh()
     headline_->setFont(bold(bodyFont()));
     headline_->setText(difference != nullptr ? localized(core::diffHeadline(*difference)) : QString());
     setQuiet(remarks_, secondaryFont());
-    remarks_->setText(difference != nullptr ? paragraphOfTexts(core::diffRemarks(*difference)) : QString());
+    remarks_->setText(difference != nullptr ? paragraphOf(localizedAll(core::diffRemarks(*difference))) : QString());
 
     const core::DiffItem* const item = view_->currentItem();
     setQuiet(counter_, secondaryFont());

@@ -2,6 +2,7 @@
 // A DiffView below a line that sums the difference up, and has the buttons that step through it.
 
 #include "ui/bytes/diff_view.h"
+#include "ui/document/view.h"
 
 class QBoxLayout;
 class QLabel;
@@ -19,6 +20,8 @@ public:
     DiffView& view() const { return *view_; }
     /// The owner can add its own controls at either end.
     QBoxLayout& toolbar() const { return *toolbar_; }
+    /// Adds the pin button. `other` returns Pin::comparedWith; a plan has none, because its result is in no file yet.
+    void offerPin(const ViewContext& context, const std::function<QString()>& other = {});
     QString headline() const;
     QString remarks() const;
 
@@ -33,8 +36,5 @@ private:
     DiffView* view_;
     QBoxLayout* toolbar_ = nullptr;
 };
-
-/// The sentences as one paragraph.
-QString paragraphOfTexts(const std::vector<core::Text>& sentences);
 
 } // namespace ui

@@ -251,15 +251,6 @@ const core::DiffItem* DiffView::currentItem() const
     return line != nullptr ? line->item : nullptr;
 }
 
-std::vector<core::DiffItem> DiffView::currentItems() const
-{
-    std::vector<core::DiffItem> same;
-    std::ranges::copy_if(rows_.items, std::back_inserter(same), [this](const core::DiffItem& each) {
-        return current_ && each.id.pair == current_->item.pair;
-    });
-    return same;
-}
-
 int DiffView::pageHeight() const
 {
     return std::max(viewport()->height() - painter_->titlesHeight(), 1);

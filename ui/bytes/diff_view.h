@@ -33,8 +33,6 @@ public:
     /// Both are null if there is none, or if it was scrolled far out of view.
     const DiffLine* currentLine() const;
     const core::DiffItem* currentItem() const;
-    /// The loaded items of the current batch, entry or range.
-    std::vector<core::DiffItem> currentItems() const;
 
     /// The number of the difference before (-1) or after (1) the current line.
     std::optional<std::uint64_t> neighbour(int direction) const;

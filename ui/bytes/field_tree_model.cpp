@@ -73,18 +73,6 @@ void FieldTreeModel::setRows(std::vector<FieldRow> rows, std::shared_ptr<const v
     endResetModel();
 }
 
-void FieldTreeModel::setTree(std::shared_ptr<const core::Field> tree)
-{
-    std::vector<FieldRow> rows;
-    rows.push_back(rowOfField(*tree, tree->pos));
-    setRows(std::move(rows), std::move(tree));
-}
-
-void FieldTreeModel::clear()
-{
-    setRows({}, nullptr);
-}
-
 const FieldRow* FieldTreeModel::rowAt(const QModelIndex& index) const
 {
     return index.isValid() ? nodes_[index.internalId()].shown : nullptr;
@@ -139,8 +127,8 @@ QModelIndex FieldTreeModel::indexOf(std::uint64_t pos, std::uint64_t length, boo
     std::optional<std::size_t> smallest;
     for (std::size_t node = 0; node < nodes_.size(); ++node) {
         const FieldRow& row = *nodes_[node].shown;
-        const bool holds = row.inStream == inStream && pos >= row.span.from && pos < row.span.end() &&
-                           length <= row.span.end() - pos;
+        const bool holds =
+            row.inStream == inStream && pos >= row.span.from && pos < row.span.end() && length <= row.span.end() - pos;
         // The records of a batch are one row that must not stand in for the only record in it.
         const auto isBetter = [&](const FieldRow& other) {
             return row.span.length < other.span.length ||

@@ -25,8 +25,6 @@ public:
 
     /// `source` keeps alive what the rows point into.
     void setRows(std::vector<FieldRow> rows, std::shared_ptr<const void> source);
-    void setTree(std::shared_ptr<const core::Field> tree);
-    void clear();
     const FieldRow* rowAt(const QModelIndex& index) const;
     /// Null for a row that is no field of Kafka's format.
     const core::Field* field(const QModelIndex& index) const;

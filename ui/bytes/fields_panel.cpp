@@ -119,11 +119,6 @@ FieldsPanel::FieldsPanel(const ViewContext& context, QWidget* parent)
     follow();
 }
 
-QString FieldsPanel::docText() const
-{
-    return note_->text();
-}
-
 void FieldsPanel::follow()
 {
     showTree();

@@ -31,7 +31,6 @@ public:
 
     QTreeView* tree() const { return tree_; }
     FieldTreeModel& model() const { return *model_; }
-    QString docText() const;
     /// Hidden until whoever has the Records page beside this panel shows and connects it.
     LinkButton* bytesLink() const { return bytesLink_; }
 

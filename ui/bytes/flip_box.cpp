@@ -1,7 +1,5 @@
 #include "ui/bytes/flip_box.h"
 
-#include <QCoreApplication>
-
 #include <algorithm>
 
 #include "ui/bytes/byte_rows_painter.h"
@@ -24,10 +22,6 @@ constexpr int kFlipGap = 12;          // as drawWords() leaves it
 constexpr int kFlipBitCells = 8 + 1;  // with a space in the middle
 constexpr int kFlipByteCells = 2 + 2; // with the space after it
 
-class FlipWords {
-    Q_DECLARE_TR_FUNCTIONS(ui::FlipBox)
-};
-
 QString readingInBox(const std::string& reading)
 {
     return reading.empty() ? QString()
@@ -48,10 +42,10 @@ int flipCellWidth()
 
 FlipBox::FlipBox(const core::FlippedBit& flip, int width, int proofLeft)
     : bit_(flip.bit)
-    , title_(FlipWords::tr("Byte at position %1").arg(formatCount(flip.pos)))
-    , fixedCrcName_(FlipWords::tr("stored CRC"))
+    , title_(tr("Byte at position %1").arg(formatCount(flip.pos)))
+    , fixedCrcName_(tr("stored CRC"))
     , fixedCrc_(formatHex(flip.storedCrc, 8))
-    , changedCrcName_(FlipWords::tr("computed CRC"))
+    , changedCrcName_(tr("computed CRC"))
     , width_(width)
 {
     QString wrongCrc = formatHex(flip.computedCrc, 8);
@@ -59,16 +53,16 @@ FlipBox::FlipBox(const core::FlippedBit& flip, int width, int proofLeft)
         std::swap(fixedCrcName_, changedCrcName_);
         std::swap(fixedCrc_, wrongCrc);
     }
-    const Version stored{.name = FlipWords::tr("is"),
+    const Version stored{.name = tr("is"),
                          .byte = flip.stored,
                          .reading = readingInBox(flip.reading),
                          .crc = wrongCrc,
-                         .verdict = FlipWords::tr("does not match")};
-    const Version right{.name = FlipWords::tr("should be"),
+                         .verdict = tr("does not match")};
+    const Version right{.name = tr("should be"),
                         .byte = flip.right(),
                         .reading = readingInBox(flip.rightReading),
                         .crc = fixedCrc_,
-                        .verdict = FlipWords::tr("matches, and no other single bit makes it match"),
+                        .verdict = tr("matches, and no other single bit makes it match"),
                         .isRight = true};
     versions_ = {stored, right};
 
@@ -85,7 +79,7 @@ FlipBox::FlipBox(const core::FlippedBit& flip, int width, int proofLeft)
     const int left = std::max(bytesWidth, std::min(proofLeft - scaled(kFlipPaddingX), lastLeft));
     proof_ = fitsBeside ? QPoint(left, 0) : QPoint(0, kFlipLines * scaled(kFlipLineHeight));
     if (proof_.x() > lastLeft) {
-        versions_.back().verdict = FlipWords::tr("matches");
+        versions_.back().verdict = tr("matches");
     }
 }
 

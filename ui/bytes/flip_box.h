@@ -2,8 +2,8 @@
 // The box below a flipped bit. It says what the byte is and should be, and beside that, or below it where the window is
 // narrow, how the CRC proves it.
 
+#include <QCoreApplication>
 #include <QRect>
-#include <QString>
 
 #include <array>
 
@@ -14,6 +14,8 @@ class QPainter;
 namespace ui {
 
 class FlipBox {
+    Q_DECLARE_TR_FUNCTIONS(ui::FlipBox)
+
 public:
     /// `proofLeft`: where the CRCs begin if there is room, counted from the left edge of the box.
     FlipBox(const core::FlippedBit& flip, int width, int proofLeft);

@@ -1,5 +1,8 @@
 #include "ui/chart/timeline_scale.h"
 
+#include <QCoreApplication>
+#include <QDateTime>
+
 #include <algorithm>
 #include <cmath>
 #include <limits>
@@ -120,18 +123,31 @@ std::int64_t TimelineScale::valueAt(double pixel) const
     return plus(range_.from, rounded(range_.head + fraction * range_.length(), range_.span()));
 }
 
+QString formatDayTick(std::int64_t ms, std::int64_t distance)
+{
+    constexpr std::int64_t kWeek = 7 * 86'400'000;
+    //: a day on the axis, in QDate::toString() form, as in "Mon 28 Dec"
+    const QString form = QCoreApplication::translate("ui::TopicTimeline", "ddd d MMM");
+    return distance >= kWeek ? formatTimeShort(ms) : QLocale().toString(shownDateTime(ms).date(), form);
+}
+
 QString formatTimeTick(std::int64_t ms, std::int64_t distance, std::optional<std::int64_t> previous)
 {
-    if (distance >= 86'400'000) {
-        return formatTimeShort(ms);
-    }
+    constexpr std::int64_t kHour = 3'600'000;
     const QString whole = formatTime(ms); // 2025-11-28 09:00:00.000
     const QString date = whole.left(11);
     if (!date.endsWith(u' ')) {
         return whole; // beyond the calendar
     }
+    if (distance >= 24 * kHour || (distance >= kHour && whole.endsWith(u" 00:00:00.000"))) {
+        return formatDayTick(ms, distance);
+    }
+
     const QString time = whole.mid(date.size(), distance >= 60'000 ? 5 : distance >= 1000 ? 8 : -1);
-    return previous && formatTime(*previous).startsWith(date) ? time : date + time;
+    if (previous && formatTime(*previous).startsWith(date)) {
+        return time;
+    }
+    return distance >= kHour ? formatDayTick(ms, distance) + u' ' + time : date + time;
 }
 
 std::vector<std::int64_t> roundTimes()

@@ -65,6 +65,8 @@ private:
 /// What lies between two pixels, which may be outside the scale, moved inside `whole`.
 FineRange rangeBetween(const TimelineScale& scale, double left, double right, const ValueRange& whole);
 
+/// "Wed 30 Dec", or with its year if the `distance` between two ticks is a week or more.
+QString formatDayTick(std::int64_t ms, std::int64_t distance);
 /// As precise as the `distance` between two ticks needs it, and with its date unless the `previous` label has the same.
 QString formatTimeTick(std::int64_t ms, std::int64_t distance, std::optional<std::int64_t> previous);
 /// Steps for an axis of milliseconds, and for one of bytes.

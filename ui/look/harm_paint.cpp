@@ -1,6 +1,6 @@
-// Paints damage over the offsets of a log, for timelines and their legend. A Harm is a kind of damage, such as corrupt,
-// missing or diverged, and a Look is the pair of colours of a severity. A lane paints all boxes first, in the order of
-// the ranges, and then labels them where there is room. Labels of segments take the room that is left.
+// Paints damage over the offsets of a log, for timelines and their legends. A Harm is a kind of damage, such as
+// corrupt, missing or diverged, and a Look is the pair of colours of a severity. A lane paints all boxes first, in the
+// order of the ranges, and then labels them where there is room. Labels of segments take the room that is left.
 //
 // A range without `endKnown` has only a start, so it gets the narrowest box and no label. In core::harmLook(), `hatch`
 // has one character for each direction of lines, and none for an empty, dashed box. `counted` is a phrase with a
@@ -23,8 +23,6 @@ namespace ui {
 namespace {
 
 constexpr int kNarrowestHarm = 9;
-constexpr int kSwatchWidth = 20;
-constexpr int kLegendGap = 16;
 constexpr std::size_t kMostHarmLabels = 24;
 
 void paintPill(QPainter& painter, const QRectF& box, const QString& text, const QColor& ink, const QColor& paper)
@@ -248,48 +246,6 @@ bool HarmLane::label(QPainter& painter, const QRectF& segment, const QString& te
     // segments.
     taken_.push_back(place.adjusted(0, 0, place.right() > segment.right() ? place.width() : 0, 0));
     return true;
-}
-
-HarmLegend::HarmLegend(QWidget* parent)
-    : QWidget(parent)
-{
-    setObjectName(QStringLiteral("legend"));
-    setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Preferred);
-}
-
-void HarmLegend::setRanges(std::span<const core::HarmedRange> ranges)
-{
-    harms_.clear();
-    std::ranges::transform(ranges, std::inserter(harms_, harms_.end()), &core::HarmedRange::harm);
-    QStringList names;
-    std::ranges::transform(harms_, std::back_inserter(names), harmName);
-    setAccessibleName(names.join(QStringLiteral(", ")));
-    updateGeometry();
-    update();
-}
-
-QSize HarmLegend::sizeHint() const
-{
-    int width = 0;
-    for (const core::Harm harm : harms_) {
-        width +=
-            scaled(kSwatchWidth + 6 + kLegendGap) + QFontMetrics(secondaryFont()).horizontalAdvance(harmName(harm));
-    }
-    return {width, scaled(18)};
-}
-
-void HarmLegend::paintEvent(QPaintEvent*)
-{
-    QPainter painter(this);
-    painter.setFont(secondaryFont());
-    painter.setPen(Tints::current().color(Tint::Text2));
-    int x = 0;
-    for (const core::Harm harm : harms_) {
-        paintHarm(painter, QRect(x, (height() - scaled(14)) / 2, scaled(kSwatchWidth), scaled(14)), harm);
-        x += scaled(kSwatchWidth + 6);
-        painter.drawText(QRect(x, 0, width(), height()), Qt::AlignVCenter, harmName(harm));
-        x += painter.fontMetrics().horizontalAdvance(harmName(harm)) + scaled(kLegendGap);
-    }
 }
 
 } // namespace ui

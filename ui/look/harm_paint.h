@@ -58,18 +58,4 @@ private:
     std::vector<QRectF> taken_; // labels, and the damage that no label may hide
 };
 
-class HarmLegend : public QWidget {
-public:
-    explicit HarmLegend(QWidget* parent);
-
-    void setRanges(std::span<const core::HarmedRange> ranges);
-    QSize sizeHint() const override;
-
-protected:
-    void paintEvent(QPaintEvent* event) override;
-
-private:
-    std::set<core::Harm, std::greater<>> harms_;
-};
-
 } // namespace ui

@@ -10,7 +10,6 @@
 
 #include "core/health/replicas/replica_phrases.h"
 #include "ui/bytes/diff_panel.h"
-#include "ui/bytes/diff_pin.h"
 #include "ui/document/change_work.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
@@ -88,7 +87,7 @@ void PlanView::buildBytesPane()
 {
     bytes_ = new DiffPanel(context_.document, page_);
     bytes_->hide();
-    offerDifferencePin(context_, *bytes_);
+    bytes_->offerPin(context_);
     QToolButton* const close = newIconButton(bytes_, "close", "plan.hideBytes", [this] { leave(); });
     setName(close, tr("Close"));
     bytes_->toolbar().addWidget(close);

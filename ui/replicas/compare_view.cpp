@@ -6,7 +6,6 @@
 
 #include "core/io/path.h"
 #include "core/segment/open_input.h"
-#include "ui/bytes/diff_pin.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
 #include "ui/document/pins.h"
@@ -100,7 +99,7 @@ CompareView::CompareView(const ViewContext& context, QWidget* parent)
     panel_->toolbar().insertWidget(1, choices_);
     layColumn(this, {panel_});
     setFocusProxy(panel_);
-    offerDifferencePin(context, *panel_, [this] { return other_; });
+    panel_->offerPin(context, [this] { return other_; });
     connect(&Pins::of(context.document), &Pins::comparisonWanted, this, [this](const Pin& pin) {
         compareWith(pin.comparedWith);
         pinned_ = pin.place.offset;

@@ -23,6 +23,7 @@
 #include "ui/timeline/painted_log.h"
 #include "ui/timeline/range_bar.h"
 #include "ui/timeline/range_rows.h"
+#include "ui/timeline/sign_legend.h"
 
 namespace ui {
 
@@ -35,7 +36,7 @@ constexpr std::size_t kMostReplicaRows = 9;
 ReplicasView::ReplicasView(const ViewContext& context, QWidget* parent)
     : View(context, parent)
     , top_(new QWidget(this))
-    , legend_(new HarmLegend(top_))
+    , legend_(new SignLegend(top_))
     , hint_(new ElidedLabel(top_))
     , rows_(new RangeRows(top_))
     , range_(new RangeBar(context, rows_, /*zooms=*/false))
@@ -274,7 +275,7 @@ void ReplicasView::refresh()
 
     rows_->setRows(std::move(rows));
     rows_->setLanes(std::move(epochs), loaded_ != nullptr ? loaded_->groups : std::vector<TimelineMarker>());
-    legend_->setRanges(ranges);
+    legend_->setHarms(ranges);
     setQuiet(hint_, secondaryFont());
     hint_->setText(hintText(shownCopies, !ranges.empty()));
     setAccessibleName(tr("Replicas of %1").arg(document.title()));

@@ -13,7 +13,7 @@ namespace ui {
 
 class CompareView;
 class ElidedLabel;
-class HarmLegend;
+class SignLegend;
 class RangeBar;
 class RestoreBar;
 
@@ -52,7 +52,7 @@ private:
     bool stale_ = true;
     bool loading_ = false;
     QWidget* top_;
-    HarmLegend* legend_;
+    SignLegend* legend_;
     ElidedLabel* hint_;
     RangeRows* rows_;
     RangeBar* range_;

@@ -1,7 +1,7 @@
 #include "ui/replicas/restore_bar.h"
 
 #include "core/bytes/diff_words.h"
-#include "ui/bytes/diff_panel.h"
+#include "ui/document/start_words.h"
 #include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
 #include "ui/look/icons.h"
@@ -43,7 +43,7 @@ void RestoreBar::offer(const core::Difference* difference, bool isRightSideInCas
     setInk(headline_, Tints::current().foreground(look));
     headline_->setText(localized(words.headline));
     setQuiet(reasons_, bodyFont());
-    reasons_->setText(paragraphOfTexts(words.reasons));
+    reasons_->setText(paragraphOf(localizedAll(words.reasons)));
     setQuiet(changes_, bodyFont());
     changes_->setText(tr("You see the plan before any file changes."));
 

@@ -5,8 +5,6 @@
 
 #include "ui/sheets/settings_panel.h"
 
-#include <QDialog>
-#include <QEvent>
 #include <QFile>
 #include <QFileDialog>
 #include <QGridLayout>
@@ -49,34 +47,32 @@ QString sourceToolTip(core::SettingSource source, bool isNow)
 } // namespace
 
 SettingsPanel::SettingsPanel(const ViewContext& context, QWidget* parent)
-    : QWidget(parent)
+    : QDialog(parent)
     , context_(context)
-    , title_(new QLabel(this))
-    , fields_(new QWidget(this))
-    , grid_(new QGridLayout(fields_))
+    , grid_(new QGridLayout)
     , status_(plainLabel({}, this))
-    , load_(newButton(this, "settings.load",
-                      [this] {
-                          QFileDialog* const dialog =
-                              newFileDialog(this, tr("Open server.properties or the output of kafka-configs.sh"),
-                                            QFileDialog::ExistingFiles);
-                          connect(dialog, &QFileDialog::filesSelected, this, &SettingsPanel::loadFiles);
-                          dialog->open();
-                      }))
-    , reset_(newButton(this, "settings.reset", [this] { reset(); }))
 {
+    setAttribute(Qt::WA_DeleteOnClose);
+    setWindowTitle(tr("Topic settings"));
+    setMinimumWidth(scaled(460));
     status_->setObjectName(QStringLiteral("settings.status"));
-    load_->setAutoDefault(false);
-    reset_->setAutoDefault(false);
-    grid_->setContentsMargins(0, 0, 0, 0);
     grid_->setVerticalSpacing(3);
     grid_->setColumnStretch(1, 1);
-    layColumn(this, {layRow(nullptr, {{title_, 1}, load_, reset_}, {}, kUsualSpacing), fields_, status_}, {},
-              kUsualSpacing);
+    QBoxLayout* const column = layColumn(this, {grid_, status_}, {16, 14, 16, 14}, 10);
     connect(&context.document, &Document::settingsReady, this, &SettingsPanel::refresh);
-    connect(&context.preferences, &Preferences::changed, this, &SettingsPanel::refresh);
     refresh();
-    onEvent(this, {QEvent::LanguageChange, QEvent::FontChange}, [this] { refresh(); });
+
+    const auto button = [this](const char* name, const QString& text, void (SettingsPanel::*pressed)()) {
+        QPushButton* const made = newButton(this, name, std::bind_front(pressed, this));
+        made->setText(text);
+        made->setAutoDefault(false); // Enter belongs to the field
+        return made;
+    };
+    column->addLayout(layRow(nullptr,
+                             {button("settings.load", tr("From file…"), &SettingsPanel::chooseFiles),
+                              button("settings.reset", tr("Reset"), &SettingsPanel::reset), boxStretch(),
+                              button("settings.close", tr("Close"), &QDialog::accept)},
+                             {}, kUsualSpacing));
 }
 
 SettingsPanel::~SettingsPanel()
@@ -90,7 +86,7 @@ SettingsPanel::Row& SettingsPanel::rowOf(const std::string& name)
 {
     Row& row = rows_[name];
     if (row.field == nullptr) {
-        row = {new QLabel(fields_), new QLineEdit(fields_), new QLabel(fields_)};
+        row = {new QLabel(this), new QLineEdit(this), new QLabel(this)};
         row.field->setObjectName(QString::fromStdString(name));
         const int line = grid_->rowCount();
         grid_->addWidget(row.name, line, 0);
@@ -147,7 +143,6 @@ QString SettingsPanel::statusText() const
 void SettingsPanel::refresh()
 {
     const Document& document = context_.document;
-    setEnabled(document.partition() != nullptr);
     if (document.partition() == nullptr) {
         return;
     }
@@ -170,10 +165,6 @@ void SettingsPanel::refresh()
     }
     std::ranges::for_each(settings, std::bind_front(&SettingsPanel::showRow, this));
 
-    title_->setText(tr("Topic settings"));
-    title_->setFont(bold(bodyFont()));
-    load_->setText(tr("From file…"));
-    reset_->setText(tr("Reset"));
     setQuiet(status_, secondaryFont());
     status_->setText(statusText());
 }
@@ -209,6 +200,14 @@ void SettingsPanel::reset()
     context_.document.setGivenSettings({});
 }
 
+void SettingsPanel::chooseFiles()
+{
+    QFileDialog* const dialog =
+        newFileDialog(this, tr("Open server.properties or the output of kafka-configs.sh"), QFileDialog::ExistingFiles);
+    connect(dialog, &QFileDialog::filesSelected, this, &SettingsPanel::loadFiles);
+    dialog->open();
+}
+
 void SettingsPanel::loadFiles(const QStringList& paths)
 {
     std::vector<std::string> files;
@@ -225,21 +224,6 @@ void SettingsPanel::loadFiles(const QStringList& paths)
                 showProblem(localized(result.error().message()));
             }
         });
-}
-
-void showTopicSettings(const ViewContext& context, QWidget* parent)
-{
-    auto* dialog = new QDialog(parent);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setWindowTitle(SettingsPanel::tr("Topic settings"));
-    dialog->setMinimumWidth(scaled(460));
-    auto* close = new QPushButton(SettingsPanel::tr("Close"));
-    close->setAutoDefault(false);
-    QObject::connect(close, &QPushButton::clicked, dialog, &QDialog::accept);
-    auto* column = new QVBoxLayout(dialog);
-    column->addWidget(new SettingsPanel(context, dialog));
-    column->addWidget(close, 0, Qt::AlignRight);
-    dialog->open();
 }
 
 } // namespace ui

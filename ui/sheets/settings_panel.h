@@ -2,7 +2,7 @@
 // Takes the topic's real settings and the reference time from the user, where the files do not show them. They apply
 // to the whole document. Nothing is written to the files or the cluster.
 
-#include <QWidget>
+#include <QDialog>
 
 #include <map>
 
@@ -12,11 +12,11 @@
 class QGridLayout;
 class QLabel;
 class QLineEdit;
-class QPushButton;
 
 namespace ui {
 
-class SettingsPanel : public QWidget {
+/// Deletes itself when it closes.
+class SettingsPanel : public QDialog {
     Q_OBJECT
 public:
     SettingsPanel(const ViewContext& context, QWidget* parent);
@@ -24,7 +24,6 @@ public:
 
     /// Replaces what was entered. Later files win, as on the command line.
     void loadFiles(const QStringList& paths);
-    void reset();
 
 private:
     struct Row {
@@ -39,18 +38,13 @@ private:
     void refresh();
     void apply(const std::string& name, const QString& text);
     void showProblem(const QString& problem);
+    void reset();
+    void chooseFiles();
 
     ViewContext context_;
-    QLabel* title_;
-    QWidget* fields_;
     QGridLayout* grid_;
     QLabel* status_;
-    QPushButton* load_;
-    QPushButton* reset_;
     std::map<std::string, Row> rows_;
 };
-
-/// Opens a dialog with all settings; it lives no longer than `parent`.
-void showTopicSettings(const ViewContext& context, QWidget* parent);
 
 } // namespace ui

@@ -6,29 +6,11 @@
 #include "ui/sheets/sheet_parts.h"
 
 #include <QLocale>
-#include <QPainter>
 
 #include "ui/document/start_words.h"
 #include "ui/look/words.h"
 
 namespace ui {
-
-namespace {
-
-void setToneColours(QPainter& painter, core::SheetTone tone)
-{
-    const Tints tints = Tints::current();
-    const std::optional<Look> look = lookOf(tone);
-    if (tone == core::SheetTone::Info) {
-        painter.setPen(tints.color(Tint::Accent));
-        painter.setBrush(tints.color(Tint::AccentBackground));
-    } else {
-        painter.setPen(look ? tints.foreground(*look) : tints.color(Tint::Line));
-        painter.setBrush(look ? tints.background(*look) : tints.color(Tint::Alternate));
-    }
-}
-
-} // namespace
 
 std::optional<Look> lookOf(core::SheetTone tone)
 {
@@ -64,20 +46,6 @@ QString cellText(const core::SheetCell& cell)
 QString joined(const std::vector<core::Text>& sentences)
 {
     return paragraphOf(localizedAll(sentences));
-}
-
-SheetBox::SheetBox(core::SheetTone tone, QWidget* parent)
-    : QWidget(parent)
-    , tone_(tone)
-{
-}
-
-void SheetBox::paintEvent(QPaintEvent*)
-{
-    QPainter painter(this);
-    painter.setRenderHint(QPainter::Antialiasing);
-    setToneColours(painter, tone_);
-    painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 6, 6);
 }
 
 } // namespace ui

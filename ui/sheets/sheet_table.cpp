@@ -273,11 +273,6 @@ void SheetTableView::measureColumns()
     fitColumns();
 }
 
-int SheetTableView::naturalWidth() const
-{
-    return std::accumulate(natural_.begin(), natural_.end(), 0);
-}
-
 /// Long texts give way first; numbers and times are never cut.
 void SheetTableView::fitColumns()
 {

@@ -51,7 +51,6 @@ public:
     void setTable(const std::shared_ptr<const core::SheetTable>& table, const std::optional<std::string>& group = {},
                   const QString& filter = {});
     const core::SheetRow* currentRow() const { return model_->rowAt(currentIndex().row()); }
-    int naturalWidth() const;
     core::SheetTable listed() const { return model_->listed(); }
 
 signals:

@@ -15,7 +15,6 @@
 #include <QMenu>
 #include <QPushButton>
 #include <QScrollArea>
-#include <QShortcut>
 #include <QSplitter>
 
 #include <algorithm>
@@ -103,11 +102,9 @@ SheetView::SheetView(const ViewContext& context, QWidget* parent)
     layColumn(this, {answer_, controls_, {makeBody(), 1}});
     setFocusPolicy(Qt::ClickFocus);
 
-    for (QTimer* timer : {&loadTimer_, &slowTimer_, &restyleTimer_}) {
-        timer->setSingleShot(true);
-    }
+    loadTimer_.setSingleShot(true);
+    slowTimer_.setSingleShot(true);
     connect(&loadTimer_, &QTimer::timeout, this, &SheetView::load);
-    connect(&restyleTimer_, &QTimer::timeout, this, &SheetView::showSheet);
     connect(&slowTimer_, &QTimer::timeout, this, [this] { answer_->setAnswer(tr("Reading the log…")); });
 
     onEvent(this, {QEvent::FocusIn}, [this] {
@@ -116,13 +113,13 @@ SheetView::SheetView(const ViewContext& context, QWidget* parent)
         }
     });
     onEvent(this, {QEvent::Show}, [this] {
-        if (cards_ == nullptr) {
+        if (top_->layout()->count() == 0) { // no sheet was shown yet
             showSheet();
         }
         loadTimer_.start();
     });
     connectDocument();
-    onRestyle(this, [this] { restyleTimer_.start(); });
+    afterRestyle(this, [this] { showSheet(); });
 }
 
 QWidget* SheetView::makeBody()
@@ -189,7 +186,6 @@ void SheetView::connectDocument()
         if (std::exchange(partitionPath_, path()) != path()) {
             setQuery({});
             setSheet({});
-            emit partitionChanged();
         }
         invalidate();
     });
@@ -202,7 +198,7 @@ void SheetView::connectDocument()
     };
     connect(document, &Document::settingsReady, this, contextChanged);
     connect(&document->starts(), &Starts::contextChanged, this, contextChanged);
-    connect(&context_.preferences, &Preferences::changed, this, [this] { restyleTimer_.start(); });
+    connect(&context_.preferences, &Preferences::changed, this, &SheetView::showSheet, Qt::QueuedConnection);
 }
 
 QPushButton* SheetView::addButton(const char* name, const std::function<void()>& pressed)
@@ -211,11 +207,6 @@ QPushButton* SheetView::addButton(const char* name, const std::function<void()>&
     button->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     controlRow_->addWidget(button);
     return button;
-}
-
-void SheetView::addKey(const QKeySequence& key, const std::function<void()>& pressed)
-{
-    new QShortcut(key, this, this, pressed, Qt::WidgetWithChildrenShortcut);
 }
 
 void SheetView::addQueryField(bool acceptsTime)
@@ -364,25 +355,19 @@ void SheetView::showCards()
     discardChildren(top_);
     addLabel(top_, joined(sheet_->explanation), bodyFont());
 
-    cards_ = new QWidget(top_);
-    layRow(cards_, {}, {}, 8);
-    top_->layout()->addWidget(cards_);
+    auto* const cards = new QWidget(top_);
+    QBoxLayout* const row = layRow(cards, {}, {}, 8);
     for (const core::SheetCard& card : sheet_->cards) {
-        makeCard(card);
+        auto* const box = new QWidget(cards);
+        setGround(box, Tint::Alternate, Qt::TopEdge | Qt::LeftEdge | Qt::RightEdge | Qt::BottomEdge);
+        layColumn(box, {}, marginsOf(9), 2);
+        addLabel(box, localizedSource(card.title), bodyFont());
+        addLabel(box, localized(card.result), headlineFont());
+        row->addWidget(box);
     }
-    cards_->setVisible(!sheet_->cards.empty());
+    top_->layout()->addWidget(cards);
+    cards->setVisible(!sheet_->cards.empty());
     top_->setVisible(!sheet_->cards.empty() || !sheet_->explanation.empty());
-}
-
-void SheetView::makeCard(const core::SheetCard& card)
-{
-    auto* box = new SheetBox(card.tone, cards_);
-    QBoxLayout* const column = layColumn(box, {}, marginsOf(9), 2);
-    addLabel(box, localizedSource(card.title), bodyFont());
-    addLabel(box, localized(card.result), headlineFont());
-    addLabel(box, localized(card.rule), secondaryFont())->setPalette(Tints::current().quietPalette());
-    column->addStretch();
-    cards_->layout()->addWidget(box);
 }
 
 void SheetView::showNotes()

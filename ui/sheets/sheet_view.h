@@ -30,9 +30,6 @@ public:
     bool isLoaded() const override { return !stale_ && !loading_; }
     const core::Sheet& sheet() const { return *sheet_; }
 
-signals:
-    void partitionChanged();
-
 protected:
     using Work = std::function<core::Result<core::Sheet>(const core::RunContext&)>;
 
@@ -49,8 +46,6 @@ protected:
     void readQueryField();
     void setQuery(const GoTarget& target);
     QPushButton* addButton(const char* name, const std::function<void()>& pressed);
-    /// A key that works while the focus is on this page, outside text fields.
-    void addKey(const QKeySequence& key, const std::function<void()>& pressed);
 
     QWidget* controls_;
     QBoxLayout* controlRow_;
@@ -69,7 +64,6 @@ private:
     void setSheet(core::Sheet sheet, bool failed = false);
     void showSheet();
     void showCards();
-    void makeCard(const core::SheetCard& card);
     void showNotes();
     /// Selects the place. With `open`, also shows the page of its records or bytes.
     void choose(const core::SheetPlace& place, bool open);
@@ -81,14 +75,12 @@ private:
     QPushButton* copy_;
     QLabel* queryLabel_ = nullptr;
     QWidget* top_ = nullptr;
-    QWidget* cards_ = nullptr;
     QScrollArea* side_ = nullptr;
     QWidget* notes_ = nullptr;
     std::shared_ptr<const core::Sheet> sheet_ = std::make_shared<core::Sheet>();
     std::string partitionPath_;
-    QTimer loadTimer_;    // joins several invalidations into one load
-    QTimer slowTimer_;    // says that the log is being read, if that takes a while
-    QTimer restyleTimer_; // joins several changes of style into one showSheet()
+    QTimer loadTimer_; // joins several invalidations into one load
+    QTimer slowTimer_; // says that the log is being read, if that takes a while
     bool acceptsTime_ = false;
     bool typed_ = false; // the answer to a typed question becomes the selection
     bool stale_ = true;

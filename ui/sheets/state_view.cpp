@@ -8,6 +8,7 @@
 
 #include <QKeyEvent>
 #include <QPainter>
+#include <QShortcut>
 #include <QSignalBlocker>
 #include <QSplitter>
 #include <QStyle>
@@ -112,6 +113,9 @@ StateView::StateView(const ViewContext& context, QWidget* parent)
     connect(records_, &Stepper::stepped, this, &StateView::step);
     connect(events_, &Stepper::stepped, this, &StateView::stepToEvent);
 
+    const auto addKey = [this](Qt::Key key, const std::function<void()>& pressed) {
+        new QShortcut(key, this, this, pressed, Qt::WidgetWithChildrenShortcut);
+    };
     addKey(Qt::Key_Comma, [this] { step(-1); });
     addKey(Qt::Key_Period, [this] { step(1); });
     addKey(Qt::Key_Less, [this] { stepToEvent(-1); });

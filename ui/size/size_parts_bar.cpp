@@ -89,48 +89,25 @@ void SizePartsBar::paintBar(QPainter& painter, const QRectF& bar) const
 
 void SizePartsBar::paintLegend(QPainter& painter, const QRectF& legend) const
 {
-    const int indent = scaled(24);
-    const int gap = scaled(6);
-    const QFontMetricsF bytesMetrics(bold(secondaryFont()));
-    const auto percentOf = [this](const Part& part) { return percentText(shareOf(part.bytes, total_), 1); };
-    const auto entryWidth = [&](const Part& part, bool withPercent) {
-        double figures = bytesMetrics.horizontalAdvance(formatBytes(part.bytes));
-        if (withPercent) {
-            figures += gap + QFontMetricsF(secondaryFont()).horizontalAdvance(percentOf(part));
-        }
-        return std::max(figures, indent + QFontMetricsF(bodyFont()).horizontalAdvance(localizedSource(part.name))) +
-               gap;
-    };
-    const auto spareWidth = [&](bool withPercent) {
-        double spare = legend.width();
-        for (const Part& part : parts_) {
-            spare -= entryWidth(part, withPercent);
-        }
-        return spare;
-    };
-
-    // Each entry gets the width of its text and an equal share of the rest. The percentages give way first.
-    const bool showsPercents = spareWidth(true) >= 0;
-    const double padding =
-        std::min<double>(spareWidth(showsPercents) / static_cast<double>(parts_.size()), scaled(100));
-
     const Tints tints = Tints::current();
-    double left = legend.left();
+    QRectF name(legend.topLeft(), QSizeF(legend.width() / static_cast<double>(parts_.size()), legend.height() / 2));
     for (const Part& part : parts_) {
-        const double pitch = entryWidth(part, showsPercents) + padding;
-        const QRectF line(left + indent, legend.top(), pitch - indent - 2, scaled(kPartsLineHeight));
-        const QRectF swatch(qRound(left), qRound(line.center().y()) - scaled(6), scaled(18), scaled(13));
+        const QRectF swatch(qRound(name.left()), qRound(name.center().y()) - scaled(6), scaled(18), scaled(13));
         paintPartBox(painter, swatch, part.colour);
-        drawElided(&painter, line, localizedSource(part.name), bodyFont(), tints.color(Tint::Text));
+        drawElided(&painter, name.adjusted(scaled(24), 0, 0, 0), localizedSource(part.name), bodyFont(),
+                   tints.color(Tint::Text));
 
         const QString bytes = formatBytes(part.bytes);
-        QRectF figures = line.translated(0, line.height()).adjusted(-indent, 0, 0, 0);
+        QRectF figures = name.translated(0, name.height());
         drawElided(&painter, figures, bytes, bold(secondaryFont()), tints.color(Tint::Text));
-        if (showsPercents) {
-            figures.setLeft(figures.left() + bytesMetrics.horizontalAdvance(bytes) + gap);
-            drawElided(&painter, figures, percentOf(part), secondaryFont(), tints.color(Tint::Text2));
+
+        // The bar shows the shares too, so a percentage without room is left out.
+        const QString percent = percentText(shareOf(part.bytes, total_), 1);
+        figures.setLeft(figures.left() + painter.fontMetrics().horizontalAdvance(bytes) + scaled(6));
+        if (QFontMetricsF(secondaryFont()).horizontalAdvance(percent) <= figures.width()) {
+            drawElided(&painter, figures, percent, secondaryFont(), tints.color(Tint::Text2));
         }
-        left += pitch;
+        name.moveLeft(name.right());
     }
 }
 

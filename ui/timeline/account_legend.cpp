@@ -17,7 +17,6 @@
 #include "ui/look/style_paint.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
-#include "ui/timeline/timeline_painter.h"
 
 namespace ui {
 
@@ -135,15 +134,8 @@ AccountLegend::AccountLegend(QWidget* parent)
     : QWidget(parent)
 {
     setObjectName(QStringLiteral("timeline.sum"));
-    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    layRow(this, {boxStretch()}, {}, 10)->setSizeConstraint(QLayout::SetNoConstraint);
-}
-
-void AccountLegend::shareRow()
-{
-    isIndented_ = false;
     setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
-    layout()->setSpacing(4);
+    layRow(this, {boxStretch()}, {}, 4)->setSizeConstraint(QLayout::SetNoConstraint);
 }
 
 bool AccountLegend::isNeededFor(const core::Account& account)
@@ -156,9 +148,6 @@ bool AccountLegend::isNeededFor(const core::Account& account)
 void AccountLegend::setAccount(const core::Account* account)
 {
     auto* const row = static_cast<QBoxLayout*>(layout());
-    if (isIndented_) {
-        row->setContentsMargins(TimelinePainter::gutter() - scaled(kFateInset), 0, 8, 2);
-    }
     const auto sum = account != nullptr ? core::sumParts(*account) : std::vector<core::SumPart>();
 
     // Buttons are reused, and hidden when there are too many.

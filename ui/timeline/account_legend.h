@@ -19,9 +19,6 @@ class AccountLegend : public QWidget {
 public:
     explicit AccountLegend(QWidget* parent);
 
-    /// Takes only the width that it needs, instead of a row below the axis.
-    void shareRow();
-
     /// False if every offset has its record in the segments, so that there is nothing to tell apart.
     static bool isNeededFor(const core::Account& account);
 
@@ -34,7 +31,6 @@ signals:
 private:
     class Part;
     std::vector<Part*> parts_;
-    bool isIndented_ = true;
 };
 
 } // namespace ui

@@ -2,11 +2,12 @@
 
 #include <QPainter>
 
+#include <algorithm>
+#include <set>
+
 #include "ui/look/fonts.h"
 #include "ui/look/icons.h"
 #include "ui/look/style_paint.h"
-#include "ui/look/words.h"
-#include "ui/timeline/timeline_words.h"
 
 namespace ui {
 
@@ -21,22 +22,23 @@ constexpr int kGapBetweenSigns = 12;
 SignLegend::SignLegend(QWidget* parent)
     : QWidget(parent)
 {
-    setObjectName(QStringLiteral("timeline.signs"));
     setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Preferred);
 }
 
-void SignLegend::setSigns(const std::set<Look>& looks, std::int64_t matches, std::vector<Entry> others)
+void SignLegend::setHarms(std::span<const core::HarmedRange> ranges)
 {
-    entries_ = std::move(others);
-    if (matches > 0) {
-        const int number = pluralCount(static_cast<std::uint64_t>(matches));
-        entries_.push_back(
-            {.tint = Tints::current().color(Tint::MatchBar), .text = tr("%Ln match(es)", nullptr, number)});
+    std::set<core::Harm, std::greater<>> harms;
+    std::ranges::transform(ranges, std::inserter(harms, harms.end()), &core::HarmedRange::harm);
+    std::vector<Entry> entries;
+    for (const core::Harm harm : harms) {
+        entries.push_back({.harm = harm, .text = harmName(harm)});
     }
-    for (const Look look : looks) {
-        entries_.push_back({.look = look, .text = timelineWords::lookName(look)});
-    }
+    setEntries(std::move(entries));
+}
 
+void SignLegend::setEntries(std::vector<Entry> entries)
+{
+    entries_ = std::move(entries);
     QStringList texts;
     for (const Entry& entry : entries_) {
         texts << entry.text;
@@ -48,7 +50,7 @@ void SignLegend::setSigns(const std::set<Look>& looks, std::int64_t matches, std
 
 int SignLegend::insetOf(const Entry& entry)
 {
-    return entry.look || entry.tint.isValid() ? scaled(kSignTextInset) : 0;
+    return entry.look || entry.harm || entry.tint.isValid() ? scaled(kSignTextInset) : 0;
 }
 
 int SignLegend::widthOf(const Entry& entry)
@@ -78,6 +80,8 @@ void SignLegend::paintEvent(QPaintEvent* /*event*/)
         const QRect sign(left, (height() - side) / 2, side, side);
         if (entry.look) {
             painter.drawPixmap(sign.topLeft(), glyph(*entry.look, side, devicePixelRatioF()));
+        } else if (entry.harm) {
+            paintHarm(painter, sign, *entry.harm);
         } else if (entry.tint.isValid()) {
             drawPanel(&painter, sign.adjusted(0, 1, 0, -1), entry.tint, tints.color(Tint::Line), 2);
         }

@@ -1,22 +1,23 @@
 #pragma once
-// Says in the timeline's header what its letters and colours stand for.
+// Says above a timeline what its letters, colours and patterns stand for.
 
 #include <QWidget>
 
 #include <optional>
-#include <set>
+#include <span>
 #include <vector>
 
-#include "ui/look/tints.h"
+#include "ui/look/harm_paint.h"
 
 namespace ui {
 
 class SignLegend : public QWidget {
     Q_OBJECT
 public:
-    /// One with neither a look nor a tint is a caption.
+    /// One with no look, harm or tint is a caption.
     struct Entry {
         std::optional<Look> look = {};
+        std::optional<core::Harm> harm = {};
         QColor tint = {};
         QString text = {};
     };
@@ -24,7 +25,9 @@ public:
     explicit SignLegend(QWidget* parent);
 
     /// Also after a change of the language or the text size.
-    void setSigns(const std::set<Look>& looks, std::int64_t matches, std::vector<Entry> others);
+    void setEntries(std::vector<Entry> entries);
+    /// One entry for each kind of damage, the worst first.
+    void setHarms(std::span<const core::HarmedRange> ranges);
     QSize sizeHint() const override;
 
 protected:

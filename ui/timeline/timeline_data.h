@@ -44,7 +44,7 @@ using SegmentStarts = std::map<std::int64_t, std::int64_t>;
 
 struct TimelineSegment {
     std::int64_t base = 0; // by its name, or by its first batch if the name is wrong
-    std::int64_t end = 0; // offset after it: the next base, the start of a hole before that, or the end of the log
+    std::int64_t end = 0;  // offset after it: the next base, the start of a hole before that, or the end of the log
     std::uint64_t bytes = 0;
     std::optional<std::int64_t> firstTime = {};
     std::optional<std::int64_t> lastTime = {};
@@ -167,7 +167,6 @@ public:
     ValueRange segmentRange(std::size_t row) const { return segments_[row]; }
     /// Time: milliseconds at a place; the others: the place itself.
     std::int64_t valueAt(std::int64_t place) const;
-    std::int64_t placeOfValue(std::int64_t value) const { return along(value, &Knot::value, &Knot::place); }
     /// Stretches of places that stand for more time than their length says.
     const std::vector<ValueRange>& cuts() const { return cuts_; }
     /// The cuts, and the segments that got a width which their times do not give them.

@@ -42,17 +42,6 @@ bool showsPositions(const TimelineScene& scene)
 
 } // namespace
 
-QString TimelinePainter::axisLabel(const TimelineScene& scene)
-{
-    const auto kind = static_cast<std::size_t>(scene.axis.kind());
-    return showsPositions(scene) ? tr("Position") : std::array{tr("Offset"), tr("Time"), tr("Bytes")}.at(kind);
-}
-
-double TimelinePainter::axisLabelEnd(const TimelineScene& scene)
-{
-    return scaled(20) + QFontMetricsF(bold(smallFont())).horizontalAdvance(axisLabel(scene));
-}
-
 int TimelinePainter::gutter()
 {
     static QString measuredFor; // every use of the scale asks, and shaping text is slow
@@ -229,13 +218,15 @@ void TimelinePainter::ruler()
 {
     const TimelineBand& band = scene_.lanes.band(TimelineLane::Ruler);
     const TimelineAxisKind kind = showsPositions(scene_) ? TimelineAxisKind::Offset : scene_.axis.kind();
-    name(axisLabel(scene_), band);
+    const std::array titles = {tr("Offset"), tr("Time"), tr("Bytes")};
+    const QString title = showsPositions(scene_) ? tr("Position") : titles.at(static_cast<std::size_t>(kind));
+    name(title, band);
     const std::vector<RulerTick> shown = ticks();
     const std::int64_t distance =
         std::min(tickDistance(shown), scene_.level == TimelineLevel::Batches ? 1000 : INT64_MAX);
     const QFontMetricsF metrics(font_);
     const auto markers = scene_.lanes.isFull() ? std::exchange(taken_, {}) : taken_;
-    take(0, axisLabelEnd(scene_) - kLabelGap);
+    take(0, scaled(20) + QFontMetricsF(boldFont_).horizontalAdvance(title) - kLabelGap);
     std::optional<std::int64_t> labelled;
     painter_.setFont(font_);
     for (const RulerTick& tick : shown) {
@@ -309,7 +300,7 @@ void TimelinePainter::cuts()
 void TimelinePainter::nowLabel()
 {
     const core::TimestampMs now = scene_.retention->now;
-    const QString words = tr("now %1 %2").arg(formatTimeShort(now.value), minuteOf(now));
+    const QString words = tr("as of %1 %2").arg(formatTimeShort(now.value), minuteOf(now));
     const double width = QFontMetricsF(boldFont_).horizontalAdvance(words) + 2 * kLabelInset;
     const TimelineBand& band = scene_.lanes.band(scene_.lanes.isFull() ? TimelineLane::Markers : TimelineLane::Ruler);
     if (const QRectF label(scene_.scale.right() - width, band.top, width, scaled(16));

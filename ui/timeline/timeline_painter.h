@@ -92,9 +92,6 @@ public:
     static std::optional<QRectF> itemRect(const TimelineScene& scene, const TimelineItem& item);
     /// Width of the lanes' names.
     static int gutter();
-    /// "Offset", "Time", "Bytes" or "Position", and the pixel at which the arrow after it ends.
-    static QString axisLabel(const TimelineScene& scene);
-    static double axisLabelEnd(const TimelineScene& scene);
     /// For a lane that is a widget of its own.
     static void paintLaneName(QPainter& painter, const QString& words, int height);
 

@@ -11,6 +11,7 @@
 
 #include <algorithm>
 #include <array>
+#include <set>
 
 #include "core/health/catalogue/marks.h"
 #include "ui/document/document.h"
@@ -126,7 +127,7 @@ TimelineView::TimelineView(const ViewContext& context, QWidget* parent)
     , name_(new ElidedLabel(header_))
     , summary_(new ElidedLabel(header_))
     , signs_(new SignLegend(header_))
-    , legend_(new HarmLegend(header_))
+    , legend_(new SignLegend(header_))
     , zoom_(new QPushButton(header_))
     , canvas_(new TimelineCanvas(this))
     , traffic_(new TrafficFeed(context.document, *canvas_))
@@ -142,7 +143,6 @@ TimelineView::TimelineView(const ViewContext& context, QWidget* parent)
 {
     canvas_->setObjectName(QStringLiteral("timeline.canvas"));
     name_->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
-    sum_->shareRow();
     (new CrosshairOverlay(crosshair_, *canvas_))->stackUnder(range_);
     layRow(header_, {name_, {summary_, 2}, {overview_, 3}, sum_, signs_, legend_, zoom_}, {16, 2, 16, 0}, 8);
     zoom_->setObjectName(QStringLiteral("timeline.zoom"));
@@ -513,7 +513,7 @@ void TimelineView::takeHarms()
     std::erase_if(painted, [summed](const core::HarmedRange& range) {
         return range.harm == core::Harm::BadIndex || (summed && range.harm >= core::Harm::Missing);
     });
-    legend_->setRanges(painted);
+    legend_->setHarms(painted);
 }
 
 void TimelineView::takeAccount()
@@ -630,7 +630,16 @@ void TimelineView::refreshSigns()
     constexpr int kWidthForTerms = 1000;
     const std::vector<SignLegend::Entry> terms =
         deletionLegend(width() >= scaled(kWidthForTerms) ? canvas_->scene().retention : nullptr);
-    signs_->setSigns(looks, matchLane_->isHidden() || matches_.countsBatches() ? 0 : matches_.count().rows, terms);
+    std::vector<SignLegend::Entry> entries = terms;
+    if (!matchLane_->isHidden() && !matches_.countsBatches() && matches_.count().rows > 0) {
+        const int number = pluralCount(static_cast<std::uint64_t>(matches_.count().rows));
+        entries.push_back(
+            {.tint = Tints::current().color(Tint::MatchBar), .text = SignLegend::tr("%Ln match(es)", nullptr, number)});
+    }
+    for (const Look look : looks) {
+        entries.push_back({.look = look, .text = timelineWords::lookName(look)});
+    }
+    signs_->setEntries(std::move(entries));
 
     // The letters of the findings are also explained on Health, so their legend gives way first.
     const core::Account* const account = account_.account().get();

@@ -82,7 +82,7 @@ private:
     ElidedLabel* name_;
     ElidedLabel* summary_;
     SignLegend* signs_;
-    HarmLegend* legend_;
+    SignLegend* legend_;
     QPushButton* zoom_;
     TimelineCanvas* canvas_;
     TrafficFeed* traffic_;
@@ -95,7 +95,7 @@ private:
     TimelineOverview* overview_;
     RangeBar* range_;
     TopicTimeline* topic_;
-    QString place_; // of the document, when it was last read
+    QString place_;                // of the document, when it was last read
     std::optional<bool> expanded_; // nothing: the owner sets the height
     bool isOnSizePage_ = false;
     bool hasSwitchedToTime_ = false; // for the Size page, from offsets

@@ -25,7 +25,6 @@ constexpr double kNarrowestSegment = 2;
 constexpr double kLeastSeparateWidth = 4; // narrower segments run together
 constexpr double kLeastRoundedWidth = 60; // smooth corners are slow to draw, so only a few boxes get them
 constexpr std::size_t kMostMatchLabels = 12;
-constexpr std::int64_t kMsInDay = 86'400'000;
 
 /// The columns of pixels in which a lane has segments. Thousands of segments then take only a few rectangles.
 class CoveredColumns {
@@ -384,12 +383,6 @@ void TopicPainter::ruler()
 
     const std::vector<std::int64_t> ticks = roundTimesInZone(scale);
     const std::int64_t distance = ticks.size() > 1 ? ticks[1] - ticks[0] : 0;
-    const auto dayOf = [distance](std::int64_t time) {
-        constexpr std::int64_t kWeek = 7 * kMsInDay;
-        //: a day on the axis, in QDate::toString() form, as in "Mon 28 Dec"
-        return distance >= kWeek ? formatTimeShort(time)
-                                 : QLocale().toString(shownDateTime(time).date(), tr("ddd d MMM"));
-    };
     const auto isMidnight = [](std::int64_t time) { return shownDateTime(time).time() == QTime(0, 0); };
 
     for (const std::int64_t tick : ticks) {
@@ -397,10 +390,10 @@ void TopicPainter::ruler()
         painter_.fillRect(QRectF(std::floor(pixel), scaled(kRulerHeight - 4), 1, scaled(4)),
                           tints_.color(Tint::LineStrong));
         if (isMidnight(tick)) {
-            label(pixel, dayOf(tick), true);
+            label(pixel, formatDayTick(tick, distance), true);
         }
     }
-    label(scale.left(), dayOf(scale.range().from), true);
+    label(scale.left(), formatDayTick(scale.range().from, distance), true);
     for (const std::int64_t tick : ticks) {
         if (!isMidnight(tick)) {
             label(scale.pixelOf(tick), formatTimeTick(tick, distance, tick), false);

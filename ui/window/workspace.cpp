@@ -135,7 +135,8 @@ Workspace::Workspace(std::unique_ptr<Document> document, ActionRegistry& actions
     connect(document_.get(), &Document::assessed, this, &Workspace::showOpeningPage);
     connect(selection_.get(), &SelectionModel::historyChanged, this, [this] { choosesPage_ = false; });
     connect(pages_.get(), &Pages::appliedFilterChanged, this, [this] { choosesPage_ = false; });
-    actions.handle(QStringLiteral("analyse.topicSettings"), this, [this] { showTopicSettings(*context_, stack_); });
+    actions.handle(QStringLiteral("analyse.topicSettings"), this,
+                   [this] { (new SettingsPanel(*context_, stack_))->open(); });
     connect(selection_.get(), &SelectionModel::pageRequested, this, &Workspace::showPage);
     connect(selection_.get(), &SelectionModel::placeRequested, document_.get(), &Document::openPartition);
     connect(state_, &StatePage::pressed, this, [this] {

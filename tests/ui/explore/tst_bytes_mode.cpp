@@ -127,8 +127,12 @@ private Q_SLOTS:
         QVERIFY(b.line(number).block->isDecompressed());
         const std::size_t key = b.line(number).bytes().fields.at(1);
         const int y = b.rows().rectOfLine(number).center().y();
-        for (const int x :
-             {b.rows().painter().bytesX(b.line(number), key), *b.rows().painter().chipX(b.line(number), key)}) {
+        const ui::ByteRowsPainter& painter = b.rows().painter();
+        int onChip = painter.titleLeft();
+        while (painter.hitAt(b.line(number), onChip).field != key) {
+            QVERIFY(++onChip < b.rows().width());
+        }
+        for (const int x : {painter.bytesX(b.line(number), key), onChip}) {
             b.hover({1, y});
             QVERIFY(b.rows().hoveredField() == nullptr);
             b.hover({x, y});
@@ -346,7 +350,7 @@ private Q_SLOTS:
         b.press(Qt::Key_C, Qt::ControlModifier);
         QCOMPARE(QByteArray::fromHex(QApplication::clipboard()->text().toLatin1()).size(), 62);
         b.press(Qt::Key_Down);
-        QVERIFY(!b.rows().draggedBytes());
+        QVERIFY(!b.rows().selectedBytes());
     }
 
     void aRecordInAFoldIsReachedAndTheScrollBarSpansTheLog()

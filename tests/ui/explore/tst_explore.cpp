@@ -12,6 +12,7 @@
 #include "tests/ui/explore/explorer.h"
 #include "tests/ui/window/painted_text.h"
 #include "ui/bytes/bytes_panel.h"
+#include "ui/bytes/field_note.h"
 #include "ui/bytes/fields_panel.h"
 #include "ui/bytes/hex_minimap.h"
 #include "ui/bytes/hex_view.h"
@@ -167,7 +168,7 @@ private Q_SLOTS:
         e.press(Qt::Key_Return);
         e.press(Qt::Key_End);
         QCOMPARE(fields->tree()->currentIndex().data().toString(), u"pad"_s);
-        QVERIFY(fields->docText().contains(u"&lt;b&gt;"_s + QString(500, u'x') + u"end"_s));
+        QVERIFY(e.child<ui::FieldNote>()->text().contains(u"&lt;b&gt;"_s + QString(500, u'x') + u"end"_s));
         e.press(Qt::Key_Up);
         e.press(Qt::Key_Up);
         e.press(Qt::Key_C, Qt::ControlModifier);

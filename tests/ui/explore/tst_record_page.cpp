@@ -10,6 +10,7 @@
 #include "tests/support/damage.h"
 #include "tests/ui/explore/explorer.h"
 #include "ui/bytes/bytes_panel.h"
+#include "ui/bytes/field_note.h"
 #include "ui/bytes/fields_panel.h"
 #include "ui/look/elided_label.h"
 #include "ui/timeline/timeline_canvas.h"
@@ -75,7 +76,7 @@ private Q_SLOTS:
         p.enter(Qt::Key_G, u"4"_s);
         p.click(p.records()->viewport(), Page::cell(p.records(), 3, Records::Key));
         p.press(Qt::Key_Return);
-        QVERIFY(p.fields().hasFocus() && p.child<ui::FieldsPanel>()->docText().contains(u"was aborted"));
+        QVERIFY(p.fields().hasFocus() && p.child<ui::FieldNote>()->text().contains(u"was aborted"));
         p.records()->setFocus();
         p.press(Qt::Key_C, Qt::ControlModifier);
         QTRY_COMPARE(QJsonDocument::fromJson(QApplication::clipboard()->text().toUtf8())[u"transaction"].toString(),

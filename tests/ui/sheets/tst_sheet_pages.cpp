@@ -270,6 +270,13 @@ private Q_SLOTS:
         QCOMPARE(tick({}), u"2023-11-14 22:13"_s);
         QCOMPARE(tick(1'600'000'000'000), u"2023-11-14 22:13"_s);
         QCOMPARE(tick(1'699'999'940'000), u"22:13"_s);
+
+        constexpr std::int64_t kHour = 3'600'000;
+        constexpr std::int64_t kMidnight = 1'700'006'400'000;
+        QCOMPARE(ui::formatTimeTick(kMidnight, 12 * kHour, {}), u"Wed 15 Nov"_s);
+        QCOMPARE(ui::formatTimeTick(kMidnight + 12 * kHour, 12 * kHour, {}), u"Wed 15 Nov 12:00"_s);
+        QCOMPARE(ui::formatTimeTick(kMidnight + 12 * kHour, 12 * kHour, kMidnight), u"12:00"_s);
+        QCOMPARE(ui::formatTimeTick(kMidnight, 7 * 24 * kHour, {}), u"15 Nov 2023"_s);
     }
 
     void compactionExplainsAnIdleCleaner()
@@ -365,7 +372,9 @@ private Q_SLOTS:
             return page->panel().headline();
         };
         QCOMPARE(headlineFor("/broker3"), u"The logs diverge at offset 726."_s);
-        QCOMPARE(core::english(page->diff().currentItems().at(0).note), "Written in leader epochs 4 and 3.");
+        const auto heading = std::ranges::find(page->diff().items(), page->diff().currentItem()->id.pair,
+                                               [](const core::DiffItem& item) { return item.id.pair; });
+        QCOMPARE(core::english(heading->note), "Written in leader epochs 4 and 3.");
         QCOMPARE(page->diff().currentLine()->sides[core::kLeftSide].bytes().pos, 26431U + 8); // batchLength
         QVERIFY(shown.selected().pos >= 26431U + 8 && shown.selected().pos < 26431U + 12);
         QVERIFY(!page->diff().currentItem()->provenSide);
