@@ -11,6 +11,7 @@
 #include "tests/support/fixtures.h"
 #include "ui/document/preferences.h"
 #include "ui/document/recent.h"
+#include "ui/look/fonts.h"
 #include "ui/look/shell_style.h"
 #include "ui/window/main_window.h"
 
@@ -51,6 +52,7 @@ public:
         ui::applyStyle();
         preferences.reset();
         preferences.setBackupFolder(QFile::decodeName(QByteArray::fromStdString(backups)));
+        QObject::connect(&preferences, &ui::Preferences::changed, [this] { applyTextSize(preferences.textPercent()); });
         window = std::make_unique<ui::MainWindow>(preferences, recent);
         window->resize(1440, 900);
         window->open(QFile::decodeName(QByteArray::fromStdString(path)));
@@ -62,6 +64,7 @@ public:
     {
         window.reset();
         ui::waitForJobs();
+        applyTextSize(kUsualPercent);
     }
 
     ui::Workspace& workspace() const { return *window->workspace(); }
@@ -83,6 +86,24 @@ public:
     ui::Preferences preferences;
     ui::Recent recent;
     std::unique_ptr<ui::MainWindow> window;
+
+private:
+    static constexpr int kUsualPercent = 100;
+
+    /// In the program, ui::Program does this.
+    void applyTextSize(int percent)
+    {
+        if (std::exchange(textPercent_, percent) == percent) {
+            return;
+        }
+        ui::applyFonts(percent);
+        if (percent == kUsualPercent) {
+            QApplication::setFont(usualFont_);
+        }
+    }
+
+    int textPercent_ = kUsualPercent;
+    QFont usualFont_ = QApplication::font();
 };
 
 } // namespace test

@@ -4,6 +4,7 @@
 #include <QPushButton>
 #include <QScopeGuard>
 #include <QScrollArea>
+#include <QScrollBar>
 #include <QTemporaryDir>
 #include <QTest>
 #include <QToolButton>
@@ -27,6 +28,7 @@
 #include "ui/log/record_table.h"
 #include "ui/look/answer_line.h"
 #include "ui/look/elided_label.h"
+#include "ui/look/fonts.h"
 #include "ui/look/harm_paint.h"
 #include "ui/look/panel_header.h"
 #include "ui/look/row_table.h"
@@ -610,12 +612,13 @@ private Q_SLOTS:
     {
         const Folder folder(damagedOrders());
         Page page(folder);
-        const auto restore = qScopeGuard([&page] { page.preferences.setTextPercent(100); });
         page.preferences.setTextPercent(200);
+        QCOMPARE(ui::scaled(100), 200);
         page.window->resize(1366, 768);
         page.settle();
+        const auto* const area = page.child<QScrollArea>("indexes.page");
         for (ui::RowTable* const table : {page.entries(), page.health()}) {
-            page.child<QScrollArea>("indexes.page")->ensureWidgetVisible(table);
+            area->verticalScrollBar()->setValue(table->mapTo(area->widget(), QPoint()).y());
             QVERIFY(table->viewport()->visibleRegion().boundingRect().height() >= 2 * table->rowHeight(0));
         }
         page.lookUp(u"1310"_s);

@@ -156,10 +156,14 @@ private Q_SLOTS:
 
     void adviceAboutOptionsIsLeftOut()
     {
-        QCOMPARE(ui::withoutOptions(u"The disk is full. Choose another folder with --backup."_s),
+        QCOMPARE(ui::inWindowTerms(u"seglens repair corrects this log without losing a record."_s),
+                 u"“Plan repair” corrects this log without losing a record."_s);
+        QCOMPARE(ui::inWindowTerms(u"It is skipped. Run seglens check for the steps that fix this."_s),
+                 u"It is skipped. Health and the Overview have the steps that fix this."_s);
+        QCOMPARE(ui::inWindowTerms(u"The disk is full. Choose another folder with --backup."_s),
                  u"The disk is full."_s);
         for (const QString& kept : {u"Add --accept-loss."_s, u"The topic a--bc is gone. It was deleted."_s}) {
-            QCOMPARE(ui::withoutOptions(kept), kept);
+            QCOMPARE(ui::inWindowTerms(kept), kept);
         }
     }
 

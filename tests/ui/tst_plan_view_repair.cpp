@@ -38,6 +38,7 @@ class TestPlanViewRepair : public QObject {
 private Q_SLOTS:
     void ownVerbAndBack();
     void salvageAndPutInPlace();
+    void aCopyListsOnlyItsOwnFiles();
     void sameAsTheBroker();
     void truncation();
     void leftovers();
@@ -108,6 +109,26 @@ void TestPlanViewRepair::salvageAndPutInPlace()
     QCOMPARE(logsIn(broken.dir), salvaged);
     broken.undo();
     QCOMPARE(broken.now(), broken.before);
+}
+
+/// The log ends earlier without its last batch, but the checkpoints only change when the copy replaces the original.
+void TestPlanViewRepair::aCopyListsOnlyItsOwnFiles()
+{
+    const Case broken("crc-active-last-clean");
+    const auto listsCheckpoint = [&broken] {
+        return std::ranges::any_of(broken.plan()->plan()->steps,
+                                   [](const core::PlanStep& step) { return step.file.ends_with("offset-checkpoint"); });
+    };
+    broken.trigger(u"repair.other.salvage"_s);
+    QTRY_VERIFY(broken.isIn(State::Ready));
+    QVERIFY(!listsCheckpoint());
+    broken.execute();
+    QTRY_VERIFY(broken.isIn(State::Done));
+    QCOMPARE(broken.now(), broken.before);
+
+    broken.plan()->page().button(ui::PlanButton::Place)->click();
+    QTRY_VERIFY(broken.isIn(State::Ready));
+    QVERIFY(listsCheckpoint());
 }
 
 void TestPlanViewRepair::sameAsTheBroker()
@@ -385,6 +406,7 @@ void TestPlanViewRepair::aLossIsNamedAndNeedsItsOwnButton()
     QCOMPARE(plan.executeButton()->text(), u"Discard %1 and repair"_s.arg(lost.section(u':', 0, 0).toLower()));
 
     // Neither the keys that run a lossless plan, nor a held Enter, nor the end of a double click runs this one.
+    QTRY_VERIFY(broken.action(u"repair.execute"_s)->isEnabled());
     ShownWindow::key(Qt::Key_Return, Qt::ControlModifier);
     QVERIFY(plan.executeButton()->hasFocus());
     QKeyEvent held(QEvent::KeyPress, Qt::Key_Return, {}, {}, /*autorep=*/true);

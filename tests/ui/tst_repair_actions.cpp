@@ -294,7 +294,8 @@ void TestRepairActions::topicIdIsTyped()
     for (const QString& wrong : {u"too short"_s, u"AAAAAAAAAAAAAAAAAAAAAA"_s, u"p6kZxL3pRSaY5n0tQn4Zp+"_s}) {
         asked.field()->clear();
         QTest::keyClicks(asked.field(), wrong);
-        QVERIFY2(asked.hint().startsWith(u"Invalid topic ID: "_s), qPrintable(asked.hint()));
+        const QString hint = asked.field()->accessibleDescription();
+        QVERIFY2(hint.startsWith(u"Invalid topic ID: "_s), qPrintable(hint));
         QTRY_VERIFY(broken.isIn(State::Ready));
         QVERIFY(broken.plan()->plan()->steps.empty());
     }

@@ -18,13 +18,4 @@ InternalText internalText(const core::InternalRecord& record)
     return text;
 }
 
-core::InternalDecoder decoderOf(const Document& document)
-{
-    const core::PartitionDir* const partition = document.partition();
-    if (partition == nullptr || !partition->name) {
-        return core::InternalDecoder(std::nullopt);
-    }
-    return core::InternalDecoder(partition->name->topic, document.cluster());
-}
-
 } // namespace ui

@@ -18,7 +18,4 @@ struct InternalText {
 
 InternalText internalText(const core::InternalRecord& record);
 
-/// By the topic of the partition dir; where its name tells none, the bytes do.
-core::InternalDecoder decoderOf(const Document& document);
-
 } // namespace ui

@@ -39,24 +39,32 @@ bool awaitsAnswer(const core::Assessment& assessment, const core::Finding& findi
     });
 }
 
-QString openQuestionLine(const Document& document)
+std::shared_ptr<const core::SourceQuestion> openQuestionOf(const Document& document)
 {
     // The assessment of the case can be older than the answer while a partition is open.
     if (document.statedSource() != core::StartOptions::Source::Auto) {
-        return {};
+        return nullptr;
     }
 
     // A broker starts with all its partitions, so a question about another partition counts too.
     for (const SharedAssessment& result : {document.assessment(), document.caseAssessment()}) {
         if (result != nullptr && result->question != nullptr) {
-            return paragraphOf(
-                {QCoreApplication::translate("ui::OfferedSteps", "Answer this question first: %1")
-                     .arg(localized(result->question->question)),
-                 localized(result->question->meanwhile),
-                 QCoreApplication::translate("ui::OfferedSteps", "Until you answer, this page assumes a crash.")});
+            return result->question;
         }
     }
-    return {};
+    return nullptr;
+}
+
+QString openQuestionLine(const Document& document)
+{
+    const std::shared_ptr<const core::SourceQuestion> open = openQuestionOf(document);
+    if (open == nullptr) {
+        return {};
+    }
+    const QString request = QCoreApplication::translate("ui::OfferedSteps", "Answer this question first: %1");
+    return paragraphOf(
+        {request.arg(localized(open->question)), localized(open->meanwhile),
+         QCoreApplication::translate("ui::OfferedSteps", "Until you answer, this page assumes a crash.")});
 }
 
 } // namespace ui

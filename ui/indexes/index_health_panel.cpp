@@ -288,29 +288,9 @@ void IndexHealthPanel::showFile(std::size_t row, core::IndexFile file)
     table_->showRow(static_cast<int>(std::ranges::find(model_->order(), row) - model_->order().begin()));
 }
 
-std::vector<const core::Finding*> IndexHealthPanel::quickProblems() const
-{
-    std::vector<const core::Finding*> found;
-    std::set<std::string> barred; // a repair takes all findings of an id, so one that needs a plan bars the others
-    for (const core::Finding& finding : context_.document.findings()) {
-        if (core::indexFileOf(finding.file) && core::isProblem(finding)) {
-            found.push_back(&finding);
-            if (!barred.contains(finding.id) && !rebuild_->allows(finding)) {
-                barred.insert(finding.id);
-            }
-        }
-    }
-    std::erase_if(found, [&barred](const core::Finding* finding) { return barred.contains(finding->id); });
-    return found;
-}
-
 void IndexHealthPanel::press()
 {
-    std::set<std::string> ids;
-    for (const core::Finding* const finding : quickProblems()) {
-        ids.insert(finding->id);
-    }
-    if (!ids.empty()) {
+    if (std::set<std::string> ids = rebuild_->offerForIndexes().ids; !ids.empty()) {
         button_->setMinimumWidth(button_->width()); // a shorter text would move Undo under the pointer
         rebuild_->start(std::move(ids));
     }
@@ -321,19 +301,16 @@ void IndexHealthPanel::refresh()
     if (health_ == nullptr) {
         return;
     }
-    std::set<std::string_view> quickFiles;
-    for (const core::Finding* const finding : quickProblems()) {
-        quickFiles.insert(finding->file);
-    }
+    const std::size_t quickFiles = rebuild_->offerForIndexes().files;
 
     header_->setTitle(tr("Index health"));
-    count_->setText(countText(quickFiles.size()));
+    count_->setText(countText(quickFiles));
     setQuiet(count_, secondaryFont());
     unit_->setText(tr("entries in each file"));
     setQuiet(unit_, secondaryFont());
     refreshTable();
-    refreshButtons(quickFiles.size());
-    refreshNote(quickFiles.size());
+    refreshButtons(quickFiles);
+    refreshNote(quickFiles);
     shareHeight();
 }
 

@@ -71,11 +71,9 @@ signals:
     void chosen(std::size_t row, core::IndexFile file);
 
 private:
-    /// The index problems that the button can rebuild at once, without a plan.
-    std::vector<const core::Finding*> quickProblems() const;
     void press();
 
-    // `quickFiles` is the number of files that have such a problem.
+    // `quickFiles` is the number of files that the button can rebuild at once.
     void refresh();
     QString countText(std::size_t quickFiles) const;
     void refreshTable();

@@ -37,7 +37,7 @@ using core::IndexFile;
 
 constexpr int kLeastBelowChart = 110;
 constexpr int kNarrowWidth = 1340;
-constexpr int kTightWidth = 660; // beside the health panel
+constexpr int kTightWidth = 700; // beside the health panel
 
 IndexesView::IndexesView(const ViewContext& context, QWidget* parent)
     : View(context, parent)

@@ -26,7 +26,17 @@ struct PlanStatement {
 };
 
 /// What the user can do before the repair, in the order of the row.
-enum class PlanChoice { AddCopy, UseCopy, RemoveCopy, Export, AcceptLoss, ChooseFolder, ChooseOffset };
+enum class PlanChoice {
+    LiveCopy,
+    Crashed,
+    AddCopy,
+    UseCopy,
+    RemoveCopy,
+    Export,
+    AcceptLoss,
+    ChooseFolder,
+    ChooseOffset
+};
 
 struct PlanOffer {
     QString sentence = {};

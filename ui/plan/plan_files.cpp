@@ -16,7 +16,7 @@ constexpr int kFileHeaderHeight = 32;
 constexpr int kFileCellInset = 4;
 constexpr int kFileTableMargin = 12;
 
-/// The title is wider than the first column, so the header paints itself as one bar.
+/// One bar without lines between the columns, of which only the first and the sizes have a title.
 class PlanFilesHeader : public QHeaderView {
 public:
     explicit PlanFilesHeader(QWidget* parent)
@@ -138,8 +138,10 @@ void PlanFiles::fitColumns()
     const int mostForSize = width() / 8;
     const int checkBox = steps_->isChoosable() ? scaled(24) : 0;
 
-    fit(PlanStepsModel::kDir, bold(bodyFont()), kFileTableMargin + scaled(14), kFileTableMargin + scaled(92),
-        mostForName);
+    const QString title = steps_->headerData(PlanStepsModel::kDir, Qt::Horizontal, Qt::DisplayRole).toString();
+    const int dirPadding = kFileTableMargin + scaled(14);
+    fit(PlanStepsModel::kDir, bold(bodyFont()), dirPadding,
+        QFontMetrics(bold(bodyFont())).horizontalAdvance(title) + dirPadding, mostForName);
     fit(PlanStepsModel::kFile, fixedFont(), scaled(24) + checkBox, 0, mostForName);
     setColumnWidth(PlanStepsModel::kSign, scaled(24));
     fit(PlanStepsModel::kBefore, bodyFont(), scaled(16), scaled(70), mostForSize);

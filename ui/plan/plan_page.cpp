@@ -29,6 +29,8 @@ struct PlanControl {
 };
 
 constexpr auto kPlanChoices = std::to_array<PlanControl<PlanChoice>>({
+    {PlanChoice::LiveCopy, "plan.copied"},
+    {PlanChoice::Crashed, "plan.crashed"},
     {PlanChoice::AddCopy, "plan.addReplica", "plus"},
     {PlanChoice::UseCopy, "plan.useReplica"},
     {PlanChoice::RemoveCopy, "plan.removeReplica"},
@@ -58,13 +60,6 @@ QPushButton* newPlanButton(QWidget* parent, const char* name, const char* iconNa
     return button;
 }
 
-QFont statementFont()
-{
-    QFont font = bodyFont();
-    font.setPixelSize(scaled(14));
-    return font;
-}
-
 void setLedText(QLabel* label, const QString& lead, const QColor& ink, const QString& text)
 {
     const QString gap = lead.isEmpty() ? QString() : QStringLiteral(" ");
@@ -92,7 +87,7 @@ QWidget* newStatementBand(const PlanStatement& statement, bool showsDetails, int
 
     const bool unfolds = showsDetails && !statement.details.isEmpty();
     QLabel* const text = plainLabel({}, band);
-    text->setFont(statementFont());
+    text->setFont(proseFont());
     setLedText(text, statement.lead, ink,
                unfolds ? (statement.text + u'\n' + statement.details.join(u'\n')).trimmed() : statement.text);
     text->setToolTip(literalToolTip(statement.details.join(u'\n')));
@@ -261,7 +256,7 @@ void PlanPage::replaceBands()
 void PlanPage::refresh()
 {
     wrench_->setPixmap(icon(QStringLiteral("wrench"), Tint::Accent).pixmap(scaled(16)));
-    title_->setFont(bold(statementFont()));
+    title_->setFont(bold(proseFont()));
     title_->setText(content_.title);
     setQuiet(subtitle_, bodyFont());
     subtitle_->setText(content_.subtitle);

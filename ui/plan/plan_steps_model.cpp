@@ -128,7 +128,7 @@ QString PlanStepsModel::stepText(const core::PlanStep& step, int column) const
         return shortensNames_ ? shortenedName(escapedName(step.file)) : escapedName(step.file);
     case kChange: {
         const bool followsItsLog = !isStepOfLog(step) && step.segment && dirsWithNewLog_.contains(step.dir);
-        return withoutOptions(localized(core::stepSentences(step, /*givesReason=*/!followsItsLog)));
+        return inWindowTerms(localized(core::stepSentences(step, /*givesReason=*/!followsItsLog)));
     }
     case kArrow:
         return step.file.empty() ? QString() : QStringLiteral("→");
@@ -164,7 +164,7 @@ QString PlanStepsModel::textAt(int row, int column) const
         return omission.file.empty() ? tr("segment %1").arg(formatSegment(omission.segment->value))
                                      : escapedName(omission.file);
     case kChange:
-        return withoutOptions(localized(omission.why));
+        return inWindowTerms(localized(omission.why));
     default:
         return {};
     }

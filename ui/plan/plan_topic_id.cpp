@@ -49,11 +49,6 @@ void PlanTopicId::setId(const std::string& id, const std::string& suggested)
     refresh();
 }
 
-QString PlanTopicId::hint() const
-{
-    return hint_->text();
-}
-
 void PlanTopicId::take()
 {
     refresh();

@@ -19,7 +19,6 @@ public:
     /// `suggested`: where it is known; empty: nowhere. Keeps what is typed as long as the suggestion is the same.
     void setId(const std::string& id, const std::string& suggested);
     QLineEdit* field() const { return field_; }
-    QString hint() const;
 
 signals:
     void chosen(const QString& id); // a valid one; empty: none

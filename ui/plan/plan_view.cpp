@@ -107,9 +107,11 @@ void PlanView::connectDocument()
     connect(&context_.preferences, &Preferences::changed, this, &PlanView::checkNow); // of the backup folder
 
     // Queued, so that the check for the new choices has begun.
-    connect(&document, &Document::settingsChanged, this, &PlanView::takeSettings, Qt::QueuedConnection);
+    for (const auto chosen : {&Document::settingsChanged, &Document::settingsReady}) {
+        connect(&document, chosen, this, &PlanView::takeSettings, Qt::QueuedConnection);
+    }
     connect(&document.starts(), &Starts::contextChanged, this, &PlanView::takeSettings, Qt::QueuedConnection);
-    for (const auto progressed : {&Document::stageChanged, &Document::settingsReady, &Document::assessed}) {
+    for (const auto progressed : {&Document::stageChanged, &Document::assessed}) {
         connect(
             &document, progressed, this, [this] { waiting_ ? makePlan() : refresh(); }, Qt::QueuedConnection);
     }
@@ -226,6 +228,7 @@ void PlanView::refresh()
     facts_.broker = brokerName();
     facts_.backupRoot = backupRootOf(context_.preferences);
     facts_.question = openQuestionLine(document);
+    facts_.answers = openQuestionOf(document);
     facts_.note.clear();
     if (const auto subject = document.subject(); subject != nullptr && subject->hasLiveCopy()) {
         facts_.note = localizedSource(
@@ -296,6 +299,10 @@ void PlanView::leave()
 void PlanView::choose(PlanChoice choice)
 {
     switch (choice) {
+    case PlanChoice::LiveCopy:
+        return context_.document.setStatedSource(core::StartOptions::Source::LiveCopy);
+    case PlanChoice::Crashed:
+        return context_.document.setStatedSource(core::StartOptions::Source::Crashed);
     case PlanChoice::AddCopy:
         return offerCopySources();
     case PlanChoice::UseCopy:

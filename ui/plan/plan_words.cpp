@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "core/health/verdict/source_question.h"
 #include "core/offsets/affected_names.h"
 #include "ui/document/names.h"
 #include "ui/document/start_words.h"
@@ -27,6 +28,19 @@ QString withoutSpacesInChinese(QString text)
 {
     static const QRegularExpression between(QStringLiteral(R"((?<=\p{Han}) (?=\p{Han}))"));
     return text.remove(between);
+}
+
+/// Leaves out the sentences that advise an option of the command line, unless nothing else is said.
+QString withoutOptions(const QString& text)
+{
+    static const QRegularExpression option(QStringLiteral(R"((?<![A-Za-z0-9_/.-])--[a-z]{2})"));
+    static const QRegularExpression sentenceEnd(QStringLiteral(R"((?<=[.?]) |(?<=[。？]))"));
+    if (!text.contains(option)) {
+        return text;
+    }
+    QStringList sentences = text.split(sentenceEnd, Qt::SkipEmptyParts);
+    sentences.removeIf([](const QString& sentence) { return sentence.contains(option); });
+    return sentences.isEmpty() ? text : paragraphOf(sentences);
 }
 
 QString recordsText(core::AffectedTotal total)
@@ -150,7 +164,7 @@ QStringList preflightTexts(const PlanFacts& facts, const std::function<bool(cons
     QStringList lines;
     for (const core::PreflightLine& line : facts.planned.checks.lines) {
         if (facts.state == PlanState::Ready && facts.hasWork() && isWanted(line)) {
-            lines.push_back(withoutOptions(localized(line.text)));
+            lines.push_back(inWindowTerms(localized(line.text)));
         }
     }
     lines.removeDuplicates(); // each log dir has its own
@@ -172,7 +186,7 @@ PlanStatement refusedStatement(const PlanFacts& facts)
     return {.kind = StatementKind::Refused,
             .look = Look::Block,
             .caption = hasStopped ? Say::tr("Failed") : Say::tr("Refused"),
-            .text = withoutOptions(paragraphOf(reasons))};
+            .text = inWindowTerms(paragraphOf(reasons))};
 }
 
 PlanStatement lostStatement(const PlanFacts& facts)
@@ -254,7 +268,7 @@ PlanStatement remainsStatement(const PlanFacts& facts)
     if (remains.text.isEmpty() || outcome.verdict.startup.rating == core::Rating::Blocked) {
         const auto translate = [](const core::Text& text) { return localized(text).toStdString(); };
         const QStringList left = localizedAll(core::remainingAfter(outcome, translate));
-        remains.text = withoutOptions(paragraphOf(left + QStringList{remains.text}));
+        remains.text = inWindowTerms(paragraphOf(left + QStringList{remains.text}));
         remains.look = lookOf(outcome.rating());
     }
     return remains;
@@ -267,7 +281,7 @@ PlanStatement noteStatement(const PlanFacts& facts)
     if (facts.planned.plan != nullptr) {
         for (const core::PlanOmission& omission : facts.planned.plan->omissions) {
             if (isWarning(omission) || omission.warnsOfLoss) {
-                warnings.insert(omission.warnsOfLoss ? 0 : warnings.size(), withoutOptions(localized(omission.why)));
+                warnings.insert(omission.warnsOfLoss ? 0 : warnings.size(), inWindowTerms(localized(omission.why)));
                 warnsOfLoss = warnsOfLoss || omission.warnsOfLoss;
             }
         }
@@ -319,7 +333,7 @@ void offerCopies(const PlanFacts& facts, std::map<PlanChoice, PlanOffer>& offers
 {
     const core::Text& advice = facts.planned.balance->copyAdvice;
     if (!advice.empty() && facts.planned.offered.empty()) {
-        offers[PlanChoice::AddCopy] = {withoutOptions(localized(advice)), Say::tr("Add a copy…")};
+        offers[PlanChoice::AddCopy] = {inWindowTerms(localized(advice)), Say::tr("Add a copy…")};
     } else if (!advice.empty()) {
         offers[PlanChoice::UseCopy] = {
             Say::tr("The open copy %1 may have the records.").arg(nameOfCopy(facts.planned.offered.front())),
@@ -340,6 +354,11 @@ std::map<PlanChoice, PlanOffer> planOffers(const PlanFacts& facts)
     if (facts.state != PlanState::Ready) {
         return offers;
     }
+    if (facts.answers != nullptr) { // the bar, which has them on other pages, is hidden here
+        offers[PlanChoice::LiveCopy] = {Say::tr("Your answer to the question:"), localized(facts.answers->yes)};
+        offers[PlanChoice::Crashed] = {.button = localized(facts.answers->no)};
+    }
+
     const core::PlanBalance& balance = *facts.planned.balance;
     if (isStaged(facts.request)) {
         offerCopies(facts, offers);
@@ -481,16 +500,18 @@ bool isWarning(const core::PlanOmission& omission)
     return !omission.segment && omission.file.empty();
 }
 
-QString withoutOptions(const QString& text)
+QString inWindowTerms(const QString& text)
 {
-    static const QRegularExpression option(QStringLiteral(R"((?<![A-Za-z0-9_/.-])--[a-z]{2})"));
-    static const QRegularExpression sentenceEnd(QStringLiteral(R"((?<=[.?]) |(?<=[。？]))"));
-    if (!text.contains(option)) {
-        return text;
+    // A command with an option or a path is one to be typed, and stays as it is.
+    static const QRegularExpression check(QStringLiteral(R"(seglens check(?! [-/A-Z]))"));
+    static const QRegularExpression repair(QStringLiteral(R"(seglens repair(?! [-/A-Z]))"));
+    QString said = withoutOptions(text);
+    if (!said.contains(u"seglens ")) {
+        return said;
     }
-    QStringList sentences = text.split(sentenceEnd, Qt::SkipEmptyParts);
-    sentences.removeIf([](const QString& sentence) { return sentence.contains(option); });
-    return sentences.isEmpty() ? text : paragraphOf(sentences);
+    said.replace(localizedSource(CORE_TEXT("core", "Run seglens check for the steps that fix this.")),
+                 Say::tr("Health and the Overview have the steps that fix this."));
+    return withoutSpacesInChinese(said.replace(check, Say::tr("the check")).replace(repair, Say::tr("“Plan repair”")));
 }
 
 } // namespace ui

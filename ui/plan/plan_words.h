@@ -33,6 +33,8 @@ struct PlanFacts {
     QString sealed = {};        // why nothing can be written to these files; mostly empty
     bool isLossAdvised = false; // the steps of the check accept one
 
+    std::shared_ptr<const core::SourceQuestion> answers = {}; // to `question`
+
     /// It has steps, or a loss that only the journal records.
     bool hasWork() const;
     bool canExecute() const;
@@ -44,7 +46,7 @@ PlanContent wordPlan(const PlanFacts& facts);
 
 /// It is about the whole plan, and names no file that is left out.
 bool isWarning(const core::PlanOmission& omission);
-/// Leaves out the sentences that advise an option of the command line, unless nothing else is said.
-QString withoutOptions(const QString& text);
+/// core words its advice for the terminal. This leaves out the options, and names the commands as the window does.
+QString inWindowTerms(const QString& text);
 
 } // namespace ui

@@ -296,6 +296,10 @@ core::Result<PlannedRepair> planAndSummarize(const PlanSource& source, const Rep
         planned.plans(), *source.subject, notes, planned.outcome ? &*planned.outcome : nullptr, context));
     planned.balance = std::make_shared<const core::PlanBalance>(
         core::balanceOf(*planned.summary, planned.plans(), notes, !request.replicas.empty()));
+    if (!planned.output.empty()) { // a copy of the partition dir has none of the checkpoints beside it
+        planned.plan =
+            std::make_shared<const core::RepairPlan>(core::planForCopy(*planned.plan, planned.plan->partitionPath));
+    }
     planned.segments = segmentsAroundPlan(planned, *source.subject);
     planned.checkpoints = checkpointChangesOf(planned);
     prepareForJournals(planned, *source.subject, notes, context);

@@ -12,6 +12,7 @@
 
 #include "core/base/kafka_names.h"
 #include "core/change/preflight.h"
+#include "core/report/indexes/index_health.h"
 #include "ui/document/change_work.h"
 #include "ui/document/document.h"
 #include "ui/document/failing_disk.h"
@@ -140,6 +141,52 @@ bool QuickRebuild::allows(const core::Finding& finding) const
                    return all[i].id == finding.id && all[i].file == finding.file;
                });
            });
+}
+
+RebuildOffer QuickRebuild::offerAmong(std::set<std::string> ids) const
+{
+    // A repair takes all findings of an id, so one that needs a plan bars the others.
+    const std::vector<core::Finding>& findings = context_.document.findings();
+    for (const core::Finding& finding : findings) {
+        if (ids.contains(finding.id) && core::isProblem(finding) && !allows(finding)) {
+            ids.erase(finding.id);
+        }
+    }
+
+    std::set<std::string_view> files;
+    for (const core::Finding& finding : findings) {
+        if (ids.contains(finding.id) && core::isProblem(finding)) {
+            files.insert(finding.file);
+        }
+    }
+    return {std::move(ids), files.size()};
+}
+
+RebuildOffer QuickRebuild::offerForIndexes() const
+{
+    std::set<std::string> ids;
+    for (const core::Finding& finding : context_.document.findings()) {
+        if (core::indexFileOf(finding.file) && core::isProblem(finding)) {
+            ids.insert(finding.id);
+        }
+    }
+    return offerAmong(std::move(ids));
+}
+
+RebuildOffer QuickRebuild::offerForAll() const
+{
+    const Document& document = context_.document;
+    if (document.partition() == nullptr || !document.isAssessed()) {
+        return {};
+    }
+    std::set<std::string> ids;
+    for (const core::Incident& incident : document.verdict().incidents) {
+        if (incident.kind == core::Incident::Kind::Problem && incident.fix < document.findings().size()) {
+            ids.insert(document.findings()[incident.fix].id);
+        }
+    }
+    const RebuildOffer offer = offerAmong(ids);
+    return offer.ids == ids ? offer : RebuildOffer();
 }
 
 void QuickRebuild::tell(std::optional<core::ChangeRecord> rebuilt, const QString& outcome, bool failed)

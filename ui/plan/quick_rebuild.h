@@ -10,6 +10,12 @@
 
 namespace ui {
 
+/// What a button can rebuild at once.
+struct RebuildOffer {
+    std::set<std::string> ids = {}; // of the findings
+    std::size_t files = 0;
+};
+
 class QuickRebuild : public QObject {
     Q_OBJECT
 public:
@@ -20,6 +26,10 @@ public:
     void redirect(std::function<void()> rebuild) { redirected_ = std::move(rebuild); }
     /// Whether rebuilding indexes alone is expected to fix the finding, and the files can be changed now.
     bool allows(const core::Finding& finding) const;
+    /// The problems of index files that need no plan.
+    RebuildOffer offerForIndexes() const;
+    /// Empty unless a rebuild ends every problem of the open partition.
+    RebuildOffer offerForAll() const;
     /// Rebuilds the files of all findings with these ids. It opens the plan instead if the broker could then reach
     /// them only through their group.
     void start(std::set<std::string> ids);
@@ -35,6 +45,7 @@ signals:
     void changed();
 
 private:
+    RebuildOffer offerAmong(std::set<std::string> ids) const;
     /// Stores the state and announces it.
     void tell(std::optional<core::ChangeRecord> rebuilt, const QString& outcome, bool failed);
     void forget() { tell({}, {}, /*failed=*/false); }

@@ -17,7 +17,6 @@
 #include "ui/document/scan_words.h"
 #include "ui/document/shown_affected.h"
 #include "ui/look/words.h"
-#include "ui/plan/plan_work.h"
 #include "ui/plan/quick_rebuild.h"
 #include "ui/timeline/painted_log.h"
 
@@ -225,16 +224,9 @@ void chooseButton(const Document& document, const QuickRebuild& rebuild, const B
         words.button = BarButton::ShowFix;
     }
 
-    if (const std::set<std::string> ids = idsOfQuickRebuild(document, rebuild);
-        words.button == BarButton::Plan && !ids.empty()) {
-        std::set<std::string_view> files;
-        for (const core::Finding& finding : document.findings()) {
-            if (ids.contains(finding.id) && core::isProblem(finding)) {
-                files.insert(finding.file);
-            }
-        }
+    if (const RebuildOffer offer = rebuild.offerForAll(); words.button == BarButton::Plan && !offer.ids.empty()) {
         words.button = BarButton::Rebuild;
-        words.count = pluralCount(files.size());
+        words.count = pluralCount(offer.files);
     }
     if (words.look == Look::Ok && document.isAssessed() && isInExercise(document.path())) {
         words.button = BarButton::NextExercise;
@@ -304,26 +296,6 @@ BarContent contentOfQuestion(const Document& document, const core::Assessment& r
 }
 
 } // namespace
-
-std::set<std::string> idsOfQuickRebuild(const Document& document, const QuickRebuild& rebuild)
-{
-    const std::vector<core::Finding>& findings = document.findings();
-    std::set<std::string> ids;
-    if (document.partition() == nullptr || !document.isAssessed()) {
-        return ids;
-    }
-    for (const core::Incident& incident : document.verdict().incidents) {
-        if (incident.kind == core::Incident::Kind::Problem && incident.fix < findings.size()) {
-            ids.insert(findings[incident.fix].id);
-        }
-    }
-
-    // A repair takes all findings of an id, so one that needs a plan bars the others.
-    const auto needsPlan = [&](const core::Finding& finding) {
-        return ids.contains(finding.id) && core::isProblem(finding) && !rebuild.allows(finding);
-    };
-    return std::ranges::any_of(findings, needsPlan) ? std::set<std::string>() : ids;
-}
 
 BarContent barContentOf(Document& document, const QuickRebuild& rebuild, const BarPlace& place)
 {

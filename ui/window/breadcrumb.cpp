@@ -110,9 +110,9 @@ void Breadcrumb::activate(std::size_t level)
     if (level == BrokerLevel) {
         listBrokers(crumb);
     } else if (level == TopicLevel) {
-        listTopics(crumb);
+        showPicker(crumb, {}, tr("All topics"));
     } else if (level == PartitionLevel) {
-        listPartitions(crumb);
+        showPicker(crumb, workspace_->document().scope().topic, tr("All partitions"));
     } else if (workspace_->document().canGoUp()) {
         workspace_->document().setScope({});
     }
@@ -248,9 +248,12 @@ void Breadcrumb::listBrokers(const QWidget& crumb)
     menu->popup(crumb.mapToGlobal(QPoint(scaled(16), crumb.height())));
 }
 
-void Breadcrumb::showPicker(const QWidget& crumb, const Scope& listed, const QString& allText)
+void Breadcrumb::showPicker(const QWidget& crumb, const std::string& ofTopic, const QString& allText)
 {
+    // While a replica is open, scope() has its broker, although the user may never have chosen one. So all brokers are
+    // listed, and openOnSameBroker() stays on this one where it can.
     Document* const document = &workspace_->document();
+    const Scope listed{document->isLogDir() ? document->scope().broker : std::nullopt, ofTopic};
     auto* const picker = new TopicPicker(*document, listed, allText, this);
     connect(picker, &TopicPicker::allChosen, document, [document, listed] { document->setScope(listed); });
     connect(picker, &TopicPicker::topicChosen, document, [document, listed](const std::string& topic) {
@@ -258,21 +261,6 @@ void Breadcrumb::showPicker(const QWidget& crumb, const Scope& listed, const QSt
     });
     connect(picker, &TopicPicker::partitionChosen, this, &Breadcrumb::openOnSameBroker);
     picker->popUpBelow(crumb);
-}
-
-void Breadcrumb::listTopics(const QWidget& crumb)
-{
-    const Document& document = workspace_->document();
-    // While a replica is open, scope() has its broker, although the user may never have chosen one. So all brokers are
-    // listed, and openOnSameBroker() stays on this one where it can.
-    showPicker(crumb, {document.isLogDir() ? document.scope().broker : std::nullopt}, tr("All topics"));
-}
-
-void Breadcrumb::listPartitions(const QWidget& crumb)
-{
-    const Document& document = workspace_->document();
-    const Scope scope = document.scope();
-    showPicker(crumb, {document.isLogDir() ? scope.broker : std::nullopt, scope.topic}, tr("All partitions"));
 }
 
 } // namespace ui

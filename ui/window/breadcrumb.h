@@ -33,9 +33,8 @@ private:
     Trail currentTrail() const;
     void activate(std::size_t level);
     void listBrokers(const QWidget& crumb);
-    void listTopics(const QWidget& crumb);
-    void listPartitions(const QWidget& crumb);
-    void showPicker(const QWidget& crumb, const Scope& listed, const QString& allText);
+    /// Lists the partitions of the topic, or without one the topics.
+    void showPicker(const QWidget& crumb, const std::string& ofTopic, const QString& allText);
     void open(const CaseReplica& replica);
     void openOnSameBroker(const std::string& place);
 

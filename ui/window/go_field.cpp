@@ -30,12 +30,7 @@ namespace {
 constexpr int kFieldWidth = 420;
 constexpr int kMostPlaces = 6;
 constexpr int kMostRows = 12;
-constexpr int kActionRole = Qt::UserRole;
-constexpr int kShortcutRole = Qt::UserRole + 1;
-constexpr int kExplainRole = Qt::UserRole + 2;
-constexpr int kSearchRole = Qt::UserRole + 3;
-constexpr int kTargetRole = Qt::UserRole + 4; // a row of targets_
-constexpr int kPlaceRole = Qt::UserRole + 8;
+constexpr int kShortcutRole = Qt::UserRole;
 constexpr int kMaxShownQuery = 100;
 constexpr int kMaxPastedLength = 262'144;
 
@@ -121,8 +116,7 @@ void GoField::setNavigator(Navigator* navigator)
 {
     navigator_ = navigator;
     map_.reset();
-    clear();
-    popup_->hide();
+    dismiss();
     if (navigator_ != nullptr) {
         connect(navigator_, &Navigator::failed, this, [this](const QString& sentence) { say(sentence, true); });
         connect(navigator_, &Navigator::explained, this, [this](const QString& sentence) {
@@ -158,7 +152,7 @@ void GoField::startCommand()
 void GoField::refresh()
 {
     list_->clear();
-    targets_.clear();
+    runs_.clear();
     const GoTarget target = parseGo(text(), localZone_);
     if (const auto matches = core::scanPastedText(text().toStdString()); !matches.empty()) {
         listExplanation(tr("Explain: %1").arg(localizedSource(matches.front().message->title)));
@@ -170,7 +164,8 @@ void GoField::refresh()
     } else if (!text().trimmed().isEmpty()) {
         const QString reading = navigator_ == nullptr ? QString() : navigator_->describe(target);
         if (!reading.isEmpty()) {
-            list_->addItem(reading);
+            // A time such as -2h counts from the moment of the choice.
+            addRow(reading, [this] { goTo(parseGo(text(), localZone_)); });
             listTimes(target);
             if (core::parseFindQuery(text().trimmed().toStdString())) { // a number or time in quotes
                 listSearch();
@@ -212,6 +207,7 @@ void GoField::refresh()
 void GoField::say(const QString& sentence, bool failed)
 {
     list_->clear();
+    runs_.clear();
     auto* item = new QListWidgetItem(sentence, list_);
     item->setFlags(Qt::ItemIsEnabled);
     list_->setWordWrap(failed);
@@ -244,8 +240,10 @@ void GoField::listPlaces(const std::string& name)
         return;
     }
     const auto add = [this](const QString& shown, const std::string& place) {
-        list_->addItem(tr("Open %1").arg(shown));
-        list_->item(list_->count() - 1)->setData(kPlaceRole, decodedName(place));
+        addRow(tr("Open %1").arg(shown), [this, place] {
+            leave();
+            emit placeRequested(decodedName(place));
+        });
     };
     std::string_view topic;
     for (const CaseReplica& replica : map_->replicas) {
@@ -259,11 +257,10 @@ void GoField::listPlaces(const std::string& name)
     }
 }
 
-void GoField::listTarget(const QString& label, const GoTarget& target)
+QListWidgetItem* GoField::addRow(const QString& label, std::function<void()> run)
 {
-    list_->addItem(label);
-    list_->item(list_->count() - 1)->setData(kTargetRole, static_cast<int>(targets_.size()));
-    targets_.push_back(target);
+    runs_.push_back(std::move(run));
+    return new QListWidgetItem(label, list_);
 }
 
 /// A time as rows show it lists its records. A single partition also has a first record at that time to go to, which
@@ -278,9 +275,9 @@ void GoField::listTimes(const GoTarget& target)
     const auto listRecords = [this, zone](const std::string& filter) {
         const core::ParsedBatchFilter parsed = core::parseSearch(filter, zone);
         if (const core::TimeCondition* const time = parsed.filter.onlyTime()) {
+            const GoTarget records{.kind = GoTarget::Kind::Range, .text = QString::fromStdString(filter)};
             //: %1 is "from 14:32:00 to 14:32:59 UTC"
-            listTarget(tr("Records written %1").arg(localized(time->words())),
-                       {.kind = GoTarget::Kind::Range, .text = QString::fromStdString(filter)});
+            addRow(tr("Records written %1").arg(localized(time->words())), [this, records] { goTo(records); });
         }
     };
 
@@ -295,22 +292,21 @@ void GoField::listTimes(const GoTarget& target)
     const std::optional<core::TimestampMs> day = navigator_->timeInView();
     if (!ofCase_ && time && time->everyDay && day) {
         const GoTarget onThatDay{.kind = GoTarget::Kind::Time, .number = time->startOnDayOf(*day).value};
-        listTarget(navigator_->describe(onThatDay), onThatDay);
+        addRow(navigator_->describe(onThatDay), [this, onThatDay] { goTo(onThatDay); });
     }
 }
 
 void GoField::listSearch()
 {
     if (navigator_ != nullptr && actions_.action(QStringLiteral("edit.filter"))->isEnabled()) {
-        list_->addItem(tr("Find in all records: %1").arg(text().simplified().left(kMaxShownQuery)));
-        list_->item(list_->count() - 1)->setData(kSearchRole, true);
+        addRow(tr("Find in all records: %1").arg(text().simplified().left(kMaxShownQuery)),
+               [this] { emit findRequested(dismiss().trimmed()); });
     }
 }
 
 void GoField::listExplanation(const QString& label)
 {
-    list_->addItem(label);
-    list_->item(list_->count() - 1)->setData(kExplainRole, true);
+    addRow(label, [this] { emit explainRequested(dismiss()); });
 }
 
 void GoField::listCommands(const QString& words)
@@ -323,8 +319,12 @@ void GoField::listCommands(const QString& words)
             return;
         }
         const QString shortcut = action->shortcut().toString(QKeySequence::NativeText);
-        auto* item = new QListWidgetItem(text, list_);
-        item->setData(kActionRole, QVariant::fromValue(QPointer(action)));
+        QListWidgetItem* const item = addRow(text, [this, command = QPointer(action)] {
+            leave(); // the command is meant for what had the focus before
+            if (command != nullptr) {
+                command->trigger();
+            }
+        });
         item->setData(kShortcutRole, shortcut);
         item->setData(Qt::AccessibleTextRole, shortcut.isEmpty() ? text : tr("%1, %2").arg(text, shortcut));
     };
@@ -360,41 +360,31 @@ void GoField::place()
 
 void GoField::accept()
 {
-    const QListWidgetItem* item = list_->currentItem();
-    if (item == nullptr) {
-        return;
+    if (const int row = list_->currentRow(); row >= 0 && row < std::ssize(runs_)) {
+        const std::function<void()> run = runs_[static_cast<std::size_t>(row)]; // it may replace the rows
+        run();
     }
-    if (const bool search = item->data(kSearchRole).toBool(); search || item->data(kExplainRole).toBool()) {
-        const QString what = text();
-        clear();
-        popup_->hide();
-        search ? emit findRequested(what.trimmed()) : emit explainRequested(what);
-        return;
-    }
-    if (const QString place = item->data(kPlaceRole).toString(); !place.isEmpty()) {
-        clear();
-        leave();
-        emit placeRequested(place);
-        return;
-    }
-    if (const auto action = item->data(kActionRole).value<QPointer<QAction>>()) {
-        clear();
-        leave(); // the command is meant for what had the focus before
-        action->trigger();
-        return;
-    }
-    if (navigator_ != nullptr) {
-        const QVariant own = item->data(kTargetRole);
-        const GoTarget target = own.isValid() ? targets_.at(own.toUInt()) : parseGo(text(), localZone_);
-        popup_->hide();
-        navigator_->goAndShow(target);
-        selectAll();
-    }
+}
+
+void GoField::goTo(const GoTarget& target)
+{
+    popup_->hide();
+    navigator_->goAndShow(target);
+    selectAll();
+}
+
+QString GoField::dismiss()
+{
+    QString typed = text();
+    clear();
+    popup_->hide();
+    runs_.clear(); // or Enter in the empty field would run a row that is no longer seen
+    return typed;
 }
 
 void GoField::leave()
 {
-    popup_->hide();
+    dismiss();
     if (before_ != nullptr && before_ != this) {
         before_->setFocus(Qt::OtherFocusReason);
     } else {
@@ -410,7 +400,6 @@ void GoField::keyPressEvent(QKeyEvent* event)
         accept();
         return;
     case Qt::Key_Escape:
-        clear();
         leave();
         return;
     case Qt::Key_Down:

@@ -12,6 +12,7 @@
 #include "ui/document/go_parse.h"
 
 class QListWidget;
+class QListWidgetItem;
 
 namespace ui {
 
@@ -54,11 +55,14 @@ private:
     void refresh();
     void place();
     void accept();
+    void goTo(const GoTarget& target);
+    /// Empties the field and hides its list. Returns what was typed.
+    QString dismiss();
     void leave();
+    QListWidgetItem* addRow(const QString& label, std::function<void()> run);
     void listExplanation(const QString& label);
     void listPlaces(const std::string& name);
     void listTimes(const GoTarget& target);
-    void listTarget(const QString& label, const GoTarget& target);
     void listSearch();
     void listCommands(const QString& words);
     void say(const QString& sentence, bool failed);
@@ -73,7 +77,7 @@ private:
     bool ofCase_ = false;
     QFrame* popup_;
     QListWidget* list_;
-    std::vector<GoTarget> targets_; // of the rows that go elsewhere than parseGo() says
+    std::vector<std::function<void()>> runs_; // what Enter does, by row
     bool localZone_ = false;
     QPointer<QWidget> before_; // had the focus
 };

@@ -7,12 +7,10 @@
 #include <QDir>
 #include <QDragEnterEvent>
 #include <QEvent>
-#include <QFileDialog>
 #include <QFileInfo>
 #include <QLabel>
 #include <QLayout>
 #include <QMenuBar>
-#include <QMessageBox>
 #include <QMimeData>
 #include <QScreen>
 #include <QStackedWidget>
@@ -28,7 +26,6 @@
 #include "ui/document/names.h"
 #include "ui/document/preferences.h"
 #include "ui/document/recent.h"
-#include "ui/document/scan_words.h"
 #include "ui/help/help_page.h"
 #include "ui/jobs/job_list.h"
 #include "ui/lesson/lesson_stage.h"
@@ -37,23 +34,22 @@
 #include "ui/look/error_words.h"
 #include "ui/look/fonts.h"
 #include "ui/look/help_topic.h"
-#include "ui/look/icons.h"
 #include "ui/look/item_menu.h"
 #include "ui/look/language.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
 #include "ui/partitions/partitions_view.h"
 #include "ui/partitions/pasted_log.h"
-#include "ui/plan/quick_rebuild.h"
 #include "ui/replicas/compare_view.h"
 #include "ui/report/report_work.h"
-#include "ui/window/bar_content.h"
+#include "ui/window/bar_actions.h"
 #include "ui/window/breadcrumb.h"
 #include "ui/window/files_panel.h"
 #include "ui/window/go_field.h"
 #include "ui/window/start_page.h"
 #include "ui/window/status_line.h"
 #include "ui/window/stop_questions.h"
+#include "ui/window/verdict_bar.h"
 #include "ui/window/whereabouts.h"
 #include "ui/window/window_actions.h"
 #include "ui/window/window_repair.h"
@@ -146,7 +142,6 @@ MainWindow::MainWindow(Preferences& preferences, Recent& recent, QWidget* parent
     connect(&preferences_, &Preferences::changed, this, [this] {
         go_->setLocalZone(preferences_.zone() == ZoneChoice::Local);
         status_->refresh();
-        refreshVerdict();
         commands_->refreshChecks();
         if (workspace_ != nullptr) {
             workspace_->selection().setMostSteps(static_cast<std::size_t>(preferences_.historySteps()));
@@ -175,6 +170,7 @@ void MainWindow::releaseWorkspace()
     layout_->setWorkspace(nullptr);
     go_->setNavigator(nullptr);
     status_->setDocument(nullptr, nullptr);
+    delete std::exchange(barActions_, nullptr);
     delete workspace_;
 }
 
@@ -229,12 +225,7 @@ void MainWindow::fitBars()
 
 void MainWindow::connectBar()
 {
-    connect(verdict_, &VerdictBar::pressed, this, &MainWindow::pressBarButton);
     connect(verdict_, &VerdictBar::reportRequested, actions_->action(QStringLiteral("file.report")), &QAction::trigger);
-    connect(verdict_, &VerdictBar::sourceStated, this,
-            [this](core::StartOptions::Source source) { workspace_->document().setStatedSource(source); });
-    connect(verdict_, &VerdictBar::caseRequested, this,
-            [this] { workspace_->selection().visit({}, {}, QStringLiteral("overview")); });
 
     QMenu* const more = verdict_->moreMenu();
     connect(more, &QMenu::aboutToShow, this, [this, more] {
@@ -250,56 +241,6 @@ void MainWindow::addRareActionsOfPage(QMenu& menu)
     if (View* const page = workspace_ != nullptr ? workspace_->view(workspace_->page()) : nullptr) {
         page->addRareActions(menu);
     }
-}
-
-void MainWindow::pressBarButton(VerdictWords::Button button)
-{
-    switch (button) {
-    case VerdictWords::Button::Plan:
-        workspace_->pages().planRepairOf(overview() != nullptr ? overview()->dirsToPlan() : std::vector<std::string>());
-        break;
-    case VerdictWords::Button::Rebuild:
-        rebuild_->start(idsOfQuickRebuild(workspace_->document(), *rebuild_));
-        workspace_->showPage(QStringLiteral("health")); // which shows what has changed, and offers to undo it
-        break;
-    case VerdictWords::Button::ShowFix:
-        showFinding();
-        break;
-    case VerdictWords::Button::CheckAgain:
-        checkAgain();
-        break;
-    case VerdictWords::Button::NextExercise:
-        emit nextExerciseRequested({exerciseAfter(workspace_->document().path())});
-        break;
-    case VerdictWords::Button::None:
-        break;
-    }
-}
-
-void MainWindow::checkAgain()
-{
-    Document& document = workspace_->document();
-    const bool lacksOnlyDepth = !document.verdict().notChecked.empty() && document.assessment() != nullptr &&
-                                overview() == nullptr && document.coverage().unreadable.empty();
-    if (!ScanWords::notChecked(document).isEmpty()) {
-        document.check(document.depth()); // what it has read is not read again
-    } else if (lacksOnlyDepth) {
-        document.check(core::Depth::Decode);
-    } else {
-        document.reload();
-    }
-}
-
-/// The bar and Health show a success. Only a failure needs a message, which goes with the next attempt.
-void MainWindow::tellOfRebuild()
-{
-    const QString id = QStringLiteral("rebuild");
-    if (rebuild_->hasFailed()) {
-        banner_->show({.id = id, .text = rebuild_->outcome()});
-    } else {
-        banner_->remove(id);
-    }
-    refreshVerdict();
 }
 
 void MainWindow::open(const QString& path)
@@ -535,12 +476,8 @@ void MainWindow::adoptWorkspace(Workspace* workspace)
         }
     });
     status_->setDocument(&document, &workspace_->selection());
-    rebuild_ = new QuickRebuild(workspace_->context(), workspace_);
-    connect(rebuild_, &QuickRebuild::changed, this, &MainWindow::tellOfRebuild);
-    connect(&document.starts(), &Starts::contextChanged, this, [this] {
-        refreshVerdict();
-        commands_->refreshChecks();
-    });
+    barActions_ = new BarActions(*this, *workspace_);
+    connect(&document.starts(), &Starts::contextChanged, commands_, &WindowActions::refreshChecks);
     connect(&workspace_->pages(), &Pages::afterRequested, this, &MainWindow::afterRequested);
     connectPageRequests();
     connect(&workspace_->pages(), &Pages::fileWritten, this, &MainWindow::tellWritten);
@@ -560,29 +497,10 @@ void MainWindow::adoptWorkspace(Workspace* workspace)
         repairs_->lookForInterrupted();
     });
     connect(&document, &Document::stageChanged, this, &MainWindow::refreshState);
-    connect(&document, &Document::stageChanged, this,
-            [this, &document, paths = document.paths(), generation = document.generation()]() mutable {
-                const QStringList before = std::exchange(paths, document.paths());
-                const bool changed =
-                    std::exchange(generation, document.generation()) != document.generation() && document.hasWritten();
-                for (const QString& path : paths) {
-                    if (!before.contains(path)) { // a repair has renamed it
-                        recent_.opened(path);
-                    }
-                    if (changed) { // only a check of the whole path can give a new verdict
-                        recent_.judged(path, {});
-                    }
-                }
-            });
-    connect(&document, &Document::assessed, this, [this, &document] {
-        if (document.isAsGiven() && document.paths().size() == 1 && !isAllClearOfCopy(document.assessment().get())) {
-            recent_.judged(document.path(), document.verdict().problem);
-        }
-        actions_->refresh();
-    });
+    keepRecentInStep(recent_, document);
+    connect(&document, &Document::assessed, actions_, &ActionRegistry::refresh);
     connect(&document, &Document::glanceReady, this, &MainWindow::focusPage);
     connect(&document, &Document::stageChanged, this, &MainWindow::focusPage);
-    connect(&document, &Document::verdictChanged, this, &MainWindow::refreshVerdict);
     connect(&document, &Document::filesChanged, this, [this] {
         banner_->show({QStringLiteral("changed"), tr("Files changed on disk since they were read."), tr("Reload"),
                        [this] { workspace_->document().reload(); }});
@@ -596,10 +514,6 @@ void MainWindow::adoptWorkspace(Workspace* workspace)
         refreshState();
         if (View* view = workspace_->view(page)) {
             connect(view, &View::loadedChanged, this, &MainWindow::focusPage, Qt::UniqueConnection);
-        }
-        if (const PartitionsView* partitions = overview()) {
-            connect(partitions, &PartitionsView::choiceChanged, this, &MainWindow::refreshVerdict,
-                    Qt::UniqueConnection);
         }
     });
     connect(layout_->files(), &FilesPanel::activated, this,
@@ -662,18 +576,6 @@ void MainWindow::focusPage()
     }
 }
 
-void MainWindow::refreshVerdict()
-{
-    if (workspace_ == nullptr || !workspace_->document().hasGlance()) {
-        return;
-    }
-    BarPlace place{.page = workspace_->page()};
-    if (const PartitionsView* const list = overview(); list != nullptr && list->hasChosenSeveral()) {
-        place.chosenPartitions = static_cast<int>(list->dirsToPlan().size());
-    }
-    verdict_->setContent(barContentOf(workspace_->document(), *rebuild_, place));
-}
-
 void MainWindow::refreshState()
 {
     const bool open = workspace_ != nullptr && workspace_->document().hasGlance();
@@ -687,7 +589,9 @@ void MainWindow::refreshState()
     tabRow_->setVisible(!showsPlan && open && workspace_->tabs()->count() > 1);
     tabTools_->setVisible(!verdict_->isHidden() || !tabRow_->isHidden());
     crumbs_->refresh();
-    refreshVerdict();
+    if (barActions_ != nullptr) {
+        barActions_->refresh();
+    }
     refreshTitle();
     commands_->refreshChecks();
 }
@@ -708,21 +612,6 @@ void MainWindow::refreshTitle()
     } else {
         //: title of the window: what is open
         setWindowTitle(document == nullptr ? tr("Seglens") : tr("%1 – Seglens").arg(document->scopeTitle()));
-    }
-}
-
-void MainWindow::showFinding()
-{
-    if (workspace_ == nullptr) {
-        return;
-    }
-    if (overview() != nullptr) {
-        workspace_->showPage(QStringLiteral("overview"));
-        return;
-    }
-    workspace_->showPage(QStringLiteral("health"));
-    if (const core::Finding* cause = leadingFinding(workspace_->document())) {
-        workspace_->navigator().goToFinding(*cause);
     }
 }
 

@@ -7,7 +7,6 @@
 #include "ui/document/actions.h"
 #include "ui/document/change_work.h"
 #include "ui/document/demo.h"
-#include "ui/document/verdict_words.h"
 #include "ui/lesson/lesson_request.h"
 #include "ui/window/menus.h"
 #include "ui/window/window_layout.h"
@@ -19,6 +18,7 @@ class QToolBar;
 namespace ui {
 
 class Banner;
+class BarActions;
 class Breadcrumb;
 class GoField;
 class HelpPage;
@@ -26,7 +26,6 @@ class JobList;
 class LessonView;
 class PartitionsView;
 class Preferences;
-class QuickRebuild;
 class Recent;
 class RepairActions;
 struct ReportRequest;
@@ -88,7 +87,7 @@ signals:
     void newWindowRequested(const QString& path);
     void comparisonImpossible(); // what was opened is no single replica
     void lessonRequested(const ui::LessonRequest& request);
-    void nextExerciseRequested(const ui::LessonRequest& request); // this window's exercise is repaired
+    void nextExerciseRequested(const ui::LessonRequest& request);            // this window's exercise is repaired
     void afterRequested(const ui::LogDirAfter& after, const QString& title); // in a window of its own
 
 protected:
@@ -105,21 +104,16 @@ private:
     void fitBars();
     void connectBar();
     void addRareActionsOfPage(QMenu& menu);
-    void pressBarButton(VerdictWords::Button button);
-    void checkAgain();
-    void tellOfRebuild();
     QToolBar* addBar(QWidget* content, const QString& name);
     void adoptWorkspace(Workspace* workspace);
     void releaseWorkspace();
     void rememberWhereabouts();
     void focusPage();
-    void refreshVerdict();
     void refreshState(); // everything that hangs on what is open
     void refreshTitle();
     void tellOfOrigin();
     void retranslate();
     void dress(); // in the colours and fonts of now
-    void showFinding();
     void tellWritten(const QString& file, const core::Status& written);
     void connectPageRequests();
     void closeLesson();
@@ -141,7 +135,7 @@ private:
     Breadcrumb* crumbs_ = nullptr;
     GoField* go_;
     VerdictBar* verdict_;
-    QuickRebuild* rebuild_ = nullptr; // for the bar's button; it belongs to the workspace
+    BarActions* barActions_ = nullptr; // while a path is open
     Banner* banner_;
     Banner* origin_;
     QString toldOrigin_;

@@ -38,9 +38,8 @@ void Program::applyPreferences()
 {
     setLocalZone(preferences_.zone() == ZoneChoice::Local);
     setLanguage(language_.isEmpty() ? preferences_.language() : language_);
-    applyTheme(theme_ == QLatin1String("dark")    ? Theme::Dark
-               : theme_ == QLatin1String("light") ? Theme::Light
-                                                  : preferences_.theme());
+    const QHash<QString, Theme> forced{{QStringLiteral("dark"), Theme::Dark}, {QStringLiteral("light"), Theme::Light}};
+    applyTheme(forced.value(theme_, preferences_.theme()));
     applyFonts(preferences_.textPercent());
 }
 

@@ -13,7 +13,6 @@
 
 #include "core/change/executor.h"
 #include "ui/document/preferences.h"
-#include "ui/document/view.h"
 #include "ui/look/fonts.h"
 #include "ui/look/language.h"
 #include "ui/look/widgets.h"
@@ -35,7 +34,7 @@ SettingsDialog::SettingsDialog(Preferences& preferences, QWidget* parent)
     addReading();
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
     auto* reset = buttons->addButton(QString(), QDialogButtonBox::ResetRole);
-    translators_.push_back([reset, buttons] {
+    fillers_.push_back([reset, buttons] {
         reset->setText(tr("Reset all"));
         buttons->button(QDialogButtonBox::Close)->setText(tr("Close"));
     });
@@ -44,7 +43,6 @@ SettingsDialog::SettingsDialog(Preferences& preferences, QWidget* parent)
     connect(&preferences_, &Preferences::changed, this, &SettingsDialog::fill);
     layDialog(this, {search_, grid_, boxStretch()}, buttons);
     retranslate();
-    fill();
     onEvent(this, {QEvent::LanguageChange}, [this] { retranslate(); });
 }
 
@@ -80,7 +78,7 @@ void SettingsDialog::addAppearance()
     for (const QString& code : languages()) {
         language->addItem(languageName(code), code);
     }
-    translators_.push_back([language] { language->setItemText(0, tr("System default")); });
+    fillers_.push_back([language] { language->setItemText(0, tr("System default")); });
     fillers_.push_back([=, this] { language->setCurrentIndex(qMax(0, language->findData(preferences_.language()))); });
     connect(language, &QComboBox::activated, this,
             [=, this] { preferences_.setLanguage(language->currentData().toString()); });
@@ -88,12 +86,12 @@ void SettingsDialog::addAppearance()
     auto* theme = addRow(QT_TR_NOOP("&Theme"), "", new QComboBox(this));
     theme->setObjectName(QStringLiteral("settings.theme"));
     theme->addItems({QString(), QString(), QString()});
-    translators_.push_back([theme] {
+    fillers_.push_back([=, this] {
         theme->setItemText(0, tr("System default"));
         theme->setItemText(1, tr("Light"));
         theme->setItemText(2, tr("Dark"));
+        theme->setCurrentIndex(static_cast<int>(preferences_.theme()));
     });
-    fillers_.push_back([=, this] { theme->setCurrentIndex(static_cast<int>(preferences_.theme())); });
     connect(theme, &QComboBox::activated, this,
             [this](int index) { preferences_.setTheme(static_cast<Theme>(index)); });
 
@@ -108,11 +106,11 @@ void SettingsDialog::addAppearance()
     auto* zone = addRow(QT_TR_NOOP("Time &zone"), QT_TR_NOOP("Used to display and enter times."), new QComboBox(this));
     zone->setObjectName(QStringLiteral("settings.zone"));
     zone->addItems({QString(), QString()});
-    translators_.push_back([zone] {
+    fillers_.push_back([=, this] {
         zone->setItemText(0, tr("UTC"));
         zone->setItemText(1, tr("Local time"));
+        zone->setCurrentIndex(static_cast<int>(preferences_.zone()));
     });
-    fillers_.push_back([=, this] { zone->setCurrentIndex(static_cast<int>(preferences_.zone())); });
     connect(zone, &QComboBox::activated, this,
             [this](int index) { preferences_.setZone(static_cast<ZoneChoice>(index)); });
 }
@@ -130,7 +128,7 @@ void SettingsDialog::addReading()
     connect(row, &QComboBox::activated, this, [=, this] { preferences_.setBytesPerRow(row->currentData().toInt()); });
 
     auto* tints = addRow(QT_TR_NOOP("&Field colours"), "", new QCheckBox(this));
-    translators_.push_back([tints] { tints->setText(tr("Colour bytes by field type")); });
+    fillers_.push_back([tints] { tints->setText(tr("Colour bytes by field type")); });
     fillers_.push_back([=, this] { tints->setChecked(preferences_.fieldTints()); });
     connect(tints, &QCheckBox::clicked, &preferences_, &Preferences::setFieldTints);
     auto* history =
@@ -149,7 +147,7 @@ void SettingsDialog::addReading()
     addRow(QT_TR_NOOP("Bac&kup folder"), QT_TR_NOOP("Where repairs store the original files and their journals."),
            place);
     rows_.back().label->setBuddy(folder);
-    translators_.push_back([choose] { choose->setText(tr("Choose…")); });
+    fillers_.push_back([choose] { choose->setText(tr("Choose…")); });
     fillers_.push_back([=, this] { folder->setText(preferences_.backupFolder()); });
     connect(folder, &QLineEdit::editingFinished, this, [=, this] { preferences_.setBackupFolder(folder->text()); });
     connect(choose, &QPushButton::clicked, this, [this] {
@@ -159,7 +157,7 @@ void SettingsDialog::addReading()
         }
     });
     auto* reopen = addRow(QT_TR_NOOP("On &startup"), "", new QCheckBox(this));
-    translators_.push_back([reopen] { reopen->setText(tr("Reopen the last location")); });
+    fillers_.push_back([reopen] { reopen->setText(tr("Reopen the last location")); });
     fillers_.push_back([=, this] { reopen->setChecked(preferences_.reopenLast()); });
     connect(reopen, &QCheckBox::clicked, &preferences_, &Preferences::setReopenLast);
 }
@@ -196,9 +194,7 @@ void SettingsDialog::retranslate()
         QString name = row.label->text();
         row.control->setAccessibleName(name.remove(QLatin1Char('&')));
     }
-    for (const auto& translate : translators_) {
-        translate();
-    }
+    fill();
 }
 
 } // namespace ui

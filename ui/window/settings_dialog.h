@@ -3,6 +3,7 @@
 
 #include <QDialog>
 
+#include <functional>
 #include <vector>
 
 class QGridLayout;
@@ -31,7 +32,7 @@ private:
     T* addRow(const char* label, const char* note, T* control);
     void addAppearance();
     void addReading();
-    void fill(); // from the preferences
+    void fill(); // from the preferences, in the present language
     void filter(const QString& text);
     void retranslate();
 
@@ -40,7 +41,6 @@ private:
     QGridLayout* grid_;
     std::vector<Row> rows_;
     std::vector<std::function<void()>> fillers_;
-    std::vector<std::function<void()>> translators_;
 };
 
 } // namespace ui

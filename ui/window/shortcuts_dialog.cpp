@@ -12,25 +12,26 @@
 
 namespace ui {
 
-ShortcutsDialog::ShortcutsDialog(ActionRegistry& actions, QWidget* parent)
-    : QDialog(parent)
-    , list_(new QTreeWidget(this))
+void showShortcuts(const ActionRegistry& actions, QWidget* parent)
 {
-    setWindowTitle(tr("Keyboard shortcuts"));
-    resize(scaled(560), scaled(620));
-    auto* search = new QLineEdit(this);
-    search->setPlaceholderText(tr("Search"));
-    search->setAccessibleName(tr("Search"));
+    QDialog dialog(parent);
+    dialog.setWindowTitle(ActionRegistry::tr("Keyboard shortcuts"));
+    dialog.resize(scaled(560), scaled(620));
+    auto* search = new QLineEdit(&dialog);
+    search->setPlaceholderText(ActionRegistry::tr("Search"));
+    search->setAccessibleName(ActionRegistry::tr("Search"));
     search->setClearButtonEnabled(true);
-    list_->setColumnCount(2);
-    list_->setHeaderLabels({tr("Command"), tr("Keys")});
-    list_->setRootIsDecorated(false);
-    list_->setAlternatingRowColors(true);
-    list_->setUniformRowHeights(true);
-    list_->setAccessibleName(tr("Keyboard shortcuts"));
-    list_->header()->setSectionResizeMode(0, QHeaderView::Stretch);
-    list_->header()->setStretchLastSection(false);
-    list_->header()->setSectionResizeMode(1, QHeaderView::ResizeToContents);
+
+    auto* const list = new QTreeWidget(&dialog);
+    list->setColumnCount(2);
+    list->setHeaderLabels({ActionRegistry::tr("Command"), ActionRegistry::tr("Keys")});
+    list->setRootIsDecorated(false);
+    list->setAlternatingRowColors(true);
+    list->setUniformRowHeights(true);
+    list->setAccessibleName(ActionRegistry::tr("Keyboard shortcuts"));
+    list->header()->setSectionResizeMode(0, QHeaderView::Stretch);
+    list->header()->setStretchLastSection(false);
+    list->header()->setSectionResizeMode(1, QHeaderView::ResizeToContents);
     for (const QString& id : actions.ids()) {
         const QAction* action = actions.action(id);
         QStringList keys;
@@ -38,22 +39,19 @@ ShortcutsDialog::ShortcutsDialog(ActionRegistry& actions, QWidget* parent)
         for (const QKeySequence& shortcut : shortcuts) {
             keys.push_back(shortcut.toString(QKeySequence::NativeText));
         }
-        new QTreeWidgetItem(list_, {actions.title(id), keys.join(QStringLiteral("   "))});
+        new QTreeWidgetItem(list, {actions.title(id), keys.join(QStringLiteral("   "))});
     }
-    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
-    buttons->button(QDialogButtonBox::Close)->setText(tr("Close"));
-    connect(search, &QLineEdit::textChanged, this, &ShortcutsDialog::filter);
-    layDialog(this, {search, {list_, 1}}, buttons);
-}
 
-void ShortcutsDialog::filter(const QString& text)
-{
-    for (int i = 0; i < list_->topLevelItemCount(); ++i) {
-        QTreeWidgetItem* item = list_->topLevelItem(i);
-        const bool matches =
-            item->text(0).contains(text, Qt::CaseInsensitive) || item->text(1).contains(text, Qt::CaseInsensitive);
-        item->setHidden(!matches);
-    }
+    QObject::connect(search, &QLineEdit::textChanged, list, [list](const QString& text) {
+        for (QTreeWidgetItemIterator item(list); *item != nullptr; ++item) {
+            const auto matches = [&](int column) { return (*item)->text(column).contains(text, Qt::CaseInsensitive); };
+            (*item)->setHidden(!matches(0) && !matches(1));
+        }
+    });
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, &dialog);
+    buttons->button(QDialogButtonBox::Close)->setText(ActionRegistry::tr("Close"));
+    layDialog(&dialog, {search, {list, 1}}, buttons);
+    dialog.exec();
 }
 
 } // namespace ui

@@ -1,24 +1,12 @@
 #pragma once
-// All commands with their keys, searchable.
 
-#include <QDialog>
-
-class QTreeWidget;
+class QWidget;
 
 namespace ui {
 
 class ActionRegistry;
 
-class ShortcutsDialog : public QDialog {
-    Q_OBJECT
-public:
-    ShortcutsDialog(ActionRegistry& actions, QWidget* parent);
-    QTreeWidget* list() const { return list_; }
-
-private:
-    void filter(const QString& text);
-
-    QTreeWidget* list_;
-};
+/// A dialog with all commands and their keys, searchable.
+void showShortcuts(const ActionRegistry& actions, QWidget* parent);
 
 } // namespace ui

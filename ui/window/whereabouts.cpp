@@ -8,6 +8,8 @@
 #include "ui/window/whereabouts.h"
 
 #include "ui/document/names.h"
+#include "ui/document/recent.h"
+#include "ui/document/verdict_words.h"
 #include "ui/log/log_view.h"
 #include "ui/look/filter_field.h"
 #include "ui/timeline/timeline_canvas.h"
@@ -109,6 +111,28 @@ void returnTo(Workspace& workspace, const QVariantMap& whereabouts)
         } else if (document.caseMap().find(encodedName(place)) != nullptr) {
             onGlance([&workspace, whereabouts] { arriveAt(workspace, whereabouts); });
             document.openPartition(place);
+        }
+    });
+}
+
+void keepRecentInStep(Recent& recent, Document& document)
+{
+    auto noteChange = [&recent, &document, paths = document.paths(), generation = document.generation()]() mutable {
+        const QStringList before = std::exchange(paths, document.paths());
+        const bool wasReloaded = std::exchange(generation, document.generation()) != document.generation();
+        for (const QString& path : paths) {
+            if (!before.contains(path)) { // a repair has renamed it
+                recent.opened(path);
+            }
+            if (wasReloaded && document.hasWritten()) { // only a check of the whole path can give a new verdict
+                recent.judged(path, {});
+            }
+        }
+    };
+    QObject::connect(&document, &Document::stageChanged, &recent, noteChange);
+    QObject::connect(&document, &Document::assessed, &recent, [&recent, &document] {
+        if (document.isAsGiven() && document.paths().size() == 1 && !isAllClearOfCopy(document.assessment().get())) {
+            recent.judged(document.path(), document.verdict().problem);
         }
     });
 }

@@ -136,7 +136,8 @@ void WindowActions::connectAnalyseActions()
             return !open.document().jobs().empty() || open.document().jobList().runningCount() > 0;
         });
     onOpen(
-        u"analyse.askAgain"_s, [](Workspace& open) { open.document().setStatedSource(core::StartOptions::Source::Auto); },
+        u"analyse.askAgain"_s,
+        [](Workspace& open) { open.document().setStatedSource(core::StartOptions::Source::Auto); },
         [](Workspace& open) { return open.document().statedSource() != core::StartOptions::Source::Auto; });
     for (std::size_t line = 0; line < core::releaseLines().size(); ++line) {
         const QString id = u"analyse.release."_s + QString::fromStdString(core::releaseLines()[line]);
@@ -358,7 +359,7 @@ void WindowActions::connectHelpActions()
         const Document& document = open.document();
         window_.openLesson({.name = kFreeLab, .copyOf = document.sharedPartition(), .settings = document.settings()});
     });
-    on(u"help.shortcuts"_s, [this] { ShortcutsDialog(actions_, &window_).exec(); });
+    on(u"help.shortcuts"_s, [this] { showShortcuts(actions_, &window_); });
     on(u"help.about"_s, [this] { showAbout(window_); });
 }
 

@@ -28,36 +28,18 @@ constexpr int kWholeInPercent = 100;
 constexpr int kWidthForFilesAndHelp = 1800;
 constexpr int kSidePaneWidth = 360;
 
-QString filesId()
-{
-    return QStringLiteral("files");
-}
+const QString kFilesDock = QStringLiteral("files");
+const QString kJobsDock = QStringLiteral("jobs");
+const QString kDetailsDock = QStringLiteral("details");
 
 /// Files is open on all pages or on none, because it moves the timeline.
-QString everyPage()
-{
-    return QStringLiteral("all");
-}
-
-QString jobsId()
-{
-    return QStringLiteral("jobs");
-}
-
-QString detailsId()
-{
-    return QStringLiteral("details");
-}
-
+const QString kEveryPage = QStringLiteral("all");
 /// The Bytes mode of Records counts as a page of its own here, because it has no need of the two panes.
-QString bytesModeId()
-{
-    return QStringLiteral("log.bytes");
-}
+const QString kBytesModePage = QStringLiteral("log.bytes");
 
 Qt::DockWidgetArea homeOf(const QString& id)
 {
-    return id == filesId() ? Qt::LeftDockWidgetArea : Qt::RightDockWidgetArea;
+    return id == kFilesDock ? Qt::LeftDockWidgetArea : Qt::RightDockWidgetArea;
 }
 
 /// 0 unless the help page is open and docked.
@@ -75,7 +57,7 @@ bool isDocked(const ViewSpec& spec)
 QSet<QString> defaultsOf(const QString& page)
 {
     const ViewSpec* spec = findView(page); // null for a root file: its bytes are all there is
-    if (spec == nullptr ? page != bytesModeId() : spec->docks == ViewDocks::Bytes) {
+    if (spec == nullptr ? page != kBytesModePage : spec->docks == ViewDocks::Bytes) {
         return {QStringLiteral("bytes"), QStringLiteral("fields")};
     }
     return {};
@@ -96,13 +78,13 @@ WindowLayout::WindowLayout(QMainWindow* window, JobList& jobs)
     // Files reaches down to the status bar.
     window->setCorner(Qt::BottomLeftCorner, Qt::LeftDockWidgetArea);
     window->setCorner(Qt::BottomRightCorner, Qt::RightDockWidgetArea);
-    addDock(filesId());
+    addDock(kFilesDock);
     for (const ViewSpec& spec : allViews()) {
         if (isDocked(spec)) {
             addDock(QString::fromLatin1(spec.id));
         }
     }
-    addDock(jobsId());
+    addDock(kJobsDock);
     retranslate();
     setWorkspace(nullptr);
 }
@@ -125,9 +107,10 @@ QDockWidget* WindowLayout::addDock(const QString& id)
 void WindowLayout::setTitle(const QString& id)
 {
     const ViewSpec* spec = findView(id);
-    const QString text = spec != nullptr ? View::tr(spec->title) : id == filesId() ? tr("Files") : tr("Jobs");
+    const QString ownTitle = id == kFilesDock ? tr("Files") : tr("Jobs");
+    const QString text = spec != nullptr ? View::tr(spec->title) : ownTitle;
     docks_.value(id)->setWindowTitle(text);
-    titles_.value(id)->setTitle(id == filesId() && narrow_ && !unfolded_ ? QString() : text);
+    titles_.value(id)->setTitle(id == kFilesDock && narrow_ && !unfolded_ ? QString() : text);
 }
 
 void WindowLayout::retranslate()
@@ -156,12 +139,12 @@ void WindowLayout::setWorkspace(Workspace* workspace)
         area->setSizes(paneSizes_);
         connect(area, &PaneArea::sizesDragged, this, [this, area] { paneSizes_ = area->sizes(); });
         connect(area, &PaneArea::drawerChanged, this, &WindowLayout::changed);
-        files_ = new FilesPanel(workspace_->document(), workspace_->selection(), docks_.value(filesId()));
+        files_ = new FilesPanel(workspace_->document(), workspace_->selection(), docks_.value(kFilesDock));
         connect(files_, &FilesPanel::unfoldRequested, this, [this] {
             unfolded_ = true;
             arrange();
         });
-        docks_.value(filesId())->setWidget(files_);
+        docks_.value(kFilesDock)->setWidget(files_);
         for (const ViewSpec& spec : allViews()) {
             if (!isDocked(spec)) {
                 continue;
@@ -179,9 +162,9 @@ void WindowLayout::setWorkspace(Workspace* workspace)
             }
         }
     }
-    auto* const jobs = new JobsPanel(jobs_, workspace_ != nullptr ? &workspace_->document() : nullptr, dock(jobsId()));
-    connect(jobs, &JobsPanel::closeRequested, this, [this] { setShown(jobsId(), false); });
-    dock(jobsId())->setWidget(jobs);
+    auto* const jobs = new JobsPanel(jobs_, workspace_ != nullptr ? &workspace_->document() : nullptr, dock(kJobsDock));
+    connect(jobs, &JobsPanel::closeRequested, this, [this] { setShown(kJobsDock, false); });
+    dock(kJobsDock)->setWidget(jobs);
     page_.clear();
     arrange();
     apply();
@@ -190,8 +173,8 @@ void WindowLayout::setWorkspace(Workspace* workspace)
 QSet<QString> WindowLayout::shownOn(const QString& page) const
 {
     QSet<QString> shown = wishes_.value(page, defaultsOf(page));
-    shown.remove(filesId());
-    return shown + wishes_.value(everyPage());
+    shown.remove(kFilesDock);
+    return shown + wishes_.value(kEveryPage);
 }
 
 void WindowLayout::setPage(const QString& page)
@@ -199,7 +182,7 @@ void WindowLayout::setPage(const QString& page)
     const bool ofCase = workspace_ != nullptr && workspace_->document().isLogDir();
     page_ = ofCase && page != u"log" ? QStringLiteral("overview") : page; // the docks need a selected file
     if (workspace_ != nullptr && workspace_->showsBytesMode()) {
-        page_ = bytesModeId();
+        page_ = kBytesModePage;
     }
     enlarged_.reset();
     fitTimeline();
@@ -240,7 +223,7 @@ void WindowLayout::toggleEnlarged()
 
 bool WindowLayout::isShown(const QString& id) const
 {
-    if (workspace_ == nullptr ? id != jobsId() : PaneArea::holds(id) && workspace_->paneArea().isDrawerClosed()) {
+    if (workspace_ == nullptr ? id != kJobsDock : PaneArea::holds(id) && workspace_->paneArea().isDrawerClosed()) {
         return false;
     }
     return shownOn(page_).contains(id);
@@ -248,13 +231,13 @@ bool WindowLayout::isShown(const QString& id) const
 
 void WindowLayout::setShown(const QString& id, bool shown)
 {
-    QSet<QString> wish = id == filesId() ? QSet<QString>() : shownOn(page_);
+    QSet<QString> wish = id == kFilesDock ? QSet<QString>() : shownOn(page_);
     if (shown) {
         wish.insert(id);
     } else {
         wish.remove(id);
     }
-    wishes_.insert(id == filesId() ? everyPage() : page_, wish);
+    wishes_.insert(id == kFilesDock ? kEveryPage : page_, wish);
     enlarged_.reset();
     apply();
     if (shown && !PaneArea::holds(id)) {
@@ -271,9 +254,9 @@ bool WindowLayout::eventFilter(QObject* watched, QEvent* event)
         QTimer::singleShot(0, this, &WindowLayout::applySizes); // Qt does not give back what it took
     } else if (watched == window_ && event->type() == QEvent::MouseButtonPress &&
                window_->childAt(static_cast<QMouseEvent*>(event)->pos()) == nullptr) {
-        filesBeforeDrag_ = dock(filesId())->width();
+        filesBeforeDrag_ = dock(kFilesDock)->width();
     } else if (event->type() == QEvent::MouseButtonRelease && filesBeforeDrag_ > 0) {
-        const int now = dock(filesId())->width();
+        const int now = dock(kFilesDock)->width();
         filesWidth_ = now != std::exchange(filesBeforeDrag_, 0) ? now : filesWidth_;
     }
     return false;
@@ -284,10 +267,10 @@ void WindowLayout::applySizes()
     if (workspace_ == nullptr || !window_->isVisible() || filesBeforeDrag_ > 0 || enlarged_) {
         return;
     }
-    QDockWidget* files = docks_.value(filesId());
+    QDockWidget* files = docks_.value(kFilesDock);
     const int filesWidth = filesWidth_ > 0 ? filesWidth_ : scaled(FilesPanel::kWidth);
     const bool folded = files_ != nullptr && files_->isFolded();
-    const QString sideId = dock(detailsId())->isVisible() ? detailsId() : jobsId();
+    const QString sideId = dock(kDetailsDock)->isVisible() ? kDetailsDock : kJobsDock;
     QDockWidget* side = dock(sideId);
     QList<QDockWidget*> sides = {files};
     QList<int> widths = {folded ? FilesPanel::kStripWidth : filesWidth};
@@ -307,11 +290,11 @@ void WindowLayout::applySizes()
 void WindowLayout::apply()
 {
     QSet<QString> shown = shownOn(page_);
-    if ((helpWidth(*window_) > 0 || shown.contains(detailsId())) && window_->width() < scaled(kWidthForFilesAndHelp)) {
-        shown.remove(filesId());
+    if ((helpWidth(*window_) > 0 || shown.contains(kDetailsDock)) && window_->width() < scaled(kWidthForFilesAndHelp)) {
+        shown.remove(kFilesDock);
     }
     if (workspace_ != nullptr && workspace_->document().isLogDir()) {
-        shown.remove(filesId());
+        shown.remove(kFilesDock);
     }
     if (enlarged_) {
         shown = {*enlarged_};
@@ -320,7 +303,7 @@ void WindowLayout::apply()
     window_->centralWidget()->setVisible(!enlarged_ || enlarged_->isEmpty() || paneIsEnlarged);
     const bool any = workspace_ != nullptr && workspace_->document().hasGlance();
     for (const QString& id : order_) {
-        const bool show = (any || id == jobsId()) && shown.contains(id);
+        const bool show = (any || id == kJobsDock) && shown.contains(id);
         if (!show || !docks_.value(id)->isVisible()) {
             sized_.remove(id);
         }
@@ -330,7 +313,7 @@ void WindowLayout::apply()
         workspace_->timeline()->setVisible(workspace_->isTimelineShown() && !enlarged_);
         workspace_->paneArea().setArrangement({.showsFields = any && shown.contains(QStringLiteral("fields")),
                                                .showsBytes = any && shown.contains(QStringLiteral("bytes")),
-                                               .isBesidePage = page_ == u"log" || page_ == bytesModeId(),
+                                               .isBesidePage = page_ == u"log" || page_ == kBytesModePage,
                                                .showsPage = !paneIsEnlarged});
     }
     QTimer::singleShot(0, this, &WindowLayout::applySizes);
@@ -367,7 +350,7 @@ void WindowLayout::arrange()
     if (files_ != nullptr) {
         files_->setFolded(folded);
     }
-    setTitle(filesId());
+    setTitle(kFilesDock);
     QTimer::singleShot(0, this, &WindowLayout::applySizes);
     fitTimeline();
 }

@@ -51,87 +51,68 @@ RepairActions::RepairActions(MainWindow& window, Preferences& preferences)
     , actions_(window.actions())
     , preferences_(preferences)
 {
-    const auto isReal = [this] { return workspace() != nullptr && !workspace()->document().isPrediction(); };
-    const auto onDisk = [this, isReal] { return isReal() && !isOnFailingDisk(workspace()->document()); };
+    const auto on = [this](const char* id, const std::function<void()>& run, const std::function<bool()>& enabled) {
+        actions_.handle(QString::fromLatin1(id), &window_, run,
+                        [this, enabled] { return workspace() != nullptr && enabled(); });
+    };
     const auto plan = [this](RepairRequest request) { workspace()->pages().planRepair(std::move(request)); };
-    actions_.handle(
-        QString::fromLatin1("repair.plan"), &window_,
-        [this] {
-            if (const auto* partitions = window_.overview()) {
-                workspace()->pages().planRepairOf(partitions->dirsToPlan());
-            } else {
-                workspace()->pages().planFix();
-            }
-        },
-        [this, onDisk] {
-            const auto* partitions = onDisk() ? window_.overview() : nullptr;
-            return partitions != nullptr ? partitions->canPlan()
-                                         : onDisk() && workspace()->document().partition() != nullptr;
-        });
-    actions_.handle(
-        QString::fromLatin1("repair.rebuild"), &window_,
-        [this] {
-            // The files that findings speak of; without any, all: another index may rightly differ from a rebuilt one.
-            const Document& document = workspace()->document();
-            core::RebuildRequest request = rebuildOfFaulty(document.findings());
-            request.settings = document.settings();
-            workspace()->pages().planRebuild(request);
-        },
-        onDisk);
-    for (const auto& [action, verb] :
-         {std::pair{"repair.other.recover", Verb::Recover}, std::pair{"repair.other.clean", Verb::Clean}}) {
-        actions_.handle(
-            QString::fromLatin1(action), &window_, [plan, verb] { plan({.verb = verb}); }, onDisk);
-    }
-    actions_.handle( // it writes only its copy
-        QStringLiteral("repair.other.salvage"), &window_, [plan] { plan({.verb = Verb::Salvage}); }, isReal);
-    actions_.handle(
-        QString::fromLatin1("repair.other.snapshots"), &window_,
-        [plan] {
-            RepairRequest request;
-            request.rebuild.kinds = {core::IndexKind::TxnIndex, core::IndexKind::Snapshot};
-            plan(request);
-        },
-        onDisk);
+    const auto isReal = [this] { return !document().isPrediction(); };
+    const auto onDisk = [this] { return !document().isPrediction() && !isOnFailingDisk(document()); };
+
+    const auto planAll = [this] {
+        const PartitionsView* const list = window_.overview();
+        workspace()->pages().planRepairOf(list != nullptr ? list->dirsToPlan() : std::vector<std::string>());
+    };
+    on("repair.plan", planAll, [this, onDisk] {
+        const PartitionsView* const list = window_.overview();
+        return onDisk() && (list != nullptr ? list->canPlan() : document().partition() != nullptr);
+    });
+    const auto planRebuild = [this] {
+        // The files that findings speak of; without any, all: another index may rightly differ from a rebuilt one.
+        core::RebuildRequest request = rebuildOfFaulty(document().findings());
+        request.settings = document().settings();
+        workspace()->pages().planRebuild(request);
+    };
+    on("repair.rebuild", planRebuild, onDisk);
+
+    const RepairRequest snapshots{.rebuild = {.kinds = {core::IndexKind::TxnIndex, core::IndexKind::Snapshot}}};
+    on("repair.other.snapshots", std::bind_front(plan, snapshots), onDisk);
+    on("repair.other.recover", std::bind_front(plan, RepairRequest{.verb = Verb::Recover}), onDisk);
+    on("repair.other.clean", std::bind_front(plan, RepairRequest{.verb = Verb::Clean}), onDisk);
+    on("repair.other.salvage", std::bind_front(plan, RepairRequest{.verb = Verb::Salvage}), isReal); // writes a copy
+    on("repair.other.truncate", std::bind_front(&RepairActions::askWhereToTruncate, this), onDisk);
     for (const auto& [action, verb] : {std::pair{"repair.other.split", core::RepairVerb::Split},
                                        std::pair{"repair.other.epochs", core::RepairVerb::LeaderEpochs},
                                        std::pair{"repair.other.checkpoints", core::RepairVerb::Checkpoint}}) {
-        actions_.handle(
-            QString::fromLatin1(action), &window_,
-            [this, plan, verb] {
-                plan({.verb = Verb::Findings, .ids = idsWith(workspace()->document().findings(), verb)});
-            },
-            [this, onDisk, verb] { return onDisk() && !idsWith(workspace()->document().findings(), verb).empty(); });
+        const auto ids = [this, verb] { return idsWith(document().findings(), verb); };
+        const auto planIds = [plan, ids] { plan({.verb = Verb::Findings, .ids = ids()}); };
+        on(action, planIds, [onDisk, ids] { return onDisk() && !ids().empty(); });
     }
-    actions_.handle(
-        QString::fromLatin1("repair.other.truncate"), &window_, [this] { askWhereToTruncate(); }, onDisk);
-    actions_.handle(
-        QStringLiteral("repair.other.downgrade"), &window_, [this] { workspace()->pages().planDowngrade(); },
-        [this] {
-            return window_.overview() != nullptr && !pathOnDisk(workspace()->document()).empty() &&
-                   !core::rulesOf(workspace()->document().starts().release()).directoryIds;
-        });
-    const auto history = [this] {
-        auto* dialog = new HistoryDialog(workspace()->document(), preferences_, &window_);
-        dialog->setAttribute(Qt::WA_DeleteOnClose);
-        dialog->open();
-    };
-    const auto hasPlace = [this] { return workspace() != nullptr && !pathsOnDisk(workspace()->document()).empty(); };
-    actions_.handle(QString::fromLatin1("repair.history"), &window_, history, hasPlace);
-    actions_.handle(
-        QStringLiteral("repair.undo"), &window_, [this] { undoLastChange(); },
-        [this, hasPlace] {
-            return hasPlace() && !workspace()->document().isWriting() && !isOnFailingDisk(workspace()->document());
-        });
+    const auto planDowngrade = [this] { workspace()->pages().planDowngrade(); };
+    on("repair.other.downgrade", planDowngrade, [this] {
+        return window_.overview() != nullptr && !pathOnDisk(document()).empty() &&
+               !core::rulesOf(document().starts().release()).directoryIds;
+    });
+
+    const auto hasPlace = [this] { return !pathsOnDisk(document()).empty(); };
+    on("repair.history", std::bind_front(&RepairActions::showHistory, this), hasPlace);
+    on("repair.undo", std::bind_front(&RepairActions::undoLastChange, this),
+       [this, hasPlace] { return hasPlace() && !document().isWriting() && !isOnFailingDisk(document()); });
+}
+
+void RepairActions::showHistory()
+{
+    auto* const dialog = new HistoryDialog(document(), preferences_, &window_);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->open();
 }
 
 void RepairActions::undoLastChange()
 {
     using Last = std::optional<core::ChangeRecord>;
-    Document& document = workspace()->document();
-    document.run<Last>(
+    document().run<Last>(
         workspace(), QStringLiteral("last change"), QString(),
-        [paths = pathsOnDisk(document),
+        [paths = pathsOnDisk(document()),
          root = backupRootOf(preferences_)](const core::RunContext& context) -> core::Result<Last> {
             const Last last = lastChangeIn(paths, root);
             const auto outlook = last ? core::outlookOf(last->journal, context) : core::Error{};
@@ -141,7 +122,7 @@ void RepairActions::undoLastChange()
             if (last && last.value()) {
                 askToEndChange(ChangeEnd::Undo, *last.value());
             } else { // it tells why nothing can be undone
-                actions_.action(QStringLiteral("repair.history"))->trigger();
+                showHistory();
             }
         });
 }
@@ -149,14 +130,13 @@ void RepairActions::undoLastChange()
 /// A change that neither ended nor was taken back, as a kill or a power cut leaves it, is told of at once.
 void RepairActions::lookForInterrupted()
 {
-    Document& document = workspace()->document();
-    const std::vector<std::string> paths = pathsOnDisk(document);
+    const std::vector<std::string> paths = pathsOnDisk(document());
     if (paths.empty()) {
         return;
     }
     offerUndoOfPlan();
     using Found = std::optional<InterruptedChange>;
-    document.run<Found>(
+    document().run<Found>(
         workspace(), QStringLiteral("interrupted"), QString(),
         [paths, root = backupRootOf(preferences_)](const core::RunContext& context) {
             return findInterrupted(paths, root, context);
@@ -173,7 +153,7 @@ void RepairActions::offerUndoOfPlan()
 {
     const QString id = QStringLiteral("repaired");
     const auto* const plan = qobject_cast<const PlanView*>(workspace()->view(QStringLiteral("plan")));
-    if (plan == nullptr || plan->state() != PlanState::Done || !plan->change() || !workspace()->document().isLogDir()) {
+    if (plan == nullptr || plan->state() != PlanState::Done || !plan->change() || !document().isLogDir()) {
         window_.banner()->remove(id);
         return;
     }
@@ -196,15 +176,14 @@ void RepairActions::tellOfInterrupted(const InterruptedChange& interrupted)
     };
     std::vector<Choice> choices;
     const auto offer = [&](ChangeEnd how, const QString& text, const std::optional<core::Text>& against) {
-        if (!against && !isOnFailingDisk(workspace()->document())) {
+        if (!against && !isOnFailingDisk(document())) {
             choices.push_back({text, [this, how, change = interrupted.change] { askToEndChange(how, change); }});
         }
     };
     offer(ChangeEnd::Resume, MainWindow::tr("Resume…"), interrupted.outlook.resume);
     offer(ChangeEnd::Undo, MainWindow::tr("Undo…"), interrupted.outlook.undo);
     if (choices.empty()) {
-        choices.push_back({MainWindow::tr("History…"),
-                           [this] { actions_.action(QString::fromLatin1("repair.history"))->trigger(); }});
+        choices.push_back({MainWindow::tr("History…"), [this] { showHistory(); }});
     }
     choices.resize(2);
     window_.banner()->show({.id = QString::fromLatin1("interrupted"),
@@ -225,14 +204,14 @@ void RepairActions::askToEndChange(ChangeEnd how, const core::ChangeRecord& chan
     askOnce(
         &window_, QString::fromLatin1("interrupted.question"), questionOf(how, change, name),
         consequenceOf(how, change), how == ChangeEnd::Undo ? MainWindow::tr("Undo") : MainWindow::tr("Resume"),
-        [this, how, change, document = QPointer<Document>(&workspace()->document())](bool yes) {
-            if (!yes || document == nullptr) {
+        [this, how, change, open = QPointer<Document>(&document())](bool yes) {
+            if (!yes || open == nullptr) {
                 return;
             }
             window_.banner()->remove(QString::fromLatin1("interrupted"));
             window_.banner()->remove(QStringLiteral("repaired"));
             endChange(
-                *document, how, change, backupRootOf(preferences_),
+                *open, how, change, backupRootOf(preferences_),
                 [self = QPointer<RepairActions>(this), how, change](const core::Result<core::ChangeRecord>& result) {
                     if (self != nullptr && !result) {
                         self->window_.banner()->show({QString::fromLatin1("interrupted.failed"),
@@ -250,24 +229,23 @@ void RepairActions::askToExtract()
     QFileDialog* dialog =
         newFileDialog(&window_, MainWindow::tr("Folder for the extracted files"), QFileDialog::Directory);
     connect(dialog, &QFileDialog::fileSelected, workspace(), [this](const QString& folder) {
-        Document& document = workspace()->document();
-        const QString archive = decodedName(document.glance().dataPaths.front());
+        const QString archive = decodedName(document().glance().dataPaths.front());
         const QString to =
             QDir(folder).filePath(QFileInfo(archive).baseName() + QString::fromUtf8(core::kExtractedSuffix));
-        QStringList paths = document.paths(); // server logs and settings that were added stay in the case
+        QStringList paths = document().paths(); // server logs and settings that were added stay in the case
         paths.removeAll(archive);
         paths.prepend(to);
 
-        document.run<core::Done>(workspace(), {QStringLiteral("extract"), JobSlot::Exporting},
-                                 MainWindow::tr("Extracting"),
-                                 std::bind_front(extractArchive, document.glance().opened, encodedName(to)),
-                                 [this, to, paths](const core::Status& done) {
-                                     if (done) { // opening destroys the document whose job this is
-                                         QTimer::singleShot(0, this, [this, paths] { window_.openAll(paths); });
-                                     } else {
-                                         workspace()->pages().tellWritten(to, done);
-                                     }
-                                 });
+        document().run<core::Done>(workspace(), {QStringLiteral("extract"), JobSlot::Exporting},
+                                   MainWindow::tr("Extracting"),
+                                   std::bind_front(extractArchive, document().glance().opened, encodedName(to)),
+                                   [this, to, paths](const core::Status& done) {
+                                       if (done) { // opening destroys the document whose job this is
+                                           QTimer::singleShot(0, this, [this, paths] { window_.openAll(paths); });
+                                       } else {
+                                           workspace()->pages().tellWritten(to, done);
+                                       }
+                                   });
     });
     dialog->open();
 }

@@ -1,5 +1,5 @@
 #pragma once
-// What the Repair menu does, and the offer to end an interrupted change. Every action opens a plan or asks first.
+// What the repair commands do, and the offer to end an interrupted change. Every action opens a plan or asks first.
 
 #include <QObject>
 
@@ -18,6 +18,8 @@ public:
 
 private:
     Workspace* workspace() const { return window_.workspace(); }
+    Document& document() const { return workspace()->document(); }
+    void showHistory();
     void offerUndoOfPlan();
     void tellOfInterrupted(const InterruptedChange& interrupted);
     void askToEndChange(ChangeEnd how, const core::ChangeRecord& change);

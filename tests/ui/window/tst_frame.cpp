@@ -1,5 +1,6 @@
 // What is around every page: four menus, one bar with one repair button, the tabs, and few controls in all.
 
+#include <QListWidget>
 #include <QMenuBar>
 #include <QPushButton>
 #include <QTabBar>
@@ -162,6 +163,22 @@ private Q_SLOTS:
         QTest::keyClicks(bench.window().goField(), u"entry's batch"_s);
         QTest::keyClick(bench.window().goField(), Qt::Key_Return);
         QCOMPARE(bench.workspace().page(), u"log"_s);
+    }
+
+    void aCancelledCommandDoesNotRunLater()
+    {
+        test::WindowBench bench;
+        bench.open(bench.orders());
+        bench.settle();
+        ui::GoField* const go = bench.window().goField();
+        go->startCommand();
+        QTest::keyClicks(go, u"view.startup"_s);
+        QCOMPARE(go->list()->count(), 1);
+        QTest::keyClick(go, Qt::Key_Escape);
+
+        go->setFocus(Qt::MouseFocusReason);
+        QTest::keyClick(go, Qt::Key_Return);
+        QVERIFY(bench.workspace().page() != u"startup"_s);
     }
 
     void aRepairedExerciseLeadsToTheNextOne()

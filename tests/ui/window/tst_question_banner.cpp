@@ -1,10 +1,12 @@
 // The two buttons that say whether a broker crashed or was copied while running.
 
+#include <QDir>
 #include <QPushButton>
 #include <QTest>
 
 #include "tests/ui/more_menu.h"
 #include "tests/ui/window_bench.h"
+#include "ui/plan/plan_view.h"
 #include "ui/window/verdict_bar.h"
 
 using namespace Qt::StringLiterals;
@@ -48,6 +50,23 @@ private Q_SLOTS:
             click(u"verdict.crashed"_s);
             QVERIFY(hasProblem() && !bench_.document().assessment()->incidents.front().asksForSource());
         }
+    }
+
+    /// Without cluster metadata, the answer changes no setting of the topic.
+    void anAnswerOnThePlanMakesANewPlan()
+    {
+        const QString logDir = bench_.demo() + u"-running"_s;
+        test::copyTree(test::fixture("copies/running-3.9.2") + "/rsync-of-running-broker", logDir.toStdString());
+        QDir(logDir + u"/__cluster_metadata-0"_s).removeRecursively();
+        bench_.open(logDir + u"/keys-0"_s);
+        bench_.workspace().pages().planFix();
+        bench_.settle();
+        const auto* const plan = bench_.window().findChild<ui::PlanView*>();
+        const std::shared_ptr<const core::RepairPlan> forCrash = plan->facts().planned.plan;
+        QVERIFY(forCrash != nullptr);
+
+        click(u"plan.copied"_s);
+        QVERIFY(plan->facts().planned.plan != forCrash && !button(u"plan.crashed"_s).isVisible());
     }
 
     void aProblemThatNoCopyCausesRaisesNoQuestion()

@@ -1,0 +1,31 @@
+#pragma once
+// Keeps the bar in step with one opened path, and does what its button says. It goes with the workspace.
+
+#include <QObject>
+
+#include "ui/document/verdict_words.h"
+
+namespace ui {
+
+class MainWindow;
+class QuickRebuild;
+class Workspace;
+
+class BarActions : public QObject {
+public:
+    BarActions(MainWindow& window, Workspace& workspace);
+
+    void refresh();
+
+private:
+    void press(VerdictWords::Button button);
+    void showFix();
+    void checkAgain();
+    void tellOfRebuild();
+
+    MainWindow& window_;
+    Workspace& workspace_;
+    QuickRebuild* rebuild_;
+};
+
+} // namespace ui
