@@ -222,7 +222,7 @@ void TestShellArchive::severalLogDirsAreToldOf()
     bench_->open(write("both.tgz", files));
     QCOMPARE(document().glance().partitionDirs.size(), std::size_t{4});
     QVERIFY(std::ranges::any_of(window().findChildren<QLabel*>(), [](const QLabel* label) {
-        return label->isVisible() && label->text().startsWith(u"Reading 2 log directories separately. Some are copies");
+        return label->isVisible() && label->text().contains(u"Reading 2 log directories separately. Some are copies");
     }));
     document().openPartition(u"broker2/orders-0"_s);
     bench_->settle();

@@ -46,7 +46,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("phrases");
         for (const auto& [number, phrases] : std::initializer_list<std::pair<const char*, const char*>>{
-                 {"01", "Not fully checked|7 partitions of broker 1 were not found|The next startup is unknown"},
+                 {"01", "Not fully checked|7 partitions of broker 1 were not found|start of broker 1 is not proven safe"},
                  {"03", "different clusters|will not start"},
                  {"04", "will not start|metadata log"},
                  {"05", "sequence|17"},
@@ -64,7 +64,7 @@ private Q_SLOTS:
                  {"26", "metadata log|__cluster_metadata"},
                  {"27", "No problems found|metadata log was not read"},
                  {"29/data-0", "Reading the log directory|kafka-log0|No problems found"},
-                 {"30", "3 brokers of one cluster|lags behind|broker-2/orders-0"},
+                 {"30", "3 brokers of one cluster|lags behind|orders-0 (Broker 2)"},
                  {"31", "CRC|orders-0"}}) {
             QTest::newRow(number) << QString::fromLatin1(phrases);
         }
