@@ -15,6 +15,7 @@
 #include "tests/support/paths.h"
 #include "tests/support/sample.h"
 #include "tests/support/shown_window.h"
+#include "tests/ui/more_menu.h"
 #include "tests/ui/window/clipped_text.h"
 #include "ui/bytes/byte_rows_view.h"
 #include "ui/bytes/hex_view.h"
@@ -300,8 +301,9 @@ private Q_SLOTS:
         ui::LessonRequest asked;
         connect(shown.window.get(), &ui::MainWindow::lessonRequested, this,
                 [&](const auto& request) { asked = request; });
-        QTRY_VERIFY_WITH_TIMEOUT(shown.isReady() && buttonNamed(*shown.window, u"lesson 12"_s) != nullptr, 60'000);
-        buttonNamed(*shown.window, u"lesson 12"_s)->click();
+        const QString entry = u"See It Happen in Lesson 12"_s;
+        QTRY_VERIFY_WITH_TIMEOUT(shown.isReady() && test::entryOfMore(*shown.window, entry) != nullptr, 60'000);
+        test::chooseInMore(*shown.window, entry);
         QCOMPARE(asked.name, u"12"_s);
         shown.window->actions().action(u"help.labCopy"_s)->trigger();
         QCOMPARE(Classroom(asked).logEnd(), shown.document().glance().logEnd->value);
