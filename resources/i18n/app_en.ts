@@ -322,6 +322,13 @@
             <numerusform>%Ln corrupt or oversized parts of the log could not be decoded.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln record(s) were written to %1.</source>
+        <translation>
+            <numerusform>%Ln record was written to %1.</numerusform>
+            <numerusform>%Ln records were written to %1.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::RecordListModel</name>

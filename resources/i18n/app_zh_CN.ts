@@ -3917,7 +3917,7 @@
     </message>
     <message>
         <source>Committed offset</source>
-        <translation>已提交的偏移量</translation>
+        <translation>已提交偏移量</translation>
     </message>
     <message>
         <source>Committed at</source>
@@ -14849,7 +14849,7 @@
     </message>
     <message>
         <source>computed CRC</source>
-        <translation>计算的 CRC</translation>
+        <translation>计算出的 CRC</translation>
     </message>
     <message>
         <source>CRC valid</source>
@@ -25549,7 +25549,7 @@
     </message>
     <message>
         <source>The records are intact.</source>
-        <translation>消息完好。</translation>
+        <translation>消息完好无损。</translation>
     </message>
     <message>
         <source>The check has read these files since, and they are valid now.</source>
@@ -25961,7 +25961,7 @@
     </message>
     <message>
         <source>is</source>
-        <translation>现为</translation>
+        <translation>实际</translation>
     </message>
     <message>
         <source>should be</source>
@@ -33186,6 +33186,26 @@
         <source>&amp;Records</source>
         <translation>消息(&amp;R)</translation>
     </message>
+    <message>
+        <source>Keyboard shortcuts</source>
+        <translation>键盘快捷键</translation>
+    </message>
+    <message>
+        <source>Search</source>
+        <translation>搜索</translation>
+    </message>
+    <message>
+        <source>Command</source>
+        <translation>命令</translation>
+    </message>
+    <message>
+        <source>Keys</source>
+        <translation>按键</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
 </context>
 <context>
     <name>ui::AnswerPane</name>
@@ -33378,7 +33398,7 @@
     </message>
     <message>
         <source>flipped bit here</source>
-        <translation>此处比特翻转</translation>
+        <translation>此处有位翻转</translation>
     </message>
     <message>
         <source>end of %1</source>
@@ -34603,7 +34623,7 @@
     <name>ui::FlipBox</name>
     <message>
         <source>Byte at position %1</source>
-        <translation>物理位置 %1 的字节</translation>
+        <translation>物理位置 %1 处的字节</translation>
     </message>
     <message>
         <source>stored CRC</source>
@@ -34611,11 +34631,11 @@
     </message>
     <message>
         <source>computed CRC</source>
-        <translation>计算的 CRC</translation>
+        <translation>计算出的 CRC</translation>
     </message>
     <message>
         <source>is</source>
-        <translation>现为</translation>
+        <translation>实际</translation>
     </message>
     <message>
         <source>does not match</source>
@@ -34672,45 +34692,6 @@
     <message>
         <source>Following the newest records of all partitions. The findings cover only the data present at the last check.</source>
         <translation>正在跟踪所有分区的最新消息。检查结果仅涵盖上次检查时已有的数据。</translation>
-    </message>
-</context>
-<context>
-    <name>ui::FollowUpCard</name>
-    <message>
-        <source>Show the place</source>
-        <translation>显示所在位置</translation>
-    </message>
-    <message>
-        <source>Mark as done</source>
-        <translation>标记为已完成</translation>
-    </message>
-    <message>
-        <source>Later checks and reports no longer show this follow-up. No file of Kafka is changed.</source>
-        <translation>之后的检查和报告不再显示此跟进事项。不会更改 Kafka 的任何文件。</translation>
-    </message>
-    <message>
-        <source>%1, written from %2 on</source>
-        <translation>%1，写入时间自 %2 起</translation>
-    </message>
-    <message>
-        <source>%1, written from %2 to %3</source>
-        <translation>%1，写入于 %2 至 %3</translation>
-    </message>
-    <message>
-        <source>%1, written on %2 from %3 to %4</source>
-        <translation>%1，写入于 %2 %3 至 %4</translation>
-    </message>
-    <message>
-        <source>Follow-up</source>
-        <translation>跟进事项</translation>
-    </message>
-    <message>
-        <source>Export records…</source>
-        <translation>导出消息…</translation>
-    </message>
-    <message>
-        <source>Show the records</source>
-        <translation>显示消息</translation>
     </message>
 </context>
 <context>
@@ -34928,6 +34909,83 @@
     <message>
         <source>Can&apos;t mark the follow-up as done: %1.</source>
         <translation>无法将跟进事项标记为已完成：%1。</translation>
+    </message>
+    <message>
+        <source>Export records…</source>
+        <translation>导出消息…</translation>
+    </message>
+    <message>
+        <source>Show the records</source>
+        <translation>显示消息</translation>
+    </message>
+    <message>
+        <source>Show the place</source>
+        <translation>显示所在位置</translation>
+    </message>
+    <message>
+        <source>Mark as done</source>
+        <translation>标记为已完成</translation>
+    </message>
+    <message>
+        <source>Later checks and reports no longer show this follow-up. No file of Kafka is changed.</source>
+        <translation>之后的检查和报告不再显示此跟进事项。不会更改 Kafka 的任何文件。</translation>
+    </message>
+    <message>
+        <source>%1, written from %2 on</source>
+        <translation>%1，写入时间自 %2 起</translation>
+    </message>
+    <message>
+        <source>%1, written from %2 to %3</source>
+        <translation>%1，写入于 %2 至 %3</translation>
+    </message>
+    <message>
+        <source>%1, written on %2 from %3 to %4</source>
+        <translation>%1，写入于 %2 %3 至 %4</translation>
+    </message>
+    <message>
+        <source>Follow-up</source>
+        <translation>跟进事项</translation>
+    </message>
+    <message>
+        <source>Repair</source>
+        <translation>修复</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <extracomment>a day and a time of day</extracomment>
+        <translation>%1，%2</translation>
+    </message>
+    <message>
+        <source>Rebuilt %1 from the log.</source>
+        <translation>已根据日志重建 %1。</translation>
+    </message>
+    <message>
+        <source>The old file is in the backup:</source>
+        <translation>旧文件在备份中：</translation>
+    </message>
+    <message>
+        <source>The backup is in:</source>
+        <translation>备份位于：</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>撤销</translation>
+    </message>
+    <message>
+        <source>Verified after the repair</source>
+        <translation>修复后已验证</translation>
+    </message>
+    <message>
+        <source>Verified</source>
+        <translation>已验证</translation>
+    </message>
+    <message>
+        <source>Not checked</source>
+        <translation>未检查</translation>
+    </message>
+    <message>
+        <source>Check them</source>
+        <translation>检查它们</translation>
     </message>
 </context>
 <context>
@@ -36549,6 +36607,10 @@ Uses Qt %1.</source>
         <source>The repair of %1 is done.</source>
         <translation>%1 的修复已完成。</translation>
     </message>
+    <message>
+        <source>The change was undone. The files are as they were before it.</source>
+        <translation>更改已撤销，文件已恢复原样。</translation>
+    </message>
 </context>
 <context>
     <name>ui::MatchLane</name>
@@ -36830,6 +36892,10 @@ Uses Qt %1.</source>
         <source>To restore the records from a copy, click %1.</source>
         <translation>要从拷贝恢复这些消息，请单击“%1”。</translation>
     </message>
+    <message>
+        <source>The plan first offers to export what is still readable.</source>
+        <translation>方案会先提供导出仍可读消息的选项。</translation>
+    </message>
 </context>
 <context>
     <name>ui::PaneArea</name>
@@ -36935,12 +37001,12 @@ Uses Qt %1.</source>
         <translation>它可能显示键、值或消息头。</translation>
     </message>
     <message>
-        <source>Show them in the report</source>
-        <translation>在报告中显示这些内容</translation>
-    </message>
-    <message>
         <source>Its picture was not stored. Double-click, and pin the place again.</source>
         <translation>图片没有保存。请双击，然后重新固定该位置。</translation>
+    </message>
+    <message>
+        <source>Allow them in figures</source>
+        <translation>允许在图中显示</translation>
     </message>
 </context>
 <context>
@@ -36982,8 +37048,12 @@ Uses Qt %1.</source>
         <translation>下移</translation>
     </message>
     <message>
-        <source>Press Ctrl+B in the window. What it shows then becomes a numbered figure in this report.</source>
-        <translation>在窗口中按 Ctrl+B，当时的画面就会成为本报告中带编号的插图。</translation>
+        <source>What you pin becomes a numbered figure in this report. In the window, Ctrl+B pins the view.</source>
+        <translation>固定的内容会成为报告中带编号的图。在窗口中按 Ctrl+B 可固定当前视图。</translation>
+    </message>
+    <message>
+        <source>Pin the current view</source>
+        <translation>固定当前视图</translation>
     </message>
 </context>
 <context>
@@ -37005,7 +37075,7 @@ Uses Qt %1.</source>
     </message>
     <message>
         <source>is</source>
-        <translation>现为</translation>
+        <translation>实际</translation>
     </message>
     <message>
         <source>should be</source>
@@ -37013,7 +37083,7 @@ Uses Qt %1.</source>
     </message>
     <message>
         <source>Byte at position %1</source>
-        <translation>物理位置 %1 的字节</translation>
+        <translation>物理位置 %1 处的字节</translation>
     </message>
     <message>
         <source>Bytes from position %1</source>
@@ -37386,6 +37456,22 @@ Uses Qt %1.</source>
         <source>The plan discards intact records.</source>
         <translation>此方案会丢弃完好的消息。</translation>
     </message>
+    <message>
+        <source>Your answer to the question:</source>
+        <translation>你对该问题的回答：</translation>
+    </message>
+    <message>
+        <source>Health and the Overview have the steps that fix this.</source>
+        <translation>修复步骤见“健康”和“概览”。</translation>
+    </message>
+    <message>
+        <source>the check</source>
+        <translation>检查</translation>
+    </message>
+    <message>
+        <source>“Plan repair”</source>
+        <translation>“制定修复方案”</translation>
+    </message>
 </context>
 <context>
     <name>ui::PlanFiles</name>
@@ -37746,6 +37832,10 @@ Uses Qt %1.</source>
         <source>What to do</source>
         <translation>处理步骤</translation>
     </message>
+    <message>
+        <source>Show the bytes</source>
+        <translation>显示字节</translation>
+    </message>
 </context>
 <context>
     <name>ui::ProblemWords</name>
@@ -37813,7 +37903,7 @@ Uses Qt %1.</source>
     </message>
     <message>
         <source>The records are intact.</source>
-        <translation>消息完好。</translation>
+        <translation>消息完好无损。</translation>
     </message>
     <message>
         <source>Restoring this bit makes the CRC match, and nothing is lost.</source>
@@ -38053,10 +38143,6 @@ Uses Qt %1.</source>
         <source>Exporting records</source>
         <translation>正在导出消息</translation>
     </message>
-    <message>
-        <source>%1 may be incomplete. Records written: %2. %3</source>
-        <translation>%1 可能不完整。已写入 %2 条消息。%3</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln corrupt or oversized parts of the log could not be decoded.</source>
         <translation>
@@ -38116,8 +38202,14 @@ Uses Qt %1.</source>
         <translation>仅从此范围导出…</translation>
     </message>
     <message>
-        <source>Unverified records in %1: %2. They come from corrupt data, and have crcValid false.</source>
-        <translation>%1 中未经校验的消息：%2 条。它们来自损坏的数据，crcValid 为 false。</translation>
+        <source>Unverified: %1. These come from corrupt data, and have crcValid false.</source>
+        <translation>未经校验：%1 条。它们来自损坏的数据，crcValid 为 false。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln record(s) were written to %1.</source>
+        <translation>
+            <numerusform>已将 %Ln 条消息写入 %1。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -38234,7 +38326,7 @@ Uses Qt %1.</source>
     </message>
     <message>
         <source>flipped bit here</source>
-        <translation>此处比特翻转</translation>
+        <translation>此处有位翻转</translation>
     </message>
     <message>
         <source>unverified</source>
@@ -38275,34 +38367,6 @@ Uses Qt %1.</source>
     <message>
         <source>Remove this column</source>
         <translation>移除此列</translation>
-    </message>
-</context>
-<context>
-    <name>ui::RepairCard</name>
-    <message>
-        <source>Rebuilt %1 from the log.</source>
-        <translation>已根据日志重建 %1。</translation>
-    </message>
-    <message>
-        <source>Undo</source>
-        <translation>撤销</translation>
-    </message>
-    <message>
-        <source>The old file is in the backup:</source>
-        <translation>旧文件在备份中：</translation>
-    </message>
-    <message>
-        <source>The backup is in:</source>
-        <translation>备份位于：</translation>
-    </message>
-    <message>
-        <source>Repair</source>
-        <extracomment>a day and a time of day</extracomment>
-        <translation>修复</translation>
-    </message>
-    <message>
-        <source>%1, %2</source>
-        <translation>%1，%2</translation>
     </message>
 </context>
 <context>
@@ -38528,6 +38592,10 @@ Uses Qt %1.</source>
     <message>
         <source>The command line writes the report without your figures.</source>
         <translation>命令行生成的报告不含你固定的图。</translation>
+    </message>
+    <message>
+        <source>Only in my figures</source>
+        <translation>仅在我的图中显示</translation>
     </message>
 </context>
 <context>
@@ -38936,29 +39004,6 @@ Uses Qt %1.</source>
     <message>
         <source>Analysing</source>
         <translation>正在分析</translation>
-    </message>
-</context>
-<context>
-    <name>ui::ShortcutsDialog</name>
-    <message>
-        <source>Keyboard shortcuts</source>
-        <translation>键盘快捷键</translation>
-    </message>
-    <message>
-        <source>Search</source>
-        <translation>搜索</translation>
-    </message>
-    <message>
-        <source>Command</source>
-        <translation>命令</translation>
-    </message>
-    <message>
-        <source>Keys</source>
-        <translation>按键</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>关闭</translation>
     </message>
 </context>
 <context>
@@ -39545,7 +39590,7 @@ Uses Qt %1.</source>
     </message>
     <message>
         <source>Committed offset</source>
-        <translation>已提交的偏移量</translation>
+        <translation>已提交偏移量</translation>
     </message>
 </context>
 <context>
@@ -40241,12 +40286,12 @@ Uses Qt %1.</source>
         <translation>更晚</translation>
     </message>
     <message>
-        <source>now %1 %2</source>
-        <translation>当前 %1 %2</translation>
-    </message>
-    <message>
         <source>after the year 9999</source>
         <translation>9999 年之后</translation>
+    </message>
+    <message>
+        <source>as of %1 %2</source>
+        <translation>截至 %1 %2</translation>
     </message>
 </context>
 <context>
@@ -40654,25 +40699,6 @@ Uses Qt %1.</source>
     <message>
         <source>Show all</source>
         <translation>展开</translation>
-    </message>
-</context>
-<context>
-    <name>ui::VerifiedPanel</name>
-    <message>
-        <source>Verified after the repair</source>
-        <translation>修复后已验证</translation>
-    </message>
-    <message>
-        <source>Verified</source>
-        <translation>已验证</translation>
-    </message>
-    <message>
-        <source>Not checked</source>
-        <translation>未检查</translation>
-    </message>
-    <message>
-        <source>Check them</source>
-        <translation>检查它们</translation>
     </message>
 </context>
 <context>

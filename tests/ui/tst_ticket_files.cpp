@@ -260,6 +260,25 @@ private Q_SLOTS:
         QVERIFY(picturesIn(user.report(ui::ReportForm::Html, false)).empty());
     }
 
+    void theDialogPinsTheViewAndAllowsOnlyItsContents()
+    {
+        Pinner p;
+        ui::ReportRequest request;
+        p.inDialog([&](ui::ReportDialog& dialog) {
+            dialog.findChild<QAbstractButton*>(u"pins.add"_s)->click();
+            QTRY_VERIFY_WITH_TIMEOUT(dialog.pins().cards().size() == 1 && dialog.writeButton()->isEnabled(), 60'000);
+            QVERIFY(!dialog.pins().cards().front()->number());
+            dialog.pins().cards().front()->findChild<QAbstractButton*>(u"pin.allow"_s)->click();
+            request = dialog.request();
+        });
+        QVERIFY(request.contentsInFigures && !request.payloads);
+
+        request.file = p.demo() + u".html"_s;
+        QVERIFY(ui::writeReport(ui::reportSourceOf(p.document(), request), request, {}));
+        const QString page = QString::fromStdString(test::asText(test::readFile(request.file.toStdString())));
+        QVERIFY(page.contains(u"data:image/png") && page.contains(u"can contain record keys and values"));
+    }
+
     void aTimelineThatShowsValuesCountsAsContents()
     {
         Pinner user;

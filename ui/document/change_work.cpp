@@ -160,8 +160,11 @@ void endChange(Document& document, ChangeEnd how, const core::ChangeRecord& chan
             }
             return ended;
         },
-        [&document, done = std::move(done)](const core::Result<core::ChangeRecord>& result) {
+        [&document, how, done = std::move(done)](const core::Result<core::ChangeRecord>& result) {
             done(result);
+            if (result && how == ChangeEnd::Undo) {
+                emit document.changeUndone();
+            }
             if (result) {
                 reloadAfter(document, result.value());
             }

@@ -274,6 +274,7 @@ signals:
     void batchIndexReady(core::Offset segment);
     void jobStarted(ui::JobHandle* job);
     void jobFinished(ui::JobHandle* job);
+    void changeUndone(); // the files are read again next
     void followingChanged();
     void logGrew();          // a new glance with the same segments and findings
     void topicLogsChanged(); // while a whole topic is followed

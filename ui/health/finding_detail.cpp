@@ -246,12 +246,16 @@ void FindingDetail::refresh()
     }
     showPlace(known, words, withSteps);
 
-    // The link waits until the words above it are complete.
+    // The links wait until the words above them are complete.
     const bool namesOffset = known.place < finding.places.size() && finding.places[known.place].offset;
     const bool hasRecords = namesOffset || known.range() != nullptr || !records().offsets.empty();
+    const bool isComplete = document.isAssessed() && isPlaceKnown_;
+    const bool isInsideLog =
+        finding.has(core::Trait::CorruptLog | core::Trait::WrongCrc) && !known.marked.cells.empty();
     words_->setContent({.isNote = !core::isProblem(finding),
                         .words = std::move(words),
-                        .offersRecords = hasRecords && document.isAssessed() && isPlaceKnown_});
+                        .offersRecords = hasRecords && isComplete,
+                        .offersBytes = isInsideLog && isComplete});
     emit changed();
 }
 

@@ -69,6 +69,7 @@ void HealthView::connectActions()
     }
 
     connect(detail_->problemPane(), &ProblemPane::recordsWanted, this, &HealthView::showRecords);
+    connect(detail_->problemPane(), &ProblemPane::bytesWanted, this, &HealthView::showBytes);
     connect(detail_->problemPane(), &ProblemPane::stepWanted, this, &HealthView::stepPlace);
 }
 

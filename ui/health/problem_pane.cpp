@@ -51,12 +51,22 @@ void ProblemPane::rebuild()
         cause.lines.push_back({.text = words.affected, .stressed = words.groups});
     }
     cause.add(words.likelyCause, SectionLine::Style::Quiet);
+
+    std::vector<SectionOffer> links;
+    if (content_.offersBytes) {
+        links.push_back({.name = "health.bytes",
+                         .text = tr("Show the bytes"),
+                         .run = [this] { emit bytesWanted(); },
+                         .isLink = true});
+    }
     if (content_.offersRecords) {
-        const SectionOffer records{.name = "health.records",
-                                   .text = tr("Show the records"),
-                                   .run = [this] { emit recordsWanted(); },
-                                   .isLink = true};
-        cause.lines.push_back({.offers = {records}});
+        links.push_back({.name = "health.records",
+                         .text = tr("Show the records"),
+                         .run = [this] { emit recordsWanted(); },
+                         .isLink = true});
+    }
+    if (!links.empty()) {
+        cause.lines.push_back({.offers = std::move(links)});
     }
 
     Section toDo{.name = "health.toDo", .title = tr("What to do")};

@@ -18,6 +18,7 @@ public:
         bool isNote = false;
         ProblemWords words = {};
         bool offersRecords = false;
+        bool offersBytes = false; // the fault is inside a log, where the Bytes mode names its record and field
         friend bool operator==(const Content&, const Content&) = default;
     };
 
@@ -30,6 +31,7 @@ public:
 
 signals:
     void recordsWanted();
+    void bytesWanted();
     void stepWanted(int direction);
 
 private:

@@ -437,16 +437,15 @@ void RecordActions::exportTo(const QString& file, const ExportScope& scope)
             }
             const Exported& done = result.value();
             QStringList caveats;
-            if (const QString gaps = describeGaps(done.gaps); !gaps.isEmpty()) {
-                caveats
-                    << tr("%1 may be incomplete. Records written: %2. %3").arg(file, formatCount(done.records), gaps);
-            }
             if (done.unverified > 0) {
-                caveats << tr("Unverified records in %1: %2. They come from corrupt data, and have crcValid false.")
-                               .arg(file, formatCount(done.unverified));
+                caveats << tr("Unverified: %1. These come from corrupt data, and have crcValid false.")
+                               .arg(formatCount(done.unverified));
             }
-            if (!caveats.isEmpty()) {
-                emit pages->notified(paragraphOf(caveats));
+            caveats << describeGaps(done.gaps);
+            if (const QString said = paragraphOf(caveats); !said.isEmpty()) {
+                const int records = pluralCount(done.records);
+                emit pages->notified(paragraphOf(
+                    {tr("%Ln record(s) were written to %1.", nullptr, records).arg(shownName(file)), said}));
             }
         });
 }

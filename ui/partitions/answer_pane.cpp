@@ -9,6 +9,7 @@
 #include <algorithm>
 
 #include "core/health/catalogue/named_facts.h"
+#include "core/health/follow_up/follow_up.h"
 #include "core/health/replicas/replica_findings.h"
 #include "core/health/verdict/note_interest.h"
 #include "core/health/verdict/source_question.h"
@@ -33,6 +34,12 @@ namespace {
 
 /// With more steps, only those of the selected problem are listed.
 constexpr std::size_t kMostStepsOfAllProblems = 40;
+
+/// They come before any note, which after a repair would only describe the same gap.
+bool hasOpenFollowUps(const core::Assessment& assessment)
+{
+    return assessment.followUps != nullptr && !assessment.followUps->open.empty();
+}
 
 /// Only where everything was read, and the worst problem is milder than a loss.
 bool showsThatNothingIsLost(const core::Assessment& assessment)
@@ -171,7 +178,7 @@ void AnswerPane::sortIncidents()
 
     const auto leading = std::ranges::find_if(
         notes_, [&](const core::CaseIncident* note) { return mayExplainWhatUserSaw(*note, assessment); });
-    if (problems_.empty() && leading != notes_.end()) {
+    if (problems_.empty() && leading != notes_.end() && !hasOpenFollowUps(assessment)) {
         leadingNote_ = *leading;
         notes_.erase(leading);
     }
@@ -301,6 +308,9 @@ std::vector<core::Step> AnswerPane::shownSteps() const
     }
 
     std::vector<core::Step> steps = core::stepsBeforeAnswer(assessment);
+    if (problems_.empty() && hasOpenFollowUps(assessment)) { // those of a note are folded with it
+        std::erase_if(steps, [](const core::Step& step) { return !step.incidents.empty(); });
+    }
     const bool areTooMany = steps.size() > kMostStepsOfAllProblems && selectedProblem() != nullptr;
     if (assessment.stepsAreForOrigin || (answer_->scope == Scope{} && !areTooMany)) {
         return steps;

@@ -32,6 +32,11 @@ namespace {
 
 constexpr qsizetype kLongestMenuText = 70;
 
+bool isCorruptionOfLog(const core::Finding& finding)
+{
+    return core::isProblem(finding) && finding.has(core::Trait::CorruptLog | core::Trait::WrongCrc);
+}
+
 bool looksForCopy(const core::Step& step)
 {
     return step.takesCopy || step.role == core::StepRole::OffersLoss;
@@ -191,6 +196,9 @@ private:
         }
         const bool loses = std::ranges::any_of(planned_, [](const core::Step* each) { return !each->loses.empty(); });
         QStringList remarks = loses ? plannedLosses() : plannedWork();
+        if (loses && std::ranges::any_of(answer_.assessment->findings, isCorruptionOfLog)) {
+            remarks << tr("The plan first offers to export what is still readable.");
+        }
         remarks.removeDuplicates();
         const QString number = nextNumber({});
         section_.lines.push_back(

@@ -16,6 +16,9 @@ void CaptionBar::ask(const ViewContext& context, const Pin& pin, QWidget* window
     for (CaptionBar* const earlier : window->findChildren<CaptionBar*>(Qt::FindDirectChildrenOnly)) {
         earlier->finish();
     }
+    if (QApplication::activeModalWidget() != nullptr) { // the report dialog has a field for the caption
+        return;
+    }
     auto* const bar = new CaptionBar(context, pin, window);
     bar->place();
     bar->show();

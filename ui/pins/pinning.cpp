@@ -13,7 +13,6 @@
 #include "ui/look/words.h"
 #include "ui/pins/caption_bar.h"
 #include "ui/pins/figure_picture.h"
-#include "ui/timeline/timeline_canvas.h"
 
 namespace ui {
 
@@ -21,11 +20,12 @@ namespace {
 
 constexpr int kPinnedPixelsPerPoint = 2; // sharp in print, and still small enough for the settings
 
-/// Zoomed into one batch, the timeline writes its keys and values.
-bool hasTimelineOfOneBatch(const QWidget* part)
+/// A chart can show record contents only at times, as the timeline does inside one batch. It then says so by a
+/// property.
+bool showsContentsNow(const QWidget* part)
 {
-    const auto* const canvas = part->findChild<TimelineCanvas*>();
-    return canvas != nullptr && canvas->level() == TimelineLevel::Batch;
+    const auto says = [](const QWidget* each) { return each->property("showsRecordContents").toBool(); };
+    return says(part) || std::ranges::any_of(part->findChildren<QWidget*>(), says);
 }
 
 QImage pictureOfParts(const std::vector<QWidget*>& parts)
@@ -56,7 +56,7 @@ void pinView(const ViewContext& context, const Pin& pin, const PinnedView& view)
     if (!view.description.isEmpty()) {
         figure.table = {{figure.kind}, {view.description.toStdString()}};
     }
-    const bool showsContents = !view.isFreeOfContents || std::ranges::any_of(view.parts, hasTimelineOfOneBatch);
+    const bool showsContents = !view.isFreeOfContents || std::ranges::any_of(view.parts, showsContentsNow);
     const auto encode = [figure, showsContents, picture = pictureOfParts(view.parts),
                          language = currentLanguage().toStdString()](const core::RunContext&) {
         core::PinDrawing drawing{.figures = {{language, figure}}, .showsContents = showsContents};

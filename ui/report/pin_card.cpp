@@ -66,7 +66,7 @@ QWidget* PinCard::makeWarning()
     what->setFont(secondaryFont());
     setInk(what, Tints::current().foreground(Look::Slow));
     QPushButton* const allow = newButton(warning, "pin.allow", [this] { emit contentsWanted(); });
-    allow->setText(tr("Show them in the report"));
+    allow->setText(tr("Allow them in figures"));
     allow->setAutoDefault(false);
     layRow(warning, {lock, {what, 1}, allow}, {8, 4, 4, 4}, 8);
     return warning;

@@ -2,6 +2,7 @@
 
 #include <QApplication>
 #include <QMenu>
+#include <QPushButton>
 
 #include <algorithm>
 
@@ -23,7 +24,7 @@ PinList::PinList(Pins& pins, QWidget* parent)
     auto* const title = new QLabel(tr("Your evidence"), this);
     title->setFont(bold(bodyFont()));
     count_->setObjectName(QStringLiteral("pins.count"));
-    empty_->setText(tr("Press Ctrl+B in the window. What it shows then becomes a numbered figure in this report."));
+    empty_->setText(tr("What you pin becomes a numbered figure in this report. In the window, Ctrl+B pins the view."));
     empty_->setAlignment(Qt::AlignCenter);
     empty_->setWordWrap(true);
     for (QLabel* const label : {count_, empty_}) {
@@ -33,7 +34,10 @@ PinList::PinList(Pins& pins, QWidget* parent)
     area_->setFrameShape(QFrame::StyledPanel);
     area_->setFocusPolicy(Qt::NoFocus);
     setGround(area_->widget(), Tint::Base);
-    layColumn(this, {layRow(nullptr, {title, count_, boxStretch()}, {}, 8), {area_, 1}}, {0, 14, 0, 10}, 9);
+    QPushButton* const add = newButton(this, "pins.add", [this] { emit pinWanted(); });
+    add->setText(tr("Pin the current view"));
+    add->setAutoDefault(false);
+    layColumn(this, {layRow(nullptr, {title, count_, boxStretch(), add}, {}, 8), {area_, 1}}, {0, 14, 0, 10}, 9);
 
     connect(&pins, &Pins::changed, this, &PinList::reload);
     connect(qApp, &QApplication::focusChanged, this, [this](const QWidget*, const QWidget* now) { followFocus(now); });

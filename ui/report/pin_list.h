@@ -27,6 +27,7 @@ public:
 
 signals:
     void captionEdited();
+    void pinWanted(); // the view behind the dialog
     void contentsWanted();
     void figureChosen(int number);
     void showWanted(const ui::Pin& pin);

@@ -33,6 +33,9 @@ namespace ui {
 
 namespace {
 
+/// The rows of the choice "Keys, values, headers".
+enum ContentsRow : std::uint8_t { kNoContents, kContentsAsText, kContentsInFigures };
+
 constexpr std::array<ReportForm, 4> kForms = {ReportForm::Html, ReportForm::Pdf, ReportForm::Markdown,
                                               ReportForm::Json};
 
@@ -74,7 +77,7 @@ ReportDialog::ReportDialog(Document& document, const QString& language, std::vec
         language_->addItem(languageName(code), code);
     }
     language_->setCurrentIndex(qMax(0, language_->findData(language)));
-    payloads_->addItems({tr("Not shown"), tr("Shown as text")});
+    payloads_->addItems({tr("Not shown"), tr("Shown as text"), tr("Only in my figures")});
     length_->addItems({tr("Short, for a ticket comment"), tr("Standard"), tr("Full: every partition and checksum")});
     length_->setCurrentIndex(static_cast<int>(core::ReportLength::Standard));
     if (document.mergedResults() != nullptr) { // stored results have neither records nor checksums
@@ -169,7 +172,7 @@ ReportDialog::ReportDialog(Document& document, const QString& language, std::vec
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(pins_, &PinList::captionEdited, this, &ReportDialog::refresh);
-    connect(pins_, &PinList::contentsWanted, this, [this] { payloads_->setCurrentIndex(1); });
+    connect(pins_, &PinList::contentsWanted, this, [this] { payloads_->setCurrentIndex(kContentsInFigures); });
     connect(pins_, &PinList::figureChosen, preview_, &ReportPreview::showFigure);
     connect(&Pins::of(document), &Pins::changed, this, &ReportDialog::refresh);
     refresh();
@@ -193,6 +196,7 @@ void ReportDialog::connectTo(const ViewContext& context)
         reject();
         showPinInWindow(context, pin);
     });
+    connect(pins_, &PinList::pinWanted, context.actions.action(QStringLiteral("edit.pin")), &QAction::trigger);
     connect(pins_, &PinList::saveWanted, this,
             [this, context](const Pin& pin) { askToSavePinPicture(context, pin, this); });
     // The dialog covers the window's banner.
@@ -207,21 +211,23 @@ ReportRequest ReportDialog::request() const
     const QString file = file_->text().trimmed();
     return {kForms[static_cast<std::size_t>(form_->currentIndex())],
             language_->currentData().toString(),
-            payloads_->currentIndex() == 1,
+            payloads_->currentIndex() == kContentsAsText,
             file.isEmpty() ? file : QFileInfo(file).absoluteFilePath(),
             about_->currentIndex() == 1 ? chosen_ : std::vector<std::string>(),
             static_cast<core::ReportLength>(length_->currentIndex()),
             ticket_->text().trimmed(),
             comment_->toPlainText().trimmed(),
             backupRoot_,
-            paths_->isChecked()};
+            paths_->isChecked(),
+            payloads_->currentIndex() == kContentsInFigures};
 }
 
 void ReportDialog::setRequest(const ReportRequest& request)
 {
     form_->setCurrentIndex(static_cast<int>(std::ranges::find(kForms, request.form) - kForms.begin()));
     language_->setCurrentIndex(language_->findData(request.language));
-    payloads_->setCurrentIndex(request.payloads ? 1 : 0);
+    const int inFigures = request.contentsInFigures ? kContentsInFigures : kNoContents;
+    payloads_->setCurrentIndex(request.payloads ? kContentsAsText : inFigures);
     about_->setCurrentIndex(request.dirs.empty() ? 0 : 1);
     length_->setCurrentIndex(static_cast<int>(request.length));
     paths_->setChecked(request.localPaths);
@@ -293,7 +299,7 @@ void ReportDialog::refresh()
     if (wanted.file != targetFile_) {
         lookAtTarget(wanted.file);
     }
-    pins_->setReport(wanted.dirs, wanted.payloads);
+    pins_->setReport(wanted.dirs, wanted.payloads || wanted.contentsInFigures);
     QString note;
     refusal_.clear();
     if (wanted.file.isEmpty()) {

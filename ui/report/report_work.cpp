@@ -152,7 +152,10 @@ ReportSource reportSourceOf(Document& document, const ReportRequest& request)
         return {nullptr, {}, std::move(options), document.mergedResults(), resultFilesOf(document)};
     }
 
-    std::ranges::transform(Pins::of(document).list(request.dirs), std::back_inserter(options.pins), reportedPin);
+    for (const Pin& pin : Pins::of(document).list(request.dirs)) {
+        options.pins.push_back(reportedPin(pin));
+        options.pins.back().mayShowContents = request.contentsInFigures;
+    }
     std::shared_ptr<const core::Case> subject = document.subject();
     if (core::CaseInput input = document.input(); document.partition() != nullptr && input.paths.size() <= 1) {
         input.paths = {pathOf(document)}; // rather than one of its files

@@ -26,6 +26,7 @@ struct ReportRequest {
     QString note = {};
     std::string backupRoot = {};
     bool localPaths = false;
+    bool contentsInFigures = false; // the pinned figures may show keys, values and headers, also without `payloads`
 };
 
 /// What is open, as a report sees it.

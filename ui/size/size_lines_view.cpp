@@ -73,24 +73,11 @@ QFont fontOfLine(const core::SizeLine& line)
     if (line.style == LineStyle::Saving || line.style == LineStyle::Loss) {
         font.setPixelSize(scaled(18));
     } else if (line.style == LineStyle::Title) {
-        font.setPixelSize(scaled(14));
+        font = bold(proseFont());
     } else {
         font = line.gauge ? smallFont() : bodyFont();
     }
     return font;
-}
-
-/// The text is escaped first, so nothing from a file can act as markup.
-QString withStressedFigures(const core::SizeLine& line)
-{
-    QString html = localized(line.text).toHtmlEscaped();
-    for (const core::TextArg& stressed : line.stressed) {
-        const QString figure = localized(stressed).toHtmlEscaped();
-        if (const qsizetype at = html.indexOf(figure); at >= 0) {
-            html.replace(at, figure.size(), QStringLiteral("<b>%1</b>").arg(figure));
-        }
-    }
-    return html;
 }
 
 } // namespace
@@ -146,10 +133,11 @@ QWidget* SizeLinesView::newRow(const core::SizeLine& line, int labelWidth)
         addCell(line.label, bodyFont(), LineStyle::Remark)->setFixedWidth(labelWidth + scaled(4));
     }
     QLabel* const text = addCell(line.text, fontOfLine(line), line.style);
-    if (!line.stressed.empty()) {
-        text->setTextFormat(Qt::RichText);
-        text->setText(withStressedFigures(line));
+    QStringList figures;
+    for (const core::TextArg& figure : line.stressed) {
+        figures << localized(figure);
     }
+    stressWords(*text, figures);
     if (!line.aside.empty()) { // only the aside wraps, in the room that the text leaves
         text->setWordWrap(false);
         cells->setStretchFactor(text, 0);

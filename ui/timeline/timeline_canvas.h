@@ -15,6 +15,7 @@ namespace ui {
 
 class TimelineCanvas : public QWidget {
     Q_OBJECT
+    Q_PROPERTY(bool showsRecordContents READ showsRecordContents) // for pins
 public:
     explicit TimelineCanvas(QWidget* parent);
 
@@ -58,6 +59,7 @@ public:
     /// The offsets in view; `to` is exclusive.
     ValueRange offsets() const;
     bool isZoomed() const { return !range_.isSame(axis_.range()); }
+    bool showsRecordContents() const { return level() == TimelineLevel::Batch; }
     bool canZoomIn() const { return leastFactor(focusPixel()) < 0.99; }
     void zoomIn();
     void zoomOut();

@@ -145,8 +145,10 @@ QString addRepairs(Document& document, BarContent& bar)
         std::ranges::count(followUps, core::FollowUp::Source::Repair, &core::FollowUp::source) > 0;
     if (hasJustRepaired || followsRepair) {
         bar.label = VerdictBar::tr("REPAIRED");
+        // A follow-up counts the records that were given up too, along with those that were gone before.
+        const QString givenUp = followsRepair ? QString() : bar.words.givenUp;
         bar.words.headline =
-            paragraphOf({VerdictBar::tr("%1 has no problem now.").arg(document.scopeTitle()), bar.words.givenUp});
+            paragraphOf({VerdictBar::tr("%1 has no problem now.").arg(document.scopeTitle()), givenUp});
     }
     if (!total.isEmpty()) {
         bar.words.headline = closedParagraphOf({bar.words.headline, total});

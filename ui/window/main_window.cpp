@@ -501,6 +501,13 @@ void MainWindow::adoptWorkspace(Workspace* workspace)
     connect(&document, &Document::assessed, actions_, &ActionRegistry::refresh);
     connect(&document, &Document::glanceReady, this, &MainWindow::focusPage);
     connect(&document, &Document::stageChanged, this, &MainWindow::focusPage);
+    connect(&document, &Document::changeUndone, this, [this, &document] {
+        const auto tell = [this] {
+            const QString undone = tr("The change was undone. The files are as they were before it.");
+            banner_->show({.id = QStringLiteral("notice"), .text = undone, .warning = false});
+        };
+        connect(&document, &Document::glanceReady, this, tell, Qt::SingleShotConnection); // which clears the banner
+    });
     connect(&document, &Document::filesChanged, this, [this] {
         banner_->show({QStringLiteral("changed"), tr("Files changed on disk since they were read."), tr("Reload"),
                        [this] { workspace_->document().reload(); }});

@@ -86,7 +86,7 @@ void StatusLine::setDocument(Document* document, SelectionModel* selection)
     document_ = document;
     selection_ = selection;
     if (document != nullptr) {
-        for (const auto signal : {&Document::stageChanged, &Document::glanceReady, &Document::filesChanged}) {
+        for (const auto signal : {&Document::stageChanged, &Document::glanceReady, &Document::verdictChanged, &Document::filesChanged}) {
             connect(document, signal, this, &StatusLine::refresh);
         }
         connect(document, &Document::jobStarted, this, &StatusLine::refresh);
@@ -150,8 +150,8 @@ QString StatusLine::depthText() const
         return {};
     }
     if (document_->stage() == Document::Stage::Checking) {
-        return document_->depth() == core::Depth::Decode ? tr("All CRCs checked; decoding records")
-                                                         : tr("Checking batches");
+        const bool decodes = document_->partition() != nullptr && document_->depth() == core::Depth::Decode;
+        return decodes ? tr("All CRCs checked; decoding records") : tr("Checking batches");
     }
     if (!ScanWords::notSearched(*document_).isEmpty()) {
         return tr("Search stopped");
@@ -163,7 +163,8 @@ QString StatusLine::depthText() const
     if (!document_->verdict().complete || (checked != nullptr && std::ranges::any_of(checked->accounts, lacksFiles))) {
         return tr("Not fully checked");
     }
-    const bool hasDecodedAll = document_->depth() == core::Depth::Decode && document_->coverage().undecodedPartitions == 0;
+    const core::Coverage covered = document_->coverage();
+    const bool hasDecodedAll = covered.depth == core::Depth::Decode && covered.undecodedPartitions == 0;
     return hasDecodedAll ? tr("All records read") : tr("All CRCs checked, records not decoded");
 }
 

@@ -11,7 +11,6 @@
 #include "ui/look/fonts.h"
 #include "ui/look/icons.h"
 #include "ui/look/link_button.h"
-#include "ui/look/question_glyph.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
 
@@ -71,8 +70,10 @@ VerdictBar::VerdictBar(QWidget* parent)
     , unfold_(new LinkButton(this))
     , buttons_(new QWidget(this))
     , elsewhere_(new LinkButton(buttons_))
-    , copied_(newButton(buttons_, "verdict.copied", [this] { emit sourceStated(core::StartOptions::Source::LiveCopy); }))
-    , crashed_(newButton(buttons_, "verdict.crashed", [this] { emit sourceStated(core::StartOptions::Source::Crashed); }))
+    , copied_(
+          newButton(buttons_, "verdict.copied", [this] { emit sourceStated(core::StartOptions::Source::LiveCopy); }))
+    , crashed_(
+          newButton(buttons_, "verdict.crashed", [this] { emit sourceStated(core::StartOptions::Source::Crashed); }))
     , primary_(newButton(buttons_, "verdict.primary", [this] { emit pressed(words().button); }))
     , report_(newButton(buttons_, "verdict.report", [this] { emit reportRequested(); }))
     , more_(new QPushButton(buttons_))
@@ -145,7 +146,8 @@ void VerdictBar::refreshButtons()
     offerButton(crashed_, content_.no);
     crashed_->setToolTip(tr("These files are from a broker that crashed or was killed."));
 
-    const bool repairs = words().button == VerdictWords::Button::Plan || words().button == VerdictWords::Button::Rebuild;
+    const bool repairs =
+        words().button == VerdictWords::Button::Plan || words().button == VerdictWords::Button::Rebuild;
     offerButton(primary_, primaryText());
     primary_->setFont(bold(bodyFont()));
     primary_->setIcon(repairs ? icon(QStringLiteral("wrench"), Tint::OnAccent) : QIcon());
@@ -159,8 +161,9 @@ void VerdictBar::refreshButtons()
 void VerdictBar::refresh()
 {
     refreshButtons();
-    glyph_->setPixmap(showsOnlyQuestion() ? questionGlyph(scaled(18), devicePixelRatioF())
-                                          : problemGlyph(words().look, content_.mark, scaled(18), devicePixelRatioF()));
+    glyph_->setPixmap(showsOnlyQuestion()
+                          ? problemGlyph(Look::Info, ProblemMark::Question, scaled(18), devicePixelRatioF())
+                          : problemGlyph(words().look, content_.mark, scaled(18), devicePixelRatioF()));
     label_->setText(content_.label);
     label_->setFont(bold(smallFont()));
     setInk(label_, ink());

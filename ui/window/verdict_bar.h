@@ -6,7 +6,7 @@
 
 #include "core/start/start.h"
 #include "ui/document/verdict_words.h"
-#include "ui/look/problem_glyph.h"
+#include "ui/look/icons.h"
 
 class QLabel;
 class QMenu;

@@ -1,5 +1,5 @@
 #pragma once
-// What the window's commands do, when they are enabled and which are checked. The Repair menu is in window_repair.h,
+// What the window's commands do, when they are enabled and which are checked. Those that repair are in window_repair.h,
 // and a page handles its own commands.
 
 #include <QObject>

@@ -133,6 +133,12 @@ Workspace::Workspace(std::unique_ptr<Document> document, ActionRegistry& actions
     connect(document_.get(), &Document::verdictChanged, this, &Workspace::openForWantedPage);
     connect(document_.get(), &Document::verdictChanged, this, &Workspace::showOpeningPage);
     connect(document_.get(), &Document::assessed, this, &Workspace::showOpeningPage);
+    connect(document_.get(), &Document::assessed, this, [this] {
+        const bool showsProblem = page_ == u"health" && document_->verdict().problem.severity;
+        if (showsProblem && document_->hasWritten() && selection_->current().finding.isEmpty()) {
+            navigator_->goToStart(); // a problem is left or has come back, and the timeline labels only a selected one
+        }
+    });
     connect(selection_.get(), &SelectionModel::historyChanged, this, [this] { choosesPage_ = false; });
     connect(pages_.get(), &Pages::appliedFilterChanged, this, [this] { choosesPage_ = false; });
     actions.handle(QStringLiteral("analyse.topicSettings"), this,
@@ -230,7 +236,8 @@ void Workspace::rebuildTabs()
     QStringList wereOpen;
     while (tabs_->count() > 0) {
         // A tab without a cross was not opened by the user, and goes with its subject.
-        const bool hasCross = tabs_->tabButton(0, QTabBar::LeftSide) != nullptr || tabs_->tabButton(0, QTabBar::RightSide) != nullptr;
+        const bool hasCross =
+            tabs_->tabButton(0, QTabBar::LeftSide) != nullptr || tabs_->tabButton(0, QTabBar::RightSide) != nullptr;
         if (hasCross) {
             wereOpen << tabs_->tabData(0).toString();
         }

@@ -58,9 +58,14 @@ std::vector<ReportPin> allowedPins(const Report& report)
 {
     std::vector<ReportPin> allowed = report.pins;
     if (report.payload == PayloadForm::Hidden) {
-        std::erase_if(allowed, [](const ReportPin& pin) { return pin.drawing.showsContents; });
+        std::erase_if(allowed, [](const ReportPin& pin) { return pin.drawing.showsContents && !pin.mayShowContents; });
     }
     return allowed;
+}
+
+bool figuresShowContents(const Report& report)
+{
+    return std::ranges::any_of(allowedPins(report), [](const ReportPin& pin) { return pin.drawing.showsContents; });
 }
 
 std::vector<ReportBlock> figureBlocks(const Report& report, const ReportLanguage& language)

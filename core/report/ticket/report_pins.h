@@ -37,10 +37,13 @@ struct ReportPin {
     std::string caption = {};
     PinDrawing drawing = {};
     std::optional<std::int64_t> pinnedMs = {}; // nothing for a bookmark
+    bool mayShowContents = false;              // even in a report that otherwise hides keys, values and headers
 };
 
 /// A caption can quote what its figure shows, so the two are left out together.
 std::vector<ReportPin> allowedPins(const Report& report);
+/// Whether one of them shows keys, values or headers.
+bool figuresShowContents(const Report& report);
 /// Empty without pins.
 std::vector<ReportBlock> figureBlocks(const Report& report, const ReportLanguage& language);
 

@@ -254,7 +254,7 @@ FrontPage frontPageOf(const Report& report, const Translate& translate)
                    .madeMs = report.madeMs,
                    .ticket = report.ticket,
                    .note = report.note,
-                   .hasPayloads = report.payload != PayloadForm::Hidden,
+                   .hasPayloads = report.payload != PayloadForm::Hidden || figuresShowContents(report),
                    .headline = sentenceOf(verdict.problem, translate),
                    .style = verdictStyle(verdict.problem)};
 

@@ -46,7 +46,8 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("phrases");
         for (const auto& [number, phrases] : std::initializer_list<std::pair<const char*, const char*>>{
-                 {"01", "Not fully checked|7 partitions of broker 1 were not found|start of broker 1 is not proven safe"},
+                 {"01",
+                  "Not fully checked|7 partitions of broker 1 were not found|start of broker 1 is not proven safe"},
                  {"03", "different clusters|will not start"},
                  {"04", "will not start|metadata log"},
                  {"05", "sequence|17"},

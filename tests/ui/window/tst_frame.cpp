@@ -134,6 +134,8 @@ private Q_SLOTS:
         test::chooseInMore(bench.window(), u"Undo"_s);
         QTRY_COMPARE_WITH_TIMEOUT(bar.content().label, u"WRONG RESULTS"_s, 60'000);
         QVERIFY(test::readFile(index) == before);
+        QVERIFY(bench.window().banner()->text().contains(u"undone"));
+        QTRY_VERIFY(!bench.workspace().selection().current().finding.isEmpty());
     }
 
     void aCorruptLogGetsAPlanInstead()
@@ -199,6 +201,13 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(lesson->player().lesson().file, core::exerciseLesson(7, "en").next, 60'000);
     }
 
+    void theStatusBarSaysHowFarACaseWasRead()
+    {
+        test::WindowBench bench;
+        bench.open(bench.demo()); // far below the limit for decoding
+        QCOMPARE(bench.window().statusLine()->depthText(), u"All records read"_s);
+    }
+
     void aNoticeGoesWithItsPage()
     {
         test::WindowBench bench;
@@ -212,3 +221,4 @@ private Q_SLOTS:
 
 QTEST_MAIN(TestFrame)
 #include "tst_frame.moc"
+#include "ui/window/status_line.h"
