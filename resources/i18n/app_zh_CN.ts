@@ -36753,10 +36753,6 @@ Uses Qt %1.</source>
 <context>
     <name>ui::Overview</name>
     <message>
-        <source>Rebuild index</source>
-        <translation>重建索引</translation>
-    </message>
-    <message>
         <source>Plan repair</source>
         <translation>制定修复方案</translation>
     </message>
@@ -40491,32 +40487,32 @@ Uses Qt %1.</source>
         </translation>
     </message>
     <message>
-        <source>Zoom out</source>
-        <translation>缩小</translation>
-    </message>
-    <message>
-        <source>Show the whole topic</source>
-        <translation>显示整个主题</translation>
-    </message>
-    <message>
-        <source>Zoom in</source>
-        <translation>放大</translation>
-    </message>
-    <message>
-        <source>Make the lanes smaller</source>
-        <translation>缩小轨道</translation>
-    </message>
-    <message>
-        <source>Make the lanes larger</source>
-        <translation>放大轨道</translation>
-    </message>
-    <message>
         <source>Show all partitions</source>
         <translation>显示所有分区</translation>
     </message>
     <message>
         <source>Timeline of %1</source>
         <translation>%1 的时间线</translation>
+    </message>
+    <message>
+        <source>Zoomed in</source>
+        <translation>已放大</translation>
+    </message>
+    <message>
+        <source>Whole topic</source>
+        <translation>整个主题</translation>
+    </message>
+    <message>
+        <source>Whole Topic</source>
+        <translation>整个主题</translation>
+    </message>
+    <message>
+        <source>Smaller Lanes</source>
+        <translation>缩小各行</translation>
+    </message>
+    <message>
+        <source>Larger Lanes</source>
+        <translation>放大各行</translation>
     </message>
 </context>
 <context>

@@ -348,7 +348,7 @@ private Q_SLOTS:
         QVERIFY(!page.plot()->picture().isEstimated && page.plot()->picture().of(IndexFile::OffsetIndex).wrong.empty());
         VERIFY_SAYS(page.plot()->summary(), "Offset index: As expected.");
         VERIFY_SAYS(page.plot()->summary(), "Time index: As expected.");
-        VERIFY_SAYS(page.child<ui::ElidedLabel>("indexes.count")->text(), "are valid");
+        VERIFY_SAYS(page.health()->parentWidget()->findChild<ui::ElidedLabel*>(u"section.remark"_s)->text(), "are valid");
         QVERIFY(!page.child<QPushButton>("indexes.rebuild")->isVisible());
         const QAbstractItemModelTester health(page.health()->model());
         const QAbstractItemModelTester entries(page.entries()->model());

@@ -3,7 +3,6 @@
 #include <QImage>
 #include <QtTest>
 
-#include "ui/document/actions.h"
 #include "ui/look/icons.h"
 
 using namespace ui;
@@ -29,7 +28,6 @@ int inked(const QImage& image)
 class TestShellIcons : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void everyIconOfAnActionExists();
     void drawingsKeepTheRules_data();
     void drawingsKeepTheRules();
     void iconsFollowTheTheme();
@@ -38,15 +36,6 @@ private Q_SLOTS:
     void glyphsFollowTheTheme();
     void applicationIcon();
 };
-
-void TestShellIcons::everyIconOfAnActionExists()
-{
-    for (const ActionSpec& spec : allActions()) {
-        if (*spec.icon != '\0') {
-            QVERIFY2(QFile::exists(u":/icons/%1.svg"_s.arg(QLatin1String(spec.icon))), spec.icon);
-        }
-    }
-}
 
 void TestShellIcons::drawingsKeepTheRules_data()
 {

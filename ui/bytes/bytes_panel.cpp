@@ -21,6 +21,7 @@
 #include "ui/look/fonts.h"
 #include "ui/look/harm_paint.h"
 #include "ui/look/icons.h"
+#include "ui/look/section_header.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
 #include "ui/pins/pinning.h"
@@ -58,7 +59,7 @@ BytesPanel::BytesPanel(const ViewContext& context, QWidget* parent)
     : View(context, parent)
     , unit_(SelectedUnit::of(context.document, context.selection))
     , steps_(new LogSteps(context.document, context.selection, this))
-    , header_(new PanelHeader(this, PanelHeader::kSlimHeight))
+    , header_(new SectionHeader(this))
     , path_(new ElidedLabel(header_))
     , batchStepper_(new Stepper(header_))
     , problemStepper_(new Stepper(header_))
@@ -632,7 +633,7 @@ QString BytesPanel::tipAt(std::uint64_t pos)
 
 void BytesPanel::retranslate()
 {
-    header_->setTitle(tr("Bytes"));
+    header_->setTexts(tr("Bytes"));
     setQuiet(path_, secondaryFont());
     batchStepper_->setTexts(tr("Batch"), tr("Previous batch (Shift+F7)"), tr("Next batch (F7)"));
     problemStepper_->setTexts(tr("Problem"), tr("Previous problem (Shift+F8)"), tr("Next problem (F8)"));

@@ -10,6 +10,7 @@
 #include "ui/document/view.h"
 #include "ui/look/elided_label.h"
 #include "ui/look/panel_header.h"
+#include "ui/look/section_header.h"
 
 class QPushButton;
 
@@ -61,7 +62,7 @@ private:
     SelectedUnit& unit_;
     LogSteps* steps_;
     HexCache cache_;
-    PanelHeader* header_;
+    SectionHeader* header_;
     ElidedLabel* path_;
     Stepper* batchStepper_;
     Stepper* problemStepper_;

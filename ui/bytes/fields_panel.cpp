@@ -22,6 +22,7 @@
 #include "ui/look/help_topic.h"
 #include "ui/look/item_menu.h"
 #include "ui/look/link_button.h"
+#include "ui/look/section_header.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
 
@@ -51,7 +52,7 @@ bool isFormatHeading(const FieldRow& row)
 FieldsPanel::FieldsPanel(const ViewContext& context, QWidget* parent)
     : View(context, parent)
     , unit_(SelectedUnit::of(context.document, context.selection))
-    , header_(new PanelHeader(this, PanelHeader::kSlimHeight))
+    , header_(new SectionHeader(this))
     , subtitle_(new ElidedLabel(header_))
     , bytesLink_(new LinkButton(header_))
     , tree_(new QTreeView(this))
@@ -410,7 +411,7 @@ QSize FieldsPanel::sizeHint() const
 
 void FieldsPanel::retranslate()
 {
-    header_->setTitle(tr("Fields"));
+    header_->setTexts(tr("Fields"));
     bytesLink_->setText(tr("Show bytes"));
     setQuiet(subtitle_, secondaryFont());
     tree_->setAccessibleName(tr("Fields"));

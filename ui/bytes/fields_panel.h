@@ -9,7 +9,7 @@
 #include "ui/bytes/field_tree_model.h"
 #include "ui/document/selected_unit.h"
 #include "ui/document/view.h"
-#include "ui/look/panel_header.h"
+#include "ui/look/section_header.h"
 
 class QMenu;
 class QTreeView;
@@ -58,7 +58,7 @@ private:
     void resizeColumns();
 
     SelectedUnit& unit_;
-    PanelHeader* header_;
+    SectionHeader* header_;
     ElidedLabel* subtitle_;
     LinkButton* bytesLink_;
     QTreeView* tree_;

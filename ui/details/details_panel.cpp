@@ -11,6 +11,7 @@
 #include "ui/document/selected_unit.h"
 #include "ui/look/fonts.h"
 #include "ui/look/row_table.h"
+#include "ui/look/section_header.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
 
@@ -19,13 +20,12 @@ namespace ui {
 DetailsPanel::DetailsPanel(const ViewContext& context, QWidget* parent)
     : View(context, parent)
     , selected_(SelectedUnit::of(context.document, context.selection))
-    , header_(new PanelHeader(this))
+    , header_(new SectionHeader(this))
     , close_(newIconButton(header_, "close", "", [this] { emit context_.pages.hideRequested(objectName()); }))
     , inspector_(new RowTable(this))
     , values_(new QStandardItemModel(0, 2, this))
 {
     setObjectName(QStringLiteral("details"));
-    header_->addStretch();
     header_->add(close_);
 
     inspector_->setObjectName(QStringLiteral("inspectorTable"));
@@ -106,7 +106,7 @@ void DetailsPanel::inspect()
 
 void DetailsPanel::retranslate()
 {
-    header_->setTitle(tr("Inspector"));
+    header_->setTexts(tr("Inspector"));
     close_->setAccessibleName(tr("Close"));
     inspector_->setAccessibleName(tr("Inspector"));
     refresh();

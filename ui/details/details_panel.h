@@ -6,7 +6,7 @@
 #include <array>
 
 #include "ui/document/view.h"
-#include "ui/look/panel_header.h"
+#include "ui/look/section_header.h"
 
 namespace ui {
 
@@ -35,7 +35,7 @@ private:
     void retranslate();
 
     SelectedUnit& selected_;
-    PanelHeader* header_;
+    SectionHeader* header_;
     QToolButton* close_;
     RowTable* inspector_;
     QStandardItemModel* values_;

@@ -11,7 +11,6 @@
 
 #include <algorithm>
 
-#include "ui/look/icons.h"
 #include "ui/look/widgets.h"
 
 namespace ui {
@@ -70,10 +69,6 @@ ActionRegistry::ActionRegistry(QObject* parent)
         action->setShortcuts(shortcutsOf(spec));
         action->setEnabled(false);
         action->setProperty("whileHidden", spec.whileHidden);
-        if (*spec.icon != '\0') {
-            action->setIcon(icon(QString::fromLatin1(spec.icon)));
-            action->setIconVisibleInMenu(false);
-        }
         const QString group = QString::fromLatin1(spec.group);
         action->setCheckable(!group.isEmpty());
         if (!group.isEmpty() && group != QLatin1String("on")) {

@@ -30,7 +30,6 @@ struct ActionSpec {
     const char* text = "";     // QT_TRANSLATE_NOOP("ui::ActionRegistry", ...): title case, with & and …
     const char* shortcut = ""; // portable text; several separated by "; "
     Needs needs = Needs::Nothing;
-    const char* icon = "";    // a name for icon()
     const char* group = "";   // checkable; of those with one name at most one is checked, "on" stands alone
     bool submenu = false;     // no command of its own
     bool whileHidden = false; // its view handles it even when it is not visible

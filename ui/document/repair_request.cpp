@@ -131,15 +131,6 @@ std::vector<const core::Step*> repairSteps(const core::Assessment& assessment,
     return steps;
 }
 
-bool onlyRebuilds(const core::Assessment& assessment)
-{
-    const auto needsMore = [](const core::Finding& each) {
-        return core::isProblem(each) && canPlan(each) && each.repair.verb != core::RepairVerb::RebuildIndexes &&
-               each.repair.verb != core::RepairVerb::RebuildTxnIndex;
-    };
-    return !repairSteps(assessment, core::isProblem).empty() && repairSteps(assessment, needsMore).empty();
-}
-
 RepairRequest withChoices(RepairRequest request, std::vector<std::string> replicas, bool givesUp)
 {
     if (givesUp || !replicas.empty()) { // on the command line, these exclude --finding too

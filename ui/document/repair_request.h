@@ -38,8 +38,6 @@ std::set<std::string> partitionsNeedingReplica(const core::Assessment& assessmen
 /// The repairs among the steps, in their order, that serve an incident with such a finding.
 std::vector<const core::Step*> repairSteps(const core::Assessment& assessment,
                                            const std::function<bool(const core::Finding&)>& concerns);
-/// There are repair steps, and they do nothing but rebuild indexes.
-bool onlyRebuilds(const core::Assessment& assessment);
 /// A request of `repair` as the plan page varies it: with copies of other replicas, and with or without its last stage.
 RepairRequest withChoices(RepairRequest request, std::vector<std::string> replicas, bool givesUp);
 

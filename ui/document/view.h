@@ -165,7 +165,6 @@ struct ViewSpec {
     /// Of the action "view.ID", which shows the page: QT_TRANSLATE_NOOP("ui::ActionRegistry", ...). Empty: no action.
     const char* menuText = "";
     const char* shortcut = "";
-    const char* icon = "";
     ViewPlace place = ViewPlace::Page;
     bool forLogDir = false;     // shown while a log dir is looked at; the others while a partition is
     bool ofSeveral = false;     // shown for a case, a broker or a topic too

@@ -8,6 +8,7 @@
 #include "ui/look/fonts.h"
 #include "ui/look/icons.h"
 #include "ui/look/panel_header.h"
+#include "ui/look/section_header.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
 #include "ui/pins/pinning.h"
@@ -25,7 +26,7 @@ constexpr std::array kGapUnits = {core::GapUnit::LogBytes, core::GapUnit::Offset
 GapsPanel::GapsPanel(const ViewContext& context, QWidget* parent)
     : QWidget(parent)
     , context_(context)
-    , header_(new PanelHeader(this, PanelHeader::kSlimHeight))
+    , header_(new SectionHeader(this))
     , fold_(newIconButton(header_, "chevron-down", "indexes.foldGaps",
                           [this] {
                               foldedByUser_ = !isFolded();
@@ -62,7 +63,7 @@ void GapsPanel::setFile(std::shared_ptr<const core::SegmentIndexHealth> segment,
 
 void GapsPanel::offerHeight(int pixels)
 {
-    const bool lacksRoom = pixels < scaled(PanelHeader::kSlimHeight + kGapPlotHeight + kGapNoteHeight);
+    const bool lacksRoom = pixels < scaled(SectionHeader::kHeight + kGapPlotHeight + kGapNoteHeight);
     if (std::exchange(lacksRoom_, lacksRoom) != lacksRoom) {
         read();
     }
@@ -124,7 +125,7 @@ QString GapsPanel::explanation() const
 
 void GapsPanel::refresh()
 {
-    header_->setTitle(tr("Gaps"));
+    header_->setTexts(tr("Gaps"));
     fold_->setIcon(icon(isFolded() ? QStringLiteral("chevron-right") : QStringLiteral("chevron-down")));
     fold_->setFixedSize(scaled(24), scaled(24));
     setName(fold_, isFolded() ? tr("Show the gaps") : tr("Hide the gaps"));

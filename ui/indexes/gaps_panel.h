@@ -15,7 +15,7 @@ namespace ui {
 class ChoiceButtons;
 class ElidedLabel;
 class GapPlot;
-class PanelHeader;
+class SectionHeader;
 
 class GapsPanel : public QWidget {
     Q_OBJECT
@@ -39,7 +39,7 @@ private:
     QString explanation() const;
 
     ViewContext context_;
-    PanelHeader* header_;
+    SectionHeader* header_;
     QToolButton* fold_;
     ElidedLabel* subtitle_;
     ChoiceButtons* units_;

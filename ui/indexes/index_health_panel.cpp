@@ -23,8 +23,8 @@
 #include "ui/look/fonts.h"
 #include "ui/look/icons.h"
 #include "ui/look/link_button.h"
-#include "ui/look/panel_header.h"
 #include "ui/look/row_table.h"
+#include "ui/look/section_header.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
 #include "ui/plan/quick_rebuild.h"
@@ -197,8 +197,7 @@ IndexHealthPanel::IndexHealthPanel(const ViewContext& context, QWidget* parent)
     : QWidget(parent)
     , context_(context)
     , rebuild_(new QuickRebuild(context, this))
-    , header_(new PanelHeader(this))
-    , count_(new ElidedLabel(header_))
+    , header_(new SectionHeader(this))
     , unit_(new ElidedLabel(header_))
     , table_(new RowTable(this))
     , model_(new IndexHealthModel(this))
@@ -208,12 +207,10 @@ IndexHealthPanel::IndexHealthPanel(const ViewContext& context, QWidget* parent)
     , advice_(new IndexAdvice(context, this))
     , gaps_(new GapsPanel(context, this))
 {
-    count_->setObjectName(QStringLiteral("indexes.count"));
     table_->setObjectName(QStringLiteral("indexes.health"));
     undo_->setObjectName(QStringLiteral("indexes.undo"));
     note_->setObjectName(QStringLiteral("indexes.note"));
 
-    header_->add(count_, 1);
     header_->add(unit_);
     table_->setModel(model_);
     table_->setItemDelegate(new RemarkDelegate(table_));
@@ -303,9 +300,7 @@ void IndexHealthPanel::refresh()
     }
     const std::size_t quickFiles = rebuild_->offerForIndexes().files;
 
-    header_->setTitle(tr("Index health"));
-    count_->setText(countText(quickFiles));
-    setQuiet(count_, secondaryFont());
+    header_->setTexts(tr("Index health"), countText(quickFiles));
     unit_->setText(tr("entries in each file"));
     setQuiet(unit_, secondaryFont());
     refreshTable();

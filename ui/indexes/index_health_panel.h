@@ -17,7 +17,7 @@ class ElidedLabel;
 class GapsPanel;
 class IndexAdvice;
 class LinkButton;
-class PanelHeader;
+class SectionHeader;
 class QuickRebuild;
 class RowTable;
 
@@ -88,8 +88,7 @@ private:
     ViewContext context_;
     std::shared_ptr<const core::IndexHealth> health_;
     QuickRebuild* rebuild_;
-    PanelHeader* header_;
-    ElidedLabel* count_;
+    SectionHeader* header_;
     ElidedLabel* unit_;
     RowTable* table_;
     IndexHealthModel* model_;

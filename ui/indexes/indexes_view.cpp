@@ -26,6 +26,7 @@
 #include "ui/look/fonts.h"
 #include "ui/look/panel_header.h"
 #include "ui/look/row_table.h"
+#include "ui/look/section_header.h"
 #include "ui/look/state_page.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
@@ -45,8 +46,7 @@ IndexesView::IndexesView(const ViewContext& context, QWidget* parent)
     , area_(newScrollArea(page_->widget(), new QWidget))
     , state_(new StatePage(page_->widget()))
     , chart_(new IndexChart(context, page_->widget()))
-    , header_(new PanelHeader(area_->widget()))
-    , subtitle_(new ElidedLabel(header_))
+    , header_(new SectionHeader(area_->widget()))
     , lookup_(new IndexLookup(context, header_))
     , diagram_(new IndexDiagram(area_->widget()))
     , effect_(new AnswerLine(area_->widget()))
@@ -62,9 +62,7 @@ IndexesView::IndexesView(const ViewContext& context, QWidget* parent)
     table_->setObjectName(QStringLiteral("indexes.entries"));
     table_->setModel(model_);
     table_->setItemDelegate(new RemarkDelegate(table_));
-    header_->add(subtitle_, 1);
     header_->add(files_);
-    header_->addSpace(8);
     header_->add(lookup_);
     effect_->setTinted();
     effect_->layout()->addWidget(aside_);
@@ -675,18 +673,17 @@ void IndexesView::refresh()
     // The diagram's own labels say the same, so the title goes before a control is cut off.
     const bool isTight = parts_ == Parts::All && width() - panel_->minimumWidth() < scaled(kTightWidth);
     files_->setVisible(!isTight || lookup_->replay() == nullptr); // a lookup chooses the file itself
-    header_->setTitle(isTight ? QString() : tr("Index and log"));
+    header_->setTexts(isTight ? QString() : tr("Index and log"),
+                      base_ ? tr("segment %1").arg(formatSegment(base_->value)) : QString());
     diagram_->setAccessibleName(tr("Index compared with the log"));
     table_->setAccessibleName(tr("Index entries"));
     files_->setTexts({QStringLiteral(".index"), QStringLiteral(".timeindex"), QStringLiteral(".txnindex")});
-    setQuiet(subtitle_, secondaryFont());
     setQuiet(aside_, secondaryFont());
     if (health_ == nullptr || !base_) {
         return;
     }
     const core::SegmentIndexHealth& segment = health_->segments[row()];
     const core::IndexFileHealth& file = segment.of(focus_.file);
-    subtitle_->setText(tr("segment %1").arg(formatSegment(base_->value)));
     files_->setChosen(static_cast<int>(focus_.file));
     const int offset = static_cast<int>(formatOffset(segment.end.value).size()) + 1;
     const int position = static_cast<int>(formatCount(segment.logBytes).size()) + 1;

@@ -23,7 +23,7 @@ class IndexDiagram;
 class IndexEntriesModel;
 class IndexHealthPanel;
 class IndexLookup;
-class PanelHeader;
+class SectionHeader;
 class RowTable;
 class StatePage;
 
@@ -90,8 +90,7 @@ private:
     QScrollArea* area_;
     StatePage* state_;
     IndexChart* chart_;
-    PanelHeader* header_;
-    ElidedLabel* subtitle_;
+    SectionHeader* header_;
     IndexLookup* lookup_;
     IndexDiagram* diagram_;
     AnswerLine* effect_;

@@ -35,6 +35,7 @@
 #include "ui/look/icons.h"
 #include "ui/look/item_menu.h"
 #include "ui/look/panel_header.h"
+#include "ui/look/section_header.h"
 #include "ui/look/style_paint.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
@@ -1040,7 +1041,7 @@ void LogView::retranslate()
     }
     // As high as the header of Fields, which leaves room for a second line about the filter.
     count_->setMinimumHeight(
-        std::max(scaled(PanelHeader::kSlimHeight), kMostReadingLines * QFontMetrics(secondaryFont()).lineSpacing()));
+        std::max(scaled(SectionHeader::kHeight), kMostReadingLines * QFontMetrics(secondaryFont()).lineSpacing()));
     count_->setFont(bold(secondaryFont()));
     readingLabel_->setFont(secondaryFont());
     exportButton_->setText(tr("Export…"));

@@ -443,7 +443,7 @@ void RecordActions::exportTo(const QString& file, const ExportScope& scope)
             }
             caveats << describeGaps(done.gaps);
             if (const QString said = paragraphOf(caveats); !said.isEmpty()) {
-                const int records = pluralCount(done.records);
+                const int records = pluralCount(static_cast<std::uint64_t>(done.records));
                 emit pages->notified(paragraphOf(
                     {tr("%Ln record(s) were written to %1.", nullptr, records).arg(shownName(file)), said}));
             }

@@ -14,7 +14,6 @@ namespace ui {
 
 namespace {
 
-constexpr int kHeaderMargin = 10;
 constexpr int kButtonHeight = 24;
 
 /// Now, and whenever the text size changes.
@@ -25,25 +24,6 @@ void applySizes(QWidget* widget, const std::function<void()>& apply)
 }
 
 } // namespace
-
-PanelHeader::PanelHeader(QWidget* parent, int barHeight)
-    : QWidget(parent)
-    , title_(new QLabel(this))
-    , row_(layRow(this, {title_}, {kHeaderMargin, 0, kHeaderMargin, 1}, 8))
-{
-    setGround(this, Tint::Window, Qt::BottomEdge);
-    applySizes(this, [this, barHeight] {
-        title_->setFont(bold(secondaryFont()));
-        title_->setFixedHeight(scaled(barHeight) - 1); // a dock asks its title bar only for a size hint
-        setFixedHeight(scaled(barHeight));
-    });
-}
-
-void PanelHeader::setTitle(const QString& title)
-{
-    title_->setText(title);
-    setAccessibleName(title);
-}
 
 Stepper::Stepper(QWidget* parent)
     : QWidget(parent)

@@ -1,31 +1,11 @@
 #pragma once
-// What the headers of panels and tables are made of: a bar with a title, a pair of arrows that step, and buttons of
-// which one is chosen.
+// What the header of a section can hold: a pair of arrows that step, and buttons of which one is chosen.
 
 #include <QButtonGroup>
 
 #include "ui/look/widgets.h"
 
 namespace ui {
-
-/// A bar with a bold title; widgets follow the title from left to right.
-class PanelHeader : public QWidget {
-    Q_OBJECT
-public:
-    static constexpr int kUsualHeight = 34;
-    static constexpr int kSlimHeight = 29;
-
-    explicit PanelHeader(QWidget* parent, int barHeight = kUsualHeight);
-
-    void setTitle(const QString& title);
-    void add(QWidget* widget, int stretch = 0) { row_->addWidget(widget, stretch); }
-    void addSpace(int pixels) { row_->addSpacing(pixels); }
-    void addStretch() { row_->addStretch(1); }
-
-private:
-    QLabel* title_;
-    QBoxLayout* row_;
-};
 
 /// "‹ Batch ›": steps back and forward.
 class Stepper : public QWidget {

@@ -6,12 +6,6 @@
 
 namespace ui {
 
-namespace {
-
-constexpr int kSectionBarHeight = 31;
-
-} // namespace
-
 SectionHeader::SectionHeader(QWidget* parent, const QString& title, const QString& remark)
     : QWidget(parent)
     , title_(new ElidedLabel(this))
@@ -31,13 +25,22 @@ SectionHeader::SectionHeader(QWidget* parent, const QString& title, const QStrin
 void SectionHeader::setTexts(const QString& title, const QString& remark)
 {
     title_->setText(title);
+    title_->setVisible(!title.isEmpty());
     remark_->setText(remark);
 }
 
 void SectionHeader::addAtEnd(QWidget* widget)
 {
     widget->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
-    row_->addWidget(widget);
+    add(widget);
+}
+
+void SectionHeader::add(QWidget* widget, int stretch)
+{
+    if (stretch > 0) {
+        remark_->hide();
+    }
+    row_->addWidget(widget, stretch);
 }
 
 void SectionHeader::restyle()
@@ -46,7 +49,7 @@ void SectionHeader::restyle()
     setQuiet(remark_, bodyFont());
     row_->setContentsMargins(scaled(kSectionMargin), 0, scaled(kSectionMargin), 1);
     row_->setSpacing(scaled(10));
-    setFixedHeight(scaled(kSectionBarHeight));
+    setFixedHeight(scaled(kHeight));
 }
 
 } // namespace ui

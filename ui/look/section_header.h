@@ -15,11 +15,16 @@ inline constexpr int kSectionMargin = 16;
 class SectionHeader : public QWidget {
     Q_OBJECT
 public:
+    static constexpr int kHeight = 31; // at the usual text size
+
     explicit SectionHeader(QWidget* parent, const QString& title = {}, const QString& remark = {});
 
     void setTexts(const QString& title, const QString& remark = {});
     /// The widget keeps its width, and the remark is shortened for it.
     void addAtEnd(QWidget* widget);
+    /// For a widget that may shrink. One that stretches takes the place of the remark.
+    void add(QWidget* widget, int stretch = 0);
+    QSize sizeHint() const override { return {QWidget::sizeHint().width(), height()}; } // a dock heeds only this
 
 private:
     void restyle();

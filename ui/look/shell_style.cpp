@@ -362,7 +362,7 @@ int ShellStyle::pixelMetric(PixelMetric metric, const QStyleOption* option, cons
     case PM_TabCloseIndicatorHeight:
         return scaled(16);
     case PM_TabBarTabHSpace:
-        return hasProperty(widget, "crowded") ? 8 : 40;
+        return 40;
     case PM_TreeViewIndentation:
         return scaled(14);
     case PM_HeaderMargin:

@@ -23,9 +23,7 @@ QString repairButtonInBar(const Document& document)
     if (result == nullptr || !canChangeFiles || result->question != nullptr || result->stepsAreForOrigin) {
         return {};
     }
-    return document.partition() != nullptr && onlyRebuilds(*result)
-               ? QCoreApplication::translate("ui::Overview", "Rebuild index")
-               : QCoreApplication::translate("ui::Overview", "Plan repair");
+    return QCoreApplication::translate("ui::Overview", "Plan repair");
 }
 
 std::vector<std::string> dirsOfFollowUps(std::span<const core::FollowUp> followUps, const Document& document)

@@ -34,8 +34,6 @@ public:
     /// them only through their group.
     void start(std::set<std::string> ids);
     bool canUndo() const { return rebuilt_.has_value(); }
-    /// Of the rebuild that can be undone; otherwise empty.
-    std::string journal() const { return rebuilt_ ? rebuilt_->journal : std::string(); }
     void undo();
     /// How the last rebuild or undo of this partition ended; may be empty.
     QString outcome() const { return outcome_; }

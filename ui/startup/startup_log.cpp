@@ -6,7 +6,7 @@
 #include "core/start/start_log.h"
 #include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
-#include "ui/look/panel_header.h"
+#include "ui/look/section_header.h"
 #include "ui/look/tints.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
@@ -15,11 +15,10 @@ namespace ui {
 
 StartupLog::StartupLog(QWidget* parent)
     : QWidget(parent)
-    , header_(new PanelHeader(this))
+    , header_(new SectionHeader(this))
     , list_(new QListWidget(this))
 {
     setObjectName(QStringLiteral("startup.log"));
-    header_->addStretch();
     layColumn(this, {header_, {layRow(nullptr, {list_}, {8, 4, 0, 0}), 1}});
     list_->setFrameShape(QFrame::NoFrame);
     list_->setSelectionMode(QAbstractItemView::ExtendedSelection);
@@ -63,7 +62,7 @@ void StartupLog::copyAll() const
 
 void StartupLog::retranslate()
 {
-    header_->setTitle(tr("Expected server log"));
+    header_->setTexts(tr("Expected server log"));
     list_->setAccessibleName(tr("Server log lines"));
     header_->setToolTip(tr("\"…\" marks the parts that cannot be predicted."));
 }

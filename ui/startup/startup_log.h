@@ -10,7 +10,7 @@ class QListWidget;
 
 namespace ui {
 
-class PanelHeader;
+class SectionHeader;
 
 class StartupLog : public QWidget {
     Q_OBJECT
@@ -25,7 +25,7 @@ private:
     void fill();
     void retranslate();
 
-    PanelHeader* header_;
+    SectionHeader* header_;
     QListWidget* list_;
     QStringList lines_;
     std::vector<bool> warns_;

@@ -17,7 +17,7 @@
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
 #include "ui/timeline/deletion_marks.h"
-#include "ui/timeline/zoom_keys.h"
+#include "ui/timeline/zoom_controls.h"
 
 namespace ui {
 

@@ -43,6 +43,7 @@
 #include "ui/timeline/timeline_overview.h"
 #include "ui/timeline/topic_timeline.h"
 #include "ui/timeline/traffic_feed.h"
+#include "ui/timeline/zoom_controls.h"
 
 namespace ui {
 
@@ -270,14 +271,7 @@ void TimelineView::fillZoomMenu()
 {
     QMenu& menu = *zoom_->menu();
     menu.clear();
-
-    // The keys belong to the canvas and the lists, so the menu only names them.
-    const auto addZoom = [&](const QString& text, QChar key, void (TimelineCanvas::*zoom)(), bool isPossible) {
-        menu.addAction(text + u'\t' + key, canvas_, zoom)->setEnabled(isPossible);
-    };
-    addZoom(tr("Whole Partition"), u'0', &TimelineCanvas::fit, canvas_->isZoomed());
-    addZoom(tr("Zoom In"), u'+', &TimelineCanvas::zoomIn, canvas_->canZoomIn());
-    addZoom(tr("Zoom Out"), u'-', &TimelineCanvas::zoomOut, canvas_->isZoomed());
+    addZoomEntries(menu, *canvas_, tr("Whole Partition"), canvas_->isZoomed());
     context_.actions.addTo(menu, {"view.showPlace"});
 
     menu.addSeparator();

@@ -9,7 +9,7 @@
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
 #include "ui/timeline/timeline_painter.h"
-#include "ui/timeline/zoom_keys.h"
+#include "ui/timeline/zoom_controls.h"
 
 namespace ui {
 

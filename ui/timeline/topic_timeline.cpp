@@ -16,13 +16,14 @@
 #include "ui/look/link_button.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
+#include "ui/timeline/zoom_controls.h"
 
 namespace ui {
 
 namespace {
 
 constexpr int kTopicHeaderHeight = 30;
-constexpr int kTopicButtonSize = 26;
+constexpr QSize kTopicZoomButton(160, 24);
 constexpr int kRoomOfLanes = 120;
 constexpr int kRoomOfExpandedLanes = 336; // 24 lanes then have room for their names
 
@@ -53,21 +54,17 @@ TopicTimeline::TopicTimeline(const ViewContext& context, QWidget* parent)
     , name_(new ElidedLabel(header_))
     , summary_(new ElidedLabel(header_))
     , allPartitions_(new LinkButton(header_))
-    , zoomOut_(newIconButton(header_, "minus", "timeline.topic.zoomOut", [this] { canvas_->zoomOut(); }))
-    , fit_(newIconButton(header_, "fit", "timeline.topic.fit", [this] { canvas_->fit(); }))
-    , zoomIn_(newIconButton(header_, "plus", "timeline.topic.zoomIn", [this] { canvas_->zoomIn(); }))
-    , expand_(newIconButton(header_, "chevron-down", "timeline.topic.expand",
-                            [this] {
-                                isExpanded_ = !isExpanded_;
-                                retranslate();
-                            }))
+    , zoom_(new QPushButton(header_))
     , canvas_(new TopicCanvas(this))
 {
     setObjectName(QStringLiteral("timeline.topic"));
     allPartitions_->setObjectName(QStringLiteral("timeline.topic.all"));
     name_->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     name_->setElideMode(Qt::ElideMiddle);
-    layRow(header_, {name_, {summary_, 1}, allPartitions_, zoomOut_, fit_, zoomIn_, expand_}, {12, 2, 8, 0}, 8);
+    layRow(header_, {name_, {summary_, 1}, allPartitions_, zoom_}, {16, 2, 16, 0}, 8);
+    zoom_->setObjectName(QStringLiteral("timeline.topic.zoom"));
+    zoom_->setMenu(new QMenu(zoom_));
+    connect(zoom_->menu(), &QMenu::aboutToShow, this, &TopicTimeline::fillZoomMenu);
     header_->layout()->setSizeConstraint(QLayout::SetNoConstraint);
     header_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     layColumn(this, {header_, canvas_});
@@ -217,9 +214,7 @@ void TopicTimeline::refreshHeader()
     name_->setText(escapedName(canvas_->log().topic));
     summary_->setText(summary());
     allPartitions_->setVisible(!canvas_->showsAllPartitions());
-    zoomIn_->setEnabled(canvas_->canZoomIn());
-    zoomOut_->setEnabled(canvas_->isZoomed());
-    fit_->setEnabled(canvas_->isZoomed() || !canvas_->showsAllPartitions());
+    zoom_->setText(canvas_->isZoomed() ? tr("Zoomed in") : tr("Whole topic"));
 }
 
 /// With large text in a low window, the lanes do not grow with the text, or no room would be left for the records.
@@ -237,16 +232,22 @@ void TopicTimeline::fitHeight()
     }
 }
 
+void TopicTimeline::fillZoomMenu()
+{
+    QMenu& menu = *zoom_->menu();
+    menu.clear();
+    addZoomEntries(menu, *canvas_, tr("Whole Topic"), canvas_->isZoomed() || !canvas_->showsAllPartitions());
+    menu.addAction(isExpanded_ ? tr("Smaller Lanes") : tr("Larger Lanes"), this, [this] {
+        isExpanded_ = !isExpanded_;
+        fitHeight();
+    });
+}
+
 void TopicTimeline::retranslate()
 {
-    setName(zoomOut_, tr("Zoom out"));
-    setName(fit_, tr("Show the whole topic"));
-    setName(zoomIn_, tr("Zoom in"));
-    setName(expand_, isExpanded_ ? tr("Make the lanes smaller") : tr("Make the lanes larger"));
-    expand_->setIcon(icon(isExpanded_ ? QStringLiteral("chevron-up") : QStringLiteral("chevron-down")));
-    for (QToolButton* const button : {zoomOut_, fit_, zoomIn_, expand_}) {
-        button->setFixedSize(scaled(kTopicButtonSize), scaled(kTopicButtonSize));
-    }
+    zoom_->setIcon(icon(QStringLiteral("fit")));
+    zoom_->setFont(secondaryFont());
+    zoom_->setFixedSize(scaled(kTopicZoomButton.width()), scaled(kTopicZoomButton.height()));
     allPartitions_->setText(tr("Show all partitions"));
     allPartitions_->setFont(secondaryFont());
     name_->setFont(bold(bodyFont()));

@@ -1,11 +1,11 @@
 #pragma once
-// The timeline of a whole topic: its title and zoom buttons above a lane for each partition. It shows the matches of
+// The timeline of a whole topic: its title and zoom menu above a lane for each partition. It shows the matches of
 // the filter, the problems that the check has found and the selection, and sets the selection.
 
 #include "ui/document/view.h"
 #include "ui/timeline/topic_canvas.h"
 
-class QToolButton;
+class QPushButton;
 
 namespace core {
 struct LookupResult;
@@ -42,6 +42,7 @@ private:
     void openPartition(std::size_t partition);
     QString summary() const;
     void refreshHeader();
+    void fillZoomMenu();
     void retranslate();
 
     ShownTopic& topic_;
@@ -49,10 +50,7 @@ private:
     ElidedLabel* name_;
     ElidedLabel* summary_;
     LinkButton* allPartitions_;
-    QToolButton* zoomOut_;
-    QToolButton* fit_;
-    QToolButton* zoomIn_;
-    QToolButton* expand_;
+    QPushButton* zoom_;
     TopicCanvas* canvas_;
     std::shared_ptr<const core::Assessment> assessment_; // that the faults refer to
     bool isExpanded_ = false;

@@ -9,7 +9,7 @@
 #include "ui/document/shown_account.h"
 #include "ui/look/fonts.h"
 #include "ui/look/icons.h"
-#include "ui/look/panel_header.h"
+#include "ui/look/section_header.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
 
@@ -19,13 +19,12 @@ AbsenceCover::AbsenceCover(const ViewContext& context, QWidget* covered)
     : QWidget(covered->parentWidget())
     , context_(context)
     , covered_(covered)
-    , header_(new PanelHeader(this, PanelHeader::kSlimHeight))
+    , header_(new SectionHeader(this))
     , copy_(newButton(header_, "where.copy",
                       [this] { context_.actions.action(QStringLiteral("edit.copyPicture"))->trigger(); }))
     , panel_(new AbsencePanel(context, this, Qt::Vertical))
 {
     setObjectName(QStringLiteral("where"));
-    header_->addStretch();
     header_->add(copy_);
     layColumn(this, {header_, {panel_, 1}});
     setGround(this, Tint::Base);
@@ -52,7 +51,7 @@ void AbsenceCover::refresh()
     covered_->setEnabled(!absent); // or the Tab key would lead under the cover
     setVisible(absent);
     if (absent) {
-        header_->setTitle(tr("Where is offset %1?").arg(formatOffset(place.offset->value)));
+        header_->setTexts(tr("Where is offset %1?").arg(formatOffset(place.offset->value)));
         copy_->setText(tr("Copy picture"));
         copy_->setIcon(icon(QStringLiteral("copy")));
         copy_->setMaximumHeight(scaled(24));

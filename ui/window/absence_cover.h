@@ -11,7 +11,7 @@ class QPushButton;
 namespace ui {
 
 class AbsencePanel;
-class PanelHeader;
+class SectionHeader;
 
 class AbsenceCover : public QWidget {
     Q_OBJECT
@@ -26,7 +26,7 @@ private:
 
     ViewContext context_;
     QWidget* covered_;
-    PanelHeader* header_;
+    SectionHeader* header_;
     QPushButton* copy_;
     AbsencePanel* panel_;
     bool allowed_ = false;

@@ -34,6 +34,7 @@
 #include "ui/look/error_words.h"
 #include "ui/look/fonts.h"
 #include "ui/look/help_topic.h"
+#include "ui/look/icons.h"
 #include "ui/look/item_menu.h"
 #include "ui/look/language.h"
 #include "ui/look/widgets.h"
@@ -200,7 +201,9 @@ void MainWindow::buildToolBar()
         tools_->addWidget(gap);
     };
     addGap(10);
-    tools_->addAction(actions_->action(QStringLiteral("go.back")));
+    QAction* const back = actions_->action(QStringLiteral("go.back"));
+    back->setIcon(icon(QStringLiteral("back")));
+    tools_->addAction(back);
     addGap(8);
     tools_->addWidget(crumbs_ = new Breadcrumb(tools_));
     addGap(8);

@@ -12,7 +12,7 @@
 
 #include "ui/document/stored_settings.h"
 #include "ui/look/fonts.h"
-#include "ui/look/panel_header.h"
+#include "ui/look/section_header.h"
 #include "ui/look/widgets.h"
 #include "ui/window/files_panel.h"
 #include "ui/window/jobs_panel.h"
@@ -93,9 +93,8 @@ QDockWidget* WindowLayout::addDock(const QString& id)
 {
     auto* dock = new QDockWidget(window_);
     dock->setObjectName(QStringLiteral("dock.%1").arg(id));
-    auto* title = new PanelHeader(dock);
+    auto* title = new SectionHeader(dock);
     dock->setTitleBarWidget(title);
-    title->addStretch();
     titles_.insert(id, title);
     docks_.insert(id, dock);
     order_.push_back(id);
@@ -110,7 +109,7 @@ void WindowLayout::setTitle(const QString& id)
     const QString ownTitle = id == kFilesDock ? tr("Files") : tr("Jobs");
     const QString text = spec != nullptr ? View::tr(spec->title) : ownTitle;
     docks_.value(id)->setWindowTitle(text);
-    titles_.value(id)->setTitle(id == kFilesDock && narrow_ && !unfolded_ ? QString() : text);
+    titles_.value(id)->setTexts(id == kFilesDock && narrow_ && !unfolded_ ? QString() : text);
 }
 
 void WindowLayout::retranslate()

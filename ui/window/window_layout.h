@@ -19,7 +19,7 @@ namespace ui {
 
 class FilesPanel;
 class JobList;
-class PanelHeader;
+class SectionHeader;
 class Workspace;
 
 class WindowLayout : public QObject {
@@ -77,7 +77,7 @@ private:
     Workspace* workspace_ = nullptr;
     FilesPanel* files_ = nullptr;
     QHash<QString, QDockWidget*> docks_;
-    QHash<QString, PanelHeader*> titles_;
+    QHash<QString, SectionHeader*> titles_;
     QHash<QString, QWidget*> frames_; // around a panel's own header
     std::vector<QString> order_;
     QHash<QString, QSet<QString>> wishes_; // page -> docks, where they differ from the default

@@ -65,7 +65,6 @@ Workspace::Workspace(std::unique_ptr<Document> document, ActionRegistry& actions
 {
     setObjectName(QStringLiteral("workspace"));
     document_->setBackupRoot([&preferences] { return backupRootOf(preferences); });
-    onEvent(this, {QEvent::Resize}, [this] { fitTabs(); });
     onKey(stack_, [this](const QKeyEvent& key) { // that no part of the page has taken
         const bool zooms = key.key() >= Qt::Key_0 && key.key() <= Qt::Key_4 && isTimelineShown() &&
                            (key.modifiers() & ~(Qt::KeypadModifier | Qt::ShiftModifier)) == Qt::NoModifier;
@@ -180,7 +179,6 @@ Workspace::Workspace(std::unique_ptr<Document> document, ActionRegistry& actions
         refreshState();
     });
     onEvent(this, {QEvent::FontChange}, [this] {
-        fitTabs();
         setTimelineFull(timelineFull_);
     });
 }
@@ -251,7 +249,6 @@ void Workspace::rebuildTabs()
     }
     quiet.unblock();
     timeline_->setVisible(isTimelineShown());
-    fitTabs();
     page_.clear();
     if (canShow(before)) {
         showPage(before);
@@ -338,7 +335,6 @@ void Workspace::showPage(const QString& wanted)
         tabs_->setCurrentIndex(tabOf(id));
     }
     stack_->setCurrentWidget(document_->stage() == Document::Stage::Failed ? static_cast<QWidget*>(state_) : view);
-    fitTabs();
     if (page_ == id) {
         return;
     }
@@ -443,18 +439,6 @@ void Workspace::refreshTabs()
         const QString title = View::tr(spec.ownTitle ? spec.ownTitle(*document_) : spec.title);
         if (const int tab = tabOf(id); tab >= 0 && tabs_->tabText(tab) != title) {
             tabs_->setTabText(tab, title);
-            fitTabs();
-        }
-    }
-}
-
-void Workspace::fitTabs()
-{
-    for (const bool crowded : {false, true}) {
-        tabs_->setProperty("crowded", crowded);
-        tabs_->setIconSize(QSize(scaled(16), scaled(16))); // also lays the tabs out again
-        if (tabs_->sizeHint().width() <= window()->width()) {
-            return;
         }
     }
 }

@@ -61,7 +61,6 @@ private:
     bool isPermanent(const ViewSpec& spec) const;
     void rebuildTabs();
     void refreshTabs();
-    void fitTabs();
     void refreshState();
     void selectFirst();
     void openForWantedPage();

@@ -190,7 +190,10 @@ private Q_SLOTS:
         QCOMPARE(ui::localized(shown->sentence), bar.details.front());
 
         const core::Assessment& checked = *bench.document().assessment();
-        if (!ui::repairSteps(checked, core::isProblem).empty() && !ui::onlyRebuilds(checked)) {
+        const auto isOfLog = [](const core::Finding& each) {
+            return core::isProblem(each) && each.file.ends_with(".log");
+        };
+        if (!ui::repairSteps(checked, isOfLog).empty()) {
             QCOMPARE(bench.window().verdictBar()->primaryButton()->text(), u"Plan repair…"_s);
         }
     }
