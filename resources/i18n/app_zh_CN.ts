@@ -31841,7 +31841,7 @@
     </message>
     <message>
         <source>The server log, and other brokers</source>
-        <translation>服务端日志和其他 Broker</translation>
+        <translation>服务端日志和其他 broker</translation>
     </message>
     <message>
         <source>Open a private copy of the faulty files in the ordinary window. No broker will start on them, so do its work: choose More &gt; Other Repairs &gt; Plan Broker Recovery. Then come back and check your repair.</source>
@@ -37887,7 +37887,7 @@ Uses Qt %1.</source>
     </message>
     <message>
         <source>The broker finds no batch there, and answers from the next segment.</source>
-        <translation>Broker 在那里找不到批次，于是从下一个日志段返回消息。</translation>
+        <translation>broker 在那里找不到批次，于是从下一个日志段返回消息。</translation>
     </message>
     <message>
         <source>Group %1 is past these offsets, and may have to read them again.</source>

@@ -213,7 +213,7 @@ void TestRepairHistory::bannerEndsIt()
     chosen->setFocus();
     ShownWindow::key(Qt::Key_Space);
     accept(broken.shown->window.get(), u"interrupted.question"_s);
-    QTRY_VERIFY(banner.text().isEmpty() && broken.isReady() &&
+    QTRY_VERIFY((resume ? banner.text().isEmpty() : banner.text().contains(u"was undone")) && broken.isReady() &&
                 core::changesOf(broken.dir, broken.backups()).front().state ==
                     (resume ? Change::Done : Change::Undone));
     QCOMPARE(broken.now(), resume ? recovered() : broken.before);
@@ -330,7 +330,7 @@ void TestRepairHistory::interruptedUndoGoesOn()
     banner.button()->click();
     accept(broken.shown->window.get(), u"interrupted.question"_s);
     QTRY_COMPARE(core::changesOf(broken.dir, broken.backups()).front().state, Change::Undone);
-    QTRY_VERIFY(broken.isReady() && banner.text().isEmpty());
+    QTRY_VERIFY(broken.isReady() && banner.text().contains(u"was undone"));
     QCOMPARE(broken.now(), broken.before);
 }
 

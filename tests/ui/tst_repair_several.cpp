@@ -152,7 +152,7 @@ void TestRepairSeveral::allThatNeedSomeone()
     QTRY_VERIFY(window.question() != nullptr);
     QTest::keyClick(window.question(), Qt::Key_Return);
     QTRY_VERIFY(window.plan() == nullptr && window.isReady());
-    QVERIFY(window.shown.window->banner()->text().isEmpty());
+    QTRY_VERIFY(window.shown.window->banner()->text().contains(u"was undone"));
     QCOMPARE(logDir.now(), logDir.before);
 }
 

@@ -7,9 +7,9 @@
 #include <memory>
 
 #include "core/report/sheets/entry_targets.h"
+#include "ui/document/problem_words.h"
 #include "ui/document/record_choice.h"
 #include "ui/document/view.h"
-#include "ui/health/problem_words.h"
 
 class QStackedWidget;
 

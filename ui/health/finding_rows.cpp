@@ -8,8 +8,8 @@
 #include "core/health/consumer_effects.h"
 #include "core/health/problem_order.h"
 #include "ui/document/names.h"
+#include "ui/document/problem_words.h"
 #include "ui/document/range_cause.h"
-#include "ui/health/problem_words.h"
 #include "ui/look/harm_paint.h"
 #include "ui/look/words.h"
 

@@ -3,7 +3,7 @@
 
 #include <QWidget>
 
-#include "ui/health/problem_words.h"
+#include "ui/document/problem_words.h"
 
 namespace ui {
 

@@ -145,8 +145,8 @@ QString addRepairs(Document& document, BarContent& bar)
         std::ranges::count(followUps, core::FollowUp::Source::Repair, &core::FollowUp::source) > 0;
     if (hasJustRepaired || followsRepair) {
         bar.label = VerdictBar::tr("REPAIRED");
-        // A follow-up counts the records that were given up too, along with those that were gone before.
-        const QString givenUp = followsRepair ? QString() : bar.words.givenUp;
+        // The user has just seen the plan's one figure for the loss, which the follow-up repeats.
+        const QString givenUp = hasJustRepaired && followsRepair ? QString() : bar.words.givenUp;
         bar.words.headline =
             paragraphOf({VerdictBar::tr("%1 has no problem now.").arg(document.scopeTitle()), givenUp});
     }

@@ -17,6 +17,7 @@
 #include "ui/health/health_view.h"
 #include "ui/health/place_picture.h"
 #include "ui/indexes/index_diagram.h"
+#include "ui/look/elided_label.h"
 #include "ui/look/row_table.h"
 #include "ui/look/words.h"
 #include "ui/overview/topic_list.h"
@@ -106,8 +107,12 @@ public:
     static QString labels(const QWidget& widget)
     {
         QString text;
-        for (const QLabel* const label : widget.findChildren<QLabel*>()) {
-            text += label->isVisible() ? label->text() + u'\n' : QString();
+        for (const QWidget* const part : widget.findChildren<QWidget*>()) {
+            const auto* const label = qobject_cast<const QLabel*>(part);
+            const auto* const elided = qobject_cast<const ui::ElidedLabel*>(part);
+            if (part->isVisible() && (label != nullptr || elided != nullptr)) {
+                text += (label != nullptr ? label->text() : elided->text()) + u'\n';
+            }
         }
         return text;
     }
@@ -310,7 +315,8 @@ private Q_SLOTS:
         QVERIFY(!where->isVisible() && w.child<ui::HexView>()->isEnabled());
         QCOMPARE(w.records()->geometry(), list);
         w.enter(Qt::Key_G, u"12"_s);
-        const QString answer = MarkedWindow::labels(*where).section(u'\n', 1, 1); // it follows the question
+        const QString answer =
+            MarkedWindow::labels(*where).section(u'\n', 1, 1, QString::SectionSkipEmpty); // below the question
         QVERIFY2(answer.contains(u"retention"), qPrintable(answer));
     }
 

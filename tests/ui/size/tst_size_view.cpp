@@ -114,7 +114,7 @@ public:
 
 } // namespace
 
-#define VERIFY_SAYS(text, part) QVERIFY2((text).contains(part), qPrintable(text))
+#define VERIFY_CONTAINS(text, part) QVERIFY2((text).contains(part), qPrintable(text))
 
 class TestSizeView : public QObject {
     Q_OBJECT
@@ -158,11 +158,11 @@ private Q_SLOTS:
         showAndWait(*week.shown, u"size"_s);
 
         // The newest record of the first segment is of 23:54, and half of its records are from before noon.
-        VERIFY_SAYS(
+        VERIFY_CONTAINS(
             week.part<QLabel>("size.headline").text(),
             u"keeps 7 days of uncompressed records, and it shrinks by %1 on 8 Mar at 23:54."_s.arg(week.sizeOfDays(1)));
-        VERIFY_SAYS(week.said("size.retention"), u"Segment 0 expires next in 12 h.");
-        VERIFY_SAYS(week.said("size.retention"), u"120 of its 240 records are already older than 7 d.");
+        VERIFY_CONTAINS(week.said("size.retention"), u"Segment 0 expires next in 12 h.");
+        VERIFY_CONTAINS(week.said("size.retention"), u"120 of its 240 records are already older than 7 d.");
 
         const core::RetentionForecast& marked = *week.part<ui::TimelineCanvas>("timeline.canvas").scene().retention;
         QCOMPARE(ui::deletionLabels(marked.segments[1], marked).front(), u"9 Mar 23:54"_s);
@@ -177,19 +177,19 @@ private Q_SLOTS:
         showAndWait(*week.shown, u"size"_s);
         for (const QString& typed : {u"3d"_s, u"3 d"_s, u"3 Days"_s, u"259200000"_s, u"259,200,000"_s, u"2 d 24 h"_s}) {
             week.tryAndWait("trial.retention.ms", u"soon"_s);
-            VERIFY_SAYS(week.said("trial.result"), u"not a valid value for retention.ms");
+            VERIFY_CONTAINS(week.said("trial.result"), u"not a valid value for retention.ms");
 
             week.tryAndWait("trial.retention.ms", typed);
-            VERIFY_SAYS(week.said("trial.result"), u"free "_s + week.sizeOfDays(4));
-            VERIFY_SAYS(week.said("trial.result"), u"lose 840 unexpired records");
-            VERIFY_SAYS(week.said("timeline.trial"),
-                        u"With retention.ms = 3 d the next retention check would delete these 4");
-            VERIFY_SAYS(week.said("timeline.trial"), u"start at offset 960");
+            VERIFY_CONTAINS(week.said("trial.result"), u"free "_s + week.sizeOfDays(4));
+            VERIFY_CONTAINS(week.said("trial.result"), u"lose 840 unexpired records");
+            VERIFY_CONTAINS(week.said("timeline.trial"),
+                            u"With retention.ms = 3 d the next retention check would delete these 4");
+            VERIFY_CONTAINS(week.said("timeline.trial"), u"start at offset 960");
         }
 
         // A decimal comma must not be read as 15 days.
         week.tryAndWait("trial.retention.ms", u"1,5 d"_s);
-        VERIFY_SAYS(week.said("trial.result"), u"not a valid value");
+        VERIFY_CONTAINS(week.said("trial.result"), u"not a valid value");
     }
 
     void aTrialStaysOnThePage()
@@ -202,9 +202,9 @@ private Q_SLOTS:
 
         week.part<QAbstractButton>("trial.more").click();
         week.tryAndWait("trial.date", u"2025-03-10 00:00"_s);
-        VERIFY_SAYS(week.said("trial.result"), u"free "_s + week.sizeOfDays(2));
+        VERIFY_CONTAINS(week.said("trial.result"), u"free "_s + week.sizeOfDays(2));
         week.tryAndWait("trial.cleanup.policy", u"compact"_s);
-        VERIFY_SAYS(week.said("trial.result"), u"The next pass removes");
+        VERIFY_CONTAINS(week.said("trial.result"), u"The next pass removes");
         QCOMPARE(changes.count(), 0);
         QCOMPARE(week.said("size.retention"), real);
         QCOMPARE(week.part("size").mapToGlobal(QPoint()), place);
@@ -236,8 +236,8 @@ private Q_SLOTS:
         week.shown->document().setGivenSettings(settings);
         showAndWait(*week.shown, u"size"_s);
         QVERIFY(!week.said("size.retention").contains(u"no size limit"));
-        VERIFY_SAYS(week.said("size.retention"), u"1.0 GiB (assumed)");
-        VERIFY_SAYS(week.said("size.compaction"), u"50 % (assumed)");
+        VERIFY_CONTAINS(week.said("size.retention"), u"1.0 GiB (assumed)");
+        VERIFY_CONTAINS(week.said("size.compaction"), u"50 % (assumed)");
     }
 
     void bothRetentionLimitsAreNamed()
@@ -247,8 +247,8 @@ private Q_SLOTS:
         QVERIFY(core::setSetting(settings, "retention.bytes", "5242880"));
         week.shown->document().setGivenSettings(settings);
         showAndWait(*week.shown, u"size"_s);
-        VERIFY_SAYS(week.said("size.retention"), u"7 d 5.0 MiB");
-        VERIFY_SAYS(week.part<QLabel>("size.headline").text(), u"23:54 at the latest.");
+        VERIFY_CONTAINS(week.said("size.retention"), u"7 d 5.0 MiB");
+        VERIFY_CONTAINS(week.part<QLabel>("size.headline").text(), u"23:54 at the latest.");
     }
 
     /// A burst is narrower than a bar on the time axis, which joins it with the quiet time after it.
@@ -294,9 +294,9 @@ private Q_SLOTS:
         const WeekOfRecords week;
         week.shown->document().setGivenSettings({});
         showAndWait(*week.shown, u"size"_s);
-        VERIFY_SAYS(week.part<QLabel>("size.headline").text(), u"in about 12 h (assumed).");
+        VERIFY_CONTAINS(week.part<QLabel>("size.headline").text(), u"in about 12 h (assumed).");
         week.tryAndWait("trial.retention.ms", u"3d"_s);
-        VERIFY_SAYS(week.said("trial.result"), u"older than 7 d (assumed)");
+        VERIFY_CONTAINS(week.said("trial.result"), u"older than 7 d (assumed)");
     }
 
     void retentionAndTheTrialNeedNoLog()
@@ -306,17 +306,17 @@ private Q_SLOTS:
             const HangingLogs hanging(week.folder.path());
             week.shown->workspace().showPage(u"size"_s);
             QTRY_VERIFY(hanging.reads() > 0);
-            VERIFY_SAYS(week.part<QLabel>("size.headline").text(), u"keeps 7 days of records, and it shrinks by");
-            VERIFY_SAYS(week.said("size.retention"), u"Some of its records are already older than 7 d.");
+            VERIFY_CONTAINS(week.part<QLabel>("size.headline").text(), u"keeps 7 days of records, and it shrinks by");
+            VERIFY_CONTAINS(week.said("size.retention"), u"Some of its records are already older than 7 d.");
             QVERIFY(week.part<ui::TimelineCanvas>("timeline.canvas").scene().retention != nullptr);
 
             week.type("trial.retention.ms", u"3 d"_s);
             QTRY_VERIFY(week.said("trial.result").contains(u"free "_s + week.sizeOfDays(4)));
-            VERIFY_SAYS(week.said("trial.result"), u"lose up to 960 unexpired records");
+            VERIFY_CONTAINS(week.said("trial.result"), u"lose up to 960 unexpired records");
             QVERIFY(!week.part("size.parts").isVisible());
         }
         showAndWait(*week.shown, u"size"_s);
-        VERIFY_SAYS(week.said("trial.result"), u"lose 840 unexpired records");
+        VERIFY_CONTAINS(week.said("trial.result"), u"lose 840 unexpired records");
         QVERIFY(week.part("size.parts").isVisible());
     }
 

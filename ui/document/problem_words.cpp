@@ -4,7 +4,7 @@
 // and `broker` is the sentence on what the broker does about it. The account says what became of each offset of the
 // replica, in ranges such as readable, corrupt or missing.
 
-#include "ui/health/problem_words.h"
+#include "ui/document/problem_words.h"
 
 #include <QCoreApplication>
 
