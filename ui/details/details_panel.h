@@ -8,6 +8,8 @@
 #include "ui/document/view.h"
 #include "ui/look/section_header.h"
 
+class QToolButton;
+
 namespace ui {
 
 class RowTable;

@@ -173,9 +173,9 @@ QString harmOfLaterProblem(const ProblemFacts& facts)
 QString effectsOrBroker(const ProblemFacts& facts)
 {
     const core::Finding& finding = facts.finding;
-    const QString effects = finding.has(core::Trait::CorruptLog)
-                                ? paragraphOf(localizedAll(core::effectSentences(facts.effectsHere())))
-                                : localized(core::consumersText(finding));
+    QString effects = finding.has(core::Trait::CorruptLog)
+                          ? paragraphOf(localizedAll(core::effectSentences(facts.effectsHere())))
+                          : localized(core::consumersText(finding));
     if (!effects.isEmpty()) {
         return effects;
     }

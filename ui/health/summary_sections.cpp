@@ -29,7 +29,7 @@ class SummaryText {
 
 QString valueWithTimes(const core::FollowUpFact& fact)
 {
-    const QString value = localized(fact.value);
+    QString value = localized(fact.value);
     if (!fact.firstWritten) {
         return value;
     }

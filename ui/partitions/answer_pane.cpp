@@ -11,6 +11,7 @@
 #include "core/health/catalogue/named_facts.h"
 #include "core/health/follow_up/follow_up.h"
 #include "core/health/replicas/replica_findings.h"
+#include "core/health/replicas/surveyed_partition.h"
 #include "core/health/verdict/note_interest.h"
 #include "core/health/verdict/source_question.h"
 #include "core/report/ticket/report_damage.h"

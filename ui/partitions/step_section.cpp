@@ -47,7 +47,7 @@ QString instructionOf(const core::ListedStep& listed)
 {
     const core::Step& step = listed.step();
     const std::string partition = core::lastName(step.partition);
-    const QString text = localized(step.text);
+    QString text = localized(step.text);
     if (listed.places.size() > 1 || step.isShared() || text.contains(escapedName(partition))) {
         return text;
     }

@@ -4,6 +4,7 @@
 #include <QProgressBar>
 #include <QScrollBar>
 #include <QSplitter>
+#include <QTimer>
 
 #include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
@@ -211,8 +212,7 @@ void PlanPage::addPane(QWidget* pane)
     panes_->addWidget(pane);
     onEvent(pane, {QEvent::Show}, [this] {
         panes_->setSizes({height(), height()});
-        QMetaObject::invokeMethod(
-            this, [bar = body_->verticalScrollBar()] { bar->setValue(bar->maximum()); }, Qt::QueuedConnection);
+        QTimer::singleShot(0, this, [bar = body_->verticalScrollBar()] { bar->setValue(bar->maximum()); });
     });
 }
 

@@ -86,7 +86,9 @@ SettingsPanel::Row& SettingsPanel::rowOf(const std::string& name)
 {
     Row& row = rows_[name];
     if (row.field == nullptr) {
-        row = {new QLabel(this), new QLineEdit(this), new QLabel(this)};
+        row.name = new QLabel(this);
+        row.field = new QLineEdit(this);
+        row.meaning = new QLabel(this);
         row.field->setObjectName(QString::fromStdString(name));
         const int line = grid_->rowCount();
         grid_->addWidget(row.name, line, 0);

@@ -30,6 +30,7 @@ void SignLegend::setHarms(std::span<const core::HarmedRange> ranges)
     std::set<core::Harm, std::greater<>> harms;
     std::ranges::transform(ranges, std::inserter(harms, harms.end()), &core::HarmedRange::harm);
     std::vector<Entry> entries;
+    entries.reserve(harms.size());
     for (const core::Harm harm : harms) {
         entries.push_back({.harm = harm, .text = harmName(harm)});
     }

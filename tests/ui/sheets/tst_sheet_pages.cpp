@@ -276,7 +276,7 @@ private Q_SLOTS:
         QCOMPARE(ui::formatTimeTick(kMidnight, 12 * kHour, {}), u"Wed 15 Nov"_s);
         QCOMPARE(ui::formatTimeTick(kMidnight + 12 * kHour, 12 * kHour, {}), u"Wed 15 Nov 12:00"_s);
         QCOMPARE(ui::formatTimeTick(kMidnight + 12 * kHour, 12 * kHour, kMidnight), u"12:00"_s);
-        QCOMPARE(ui::formatTimeTick(kMidnight, 7 * 24 * kHour, {}), u"15 Nov 2023"_s);
+        QCOMPARE(ui::formatTimeTick(kMidnight, kHour * 24 * 7, {}), u"15 Nov 2023"_s);
     }
 
     void compactionExplainsAnIdleCleaner()
