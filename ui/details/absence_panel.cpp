@@ -319,27 +319,30 @@ AbsencePanel::AbsencePanel(const ViewContext& context, QWidget* parent, Qt::Orie
     }
 
     connect(&ShownAccount::of(context.document), &ShownAccount::changed, this, &AbsencePanel::refresh);
-    connect(&context.document, &Document::verdictChanged, this, &AbsencePanel::refresh);
+    connect(&context.document, &Document::assessed, this, &AbsencePanel::refresh);
+    onEvent(this, {QEvent::Show}, [this] { refresh(); });
     afterRestyle(this, [this] { refresh(); });
 }
 
 void AbsencePanel::setOffset(core::Offset offset)
 {
-    offset_ = offset;
-    refresh();
+    if (std::exchange(offset_, offset) != offset) {
+        refresh();
+    }
 }
 
 void AbsencePanel::setAdvice(const QString& advice)
 {
-    advice_ = advice;
-    refresh();
+    if (std::exchange(advice_, advice) != advice) {
+        refresh();
+    }
 }
 
 void AbsencePanel::refresh()
 {
     const std::shared_ptr<const core::Account> account = ShownAccount::of(context_.document).account();
     const core::AccountRange* const range = account != nullptr ? account->at(offset_) : nullptr;
-    if (range == nullptr) {
+    if (range == nullptr || !isVisible()) { // building the sections takes longer than a frame
         return;
     }
 
