@@ -210,6 +210,12 @@ Renumbering keepIncidents(core::Assessment& part, const core::Assessment& whole,
         copy.repeats = renumbered(incident.repeats, findings);
         copy.findings = std::move(own);
     }
+
+    for (core::CaseIncident& incident : part.incidents) {
+        for (core::Step& step : incident.steps) {
+            step.incidents = renumbered(step.incidents, kept);
+        }
+    }
     return kept;
 }
 

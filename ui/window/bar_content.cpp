@@ -187,6 +187,10 @@ QString addStart(const Document& document, BarContent& bar)
 
     // A partition that was opened alone has no permission.
     const core::StartPermission permission = permissionInBar(document);
+    if (permission.brokers.empty() && isPredicted && start.look <= Look::Loss) {
+        bar.warning = closedParagraphOf({predicted});
+        return {};
+    }
     if (permission.brokers.empty()) {
         return predicted;
     }

@@ -208,6 +208,24 @@ private Q_SLOTS:
         QCOMPARE(bench.window().statusLine()->depthText(), u"All records read"_s);
     }
 
+    /// The case has two problems, and each of its partitions only one. Health looks them up for the steps.
+    void theStepsOfAReplicaReferToItsOwnProblems()
+    {
+        test::WindowBench bench;
+        const QDir prices(bench.demo() + u"/prices-0"_s);
+        test::flipBitKeepingTime(prices.filePath(prices.entryList({u"*.log"_s}).first()).toStdString(), 70);
+        bench.open(bench.demo());
+        for (const QString& dir : {u"orders-0"_s, u"prices-0"_s}) {
+            bench.document().openPartition(dir);
+            bench.settle();
+            const core::CaseIncident& problem = bench.document().assessment()->incidents.at(0);
+            QVERIFY(!problem.steps.empty());
+            for (const core::Step& step : problem.steps) {
+                QCOMPARE(step.incidents, std::vector<std::size_t>{0});
+            }
+        }
+    }
+
     void aNoticeGoesWithItsPage()
     {
         test::WindowBench bench;
