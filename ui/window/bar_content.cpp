@@ -187,7 +187,8 @@ QString addStart(const Document& document, BarContent& bar)
 
     // A partition that was opened alone has no permission.
     const core::StartPermission permission = permissionInBar(document);
-    if (permission.brokers.empty() && isPredicted && start.look <= Look::Loss) {
+    const bool startDoesHarm = start.look == Look::Block || document.verdict().startup.lostRecords > 0;
+    if (permission.brokers.empty() && isPredicted && startDoesHarm) {
         bar.warning = closedParagraphOf({predicted});
         return {};
     }
@@ -203,7 +204,10 @@ QString addStart(const Document& document, BarContent& bar)
         return bar.words.look == Look::Ok && bar.elsewhere.isEmpty() ? start.headline : predicted;
     }
     if (permission.state() == core::StartState::Unknown) {
-        return document.isLive() ? QString() : start.headline;
+        // As in the terminal, an all-clear of files that were read in full raises no doubt.
+        const SharedAssessment whole = document.caseAssessment();
+        const bool isTold = whole == nullptr || !core::shownPermission(*whole).empty();
+        return isTold && !document.isLive() ? start.headline : predicted;
     }
     start.look = std::min(start.look, Look::Loss);
     bar.warning = start.headline;
