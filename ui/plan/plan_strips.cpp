@@ -69,7 +69,7 @@ void addRestoredParts(const core::OffsetSet& restored, StripRow& row)
     };
     if (restored.spans().size() > kMostDrawnApart) {
         add({restored.first(), restored.spans().back().to}, restored.size());
-        std::ranges::rotate(row.parts, row.parts.end() - 1); // below the losses between them
+        std::rotate(row.parts.begin(), row.parts.end() - 1, row.parts.end()); // below the losses between them
         return;
     }
     for (const core::OffsetSpan& span : restored.spans()) {
