@@ -210,9 +210,12 @@ QWidget* PlanPage::buildFooter()
 void PlanPage::addPane(QWidget* pane)
 {
     panes_->addWidget(pane);
-    onEvent(pane, {QEvent::Show}, [this] {
+    auto* const afterLayout = new QTimer(pane);
+    afterLayout->setSingleShot(true);
+    afterLayout->callOnTimeout(this, [bar = body_->verticalScrollBar()] { bar->setValue(bar->maximum()); });
+    onEvent(pane, {QEvent::Show}, [this, afterLayout] {
         panes_->setSizes({height(), height()});
-        QTimer::singleShot(0, this, [bar = body_->verticalScrollBar()] { bar->setValue(bar->maximum()); });
+        afterLayout->start();
     });
 }
 
