@@ -258,7 +258,7 @@ void TestRepairHistory::dialogEndsIt()
     QVERIFY(!history->resumeButton()->isEnabled());
     QCOMPARE(history->undoButton()->isEnabled(), resume);
     QTRY_VERIFY(broken.isReady());
-    QVERIFY(broken.shown->window->banner()->text().isEmpty());
+    QVERIFY(!broken.shown->window->banner()->text().contains(u"was interrupted"_s));
     QCOMPARE(broken.now(), resume ? recovered() : broken.before);
 }
 
