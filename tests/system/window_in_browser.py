@@ -362,6 +362,8 @@ def image_sessions(page: Page, launcher: list[str | Path], work: Path) -> None:
         check_size_and_sharpness(page, ratio=2)
         assert "would be deleted when this session ends" in saved_plan(page, "mounted.json")
         page.press("Ctrl+Enter")
+        page.press("Escape")  # leaves the plan
+        page.settle()
         check_upload_is_not_repaired(page, work / "second")
         killed.stop(signal.SIGKILL)
         until("the processes of the killed launcher have ended", lambda: not killed.processes())
