@@ -30,6 +30,17 @@ std::set<std::size_t> HostedLogDirs::hostsWithNode() const
     return hosts;
 }
 
+std::set<std::int32_t> HostedLogDirs::nodesWithNewDisk() const
+{
+    std::set<std::int32_t> nodes;
+    for (const HostedLogDir& logDir : all) {
+        if (logDir.info.broker.node && (logDir.info.isNewDisk || logDir.info.isUnformatted)) {
+            nodes.insert(*logDir.info.broker.node);
+        }
+    }
+    return nodes;
+}
+
 void HostedLogDirs::addToCluster(const LogDirInfo& info, std::size_t index)
 {
     HostedCluster& cluster = clusters[info.clusterId];

@@ -55,6 +55,9 @@ public:
     /// counts.
     std::set<std::size_t> hostsWithNode() const;
 
+    /// Returns the nodes that have an empty or a newly formatted disk.
+    std::set<std::int32_t> nodesWithNewDisk() const;
+
     std::vector<HostedLogDir> all;                 // in the order of the results
     std::map<std::string, HostedCluster> clusters; // by cluster ID
 

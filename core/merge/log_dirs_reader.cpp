@@ -301,6 +301,27 @@ void readFactsForStart(const JsonNode& json, LogDirInfo& info)
     }
 }
 
+/// A step quotes the names, so one that could read as an instruction is left out.
+std::vector<ListedCommit> readListedCommits(const JsonNode& array)
+{
+    std::vector<ListedCommit> positions;
+    for (const JsonNode& json : elementsOf(array)) {
+        ListedCommit position{.group = textOf(json["group"]),
+                              .type = textOf(json["type"]),
+                              .partition = textOf(json["dir"]),
+                              .reached = offsetOf(json["reached"]).value_or(Offset{}),
+                              .committed = offsetOf(json["committed"])};
+        if (const std::int32_t node = int32Of(json["onlyReplica"]); node >= 0) {
+            position.onlyReplica = node;
+        }
+        if (isPlainStoredName(position.group) && isPlainStoredName(position.partition) &&
+            positions.size() < kMaxListedCommits) {
+            positions.push_back(std::move(position));
+        }
+    }
+    return positions;
+}
+
 LogDirInfo readLogDirInfo(const JsonNode& json)
 {
     // The keys `unused` and `empty` are the format's names for a new disk and for one that is not formatted.
@@ -330,6 +351,8 @@ LogDirInfo readLogDirInfo(const JsonNode& json)
         info.origin = readOriginOfResult(origin, info);
     }
     readFactsForStart(json, info);
+    info.checkedAt = readTime(json["now"]);
+    info.groups = readListedCommits(json["groups"]);
     return info;
 }
 

@@ -301,6 +301,22 @@ void writeFactsForStart(JsonWriter& json, const LogDirInfo& info)
     }
 }
 
+void writeListedCommits(JsonWriter& json, std::span<const ListedCommit> positions)
+{
+    json.key("groups").beginArray();
+    for (const ListedCommit& position : positions) {
+        json.beginObject();
+        json.member("group", position.group);
+        json.member("type", position.type);
+        json.member("dir", position.partition);
+        json.member("reached", position.reached.value);
+        json.member("committed", valueOf(position.committed));
+        json.member("onlyReplica", std::optional<std::int64_t>(position.onlyReplica));
+        json.endObject();
+    }
+    json.endArray();
+}
+
 void writeLogDir(JsonWriter& json, const ResultLogDir& logDir)
 {
     const LogDirInfo& info = logDir.info;
@@ -313,6 +329,7 @@ void writeLogDir(JsonWriter& json, const ResultLogDir& logDir)
     }
     json.member("path", viewUnlessEmpty(info.path));
     json.member("cleanShutdown", info.broker.cleanShutdown);
+    json.member("now", valueOf(info.checkedAt));
 
     // A lost disk can leave two things behind: a folder that is not even formatted ("empty"), or a newly formatted disk
     // ("unused"). The replicas that a broker lacks are taken to belong on its new disk. The keys differ from the names
@@ -332,6 +349,7 @@ void writeLogDir(JsonWriter& json, const ResultLogDir& logDir)
         writeOriginOfResult(json, *info.origin);
     }
     writeFactsForStart(json, info);
+    writeListedCommits(json, info.groups);
     if (info.metadata.exists()) {
         writeMetadata(json, info.metadata);
     }

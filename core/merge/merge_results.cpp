@@ -1,8 +1,8 @@
 // A check sees one machine, so it cannot tell whether another replica has what it lacks. Each result therefore lists
 // the offsets and leader epochs of its replicas (replica_collector.h), and the merge compares those:
 //
-//   1. The results are read in parallel (result_reader.h). Their log dirs (hosted_log_dirs.h) and their incidents
-//      (local_incidents.h) are kept in the order of the files.
+//   1. The results are read in parallel (result_reader.h). The newest of each host counts (result_rounds.h). Its
+//      log dirs (hosted_log_dirs.h) and its incidents (local_incidents.h) are kept in the order of the files.
 //   2. For each partition, the replicas are gathered (gather_replicas.h) and compared (compare_gathered.h), and the
 //      differences become incidents (partition_incidents.h). These can supersede what a host concluded alone.
 //   3. Hosts with only empty folders are matched with the brokers that are missing (wiped_hosts.h), and the voters'
@@ -13,6 +13,8 @@
 //   6. The verdict says how bad the worst incident is, and which hosts were not fully checked.
 //   7. Each stopped broker gets its permission to start (merged_permission.h).
 //   8. The advice and the repairs become one procedure (merged_procedure.h).
+//
+// Earlier results go through the same stages first, but only what they show to be lost is kept (earlier_losses.h).
 
 #include "core/merge/merge_results.h"
 
@@ -23,6 +25,7 @@
 #include "core/health/verdict/source_question.h"
 #include "core/io/path.h"
 #include "core/merge/compare_gathered.h"
+#include "core/merge/earlier_losses.h"
 #include "core/merge/forgotten_elections.h"
 #include "core/merge/lost_quorum.h"
 #include "core/merge/merged_affected.h"
@@ -34,9 +37,9 @@
 #include "core/merge/outdated_voters.h"
 #include "core/merge/partition_incidents.h"
 #include "core/merge/result_reader.h"
+#include "core/merge/result_rounds.h"
 #include "core/merge/wiped_hosts.h"
 #include "core/merge/wrongly_formatted_hosts.h"
-#include "core/steps/command_lines/cluster_proof.h"
 #include "core/steps/command_lines/fix_advice.h"
 #include "core/steps/follow_steps.h"
 #include "core/steps/open_questions.h"
@@ -46,44 +49,6 @@ namespace core {
 namespace {
 
 constexpr unsigned kMaxReaders = 8; // each holds a parsed result, and merging them is serial
-
-/// Returns "kafka-1" for "results/kafka-1.jsonl" and for "kafka-1.json.gz". Other extensions stay, because a host's
-/// name can have dots.
-std::string hostNameOf(const std::string& file)
-{
-    std::string name = file.substr(file.rfind('/') + 1); // without a slash, npos + 1 is 0
-    if (const std::string_view ofStart = kExtensionOfStartResult; name.ends_with(ofStart)) {
-        return name.substr(0, name.size() - ofStart.size());
-    }
-    const std::size_t extensionsAt = name.rfind(".json");
-    if (extensionsAt == std::string::npos) {
-        return name;
-    }
-    const std::string_view extensions = std::string_view(name).substr(extensionsAt);
-    const std::string_view withoutCompressor = extensions.substr(0, extensions.find('.', 1));
-    if (withoutCompressor == ".jsonl" || withoutCompressor == ".json") {
-        name.erase(extensionsAt);
-    }
-    return name;
-}
-
-/// Returns the escaped name of each file's host, or its whole path where the name would be empty or ambiguous.
-std::vector<std::string> hostNamesOf(const std::vector<std::string>& files)
-{
-    std::map<std::string, int> uses;
-    for (const std::string& file : files) {
-        ++uses[hostNameOf(file)];
-    }
-
-    std::vector<std::string> names;
-    names.reserve(files.size());
-    for (const std::string& file : files) {
-        const std::string name = hostNameOf(file);
-        const bool identifiesHost = !name.empty() && uses.at(name) == 1;
-        names.push_back(escapeName(identifiesHost ? name : file));
-    }
-    return names;
-}
 
 /// Returns the partitions whose directory, by the host's own metadata, belongs to a deleted topic of the same name.
 PartitionNames partitionsOfDeletedTopics(std::span<const HostIncident> incidents)
@@ -216,42 +181,18 @@ void withholdAdviceOfHosts(ClusterReport& report)
 
 class ClusterMerge {
 public:
-    /// Adds the next host.
-    void add(HostResult result)
+    enum class Round : std::uint8_t { Earlier, Newest };
+
+    ClusterMerge(std::vector<HostResult> results, EarlierLosses& earlier, Round round)
+        : earlier_(earlier)
+        , round_(round)
     {
-        const std::size_t host = report_.hosts.size();
-        HostSummary& summary = report_.hosts.emplace_back(std::move(result.summary));
-
-        const PartitionNames dirsOfDeletedTopics = partitionsOfDeletedTopics(result.incidents);
-        withdrawQuestionIfCrashed(result);
-        const auto affected = std::make_shared<const AffectedRecords>(result.affected);
-        rescues_.add(result.incidents, host);
-        std::ranges::move(result.deletions, std::back_inserter(deletions_));
-        affected_.addHost(std::move(result.affected));
-        followUps_.addHost(std::move(result.followUps), host, summary.name);
-
-        for (PackedLogDir& packed : result.logDirs) {
-            HostedLogDir& logDir = logDirs_.add(std::move(packed), host, summary.name);
-            // A broker has each partition in only one log dir, so all its log dirs can share the names.
-            logDir.dirsOfDeletedTopics = dirsOfDeletedTopics;
-
-            // Two results describe one broker, as when a result was given twice under different names.
-            if (logDir.firstHostOfSameNode != host) {
-                // The notes of a host are kept in English, like those that come from its result.
-                summary.notes.push_back("It has the same node ID as " + report_.hosts[logDir.firstHostOfSameNode].name +
-                                        ", so their replicas were not compared with each other.");
-            }
-        }
-
-        std::ranges::move(failingDisksIn(result.incidents, std::span(logDirs_.all).last(result.logDirs.size())),
-                          std::back_inserter(failingDisks_));
-        for (HostIncident& incident : result.incidents) {
-            incident.affected = affected;
-            localIncidents_.add(std::move(incident), host);
+        for (HostResult& result : results) {
+            add(std::move(result));
         }
     }
 
-    ClusterReport finish(Addressee addressee) &&
+    ClusterReport finish(const MergeOccasion& occasion) &&
     {
         MergedCauses causes(report_);
         MergedPermission permission(logDirs_, report_.hosts);
@@ -280,23 +221,65 @@ public:
         }
 
         report_.assessment.startPermission = permission.judge();
-        const MergedWork work = std::move(causes).finish();
+        MergedWork work = std::move(causes).finish();
+        work.resets = groups_.resets(logDirs_);
         report_.assessment.deletions = mergedDeletions(std::move(deletions_));
         report_.assessment.verdict.affectedList = std::move(affected_).finish();
         report_.assessment.followUps = std::move(followUps_).finish();
+        if (round_ == Round::Earlier) {
+            earlier_.rememberRound(report_, logDirs_, std::move(groups_), time_);
+            return std::move(report_);
+        }
         addVerdict(report_);
 
-        Procedure procedure = failingDisks_.empty() ? procedureOfMerge(report_, work, logDirs_, permission, addressee)
-                                                    : leaveFailingDisksOfHosts(failingDisks_, report_.hosts, logDirs_);
+        Procedure procedure = failingDisks_.empty()
+                                  ? procedureOfMerge(report_, std::move(work), logDirs_, permission, occasion)
+                                  : leaveFailingDisksOfHosts(failingDisks_, report_.hosts, logDirs_);
         settleQuestionsFirst(procedure, report_.assessment);
         addRescues(procedure, rescues_.rescues(logDirs_, findings));
-        setSteps(report_.assessment, procedure, addressee);
+        setSteps(report_.assessment, procedure, occasion.addressee);
         withholdAdviceOfHosts(report_);
         askForSource(report_.assessment, [this](const auto& findings) { return brokersOnHostsOf(findings, report_); });
         return std::move(report_);
     }
 
 private:
+    void add(HostResult result)
+    {
+        const std::size_t host = report_.hosts.size();
+        HostSummary& summary = report_.hosts.emplace_back(std::move(result.summary));
+
+        const PartitionNames dirsOfDeletedTopics = partitionsOfDeletedTopics(result.incidents);
+        withdrawQuestionIfCrashed(result);
+        const auto affected = std::make_shared<const AffectedRecords>(result.affected);
+        rescues_.add(result.incidents, host);
+        std::ranges::move(result.deletions, std::back_inserter(deletions_));
+        time_ = std::max(time_, result.time);
+        groups_.addHost(result);
+        affected_.addHost(std::move(result.affected));
+        followUps_.addHost(std::move(result.followUps), host, summary.name);
+
+        for (PackedLogDir& packed : result.logDirs) {
+            HostedLogDir& logDir = logDirs_.add(std::move(packed), host, summary.name);
+            // A broker has each partition in only one log dir, so all its log dirs can share the names.
+            logDir.dirsOfDeletedTopics = dirsOfDeletedTopics;
+
+            // Two results describe one broker, as when a result was given twice under different names.
+            if (logDir.firstHostOfSameNode != host) {
+                // The notes of a host are kept in English, like those that come from its result.
+                summary.notes.push_back("It has the same node ID as " + report_.hosts[logDir.firstHostOfSameNode].name +
+                                        ", so their replicas were not compared with each other.");
+            }
+        }
+
+        std::ranges::move(failingDisksIn(result.incidents, std::span(logDirs_.all).last(result.logDirs.size())),
+                          std::back_inserter(failingDisks_));
+        for (HostIncident& incident : result.incidents) {
+            incident.affected = affected;
+            localIncidents_.add(std::move(incident), host);
+        }
+    }
+
     void compareCluster(HostedCluster& cluster, MergedCauses& causes, MergedPermission& permission)
     {
         gatherPartitions(cluster, logDirs_, localIncidents_, report_.counts, [&](GatheredPartition& partition) {
@@ -308,16 +291,28 @@ private:
                 chooseRepairOfOnlyReplica(partition, logDirs_, localIncidents_, causes);
             }
             affected_.addPartition(partition, comparison ? &*comparison : nullptr, findings);
-            followUps_.addPartition(partition);
+            groups_.addPartition(partition);
+
+            std::vector<FollowUp> earlierLosses;
+            if (round_ == Round::Earlier) {
+                earlier_.rememberPartition(partition, findings);
+            } else if (std::ranges::none_of(findings, isProblem)) {
+                earlierLosses = earlier_.lossesOf(partition, groups_);
+            }
+            followUps_.addPartition(partition, groups_.reachedIn(partition.name), std::move(earlierLosses));
             permission.addPartition(cluster, partition, comparison ? &*comparison : nullptr, findings);
         });
     }
 
+    EarlierLosses& earlier_;
+    const Round round_;
+    std::optional<TimestampMs> time_; // of the last result
     ClusterReport report_;
     HostedLogDirs logDirs_;
     LocalIncidents localIncidents_{logDirs_};
     MergedRescues rescues_;
     MergedAffected affected_;
+    MergedGroups groups_;
     MergedFollowUps followUps_{logDirs_};
     std::vector<FailingDisk> failingDisks_;
     std::vector<RecentDeletion> deletions_;
@@ -328,8 +323,7 @@ private:
 Result<ClusterReport> mergeResults(const std::vector<std::string>& files, const ResultOpener& open,
                                    const RunContext& context, Addressee addressee)
 {
-    const std::vector<std::string> names = hostNamesOf(files);
-    ClusterMerge merge;
+    std::vector<HostResult> results;
 
     const auto readFile = [&](std::size_t i) {
         const Result<FileContent> content = open(files[i]);
@@ -338,9 +332,8 @@ Result<ClusterReport> mergeResults(const std::vector<std::string>& files, const 
         }
         return readHostResult(content.value(), context);
     };
-    const auto addInOrder = [&](std::size_t i, HostResult result) {
-        result.summary.name = names[i];
-        merge.add(std::move(result));
+    const auto addInOrder = [&results](std::size_t /*i*/, HostResult result) {
+        results.push_back(std::move(result));
         return true; // go on with the next file
     };
 
@@ -349,7 +342,16 @@ Result<ClusterReport> mergeResults(const std::vector<std::string>& files, const 
     if (const Status status = parallelOrdered<HostResult>(files.size(), readers, readFile, addInOrder); !status) {
         return status.error();
     }
-    return std::move(merge).finish(addressee);
+
+    std::vector<ResultRound> rounds = roundsOfResults(files, std::move(results));
+    EarlierLosses earlier;
+    for (ResultRound& round : std::span(rounds).first(rounds.size() - 1)) {
+        ClusterMerge(std::move(round.hosts), earlier, ClusterMerge::Round::Earlier).finish({});
+    }
+
+    ResultRound& newest = rounds.back();
+    return ClusterMerge(std::move(newest.hosts), earlier, ClusterMerge::Round::Newest)
+        .finish({.addressee = addressee, .provesStart = newest.provesStart, .closingNumber = newest.closingNumber});
 }
 
 } // namespace core

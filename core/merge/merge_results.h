@@ -12,8 +12,8 @@ namespace core {
 /// Returns the text of a result file. It may be called on several threads at once.
 using ResultOpener = std::function<Result<FileContent>(const std::string& file)>;
 
-/// Each file is one host and gives it its name. A file that cannot be read is a host that was not checked, so the only
-/// error is Cancelled.
+/// Each file gives its host its name. A file that cannot be read is a host that was not checked, so the only error is
+/// Cancelled.
 Result<ClusterReport> mergeResults(const std::vector<std::string>& files, const ResultOpener& open,
                                    const RunContext& context, Addressee addressee = Addressee::User);
 

@@ -32,6 +32,7 @@ struct MergedWork {
     };
     std::vector<Advice> advice = {}; // in the order of the incidents; each has one for each host or partition
     std::map<std::size_t, HostRepairs> byHost = {};
+    Actions resets = {}; // of the groups that a start leaves beyond the end of a log
 };
 
 /// The references to a MergedCause that this class returns stay valid until finish().

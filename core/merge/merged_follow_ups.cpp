@@ -5,6 +5,7 @@
 #include "core/base/kafka_names.h"
 #include "core/health/follow_up/ends_on_peers.h"
 #include "core/health/follow_up/older_files.h"
+#include "core/merge/earlier_losses.h"
 
 namespace core {
 
@@ -46,12 +47,16 @@ void MergedFollowUps::addHost(FollowUps ofHost, std::size_t host, const std::str
     }
 }
 
-void MergedFollowUps::addPartition(const GatheredPartition& partition)
+void MergedFollowUps::addPartition(const GatheredPartition& partition, Offset reached,
+                                   std::vector<FollowUp> earlierLosses)
 {
     if (byPartition_.contains(partition.name)) {
         for (FollowUp& followUp : byPartition_.at(partition.name)) {
             dropWhatPeersHave(followUp, partition);
         }
+    }
+    for (FollowUp& loss : earlierLosses) {
+        byPartition_[partition.name].push_back(std::move(loss));
     }
     if (!partition.assignment || partition.name == kClusterMetadataDir) {
         return;
@@ -65,11 +70,13 @@ void MergedFollowUps::addPartition(const GatheredPartition& partition)
             continue;
         }
         if (assigned.replicas.size() == 1) {
+            AffectedPartition records{.name = partition.name, .openEnd = replica.end};
+            records.add(entryOfGoneOffsets(OffsetSet({{replica.end, reached}}), StateAfter::NeedsBackup));
             ifFilesAreOlder_[replica.logDir].push_back(
                 {.source = FollowUp::Source::OlderFiles,
                  .time = replica.retention ? replica.retention->lastRun : std::nullopt,
                  .logDir = logDirs_.of(replica).host,
-                 .records = {.name = partition.name, .openEnd = replica.end}});
+                 .records = std::move(records)});
         }
         if (std::ranges::any_of(partition.replicas, [&](const auto& peer) { return lacksOwnWrites(replica, peer); })) {
             behindInOwnEpoch_[replica.logDir].insert(partition.name);
@@ -124,6 +131,9 @@ std::shared_ptr<const FollowUps> MergedFollowUps::finish() &&
 {
     std::vector<FollowUp> open;
     for (auto& [partition, ofPartition] : byPartition_) {
+        // Of a loss on several replicas, only the first follow-up is kept. This one says what could be exported.
+        std::ranges::stable_partition(
+            ofPartition, [](const FollowUp& each) { return !each.records.offsetsIn(RecordState::Unverified).empty(); });
         std::ranges::move(ofPartition, std::back_inserter(open));
     }
     for (auto& [logDir, unreplicated] : ifFilesAreOlder_) {

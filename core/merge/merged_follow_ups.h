@@ -16,7 +16,8 @@ public:
     /// FollowUp::logDir is the host from here on.
     void addHost(FollowUps ofHost, std::size_t host, const std::string& hostName);
     /// Call it after all hosts were added.
-    void addPartition(const GatheredPartition& partition);
+    /// `reached` is how far a group has come in it, and `earlierLosses` are those that only earlier results show.
+    void addPartition(const GatheredPartition& partition, Offset reached, std::vector<FollowUp> earlierLosses);
     /// Null without any follow-up or repair.
     std::shared_ptr<const FollowUps> finish() &&;
 

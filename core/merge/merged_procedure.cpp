@@ -4,6 +4,9 @@
 //      later merge could lift their hold, so that start is the user's decision.
 //   3. The advice and the repairs of all hosts, and then the proof from the repaired files (cluster_proof.h). If a
 //      repair is undecided, a request takes the place of the proof and the start (merged_request.h).
+//
+// Whoever merges the results that prove a start is in the middle of such a procedure. If the start is safe, they get no
+// second one. Otherwise they get only the work on the brokers that are down: the closing check brings up the rest.
 
 #include "core/merge/merged_procedure.h"
 
@@ -17,6 +20,7 @@
 #include "core/steps/command_lines/cluster_proof.h"
 #include "core/steps/command_lines/fetch_copies.h"
 #include "core/steps/procedure/cluster_words.h"
+#include "core/steps/procedure/frame_words.h"
 #include "core/steps/slots/fill_slots.h"
 #include "core/steps/slots/prove_start.h"
 #include "core/steps/slots/start_gate.h"
@@ -36,13 +40,54 @@ Ending endingOfMerge(Ending::Kind kind, std::vector<std::size_t> incidentOfList)
     return {.check = {.what = act::MergeAgain{}}, .kind = kind, .incidentOfList = std::move(incidentOfList)};
 }
 
+/// A joint stop stays, because without it the running replicas delete what the restore needs.
+/// Returns whether there was any such work.
+bool dropWorkOnRunningHosts(MergedWork& work, const ClusterHosts& hosts)
+{
+    const auto runs = [&hosts](std::size_t host) { return hosts.all[host].isRunning; };
+    const auto stopsRunning = [&](const Action& each) {
+        return each.kind == StepSpec::Stop && std::ranges::any_of(each.brokers, runs);
+    };
+    const auto stopsJointly = [](const Action& each) { return each.what.is<act::StopTogether>(); };
+    const auto has = [](const auto& isWanted) {
+        return [&isWanted](const MergedWork::Advice& advice) { return std::ranges::any_of(advice.actions, isWanted); };
+    };
+    if (std::ranges::any_of(work.advice, has(stopsJointly))) {
+        return false;
+    }
+
+    std::erase_if(work.byHost, [&](const auto& entry) { return runs(entry.first); });
+    return std::erase_if(work.advice, has(stopsRunning)) > 0;
+}
+
+/// For a start that only work on a running broker can allow. The merge of full results may stop that broker.
+void askForFullResults(Procedure& procedure, const ClusterHosts& hosts)
+{
+    procedure.gate.clear();
+    procedure.starts.clear();
+    procedure.afterStart.clear();
+    procedure.closing = closingResults(hosts, procedure);
+    for (Action& check : procedure.closing) {
+        check.needsCluster = false;
+    }
+}
+
+Procedure withResetsAfterStart(Procedure procedure, const Actions& resets)
+{
+    const auto hasStart = [](const Turn& turn) { return turn.start.has_value(); };
+    if (!procedure.starts.empty() || std::ranges::any_of(procedure.turns, hasStart)) {
+        procedure.afterStart.insert(procedure.afterStart.begin(), resets.begin(), resets.end());
+    }
+    return procedure;
+}
+
 class MergedProcedure {
 public:
-    MergedProcedure(ClusterReport& report, const MergedWork& work, const HostedLogDirs& logDirs)
+    MergedProcedure(ClusterReport& report, const MergedWork& work, const HostedLogDirs& logDirs, ClusterHosts hosts)
         : assessment_(report.assessment)
         , work_(work)
         , logDirs_(logDirs)
-        , hosts_(hostsOfResults(report.hosts, logDirs))
+        , hosts_(std::move(hosts))
     {
         std::set<std::size_t> stopped;
         for (const auto& [incident, actions] : work.advice) {
@@ -99,7 +144,8 @@ public:
 
         // For a healthy cluster that was read whole, the permission says it all.
         const Verdict& verdict = assessment_.verdict;
-        const bool isAllClear = verdict.complete && !verdict.problem.severity && permission.state() == StartState::Safe;
+        const bool isAllClear = verdict.complete && !verdict.problem.severity &&
+                                permission.state() == StartState::Safe && work_.resets.empty();
         const bool needsSteps = hasFinalLoss || (hasOrigins() && !isAllClear);
         if (!needsSteps || !std::ranges::all_of(assessment_.incidents, allowsStart) || permission.brokers.empty() ||
             permission.state() == StartState::Unsafe) {
@@ -187,18 +233,37 @@ private:
 
 } // namespace
 
-Procedure procedureOfMerge(ClusterReport& report, const MergedWork& work, const HostedLogDirs& logDirs,
-                           const MergedPermission& permission, Addressee addressee)
+Procedure procedureOfMerge(ClusterReport& report, MergedWork work, const HostedLogDirs& logDirs,
+                           const MergedPermission& permission, const MergeOccasion& occasion)
 {
-    MergedProcedure merged(report, work, logDirs);
+    const StartPermission& startPermission = report.assessment.startPermission;
+    const bool isForUser = occasion.addressee == Addressee::User;
+    const bool isAwaited = occasion.provesStart && !startPermission.brokers.empty();
+
+    // A customer who has sent these results has come to the end of their steps, and needs the start as a new one.
+    if (isAwaited && isForUser && startPermission.state() == StartState::Safe) {
+        return {};
+    }
+
+    ClusterHosts hosts = hostsOfResults(report.hosts, logDirs);
+    hosts.closingNumber = occasion.closingNumber;
+    hosts.endsWithMerge = isForUser;
+    const bool hasPutOffWork = isAwaited && dropWorkOnRunningHosts(work, hosts);
+
+    MergedProcedure merged(report, work, logDirs, hosts);
     if (std::optional<Procedure> procedure = merged.forEmptyHosts()) {
-        return std::move(*procedure);
+        return withResetsAfterStart(std::move(*procedure), work.resets);
     }
     if (std::optional<Procedure> procedure = merged.forStartAlone(permission)) {
-        return std::move(*procedure);
+        return withResetsAfterStart(std::move(*procedure), work.resets);
     }
-    merged.setStepsOfNotes(addressee);
-    return merged.forRepairs();
+
+    merged.setStepsOfNotes(occasion.addressee);
+    Procedure procedure = merged.forRepairs();
+    if (hasPutOffWork && procedure.turns.empty()) {
+        askForFullResults(procedure, hosts);
+    }
+    return withResetsAfterStart(std::move(procedure), work.resets);
 }
 
 } // namespace core

@@ -6,8 +6,15 @@
 
 namespace core {
 
+/// Who has asked for a merge, and at which point of a ticket.
+struct MergeOccasion {
+    Addressee addressee = Addressee::User;
+    bool provesStart = false; // as in ResultRound
+    int closingNumber = 1;
+};
+
 /// Returns the procedure for the problems, and gives each note its own steps. The report must have its verdict.
-Procedure procedureOfMerge(ClusterReport& report, const MergedWork& work, const HostedLogDirs& logDirs,
-                           const MergedPermission& permission, Addressee addressee);
+Procedure procedureOfMerge(ClusterReport& report, MergedWork work, const HostedLogDirs& logDirs,
+                           const MergedPermission& permission, const MergeOccasion& occasion);
 
 } // namespace core

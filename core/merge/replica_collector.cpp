@@ -17,6 +17,7 @@
 #include "core/case/option_words.h"
 #include "core/case/origin_commands.h"
 #include "core/change/executor.h"
+#include "core/health/affected/known_groups.h"
 #include "core/health/log/renamed_logs.h"
 #include "core/health/replicas/copied_replica.h"
 #include "core/health/replicas/election_evidence.h"
@@ -24,6 +25,7 @@
 #include "core/health/replicas/replica_check.h"
 #include "core/health/replicas/replica_glance.h"
 #include "core/health/replicas/uncommitted_end.h"
+#include "core/health/topics/group_findings.h"
 #include "core/input/log_dir_set.h"
 #include "core/io/path.h"
 #include "core/merge/result_startup.h"
@@ -243,6 +245,16 @@ HostMetadata hostMetadataOf(const ClusterState& cluster)
             .dynamicQuorum = hasDynamicQuorum(cluster)};
 }
 
+/// Whether a commit at this offset could show the merge that records are gone. A running broker's log has grown since
+/// it was read. The other replicas of a replicated partition list what they lack themselves.
+bool mayShowLostEnd(Offset reached, const ResultReplica* own, const std::optional<Assignment>& assignment)
+{
+    if (own == nullptr) {
+        return reached > Offset{0} && (!assignment || assignment->state.replicas.size() == 1);
+    }
+    return reached > own->state.end && (!own->state.running || own->state.tail.isCorrupt());
+}
+
 } // namespace
 
 bool concernsOtherReplicas(const Finding& finding)
@@ -333,6 +345,7 @@ std::vector<ResultLogDir> ReplicaCollector::finish(const Assessment& assessment)
                 entryOf(logDir, *root.value());
             }
         }
+        addListedCommits(broker);
     }
 
     std::vector<ResultLogDir> all;
@@ -355,7 +368,50 @@ std::vector<ResultLogDir> ReplicaCollector::finish(const Assessment& assessment)
             all.back().info.broker.node = host.nodeId;
         }
     }
+
+    for (ResultLogDir& logDir : all) {
+        logDir.info.checkedAt = context_.clock();
+    }
     return all;
+}
+
+void ReplicaCollector::addListedCommits(const Broker& broker)
+{
+    LogDirInfo* first = nullptr;
+    std::map<std::string_view, const ResultReplica*> replicas;
+    for (const std::size_t logDir : broker.logDirs) {
+        if (logDirs_.contains(logDir)) {
+            first = first != nullptr ? first : &logDirs_.at(logDir).info;
+            for (const ResultReplica& replica : logDirs_.at(logDir).replicas) {
+                replicas[replica.partition] = &replica;
+            }
+        }
+    }
+    if (first == nullptr) {
+        return;
+    }
+
+    for (const Group& group : groupsKnownTo(case_, broker, context_.withoutProgress()).groups) {
+        for (const auto& [key, position] : group.offsets) {
+            const auto& [topic, partition] = key;
+            const std::string dir = escapeName(topic) + '-' + std::to_string(partition);
+            const std::optional<Assignment> assignment = assignmentIn(case_, broker.cluster.get(), dir, {});
+            const ResultReplica* const own = replicas.contains(dir) ? replicas.at(dir) : nullptr;
+            if (isDisposable(group) || !mayShowLostEnd(position.reached(), own, assignment) ||
+                first->groups.size() == kMaxListedCommits) {
+                continue;
+            }
+
+            const bool isUnreplicated = assignment && assignment->state.replicas.size() == 1;
+            first->groups.push_back(
+                {.group = escapeName(group.id),
+                 .type = group.type,
+                 .partition = dir,
+                 .reached = position.reached(),
+                 .committed = position.offset >= Offset{0} ? std::optional(position.offset) : std::nullopt,
+                 .onlyReplica = isUnreplicated ? std::optional(assignment->state.replicas.front()) : std::nullopt});
+        }
+    }
 }
 
 bool ReplicaCollector::hasSuspectFinding(const PartitionChecked& checked) const

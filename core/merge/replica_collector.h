@@ -32,6 +32,7 @@ private:
     ResultLogDir& entryOf(std::size_t logDir, const RootState& root);
     /// Does the same after reading the root files. Returns null if they cannot be read.
     ResultLogDir* readEntryOf(std::size_t logDir);
+    void addListedCommits(const Broker& broker);
     void markNewDisks(const Broker& broker, bool allDisksAreNew);
     void addAbsentReplica(const Broker& broker, const std::string& dir, std::size_t logDir);
 

@@ -264,6 +264,11 @@ void ResultFindings::add(const JsonNode& json, Severity severity)
             {TextArg{.kind = TextArg::Kind::Name, .text = std::move(id), .key = "voterDirectoryId"}});
     }
 
+    if (const auto committed = naturalOf(json["evidence"]["committedOffset"]);
+        committed && kGroupBeyondEnd.contains(finding.id)) {
+        finding.evidence.append(
+            {TextArg{.kind = TextArg::Kind::LogOffset, .number = *committed, .key = "committedOffset"}});
+    }
     // The steps for a failing disk depend on how much of it fails.
     if (finding.has(Trait::ReadError)) {
         for (const char* const key : {"readErrors", "bytes"}) {

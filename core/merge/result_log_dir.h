@@ -70,6 +70,19 @@ struct CheckedWith {
     std::string all() const { return files + settings + backup; }
 };
 
+/// How far a consumer group has come in a partition whose records the host does not have up to there.
+struct ListedCommit {
+    std::string group = {};     // escaped
+    std::string type = {};      // as Group::type
+    std::string partition = {}; // escaped
+    Offset reached = {};
+    std::optional<Offset> committed = {};         // of a share group, this can be lower
+    std::optional<std::int32_t> onlyReplica = {}; // the node of an unreplicated partition
+};
+
+/// A result lists only this many of those.
+inline constexpr std::size_t kMaxListedCommits = 1000;
+
 /// What a result says about a log dir, apart from its replicas.
 struct LogDirInfo {
     std::string clusterId = {}; // escaped; empty if unknown
@@ -91,6 +104,10 @@ struct LogDirInfo {
     NodeEvidence evidence = {};
     /// See anyNodeElectsUncleanly(). Nothing in the result of an older version.
     std::optional<bool> electsUncleanly = {};
+
+    // Both are missing in a result before Seglens 0.10.
+    std::optional<TimestampMs> checkedAt = {};
+    std::vector<ListedCommit> groups = {}; // only in the first log dir of a broker
 };
 
 /// One log dir in a result.

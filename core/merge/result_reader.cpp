@@ -71,6 +71,24 @@ bool beginsJsonDocument(const ResultLine& line)
     return line.text == "{" || line.text == "{\r";
 }
 
+std::optional<TimestampMs> timeOfResult(const HostResult& result)
+{
+    std::optional<TimestampMs> last;
+    for (const PastRepair& repair : result.followUps.repairs) {
+        last = std::max(last, std::optional(repair.time));
+    }
+    for (const PackedLogDir& logDir : result.logDirs) {
+        if (logDir.info.checkedAt) {
+            return logDir.info.checkedAt;
+        }
+        last = std::max(last, logDir.info.metadata.exists() ? logDir.info.metadata.rules->asOf : std::nullopt);
+        for (std::size_t i = 0; i < logDir.replicas.size(); ++i) {
+            last = std::max(last, logDir.replicas.unpack(i).state.retention.value_or(RetentionFacts()).lastRun);
+        }
+    }
+    return last;
+}
+
 class ResultReader {
 public:
     /// Whether a line was unusable. No further lines may be read then.
@@ -118,6 +136,7 @@ public:
                           [this](const PackedLogDir& logDir) { return !sawEnd_ || logDir.replicas.size() > 0; });
         }
         result_.incidents = std::move(findings_).intoIncidents(result_.summary, worstFindingId_);
+        result_.time = timeOfResult(result_);
         return std::move(result_);
     }
 
@@ -183,6 +202,7 @@ private:
     void readHeader(const JsonNode& header)
     {
         sawHeader_ = true;
+        result_.isExport = textOf(header["command"]) == "records";
         if (textOf(header["command"]) != "check") {
             reject(kNoResultReason);
         } else if (naturalOf(header["schema"]) != kResultSchema) {

@@ -392,7 +392,7 @@ private:
             std::ofstream(file) << describe(currentMetadata());
         } else if (command.starts_with("seglens preview")) {
             passGate(argumentsOf(command));
-        } else if (command.starts_with("seglens report --from")) {
+        } else if (command.starts_with("seglens report --from") && !command.ends_with(" *.jsonl")) {
             if (commandsOf(command).front().back() != "*.start.jsonl" || resultsForStart_.empty()) {
                 throw Failed("a step merges other results than the steps have written");
             }

@@ -35,6 +35,8 @@ struct ClusterHosts {
     std::vector<ClusterHost> all = {};
     bool isKraft = false;
     bool hasSavedDescribe = false; // the customer has sent the output of kafka-topics --describe
+    int closingNumber = 1;         // so that the closing results replace no earlier ones
+    bool endsWithMerge = false;    // the typist has the earlier results, and merges the closing ones with them
 
     /// Null if no files or results have come from that node.
     const ClusterHost* ofNode(std::int32_t node) const;

@@ -141,6 +141,11 @@ Start startAfterLastTurn(Action start, const Procedure& procedure, ClusterHosts&
 
 } // namespace
 
+std::string extensionOfClosingResult(int number)
+{
+    return ".end" + (number > 1 ? std::to_string(number) : "") + ".jsonl";
+}
+
 void fillForCluster(Procedure& procedure, const SlottedActions& sorted, ClusterHosts hosts)
 {
     bool hasGate = false;
@@ -242,10 +247,17 @@ Actions closingResults(const ClusterHosts& hosts, const Procedure& procedure)
         }
         Command command = deletesCopies ? Command("rm -rf %1", {word::path(folderOfCopies(host))}) : Command();
         command.andThen(check.add("--jsonl"));
-        results.push_back(host.action(StepSpec::Check, act::CheckHostAtEnd{deletesCopies}, std::move(command)));
+        const act::CheckHostAtEnd what{.deletesCopies = deletesCopies, .isFollowedByMerge = hosts.endsWithMerge};
+        results.push_back(host.action(StepSpec::Check, what, std::move(command)));
         results.back().needsCluster = true;
     }
-    return writingResultFiles(std::move(results), hosts, ".jsonl");
+
+    Actions closing = writingResultFiles(std::move(results), hosts, extensionOfClosingResult(hosts.closingNumber));
+    if (hosts.endsWithMerge) {
+        closing.push_back(withCommand({.what = act::MergeAllResults{}, .kind = StepSpec::Check, .needsCluster = true},
+                                      Command("seglens report --from *.jsonl")));
+    }
+    return closing;
 }
 
 } // namespace core

@@ -10,6 +10,9 @@ namespace core {
 /// It keeps the results from before the repair, and exported records, out of the merge that decides the start.
 inline constexpr const char* kExtensionOfStartResult = ".start.jsonl";
 
+/// ".end.jsonl", and ".end2.jsonl" if a ticket has to be closed a second time.
+std::string extensionOfClosingResult(int number);
+
 /// Adds the sorted actions. Each start after a stop gets its gate, which replaces the check before it.
 void fillForCluster(Procedure& procedure, const SlottedActions& sorted, ClusterHosts hosts);
 

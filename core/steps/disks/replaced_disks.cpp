@@ -1,11 +1,12 @@
 // No election looks at the logs, so an empty broker that is elected erases the other replicas. There are three ways on:
 //   1. The assignments are unknown. The steps ask for them.
-//   2. Other brokers lead all its partitions, and the quorum works without it. It is formatted and started, and fetches
-//      everything. The customer confirms the leaders before the format, after which a supervisor may start the broker.
+//   2. Other brokers lead all its replicated partitions, and the quorum works without it. It is formatted and started,
+//      and fetches everything. The customer confirms the leaders before the format, after which a supervisor may start
+//      the broker. If it had the only replica of a partition, that start is the user's decision.
 //   3. Otherwise it is formatted, and each partition without a running leader is restored on the host. The repair gets
-//      the copies of all other replicas, since only their records show which is complete. No step starts a broker:
-//      the results that the last steps ask for decide that.
-// Other problems wait for those results too.
+//      the copies of all other replicas, since only their records show which is complete. New results prove the start.
+//      If partitions may be lost, no proof can succeed, and the merge of those results has the next steps.
+// Other problems wait for new results too.
 
 #include "core/steps/disks/replaced_disks.h"
 
@@ -59,7 +60,7 @@ public:
             const DiskNeeds needs = needsOf(disk);
             // The startup also reads the disks that survived, which only a result of the host can judge.
             const bool hasOldFiles = !hostOf(disk).logDirOfPartition.empty();
-            return !hasOldFiles && needs.restored.empty() && needs.lost.empty() && disk.unnamedReplicas <= 0;
+            return !hasOldFiles && needs.restored.empty() && needs.unseenPeers.empty();
         };
         if (cluster_.assignments == nullptr) {
             askForAssignments();
@@ -263,7 +264,11 @@ private:
     {
         for (const ReplacedDisk& disk : cluster_.disks) {
             Turn& turn = procedure_.turns.emplace_back();
-            turn.preparations = {action(disk, OnNewDisk::ConfirmLeaders, describeTopicsCommand(hosts()))};
+            const bool losesPartitions = !needsOf(disk).lost.empty() || disk.unnamedReplicas > 0;
+            if (losesPartitions) {
+                turn.preparations.push_back(hostOf(disk).action(StepSpec::Hold, act::LookForLostPartitions{}, {}));
+            }
+            turn.preparations.push_back(action(disk, OnNewDisk::ConfirmLeaders, describeTopicsCommand(hosts())));
             if (isVoter(disk.node)) {
                 const Command status("kafka-metadata-quorum.sh --bootstrap-server HOST:PORT describe --status");
                 turn.preparations.push_back(action(disk, OnNewDisk::ConfirmQuorum, hosts().connected(status)));
@@ -277,24 +282,49 @@ private:
                                                describeTopicsCommand(hosts()).add("--under-replicated-partitions"));
             start.caveats = {caveat::AfterNewDisk::FetchesReplicas};
             start.brokers = {placeOf(disk)};
-            turn.start.emplace(std::move(start), OthersLead{});
+            if (losesPartitions) {
+                start.what = act::StartWithoutLostPartitions{};
+                start.startsBroker = true;
+                turn.start.emplace(withAdviceOnNewDisks(std::move(start), hosts()), UsersDecision{});
+            } else {
+                turn.start.emplace(std::move(start), OthersLead{});
+            }
         }
+        procedure_.closing = closingResults(hosts(), procedure_);
+    }
+
+    void startAfterProof()
+    {
+        Action start{.kind = StepSpec::Start, .startsBroker = true};
+        for (std::size_t place = 0; place < hosts().all.size(); ++place) {
+            if (!hosts().all[place].isRunning) {
+                start.brokers.push_back(place);
+            }
+        }
+        procedure_.starts.push_back(startByRepairedFiles(withAdviceOnNewDisks(std::move(start), hosts()), hosts(), {}));
         procedure_.closing = closingResults(hosts(), procedure_);
     }
 
     void restore()
     {
         std::set<std::int32_t> unseenPeers;
+        bool losesPartitions = false;
         for (const ReplacedDisk& disk : cluster_.disks) {
             DiskNeeds needs = needsOf(disk);
             addFormat(procedure_.turns.emplace_back(), disk);
             addRestore(disk, needs.restored);
             if (!needs.lost.empty() || disk.unnamedReplicas > 0) {
+                losesPartitions = true;
                 const act::CopyFromBackup copy{disk.unnamedReplicas > 0 ? std::set<std::string>() : needs.lost,
                                                disk.logDir};
                 procedure_.turns.back().manualFixes = {hostOf(disk).action(StepSpec::Own, copy, {})};
             }
             unseenPeers.merge(needs.unseenPeers);
+        }
+
+        if (!losesPartitions && unseenPeers.empty()) {
+            startAfterProof();
+            return;
         }
 
         askForResults();

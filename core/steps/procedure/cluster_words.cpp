@@ -127,12 +127,21 @@ Text act::wordsOf(const MergeResults& /*merge*/, const Wording& /*wording*/)
 
 Text act::wordsOf(const CheckHostAtEnd& check, const Wording& wording)
 {
-    return followedBy(sentence(check.deletesCopies
-                                   ? CORE_TEXT("core", "Delete the fetched copies, and check all files.")
-                                   : CORE_TEXT("core", "Check all files.")),
+    Text text = sentence(check.deletesCopies ? CORE_TEXT("core", "Delete the fetched copies, and check all files.")
+                                             : CORE_TEXT("core", "Check all files."));
+    if (check.isFollowedByMerge) {
+        return text;
+    }
+    return followedBy(text,
                       sentence(wording.isForCustomer()
                                    ? CORE_TEXT("core", "Send us the file that this command writes. It has no records.")
                                    : CORE_TEXT("core", "Then merge the results of all hosts.")));
+}
+
+Text act::wordsOf(const MergeAllResults& /*merge*/, const Wording& /*wording*/)
+{
+    return sentence(CORE_TEXT("core", "Copy the new results into the folder with all earlier ones, and merge them "
+                                      "all. Only the earlier results show every loss."));
 }
 
 Text act::wordsOf(const MergeAgain& /*merge*/, const Wording& wording)

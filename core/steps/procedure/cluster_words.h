@@ -49,8 +49,10 @@ struct WriteResultForStart {};
 struct MergeResults {};
 struct CheckHostAtEnd {
     bool deletesCopies = false;
+    bool isFollowedByMerge = false;
     bool operator==(const CheckHostAtEnd&) const = default;
 };
+struct MergeAllResults {};
 struct MergeAgain {};
 struct MergeForRemainingSteps {};
 struct LookForLostPartitions {};
@@ -68,6 +70,7 @@ Text wordsOf(const CopyLeadersToHosts& copy, const Wording& wording);
 Text wordsOf(const WriteResultForStart& write, const Wording& wording);
 Text wordsOf(const MergeResults& merge, const Wording& wording);
 Text wordsOf(const CheckHostAtEnd& check, const Wording& wording);
+Text wordsOf(const MergeAllResults& merge, const Wording& wording);
 Text wordsOf(const MergeAgain& merge, const Wording& wording);
 Text wordsOf(const MergeForRemainingSteps& merge, const Wording& wording);
 Text wordsOf(const LookForLostPartitions& look, const Wording& wording);

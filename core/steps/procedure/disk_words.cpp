@@ -19,10 +19,10 @@ Text act::wordsOf(const OnNewDisk& action, const Wording& wording)
     case OnNewDisk::GiveToUser:
         return sentence(CORE_TEXT("core", "Give the new disk to the user that runs the other brokers."));
     case OnNewDisk::ConfirmLeaders:
-        return sentence(
-            CORE_TEXT("core", "Go on only if this shows another broker leading every partition that has a replica on "
-                              "%1. Otherwise skip the format and the start, and add its output to the results."),
-            {brokers});
+        return sentence(CORE_TEXT("core",
+                                  "Go on only if this shows another broker leading every replicated partition of "
+                                  "%1. Otherwise skip the format and the start, and add its output to the results."),
+                        {brokers});
     case OnNewDisk::ConfirmQuorum:
         return sentence(
             CORE_TEXT("core", "Likewise, go on only if this shows another node as the LeaderId of the quorum."));

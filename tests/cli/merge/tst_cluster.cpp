@@ -286,7 +286,7 @@ private Q_SLOTS:
         const HostBench bench("clusters/healthy-base", {"plain-0"});
         test::writeFile("hosts/kafka-1/plain-0/00000000000000000700.timeindex", test::ofText("not an index at all"));
         const test::Json steps = HostBench::merged()["steps"];
-        QCOMPARE(test::stepKinds(steps), "stop repair check check check check start check check check");
+        QCOMPARE(test::stepKinds(steps), "stop repair check check check check start check check check check");
         QCOMPARE(HostBench::followRepairs(steps), std::string());
         QVERIFY(HostBench::problems("hosts").empty());
     }
@@ -326,7 +326,7 @@ private Q_SLOTS:
         const std::array locks{lockOf(1), lockOf(2), lockOf(3)};
         const test::Json steps = HostBench::merged()["steps"];
         QCOMPARE(QString::fromStdString(test::stepKinds(steps)).remove(u"fetch "_s),
-                 u"stop repair check check check check start "_s.repeated(3) + u"check check check"_s);
+                 u"stop repair check check check check start "_s.repeated(3) + u"check check check check"_s);
         QVERIFY2(!HostBench::stopOf(steps, "host2").empty(), steps.dump().c_str());
 
         const test::Json reversed = HostBench::run("report --json --from host3.jsonl host2.jsonl host1.jsonl").json();
@@ -358,7 +358,7 @@ private Q_SLOTS:
     {
         const std::string stored = test::fixture("stored/results-0.2.0");
         const test::Json own = merged({}, {"--json", stored + "/demo.jsonl"}).json()["causes"][0]["steps"];
-        QCOMPARE(test::stepKinds(own), "stop repair check start check");
+        QCOMPARE(test::stepKinds(own), "stop repair check start check check");
         QVERIFY(!test::mentions(own.dump(), "Nothing is lost"));
 
         const HostBench bench("clusters/lossless-step-loses", {"plain-0", "rf2-2"});

@@ -99,10 +99,13 @@ private Q_SLOTS:
     {
         const StepBench bench;
         copyTree(fixture("known/one-broker-down"), "case");
+        for (const std::string host : {"case/kafka-1", "case/kafka-2", "case/kafka-3"}) {
+            std::filesystem::rename(host + ".start.jsonl", host + ".jsonl");
+        }
         const auto askedHosts = [&](const std::string& digits) {
             std::string command = "report --json --from";
             for (const char digit : digits) {
-                command += std::string(" case/kafka-") + digit + ".start.jsonl";
+                command += std::string(" case/kafka-") + digit + ".jsonl";
             }
 
             const Json merged = bench.run(command).json();

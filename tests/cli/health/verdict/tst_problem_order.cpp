@@ -256,8 +256,9 @@ private Q_SLOTS:
     void theSameCommandOnSeveralHostsIsOneStep()
     {
         std::vector<std::string> args{"report", "--from"};
-        for (const fs::path& file : fs::recursive_directory_iterator(test::fixture("known/one-broker-down"))) {
-            if (file.extension() == ".jsonl") {
+        for (const fs::path& file :
+             fs::recursive_directory_iterator(test::fixture("known/close-forgets-replaced-disk"))) {
+            if (file.string().ends_with(".start.jsonl")) {
                 args.push_back(file.string());
             }
         }
