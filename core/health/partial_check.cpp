@@ -23,8 +23,6 @@ namespace core {
 
 namespace {
 
-constexpr std::string_view kCorrectedOnHostFact = "correctedOnHost";
-
 /// The partition as if this were its only segment, without checkpoints, leader epochs or snapshots.
 PartitionDir withOnlySegment(const PartitionDir& partition, Segment segment)
 {
@@ -48,9 +46,6 @@ Finding withoutRepair(Finding finding)
                                          "all files of this partition.")}};
     if (!isProblem(finding)) {
         return finding;
-    }
-    if (finding.repair.automatic) {
-        finding.facts.append({TextArg{.key = kCorrectedOnHostFact}});
     }
     FindingDraft draft(std::move(finding));
     draft.advise(kAskForAll);
@@ -225,11 +220,6 @@ void reportUnlistedSegments(const PartitionDir& partition, const GapCauses& know
 }
 
 } // namespace
-
-bool isCorrectedOnHost(const Finding& finding)
-{
-    return finding.facts.find(kCorrectedOnHostFact).has_value();
-}
 
 void reportNeededSegments(const PartitionDir& partition, const GapCauses& known, const LogStory* story,
                           const FindingSink& sink)

@@ -19,7 +19,4 @@ Result<CheckScanned> checkPartialCopy(const PartitionDir& partition, const GapCa
                                       const CheckOptions& options, const RunContext& context, const FindingSink& sink,
                                       Account& account);
 
-/// Whether such a finding has a lossless repair that `repair` makes unasked on the broker's own files.
-bool isCorrectedOnHost(const Finding& finding);
-
 } // namespace core

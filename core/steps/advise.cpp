@@ -1,6 +1,6 @@
 // Makes the steps of an assessment.
-//   1. The first of these that applies fills the procedure: a disk with read errors, a replaced disk, the rules for the
-//      brokers' hosts, and the rules for the files at hand (rule_procedure.h).
+//   1. The first of these that applies fills the procedure: a disk with read errors, the rules for the brokers'
+//      hosts, and the rules for the files at hand (rule_procedure.h).
 //   2. Whichever it was, the open questions and the rescue of deleted segments fill their own slots.
 //   3. The start is judged with its hold as a fact, and the renderer words the procedure (procedure/render.h).
 //   4. The problems that a copy of a running broker would explain become one question (source_question.h).
@@ -25,10 +25,10 @@
 #include "core/health/verdict/mark_assumptions.h"
 #include "core/health/verdict/source_question.h"
 #include "core/steps/disks/failing_disks_of_case.h"
-#include "core/steps/disks/replaced_disks_of_case.h"
 #include "core/steps/disks/rescue_steps.h"
 #include "core/steps/follow_steps.h"
 #include "core/steps/open_questions.h"
+#include "core/steps/places/collector_calls.h"
 #include "core/steps/places/places_of_case.h"
 #include "core/steps/procedure/render.h"
 #include "core/steps/rehearsal/affected_after_steps.h"
@@ -97,7 +97,7 @@ Text noteOnChangedCopy(const Case& subject, const Assessment& assessment, const 
 }
 
 /// Whether someone waits to start a broker of which only some files were sent, although those show no problem. The
-/// reader of a report does, and so does whoever has a crashed broker, has made a repair, or is asked for more files.
+/// reader of a report does, and so does whoever has a crashed broker or has made a repair.
 bool awaitsProofOnHost(const Case& subject, const Assessment& assessment, const AssessOptions& options)
 {
     const auto wasRepaired = [](const CaseLogDir& logDir) { return !logDir.changes.empty(); };
@@ -105,7 +105,7 @@ bool awaitsProofOnHost(const Case& subject, const Assessment& assessment, const 
         return each.state() != StartState::Safe && each.broker &&
                assessment.sources[*each.broker] != BrokerSource::CrashedOrCopied;
     };
-    const bool isWaiting = options.stepsFor == StepsFor::Origin || !assessment.requests.empty() ||
+    const bool isWaiting = options.stepsFor == StepsFor::Origin ||
                            std::ranges::count(assessment.sources, BrokerSource::Crashed) > 0 ||
                            std::ranges::any_of(subject.logDirs(), wasRepaired);
     return isWaiting && (!assessment.verdict.complete || assessment.coverage.metadataUnread) &&
@@ -139,15 +139,19 @@ CaseProcedures chooseProcedures(const Case& subject, const AssessOptions& option
         return {std::move(*procedure)};
     }
 
-    const bool needsSteps =
-        std::ranges::any_of(assessment.findings, isProblem) || awaitsProofOnHost(subject, assessment, options);
-    if (needsSteps && areStepsForOrigin(subject, options)) {
-        const CaseFacts facts(subject, options, assessment, incidents, context);
-        if (std::optional<Procedure> procedure = procedureForReplacedDisks(facts)) {
-            assessment.requests.clear();
-            return {std::move(*procedure)};
-        }
-        if (std::optional<CaseProcedures> onHosts = proceduresByRules(facts, options, unrecoverable)) {
+    // Extracting an archive that lacks files would lead to no repair, so it gets the request that its report has.
+    AssessOptions forHosts = options;
+    const auto isArchived = [](const CaseLogDir& logDir) { return !logDir.directory->diskPath(); };
+    const bool lacksFiles = !assessment.requests.empty();
+    if (lacksFiles && options.stepsFor != StepsFor::FilesAtHand && std::ranges::all_of(subject.logDirs(), isArchived)) {
+        forHosts.stepsFor = StepsFor::Origin;
+    }
+
+    const bool needsSteps = lacksFiles || std::ranges::any_of(assessment.findings, isProblem) ||
+                            awaitsProofOnHost(subject, assessment, options);
+    if (needsSteps && areStepsForOrigin(subject, forHosts)) {
+        const CaseFacts facts(subject, forHosts, assessment, incidents, context);
+        if (std::optional<CaseProcedures> onHosts = proceduresByRules(facts, forHosts, unrecoverable)) {
             return std::move(*onHosts);
         }
     }
@@ -189,11 +193,13 @@ const Finding* findingBehindHold(const Procedure& procedure, const Assessment& a
     return incident.kind == Incident::Kind::Problem ? &assessment.findings[incident.fix] : nullptr;
 }
 
-void wordProcedures(Assessment& assessment, const CaseProcedures& procedures, const AssessOptions& options)
+void wordProcedures(Assessment& assessment, const Case& subject, const CaseProcedures& procedures,
+                    const AssessOptions& options)
 {
     // Only a report asks for the origin whenever it is known.
     const Addressee addressee = options.stepsFor == StepsFor::Origin ? Addressee::Customer : Addressee::User;
     setSteps(assessment, procedures.ofProblems, addressee);
+    assessment.requests = collectorCallsBelowSteps(subject, assessment, addressee);
     for (const auto& [note, ofNote] : procedures.ofNotes) {
         assessment.incidents[note].steps = renderSteps(ofNote, addressee);
     }
@@ -210,7 +216,7 @@ void concludeAssessment(const Case& subject, const AssessOptions& options, Asses
 {
     const CaseProcedures procedures = advise(subject, options, assessment, context);
     assessment.startPermission = judgeStartWithHold(assessment, findingBehindHold(procedures.ofProblems, assessment));
-    wordProcedures(assessment, procedures, options);
+    wordProcedures(assessment, subject, procedures, options);
 
     if (std::ranges::any_of(assessment.findings, assumesCrash)) {
         askForSource(assessment, brokerNamerOf(subject));

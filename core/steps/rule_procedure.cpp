@@ -16,8 +16,6 @@
 #include "core/steps/procedure/frame_words.h"
 #include "core/steps/rehearsal/rehearsal.h"
 #include "core/steps/rules/accepted_loss.h"
-#include "core/steps/rules/file_moves.h"
-#include "core/steps/rules/partial_repairs.h"
 #include "core/steps/rules/step_rules.h"
 #include "core/steps/rules/stranded_steps.h"
 #include "core/steps/slots/start_gate.h"
@@ -59,13 +57,8 @@ std::vector<RepairCandidate> repairCandidatesOf(const CaseFacts& facts, const st
 ChosenRepairs chooseRepairs(const CaseFacts& facts, const AssessOptions& options,
                             const std::set<const Incident*>& unrecoverable)
 {
-    std::vector<RepairCandidate> candidates = repairCandidatesOf(facts, unrecoverable);
-    if (std::optional<ChosenRepairs> moves = repairByMovingFiles(facts, candidates)) {
-        return std::move(*moves);
-    }
-    ChosenRepairs repairs =
-        rehearseRepairs(facts.subject(), facts.assessment(), options, std::move(candidates), facts.context());
-    addRepairsOfPartialCopies(facts, repairs);
+    ChosenRepairs repairs = rehearseRepairs(facts.subject(), facts.assessment(), options,
+                                            repairCandidatesOf(facts, unrecoverable), facts.context());
     addAcceptanceOfMissingRecords(facts, repairs);
     return repairs;
 }

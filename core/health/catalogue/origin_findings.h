@@ -5,7 +5,6 @@
 
 namespace core {
 
-inline constexpr FindingSet kMalformedCheckpointToMove{.ids = "ck-malformed"};
 inline constexpr FindingSet kLacksSegmentsToDecide{.ids = "segments-needed"};
 inline constexpr FindingSet kLeftOutSegments{.ids = "segments-not-sent"};
 inline constexpr FindingSet kLostMetaProperties{.ids = "meta-missing meta-invalid"};

@@ -7,15 +7,14 @@ namespace core {
 
 enum class StepRole : std::uint8_t {
     None,
-    Preview,             // `seglens preview`, as the gate of the start after it
-    PlainStart,          // a start without further advice, whose words follow from its proof
-    ConditionOfStart,    // other brokers must lead before the start after it
-    OwnDecision,         // says what a start costs that is not safe, and leaves it to the user
-    WithheldAdvice,      // stands for the advice that a hold has left to a later check
-    RepairOfPartialCopy, // was written from the damaged segments, and needs no further files
-    OffersLoss,          // says how to accept a loss, without being the command that does it
-    ExtractsArchive,     // is for whoever has the archive, and not for the customer who sent it
-    AsksForCheck         // asks for a check in passing, without the command
+    Preview,          // `seglens preview`, as the gate of the start after it
+    PlainStart,       // a start without further advice, whose words follow from its proof
+    ConditionOfStart, // other brokers must lead before the start after it
+    OwnDecision,      // says what a start costs that is not safe, and leaves it to the user
+    WithheldAdvice,   // stands for the advice that a hold has left to a later check
+    OffersLoss,       // says how to accept a loss, without being the command that does it
+    Request,          // for the check on each host, whose report has the further steps
+    AsksForCheck      // asks for a check in passing, without the command
 };
 
 } // namespace core

@@ -425,9 +425,7 @@ private:
             block.push_back({});
             block.push_back({.text = say(headingOf(answer)), .indent = 2});
             block.push_back(indentedParagraph(say(textBelowHeadline(answer)), Tone::Strong));
-            const bool isInSteps =
-                answer.request && std::ranges::count(steps_, answer.request->command, &Step::command) > 0;
-            if (answer.request && !isInSteps && calls.insert(answer.request->command).second) {
+            if (answer.request && calls.insert(answer.request->command).second) {
                 block.push_back(indentedParagraph(say(answer.request->text), Tone::Plain));
                 block.push_back(commandParagraph(commandOf(*answer.request), "    "));
             }
@@ -462,12 +460,17 @@ private:
             const auto hasIt = [&request](const LogAnswer& each) {
                 return each.request && each.request->command == request.command;
             };
-            if (std::ranges::any_of(answers_, hasIt) ||
-                std::ranges::count(steps_, request.command, &Step::command) > 0) {
-                continue;
+            if (std::ranges::none_of(answers_, hasIt)) {
+                out.push_back({say(sentenceOf(request))});
+                out.push_back(commandParagraph(commandOf(request)));
             }
-            out.push_back({say(request.text)});
-            out.push_back(commandParagraph(commandOf(request)));
+        }
+    }
+
+    void addRequestsWithoutSteps(Paragraphs& out) const
+    {
+        if (steps_.empty()) {
+            addRequests(out);
         }
     }
 
@@ -486,7 +489,7 @@ private:
             }
             out.back().spare = asksForFiles && verdict_.notChecked.size() == 1 ? Spare::Aside : Spare::Never;
         }
-        addRequests(out);
+        addRequestsWithoutSteps(out);
         if (asksForFiles) {
             out.push_back({say(assessment_.further->text)});
             out.push_back(commandParagraph(commandOf(*assessment_.further)));
@@ -584,7 +587,7 @@ private:
         }
 
         out.push_back({});
-        addRequests(out);
+        addRequestsWithoutSteps(out);
         addOffsetSummary(out);
         for (const Text& note : verdict_.startup.notes) {
             out.push_back({say(note)});
@@ -904,6 +907,9 @@ private:
 
         if (const Text safeStart = permissionBelowSteps(assessment_); !safeStart.empty()) {
             out.insert(out.end(), {{}, {say(safeStart)}});
+        }
+        if (!steps_.empty()) {
+            addRequests(out);
         }
     }
 

@@ -61,6 +61,9 @@ std::vector<LogAnswer> printedAnswers(const Assessment& assessment)
     std::vector<LogAnswer> printed;
     for (const LogAnswer& answer : shownAnswers(wanted)) {
         printed.push_back(answer);
+        if (assessment.stepsAreForOrigin && !assessment.steps.empty()) { // the collector is named once, below them
+            printed.back().request.reset();
+        }
         const bool isOfHeadline = answer.incident == std::size_t{0} && assessment.question == nullptr;
         if (isOfHeadline && answer.kind != LogAnswer::Kind::NotSent) {
             printed.back().explanation = sentence(CORE_TEXT("core", "It belongs to the problem above."));

@@ -134,7 +134,7 @@ private:
     {
         blocks_.push_back({.kind = Kind::Incident, .rows = linesOf({textBelowHeadline(answer)})});
         const std::optional<Step>& request = answer.request;
-        if (request && std::ranges::count(page_.steps, request->command, &Step::command) == 0) {
+        if (request && std::ranges::count(page_.requests, request->command, &Step::command) == 0) {
             blocks_.push_back({Kind::Paragraph, said(request->text)});
             blocks_.push_back({Kind::Code, request->command});
         }

@@ -56,6 +56,7 @@ struct FrontPage {
     bool stepsAreForOrigin = false;
     std::optional<Step> further = {}; // what else could be checked
     Text safeStart = {};              // below the steps
+    std::vector<Step> requests = {};  // likewise: the calls of the collector
     Text whereToRun = {};
     Text onlyCopyNote = {};
     std::shared_ptr<const RecentDeletions> deletions = {};

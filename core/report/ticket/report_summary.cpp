@@ -8,13 +8,10 @@
 #include <algorithm>
 
 #include "core/base/whole_name.h"
-#include "core/case/origin_commands.h"
 #include "core/fetch/fetch_effect.h"
 #include "core/health/catalogue/origin_findings.h"
 #include "core/health/first_minutes.h"
 #include "core/health/model/loss_words.h"
-#include "core/health/model/step_command.h"
-#include "core/health/model/step_role.h"
 #include "core/health/permission/permission_words.h"
 #include "core/health/replicas/replica_phrases.h"
 #include "core/io/path.h"
@@ -25,8 +22,6 @@
 #include "core/report/ticket/report_records.h"
 #include "core/report/ticket/report_story.h"
 #include "core/server_log/quote_text.h"
-#include "core/steps/procedure/render.h"
-#include "core/steps/procedure/request_words.h"
 
 namespace core {
 
@@ -80,7 +75,8 @@ void addWhatWasNotChecked(FrontPage& page, const Report& report)
 
     // Rot shows in no file list, and without a step the page would leave its reader no way to find it.
     const auto isOfUnsentSegments = [](const Finding& each) { return kLeftOutSegments.contains(each.id); };
-    if (page.steps.empty() && std::ranges::any_of(report.assessment->findings, isOfUnsentSegments)) {
+    const bool asksForNothing = page.steps.empty() && page.requests.empty();
+    if (asksForNothing && std::ranges::any_of(report.assessment->findings, isOfUnsentSegments)) {
         page.openQuestions.push_back(sentence(CORE_TEXT(
             "core", "If a partition causes trouble, send it with the collector, or run seglens check on its host.")));
     }
@@ -163,38 +159,13 @@ void addProblemsOfCase(FrontPage& page, const Report& report)
     }
 }
 
-/// `check` tells its user what to ask for, but the reader of a report is the one who is asked.
-std::vector<Step> addressedToReader(const std::vector<Step>& requests)
-{
-    Procedure procedure{.isForOrigin = true, .closing = {requests.begin(), requests.end()}};
-    for (Action& request : procedure.closing) {
-        request.what = act::RunCollector{};
-        if (commandOfStep(request).has("-m")) {
-            request.caveats.emplace_back(caveat::AboutRequest::HasCredentials);
-        }
-    }
-    return renderSteps(procedure, Addressee::Customer);
-}
-
 void addStepsOfCase(FrontPage& page, const Report& report)
 {
     const Assessment& assessment = *report.assessment;
     page.stepsAreForOrigin = assessment.stepsAreForOrigin;
     page.onlyCopyNote = assessment.onlyCopyNote;
-
-    // Requests for further files come first, because the other steps may change once those files are here. The steps
-    // for the origin have them already.
-    if (!assessment.stepsAreForOrigin || assessment.steps.empty()) {
-        page.steps = addressedToReader(assessment.requests);
-    }
-    // Whoever has sent an archive that lacks files cannot repair it. Of the steps from its extraction on, only the
-    // holds apply to the broker.
-    const auto extraction = page.steps.empty()
-                                ? assessment.steps.end()
-                                : std::ranges::find(assessment.steps, StepRole::ExtractsArchive, &Step::role);
-    page.steps.insert(page.steps.end(), assessment.steps.begin(), extraction);
-    std::copy_if(extraction, assessment.steps.end(), std::back_inserter(page.steps),
-                 [](const Step& step) { return step.kind == StepSpec::Hold; });
+    page.steps = assessment.steps;
+    page.requests = assessment.requests;
     page.safeStart = permissionBelowSteps(assessment);
 
     // The page shortens local paths, also in commands, so it has to say where those work. The paths of the data come

@@ -55,6 +55,16 @@ bool runsSeglensHere(const Step& step)
     return !step.hostOfBroker && commandOfStep(step).tool == Command::Tool::Seglens;
 }
 
+std::vector<ReportBlock> blocksOfRequests(const FrontPage& page, const ReportLanguage& language)
+{
+    std::vector<ReportBlock> blocks;
+    for (const Step& request : page.requests) {
+        blocks.push_back({ReportBlock::Kind::Paragraph, language.text(sentenceOf(request))});
+        blocks.push_back({ReportBlock::Kind::Code, commandOnPage(request, page, language)});
+    }
+    return blocks;
+}
+
 } // namespace
 
 std::vector<ReportBlock> stepsBlocks(const FrontPage& page, const ReportLanguage& language)
@@ -66,7 +76,7 @@ std::vector<ReportBlock> stepsBlocks(const FrontPage& page, const ReportLanguage
         steps.push_back(*page.further);
     }
     if (steps.empty()) {
-        return {};
+        return blocksOfRequests(page, language);
     }
 
     const StepListing listing = listingOf(steps);
@@ -96,6 +106,7 @@ std::vector<ReportBlock> stepsBlocks(const FrontPage& page, const ReportLanguage
     if (!page.safeStart.empty()) {
         blocks.push_back({Kind::Paragraph, language.text(page.safeStart)});
     }
+    std::ranges::move(blocksOfRequests(page, language), std::back_inserter(blocks));
     if (!page.whereToRun.empty() && std::ranges::any_of(steps, runsSeglensHere)) {
         blocks.push_back({Kind::Aside, language.text(page.whereToRun)});
     }

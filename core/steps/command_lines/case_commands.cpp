@@ -184,7 +184,11 @@ bool areStepsForOrigin(const Case& subject, const AssessOptions& options)
         const bool wasSent = broker.manifest != nullptr || broker.source == BrokerSource::LiveCopy;
         const bool isAskedFor = options.stepsFor == StepsFor::Origin || !logDir.directory->diskPath() ||
                                 (options.stepsFor == StepsFor::OriginOfSentFiles && wasSent);
-        return logDir.isInView() && isAskedFor && originOf(subject, broker).isKnown();
+
+        // Whoever has sent an archive cannot be told to extract it, so placeholders stand for an unknown origin.
+        const bool mayBeUnknown = options.stepsFor == StepsFor::Origin && !logDir.directory->diskPath() &&
+                                  (broker.rootFiles || !logDir.kindsNotInArchive.empty());
+        return logDir.isInView() && isAskedFor && (mayBeUnknown || originOf(subject, broker).isKnown());
     });
 }
 

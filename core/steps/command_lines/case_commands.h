@@ -28,7 +28,7 @@ std::string withLanguageOption(std::string command, std::string_view language);
 /// Reverses escapeName(). A finding has names as they are shown, and a command needs them as they are on disk.
 std::string rawName(std::string_view escaped);
 
-/// Whether the options ask for steps for the origin of these files, and that origin is known.
+/// Whether the options ask for steps for the origin of these files, and such steps can be written.
 bool areStepsForOrigin(const Case& subject, const AssessOptions& options);
 
 /// Writes the commands for one case.

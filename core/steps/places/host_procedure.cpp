@@ -1,9 +1,10 @@
-// A check of the case takes a mail and an answer, so a procedure for the hosts has one of four shapes:
-//   1. The files are too few to simulate the work. It only asks for more.
-//   2. No single host can decide on the start. It has the work on the files, and asks for what decides.
+// The steps of a check, each moved to its host. Nobody there can check the whole case, so they end in one of three
+// ways:
+//   1. Files were not sent (unread_files.h), or no single host can decide on the start. The procedure has the work
+//      that cannot wait, and then asks for the check on each host (host_requests.h).
+//   2. The hosts of a cluster repair their records from each other, and prove the start among themselves.
 //   3. Otherwise each host decides by `seglens preview`, and the full check follows the start.
-// The fourth is for the repairs of a cluster whose hosts have all sent files. They prove the start among themselves.
-// host_requests.h has what they ask for. The repairs have their final commands already (host_repairs.h, file_moves.h).
+// The repairs have their final commands already (host_repairs.h).
 
 #include "core/steps/places/host_procedure.h"
 
@@ -18,6 +19,7 @@
 #include "core/steps/command_lines/host_paths.h"
 #include "core/steps/places/cluster_of_case.h"
 #include "core/steps/places/host_requests.h"
+#include "core/steps/places/unread_files.h"
 #include "core/steps/procedure/frame_words.h"
 #include "core/steps/slots/start_gate.h"
 
@@ -55,7 +57,7 @@ public:
         }
         const bool asksForCheck = action.role == StepRole::AsksForCheck || action.role == StepRole::WithheldAdvice;
         if (asksForCheck && !std::exchange(hasExplainedCheck_, true)) {
-            action.caveats.emplace_back(caveat::CheckByCollector{});
+            action.caveats.emplace_back(caveat::CheckOnHosts{});
         }
 
         const Actions moved = movedToHosts(action);
@@ -91,7 +93,7 @@ public:
         }
     }
 
-    /// Shape 4. Nothing if an action cannot be done on the hosts.
+    /// Nothing if an action cannot be done on the hosts.
     std::optional<Procedure> forCluster(const SlottedActions& actions, const ClusterHosts& hosts) &&
     {
         SlottedActions onHosts;
@@ -157,45 +159,30 @@ private:
         return causes;
     }
 
-    /// A node with an empty disk is no broker of the case, and its finding is filed under another node. Only a finding
-    /// about meta.properties therefore tells the broker by its log directory.
+    /// The finding of a node with an empty disk can be filed under another node, so it tells its broker by the node ID.
     Actions formatsOnHosts(const Action& format) const
     {
         std::set<std::size_t> brokers;
-        std::set<std::int32_t> emptyNodes;
         for (const Finding* const cause : causesOf(format)) {
+            const std::optional<std::int32_t> node = emptyNodeOf(*cause);
+            const auto ofNode = std::ranges::find(origins_, node, &Origin::nodeId);
             if (isAdopting_ || (lastName(cause->file) == kMetaPropertiesFile && !cause->has(Trait::Logged))) {
                 brokers.insert(case_.logDirs()[cause->logDir].broker);
-            } else if (const std::optional<std::int32_t> node = emptyNodeOf(*cause)) {
-                emptyNodes.insert(*node);
+            } else if (node && ofNode != origins_.end()) {
+                brokers.insert(static_cast<std::size_t>(ofNode - origins_.begin()));
             }
+        }
+        if (brokers.empty()) {
+            return {withCommand(format, atOrigin(Origin(), commandOfStep(format)))};
         }
 
         Actions formats;
-        const auto addAt = [&](const Origin& origin, const std::string& settings) -> Action& {
-            Command command = atOrigin(origin, commandOfStep(format));
-            return formats.emplace_back(withCommand(format, command.fillIn(kServerPropertiesPlaceholder, settings)));
-        };
         for (const std::size_t broker : brokers) {
-            addAt(origins_[broker], settingsOnHost(origins_[broker])).hostOfBroker = broker;
-        }
-        if (brokers.empty()) {
-            const Origin origin = emptyNodes.size() == 1 ? originOfEmptyNode(*emptyNodes.begin()) : Origin();
-            addAt(origin, origin.settingsPath);
+            Command command = atOrigin(origins_[broker], commandOfStep(format));
+            command.fillIn(kServerPropertiesPlaceholder, settingsOnHost(origins_[broker]));
+            formats.emplace_back(withCommand(format, command)).hostOfBroker = broker;
         }
         return formats;
-    }
-
-    /// A new file system belongs to root, which says nothing about the broker's user.
-    Origin originOfEmptyNode(std::int32_t node) const
-    {
-        const auto known = std::ranges::find(origins_, std::optional(node), &Origin::nodeId);
-        Origin origin = known != origins_.end() ? *known : originOfNode(case_, node);
-        if (known == origins_.end() && userOnHost(origin) == "root") {
-            origin.user = origins_.front().user;
-            origin.group = origins_.front().group;
-        }
-        return origin;
     }
 
     Action withCommandOnHost(Action step, const HostCommand& part) const
@@ -270,7 +257,7 @@ bool needsAnswerBeforeStart(const CaseFacts& ofCase, const Actions& procedure, s
            std::ranges::any_of(ofCase.assessment().findings, stopsAllReplicas);
 }
 
-/// Shape 2. Returns the actions up to the first check or start.
+/// Returns the actions up to the first check or start.
 SlottedActions workBeforeAnswer(const SlottedActions& actions)
 {
     SlottedActions work;
@@ -288,6 +275,38 @@ SlottedActions workBeforeAnswer(const SlottedActions& actions)
     return work;
 }
 
+/// Nothing if some of the `work` cannot be done on the hosts. `all` are the actions of the whole case.
+std::optional<Procedure> endingWithRequest(const CaseFacts& ofCase, const SlottedActions& work, const Actions& all,
+                                           const std::vector<StepBroker>& places)
+{
+    ProcedureForHosts onHosts(ofCase, places);
+    if (!onHosts.addAllButChecks(workBeforeAnswer(work))) {
+        return std::nullopt;
+    }
+    return std::move(onHosts).closedWith(requestBeforeStart(ofCase, all, places));
+}
+
+std::optional<Procedure> endingWithStart(const CaseFacts& ofCase, const SlottedActions& actions,
+                                         const std::vector<StepBroker>& places)
+{
+    ProcedureForHosts onHosts(ofCase, places);
+    if (!onHosts.addAllButChecks(actions)) {
+        return std::nullopt;
+    }
+
+    // A fix by hand has no start of its own, and its broker would stay down for another two mails.
+    const Assessment& assessment = ofCase.assessment();
+    const bool hasProblem = std::ranges::any_of(assessment.findings, isProblem);
+    const bool awaitsStart = actions.empty() || std::ranges::any_of(assessment.findings, causesOutage);
+    if (awaitsStart && !assessment.startPermission.brokers.empty() &&
+        std::ranges::none_of(actions, &Action::startsBroker, &SlottedAction::action)) {
+        onHosts.addPlainStart(hasProblem ? std::vector<std::size_t>{0} : std::vector<std::size_t>());
+    }
+
+    const Actions request = closingRequest(ofCase, onHosts.done(), places);
+    return std::move(onHosts).closedWith(request);
+}
+
 } // namespace
 
 std::optional<Procedure> procedureOnHosts(const CaseFacts& ofCase, const SlottedActions& actions,
@@ -295,47 +314,37 @@ std::optional<Procedure> procedureOnHosts(const CaseFacts& ofCase, const Slotted
 {
     // Problems that end by themselves have no actions.
     const Assessment& assessment = ofCase.assessment();
-    const bool hasProblem = std::ranges::any_of(assessment.findings, isProblem);
     const bool hasStoppedBroker = !assessment.startPermission.brokers.empty();
-    if (actions.empty() && !hasStoppedBroker) {
+    if (actions.empty() && !hasStoppedBroker && assessment.requests.empty()) {
         return std::nullopt;
     }
 
     Actions work;
     std::ranges::transform(actions, std::back_inserter(work), &SlottedAction::action);
-    ProcedureForHosts onHosts(ofCase, places);
-    if (const auto instead = hasProblem ? requestsInsteadOf(ofCase, work, places) : SlottedActions();
-        !instead.empty()) {
-        for (const auto& [slot, action] : instead) {
-            onHosts.add(slot, action);
+
+    const std::set<std::size_t> waiting = problemsAwaitingFiles(ofCase, work);
+    const bool isStartInDoubt = work.empty() && hasStoppedBroker && !assessment.requests.empty();
+    if (!waiting.empty() || isStartInDoubt || startsOnUnreadFiles(ofCase, places)) {
+        if (auto procedure = endingWithRequest(ofCase, withoutWaitingWork(ofCase, actions, waiting), work, places)) {
+            return procedure;
         }
-        return std::move(onHosts).closedWith({});
+        // Half of a problem's steps could do harm, as by moving files away without fetching their replacement.
+        std::set<std::size_t> all;
+        std::ranges::transform(assessment.incidents, std::inserter(all, all.end()), &CaseIncident::index);
+        return endingWithRequest(ofCase, withoutWaitingWork(ofCase, actions, all), work, places);
     }
 
     if (const std::optional<ClusterHosts> hosts = clusterRepairedBy(work, ofCase, places)) {
-        return std::move(onHosts).forCluster(actions, *hosts);
+        return ProcedureForHosts(ofCase, places).forCluster(actions, *hosts);
     }
-
     if (places.size() == 1 && std::ranges::count(work, MovedOut::ForAdoption, &Action::movesOut) > 0) {
-        return std::move(onHosts).forAdoption(actions);
+        return ProcedureForHosts(ofCase, places).forAdoption(actions);
     }
-
-    const bool waitsForAnswer =
-        needsAnswerBeforeStart(ofCase, work, places) || (!hasProblem && !assessment.requests.empty());
-    if (std::ranges::any_of(work, runsOnlyHere) ||
-        !onHosts.addAllButChecks(waitsForAnswer ? workBeforeAnswer(actions) : actions)) {
+    if (std::ranges::any_of(work, runsOnlyHere)) {
         return std::nullopt;
     }
-
-    // A fix by hand has no start of its own, and its broker would stay down for another two mails.
-    const bool isOutage = hasStoppedBroker && std::ranges::any_of(assessment.findings, causesOutage);
-    if (!waitsForAnswer && (work.empty() || isOutage) && std::ranges::none_of(work, &Action::startsBroker)) {
-        onHosts.addPlainStart(hasProblem ? std::vector<std::size_t>{0} : std::vector<std::size_t>());
-    }
-
-    const Actions requests = waitsForAnswer ? requestsBeforeStart(ofCase, onHosts.done(), places)
-                                            : closingRequests(ofCase, onHosts.done(), places);
-    return std::move(onHosts).closedWith(requests);
+    return needsAnswerBeforeStart(ofCase, work, places) ? endingWithRequest(ofCase, actions, work, places)
+                                                        : endingWithStart(ofCase, actions, places);
 }
 
 Procedure noteOnHosts(const CaseFacts& ofCase, const SlottedActions& actions, const std::vector<StepBroker>& places)

@@ -1,342 +1,189 @@
 #include "core/steps/places/host_requests.h"
 
 #include <algorithm>
-#include <fmt/format.h>
 
 #include "core/base/kafka_names.h"
-#include "core/case/origin_commands.h"
-#include "core/health/adoption/old_replicas.h"
-#include "core/health/catalogue/finding_sets.h"
+#include "core/case/unsent_files.h"
 #include "core/health/catalogue/origin_findings.h"
-#include "core/health/copies/file_requests.h"
 #include "core/health/model/log_answer.h"
-#include "core/offsets/partial_copy.h"
+#include "core/health/model/step_role.h"
 #include "core/steps/command_lines/cluster_hosts.h"
+#include "core/steps/places/unread_files.h"
+#include "core/steps/procedure/cluster_words.h"
 #include "core/steps/procedure/request_words.h"
 #include "core/steps/procedure/start_words.h"
-#include "core/steps/rules/partial_repairs.h"
+#include "core/steps/rehearsal/segment_rebuilds.h"
 
 namespace core {
 
 namespace {
 
-/// More would not fit on the page.
-constexpr std::size_t kMostPartitionsCollectedAgain = 20;
+/// The full check of more than this would keep a stopped broker down for too long.
+constexpr std::uint64_t kMostBytesCheckedBeforeStart = std::uint64_t{100} << 30;
 
-std::vector<std::size_t> indexesOfProblems(const Assessment& assessment)
+bool isLargeAndStopped(const Case& subject, const Broker& broker)
 {
-    std::vector<std::size_t> indexes;
-    for (const CaseIncident& incident : assessment.incidents) {
-        if (incident.first.kind == Incident::Kind::Problem) {
-            indexes.push_back(incident.index);
+    std::uint64_t bytes = 0;
+    for (const std::size_t logDir : broker.logDirs) {
+        std::set<std::string> dirs = unsentPartitionDirs(subject, broker);
+        if (const Result<LogDirListing> listing = listLogDir(*subject.logDirs()[logDir].directory)) {
+            dirs.insert(listing.value().partitionDirs.begin(), listing.value().partitionDirs.end());
+        }
+        for (const std::string& dir : dirs) {
+            bytes += logBytesOnBroker({logDir, dir}, subject);
         }
     }
-    return indexes;
+    return !broker.wasRunning() && bytes > kMostBytesCheckedBeforeStart;
 }
 
-bool lacksFilesForSimulation(const CaseFacts& ofCase, const Actions& procedure)
+std::vector<std::string> partitionsUnderSuspicion(const Assessment& assessment)
 {
-    // These come before any repair, and need no records.
-    const Assessment& assessment = ofCase.assessment();
-    const bool hasFullDisk = std::ranges::any_of(indexesOfProblems(assessment), [&ofCase](std::size_t problem) {
-        return IncidentFacts(ofCase, problem, ChosenRepairs()).isFullDisk();
-    });
-    if (ofCase.hasProblemThatComesFirst() || !ofCase.manualChanges().empty() || hasFullDisk) {
-        return false;
+    std::set<std::string> names;
+    for (const Finding& finding : assessment.findings) {
+        if (isProblem(finding) || kLacksSegmentsToDecide.contains(finding.id)) {
+            names.insert(rawName(lastName(finding.partition())));
+        }
     }
+    for (const LogAnswer& answer : assessment.answers) {
+        if (answer.kind == LogAnswer::Kind::NotSent) {
+            names.insert(answer.partitions.begin(), answer.partitions.end());
+        }
+    }
+    std::erase_if(names, [](const std::string& name) { return !parsePartitionDirName(name); });
 
-    // Only the other replicas and the metadata show whether a loss is final.
-    const auto acceptsLoss = [](const Action& step) {
-        const bool asksForPlan = step.kind == StepSpec::Hold && step.hostOfBroker;
-        return asksForPlan ||
-               (step.repair != nullptr && step.repair->acceptLoss && step.role != StepRole::RepairOfPartialCopy);
+    // Nobody pastes more. The full check after the start reads the others.
+    constexpr std::ptrdiff_t kMostNamed = 100;
+    return {names.begin(), std::next(names.begin(), std::min(std::ssize(names), kMostNamed))};
+}
+
+bool mayHaveOtherNodes(const CaseFacts& ofCase, std::span<const StepBroker> places)
+{
+    const auto isOfOtherNode = [&ofCase](const Finding& each) {
+        return nodeWithoutFiles(ofCase.subject(), each).has_value();
     };
-    const auto needsUnsentFiles = [&](const Finding& finding) {
-        if (!isProblem(finding) || finding.has(Trait::Logged) || finding.partition().empty() ||
-            hasRepairOfPartialCopy(ofCase, procedure, finding)) {
-            return false;
-        }
-        return !hasRepair(finding) && (finding.has(Trait::MissingRecords) ||
-                                       lacksSegments(ofCase.subject(), finding.logDir, lastName(finding.partition())));
-    };
-    const auto leavesFirstProblemOpen = [](const LogAnswer& answer) {
-        return answer.kind == LogAnswer::Kind::NotSent && answer.incident == std::size_t{0};
-    };
-    return std::ranges::any_of(procedure, acceptsLoss) || std::ranges::any_of(procedure, &Action::takesCopy) ||
-           std::ranges::any_of(assessment.findings, needsUnsentFiles) ||
-           std::ranges::any_of(assessment.answers, leavesFirstProblemOpen);
+    return std::ranges::any_of(places, &StepBroker::hasPeers) || ofCase.assessment().coverage.uncompared == Tri::Yes ||
+           std::ranges::any_of(ofCase.assessment().findings, isOfOtherNode);
 }
 
-/// Nothing is known about a broker that has sent no files, but the hosts of a cluster are usually set up alike.
-Actions requestsToUnseenBrokers(const CaseFacts& ofCase, const Actions& procedure)
+std::vector<ClusterHost> hostsToAsk(const CaseFacts& ofCase)
 {
-    std::set<std::int32_t> nodes;
-    std::set<std::string> partitions;
-    std::size_t model = 0;
-    for (const Action& step : procedure) {
-        if (!step.takesCopy || step.kind != StepSpec::Fetch) {
-            continue;
-        }
-        for (const Incident* const occurrence : ofCase.incidents().at(step.incidents.front())) {
-            const Finding& fix = ofCase.finding(occurrence->fix);
-            for (const std::int32_t node : ofCase.factsOf(fix).unseenReplicas()) {
-                nodes.insert(node);
-                partitions.insert(lastName(fix.partition()));
-                model = ofCase.subject().logDirs()[fix.logDir].broker;
-            }
-        }
-    }
-    if (nodes.empty()) {
-        return {};
-    }
-
-    Action request{.what = act::RunCollector{},
-                   .caveats = {caveat::AboutRequest::IsForUnseenReplicas},
-                   .kind = StepSpec::Fetch,
-                   .hostOfBroker = model};
-    setCommand(request, collectorCommand(ofCase.commands().origins()[model], /*manifest=*/nullptr,
-                                         {.names = {partitions.begin(), partitions.end()}}));
-    for (const std::int32_t node : nodes) {
-        request.host += fmt::format("{}broker {}", request.host.empty() ? "" : ", ", node);
-    }
-    return {request};
-}
-
-/// Returns the partitions that are in question on any broker or were sent before, as far as this broker has them. The
-/// collector refuses others.
-std::vector<std::string> partitionsToCollect(const CaseFacts& ofCase, const Broker& broker,
-                                             const std::set<std::string>& repaired)
-{
-    std::set<std::string> wanted;
-    for (const Finding& finding : ofCase.assessment().findings) {
-        if ((isProblem(finding) && !kDeniedAccess.contains(finding.id)) ||
-            kLacksSegmentsToDecide.contains(finding.id)) {
-            wanted.insert(lastName(finding.partition()));
-        }
-    }
-    if (broker.manifest != nullptr) {
-        wanted.insert(broker.manifest->added.begin(), broker.manifest->added.end());
-    }
-
-    std::set<std::string> names = repaired;
-    for (const std::string& dir : wanted) {
-        const auto hasIt = [&dir](const auto& logDir) { return logDirContains(*logDir, dir); };
-        if (dir == lastName(dir) && std::ranges::any_of(ofCase.subject().directoriesOf(broker.logDirs), hasIt)) {
-            names.insert(dir);
-        }
-    }
-    std::erase_if(names, [&](const std::string& dir) {
-        const auto isTooLarge = [&](std::size_t logDir) {
-            return !mayAskForWholePartition(ofCase.subject(), logDir, dir);
-        };
-        const std::optional<PartitionDirName> name = parsePartitionDirName(dir);
-        return !name || name->state != PartitionDirState::Live || dir == kClusterMetadataDir ||
-               std::ranges::any_of(broker.logDirs, isTooLarge);
-    });
-
-    std::vector<std::string> listed(names.begin(), names.end());
-    std::stable_partition(listed.begin(), listed.end(), [&](const std::string& dir) { return repaired.contains(dir); });
-    listed.resize(std::min(listed.size(), kMostPartitionsCollectedAgain));
-    return listed;
-}
-
-bool runsRepair(const Action& step)
-{
-    return commandOfStep(step).isSeglens("repair") || commandOfStep(step).isSeglens("rebuild");
-}
-
-CollectorCall callAfter(const CaseFacts& ofCase, std::size_t index, const Actions& done)
-{
-    const Broker& broker = ofCase.subject().brokers()[index];
-    CollectorCall call;
-    std::set<std::string> repaired;
-    for (const Action& step : done) {
-        if (step.hostOfBroker == index && runsRepair(step)) {
-            call.journals = true;
-        }
-        if (step.hostOfBroker == index && step.repair != nullptr) {
-            repaired.insert(step.repair->partitions.begin(), step.repair->partitions.end());
-        }
-    }
-    call.names = partitionsToCollect(ofCase, broker, repaired);
-
-    // The metadata log can contain credentials, so only those who have sent it once are asked for it.
-    call.metadataLog = std::ranges::any_of(ofCase.subject().directoriesOf(broker.logDirs), [](const auto& logDir) {
-        return logDirContains(*logDir, kClusterMetadataDir);
-    });
-    return call;
-}
-
-Actions collectAgain(const CaseFacts& ofCase, const Actions& done, bool asksForRecords)
-{
-    const std::vector<Origin>& origins = ofCase.commands().origins();
-    Actions steps;
+    std::vector<Origin> origins = ofCase.commands().origins();
+    std::vector<ClusterHost> hosts;
     for (std::size_t i = 0; i < origins.size(); ++i) {
-        const Broker& broker = ofCase.subject().brokers()[i];
-        if (!broker.inView || broker.successor || origins[i].sameHostAs) {
-            continue;
+        if (isAddressed(ofCase, i)) {
+            hosts.push_back(hostOfCase(ofCase.commands(), i));
         }
-
-        CollectorCall call = callAfter(ofCase, i, done);
-        if (!asksForRecords) {
-            call.names.clear();
-        }
-        Action step{.what = act::RunCollector{.isAgain = broker.manifest != nullptr},
-                    .kind = StepSpec::Check,
-                    .host = hostLabelOf(origins, i),
-                    .hostOfBroker = i};
-        if (call.journals && broker.manifest != nullptr && broker.manifest->logDirs.empty()) { // an old one has no -j
-            step.caveats.emplace_back(caveat::AboutRequest::NeedsNewCollector);
-        }
-        addForHost(steps, withCommand(step, collectorCommand(origins[i], broker.manifest.get(), call)));
     }
-    return steps;
+
+    for (const Finding& finding : ofCase.assessment().findings) {
+        const std::optional<std::int32_t> node = nodeWithoutFiles(ofCase.subject(), finding);
+        if (node && !hosts.empty() && std::ranges::count(origins, node, &Origin::nodeId) == 0) {
+            origins.push_back(originOfNode(ofCase.subject(), node));
+            hosts.push_back({.origin = origins.back(),
+                             .label = hostLabelOf(origins, origins.size() - 1),
+                             .options = hosts.front().options});
+        }
+    }
+    return hosts;
 }
 
-/// The words of these requests are for an engineer who asks a customer, so only their commands are taken.
-Actions collectorCallsOf(const std::vector<Step>& requests)
+/// Returns one action for each host, which writes a result to merge or else a report.
+Actions checksOfHosts(const CaseFacts& ofCase, std::span<const StepBroker> places, bool areMerged)
 {
-    Actions calls;
-    for (const Step& request : requests) {
-        Action call{.what = act::RunCollector{},
-                    .kind = request.kind,
-                    .host = request.host,
-                    .hostOfBroker = request.hostOfBroker};
-        if (const std::optional<TextArg> size = request.text.args.find(kRequestedSize)) {
-            call.caveats.emplace_back(caveat::SizeOfRecords{*size});
+    std::vector<std::size_t> problems;
+    for (const CaseIncident& incident : ofCase.assessment().incidents) {
+        if (incident.first.kind == Incident::Kind::Problem) {
+            problems.push_back(incident.index);
         }
-        if (commandOfStep(request).has("-m")) {
-            call.caveats.emplace_back(caveat::AboutRequest::HasCredentials);
-        }
-        calls.push_back(withCommand(std::move(call), commandOfStep(request)));
     }
-    return calls;
+
+    Actions checks;
+    for (const ClusterHost& host : hostsToAsk(ofCase)) {
+        checks.emplace_back(resultAction(host, areMerged)).incidents = problems;
+    }
+    if (!checks.empty() && mayHaveOtherNodes(ofCase, places)) {
+        checks.back().caveats.emplace_back(caveat::AboutRequest::IsForEveryNode);
+    }
+    return checks;
 }
 
-/// Seglens sees all files on the host, so its result settles everything in one mail. `collectorCalls` are for the
-/// customers who may not run it.
-Actions resultsOfHosts(const CaseFacts& ofCase, Actions collectorCalls, std::span<const StepBroker> brokers)
+Action limitedToStartup(Action check, std::span<const std::string> suspects)
 {
-    const bool isOfCluster =
-        std::ranges::any_of(brokers, &StepBroker::hasPeers) || ofCase.assessment().coverage.uncompared == Tri::Yes;
-    Actions steps;
-    for (std::size_t i = 0; i < brokers.size(); ++i) {
-        if (brokers[i].proof.isWanted) {
-            steps.push_back(resultAction(hostOfCase(ofCase.commands(), i), isOfCluster));
-        }
+    Command command = commandOfStep(check);
+    command.add("--depth glance");
+    for (const std::string& partition : suspects) {
+        command.add("--also-read %1", {word::value(partition)});
     }
-    if (isOfCluster && steps.size() == 1) {
-        steps.front().caveats.emplace_back(caveat::AboutRequest::IsForEveryNode);
-    }
-
-    for (Action& call : collectorCalls) {
-        call.what =
-            act::RunCollector{.isAgain = call.what.as<act::RunCollector>()->isAgain, .isInsteadOfProgram = true};
-        steps.push_back(std::move(call));
-    }
-    return steps;
+    check.what = act::CheckStartupOfHost{};
+    return withCommand(std::move(check), std::move(command));
 }
 
-/// The same, for a procedure that waits for our answer.
-Actions resultsAndWait(const CaseFacts& ofCase, Actions collectorCalls, std::span<const StepBroker> brokers)
+/// The results lie in the typist's folder.
+Action mergeBeside(const Action& check)
 {
-    Actions steps = resultsOfHosts(ofCase, std::move(collectorCalls), brokers);
-    steps.push_back({.what = act::AwaitAnswer{}, .caveats = {caveat::StartWithoutProof{}}});
+    Command merge("seglens report --from *.jsonl -o -");
+    merge.outputFile = "report.md";
+    merge.user = Command::User::Anyone;
+    merge.place = commandOfStep(check).place;
+    merge.place.backupFolder.clear();
 
-    return steps;
-}
-
-/// Only the start is left, so the same small files would bring the same answer. Someone who may not run the preview is
-/// asked for all that it would read.
-Actions resultsOrFilesOfStartup(const CaseFacts& ofCase, std::span<const StepBroker> brokers)
-{
-    const Actions calls = collectorCallsOf(requestsForStartup(ofCase.subject()));
-    Actions steps = resultsOfHosts(ofCase, calls, brokers);
-    if (!steps.empty() && needsProgramBrought(commandOfStep(steps.front()))) {
-        if (calls.empty()) {
-            steps.back().caveats.emplace_back(caveat::AboutRequest::HasNoAlternative);
-        }
-        steps.back().caveats.emplace_back(caveat::StartWithoutProof{});
-    }
-    return steps;
+    Action action = withCommand(check, std::move(merge));
+    action.what = act::MergeResults{};
+    action.caveats.clear();
+    return action;
 }
 
 } // namespace
 
-SlottedActions requestsInsteadOf(const CaseFacts& ofCase, const Actions& procedure, std::span<const StepBroker> brokers)
+Actions requestBeforeStart(const CaseFacts& ofCase, const Actions& withheld, std::span<const StepBroker> places)
 {
-    const Assessment& assessment = ofCase.assessment();
-    const bool lacksFiles = lacksFilesForSimulation(ofCase, procedure);
-    Actions requests = lacksFiles ? collectorCallsOf(assessment.requests) : Actions();
-    std::ranges::move(requestsToUnseenBrokers(ofCase, procedure), std::back_inserter(requests));
+    // The answer needs all hosts, so one large broker limits the check on each. A report has no --also-read.
+    const Case& subject = ofCase.subject();
+    const bool isLimited =
+        std::ranges::any_of(subject.brokers(), [&](const Broker& each) { return isLargeAndStopped(subject, each); });
+    const bool areMerged = isLimited || mayHaveOtherNodes(ofCase, places);
 
-    // A partition that is too large to be asked for has no request.
-    const auto isOfUnsentPartition = [&ofCase](const Finding& each) {
-        return isProblem(each) && !each.has(Trait::Logged) && !kDeniedAccess.contains(each.id) &&
-               each.repair.verb == RepairVerb::None && !each.dir.empty() &&
-               lacksSegments(ofCase.subject(), each.logDir, lastName(each.dir));
-    };
-    if (requests.empty() && !(lacksFiles && std::ranges::any_of(assessment.findings, isOfUnsentPartition))) {
-        return {};
-    }
-
-    // What keeps the damage from spreading cannot wait for the answer.
-    const auto spreads = [](const Finding& finding) {
-        return finding.has(Trait::SpreadsIfLeader | Trait::StopsAllReplicas);
-    };
-    SlottedActions steps;
-    for (const Action& action : procedure) {
-        if (action.leads) {
-            steps.push_back({Slot::Hold, action});
+    Actions request = checksOfHosts(ofCase, places, areMerged);
+    if (isLimited) {
+        const std::vector<std::string> suspects = partitionsUnderSuspicion(ofCase.assessment());
+        for (Action& check : request) {
+            check = limitedToStartup(check, suspects);
         }
     }
-    const auto stop = std::ranges::find(procedure, StepSpec::Stop, &Action::kind);
-    const auto lacksRecordsWhileRunning = [&ofCase](std::size_t incident) {
-        return IncidentFacts(ofCase, incident, ChosenRepairs()).lacksRecordsOnRunningBroker();
-    };
-    if (stop != procedure.end() && (std::ranges::any_of(assessment.findings, spreads) ||
-                                    std::ranges::any_of(stop->incidents, lacksRecordsWhileRunning))) {
-        steps.push_back({Slot::Stop, *stop});
+    if (areMerged && !request.empty()) {
+        request.push_back(mergeBeside(request.front()));
     }
-    for (const Action& request : resultsAndWait(ofCase, std::move(requests), brokers)) {
-        steps.push_back({Slot::Closing, request});
+
+    Action follow{.what = act::FollowNewReport{}, .caveats = {caveat::StartWithoutProof{}}};
+    const auto hold = std::ranges::find(withheld, StepSpec::Hold, &Action::kind);
+    if (hold != withheld.end()) {
+        follow.kind = StepSpec::Hold;
+        follow.incidents = hold->incidents;
+        follow.caveats.insert(follow.caveats.begin(), caveat::NoAutomaticRestart{});
     }
-    return steps;
+    request.push_back(std::move(follow));
+
+    for (Action& action : request) {
+        action.role = StepRole::Request;
+    }
+    return request;
 }
 
-Actions requestsBeforeStart(const CaseFacts& ofCase, const Actions& done, std::span<const StepBroker> brokers)
+Actions closingRequest(const CaseFacts& ofCase, const Actions& done, std::span<const StepBroker> places)
 {
-    // If nothing was done, the same call of the collector would bring the same answer.
-    return resultsAndWait(ofCase,
-                          done.empty() ? collectorCallsOf(ofCase.assessment().requests)
-                                       : collectAgain(ofCase, done, /*asksForRecords=*/true),
-                          brokers);
-}
-
-Actions closingRequests(const CaseFacts& ofCase, const Actions& done, std::span<const StepBroker> brokers)
-{
-    // The result closes the ticket, or else has the next steps, as when the preview has refused the start.
-    const auto runsProgram = [](const Action& step) {
-        return step.hostOfBroker && commandOfStep(step).tool == Command::Tool::Seglens;
-    };
+    // After mere advice, a new check would only give the same answer.
     const auto changesSomething = [](const Action& step) {
         return !step.command.empty() || step.startsBroker || step.changesLogDir;
     };
-    // After mere advice, the same call of the collector would bring the same answer.
-    Actions steps = std::ranges::any_of(done, changesSomething) ? collectAgain(ofCase, done, /*asksForRecords=*/false)
-                                                                : collectorCallsOf(ofCase.assessment().requests);
-    if (!done.empty() && (done.front().role == StepRole::Preview || indexesOfProblems(ofCase.assessment()).empty())) {
-        steps = resultsOrFilesOfStartup(ofCase, brokers);
-    } else if (std::ranges::any_of(done, runsProgram)) {
-        const bool hasProgram = std::ranges::any_of(done, runsRepair);
-        steps = resultsOfHosts(ofCase, hasProgram ? Actions() : std::move(steps), brokers);
+    if (std::ranges::none_of(done, changesSomething) && ofCase.assessment().requests.empty()) {
+        return {};
     }
 
-    for (Action& step : steps) {
-        step.needsCluster = std::ranges::any_of(done, &Action::startsBroker);
-        step.incidents = indexesOfProblems(ofCase.assessment());
+    Actions checks = checksOfHosts(ofCase, places, mayHaveOtherNodes(ofCase, places));
+    for (Action& check : checks) {
+        check.needsCluster = std::ranges::any_of(done, &Action::startsBroker);
     }
-    return steps;
+    return checks;
 }
 
 } // namespace core

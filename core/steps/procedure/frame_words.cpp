@@ -148,11 +148,11 @@ Text caveat::wordsOf(const IfProblemRemains& /*caveat*/, const Wording& /*wordin
     return sentence(CORE_TEXT("core", "This is only for a problem that remains after the startup."));
 }
 
-Text caveat::wordsOf(const CheckByCollector& /*caveat*/, const Wording& wording)
+Text caveat::wordsOf(const CheckOnHosts& /*caveat*/, const Wording& wording)
 {
     return sentence(wording.isForCustomer()
-                        ? CORE_TEXT("core", "For a check, send us the collector's archive of each broker.")
-                        : CORE_TEXT("core", "A check needs the collector's archive of each broker."));
+                        ? CORE_TEXT("core", "For a check, send us a new result of Seglens from each host.")
+                        : CORE_TEXT("core", "A check needs a new result of Seglens from each host."));
 }
 
 } // namespace core

@@ -72,8 +72,8 @@ struct IfProblemRemains {};
 Text wordsOf(const IfProblemRemains& caveat, const Wording& wording);
 
 /// Nobody on a host can repeat the check of the case.
-struct CheckByCollector {};
-Text wordsOf(const CheckByCollector& caveat, const Wording& wording);
+struct CheckOnHosts {};
+Text wordsOf(const CheckOnHosts& caveat, const Wording& wording);
 
 } // namespace caveat
 

@@ -2,25 +2,37 @@
 
 namespace core {
 
-namespace {
-
-const char* wordsOfCollectorCall(bool isAgain, const Wording& wording)
-{
-    if (wording.isForCustomer()) {
-        return isAgain ? CORE_TEXT("core", "Run the collector again, and send us its archive.")
-                       : CORE_TEXT("core", "Run the collector, and send us its archive.");
-    }
-    return isAgain ? CORE_TEXT("core", "Run the collector again, and check its archive.")
-                   : CORE_TEXT("core", "Run the collector, and check its archive.");
-}
-
-} // namespace
-
 Text act::wordsOf(const RunCollector& run, const Wording& wording)
 {
-    const Text call = sentence(wordsOfCollectorCall(run.isAgain, wording));
-    return run.isInsteadOfProgram ? sentence(CORE_TEXT("core", "If you may not run Seglens: %1"), {arg::text(call)})
-                                  : call;
+    const std::string& host = wording.action.host;
+    const TextArg place = host.empty() ? arg::text(sentence(CORE_TEXT("core", "the broker's host"))) : arg::path(host);
+    if (!run.isFirst) {
+        return sentence(CORE_TEXT("core", "Do the same on %1."), {place});
+    }
+    if (!run.isInsteadOfProgram) {
+        return sentence(CORE_TEXT("core", "Run the collector on %1, and send us its archive."), {place});
+    }
+    return sentence(
+        wording.isForCustomer()
+            ? CORE_TEXT("core", "If you may not run Seglens, run the collector on %1 instead, and send us its archive.")
+            : CORE_TEXT("core", "If the customer may not run Seglens, ask for this archive of the collector from %1."),
+        {place});
+}
+
+Text act::wordsOf(const CheckStartupOfHost& /*check*/, const Wording& wording)
+{
+    return followedBy(sentence(CORE_TEXT("core", "Check what the startup reads, and any partition under suspicion.")),
+                      sentence(wording.isForCustomer()
+                                   ? CORE_TEXT("core", "Send us the file that this command writes. It has no records.")
+                                   : CORE_TEXT("core", "The full check can wait until the brokers run.")));
+}
+
+Text act::wordsOf(const FollowNewReport& /*follow*/, const Wording& wording)
+{
+    return followedBy(sentence(wording.isForCustomer()
+                                   ? CORE_TEXT("core", "Follow the steps of that report, or wait for our answer.")
+                                   : CORE_TEXT("core", "Follow the steps of that report.")),
+                      sentence(CORE_TEXT("core", "Until then, change no other file, and start or restart no broker.")));
 }
 
 Text act::wordsOf(const AwaitAnswer& /*await*/, const Wording& wording)
@@ -43,13 +55,8 @@ Text caveat::wordsOf(AboutRequest about, const Wording& /*wording*/)
         return sentence(CORE_TEXT("core", "With -m, it can contain credentials."));
     case AboutRequest::NeedsNewCollector:
         return sentence(CORE_TEXT("core", "Use the seglens-collect of this Seglens version."));
-    case AboutRequest::IsForUnseenReplicas:
-        return sentence(CORE_TEXT("core", "These replicas may have the missing records. Adapt the paths to each host, "
-                                          "and leave out a partition that it does not have."));
     case AboutRequest::IsForEveryNode:
-        return sentence(CORE_TEXT("core", "Do the same on every other node."));
-    case AboutRequest::HasNoAlternative:
-        return sentence(CORE_TEXT("core", "Only Seglens on the host can show that the start is safe."));
+        return sentence(CORE_TEXT("core", "Do the same on any other node, even one with an empty disk."));
     }
     return {};
 }

@@ -5,9 +5,10 @@
 
 namespace core::act {
 
+/// On Action::host. It is said below the steps.
 struct RunCollector {
-    bool isAgain = false;
     bool isInsteadOfProgram = false; // for those who may not run Seglens on the host
+    bool isFirst = true;             // of the calls for several hosts
     bool operator==(const RunCollector&) const = default;
 };
 Text wordsOf(const RunCollector& run, const Wording& wording);
@@ -15,6 +16,14 @@ Text wordsOf(const RunCollector& run, const Wording& wording);
 /// Ends a procedure before the start.
 struct AwaitAnswer {};
 Text wordsOf(const AwaitAnswer& await, const Wording& wording);
+
+/// In the place of the full check, which would keep a large broker down.
+struct CheckStartupOfHost {};
+Text wordsOf(const CheckStartupOfHost& check, const Wording& wording);
+
+/// Ends a procedure before the start. The step before it has written a report that has seen all files.
+struct FollowNewReport {};
+Text wordsOf(const FollowNewReport& follow, const Wording& wording);
 
 } // namespace core::act
 
@@ -28,9 +37,7 @@ Text wordsOf(const SizeOfRecords& records, const Wording& wording);
 enum class AboutRequest : std::uint8_t {
     HasCredentials,
     NeedsNewCollector,
-    IsForUnseenReplicas,
     IsForEveryNode,
-    HasNoAlternative, // the files are too many or too large to be sent
 };
 Text wordsOf(AboutRequest about, const Wording& wording);
 

@@ -241,15 +241,6 @@ private:
     CommandNeeds needsOf(const CaseDir& replica, const Assessment& assessment, const RunContext& context) const
     {
         CommandNeeds needs{.topicSettings = topicSettingWords(replica.name)};
-        if (tried_.source) {
-            for (const std::size_t logDir : case_.brokers()[*tried_.source].logDirs) {
-                if (needs.sources.empty() || case_.logDirs()[logDir].directory->names(replica.name)) {
-                    needs.sources = {logDir};
-                }
-            }
-            needs.logDir = replica.logDir;
-            return needs;
-        }
         const bool usesOwnFiles = tried_.after != nullptr && tried_.after->onlyCorrectedLogs();
         if (usesOwnFiles) {
             return needs;

@@ -14,7 +14,6 @@ struct TriedRepair {
     // The states around its rehearsal. Both are null if it was not rehearsed, and Action::lost is then its bound.
     const CaseRepair* before = nullptr;
     const CaseRepair* after = nullptr;
-    std::optional<std::size_t> source = {}; // the broker to restore from, if no comparison of the replicas names one
 };
 
 /// Returns, for each broker that the repair changes, the steps that bring records from other hosts, those that export

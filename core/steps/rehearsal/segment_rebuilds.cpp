@@ -3,7 +3,6 @@
 #include "core/case/listed_files.h"
 #include "core/health/model/repair_command.h"
 #include "core/io/path.h"
-#include "core/repair/planner/case_dir.h"
 #include "core/start/start_loss.h"
 #include "core/steps/rehearsal/repair_candidate.h"
 
@@ -36,18 +35,6 @@ bool needsForcedRecovery(const Finding& problem, const Case& subject)
     return segment == nullptr || segment->isActive();
 }
 
-/// With the segments that were not sent.
-std::uint64_t logBytesOnBroker(const CaseDir& replica, const Case& subject)
-{
-    std::uint64_t listedBytes = 0;
-    if (const PartitionOnBroker* const listed = listedPartition(subject, replica.logDir, replica.name)) {
-        for (const auto& [base, size] : listed->logs) {
-            listedBytes += size.value_or(0);
-        }
-    }
-    return std::max(listedBytes, logBytesFrom(*subject.logDirs()[replica.logDir].directory, replica.name, Offset{0}));
-}
-
 /// `rebuild` gets only the partition, so what the rest of the case says about its indexes goes into options.
 Command rebuildCommandFor(const std::string& path, const std::set<Offset>& segments, const Settings& settings)
 {
@@ -65,6 +52,17 @@ Command rebuildCommandFor(const std::string& path, const std::set<Offset>& segme
 }
 
 } // namespace
+
+std::uint64_t logBytesOnBroker(const CaseDir& replica, const Case& subject)
+{
+    std::uint64_t listedBytes = 0;
+    if (const PartitionOnBroker* const listed = listedPartition(subject, replica.logDir, replica.name)) {
+        for (const auto& [base, size] : listed->logs) {
+            listedBytes += size.value_or(0);
+        }
+    }
+    return std::max(listedBytes, logBytesFrom(*subject.logDirs()[replica.logDir].directory, replica.name, Offset{0}));
+}
 
 Actions segmentRebuildsFor(const Action& repair, std::span<const Finding* const> problems, const Case& subject,
                            const std::function<std::string(std::size_t logDir)>& pathOfLogDir)

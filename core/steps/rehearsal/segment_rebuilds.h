@@ -4,12 +4,16 @@
 
 #include "core/case/case.h"
 #include "core/health/model/step_command.h"
+#include "core/repair/planner/case_dir.h"
 
 namespace core {
 
 /// Up to this size, `seglens repair` rebuilds the indexes and is rehearsed. A rehearsal adds little, because a rebuild
 /// writes no log.
 inline constexpr std::uint64_t kMostRehearsedRebuildBytes = std::uint64_t{16} << 20;
+
+/// Returns the size of a replica, with the segments that were not sent.
+std::uint64_t logBytesOnBroker(const CaseDir& replica, const Case& subject);
 
 /// Returns a copy of `repair` for each replica of its `problems`, with the rebuild as its command. Empty if the
 /// partitions are small, if a problem needs more than that, or if there are too many to name.

@@ -374,7 +374,7 @@ Actions give::checkOriginal(const IncidentFacts& /*incident*/)
 
 Actions give::extractFirst(const IncidentFacts& incident)
 {
-    return {Action{.advice = extractionText(incident.ofCase()), .role = StepRole::ExtractsArchive}};
+    return {Action{.advice = extractionText(incident.ofCase())}};
 }
 
 Actions give::grantAccess(const IncidentFacts& /*incident*/)
