@@ -1,12 +1,9 @@
 // One command on the files at hand can repair all brokers from each other. A host has only its own files, so the
 // command is divided:
 //   1. The difference between the states around the rehearsal shows what changes on each broker (HostChanges).
-//   2. The partitions of a broker are grouped by what their command needs: copies of other replicas, and topic
-//      settings that the host's files do not have. `repair --replica` leaves all other problems alone.
+//   2. The partitions of a broker are grouped by what their command needs: topic settings that the host's files do not
+//      have, and fetched copies of the other replicas, which --as-peers puts in the place of those brokers' files.
 //   3. Each group gets a command with --partition. A fault of a root file needs one without.
-//
-// --replica only fills what the replica's own files show to be missing. If only the comparison shows a loss, as at the
-// start of a compacted log, the command gets all other replicas, and compares them with --as-peers.
 
 #include "core/steps/rehearsal/host_repairs.h"
 
@@ -16,15 +13,12 @@
 #include "core/base/kafka_names.h"
 #include "core/case/option_words.h"
 #include "core/case/origin_commands.h"
-#include "core/case/unsent_files.h"
 #include "core/health/adoption/old_replicas.h"
 #include "core/health/replicas/replica_phrases.h"
 #include "core/health/replicas/surveyed_partition.h"
 #include "core/health/verdict/crashed_end_words.h"
-#include "core/offsets/partial_copy.h"
 #include "core/repair/planner/loss_bound.h"
 #include "core/repair/planner/readable_records.h"
-#include "core/replicas/donors.h"
 #include "core/steps/command_lines/fetch_copies.h"
 #include "core/steps/command_lines/unverified_export.h"
 #include "core/steps/procedure/repair_words.h"
@@ -47,10 +41,8 @@ struct HostChanges {
 
 /// What the partitions of one command have in common.
 struct CommandNeeds {
-    std::set<std::size_t> sources = {}; // the log dirs whose replicas it restores from
+    std::set<std::size_t> sources = {}; // the log dirs of the other replicas, if it compares them
     std::string topicSettings = {};     // options
-    std::size_t logDir = 0;             // set with `sources`, because --replica takes only one
-    bool comparesReplicas = false;      // --as-peers
     // NOLINTNEXTLINE(modernize-use-nullptr): it mistakes the 0 of the generated comparison for a pointer
     friend auto operator<=>(const CommandNeeds&, const CommandNeeds&) = default;
 };
@@ -144,33 +136,14 @@ std::string differingSettingWords(const Settings& settings, const Settings& base
     return words;
 }
 
-/// Returns the indexes in the survey of the replicas that have what this one lacks.
-std::set<std::size_t> sourcesOfReplica(const SurveyedPartition& surveyed, const CaseDir& replica)
+bool getsBatchesOfPeers(const SurveyedPartition& surveyed, std::size_t logDir)
 {
-    std::set<std::size_t> sources;
     for (std::size_t i = 0; i < surveyed.comparison.needs.size(); ++i) {
-        if (surveyed.partition.name == replica.name && surveyed.partition.replicas[i].logDir == replica.logDir) {
-            for (const ReplicaFill& fill : surveyed.comparison.needs[i].fills) {
-                sources.insert(fill.source);
-            }
-            // Here the batches were compared, so only a choice between sources is left.
-            const std::set<std::size_t> donors = donorsFor(surveyed.partition, surveyed.comparison, i);
-            sources = donors.size() == 1 && !sources.empty() ? donors : sources;
+        if (surveyed.partition.replicas[i].logDir == logDir && !surveyed.comparison.needs[i].fills.empty()) {
+            return true;
         }
     }
-    return sources;
-}
-
-std::string firstLogFileOf(const CaseRepair& repair, const CaseDir& replica)
-{
-    if (const auto entries = repair.current().logDirs()[replica.logDir].directory->list(replica.name)) {
-        for (const DirEntry& entry : entries.value()) {
-            if (entry.name.ends_with(".log")) {
-                return entry.name;
-            }
-        }
-    }
-    return {};
+    return false;
 }
 
 /// Writes the steps of one repair for one broker.
@@ -207,7 +180,7 @@ public:
         std::map<CommandNeeds, std::set<std::string>> groups;
         std::map<std::size_t, std::set<std::string>> wantedBySource;
         for (const auto& [dir, logDir] : changes_.partitions) {
-            const CommandNeeds needs = needsOf({logDir, dir}, assessment, context);
+            const CommandNeeds needs = {peersToCompare({logDir, dir}, assessment), topicSettingWords(dir)};
             groups[needs].insert(dir);
             for (const std::size_t source : needs.sources) {
                 wantedBySource[source].insert(dir);
@@ -238,37 +211,30 @@ private:
         return step;
     }
 
-    CommandNeeds needsOf(const CaseDir& replica, const Assessment& assessment, const RunContext& context) const
+    /// Returns the log dirs of the other hosts' replicas, unless the replica's own files are enough for its repair.
+    std::set<std::size_t> peersToCompare(const CaseDir& replica, const Assessment& assessment) const
     {
-        CommandNeeds needs{.topicSettings = topicSettingWords(replica.name)};
-        const bool usesOwnFiles = tried_.after != nullptr && tried_.after->onlyCorrectedLogs();
-        if (usesOwnFiles) {
-            return needs;
+        if (tried_.after != nullptr && tried_.after->onlyCorrectedLogs()) {
+            return {};
         }
 
+        std::set<std::size_t> logDirs;
         for (const SurveyedPartition& surveyed : assessment.replicas) {
-            const std::vector<ReplicaState>& states = surveyed.partition.replicas;
-            if (surveyed.partition.name != replica.name || states.size() < 2) {
+            if (surveyed.partition.name != replica.name) {
                 continue;
             }
-            const std::set<std::size_t> sources = changes_.withChangedLog.contains(replica.name)
-                                                      ? sourcesOfReplica(surveyed, replica)
-                                                      : std::set<std::size_t>();
-            if (sources.empty() && !followsFromComparison(replica)) {
+            const bool isRestored =
+                changes_.withChangedLog.contains(replica.name) && getsBatchesOfPeers(surveyed, replica.logDir);
+            if (!isRestored && !followsFromComparison(replica)) {
                 continue;
             }
-
-            needs.logDir = replica.logDir;
-            needs.comparesReplicas =
-                sources.empty() || (tried_.after != nullptr && !doCopiesSuffice(replica, surveyed, sources, context));
-            for (std::size_t i = 0; i < states.size(); ++i) {
-                if (sources.contains(i) || (needs.comparesReplicas && !states[i].absent)) {
-                    needs.sources.insert(states[i].logDir);
+            for (const ReplicaState& peer : surveyed.partition.replicas) {
+                if (!peer.absent && brokerOnHost(commands_, peer.logDir) != index_) {
+                    logDirs.insert(peer.logDir);
                 }
             }
         }
-        std::erase_if(needs.sources, [this](std::size_t logDir) { return brokerOnHost(commands_, logDir) == index_; });
-        return needs;
+        return logDirs;
     }
 
     /// Whether the replica changes because of the others although it lacks no offsets: it is replaced as a whole, or
@@ -285,30 +251,6 @@ private:
         const bool onlyGivesUp =
             !lossesIn({replica.name}).lost.empty() && std::ranges::any_of(tried_.problems, isOwnCorruption);
         return std::ranges::any_of(tried_.problems, isRestore) && !onlyGivesUp;
-    }
-
-    /// Rehearses the command with --replica, and tells whether it restores the log from the same start.
-    bool doCopiesSuffice(const CaseDir& replica, const SurveyedPartition& surveyed,
-                         const std::set<std::size_t>& sources, const RunContext& context) const
-    {
-        ReplicaCopies copies;
-        for (const std::size_t source : sources) {
-            copies[replica.name].push_back({surveyed.files[source].files, surveyed.files[source].shown});
-        }
-        const Case onHost =
-            case_.viewing({{replica.logDir, std::vector{replica.name}}}).withCopies(replica.logDir, std::move(copies));
-
-        // The restore is planned from its own survey. The findings only keep the guard from taking a fault for new.
-        Assessment known;
-        std::ranges::copy_if(tried_.before->findings(), std::back_inserter(known.findings), [&](const Finding& each) {
-            return each.logDir == replica.logDir && (each.partition().empty() || each.partition() == replica.name);
-        });
-        RepairRequest request = *tried_.step.repair;
-        request.ids.clear();
-        const RepairEvents noEvents;
-        CaseRepair repair(onHost, std::move(known), CaseRepair::Scope::Rehearsal, context, noEvents);
-        return repair.apply(request) && repair.repairedBatches() &&
-               firstLogFileOf(repair, replica) == firstLogFileOf(*tried_.after, replica);
     }
 
     /// A KRaft broker has its topics' settings on disk. Those of a ZooKeeper broker came from logs or tool output.
@@ -339,9 +281,7 @@ private:
                            .companions = rootFilesOfDonor(logDirContains(*files, kHighWatermarkFile),
                                                           logDirContains(*files, kCleanShutdownFile))};
         for (const std::string& dir : partitions) {
-            if (const Result<PartitionDir> sent = glancePartition(files, dir, std::make_shared<const RootState>())) {
-                copy.bytes += withUnsent(sent.value(), unsentSegments(case_, logDir, sent.value())).logBytes();
-            }
+            copy.bytes += logBytesOnBroker({logDir, dir}, case_);
         }
         return copy;
     }
@@ -388,14 +328,11 @@ private:
     }
 
     /// Returns the paths that the command reads. Kafka's defaults need no file, which spares a placeholder.
-    std::vector<std::string> paths(const CommandNeeds& needs) const
+    std::vector<std::string> paths() const
     {
         std::vector<std::string> all = origin_.logDirs;
         if (all.empty()) {
             all.emplace_back(kLogDirPlaceholder);
-        }
-        if (!needs.comparesReplicas && !needs.sources.empty()) {
-            all = {logDirOnHost(origin_, needs.logDir)};
         }
 
         Settings defaults;
@@ -478,7 +415,7 @@ private:
         step.brokers = {index_};
         step.hostOfBroker = index_;
         step.endsOutage = false;
-        step.changesLogDir = needs.comparesReplicas; // nothing on the host shows whether it has worked, so a check must
+        step.changesLogDir = !needs.sources.empty(); // a fetched copy can be incomplete, so a check must follow
 
         if (namesPartitions) {
             limitWordsTo(step, needs, partitions);
@@ -501,8 +438,8 @@ private:
             boundRequest(request, lossesIn(partitions));
         }
 
-        Command command = repairCommand(request, paths(needs)).addOptions(needs.topicSettings);
-        if (needs.comparesReplicas && !request.replicas.empty()) {
+        Command command = repairCommand(request, paths()).addOptions(needs.topicSettings);
+        if (!needs.sources.empty()) {
             command.add("--as-peers");
         }
         if (request.acceptLoss && request.onlyOffsets.empty()) {

@@ -7,16 +7,13 @@
 #include <algorithm>
 #include <array>
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include "core/base/kafka_names.h"
 #include "core/base/pieces.h"
 #include "core/base/plain_id.h"
 #include "core/base/release_rules.h"
 #include "core/case/case_evidence.h"
-#include "core/health/assess/assess.h"
 #include "core/health/catalogue/origin_findings.h"
-#include "core/io/overlay.h"
 #include "core/steps/procedure/wording.h"
 
 namespace core {
@@ -95,29 +92,6 @@ std::string formerDirectoryId(const Case& subject, const Broker& broker, const O
     return ids.size() == 1 && isPlainId(ids.front()) ? ids.front() : std::string();
 }
 
-/// Without its IDs, the node was not compared with the other brokers of the case. The next check must do that first.
-bool startsWithMetaProperties(const CaseFacts& ofCase, std::size_t logDir, const std::vector<std::string>& lines)
-{
-    const Case& subject = ofCase.subject();
-    if (subject.brokers().size() > 1) {
-        return false;
-    }
-
-    const std::string text = fmt::format("{}\n", fmt::join(lines, "\n"));
-    const auto bytes = std::as_bytes(std::span(text));
-    const auto written = std::make_shared<Overlay>(subject.logDirs()[logDir].directory);
-    if (!written->write(kMetaPropertiesFile, std::vector<std::byte>(bytes.begin(), bytes.end()))) {
-        return false;
-    }
-
-    const RunContext quiet = ofCase.context().withoutProgress();
-    const Case changed = subject.afterChanges({{logDir, written}}, /*metadataChanged=*/false, quiet);
-    const Assessment after = assess(changed, AssessOptions::atDepth(Depth::Walk), quiet);
-    const auto isFaultOfFile = [](const Finding& finding) { return isProblem(finding) && !finding.has(Trait::Logged); };
-    return !after.error && after.outlook.known && !after.outlook.failure &&
-           std::ranges::none_of(after.findings, isFaultOfFile);
-}
-
 Action writeMetaPropertiesStep(const CaseFacts& ofCase, const Finding& fix)
 {
     const std::vector<std::string> lines = linesOfLostMetaProperties(ofCase.subject(), fix);
@@ -134,10 +108,8 @@ Action writeMetaPropertiesStep(const CaseFacts& ofCase, const Finding& fix)
 
     // A file that is there after all, as when the right volume has been mounted meanwhile, is kept.
     const CommandWords file = word::path(joinPath(ofCase.commands().pathOfLogDir(fix.logDir), kMetaPropertiesFile));
-    const bool starts = ofCase.commands().isForOrigin() && startsWithMetaProperties(ofCase, fix.logDir, lines);
-    return withCommand(
-        {.advice = text, .caveats = caveats, .rehearsed = starts, .changesLogDir = !starts, .endsOutage = starts},
-        Command(R"(grep -qs ^version= %1 || printf '%s\n' %2 > %1)", {file, word::values(lines)}));
+    return withCommand({.advice = text, .caveats = caveats, .changesLogDir = true},
+                       Command(R"(grep -qs ^version= %1 || printf '%s\n' %2 > %1)", {file, word::values(lines)}));
 }
 
 /// Returns the command that formats the node of an empty log directory as a new one. Empty if the case shows that the

@@ -181,28 +181,14 @@ private Q_SLOTS:
         QCOMPARE(test::StepBench::run("check host/data --backup host/seglens/backup --fail-on wrong").exitCode, 0);
     }
 
-    void theDamagedSegmentIsEnoughForABoundedRepair()
-    {
-        setUpHost("host", recorded("zero-page") + "/dmg");
-        QVERIFY(collect("host", "payments-0/00000000000000011940.log"));
-
-        const Json steps = stepsOf("host.tgz");
-        QVERIFY2(commandsWith("--accept-loss --only-offsets 14235-14279 ", steps).size() == 1, steps.dump().c_str());
-        QCOMPARE(commandsWith(" records ", steps).size(), 1U);
-        for (const std::string& repair : commandsWith(" repair ", steps)) {
-            QVERIFY(succeeds(repair + " --yes"));
-        }
-        QVERIFY(succeeds(commandsWith(" preview ", steps).at(0)));
-        QCOMPARE(test::StepBench::run("check host/data --backup host/seglens/backup").exitCode, 0);
-    }
-
-    void aFlippedBitInASentSegmentLosesNothing()
+    void aSegmentAloneGetsNoRepair()
     {
         const Json steps = stepsOf(recorded("one-segment") + "/seg.tgz");
-        QCOMPARE(commandsWith("--partition events-0 --lossless --restore-bits ", steps).size(), 1U);
+        QVERIFY2(commandsWith(" repair ", steps).empty() && commandsWith(" report ", steps).size() == 1,
+                 steps.dump().c_str());
     }
 
-    void theDamagedSegmentIsEnoughForARestore()
+    void aRestoreNeedsThePartitionOfEveryReplica()
     {
         const std::string segment = "rf2-0/00000000000000000000.log";
         for (const int node : {1, 2, 3}) {
@@ -210,11 +196,11 @@ private Q_SLOTS:
                       fmt::format("{}/kafka-{}", test::fixture("clusters/healthy-base"), node), node);
         }
         QVERIFY(succeeds("cp k2/data/" + segment + " intact && " + zeroing("k2/data/" + segment, 70, 30)));
-        QVERIFY(collect("k1", "") && collect("k2", segment) && collect("k3", ""));
+        QVERIFY(collect("k1", "") && collect("k2", "rf2-0") && collect("k3", ""));
+        QVERIFY(commandsWith(" repair ", stepsOf("k1.tgz k2.tgz k3.tgz --source crashed")).empty());
 
-        // The other replicas may have the records.
-        QVERIFY(commandsWith(" repair ", stepsOf("k2.tgz --source crashed")).empty());
-
+        const std::string peer = std::filesystem::exists("k1/data/rf2-0") ? "k1" : "k3";
+        QVERIFY(succeeds("rm " + peer + ".tgz") && collect(peer, "rf2-0"));
         const Json steps = stepsOf("k1.tgz k2.tgz k3.tgz --source crashed");
         QVERIFY2(commandsWith(" --lossless ", steps).size() == 1, steps.dump().c_str());
         QVERIFY(succeeds(commandsWith("ssh ", steps).at(0)));

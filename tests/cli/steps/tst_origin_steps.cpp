@@ -21,10 +21,10 @@ class TestOriginSteps : public QObject {
 
     static constexpr const char* kHostileName = "it's $(touch injected) `touch injected`; \"a\" && b";
 
-    /// Send the result of the program, or else the collector's archive. Then wait.
-    static constexpr const char* kRequest = "check fetch advice";
-    /// Preview, start, and send the result of the full check or else the small files.
-    static constexpr const char* kPreviewedStart = " check start check check";
+    /// Write a report on the host, and follow that.
+    static constexpr const char* kRequest = "check advice";
+    static constexpr const char* kAllOfZeroPage =
+        "payments-0 payments-1 my-topic-0 txn-0 codecs-0 __consumer_offsets-0 __transaction_state-0";
 
     std::unique_ptr<test::StepBench> bench_;
 
@@ -111,6 +111,11 @@ class TestOriginSteps : public QObject {
         return failed;
     }
 
+    static bool startsAny(const Json& steps)
+    {
+        return std::ranges::any_of(steps, [](const Json& step) { return step.at("startsBroker") == true; });
+    }
+
     static void zero(const std::string& file, std::size_t from, std::size_t bytes)
     {
         test::ByteVector content = test::readFile(file);
@@ -132,7 +137,7 @@ private Q_SLOTS:
     void aZeroedPageIsRepairedInAHostilePath()
     {
         setUpZeroPage(kHostileName);
-        collect(kHostileName, "-m -o first.tgz", "payments-0");
+        collect(kHostileName, "-m -o first.tgz", kAllOfZeroPage);
         const Json steps = stepsOf("first.tgz");
         QCOMPARE(test::stepKinds(steps), "stop export repair check start check");
         QCOMPARE(steps[2]["endsOutage"], true);
@@ -164,7 +169,7 @@ private Q_SLOTS:
         QVERIFY(contains(test::StepBench::run("check --json sound.tgz").out, "Data loss cannot be ruled out."));
     }
 
-    void aCrashedBrokerIsPreviewedBeforeItStarts()
+    void aCrashedBrokerIsNotStartedOnUnreadFiles()
     {
         setUpHealthyHost();
         QCOMPARE(shell("cd host/data && rm .kafka_cleanshutdown && cp -a tx-0 tx-0.bak && "
@@ -172,13 +177,12 @@ private Q_SLOTS:
                  0);
         collect("host", "-m -o first.tgz", "");
         const Json steps = stepsOf("first.tgz --source crashed");
-        QVERIFY2(steps.size() > 3 && steps[steps.size() - 2].at("kind") == "start", steps.dump().c_str());
-        const Json& preview = steps[steps.size() - 3];
-        QVERIFY(contains(preview.at("command"), " preview "));
-        QCOMPARE(follow(steps), "");
+        QVERIFY2(test::stepKinds(steps).find(" check ") != std::string::npos && !startsAny(steps),
+                 steps.dump().c_str());
 
-        zero("host/data/cut-0/00000000000000000000.log", 20480, 4096);
-        QCOMPARE(runStep(preview), 1);
+        QCOMPARE(follow(steps), "");
+        QVERIFY(!fs::exists("host/data/tx-0.bak"));
+        QVERIFY2(contains(fileText("report.md"), "can be started"), fileText("report.md").c_str());
     }
 
     void filesAreNotGivenBackToRoot()
@@ -203,26 +207,63 @@ private Q_SLOTS:
         QCOMPARE(runStep(steps.at(2)), 4);
     }
 
-    void tooFewFilesGetOnlyARequestForTheRest()
+    // Without the metadata log, nothing shows that no other replica has the records.
+    void tooFewFilesGetOneRequest_data()
     {
-        setUpZeroPage("host");
-        collect("host", "-o first.tgz", "payments-0");
-        const Json steps = stepsOf("first.tgz");
-        QCOMPARE(test::stepKinds(steps), kRequest);
-        QVERIFY(!contains(commandsOf(steps), "payments-0"));
-
-        QCOMPARE(follow(steps), "");
-        QCOMPARE(shell("mv tmp/*.tgz second.tgz"), 0);
-        QVERIFY(contains(commandsOf(stepsOf("first.tgz second.tgz")), "--only-offsets 14235-14279"));
+        QTest::addColumn<QString>("options");
+        QTest::addColumn<QString>("sent");
+        QTest::newRow("no metadata log") << QString() << QStringLiteral("payments-0");
+        QTest::newRow("one segment") << QStringLiteral("-m") << QStringLiteral("payments-0/00000000000000011940.log");
     }
 
-    void oneRequestBringsAllThatTheRepairNeeds()
+    void tooFewFilesGetOneRequest()
+    {
+        QFETCH(QString, options);
+        QFETCH(QString, sent);
+        setUpZeroPage("host");
+        collect("host", options.toStdString() + " -o first.tgz", sent.toStdString());
+        const Json steps = stepsOf("first.tgz");
+        QCOMPARE(steps.size(), 2U);
+        QVERIFY2(!contains(commandsOf(steps), "payments-0") && !startsAny(steps), steps.dump().c_str());
+
+        QCOMPARE(follow(steps), "");
+        QVERIFY2(contains(fileText("report.md"), "--only-offsets 14235-14279"), fileText("report.md").c_str());
+    }
+
+    void theCollectorIsNamedOnceBelowTheSteps()
     {
         const std::string ticket = test::fixture("ticket/no-request") + "/no-request/";
-        const Json steps = stepsOf(ticket + "first.tgz " + ticket + "pasted.txt");
+        const std::string paths = ticket + "first.tgz " + ticket + "pasted.txt";
+        const Json steps = stepsOf(paths);
         QCOMPARE(test::stepKinds(steps), kRequest);
-        QVERIFY2(contains(commandsOf(steps), " -m ") && contains(commandsOf(steps), " payments-0 <"),
-                 steps.dump().c_str());
+        QVERIFY(!contains(commandsOf(steps), "seglens-collect"));
+
+        for (const std::string& answer : {test::StepBench::run("check " + paths).out, reportOn(paths)}) {
+            const std::size_t call = answer.find(" payments-0 < seglens-collect");
+            QVERIFY2(call != std::string::npos && call > answer.find("Follow the steps of that"), answer.c_str());
+            QCOMPARE(answer.find("seglens-collect"), answer.rfind("seglens-collect"));
+            QVERIFY(contains(answer, steps.at(0).at("command")));
+        }
+    }
+
+    // The file is sparse, and only its size is sent.
+    void aLargeStoppedBrokerIsCheckedOnlyForItsStartup()
+    {
+        const std::string segment = "host/data/tx-0/00000000000000000000.log";
+        setUpHealthyHost();
+        QCOMPARE(shell("cd host/data && rm .kafka_cleanshutdown && printf abc >> cut-0/00000000000000000000.index"), 0);
+        const std::uintmax_t size = fs::file_size(segment);
+        for (const std::uintmax_t gibibytes : {99U, 101U}) {
+            fs::resize_file(segment, gibibytes << 30);
+            collect("host", fmt::format("-m -o {}.tgz", gibibytes), "");
+        }
+        fs::resize_file(segment, size);
+        QVERIFY(!contains(commandsOf(stepsOf("99.tgz --source crashed")), "glance"));
+
+        const Json steps = stepsOf("101.tgz --source crashed");
+        QVERIFY2(contains(commandsOf(steps), "--depth glance --also-read cut-0"), steps.dump().c_str());
+        follow(steps);
+        QVERIFY2(contains(fileText("report.md"), " cut-0 "), fileText("report.md").c_str());
     }
 
     void aListedSegmentWithoutIndexIsAskedFor()
@@ -288,8 +329,9 @@ private Q_SLOTS:
 
         // Without the other replicas' files, the steps only ask for them.
         const Json request = stepsOf("2.tgz --source crashed");
-        QCOMPARE(test::stepKinds(request), kRequest);
-        QCOMPARE(request[1]["host"], "broker 1, broker 3");
+        QCOMPARE(request.size(), 3U);
+        QVERIFY2(contains(request[0].dump(), "any other node") && contains(request[1]["command"], " --from "),
+                 request.dump().c_str());
 
         for (const Json& step : stepsOf("1.tgz 2.tgz 3.tgz --source crashed")) {
             if (step["kind"] == "repair") {
@@ -312,71 +354,60 @@ private Q_SLOTS:
         QVERIFY(!fs::exists("kafka-2" + segment));
 
         for (const Json& step : stepsOf("1.tgz 2.tgz 3.tgz --source crashed")) {
-            QCOMPARE(step["startsBroker"], contains(step["text"], "\"Brokers 1, 2 and 3 can be started\""));
+            QVERIFY(step["startsBroker"] == false || contains(step["text"], "can be started"));
             QVERIFY(step["kind"] == "check" || runStep(step) == 0);
         }
         QVERIFY(fileText("kafka-2" + segment).starts_with(fileText("kafka-1" + segment)));
     }
 
-    void onlyHarmlessFilesAreMoved_data()
+    void onlySmallFilesAreRepairedWithoutRecords_data()
     {
-        QTest::addColumn<QString>("damage");
-        QTest::addColumn<QString>("sent");
-        QTest::addColumn<QString>("moved");
-        const char* const all = "cut-0 tx-0 del-0 __consumer_offsets-0 __transaction_state-0";
-        const auto row = [](const char* name, const char* damage, const char* sent, const char* moved) {
-            QTest::newRow(name) << QString::fromLatin1(damage) << QString::fromLatin1(sent)
-                                << QString::fromLatin1(moved);
-        };
-        row("index", "printf abc >> cut-0/00000000000000000000.index", "cut-0",
-            "00000000000000000000.index 00000000000000000000.timeindex");
-        row("index of a cut log", "printf abc >> cut-0/00000000000000000000.index; truncate -s 5000 cut-0/*.log", all,
-            "");
-        row("index of an unsent log", "printf abc >> cut-0/00000000000000000000.index", "", "");
-        row("index beside a txnindex", "printf abc >> tx-0/00000000000000000000.index", all, "");
-        row("txnindex", "printf abc > tx-0/00000000000000000000.txnindex", all, "");
-        row("high watermarks", "echo x > replication-offset-checkpoint", "", "replication-offset-checkpoint");
-        row("cleaner", "echo x > cleaner-offset-checkpoint", "", "cleaner-offset-checkpoint");
-        row("recovery points", "echo x > recovery-point-offset-checkpoint", all, "recovery-point-offset-checkpoint");
-        row("recovery points of unsent logs", "echo x > recovery-point-offset-checkpoint", "cut-0", "");
-        row("log start offsets", "echo x > log-start-offset-checkpoint", all, "");
+        QTest::addColumn<QString>("file");
+        QTest::addColumn<bool>("isRepaired");
+        QTest::newRow("index") << QStringLiteral("cut-0/00000000000000000000.index") << false;
+        QTest::newRow("high watermarks") << QStringLiteral("replication-offset-checkpoint") << true;
+        QTest::newRow("cleaner") << QStringLiteral("cleaner-offset-checkpoint") << true;
     }
 
-    void onlyHarmlessFilesAreMoved()
+    void onlySmallFilesAreRepairedWithoutRecords()
     {
-        QFETCH(QString, damage);
-        QFETCH(QString, sent);
-        QFETCH(QString, moved);
+        QFETCH(QString, file);
+        QFETCH(bool, isRepaired);
+        const std::string path = "host/data/" + file.toStdString();
         setUpHealthyHost();
-        QCOMPARE(shell("cd host/data && " + damage.toStdString()), 0);
-        collect("host", "-m -o first.tgz", sent.toStdString());
+        test::writeFile(path, test::ofText("x\n"));
+        collect("host", "-m -o first.tgz", "");
 
         const Json steps = stepsOf("first.tgz");
+        QVERIFY2(!startsAny(steps), steps.dump().c_str());
+        QCOMPARE(follow(steps), "");
+        QCOMPARE(!fs::exists(path) || fileText(path) != "x\n", isRepaired);
+    }
 
-        QVERIFY2(contains(commandsOf(steps), " mv ") == !moved.isEmpty(), steps.dump().c_str());
-        if (!moved.isEmpty()) {
-            const bool wasAllSent = sent.contains(u"__transaction_state");
-            QCOMPARE(test::stepKinds(steps),
-                     std::string("stop repair") + (wasAllSent ? " start check" : kPreviewedStart));
-            QCOMPARE(runStep(steps[1]), 0);
-            QCOMPARE(shell("test \"$(ls tmp/* | xargs)\" = '" + moved.toStdString() + "'"), 0);
-        }
+    void anAdoptionGetsThePathsOfItsHost()
+    {
+        setUpHost("host", test::fixture("ticket/only-voter-metadata-gap") + "/only-voter-metadata-gap/data");
+        const std::string host = fs::absolute("host");
+        const std::string report = reportOn("host/data host/server.properties");
+        QVERIFY2(contains(report, fmt::format("{0}/data --adopt {0}/data-old", host)) &&
+                     contains(report, fmt::format("--config {}/server.properties", host)),
+                 report.c_str());
     }
 
     void aReleasedArchiveTellsItsOrigin()
     {
         const Json steps = stepsOf(test::fixture("ticket/no-way-back") + "/no-way-back/first.tgz");
-        QCOMPARE(test::stepKinds(steps), std::string("stop repair") + kPreviewedStart);
+        QCOMPARE(test::stepKinds(steps), std::string("stop repair ") + kRequest);
         QCOMPARE(steps[1]["host"], "vm");
-        QVERIFY(contains(steps[1]["command"], "cd /var/lib/kafka/data && mv -v replication-offset-checkpoint"));
-        QVERIFY(contains(steps.back()["command"], " SETTINGS /var/log/kafka ") &&
+        QVERIFY(contains(steps[1]["command"], " repair /var/lib/kafka/data "));
+        QVERIFY(contains(steps[2]["command"], " SETTINGS ") && contains(steps[2]["command"], " /var/log/kafka ") &&
                 contains(steps[2]["setUp"].dump(), "SETTINGS is"));
     }
 
     void metaPropertiesGetsTheIdsFromTheServerLog()
     {
         const Json steps = stepsOf(test::fixture("ticket/meta-empty") + "/meta-empty/first.tgz");
-        QCOMPARE(test::stepKinds(steps), "stop advice check start check check");
+        QCOMPARE(test::stepKinds(steps), std::string("stop advice ") + kRequest);
         QVERIFY(contains(steps[1]["command"],
                          "version=1 node.id=1 cluster.id=q1Sh-9_ISia_zwGINzRvyQ directory.id=fGccjw-XA-iUu4K2GD4S7g > "
                          "/var/lib/kafka/data/meta.properties"));
@@ -431,7 +462,7 @@ private Q_SLOTS:
         const std::string answer = test::StepBench::run("check sent").out;
         QVERIFY2(contains(answer, "\\x1b[2J") && answer.find('\x1b') == std::string::npos, answer.c_str());
         follow(stepsOf("sent"));
-        QVERIFY(!fs::exists("host/data/replication-offset-checkpoint"));
+        QVERIFY(fs::exists("report.md"));
         QCOMPARE(shell("test -z \"$(find . -name injected)\""), 0);
     }
 

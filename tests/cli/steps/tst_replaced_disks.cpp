@@ -1,4 +1,4 @@
-// The steps for a replaced disk end, from archives and from merged results, and a merge gives the permission to start.
+// The steps for a replaced disk come from merged results, and archives only ask for those.
 //
 // All clusters are real. In no-steps-means-start and zk-empty-last-isr, starting the empty broker 2 erased every
 // replicated partition. tests/living/ticket follows the same steps on running brokers.
@@ -110,9 +110,8 @@ private Q_SLOTS:
         const CheckAnswer answer = TicketCluster::check("case/b1.tgz case/b2.tgz case/b3.tgz case/b7.tgz");
         QCOMPARE(answer.findings("replica-absent").size(), 8U);
         QVERIFY(dumpHas(statesByNode(answer.json()), "2:unsafe"));
-        QVERIFY(dumpHas(stepKinds(answer.steps()), "fetch fetch repair check"));
-        QVERIFY(dumpHas(answer.steps(), "report --from *.start.jsonl"));
-        QVERIFY(!dumpHas(answer.steps(), "seglens-collect") && answer.json().value("requests", Json()).empty());
+        QCOMPARE(stepKinds(answer.steps()), "check check check check check hold");
+        QVERIFY(dumpHas(answer.steps(), "report --from *.jsonl") && !dumpHas(answer.steps(), "seglens-collect"));
     }
 
     void emptyHostGetsPathsOfItsManifest()
@@ -121,10 +120,9 @@ private Q_SLOTS:
         TicketCluster::take("empty-host-loop");
         const Json steps = TicketCluster::check("case/a2.tgz case/c1.tgz case/c3.tgz case/topics.txt").steps();
         QVERIFY(!dumpHas(steps, "LOG_DIR") && !dumpHas(steps, "KAFKA_USER") && !hasStartStep(steps));
-        QVERIFY(dumpHas(steps, "> /srv/kafka/data/meta.properties"));
-        QVERIFY(dumpHas(steps, "ssh kafka-3 'sudo -u kafkasvc tar "));
+        QVERIFY(dumpHas(steps.at(0), "Do not start broker 2") && !dumpHas(steps, "meta.properties"));
         const auto writesResultOfNewDisk = [](const Json& step) {
-            return dumpHas(step.at("host"), "kafka-2") && dumpHas(step.at("command"), ".start.jsonl");
+            return dumpHas(step.at("host"), "kafka-2") && dumpHas(step.at("command"), "kafka-2.jsonl");
         };
         QVERIFY2(std::ranges::count_if(steps, writesResultOfNewDisk) == 1, steps.dump(1).c_str());
         QVERIFY(
@@ -133,12 +131,15 @@ private Q_SLOTS:
 
     void emptyFollowerOnlyStarts()
     {
-        const TicketCluster bench;
-        TicketCluster::take("empty-host-loop");
+        const ClusterInPlace bench;
+        ClusterInPlace::take("zk-empty-last-isr");
+        ClusterInPlace::writeSettings("zookeeper.connect=zk:2181\nbroker.id=");
         writeFile("led.txt", ofText("Topic: orders\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: \n\tTopic: "
                                     "orders\tPartition: 0\tLeader: 1\tReplicas: 2,3,1\tIsr: 3,1\n"));
-        const Json steps = TicketCluster::check("case/a2.tgz case/c1.tgz case/c3.tgz led.txt").steps();
-        QVERIFY(stepKinds(steps).starts_with("hold advice advice start"));
+        QCOMPARE(std::system("rm -f case/kafka-[13]/data/.kafka_cleanshutdown"), 0);
+        ClusterInPlace::checkHosts("led.txt --source live-copy");
+        const Json steps = ClusterInPlace::merged().at("steps");
+        QVERIFY2(stepKinds(steps).starts_with("hold advice advice start"), steps.dump(1).c_str());
         QVERIFY(dumpHas(steps.at(2).at("command"), "--describe"));
     }
 
