@@ -3,27 +3,30 @@ import java.time.Duration;
 import java.util.*;
 import org.apache.kafka.clients.consumer.*;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.*;
 
 /** Holds every replica of a partition in a running cluster against the ledger. */
 record Audit(Cluster cluster, TopicPartition partition) {
     private static final String LAST_VALUE = "written after the start";
 
-    /** `lost` are the offsets that no replica had any more. */
-    void verify(Ledger ledger, Set<Long> lost) throws Exception {
+    /** `lost` are the offsets that no replica had any more. Returns those that no replica serves. */
+    Set<Long> verify(Ledger ledger, Set<Long> lost) throws Exception {
         boolean whole = lost.isEmpty();
         boolean compacted = partition.equals(History.PROFILES);
         Map<String, Ledger.Entry> latest = new HashMap<>();
         ledger.of(partition).stream().filter(each -> !each.aborted()).forEach(each -> latest.put(each.key(), each));
         cluster.waitInSync(List.of(partition));
         long end = append();
-        for (int node : cluster.layout.brokers()) {
+        List<Integer> replicas = cluster.describe(partition).replicas().stream().map(Node::id).toList();
+        for (int node : replicas) {
             Support.waitFor("node " + node + " to have the end of " + partition, () -> {
                 List<Batch> batches = batches(node);
                 return batches.get(batches.size() - 1).last() >= end;
             });
         }
-        for (int node : cluster.layout.brokers()) {
+
+        Set<Long> unserved = new TreeSet<>(lost);
+        for (int node : replicas) {
             // After the loss of a transaction marker, nobody can say which records were aborted.
             Map<Long, String> read = read(node, end, whole);
             read.values().removeIf(LAST_VALUE::equals); // also that of an earlier audit
@@ -32,7 +35,9 @@ record Audit(Cluster cluster, TopicPartition partition) {
                 if (whole && entry.aborted()) {
                     continue;
                 }
-                if (!read.remove(entry.offset(), entry.value()) && !entry.aborted() && !lost.contains(entry.offset())
+                if (read.remove(entry.offset(), entry.value())) {
+                    unserved.remove(entry.offset());
+                } else if (!entry.aborted() && !lost.contains(entry.offset())
                         && (!compacted || latest.get(entry.key()).equals(entry))) {
                     missing.add(entry.offset());
                 }
@@ -41,9 +46,10 @@ record Audit(Cluster cluster, TopicPartition partition) {
                 Support.ranges(missing));
             Support.require(read.isEmpty(), "%s on node %d serves wrong or aborted records at %s", partition, node,
                 Support.ranges(read.keySet()));
-            Support.require(compacted || content(node).equals(content(1)), "%s differs between nodes 1 and %d", partition,
-                node);
+            Support.require(compacted || content(node).equals(content(replicas.get(0))),
+                "%s differs between nodes %d and %d", partition, replicas.get(0), node);
         }
+        return unserved;
     }
 
     /** A follower that has this record has finished truncating. */

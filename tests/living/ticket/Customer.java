@@ -1,6 +1,7 @@
 import java.nio.file.*;
 import java.util.*;
 import java.util.regex.*;
+import org.apache.kafka.common.TopicPartition;
 
 /**
  * Follows a report from the top, and knows nothing else. Commands are typed as they are printed. Only what a step asks
@@ -11,7 +12,6 @@ final class Customer {
     // As in the first mail of getting-the-files.md.
     private static final String COLLECT = Host.AS_BROKER + "sh -s -- /srv/server.properties /srv/logs < seglens-collect";
     private static final String PROGRAM = Host.AS_BROKER + "/srv/seglens/seglens ";
-    private static final String PATHS = " /srv/data /srv/server.properties /srv/logs";
 
     private static final int EXIT_PROBLEMS = 1;
     private static final int EXIT_UNREADABLE = 3;
@@ -19,12 +19,15 @@ final class Customer {
     private static final Pattern COPY_PROGRAM =
             Pattern.compile("(?:On ([\\w, -]+): )?Copy the static program seglens .*?(/[\\w/-]+)");
     private static final Pattern AWAITED = Pattern.compile("If that says \"(.*?)\"");
+    private static final Pattern AWAITED_MEANWHILE = Pattern.compile("When that says \"(.*?)\"");
     private static final Pattern OVER_SSH = Pattern.compile("ssh (\\S+) (.*) \\| (.*)");
-    private static final Pattern STOP = Pattern.compile("Stop (.*)");
+    private static final Pattern STOP = Pattern.compile("(?:Stop|When that says \".*\", stop) (.*)");
     private static final Pattern START = Pattern.compile("(?:^Start|: Start|, (?:then |and )?start) (?!no)(.*)");
     private static final Pattern GO_AHEAD = Pattern.compile("(?:Brokers?|Nodes?) ([\\d, and]+) can be started\\.");
     private static final Pattern GOOD_PREVIEW =
             Pattern.compile("can\\s+be\\s+started\\.|Its\\s+own\\s+files\\s+will\\s+load");
+    private static final Pattern NO_LEADER = Pattern.compile("Leader(Id)?:\\s+(none|-1)");
+    private static final Pattern REPLICATED_WITHOUT_LEADER = Pattern.compile(NO_LEADER + "\\s+Replicas: \\d+,");
     private static final Pattern BOUND = Pattern.compile("--only-offsets (\\S+)");
     private static final Pattern PARTITION = Pattern.compile("--partition (\\S+)");
     private static final Pattern RANGE = Pattern.compile("(?:([\\w-]+):)?(\\d+)(?:-(\\d+))?");
@@ -33,17 +36,27 @@ final class Customer {
     /** With `followsChanges`, the earlier mails no longer show the hosts as they are. */
     record Mail(List<Path> attachments, boolean followsChanges) {}
 
+    /** What happens between the making of a report and its first step. */
+    interface Meanwhile {
+        void happen(List<PrintedStep> steps) throws Exception;
+    }
+
     final Loss acceptedLoss = new Loss();
     int refusals;
     boolean mayRunProgram = true;
+    Meanwhile meanwhile = steps -> {};
 
     private final Installation installation;
     private final Cluster cluster;
     private final List<Host> hosts;
     private final Set<String> passedOn = new HashSet<>(); // the paths and times of files
+    private final Set<Path> requested = new LinkedHashSet<>(); // the files of steps that say "send us"
+    private final Set<Path> unrequested = new LinkedHashSet<>(); // those of other steps
+    private final Set<String> followedReports = new HashSet<>(); // as far as the customer would recognise them
+    private SecondTerminal secondTerminal;
     private String lastOutput = "";
     private boolean hasChanged;
-    private boolean mayRestart; // by the current step
+    private boolean mayRestart; // by this or an earlier step
     private boolean isHalted; // by a refusal or a preview, after which the customer only sends files
 
     Customer(Installation installation, Cluster cluster, List<Host> hosts) {
@@ -79,8 +92,8 @@ final class Customer {
         for (Host host : hosts) {
             host.receive(installation.seglens(), "/srv/seglens");
             boolean mayGlance = !cluster.isAlive(host.node())
-                && GOOD_PREVIEW.matcher(type(host, PROGRAM + "preview" + PATHS).output()).find();
-            String options = PATHS + (mayGlance ? " --depth glance" : "");
+                && GOOD_PREVIEW.matcher(type(host, PROGRAM + "preview" + host.paths()).output()).find();
+            String options = host.paths() + (mayGlance ? " --depth glance" : "");
             String result = " --jsonl > " + host.name() + ".jsonl";
             if (hosts.size() == 1) {
                 type(host, PROGRAM + "report" + options + " -o - > report.md");
@@ -96,19 +109,15 @@ final class Customer {
     Mail follow(Engineer.Answer answer) throws Exception {
         hasChanged = false;
         isHalted = false;
-        if (answer.steps().isEmpty()) {
-            Matcher goAhead = GO_AHEAD.matcher(answer.report());
-            Support.require(goAhead.find(), "the report has neither steps nor the permission to start");
-            Support.say("%s", goAhead.group());
-            start(nodesMeantBy(goAhead.group(1), hosts));
-        }
-        if (mayRunProgram) {
-            bringProgram(PrintedStep.setUpOf(answer.report()));
-        }
-        followSteps(answer.steps());
+        requested.clear();
+        unrequested.clear();
+        followReport(answer.report());
 
         // If no step asks for a file, the mail that comes with the report does (ticket.md).
-        List<Path> attachments = newAttachments();
+        if (isHalted) {
+            requested.addAll(unrequested);
+        }
+        List<Path> attachments = List.copyOf(requested);
         if (attachments.isEmpty()) {
             if (mayRunProgram) {
                 runProgramOfFirstMail();
@@ -118,6 +127,34 @@ final class Customer {
             attachments = newAttachments();
         }
         return new Mail(attachments, hasChanged);
+    }
+
+    private void followReport(String report) throws Exception {
+        List<PrintedStep> steps = PrintedStep.readAll(report);
+        Support.require(followedReports.add(steps.toString() + GO_AHEAD.matcher(report).find()), "the same report came twice");
+        meanwhile.happen(steps);
+
+        if (steps.isEmpty()) {
+            Matcher goAhead = GO_AHEAD.matcher(report);
+            Support.require(goAhead.find(), "the report has neither steps nor the permission to start");
+            Support.say("%s", goAhead.group());
+            start(nodesMeantBy(goAhead.group(1), hosts));
+        }
+        if (mayRunProgram) {
+            bringProgram(PrintedStep.setUpOf(report));
+        }
+        followSteps(steps);
+        if (!mayRunProgram) {
+            followSteps(PrintedStep.collectorCallsOf(report));
+        }
+    }
+
+    /** The customer does not wait for the engineer, who would make the same report. */
+    private void followOwnReport() throws Exception {
+        Path file = hosts.stream().map(host -> host.fromOutside(Host.HOME).resolve("report.md"))
+            .max(Comparator.comparingLong(each -> each.toFile().lastModified())).orElseThrow();
+        Files.copy(file, cluster.home.resolve("own-report-" + followedReports.size() + ".md"));
+        followReport(Files.readString(file));
     }
 
     private void bringProgram(String setUp) throws Exception {
@@ -134,7 +171,8 @@ final class Customer {
         for (PrintedStep step : steps) {
             boolean isForbidden = !mayRunProgram && step.command().contains("/seglens ");
             isHalted |= isForbidden;
-            if (isForbidden || (isHalted && !step.makesAttachment()) || (step.isAlternative() && mayRunProgram)) {
+            boolean isForOthers = step.needsBackup() || (step.isAlternative() && mayRunProgram);
+            if (isForbidden || isForOthers || (isHalted && !step.makesAttachment())) {
                 continue;
             }
             Support.say("%s", step.text());
@@ -143,7 +181,11 @@ final class Customer {
 
             Matcher awaited = AWAITED.matcher(step.text());
             isHalted |= awaited.lookingAt() && !lastOutput.replaceAll("\\s+", " ").contains(awaited.group(1) + ".");
-            mayRestart = step.text().contains("restart it once");
+            Matcher awaitedMeanwhile = AWAITED_MEANWHILE.matcher(step.text());
+            if (awaitedMeanwhile.lookingAt()) {
+                secondTerminal.await(awaitedMeanwhile.group(1));
+            }
+            mayRestart |= step.text().matches(".*restart (it|the broker) once.*");
             List<Host> where = step.hosts().isEmpty() ? hosts : hostsNamed(step.hosts());
             if (step.isConditionFirst()) {
                 runCommandOf(step, where);
@@ -154,6 +196,11 @@ final class Customer {
             if (!step.command().isEmpty() && !step.isConditionFirst()) {
                 runCommandOf(step, where);
             }
+
+            (step.text().matches("(?i).*send us .*") ? requested : unrequested).addAll(newAttachments());
+            if (step.text().startsWith("Follow the steps of that report")) {
+                followOwnReport();
+            }
         }
     }
 
@@ -162,8 +209,12 @@ final class Customer {
         cluster.startIfStopped(nodes);
         if (cluster.stoppedNodes().isEmpty()) {
             restartOnceWithoutLeader(List.of(Trouble.NODE));
-            cluster.waitInSync(Trouble.PARTITIONS);
+            cluster.waitInSync(allPartitions());
         }
+    }
+
+    private List<TopicPartition> allPartitions() throws Exception {
+        return cluster.admin().listTopics().names().get().stream().map(topic -> new TopicPartition(topic, 0)).toList();
     }
 
     /** A stop ends with this by default, but the combined node 1 has no controlled shutdown here (see Cluster). */
@@ -188,7 +239,7 @@ final class Customer {
 
     private boolean lacksLeader() throws Exception {
         Thread.sleep(10_000);
-        for (var partition : Trouble.PARTITIONS) {
+        for (var partition : allPartitions()) {
             if (cluster.describe(partition).leader() == null) {
                 return true;
             }
@@ -211,11 +262,10 @@ final class Customer {
             Support.run("mount", "-o", "remount,size=4g", onlyOne(where).logDir());
         } else if (sentence.startsWith("Copy the new results of all hosts")) {
             for (Host host : hosts) {
-                String name = host.name() + ".start.jsonl";
-                Files.copy(host.fromOutside(Host.HOME).resolve(name), onlyOne(where).fromOutside(Host.HOME).resolve(name),
+                Path result = host.newestResult();
+                Files.copy(result, onlyOne(where).fromOutside(Host.HOME).resolve(result.getFileName()),
                     StandardCopyOption.REPLACE_EXISTING);
             }
-            newAttachments(); // they are not for the engineer
         }
     }
 
@@ -223,7 +273,8 @@ final class Customer {
         String command = step.command().replace("HOST:PORT", cluster.bootstrapServers());
         if (command.startsWith("kafka-") && !command.contains(" | ")) { // Kafka's tools work from any host
             String output = type(where.get(0), command).output();
-            isHalted |= step.isConditionFirst() && output.matches("(?s).*Leader(Id)?:\\s+(none|-1).*");
+            Pattern objection = step.text().contains("replicated partition") ? REPLICATED_WITHOUT_LEADER : NO_LEADER;
+            isHalted |= step.isConditionFirst() && objection.matcher(output).find();
             return;
         }
 
@@ -236,6 +287,11 @@ final class Customer {
                 type(host, "cat /mnt/" + source.name() + "/tmp/stream | " + overSsh.group(3));
             } else if (step.runsSeglens("repair") || step.runsSeglens("rebuild")) {
                 repair(host, step);
+            } else if (step.runsSeglens("rescue") && command.contains(" --put-back")) {
+                repair(host, step);
+                secondTerminal.requireSuccess();
+            } else if (step.runsSeglens("rescue")) {
+                secondTerminal = host.leaveRunning(command);
             } else if (step.runsSeglens("preview")) {
                 Host.Outcome preview = type(host, command);
                 System.out.print(preview.output().indent(12));
@@ -259,6 +315,7 @@ final class Customer {
         Map<Path, Integer> before = host.checksumsOfLogDir();
         Host.Outcome outcome = host.typeAndConfirm(step.command());
         System.out.print(outcome.output().indent(12));
+        lastOutput = outcome.output();
         if (outcome.exitCode() == EXIT_REFUSED) {
             Support.require(host.checksumsOfLogDir().equals(before), "a refused repair has changed files");
             refusals++;

@@ -5,20 +5,12 @@ import java.util.*;
 /** The support side of a ticket. It has only what the customer has mailed, in a folder of its own. */
 final class Engineer {
     /** A report in Markdown. It is calm if nothing above a note was found. */
-    record Answer(String report, boolean isCalm) {
-        List<PrintedStep> steps() {
-            return PrintedStep.readAll(report);
-        }
-
-        /** What the customer would recognise if it came again. */
-        String gist() {
-            return steps().toString() + report.contains(" can be started.");
-        }
-    }
+    record Answer(String report, boolean isCalm) {}
 
     private final Path seglens;
     private final Path desk;
     private final List<String> collected = new ArrayList<>(); // the archives that show the hosts as they are
+    private final List<String> allResults = new ArrayList<>();
     private int mails;
     private Answer last;
 
@@ -54,7 +46,8 @@ final class Engineer {
         List<String> results = endingIn(".jsonl", files);
         List<String> reports = endingIn(".md", files);
         if (!results.isEmpty()) {
-            return merge(results);
+            allResults.addAll(results); // only the earlier ones show every loss
+            return merge(allResults);
         }
         if (!reports.isEmpty()) {
             return confirm(reports);

@@ -9,6 +9,7 @@ record Host(Installation installation, Cluster cluster, int node) {
     static final String USER = "nobody";
     static final String AS_BROKER = "sudo -u " + USER + " ";
     static final String HOME = "/srv/home"; // where commands are typed; the broker's user cannot enter it
+    static final String SECOND_DISK = "data2"; // beside the log dir, in one ticket
     private static final String ADMINISTRATOR = "daemon";
     private static final List<String> OPEN_FOLDERS = List.of("tmp", "var-tmp");
 
@@ -20,6 +21,12 @@ record Host(Installation installation, Cluster cluster, int node) {
 
     Path logDir() {
         return cluster.logDir(node);
+    }
+
+    /** What the first mail asks to give the program. */
+    String paths() {
+        String second = Files.exists(folder().resolve(SECOND_DISK)) ? " /srv/" + SECOND_DISK : "";
+        return " /srv/data" + second + " /srv/server.properties /srv/logs";
     }
 
     /** As with /var/lib/kafka, the broker's user owns the log dir, but not the folder above it. */
@@ -63,6 +70,14 @@ record Host(Installation installation, Cluster cluster, int node) {
         return run(ADMINISTRATOR, List.of("script", "/dev/null", "-qec", command), "y\n".repeat(command.split(" && ").length));
     }
 
+    SecondTerminal leaveRunning(String command) throws IOException {
+        Support.say("%s$ %s", name(), command);
+        Path screen = cluster.home.resolve("second-terminal.txt");
+        Process process = new ProcessBuilder(enter(ADMINISTRATOR, List.of("sh", "-ec", command)))
+            .redirectErrorStream(true).redirectOutput(screen.toFile()).start();
+        return new SecondTerminal(process, screen);
+    }
+
     private Outcome run(String user, List<String> words, String input) throws Exception {
         Support.say("%s$ %s", name(), words.get(words.size() - 1));
         Process process = new ProcessBuilder(enter(user, words)).redirectErrorStream(true).start();
@@ -99,7 +114,7 @@ record Host(Installation installation, Cluster cluster, int node) {
 
     /** The collector's archives, reports, results and tool output, but no exported records. */
     List<Path> filesToSend() throws IOException {
-        String names = ".*\\.(tgz|md)|topics\\.txt|" + name() + "(\\.start)?\\.jsonl";
+        String names = ".*\\.(tgz|md)|topics\\.txt|" + name() + "(\\.\\w+)?\\.jsonl";
         List<Path> found = new ArrayList<>();
         for (String name : List.of("home", "tmp", "var-tmp", "seglens")) {
             if (Files.exists(folder().resolve(name))) {
@@ -109,6 +124,11 @@ record Host(Installation installation, Cluster cluster, int node) {
             }
         }
         return found;
+    }
+
+    Path newestResult() throws IOException {
+        return filesToSend().stream().filter(file -> file.toString().endsWith(".jsonl"))
+            .max(Comparator.comparingLong(file -> file.toFile().lastModified())).orElseThrow();
     }
 
     private Path folder() {

@@ -20,12 +20,6 @@ record Loss(Map<String, Set<Long>> offsets) {
         return offsets.values().stream().mapToInt(Set::size).sum();
     }
 
-    /** Only for one range in each partition. */
-    boolean isNamedIn(String report) {
-        return offsets.keySet().stream().allMatch(name -> report.contains(
-            "%s (offsets %d to %d)".formatted(name, Collections.min(of(name)), Collections.max(of(name)))));
-    }
-
     @Override
     public String toString() {
         return offsets.keySet().stream().map(name -> name + ": " + Support.ranges(of(name))).toList().toString();

@@ -7,6 +7,8 @@ record PrintedStep(List<String> hosts, String text, String command) {
     private static final Pattern ON_HOST = Pattern.compile("On (" + HOST + "): (.*)");
     private static final Pattern NUMBERED = Pattern.compile("(?s)\\d+[ab]?\\. (.*?)((?:\\s+" + HOST + ":)?\\n+ *```.*)?");
     private static final Pattern COMMAND = Pattern.compile("(?s)(?:(" + HOST + "):)?\\n+ *```\\w*\\n(.*?)\\n *```");
+    private static final Pattern COLLECTOR_CALL =
+            Pattern.compile("(?m)^(\\D.* on (" + HOST + ").*)\\n+```\\w*\\n(.*seglens-collect)\\n```");
 
     static List<PrintedStep> readAll(String report) {
         List<PrintedStep> steps = new ArrayList<>();
@@ -45,6 +47,12 @@ record PrintedStep(List<String> hosts, String text, String command) {
         return above.find() ? withoutMarkup(above.group(1)) : "";
     }
 
+    /** What stands below the steps, for a customer who may not run Seglens. */
+    static List<PrintedStep> collectorCallsOf(String report) {
+        return COLLECTOR_CALL.matcher(report).results()
+            .map(call -> new PrintedStep(List.of(call.group(2)), withoutMarkup(call.group(1)), call.group(3))).toList();
+    }
+
     boolean runsSeglens(String verb) {
         return command.contains("seglens " + verb + " ");
     }
@@ -57,6 +65,11 @@ record PrintedStep(List<String> hosts, String text, String command) {
     /** For a customer who cannot do the step before it. */
     boolean isAlternative() {
         return text.matches("If you (cannot|may not).*");
+    }
+
+    /** No customer here has one. */
+    boolean needsBackup() {
+        return command.contains(" COPY");
     }
 
     /** Whether the output of the command decides about what the words ask for. */

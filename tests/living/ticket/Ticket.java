@@ -9,6 +9,11 @@ enum Ticket {
     /** The cluster keeps running, and takes more records before the answer comes. */
     ROT_ON_LEADER(Layout.COMBINED_HOSTS),
     RACK_POWER_CUT(Layout.COMBINED_HOSTS),
+    RACK_POWER_CUT_ZOOKEEPER(Layout.ZOOKEEPER),
+    /** A cleanup job has deleted all .log files, with the metadata log. The broker runs on, and a producer writes. */
+    DELETED_WHILE_RUNNING(Layout.SINGLE),
+    /** The volume of node 1 is back from a snapshot, and the others run. It has the only replica of a partition. */
+    RESTORED_SNAPSHOT(Layout.COMBINED_HOSTS),
     /** Somebody has deleted the oldest segment of the last in-sync replica. The whole cluster is stopped. */
     DELETED_FIRST_SEGMENT(Layout.COMBINED_HOSTS),
     DELETED_FIRST_SEGMENT_ZOOKEEPER(Layout.ZOOKEEPER),
@@ -35,6 +40,10 @@ enum Ticket {
     HEALTHY_CRASH(Layout.SINGLE),
     /** The others run, and lead all partitions and the quorum. */
     DISK_OF_FOLLOWER(Layout.COMBINED_HOSTS),
+    /** The same, but the disk had the only replica of a partition. */
+    DISK_WITHOUT_BACKUP(Layout.COMBINED_HOSTS),
+    /** The disk that was replaced is one of two, and has no metadata log. */
+    SECOND_DISK_WITHOUT_BACKUP(Layout.SINGLE),
     /** The whole cluster is stopped. */
     DISK_OF_LAST_IN_SYNC(Layout.ONE_CONTROLLER),
     /** The others run, and the partitions wait for the empty broker. */
@@ -46,6 +55,18 @@ enum Ticket {
 
     Ticket(Layout layout) {
         this.layout = layout;
+    }
+
+    /** Whether the first answer that has seen all files must have all steps. */
+    boolean needsOneList() {
+        return layout.isSingle()
+            || Set.of(ROT_ON_LEADER, RACK_POWER_CUT, RACK_POWER_CUT_ZOOKEEPER, RESTORED_SNAPSHOT, DISK_WITHOUT_BACKUP).contains(this);
+    }
+
+    /** Whether the lost records are gone without a repair, so that no command needs to accept their loss. */
+    boolean losesWithoutConsent() {
+        return Set.of(TRUNCATED_AT_RESTART, RACK_POWER_CUT, RACK_POWER_CUT_ZOOKEEPER, RESTORED_SNAPSHOT, DISK_WITHOUT_BACKUP,
+            SECOND_DISK_WITHOUT_BACKUP).contains(this);
     }
 
     int mostSteps() {

@@ -5,12 +5,13 @@ import java.util.function.BooleanSupplier;
 /**
  * Plays tickets from the first mail to the last. The customer sends archives or results, the engineer answers with a
  * report, and the customer follows its steps. A ticket is closed when all nodes run and the latest files are calm. Every
- * replica must then serve each acknowledged record, except those that the damage has destroyed.
+ * replica must then serve each acknowledged record, except those that the damage has destroyed, and the closing report
+ * must name exactly those.
  */
 record TicketTest(Installation installation, Path home) {
     // The mails of both sides after the first request, including the one that closes the ticket.
-    private static final int MOST_MAILS_OF_BROKER = 4;
-    private static final int MOST_MAILS_OF_CLUSTER = 6;
+    private static final int MOST_MAILS_OF_ONE_LIST = 4;
+    private static final int MOST_MAILS_OF_TWO_LISTS = 6;
     private static final int MAILS_OF_ROUND = 2;
     private static final int HEALTHY_BATCHES = 130;
     private static final int BATCHES_OF_SMALL_TOPIC = 4;
@@ -20,12 +21,15 @@ record TicketTest(Installation installation, Path home) {
             return argument.equals(ticket.toString()) || argument.equals(toString());
         }
 
-        /** A first mail with too few facts costs one more round, and so does damage that appears meanwhile. */
+        boolean mayRunProgram() {
+            return ticket != Ticket.HEALTHY_CRASH || opening == Opening.PROGRAM;
+        }
+
+        /** Facts that the engineer must ask for cost one more round, and so does damage that appears meanwhile. */
         int mostMails() {
-            boolean lacksFacts = opening == Opening.COLLECTOR || ticket == Ticket.DISK_OF_STOPPED_ZOOKEEPER_CLUSTER;
+            boolean lacksFacts = !mayRunProgram() || ticket == Ticket.DISK_OF_STOPPED_ZOOKEEPER_CLUSTER;
             int rounds = (lacksFacts ? 1 : 0) + (ticket == Ticket.NEW_DAMAGE ? 1 : 0);
-            boolean needsOneReport = ticket.layout.isSingle() || ticket == Ticket.RACK_POWER_CUT || ticket == Ticket.ROT_ON_LEADER;
-            return (needsOneReport ? MOST_MAILS_OF_BROKER : MOST_MAILS_OF_CLUSTER) + rounds * MAILS_OF_ROUND;
+            return (ticket.needsOneList() ? MOST_MAILS_OF_ONE_LIST : MOST_MAILS_OF_TWO_LISTS) + rounds * MAILS_OF_ROUND;
         }
 
         @Override
@@ -75,13 +79,15 @@ record TicketTest(Installation installation, Path home) {
         Path folder = home.resolve(play.toString().replace(':', '-'));
         Support.remove(folder);
 
-        try (Cluster cluster = new Cluster(installation.kafka(ticket.layout), ticket.layout, folder.resolve("customer"))) {
+        try (Cluster cluster = new Cluster(installation.kafka(ticket.layout), ticket.layout, folder.resolve("customer"));
+                Trouble trouble = new Trouble(cluster, ledger)) {
             cluster.restore(healthy.resolve("case"));
-            Trouble trouble = new Trouble(cluster, ledger);
             Customer customer = new Customer(installation, cluster, setUpHosts(cluster, () -> trouble.startsAsRoot));
-            customer.mayRunProgram = ticket != Ticket.HEALTHY_CRASH || play.opening() == Opening.PROGRAM;
+            customer.mayRunProgram = play.mayRunProgram();
+            customer.meanwhile = steps -> beforeSteps(ticket, steps, customer, trouble);
             Engineer engineer = new Engineer(installation.seglens(), folder.resolve("engineer"));
             int mails = exchangeMails(play, cluster, customer, engineer, trouble);
+            trouble.finishWriting();
 
             // The write that found the disk full was never acknowledged, but may have left a part of its batch.
             if (ticket == Ticket.FULL_DISK && customer.acceptedLoss.size() > 0) {
@@ -89,14 +95,15 @@ record TicketTest(Installation installation, Path home) {
                 trouble.destroyed.add(History.ORDERS, offsetOfFailedWrite, offsetOfFailedWrite);
             }
 
-            for (var partition : Trouble.PARTITIONS) {
-                new Audit(cluster, partition).verify(ledger, trouble.destroyed.of(partition));
+            for (var partition : ledger.entries.stream().map(Ledger.Entry::partition).distinct().toList()) {
+                Set<Long> destroyed = trouble.destroyed.of(partition);
+                Support.require(new Audit(cluster, partition).verify(ledger, destroyed).equals(destroyed),
+                    "%s serves records that should have been destroyed", partition);
             }
+            new NamedLoss(engineer.lastReport()).requireExactly(trouble.destroyed, ledger);
             Support.require(customer.refusals == (ticket == Ticket.NEW_DAMAGE ? 1 : 0), "%d commands refused",
                 customer.refusals);
-            // What the broker has truncated by itself needs no consent, but the customer must learn of it.
-            boolean wasOnlyTold = ticket == Ticket.TRUNCATED_AT_RESTART && customer.acceptedLoss.size() == 0
-                && trouble.destroyed.isNamedIn(engineer.lastReport());
+            boolean wasOnlyTold = ticket.losesWithoutConsent() && customer.acceptedLoss.size() == 0;
             Support.require(wasOnlyTold || customer.acceptedLoss.equals(trouble.destroyed), "the steps gave up %s instead of %s",
                 customer.acceptedLoss, trouble.destroyed);
             Support.say("closed %s after %d mails, with %d of %d records", play, mails,
@@ -111,7 +118,6 @@ record TicketTest(Installation installation, Path home) {
     /** Returns how many mails it took. */
     private static int exchangeMails(Play play, Cluster cluster, Customer customer, Engineer engineer, Trouble trouble)
             throws Exception {
-        Set<String> earlierReports = new HashSet<>();
         Customer.Mail mail = customer.openTicket(play.opening(), trouble.cause(play.ticket()));
         for (int mails = MAILS_OF_ROUND; ; mails += MAILS_OF_ROUND) {
             Support.say("-- mail %d", mails);
@@ -119,19 +125,21 @@ record TicketTest(Installation installation, Path home) {
             if (answer.isCalm() && cluster.stoppedNodes().isEmpty() && mail.followsChanges()) {
                 return mails;
             }
-            Support.require(earlierReports.add(answer.gist()), "the same report came twice");
-            Support.require(answer.steps().size() <= play.ticket().mostSteps(), "%d steps", answer.steps().size());
             Support.require(mails < play.mostMails(), "the ticket is still open after %d mails", mails);
-
-            // This happens while the report is on its way. The collector names its archives by the second.
-            Thread.sleep(1000);
-            boolean acceptsLoss = answer.steps().stream().anyMatch(PrintedStep::acceptsLoss);
-            if (play.ticket() == Ticket.ZEROED_PAGE || play.ticket() == Ticket.ROT_ON_LEADER) {
-                trouble.writeMore();
-            } else if (play.ticket() == Ticket.NEW_DAMAGE && acceptsLoss && customer.refusals == 0) {
-                trouble.zeroAnotherPage();
-            }
             mail = customer.follow(answer);
+        }
+    }
+
+    private static void beforeSteps(Ticket ticket, List<PrintedStep> steps, Customer customer, Trouble trouble)
+            throws Exception {
+        Support.require(steps.size() <= ticket.mostSteps(), "%d steps", steps.size());
+
+        Thread.sleep(1000); // the collector names its archives by the second
+        boolean acceptsLoss = steps.stream().anyMatch(PrintedStep::acceptsLoss);
+        if (ticket == Ticket.ZEROED_PAGE || ticket == Ticket.ROT_ON_LEADER) {
+            trouble.writeMore();
+        } else if (ticket == Ticket.NEW_DAMAGE && acceptsLoss && customer.refusals == 0) {
+            trouble.zeroAnotherPage();
         }
     }
 

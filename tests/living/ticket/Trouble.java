@@ -3,13 +3,16 @@ import java.nio.file.*;
 import java.time.Duration;
 import java.util.*;
 import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.*;
 import org.apache.kafka.common.*;
+import org.apache.kafka.common.serialization.StringDeserializer;
 
 /** What goes wrong on node 1 of the customer's cluster, and the truth about its records. */
-final class Trouble {
+final class Trouble implements AutoCloseable {
     static final List<TopicPartition> PARTITIONS = List.of(History.ORDERS, new TopicPartition("invoices", 0),
         new TopicPartition("prices", 0), new TopicPartition("stock", 0));
+    static final TopicPartition UNREPLICATED = new TopicPartition("single", 0); // only some tickets create it
     static final int NODE = 1;
     private static final int PAGE_BYTES = 4096;
     // A segment has 40 batches, and the healthy log 130.
@@ -23,17 +26,18 @@ final class Trouble {
     private final Cluster cluster;
     private final Ledger ledger;
     private final Path logDir;
-    private final List<Batch> batches;
+    private List<Batch> batches; // of orders, before the trouble
+    private SteadyProducer steadyProducer; // null in most tickets
 
-    Trouble(Cluster cluster, Ledger ledger) throws IOException {
+    Trouble(Cluster cluster, Ledger ledger) {
         this.cluster = cluster;
         this.ledger = ledger;
         this.logDir = cluster.logDir(NODE);
-        this.batches = Batch.readAll(logDir.resolve(History.ORDERS.toString()));
     }
 
     /** Begins with stopped nodes. Returns a consumer's error, which the customer pastes into the first mail. */
     Optional<String> cause(Ticket ticket) throws Exception {
+        batches = Batch.readAll(logDir.resolve(History.ORDERS.toString()));
         Batch batch = batches.get(BATCH_IN_SECOND_SEGMENT);
         switch (ticket) {
             case CORRUPT_INDEX -> {
@@ -52,7 +56,9 @@ final class Trouble {
                 zeroPageAt(batch);
                 return Optional.of(consumeInVain());
             }
-            case RACK_POWER_CUT -> new RackPowerCut(cluster, ledger).happen();
+            case RACK_POWER_CUT, RACK_POWER_CUT_ZOOKEEPER -> new RackPowerCut(cluster, ledger, destroyed).happen();
+            case DELETED_WHILE_RUNNING -> deleteLogsWhileWriting();
+            case RESTORED_SNAPSHOT -> restoreSnapshot();
             case DELETED_FIRST_SEGMENT, DELETED_FIRST_SEGMENT_ZOOKEEPER -> {
                 Support.run("find", logDir.resolve(History.ORDERS.toString()), "-name", "0".repeat(20) + ".*", "-delete");
                 cluster.start(cluster.layout.metadataNodes);
@@ -90,13 +96,17 @@ final class Trouble {
             case DISK_OF_FOLLOWER -> {
                 cluster.start(cluster.layout.brokers());
                 cluster.waitInSync(PARTITIONS);
-                cluster.kill(NODE);
+                killAndFailOver();
                 replaceDisk();
-                for (TopicPartition partition : PARTITIONS) {
-                    Support.waitFor("node 1 to leave the ISR", () -> cluster.describe(partition).isr().size() == 2);
-                }
-                writeMore();
             }
+            case DISK_WITHOUT_BACKUP -> {
+                startWithUnreplicatedPartition();
+                writeAndConsume();
+                killAndFailOver();
+                replaceDisk();
+                destroyed.add(UNREPLICATED, 0, ledger.of(UNREPLICATED).size() - 1);
+            }
+            case SECOND_DISK_WITHOUT_BACKUP -> replaceSecondDisk();
             case DISK_OF_LAST_IN_SYNC -> replaceDisk();
             case DISK_OF_LAST_IN_SYNC_ZOOKEEPER -> {
                 replaceDisk();
@@ -118,6 +128,20 @@ final class Trouble {
         return Optional.empty();
     }
 
+    /** Call it once the brokers run again. The ledger is complete afterwards. */
+    void finishWriting() throws Exception {
+        if (steadyProducer != null) {
+            ledger.entries.addAll(steadyProducer.finish());
+        }
+    }
+
+    @Override
+    public void close() {
+        if (steadyProducer != null) {
+            steadyProducer.close();
+        }
+    }
+
     void zeroAnotherPage() throws IOException {
         zeroPageAt(batches.get(BATCH_IN_THIRD_SEGMENT));
     }
@@ -135,6 +159,66 @@ final class Trouble {
         int number = ledger.entries.size();
         var record = new ProducerRecord<>(History.ORDERS.topic(), Ledger.key(number), Ledger.value(History.ORDERS, number));
         ledger.entries.add(new Ledger.Entry(History.ORDERS, producer.send(record).get().offset(), number, false));
+    }
+
+    private void deleteLogsWhileWriting() throws Exception {
+        cluster.start(List.of(NODE));
+        steadyProducer = new SteadyProducer(cluster);
+        steadyProducer.awaitProgress();
+        Support.run("find", logDir, "-name", "*.log", "-delete");
+        steadyProducer.awaitProgress();
+    }
+
+    private void restoreSnapshot() throws Exception {
+        startWithUnreplicatedPartition();
+        writeAndConsume();
+        Path snapshot = cluster.home.resolve("snapshot");
+        cluster.copyAsIfKilled(snapshot);
+        int firstLost = ledger.of(UNREPLICATED).size();
+
+        writeAndConsume();
+        killAndFailOver();
+        Support.copy(snapshot.resolve(cluster.files().relativize(logDir)), logDir);
+        destroyed.add(UNREPLICATED, firstLost, ledger.of(UNREPLICATED).size() - 1);
+    }
+
+    private void startWithUnreplicatedPartition() throws Exception {
+        cluster.start(cluster.layout.brokers());
+        new History(cluster).create(UNREPLICATED, List.of(NODE), Map.of("min.insync.replicas", "1"));
+        cluster.waitInSync(PARTITIONS);
+        cluster.reassign(History.ORDERS, cluster.layout.brokers());
+    }
+
+    private void writeAndConsume() throws Exception {
+        History history = new History(cluster);
+        try (var producer = History.producer(cluster, Map.of())) {
+            history.send(producer, History.ORDERS, 4, false);
+            history.send(producer, UNREPLICATED, 4, false);
+        }
+        ledger.entries.addAll(history.ledger.entries);
+        consumeAll(UNREPLICATED);
+    }
+
+    /** Unlike an administrator's, a consumer's commit has a leader epoch, and proves that the records were there. */
+    private void consumeAll(TopicPartition partition) throws InterruptedException {
+        Map<String, Object> settings = cluster.clientSettings();
+        settings.putAll(Map.of("group.id", "billing", "auto.offset.reset", "earliest"));
+        try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+            consumer.assign(List.of(partition));
+            Support.waitFor("the group to read " + partition, () -> {
+                consumer.poll(Duration.ofSeconds(1));
+                return consumer.position(partition) == ledger.of(partition).size();
+            });
+            consumer.commitSync();
+        }
+    }
+
+    private void killAndFailOver() throws Exception {
+        cluster.kill(NODE);
+        for (TopicPartition partition : PARTITIONS) {
+            Support.waitFor("node 1 to leave the ISR", () -> cluster.describe(partition).isr().size() == 2);
+        }
+        writeMore();
     }
 
     private void zeroCheckpoint() throws IOException {
@@ -218,6 +302,25 @@ final class Trouble {
     private void replaceDisk() throws Exception {
         cluster.replaceDisk(NODE, false);
         Support.run("chown", Host.USER + ":", logDir);
+    }
+
+    private void replaceSecondDisk() throws Exception {
+        cluster.start(List.of(NODE));
+        consumeAll(History.ORDERS); // so that the groups are on the first disk
+        cluster.stop(List.of(NODE));
+
+        Path disk = logDir.resolveSibling(Host.SECOND_DISK);
+        String identity = Files.readString(logDir.resolve("meta.properties")).replaceFirst("directory.id=.*\n", "");
+        Files.writeString(Files.createDirectory(disk).resolve("meta.properties"), identity);
+        Support.run("chown", "-R", Host.USER + ":", disk);
+        Support.run("sed", "-i", "/^log.dirs=/s|$|,/srv/" + Host.SECOND_DISK + "|", cluster.settings(NODE));
+
+        // A new partition goes to the disk that has the fewest.
+        startWithUnreplicatedPartition();
+        writeAndConsume();
+        cluster.stop(List.of(NODE));
+        Support.run("find", disk, "-mindepth", "1", "-delete");
+        destroyed.add(UNREPLICATED, 0, ledger.of(UNREPLICATED).size() - 1);
     }
 
     private static Path indexOf(Batch batch) {
