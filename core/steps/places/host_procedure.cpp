@@ -283,7 +283,8 @@ std::optional<Procedure> endingWithRequest(const CaseFacts& ofCase, const Slotte
     if (!onHosts.addAllButChecks(workBeforeAnswer(work))) {
         return std::nullopt;
     }
-    return std::move(onHosts).closedWith(requestBeforeStart(ofCase, all, places));
+    const Actions request = requestBeforeStart(ofCase, onHosts.done(), all, places);
+    return std::move(onHosts).closedWith(request);
 }
 
 std::optional<Procedure> endingWithStart(const CaseFacts& ofCase, const SlottedActions& actions,

@@ -21,7 +21,7 @@ namespace {
 /// The full check of more than this would keep a stopped broker down for too long.
 constexpr std::uint64_t kMostBytesCheckedBeforeStart = std::uint64_t{100} << 30;
 
-bool isLargeAndStopped(const Case& subject, const Broker& broker)
+std::uint64_t logBytesOfBroker(const Case& subject, const Broker& broker)
 {
     std::uint64_t bytes = 0;
     for (const std::size_t logDir : broker.logDirs) {
@@ -33,7 +33,22 @@ bool isLargeAndStopped(const Case& subject, const Broker& broker)
             bytes += logBytesOnBroker({logDir, dir}, subject);
         }
     }
-    return !broker.wasRunning() && bytes > kMostBytesCheckedBeforeStart;
+    return bytes;
+}
+
+bool leavesLargeBrokerStopped(const Case& subject, const Actions& done)
+{
+    for (std::size_t i = 0; i < subject.brokers().size(); ++i) {
+        const auto stopsIt = [i](const Action& each) {
+            return each.kind == StepSpec::Stop && std::ranges::count(each.brokers, i) > 0;
+        };
+        const Broker& broker = subject.brokers()[i];
+        const bool isStopped = !broker.wasRunning() || std::ranges::any_of(done, stopsIt);
+        if (isStopped && logBytesOfBroker(subject, broker) > kMostBytesCheckedBeforeStart) {
+            return true;
+        }
+    }
+    return false;
 }
 
 std::vector<std::string> partitionsUnderSuspicion(const Assessment& assessment)
@@ -135,12 +150,11 @@ Action mergeBeside(const Action& check)
 
 } // namespace
 
-Actions requestBeforeStart(const CaseFacts& ofCase, const Actions& withheld, std::span<const StepBroker> places)
+Actions requestBeforeStart(const CaseFacts& ofCase, const Actions& done, const Actions& all,
+                           std::span<const StepBroker> places)
 {
     // The answer needs all hosts, so one large broker limits the check on each. A report has no --also-read.
-    const Case& subject = ofCase.subject();
-    const bool isLimited =
-        std::ranges::any_of(subject.brokers(), [&](const Broker& each) { return isLargeAndStopped(subject, each); });
+    const bool isLimited = leavesLargeBrokerStopped(ofCase.subject(), done);
     const bool areMerged = isLimited || mayHaveOtherNodes(ofCase, places);
 
     Actions request = checksOfHosts(ofCase, places, areMerged);
@@ -155,8 +169,8 @@ Actions requestBeforeStart(const CaseFacts& ofCase, const Actions& withheld, std
     }
 
     Action follow{.what = act::FollowNewReport{}, .caveats = {caveat::StartWithoutProof{}}};
-    const auto hold = std::ranges::find(withheld, StepSpec::Hold, &Action::kind);
-    if (hold != withheld.end()) {
+    const auto hold = std::ranges::find(all, StepSpec::Hold, &Action::kind);
+    if (hold != all.end()) {
         follow.kind = StepSpec::Hold;
         follow.incidents = hold->incidents;
         follow.caveats.insert(follow.caveats.begin(), caveat::NoAutomaticRestart{});

@@ -6,8 +6,10 @@
 
 namespace core {
 
-/// Ends a procedure before any start. `withheld` are all actions of the case, whose holds the request keeps up.
-Actions requestBeforeStart(const CaseFacts& ofCase, const Actions& withheld, std::span<const StepBroker> places);
+/// Ends a procedure after the steps `done`, and before any start. It keeps up the holds among `all` actions of the
+/// case.
+Actions requestBeforeStart(const CaseFacts& ofCase, const Actions& done, const Actions& all,
+                           std::span<const StepBroker> places);
 
 /// Its result closes the ticket, or else has the next steps, as when a preview has refused the start.
 Actions closingRequest(const CaseFacts& ofCase, const Actions& done, std::span<const StepBroker> places);

@@ -65,17 +65,19 @@ public:
         // Placeholders cannot tell one log directory from another, and are not worth it if a request follows anyway.
         const bool lacksPaths = std::ranges::none_of(ofCase_.commands().origins(), &Origin::isKnown) &&
                                 (case_.logDirs().size() > 1 || isPartial_);
-        return (givesUpRecords && mayOverlookCopy_) || removesUnreadPartition(action) ||
+        return (givesUpRecords && mayOverlookCopy_) || changesUnreadPartition(action) ||
                fetchesFromUnseenBroker(action) || (action.kind == StepSpec::Stop && lacksPaths);
     }
 
 private:
-    bool removesUnreadPartition(const Action& action) const
+    bool changesUnreadPartition(const Action& action) const
     {
         const auto isUnread = [this](const Action::Removal& each) {
             return parsePartitionDirName(each.dir) && lacksSegments(case_, each.logDir, each.dir);
         };
-        return std::ranges::any_of(action.removes, isUnread) || (action.movesOut != MovedOut::Nothing && isPartial_);
+        const bool repairsAll = action.repair && action.repair->partitions.empty() && action.repair->ids.empty();
+        const bool reachesAll = repairsAll || action.movesOut != MovedOut::Nothing;
+        return std::ranges::any_of(action.removes, isUnread) || (reachesAll && isPartial_);
     }
 
     bool fetchesFromUnseenBroker(const Action& action) const

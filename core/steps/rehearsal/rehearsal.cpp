@@ -11,7 +11,6 @@
 #include <new>
 
 #include "core/start/start_loss.h"
-#include "core/steps/rehearsal/joint_repair.h"
 #include "core/steps/rehearsal/repair_attempts.h"
 #include "core/steps/rehearsal/segment_rebuilds.h"
 
@@ -127,18 +126,7 @@ ChosenRepairs rehearseRepairs(const Case& subject, const Assessment& assessment,
             RepairTrials trials(subject, assessment, options, candidates);
             trials.beginRehearsal(withoutProgress, noEvents);
             attemptRepairs(trials);
-            const RepairRequest ofCase = trials.commands().request();
-            ChosenRepairs separate = std::move(trials).finish();
-            const std::optional<RepairRequest> request = jointRequestFor(separate, ofCase);
-            if (!request) {
-                return separate;
-            }
-
-            RepairTrials again(subject, assessment, options, candidates);
-            again.beginRehearsal(withoutProgress, noEvents);
-            attemptJointRepair(again, *request);
-            ChosenRepairs joint = std::move(again).finish();
-            return isJointRepairAsGood(joint, separate) ? std::move(joint) : std::move(separate);
+            return std::move(trials).finish();
         } catch (const Error& error) { // such as no room for a temporary file
             decision.whyNot = sentence(CORE_TEXT("core", "the simulation failed (%1)"), {arg::error(error)});
         } catch (const std::bad_alloc&) {

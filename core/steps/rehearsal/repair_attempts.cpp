@@ -366,16 +366,17 @@ void attemptNamedWithLoss(RepairTrials& trials)
     }
 }
 
-/// Offers one command that names the findings of the root files. With `WithLoss`, it also takes those that cost what
-/// the file said.
-void offerRepairOfRootFiles(RepairTrials& trials, NamedRepairs kind)
+/// Offers one command that names the findings of the root files. On a host, a command with neither --finding nor
+/// --partition would also change partitions that nobody has seen.
+void attemptRootFilesOnHosts(RepairTrials& trials)
 {
+    if (!trials.commands().isForOrigin()) {
+        return;
+    }
+
     // On a host, ownership is restored by chown.
-    const auto needsOtherCommand = [kind](const Finding& problem) {
-        // A line about one partition can be the proof of its loss, and is then left to that partition's repair.
-        const bool isAllowed =
-            hasAutomaticRepair(problem) || (kind == NamedRepairs::WithLoss && problem.lineOf.empty());
-        return !isAllowed || !problem.dir.empty() || problem.repair.verb == RepairVerb::Permissions;
+    const auto needsOtherCommand = [](const Finding& problem) {
+        return !hasAutomaticRepair(problem) || !problem.dir.empty() || problem.repair.verb == RepairVerb::Permissions;
     };
 
     RepairRequest request = trials.commands().request();
@@ -393,14 +394,6 @@ void offerRepairOfRootFiles(RepairTrials& trials, NamedRepairs kind)
         }
     }
     trials.offer(request, group);
-}
-
-/// On a host, a command with neither --finding nor --partition would also change partitions that nobody has seen.
-void attemptRootFilesOnHosts(RepairTrials& trials)
-{
-    if (trials.commands().isForOrigin()) {
-        offerRepairOfRootFiles(trials, NamedRepairs::WithoutLoss);
-    }
 }
 
 using RepairAttempt = void (*)(RepairTrials&);
@@ -426,17 +419,6 @@ void attemptRepairs(RepairTrials& trials)
     for (const RepairAttempt attempt : kRepairAttempts) {
         attempt(trials);
     }
-}
-
-void attemptJointRepair(RepairTrials& trials, const RepairRequest& request)
-{
-    offerRepairOfRootFiles(trials, NamedRepairs::WithLoss);
-
-    CandidateGroup group;
-    std::ranges::copy_if(trials.repairable(), std::back_inserter(group), [&](const RepairCandidate* candidate) {
-        return request.partitions.contains(lastName(trials.problems().fixOf(*candidate).partition()));
-    });
-    trials.offer(request, group);
 }
 
 } // namespace core

@@ -8,7 +8,4 @@ namespace core {
 /// Offers each kind of command to `trials`, which keeps those that achieve something. Throws what its offer() throws.
 void attemptRepairs(RepairTrials& trials);
 
-/// Offers the repairs of the root files, and then this one request for all its partitions (joint_repair.h).
-void attemptJointRepair(RepairTrials& trials, const RepairRequest& request);
-
 } // namespace core

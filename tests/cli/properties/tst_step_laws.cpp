@@ -228,7 +228,7 @@ private Q_SLOTS:
         QVERIFY2(test::mentions(empty, "kafka-storage.sh format") && !test::mentions(empty, "KAFKA_USER"),
                  empty.c_str());
         QVERIFY(test::mentions(empty, "--config /srv/kafka/config/server.properties"));
-        QVERIFY(test::mentions(answerOfPaths("check", {ticket + u"a2.tgz"_s}).at("steps").dump(), "second startup"));
+        QVERIFY(test::mentions(answerOfPaths("check", {ticket + u"a2.tgz"_s}).dump(), "second startup"));
         QVERIFY(test::mentions(answerOfPaths("check", {ticket + u"restored"_s}).dump(), "Restart broker 1 once more"));
 
         const QString beforeStart = QString::fromStdString(test::fixture("closing/second-disk-restored"));

@@ -163,7 +163,7 @@ private Q_SLOTS:
         QVERIFY(succeeds("host/seglens/" + repair + " --yes; test $? = 4"));
     }
 
-    void allPartitionsShareOneRepair()
+    void rootFilesAndPartitionsAreRepairedInTurn()
     {
         setUpHost("host", recorded("moved-and-kept-files") + "/before");
         QVERIFY(succeeds("cd host/data && echo x >replication-offset-checkpoint && printf abc "
@@ -172,10 +172,11 @@ private Q_SLOTS:
         QVERIFY(collect("host", "cut-0 tx-0"));
 
         const Commands repairs = commandsWith(" repair ", stepsOf("host.tgz"));
-        QCOMPARE(repairs.size(), 2U);
-        QVERIFY(test::mentions(repairs[0], " --finding "));
-        QVERIFY(test::mentions(repairs[1], "--partition cut-0 --partition tx-0 --accept-loss --only-offsets cut-0:"));
-        QVERIFY(succeeds(repairs[0] + " --yes") && succeeds(repairs[1] + " --yes"));
+        QCOMPARE(repairs.size(), 3U);
+        for (const std::string& repair : repairs) {
+            QVERIFY2(test::mentions(repair, " --finding ") || test::mentions(repair, " --partition "), repair.c_str());
+            QVERIFY(succeeds(repair + " --yes"));
+        }
 
         // Only the high watermarks stay degraded, until the broker has run.
         QCOMPARE(test::StepBench::run("check host/data --backup host/seglens/backup --fail-on wrong").exitCode, 0);

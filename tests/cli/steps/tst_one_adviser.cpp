@@ -138,29 +138,20 @@ private Q_SLOTS:
         const AdvisedTicket ticket("fixed-still-fatal");
         const CheckAnswer answer = advisedOn("case/c1.tgz");
         QVERIFY(!answer.has("logged-failure"));
-        QVERIFY2(mentions(answer.steps().dump(), "seglens preview"), answer.steps().dump().c_str());
+        QVERIFY2(mentions(answer.steps().dump(), "seglens report"), answer.steps().dump().c_str());
 
         // Without the list of owners, nothing shows that the access was granted.
         QCOMPARE(std::system("mkdir bare && tar xzf case/c1.tgz -C bare && rm bare/files.txt"), 0);
         QVERIFY(advisedOn("bare").has("logged-failure"));
     }
 
-    void theOnlyVoterIsToldWhatDisappears()
+    void noUnreadPartitionIsMovedForAnAdoption()
     {
         const AdvisedTicket ticket("only-voter-loop");
         const CheckAnswer answer = advisedOn("case/a1.tgz");
         QCOMPARE(answer.evidence("kraft-topics-lost").at("topicCount"), 1);
-        QVERIFY2(mentions(answer.steps().dump(), "--adopt"), answer.steps().dump().c_str());
+        QCOMPARE(stepKinds(answer.steps()), "check hold");
         QVERIFY(!mentions(answer.json().dump(), "intact voter"));
-    }
-
-    void anAdoptionGetsThePathsOfTheManifest()
-    {
-        const AdvisedTicket ticket("only-voter-loop");
-        const std::string steps = advisedOn("case/a1.tgz").steps().dump();
-        QVERIFY2(mentions(steps, "/srv/kafka/data --adopt /srv/kafka/data-old") &&
-                     mentions(steps, "--config /srv/kafka/config/server.properties") && !mentions(steps, "LOG_DIR"),
-                 steps.c_str());
     }
 
     void aGapOfTheOnlyVoterLeadsToAnAdoption()

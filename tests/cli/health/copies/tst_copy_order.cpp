@@ -233,7 +233,6 @@ private Q_SLOTS:
     {
         const test::CliRun run = checkAsJson({ticketFile("unreadable-dir", "root-owned.tgz")});
         QCOMPARE(problemIdsOf(run), "fs-index-not-writable fs-log-not-writable ");
-        QCOMPARE(requestedCallsOf(run), "");
         QVERIFY(test::mentions(test::CheckAnswer(run).steps().dump(), "chown -RH 65534 /srv/kafka/data "));
         QVERIFY(!test::mentions(test::CheckAnswer(run).steps().dump(), "-0 < seglens-collect")); // needs no partition
     }

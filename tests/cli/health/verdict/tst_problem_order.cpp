@@ -191,7 +191,9 @@ private Q_SLOTS:
                  preview.c_str());
 
         const std::string page = runCli({"report", archive, "--output", "-"}).out;
-        QVERIFY2(mentions(page, "\n1. Run the collector") && !mentions(page, "\n2. "), page.c_str());
+        QVERIFY2(mentions(page, "\n1. Check all files") && !mentions(page, "\n3. "), page.c_str());
+        QVERIFY(!mentions(page, "cannot change the files") &&
+                !mentions(runCli({"check", archive}).out, "cannot change"));
     }
 
     void aCorruptIndexOfALonePartitionGetsNoQuestion()
