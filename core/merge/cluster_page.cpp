@@ -5,6 +5,7 @@
 #include "core/merge/cluster_page.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "core/health/permission/permission_words.h"
 #include "core/health/problem_order.h"
@@ -87,6 +88,10 @@ void addAnswer(FrontPage& page, const ClusterReport& report)
         page.headline = sentence(CORE_TEXT("core", "The files are repaired."));
     }
     addFollowUps(page, report.assessment);
+    if (page.incidents.empty() && page.done.empty() && !page.loss.empty()) { // a reader stops at "No problems found"
+        page.outlook.insert(page.outlook.begin(), std::move(page.headline));
+        page.headline = std::exchange(page.loss, {});
+    }
     addSourceQuestion(page, report.assessment);
 }
 

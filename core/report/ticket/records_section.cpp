@@ -70,7 +70,7 @@ std::string placesCell(const RowTotal& total, std::size_t mostNamed, const Repor
     return lines;
 }
 
-ReportBlock affectedTable(std::span<const PartitionRecords> partitions, bool namesPartitions,
+ReportBlock affectedTable(std::span<const PartitionRecords> partitions, bool namesPartitions, bool hasSteps,
                           const ReportLanguage& language)
 {
     std::map<std::pair<RecordState, StateAfter>, RowTotal> totals;
@@ -94,8 +94,8 @@ ReportBlock affectedTable(std::span<const PartitionRecords> partitions, bool nam
     const auto said = [&language](const char* pattern, TextArgs args = {}) {
         return language.text(sentence(pattern, std::move(args)));
     };
-    // The report that closes a ticket has only an accepted loss, which no step changes.
-    const bool isSettled = totals.size() == 1 && totals.contains({RecordState::GivenUp, StateAfter::NeedsBackup});
+    const bool isOnlyAccepted = totals.size() == 1 && totals.contains({RecordState::GivenUp, StateAfter::NeedsBackup});
+    const bool isSettled = !hasSteps || isOnlyAccepted;
     ReportBlock table{.kind = ReportBlock::Kind::Records};
     table.records.push_back(
         {.count = said(CORE_TEXT("core", "Records")),
@@ -210,7 +210,7 @@ Text timeCell(std::span<const DamagedRecords> dated, const std::string& partitio
 } // namespace
 
 std::vector<ReportBlock> recordsBlocks(std::span<const PartitionRecords> partitions, const std::string& headline,
-                                       const ReportLanguage& language)
+                                       bool hasSteps, const ReportLanguage& language)
 {
     const bool areSeveral = partitions.size() > 1;
     std::vector<ReportBlock> blocks;
@@ -224,7 +224,7 @@ std::vector<ReportBlock> recordsBlocks(std::span<const PartitionRecords> partiti
     }
 
     const PartitionRecords& worst = partitions.front();
-    blocks.push_back(affectedTable(partitions, areSeveral || !hasWholeName(headline, worst.name), language));
+    blocks.push_back(affectedTable(partitions, areSeveral || !hasWholeName(headline, worst.name), hasSteps, language));
     if (!areSeveral) {
         blocks.back().text = language.text(sumOfRows(worst));
     }

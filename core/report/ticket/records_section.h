@@ -9,7 +9,7 @@ namespace core {
 /// The blocks below the heading. `partitions` is in the order of chooseDrawnPartitions(). If the `headline` names the
 /// only partition, the table does not.
 std::vector<ReportBlock> recordsBlocks(std::span<const PartitionRecords> partitions, const std::string& headline,
-                                       const ReportLanguage& language);
+                                       bool hasSteps, const ReportLanguage& language);
 
 /// A table with a row for each range, for the evidence, with the times that `dated` has. It has no rows if page 1 lists
 /// all ranges.

@@ -151,8 +151,8 @@ private:
 
     void addRecords()
     {
-        std::vector<ReportBlock> blocks =
-            recordsBlocks(page_.records, english(page_.headline) + ' ' + english(page_.loss), language_);
+        std::vector<ReportBlock> blocks = recordsBlocks(
+            page_.records, english(page_.headline) + ' ' + english(page_.loss), !page_.steps.empty(), language_);
         if (std::string svg = timelineSvg(page_.pictured, page_.replicas, {}, language_, page_.accounts);
             !svg.empty()) {
             blocks.insert(blocks.begin(), {Kind::Picture, std::move(svg)});
