@@ -57,6 +57,7 @@ constexpr auto kCommands = std::to_array<Command>({
     {"undo", runUndo},
     {"resume", runResume},
     {"place", runPlace},
+    {"rescue", runRescue},
     {"history", runHistory},
     {"explain", runExplain},
     {"move", runMove},

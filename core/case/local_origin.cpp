@@ -1,7 +1,6 @@
 #include "core/case/local_origin.h"
 
 #include <algorithm>
-#include <cstdlib>
 
 #include "core/base/byte_cursor.h"
 #include "core/base/escape.h"
@@ -45,15 +44,6 @@ void takeOwnerOfLocalLogDir(Origin& origin, const std::string& logDir)
     }
 }
 
-/// As for the collector, a container with an init system is administered like a host.
-bool isThisHostContainer()
-{
-    if (const char* const stated = std::getenv("SEGLENS_CONTAINER")) {
-        return std::string_view(stated) == "yes";
-    }
-    return sys::hasOwnPidNamespace() && !statusOf("/run/systemd/system");
-}
-
 } // namespace
 
 bool addFactsOfThisHost(Origin& origin, const Case& subject, const std::string& path)
@@ -63,7 +53,7 @@ bool addFactsOfThisHost(Origin& origin, const Case& subject, const std::string& 
         return false;
     }
     takeOwnerOfLocalLogDir(origin, path);
-    origin.inContainer = isThisHostContainer();
+    origin.inContainer = sys::isInContainer();
     origin.hasProgram = statusOf(joinPath(workFolderOnHost(origin), "seglens")).has_value();
 
     const CaseEvidence& evidence = subject.evidence();

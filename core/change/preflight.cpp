@@ -368,7 +368,8 @@ PreflightLine checkPlaces(const RepairPlan& plan)
     if (!root || !system) {
         return {false, {kGone, {arg::path(plan.rootPath)}}};
     }
-    if (const char* const odd = withoutAtomicRename(*system)) {
+    // A rescue has no other way to bring records back to NFS, and what it writes stays in its own folder too.
+    if (const char* const odd = withoutAtomicRename(*system); odd != nullptr && plan.verb != "rescue") {
         return {false, {kOddSystem, {arg::path(plan.rootPath), arg::words(odd)}}};
     }
     for (const std::string& dir : dirsOf(plan)) {

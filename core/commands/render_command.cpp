@@ -52,7 +52,8 @@ std::string renderLink(const Command& link, const CommandPlace& place)
 
     // The journals in that folder tell the other commands which losses were accepted.
     const bool usesJournals = link.isSeglens("repair") || link.isSeglens("rebuild") || link.isSeglens("preview") ||
-                              link.isSeglens("check") || link.isSeglens("report") || link.isSeglens("truncate");
+                              link.isSeglens("check") || link.isSeglens("report") || link.isSeglens("truncate") ||
+                              link.has("--put-back") || link.has("--moved-from");
     if (usesJournals && !place.backupFolder.empty()) {
         line += " --backup " + shellWord(place.backupFolder);
     }

@@ -6,28 +6,14 @@
 
 #include "core/base/kafka_names.h"
 #include "core/io/lock_holders.h"
+#include "core/io/other_process.h"
 #include "core/io/path.h"
 #include "core/io/path_status.h"
-#include "core/io/syscalls.h"
+#include "core/io/system.h"
 
 namespace core {
 
 namespace {
-
-/// Only the kind of lock that Java takes names its process, and only within our PID namespace.
-std::optional<int> processThatLocks(const std::string& logDir)
-{
-    const std::string path = joinPath(logDir, kLockFile);
-    if (!isOfKind(path, PathKind::File)) {
-        return processWithDeletedLock(logDir);
-    }
-    const OpenFile file(::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK));
-    struct flock lock = {};
-    lock.l_type = F_WRLCK;
-    lock.l_whence = SEEK_SET;
-    const bool isLocked = file && ::fcntl(file.fd(), F_OFD_GETLK, &lock) == 0 && lock.l_type != F_UNLCK;
-    return isLocked && lock.l_pid > 0 ? std::optional(lock.l_pid) : std::nullopt;
-}
 
 constexpr const char* kDigitsOfNames = "0123456789";
 
@@ -56,40 +42,67 @@ bool isPathOfLiveSegment(const std::string& path)
 
 } // namespace
 
-std::optional<std::vector<DeletedLogFile>> deletedLogFilesOfBroker(const std::string& logDir)
+std::optional<int> processThatLocks(const std::string& logDir)
 {
-    namespace fs = std::filesystem;
+    const std::string path = joinPath(logDir, kLockFile);
+    if (!isOfKind(path, PathKind::File)) {
+        return processWithDeletedLock(logDir);
+    }
+    const OpenFile file(::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK));
+    struct flock lock = {};
+    lock.l_type = F_WRLCK;
+    lock.l_whence = SEEK_SET;
+    const bool isLocked = file && ::fcntl(file.fd(), F_OFD_GETLK, &lock) == 0 && lock.l_type != F_UNLCK;
+    return isLocked && lock.l_pid > 0 ? std::optional(lock.l_pid) : std::nullopt;
+}
+
+std::optional<OpenSegment> segmentBehind(const std::string& descriptor)
+{
     constexpr std::string_view kDeletedMark = " (deleted)";
 
-    const std::optional<int> pid = processThatLocks(logDir);
-    if (!pid) {
+    std::error_code closedMeanwhile;
+    std::string path = std::filesystem::read_symlink(descriptor, closedMeanwhile);
+    const bool isDeleted = path.ends_with(kDeletedMark);
+    path.resize(path.size() - (isDeleted ? kDeletedMark.size() : 0));
+
+    const bool isNfsFile = !isDeleted && lastName(path).starts_with(".nfs") && isInLivePartitionDir(path);
+    if (!isPathOfLiveSegment(path) && !isNfsFile) {
         return std::nullopt;
     }
-    const std::string process = "/proc/" + std::to_string(*pid);
+    return OpenSegment{.descriptor = descriptor, .path = path, .isDeleted = isDeleted, .isNfsFile = isNfsFile};
+}
 
-    bool hasSegmentOpen = false;
-    std::map<std::string, DeletedLogFile> byPath;
-    std::error_code failed;
-    for (fs::directory_iterator each(process + "/fd", failed); each != fs::directory_iterator();
-         each.increment(failed)) {
-        std::error_code closedMeanwhile;
-        std::string path = fs::read_symlink(each->path(), closedMeanwhile);
-        const bool isDeleted = path.ends_with(kDeletedMark);
-        path.resize(path.size() - (isDeleted ? kDeletedMark.size() : 0));
-        const bool isNfsFile = !isDeleted && lastName(path).starts_with(".nfs") && isInLivePartitionDir(path);
-        if (!isPathOfLiveSegment(path) && !isNfsFile) {
-            continue;
+std::vector<OpenSegment> openSegmentsOf(int process)
+{
+    const std::string descriptors = "/proc/" + std::to_string(process) + "/fd";
+    std::vector<OpenSegment> segments;
+    for (const std::string& number : sys::namesIn(descriptors).value_or(std::vector<std::string>())) {
+        if (std::optional<OpenSegment> segment = segmentBehind(joinPath(descriptors, number))) {
+            segments.push_back(std::move(*segment));
         }
-        hasSegmentOpen = true;
-        if (const std::optional<PathStatus> status = isDeleted || isNfsFile ? statusOf(each->path()) : std::nullopt) {
-            byPath[path] = {.path = std::string(process).append("/root").append(path),
-                            .size = status->size,
-                            .isNfsFile = isNfsFile};
-        }
+    }
+    return segments;
+}
+
+std::optional<std::vector<DeletedLogFile>> deletedLogFilesOfBroker(const std::string& logDir)
+{
+    const std::optional<int> id = processThatLocks(logDir);
+    const std::optional<OtherProcess> process = id ? processWithId(*id) : std::nullopt;
+    if (!process) {
+        return std::nullopt;
     }
     // A broker has every segment open, so a process without any only holds the lock.
-    if (failed || !hasSegmentOpen) {
+    const std::vector<OpenSegment> segments = openSegmentsOf(process->id);
+    if (segments.empty()) {
         return std::nullopt;
+    }
+
+    std::map<std::string, DeletedLogFile> byPath;
+    for (const OpenSegment& segment : segments) {
+        if (const auto status = segment.vanishesWhenClosed() ? statusOf(segment.descriptor) : std::nullopt) {
+            byPath[segment.path] = {
+                .path = process->pathTo(segment.path), .size = status->size, .isNfsFile = segment.isNfsFile};
+        }
     }
 
     std::vector<DeletedLogFile> files;

@@ -9,6 +9,24 @@
 
 namespace core {
 
+/// Only the kind of lock that Java takes names its process, and only within our PID namespace.
+std::optional<int> processThatLocks(const std::string& logDir);
+
+/// A segment that a process has open, and that Kafka itself is not about to delete.
+struct OpenSegment {
+    std::string descriptor = {}; // as a path in /proc
+    std::string path = {};       // its last one, as the broker names it
+    bool isDeleted = false;
+    bool isNfsFile = false;
+
+    bool vanishesWhenClosed() const { return isDeleted || isNfsFile; }
+};
+
+/// Nothing if the descriptor is closed, or is that of something else.
+std::optional<OpenSegment> segmentBehind(const std::string& descriptor);
+/// Empty if the descriptors cannot be seen.
+std::vector<OpenSegment> openSegmentsOf(int process);
+
 struct DeletedLogFile {
     std::string path = {}; // where it was. It leads there also if the broker has its own mounts, as in a container
     std::uint64_t size = 0;

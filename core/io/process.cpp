@@ -2,9 +2,11 @@
 
 #include <cerrno>
 #include <csignal>
+#include <cstdlib>
 #include <fcntl.h>
 #include <poll.h>
 #include <sys/ioctl.h>
+#include <sys/resource.h>
 #include <unistd.h>
 
 #include "core/io/path_status.h"
@@ -83,9 +85,28 @@ void holdStopSignals(bool held)
 
 bool waitForStopSignal()
 {
-    const sigset_t signals = stopSignals();
+    sigset_t signals = stopSignals();
     int signal = 0;
-    return ::sigwait(&signals, &signal) == 0;
+    while (::sigwait(&signals, &signal) == 0) {
+        signals = stopSignals(); // ignoreHangUp() may have been called during the wait
+        if (sigismember(&signals, signal) == 1) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void ignoreHangUp()
+{
+    std::signal(SIGHUP, SIG_IGN);
+}
+
+std::size_t raiseOpenFileLimit()
+{
+    rlimit limit = {};
+    ::getrlimit(RLIMIT_NOFILE, &limit);
+    const rlimit raised = {limit.rlim_max, limit.rlim_max};
+    return static_cast<std::size_t>(::setrlimit(RLIMIT_NOFILE, &raised) == 0 ? raised.rlim_cur : limit.rlim_cur);
 }
 
 void lowerThreadPriority()
@@ -95,11 +116,14 @@ void lowerThreadPriority()
 #endif
 }
 
-bool hasOwnPidNamespace()
+bool isInContainer()
 {
+    if (const char* const stated = std::getenv("SEGLENS_CONTAINER")) {
+        return std::string_view(stated) == "yes";
+    }
     constexpr std::uint64_t kInitialPidNamespace = 4026531836;
     const std::optional<PathStatus> processes = statusOf("/proc/self/ns/pid");
-    return processes && processes->inode != kInitialPidNamespace;
+    return processes && processes->inode != kInitialPidNamespace && !statusOf("/run/systemd/system");
 }
 
 } // namespace core::sys

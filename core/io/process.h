@@ -28,11 +28,16 @@ void ignoreWriteSignals();
 void holdStopSignals(bool held);
 /// Waits for one of these signals, which must be held.
 bool waitForStopSignal();
+/// From now on, the loss of the terminal is no signal to stop.
+void ignoreHangUp();
+
+/// Allows this process as many open files as the system lets it have, and returns that number.
+std::size_t raiseOpenFileLimit();
 
 /// For the calling thread and those that it starts, and for good. Only on Linux, where Qt's priorities have no effect.
 void lowerThreadPriority();
 
-/// Whether the process is outside the PID namespace that Linux starts with, as in a container.
-bool hasOwnPidNamespace();
+/// As for the collector, a container with an init system counts as a host, and $SEGLENS_CONTAINER overrules the guess.
+bool isInContainer();
 
 } // namespace core::sys

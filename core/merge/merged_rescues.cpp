@@ -55,7 +55,6 @@ void MergedRescues::add(std::span<const HostIncident> incidents, std::size_t hos
             hostsThatSaw_.insert(host);
             partitionsLackingFiles_.try_emplace(host);
         }
-        takesOtherNames_ |= std::ranges::any_of(incident.findings, showsSegmentDeletedUnderOtherName);
         for (const std::size_t sign : signsOfDeletedSegments(incident.findings)) {
             partitionsLackingFiles_[host].insert(lastName(incident.findings[sign].partition()));
         }
@@ -77,9 +76,6 @@ std::vector<Rescue> MergedRescues::rescues(const HostedLogDirs& logDirs, std::sp
             own.push_back({.certainty = Rescue::Certainty::BrokerMayRun, .host = {.broker = host}});
         }
         std::ranges::move(own, std::back_inserter(all));
-    }
-    for (Rescue& rescue : all) {
-        rescue.takesOtherNames = takesOtherNames_;
     }
     return all;
 }

@@ -15,7 +15,6 @@ public:
 
 private:
     std::set<std::size_t> hostsThatSaw_;
-    bool takesOtherNames_ = false;
     std::map<std::size_t, std::set<std::string>> partitionsLackingFiles_; // by host
 };
 

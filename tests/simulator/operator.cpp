@@ -123,10 +123,10 @@ bool startsUnchecked(const Json& steps)
 /// The simulated brokers have no deleted segment open, so the steps that would rescue those are skipped, as they say.
 Json withoutRescues(const Json& steps)
 {
-    static const std::regex skip(R"(If it has none, skip the next (\d+) steps)");
+    static const std::regex skip(R"(If it finds nothing to rescue, skip the next (\d+) steps)");
     Json kept = Json::array();
     for (std::size_t i = 0; i < steps.size(); ++i) {
-        const std::string text = textOf(steps[i], "text");
+        const std::string text = textOf(steps[i], "text") + textOf(steps[i], "note");
         if (std::smatch match; std::regex_search(text, match, skip)) {
             i += std::stoul(match[1]);
         } else {

@@ -35,6 +35,7 @@ void runClean(Session& session);
 void runUndo(Session& session);
 void runResume(Session& session);
 void runPlace(Session& session);
+void runRescue(Session& session);
 void runHistory(Session& session);
 
 } // namespace app

@@ -5,6 +5,7 @@
 #include "core/health/model/repair_command.h"
 #include "core/repair/adopt/place_adopted.h"
 #include "core/repair/place.h"
+#include "core/repair/moved_partitions.h"
 
 namespace app {
 
@@ -33,10 +34,35 @@ void placeAdopted(Session& session)
     }
 }
 
+void placeMoved(Session& session)
+{
+    const Arguments& arguments = session.arguments();
+    if (arguments.paths.size() != 1 || !arguments.adopt.empty()) {
+        session.failUsage(CORE_TEXT("core", "--moved-from takes only the log directory that has got the partitions"));
+        return;
+    }
+    core::Result<core::RepairPlan> plan =
+        core::planMovedPartitions(arguments.movedFrom, arguments.paths.front(), session.context());
+    if (!plan) {
+        session.fail(plan.error());
+        return;
+    }
+    const OpenedPath target{core::escapeName(arguments.paths.front()), {}};
+    PlanRun run(session, target);
+    if (run.begin()) {
+        run.add(std::move(plan).value());
+        run.end();
+    }
+}
+
 } // namespace
 
 void runPlace(Session& session)
 {
+    if (!session.arguments().movedFrom.empty()) {
+        placeMoved(session);
+        return;
+    }
     if (!session.arguments().adopt.empty()) {
         placeAdopted(session);
         return;

@@ -100,6 +100,9 @@ struct Arguments {
     std::vector<std::string> findings = {};
     std::vector<std::string> replicas = {};
     std::vector<std::string> adopt = {};
+    std::string movedFrom = {};
+    std::string rescueDir = {};
+    bool putBack = false;
     bool lossless = false;
     bool asPeers = false;
     std::vector<std::string> alsoRead = {};

@@ -76,6 +76,11 @@ constexpr CommandGuide kGuides[] = {
      CORE_TEXT(
          "core",
          "Can lose records: the broker no longer sees records that are not in the copy. seglens undo reverts it.")},
+    {"rescue", kSpecial, "/var/lib/kafka -o /var/tmp/rescued\n/var/lib/kafka -o /var/tmp/rescued --put-back",
+     CORE_TEXT("core", "Cannot lose records. Run it before the broker stops, with the broker's user and group, and "
+                       "outside its container. It says when you can stop the broker, and ends after the broker. "
+                       "seglens undo reverts --put-back."),
+     "-o DIR"},
     {"truncate", kSpecial, "/var/lib/kafka/orders-0 --to-offset 1700 --dry-run",
      CORE_TEXT("core", "Removes all records at or after the given offset. You can restore them with seglens undo."),
      "--to-offset O"},

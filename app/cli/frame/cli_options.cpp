@@ -595,6 +595,13 @@ CommandSpec resumeSpec()
 
 CommandSpec placeSpec()
 {
+    const Options own = {
+        {.name = "moved-from",
+         .value = "LOG_DIR",
+         .target = &Arguments::movedFrom,
+         .help = CORE_TEXT("core", "Give the log directory DIR the checkpoint entries of the partitions that you have "
+                                   "moved there from LOG_DIR"),
+         .path = true}};
     return {
         .name = "place",
         .help = CORE_TEXT("core", "Replace a directory with a copy written by --output, keeping a backup"),
@@ -604,7 +611,28 @@ CommandSpec placeSpec()
         .options =
             joined({adopting(CORE_TEXT(
                         "core", "Copy the partitions in OLD, whose cluster metadata is lost, into a new cluster")),
-                    changing(), output()})};
+                    own, changing(), output()})};
+}
+
+CommandSpec rescueSpec()
+{
+    const Options own = {
+        {.name = "output",
+         .value = "DIR",
+         .target = &Arguments::rescueDir,
+         .help = CORE_TEXT("core", "The folder for the copies, outside the log directories"),
+         .path = true,
+         .letter = "o",
+         .needed = true},
+        {.name = "put-back",
+         .target = &Arguments::putBack,
+         .help = CORE_TEXT("core", "Once the broker has stopped, put the copies in DIR back into their partitions")},
+    };
+    return {.name = "rescue",
+            .help = CORE_TEXT("core", "Save the segments that were deleted under a running broker, and put them back"),
+            .positional = "LOG_DIR",
+            .positionalHelp = CORE_TEXT("core", "One or more log directories of that broker"),
+            .options = joined({own, changing(), language()})};
 }
 
 CommandSpec historySpec()
@@ -631,7 +659,7 @@ std::span<const CommandSpec> commandSpecs()
         infoSpec(),     batchesSpec(),   recordsSpec(), indexSpec(),   fieldsSpec(),    findSpec(),    followSpec(),
         statsSpec(),    producersSpec(), groupsSpec(),  txnsSpec(),    retentionSpec(), compareSpec(), dumpSpec(),
         checkSpec(),    previewSpec(),   reportSpec(),  rebuildSpec(), recoverSpec(),   repairSpec(),  salvageSpec(),
-        truncateSpec(), cleanSpec(),     undoSpec(),    resumeSpec(),  placeSpec(),     historySpec(), monitorSpec(),
+        truncateSpec(), cleanSpec(),     undoSpec(),    resumeSpec(),  placeSpec(), rescueSpec(), historySpec(), monitorSpec(),
         moveSpec(),     adviseSpec(),    scrubSpec(),   explainSpec(), labSpec(),
     };
     return specs;

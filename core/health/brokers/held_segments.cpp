@@ -117,6 +117,18 @@ std::vector<Finding> findingsOfHeld(const std::vector<DeletedLogFile>& files, co
     return findings;
 }
 
+/// Whether the finding is about a .nfs file, or about a segment that log rotation may have renamed and then deleted.
+bool showsSegmentDeletedUnderOtherName(const Finding& finding)
+{
+    const auto nameIn = [&finding](const char* fact) { return finding.evidence.find(fact).value_or(TextArg()).text; };
+    if (kNfsLeftover.contains(finding.id)) {
+        return !nameIn("withRecords").empty();
+    }
+    // Log rotation renames the active segment, compresses it and deletes it, while the broker goes on writing to it.
+    const bool isActive = finding.effect == BrokerEffect::MakesWorse;
+    return kRotatedSegment.contains(finding.id) && isActive && hasCompressedName(nameIn("copy"));
+}
+
 } // namespace
 
 HeldSegments checkHeldSegments(const Case& subject)
@@ -149,25 +161,10 @@ void warnOfAbsenceWhileRunning(Finding& finding, const Case& subject)
     }
 }
 
-bool showsSegmentDeletedUnderOtherName(const Finding& finding)
-{
-    const auto nameIn = [&finding](const char* fact) { return finding.evidence.find(fact).value_or(TextArg()).text; };
-    if (kNfsLeftover.contains(finding.id)) {
-        return !nameIn("withRecords").empty();
-    }
-    if (kHeldSegments.contains(finding.id)) {
-        return !nameIn("otherName").empty();
-    }
-    // Log rotation renames the active segment, compresses it and deletes it, while the broker goes on writing to it.
-    const bool isActive = finding.effect == BrokerEffect::MakesWorse;
-    return kRotatedSegment.contains(finding.id) && isActive && hasCompressedName(nameIn("copy"));
-}
-
 bool canShowDeletedSegment(const Finding& finding)
 {
     const bool lacksLogFile = kLogFileIsGone.contains(finding.id) || kLogFileIsGoneOrShort.contains(finding.id);
-    const bool isSign = !kHeldSegments.contains(finding.id) && showsSegmentDeletedUnderOtherName(finding);
-    return isProblem(finding) && (lacksLogFile || isSign);
+    return isProblem(finding) && (lacksLogFile || showsSegmentDeletedUnderOtherName(finding));
 }
 
 std::vector<std::size_t> signsOfDeletedSegments(std::span<const Finding> findings)

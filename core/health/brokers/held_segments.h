@@ -21,8 +21,6 @@ HeldSegments checkHeldSegments(const Case& subject);
 /// A partition that a running broker lacks is only a question, and gets no steps. So its fix has the user look.
 void warnOfAbsenceWhileRunning(Finding& finding, const Case& subject);
 
-/// Whether the finding is about a .nfs file, or about a segment that log rotation may have renamed and then deleted.
-bool showsSegmentDeletedUnderOtherName(const Finding& finding);
 /// Whether a deleted .log file is among the causes of such a finding.
 bool canShowDeletedSegment(const Finding& finding);
 /// Returns the indexes of those of one check's findings for which it is the likely cause.

@@ -18,7 +18,6 @@ struct Rescue {
     std::string logDir = {}; // the absolute path of any of its log dirs, on its host
     Command check = {};      // of the whole broker
     Command preview = {};
-    bool takesOtherNames = false; // also .nfs files, and segments that log rotation has renamed
 
     /// Makes `check` and `preview` name the origin's log dirs and settings.
     void checkPathsOfOrigin();

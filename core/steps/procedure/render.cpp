@@ -56,7 +56,6 @@ public:
         for (const Action& action : actions_) {
             const Command& command = commandOfStep(action);
             hasSeveralHosts_ = hasSeveralHosts_ || action.host != actions_.front().host;
-            looksAtProcesses_ = looksAtProcesses_ || (!procedure.rescues.empty() && command.verb == "bash");
             if (needsProgramBrought(command)) {
                 for (const std::string_view host : piecesOf(action.host, ",")) {
                     hostsOfProgram_[{command.place.program, command.place.user}].emplace(
@@ -142,9 +141,7 @@ private:
             return notesOnAccess(command);
         }
 
-        // A helper container, to which the notes would send the user, cannot see the broker's process.
-        const bool staysOutside = looksAtProcesses_ && command.place.kind == CommandPlace::Kind::Container;
-        std::vector<Text> notes = staysOutside ? std::vector<Text>() : notesOnCommand(command);
+        std::vector<Text> notes = notesOnCommand(command);
         if (needsProgramBrought(command)) {
             notes.insert(notes.begin(), programNote(command.place));
         }
@@ -166,7 +163,6 @@ private:
     Actions actions_;
     std::map<std::pair<std::string, std::string>, std::set<std::string>> hostsOfProgram_; // by its path and user
     bool hasSeveralHosts_ = false;
-    bool looksAtProcesses_ = false;
 };
 
 /// A problem that ends by itself has no steps, not even the checks of the others.

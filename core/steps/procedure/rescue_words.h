@@ -6,24 +6,28 @@
 namespace core::act {
 
 enum class InRescue : std::uint8_t {
-    KeepRunning,
-    KeepRunningInDoubt,
     LookIfBrokerRuns,
-    ChoosePlace,
     Copy,
+    CopyInDoubt,
     Stop,
-    CopyAgain,
     PutBack,
     PutIntoCopyOfDisk,
     Check,
-    DeleteCopies,
-    GoOnIfNoneListed
+    GoOnWithoutRescue
 };
 Text wordsOf(InRescue action, const Wording& wording);
 
-struct ListDeletedSegments {
-    std::int64_t stepsOfRescue = 0; // which follow
-};
-Text wordsOf(const ListDeletedSegments& list, const Wording& wording);
-
 } // namespace core::act
+
+namespace core::caveat {
+
+struct SkipRescue {
+    std::int64_t steps = 0; // which follow
+    bool operator==(const SkipRescue&) const = default;
+};
+Text wordsOf(const SkipRescue& caveat, const Wording& wording);
+
+struct RescueOutsideContainer {};
+Text wordsOf(const RescueOutsideContainer& caveat, const Wording& wording);
+
+} // namespace core::caveat

@@ -51,25 +51,6 @@ std::uint64_t bytesToEvenOut(const Case& subject, std::size_t full, std::uint64_
     return bytesOnSpare < bytesOnFull / kMuchEmptier ? (bytesOnFull - bytesOnSpare) / 2 : 0;
 }
 
-/// Without their lines, the partitions would start with a high watermark of 0, and deleted records would reappear. The
-/// broker itself drops the lines that stay behind.
-Command copyCheckpointLines(const std::string& from, const std::string& to, const std::set<std::string>& dirs)
-{
-    std::string names;
-    for (const std::string& dir : dirs) {
-        const PartitionDirName name = parsePartitionDirName(dir).value();
-        names += names.empty() ? "" : "|";
-        for (const char c : name.topic) {
-            names += c == '.' ? std::string("[.]") : std::string(1, c);
-        }
-        names += ' ' + std::to_string(name.partition);
-    }
-    return Command(R"sh(for f in %1/*-offset-checkpoint; do t=%2/"${f##*/}"; p=%3; )sh"
-                   R"sh(if l=$(grep -s " " "$t" | grep -Ev "$p"; grep -E "$p" "$f"); )sh"
-                   R"sh(then (echo 0; echo "$l" | grep -c .; echo "$l") > "$t"; fi; done)sh",
-                   {word::path(from), word::path(to), word::value("^(" + names + ") ")});
-}
-
 Command moveBetweenDisks(const CaseFacts& ofCase, std::size_t full, std::size_t spare,
                          const std::set<std::string>& dirs)
 {
@@ -78,16 +59,8 @@ Command moveBetweenDisks(const CaseFacts& ofCase, std::size_t full, std::size_t 
     std::vector<std::string> paths;
     std::ranges::transform(dirs, std::back_inserter(paths), [&from](const auto& dir) { return joinPath(from, dir); });
 
-    // A broker shuts down cleanly on its good disk alone, and would skip the log recovery that these partitions need.
-    const Case& subject = ofCase.subject();
-    const bool mayBeClean =
-        logDirContains(*subject.logDirs()[spare].directory, kCleanShutdownFile) || subject.brokerOf(full).wasRunning();
-    Command command;
-    if (mayBeClean && !logDirContains(*subject.logDirs()[full].directory, kCleanShutdownFile)) {
-        command.andThen(Command("rm -f %1", {word::path(joinPath(to, kCleanShutdownFile))}));
-    }
-    command.andThen(Command("mv %1 %2", {word::paths(paths), word::path(to + '/')}));
-    return command.andThen(copyCheckpointLines(from, to, dirs));
+    return Command("mv %1 %2", {word::paths(paths), word::path(to + '/')})
+        .andThen(Command("seglens place %1 --moved-from %2 --yes", {word::path(to), word::path(from)}));
 }
 
 } // namespace

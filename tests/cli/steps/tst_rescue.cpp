@@ -1,18 +1,18 @@
 // Segments that were deleted under a running broker. A child process stands in for it: it has Java's kind of lock, and
 // every segment open.
 
-#include <QScopeGuard>
 #include <QTest>
 
+#include <array>
 #include <csignal>
 #include <fcntl.h>
 #include <fstream>
-#include <sstream>
 #include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include "core/io/lock.h"
+#include "core/io/syscalls.h"
 #include "tests/cli/case_steps.h"
 #include "tests/cli/check_answer.h"
 #include "tests/support/failing_pages.h"
@@ -21,10 +21,24 @@
 namespace {
 
 constexpr const char* kHeldOpenId = "seg-deleted-but-open";
+constexpr const char* kMayStop = "You can stop the broker now";
+constexpr const char* kPutBack = "rescue data -o saved --put-back --yes";
+
+const std::string kOldest = "data/orders-0/00000000000000000000.log";
+const std::string kMiddle = "data/orders-0/00000000000000001178.log";
+const std::string kActive = "data/orders-0/00000000000000002793.log";
+
+std::string contentOf(const std::string& path)
+{
+    return test::asText(test::readFile(path));
+}
+
+/// The system then treats the process like one of another user or group.
+enum class OpenFiles : std::uint8_t { Visible, Hidden };
 
 class BrokerWithOpenFiles {
 public:
-    explicit BrokerWithOpenFiles(const std::string& logDir)
+    explicit BrokerWithOpenFiles(const std::string& logDir, OpenFiles files = OpenFiles::Visible)
     {
         for (const auto& entry : std::filesystem::recursive_directory_iterator(logDir)) {
             if (entry.path().extension() == ".log") {
@@ -35,6 +49,7 @@ public:
         pid_ = ::fork();
         if (pid_ == 0) {
             ::prctl(PR_SET_PDEATHSIG, SIGKILL);
+            ::prctl(PR_SET_DUMPABLE, files == OpenFiles::Visible ? 1 : 0);
             if (::lockf(::open(lock.c_str(), O_RDWR | O_CREAT, 0644), F_LOCK, 0) == 0) {
                 ::raise(SIGSTOP);
             }
@@ -49,11 +64,19 @@ public:
     BrokerWithOpenFiles& operator=(const BrokerWithOpenFiles&) = delete;
     ~BrokerWithOpenFiles() { stop(); }
 
+    /// Leads to the file also after its deletion.
+    std::string handleOf(const std::string& path) const
+    {
+        return "/proc/" + std::to_string(pid_) + "/fd/" + std::to_string(descriptors_.at(path));
+    }
+
     void append(const std::string& path, const std::string& bytes) const
     {
-        std::ofstream("/proc/" + std::to_string(pid_) + "/fd/" + std::to_string(descriptors_.at(path)), std::ios::app)
-            << bytes;
+        std::ofstream(handleOf(path), std::ios::app) << bytes;
     }
+
+    /// Its parent does not wait for it, so the process stays listed.
+    void crash() const { ::kill(pid_, SIGKILL); }
 
     void stop()
     {
@@ -94,46 +117,114 @@ struct RescueBench : test::StepBench {
         QVERIFY(forbidsStop(check().json()));
         QVERIFY(forbidsStop(merged.json()));
         for (const std::string& text : {result, merged.out, run("report data -o -").out}) {
-            QVERIFY(test::mentions(text, "Do not stop the broker") && test::mentions(text, "/proc/"));
+            QVERIFY(test::mentions(text, "Do not stop the broker") &&
+                    (test::mentions(text, "/proc/") || test::mentions(text, "seglens rescue")));
             QVERIFY(!test::mentions(text, "only a backup") && !test::mentions(text, "unless you have a backup"));
         }
     }
 };
 
-/// Returns what makes the command after it run this script for that tool.
-std::string standIn(const std::string& tool, const std::string& script)
-{
-    std::filesystem::create_directory(tool);
-    std::ofstream(tool + '/' + tool) << "#!/bin/sh\n" << script << '\n';
-    std::filesystem::permissions(tool + '/' + tool, std::filesystem::perms::owner_all);
-    return "PATH=$PWD/" + tool + ":$PATH; ";
-}
-
-/// The commands of the report, which has relative paths.
-class ReportedRescue {
+/// `seglens rescue` in a terminal of its own.
+class RunningRescue {
 public:
-    enum Script : std::uint8_t { Copy, PutBack };
-
-    ReportedRescue()
+    explicit RunningRescue(const std::string& command = "seglens rescue data -o saved")
+        : output_(::popen(("echo $$; PATH=" + test::buildDir() + "/bin; exec " + command + " 2>&1").c_str(), "r"))
+        , pid_(std::stoi(nextLine()))
     {
-        std::istringstream report(RescueBench::run("report data -o -").out);
-        for (std::string line; std::getline(report, line);) {
-            if (test::mentions(line, "bash -c ")) {
-                commands_.push_back(line.substr(0, line.rfind(' ')) + " saved");
-            }
+    }
+    RunningRescue(const RunningRescue&) = delete;
+    RunningRescue& operator=(const RunningRescue&) = delete;
+    ~RunningRescue()
+    {
+        if (output_ != nullptr) {
+            signal(SIGKILL);
+            exitCode();
         }
     }
 
-    /// Empty if it succeeds.
-    std::string failureOf(Script script, const std::string& prelude = "") const
+    /// Reads on until it says that, or ends.
+    bool says(const std::string& words) const
     {
-        const bool succeeds = std::system((prelude + commands_.at(script) + " >/dev/null 2>errors").c_str()) == 0;
-        return succeeds ? "" : "failed: " + test::asText(test::readFile("errors"));
+        for (std::string line = nextLine(); !line.empty(); line = nextLine()) {
+            if (test::mentions(line, words)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    void signal(int number) const { ::kill(pid_, number); }
+
+    void loseTerminal() const
+    {
+        const core::OpenFile nothing(::open("/dev/null", O_RDONLY));
+        ::dup2(nothing.fd(), ::fileno(output_));
+        signal(SIGHUP);
+    }
+
+    /// Waits for its end.
+    int exitCode()
+    {
+        const int status = ::pclose(std::exchange(output_, nullptr));
+        return WIFEXITED(status) ? WEXITSTATUS(status) : -1;
     }
 
 private:
-    std::vector<std::string> commands_;
+    std::string nextLine() const
+    {
+        std::array<char, 1024> line = {};
+        return std::fgets(line.data(), line.size(), output_) != nullptr ? line.data() : "";
+    }
+
+    std::FILE* output_;
+    pid_t pid_;
 };
+
+/// Returns whether the copies were made and the broker has ended.
+bool rescueAndStop(BrokerWithOpenFiles& broker)
+{
+    RunningRescue rescue;
+    const bool mayStop = rescue.says(kMayStop);
+    broker.stop();
+    return mayStop && rescue.says("--put-back") && rescue.exitCode() == 0;
+}
+
+bool refuses(const std::string& line, const std::string& words)
+{
+    const test::CliRun run = RescueBench::run(line);
+    return run.exitCode == 4 && test::mentions(run.err, words) && !test::mentions(run.out, kMayStop);
+}
+
+std::string commandInScratchFolder(const test::Json& step)
+{
+    QString command = QString::fromStdString(step.at("command").is_null() ? "" : step.at("command"));
+    command.replace(QRegularExpression(QStringLiteral("/var/tmp/seglens-rescue-\\w+")), QStringLiteral("saved"));
+    return command.toStdString();
+}
+
+/// Returns false if the command ends before that many system calls have changed the disk.
+bool runAndKillAfter(const std::string& line, int calls)
+{
+    struct Killer : core::StepObserver {
+        int left = 0;
+        int before(std::string_view /*step*/, const std::string& /*path*/) override
+        {
+            return left-- == 0 ? ::raise(SIGKILL) : 0;
+        }
+        void after(std::string_view /*step*/, const std::string& /*path*/) override {}
+    };
+
+    const pid_t child = ::fork();
+    if (child == 0) {
+        Killer killer;
+        killer.left = calls;
+        core::setStepObserver(&killer);
+        ::_exit(RescueBench::run(line).exitCode);
+    }
+    int status = 0;
+    ::waitpid(child, &status, 0);
+    return WIFSIGNALED(status);
+}
 
 } // namespace
 
@@ -151,16 +242,15 @@ private Q_SLOTS:
         const test::FailingPages bad("data/orders-0/00000000000000000554.log", {3});
 
         const test::CheckAnswer answer = RescueBench::check();
+        std::optional<RunningRescue> rescue;
         for (const test::Json& step : answer.steps()) {
-            QString command = QString::fromStdString(step.at("command").is_null() ? "" : step.at("command"));
-            command.replace(QRegularExpression(QStringLiteral(" /var/tmp/seglens-rescue-\\w+")),
-                            QStringLiteral(" saved"));
+            const std::string command = commandInScratchFolder(step);
             if (step.at("kind") == "stop") {
                 broker.stop();
-            } else if (command.startsWith(u"seglens salvage")) {
-                RescueBench::run(command.section(u' ', 1).toStdString());
-            } else if (command.startsWith(u"bash")) {
-                QCOMPARE(std::system((command.toStdString() + " >/dev/null").c_str()), 0);
+            } else if (command.starts_with("seglens salvage") || command.ends_with("--put-back")) {
+                RescueBench::run(command.substr(command.find(' ')) + (command.ends_with("--yes") ? "" : " --yes"));
+            } else if (command.starts_with("seglens rescue")) {
+                QVERIFY(rescue.emplace(command).says(kMayStop));
             }
         }
         QVERIFY(!std::filesystem::exists("data" + segment));
@@ -193,12 +283,9 @@ private Q_SLOTS:
         }
         RescueBench::verifyAllAnswersForbidStop();
 
-        const ReportedRescue rescue;
-        QCOMPARE(rescue.failureOf(ReportedRescue::Copy), "");
-        broker.stop();
+        QVERIFY(rescueAndStop(broker));
         std::filesystem::remove(lastName); // as the NFS client does
-        QCOMPARE(rescue.failureOf(ReportedRescue::PutBack), "");
-        QCOMPARE(RescueBench::run("repair data --lossless --yes").exitCode, 0);
+        QCOMPARE(RescueBench::run(kPutBack).err, "");
         QVERIFY(test::readFile(segment) == original);
     }
 
@@ -256,29 +343,6 @@ private Q_SLOTS:
         QVERIFY(!RescueBench::check().has(kHeldOpenId));
     }
 
-    void aScriptThatLostItsQuotesStopsAtOnce()
-    {
-        const RescueBench bench;
-        const BrokerWithOpenFiles broker("data");
-        std::filesystem::remove("data/orders-0/00000000000000001178.log");
-
-        int scripts = 0;
-        std::istringstream report(RescueBench::run("report data -o -").out);
-        for (std::string line; std::getline(report, line);) {
-            if (!test::mentions(line, "bash -c ")) {
-                continue;
-            }
-            ++scripts;
-            std::erase(line, '\'');
-            std::ofstream("unquoted") << line.substr(0, line.rfind(" rescue "));
-
-            // Without a PATH, a script that goes on all the same can harm nothing.
-            QCOMPARE(std::system("PATH=/nonexistent /bin/bash unquoted 2>&1 | tail -1 | grep -q 'shell on the host'"),
-                     0);
-        }
-        QCOMPARE(scripts, 2);
-    }
-
     void aRenamedSegmentNeedsNoRescue()
     {
         const RescueBench bench;
@@ -317,75 +381,212 @@ private Q_SLOTS:
         }
     }
 
-    void laterDeletionsAndRecordsAreNotLeftBehind()
-    {
-        const std::string active = "data/orders-0/00000000000000002793.log";
-        const RescueBench bench;
-        const std::string before = test::asText(test::readFile(active));
-        BrokerWithOpenFiles broker("data");
-        QCOMPARE(std::system("rm data/.lock data/orders-0/*1178.log"), 0);
-        const ReportedRescue rescue;
-
-        // A stand-in for sync deletes the active segment during the copy.
-        const std::string whileCopying = standIn("sync", "rm -f " + std::filesystem::absolute(active).string());
-        QVERIFY(test::mentions(rescue.failureOf(ReportedRescue::Copy, whileCopying), "More segments were deleted"));
-        const std::filesystem::path firstHolder = std::filesystem::read_symlink("saved/fd").parent_path();
-        QVERIFY(test::mentions(rescue.failureOf(ReportedRescue::Copy, standIn("stat", "echo 0")), "needs room"));
-        QCOMPARE(rescue.failureOf(ReportedRescue::Copy), "");
-
-        broker.append(active, "last");
-        broker.stop();
-        QCOMPARE(rescue.failureOf(ReportedRescue::PutBack), "");
-        QVERIFY(test::asText(test::readFile(active)) == before + "last");
-        QTRY_VERIFY(::access((firstHolder / "cwd").c_str(), F_OK) != 0);
-    }
-
-    void theFirstCopiesOutlastAReboot()
-    {
-        const std::string segment = "data/orders-0/00000000000000001178.log";
-        const RescueBench bench;
-        const auto before = test::readFile(segment);
-        BrokerWithOpenFiles broker("data");
-        std::filesystem::remove(segment);
-        const ReportedRescue rescue;
-        QCOMPARE(rescue.failureOf(ReportedRescue::Copy), "");
-
-        // Other processes get the IDs of the holder and of the broker.
-        broker.stop();
-        QCOMPARE(std::system("ln -sfn /proc/$PPID/fd saved/fd && ln -sfn /proc/$PPID saved/broker"), 0);
-        QCOMPARE(rescue.failureOf(ReportedRescue::PutBack), "");
-        QVERIFY(test::mentions(test::asText(test::readFile("errors")), "may lack the last records"));
-        QVERIFY(test::readFile(segment) == before);
-    }
-
-    void theCommandsRescueTheLastBytes()
+    void thePrintedStepsRescueAWholePartition()
     {
         const std::string logDir = "it's [a] $dir";
-        const std::string oldest = logDir + "/orders-0/00000000000000000000.log";
-        const std::string active = logDir + "/orders-0/00000000000000002793.log";
         const RescueBench bench(logDir);
-        const std::string before = test::asText(test::readFile(active));
+        const std::string partition = logDir + "/orders-0";
+        const std::string active = partition + "/00000000000000002793.log";
+        const std::string whole = contentOf(active);
+        test::copyTree(partition, "original");
+        std::filesystem::resize_file(active, whole.size() / 2);
         BrokerWithOpenFiles broker(logDir);
-        std::filesystem::remove_all(logDir + "/orders-0");
+        std::filesystem::remove_all(partition);
 
         const test::Json steps = RescueBench::check(logDir).steps();
-        QCOMPARE(test::stepKinds(steps), "advice advice stop advice check check start advice");
-        enum : std::uint8_t { Copy = 1, PutBack = 3, DeleteCopies = 7 };
-        const auto succeeds = [&steps](std::size_t step) {
-            return std::system((steps.at(step).at("command").get<std::string>() + " >/dev/null 2>&1").c_str()) == 0;
-        };
-        const auto cleanUp = qScopeGuard([&] { succeeds(DeleteCopies); });
+        QCOMPARE(test::stepKinds(steps), "advice stop advice check check start");
+        enum : std::uint8_t { Copy, Stop, PutBack };
+        const std::string putBack = commandInScratchFolder(steps.at(PutBack)) + " --yes";
 
-        QVERIFY(succeeds(Copy));
-        QVERIFY(!succeeds(PutBack)); // the broker still runs
-        broker.append(active, "last");
+        RunningRescue rescue(commandInScratchFolder(steps.at(Copy)));
+        QVERIFY(rescue.says(kMayStop) && test::mentions(steps.at(Stop).at("text"), kMayStop));
+        QVERIFY(RunningRescue(putBack).says("The broker still runs"));
+        broker.append(active, whole.substr(whole.size() / 2));
         broker.stop();
-        QVERIFY(succeeds(PutBack));
-        QVERIFY(test::asText(test::readFile(active)) == before + "last");
+        QVERIFY(RunningRescue(putBack).says("Run seglens check"));
 
-        test::writeFile(oldest, test::ofText("after a restart"));
-        QVERIFY(!succeeds(PutBack));
-        QCOMPARE(test::asText(test::readFile(oldest)), "after a restart");
+        for (const auto& file : std::filesystem::directory_iterator("original")) {
+            const std::string name = file.path().filename();
+            const bool isRestored = name.ends_with(".log") || name.ends_with(".txnindex") || name.starts_with("leader");
+            QVERIFY2(!isRestored || contentOf(partition + '/' + name) == contentOf(file.path()), name.c_str());
+        }
+    }
+
+    void aLostTerminalAndACrashCostNothing()
+    {
+        const RescueBench bench;
+        const std::string active = contentOf(kActive);
+        const std::string topicId = contentOf("data/prices-0/partition.metadata");
+        const BrokerWithOpenFiles broker("data");
+        QCOMPARE(std::system("rm data/.lock data/orders-0/*1178.log"), 0);
+        RunningRescue rescue;
+        QVERIFY(rescue.says(kMayStop));
+
+        rescue.loseTerminal();
+        std::filesystem::remove(kActive);
+        QTRY_VERIFY_WITH_TIMEOUT(std::filesystem::exists("saved/orders-0/00000000000000002793.log"), 60'000);
+
+        // All of this happens between two looks of the rescue.
+        rescue.signal(SIGSTOP);
+        broker.append(kActive, "last");
+        std::filesystem::remove_all("data/prices-0");
+        broker.crash();
+        rescue.signal(SIGCONT);
+
+        QCOMPARE(rescue.exitCode(), 0);
+        QCOMPARE(RescueBench::run(kPutBack).err, "");
+        QVERIFY(contentOf(kActive) == active + "last");
+        QVERIFY(std::filesystem::exists("data/prices-0/00000000000000000000.log"));
+        QCOMPARE(contentOf("data/prices-0/partition.metadata"), topicId);
+    }
+
+    void theLastCopyHasWhatAFollowerWroteAfterItsTruncation()
+    {
+        const RescueBench bench;
+        std::string bytes = contentOf(kActive);
+        BrokerWithOpenFiles broker("data");
+        std::filesystem::remove(kActive);
+        RunningRescue rescue;
+        QVERIFY(rescue.says(kMayStop));
+
+        rescue.signal(SIGSTOP);
+        bytes.replace(bytes.size() - 4, 4, "other and more");
+        std::ofstream(broker.handleOf(kActive)) << bytes;
+        broker.stop();
+        rescue.signal(SIGCONT);
+        QCOMPARE(rescue.exitCode(), 0);
+        QVERIFY(contentOf("saved/orders-0/00000000000000002793.log") == bytes);
+    }
+
+    void refusalsComeBeforeAnyStop()
+    {
+        const RescueBench bench;
+        QVERIFY(refuses("rescue data -o saved", "sees no process"));
+        if (::geteuid() != 0) {
+            const BrokerWithOpenFiles hidden("data", OpenFiles::Hidden);
+            QVERIFY(refuses("rescue data -o saved", "with the broker's user and group"));
+        }
+
+        const BrokerWithOpenFiles broker("data");
+        QVERIFY(test::mentions(RescueBench::run("rescue data -o saved").out, "nothing to rescue"));
+        std::filesystem::remove(kActive);
+        QVERIFY(refuses("rescue data -o data/saved", "inside the log directory"));
+        QVERIFY(refuses("rescue data -o .", "not an empty directory"));
+
+        std::filesystem::resize_file(broker.handleOf(kActive), 2 * std::filesystem::space(".").capacity); // a hole
+        QVERIFY(refuses("rescue data -o saved", "the copies need"));
+        QVERIFY(!std::filesystem::exists("saved"));
+    }
+
+    void aLaterLackOfRoomIsWaitedOut()
+    {
+        const RescueBench bench;
+        const std::string active = contentOf(kActive);
+        BrokerWithOpenFiles broker("data");
+        std::filesystem::remove(kMiddle);
+        RunningRescue rescue;
+        QVERIFY(rescue.says(kMayStop));
+
+        std::filesystem::resize_file(kActive, 2 * std::filesystem::space(".").capacity);
+        std::filesystem::remove(kActive);
+        QVERIFY(rescue.says("Do not stop the broker"));
+        rescue.signal(SIGSTOP);
+        std::filesystem::resize_file(broker.handleOf(kActive), active.size());
+        rescue.signal(SIGCONT);
+        QVERIFY(rescue.says(kMayStop));
+        QVERIFY(contentOf("saved/orders-0/00000000000000002793.log") == active);
+    }
+
+    void anInterruptedRescueKeepsItsCopies()
+    {
+        const RescueBench bench;
+        const std::string middle = contentOf(kMiddle);
+        BrokerWithOpenFiles broker("data");
+        std::filesystem::remove(kMiddle);
+        for (const int signal : {SIGTERM, SIGKILL}) {
+            const RunningRescue rescue;
+            QVERIFY(rescue.says(kMayStop));
+            QVERIFY(refuses("rescue data -o saved", "another rescue"));
+            rescue.signal(signal);
+            QCOMPARE(rescue.says("do not stop the broker yet"), signal == SIGTERM);
+        }
+
+        broker.stop();
+        QVERIFY(refuses("rescue data -o saved", "Add --put-back"));
+        QVERIFY(test::mentions(RescueBench::run(kPutBack).out, "may lack the last records"));
+        QVERIFY(contentOf(kMiddle) == middle);
+    }
+
+    void aLogWithAnEarlierGapGetsItsSegmentBack()
+    {
+        const RescueBench bench;
+        const std::string middle = contentOf(kMiddle);
+        QCOMPARE(std::system("rm data/orders-0/*0554.*"), 0);
+        BrokerWithOpenFiles broker("data");
+        QCOMPARE(std::system("rm data/orders-0/*1178.*"), 0);
+        QVERIFY(rescueAndStop(broker));
+
+        QCOMPARE(RescueBench::run(kPutBack).err, "");
+        QVERIFY(contentOf(kMiddle) == middle);
+        QVERIFY(std::filesystem::exists("data/orders-0/00000000000000001178.index"));
+        QVERIFY(test::mentions(RescueBench::run(kPutBack).out, "Nothing to do"));
+
+        QCOMPARE(RescueBench::run("undo data --yes").exitCode, 0);
+        QVERIFY(!std::filesystem::exists(kMiddle));
+    }
+
+    void thePutBackRefusesIfInDoubt_data()
+    {
+        QTest::addColumn<QString>("change");
+        QTest::addColumn<QString>("refusal");
+        QTest::newRow("new records in its place") << "cp *0554.log 00000000000000001178.log"
+                                                  << "does not fit";
+        QTest::newRow("its offsets used again") << "cat ../../saved/*/*1178.log >> *0554.log"
+                                                << "does not fit";
+        QTest::newRow("another topic") << "cp ../prices-0/partition.metadata ."
+                                       << "does not fit";
+        QTest::newRow("another broker") << "echo cluster.id=other > ../meta.properties"
+                                        << "another broker";
+        QTest::newRow("another disk") << "rm -r ../orders-0; echo /gone > ../../saved/orders-0/log-dir"
+                                      << "Name that one too";
+    }
+
+    void thePutBackRefusesIfInDoubt()
+    {
+        QFETCH(QString, change);
+        QFETCH(QString, refusal);
+        const RescueBench bench;
+        BrokerWithOpenFiles broker("data");
+        std::filesystem::remove(kMiddle);
+        std::filesystem::remove(kOldest);
+        QVERIFY(rescueAndStop(broker));
+
+        QCOMPARE(std::system(("cd data/orders-0 && bash -c '" + change.toStdString() + "'").c_str()), 0);
+        QVERIFY(refuses(kPutBack, refusal.toStdString()));
+        QVERIFY(!std::filesystem::exists(kOldest));
+    }
+
+    void aKilledPutBackIsResumedOrRepeated()
+    {
+        const RescueBench bench;
+        const std::string middle = contentOf(kMiddle);
+        const std::string meta = contentOf("data/meta.properties");
+        BrokerWithOpenFiles broker("data");
+        QCOMPARE(std::system("rm data/orders-0/*1178.*"), 0);
+        QVERIFY(rescueAndStop(broker));
+
+        int resumed = 0;
+        for (int calls = 0; runAndKillAfter(kPutBack, calls); calls += 5) {
+            if (RescueBench::run("resume data --yes").exitCode == 0) {
+                ++resumed;
+            } else {
+                RescueBench::run("undo data --yes");
+                QCOMPARE(RescueBench::run(kPutBack).err, "");
+            }
+            QVERIFY(contentOf(kMiddle) == middle && contentOf("data/meta.properties") == meta);
+            QCOMPARE(RescueBench::run("undo data --yes").err, "");
+        }
+        QVERIFY(resumed > 0);
     }
 };
 

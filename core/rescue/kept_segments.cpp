@@ -1,0 +1,209 @@
+#include "core/rescue/kept_segments.h"
+
+#include <algorithm>
+#include <set>
+
+#include "core/base/kafka_names.h"
+#include "core/io/atomic_file.h"
+#include "core/io/copy_data.h"
+#include "core/io/disk_file.h"
+#include "core/io/existing_part.h"
+#include "core/io/log_dir_lock.h"
+#include "core/io/process.h"
+#include "core/io/system.h"
+#include "core/start/start_model.h"
+
+namespace core {
+
+namespace {
+
+/// Makes the file at `path` equal to `source` from position `from` on. It writes only the blocks that differ, so that
+/// what was saved earlier is never at risk. A page that the disk fails to read becomes zeros, and the rest is copied.
+void updateCopyOfSegment(const OpenFile& source, const std::string& path, std::uint64_t from, const RunContext& context)
+{
+    constexpr std::uint64_t kBlockBytes = std::uint64_t{1} << 20;
+    const FileContent content = orThrow(mapOpenFile(source.fd(), pathOfOpenFile(source)));
+    const bool exists = static_cast<bool>(sys::create(path, sys::Create::Append, 0600));
+    const OpenFile target = exists ? sys::open(path, sys::Open::WriteNoLink) : OpenFile();
+    const OpenFile earlier = target ? sys::open(path, sys::Open::ReadNoLink) : OpenFile();
+    if (!earlier) {
+        throw ioError("create", path, errno);
+    }
+
+    content.expectScan();
+    for (std::uint64_t pos = from; pos < content.size(); pos += kBlockBytes) {
+        if (context.stopRequested()) {
+            throw makeError(Errc::Cancelled, CORE_TEXT("core", "the copy was cancelled"));
+        }
+        const Bytes mapped = content.bytes(pos, kBlockBytes);
+        const std::vector<std::byte> block(mapped.begin(), mapped.end());
+        content.giveBack(pos, pos + block.size());
+
+        std::vector<std::byte> saved(block.size());
+        if (sys::readAt(earlier.fd(), saved, pos) != std::ssize(block) || textOf(saved) != textOf(block)) {
+            orThrow(sys::seek(target.fd(), pos) ? writeAll(target.fd(), block, path) : ioError("write", path, errno));
+        }
+        context.report(pos + block.size(), content.size());
+    }
+
+    // Retention can go by the time of a file.
+    const PathStatus status = statusOfOpen(source.fd()).value_or(PathStatus());
+    if (!sys::resize(target.fd(), content.size(), path) ||
+        !sys::setModified(target.fd(), status.mtimeSeconds, status.mtimeNanoseconds, path) ||
+        !sys::sync(target.fd(), sys::Sync::File, path)) {
+        throw ioError("write", path, errno);
+    }
+    orThrow(syncDirectory(parentPath(path)));
+}
+
+} // namespace
+
+KeptSegments::KeptSegments(OtherProcess broker, std::vector<std::string> logDirs)
+    : broker_(std::move(broker))
+    , logDirs_(std::move(logDirs))
+    , mostOpen_(sys::raiseOpenFileLimit())
+{
+}
+
+void KeptSegments::look()
+{
+    if (isProcessRunning(broker_.identity)) {
+        std::ranges::for_each(openSegmentsOf(broker_.id), [this](const OpenSegment& each) { open(each); });
+    }
+
+    for (auto each = named_.begin(); each != named_.end();) {
+        auto& [inode, file] = *each;
+        const std::optional<OpenSegment> segment = segmentBehind(pathOfOpenFile(file));
+        if (segment && !segment->vanishesWhenClosed()) {
+            ++each;
+            continue;
+        }
+        if (segment) {
+            const std::string dir = parentPath(segment->path);
+            deleted_.emplace(inode, Deleted{std::move(file), dir, joinPath(lastName(dir), lastName(segment->path))});
+        }
+        each = named_.erase(each);
+    }
+}
+
+void KeptSegments::open(const OpenSegment& segment)
+{
+    const std::optional<PathStatus> seen = statusOf(segment.descriptor);
+    if (!seen || named_.contains({seen->device, seen->inode}) || deleted_.contains({seen->device, seen->inode})) {
+        return;
+    }
+    if (!smallFiles_.contains(parentPath(segment.path))) {
+        readSmallFiles(parentPath(segment.path));
+    }
+
+    // The deleted segments must always find a descriptor, and so must our own work.
+    constexpr std::size_t kForOwnWork = 32;
+    const std::size_t inUse = named_.size() + deleted_.size();
+    if (!segment.vanishesWhenClosed() && inUse >= mostOpen_ / 2) {
+        return;
+    }
+    if (inUse + kForOwnWork >= mostOpen_) {
+        throw ioError("open", segment.path, EMFILE);
+    }
+
+    // Meanwhile the broker may have closed the descriptor, or given its number to another file.
+    OpenFile file = sys::open(segment.descriptor, sys::Open::Read);
+    if (const std::optional<PathStatus> opened = file ? statusOfOpen(file.fd()) : std::nullopt) {
+        named_.emplace(Inode{opened->device, opened->inode}, std::move(file));
+    } else if (const int failure = errno; segment.vanishesWhenClosed() && segmentBehind(segment.descriptor)) {
+        throw ioError("open", segment.path, failure);
+    }
+}
+
+std::uint64_t KeptSegments::deletedBytes() const
+{
+    std::uint64_t bytes = 0;
+    for (const auto& [inode, segment] : deleted_) {
+        bytes += stampOf(pathOfOpenFile(segment.file)).size;
+    }
+    return bytes;
+}
+
+void KeptSegments::requireRoom(const RescueFolder& folder) const
+{
+    constexpr std::uint64_t kSpareBytes = std::uint64_t{1} << 20;
+    std::uint64_t missing = 0;
+    for (const auto& [inode, segment] : deleted_) {
+        const std::uint64_t size = stampOf(pathOfOpenFile(segment.file)).size;
+        missing += size - std::min(size, stampOf(folder.pathOf(segment.copy)).size);
+    }
+
+    const std::optional<std::uint64_t> free = freeBytesAt(existingPart(folder.path()));
+    if (missing > 0 && free && *free < missing + kSpareBytes) {
+        throw makeError(Errc::Refused, CORE_TEXT("core", "%1 has %2 free, but the copies need %3"),
+                        {arg::path(folder.path()), arg::fileSize(*free), arg::fileSize(missing + kSpareBytes)});
+    }
+}
+
+void KeptSegments::copy(const RescueFolder& folder, const RunContext& context)
+{
+    requireRoom(folder);
+
+    std::set<std::string> dirs;
+    for (auto& [inode, segment] : deleted_) {
+        if (dirs.insert(segment.dir).second) {
+            copySmallFiles(segment.dir, folder);
+        }
+        const FileStamp now = stampOf(pathOfOpenFile(segment.file));
+        if (now != segment.copied) {
+            updateCopyOfSegment(segment.file, folder.pathOf(segment.copy), segment.copied.size, context);
+            segment.hasChanged = segment.copied.exists;
+            segment.copied = now;
+        }
+    }
+}
+
+void KeptSegments::copyFinally(const RescueFolder& folder, const RunContext& context)
+{
+    copy(folder, context);
+    for (const auto& [inode, segment] : deleted_) {
+        if (segment.hasChanged) {
+            updateCopyOfSegment(segment.file, folder.pathOf(segment.copy), /*from=*/0, context);
+        }
+    }
+}
+
+/// What cannot be read any more keeps its earlier content.
+void KeptSegments::readSmallFiles(const std::string& dir)
+{
+    SmallFiles& files = smallFiles_[dir];
+    for (const char* const name : {kPartitionMetadataFile, kLeaderEpochFile}) {
+        const std::string path = broker_.pathTo(joinPath(dir, name));
+        const Result<FileContent> content = mayAccess(path, Access::Read) ? openDiskFile(path) : FileContent();
+        if (content && content.value().size() > 0) {
+            files[name] = textOf(content.value().bytes());
+        }
+    }
+}
+
+void KeptSegments::copySmallFiles(const std::string& dir, const RescueFolder& folder)
+{
+    const std::string partition = lastName(dir);
+    if (const std::string home = joinPath(partition, RescueFolder::kHome); folder.read(home).empty()) {
+        folder.makeDirectory(partition);
+        folder.write(home, logDirOf(dir));
+    }
+
+    readSmallFiles(dir);
+    for (const auto& [name, content] : smallFiles_.at(dir)) {
+        if (folder.read(joinPath(partition, name)) != content) {
+            folder.write(joinPath(partition, name), content);
+        }
+    }
+}
+
+/// A broker in a container knows its log dirs by other paths than we do.
+std::string KeptSegments::logDirOf(const std::string& dir) const
+{
+    const std::string ofBroker = parentPath(dir);
+    const auto isSame = [&](const std::string& given) { return isSameFile(given, broker_.pathTo(ofBroker)); };
+    const auto given = std::ranges::find_if(logDirs_, isSame);
+    return given == logDirs_.end() ? ofBroker : *given;
+}
+
+} // namespace core

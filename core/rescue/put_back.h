@@ -1,0 +1,22 @@
+#pragma once
+// Plans the return of rescued segments (rescue.h) to their partitions. It
+//   1. waits for the last copy,
+//   2. finds each partition's log dir,
+//   3. writes the segments there, and the small files that are missing,
+//   4. rebuilds the indexes of those segments. A clean startup trusts them, and a broker that closes a deleted index
+//      leaves one of zeros.
+//
+// It does not judge the rest of the log, so gaps and corrupt batches stay for the next check. It refuses where the
+// copies and the log contradict each other, as they do if a broker has started without them and written new records.
+
+#include "core/change/plan.h"
+#include "core/rescue/rescue.h"
+
+namespace core {
+
+/// Returns one plan for each log dir. A partition goes to that one of `request.logDirs` which has it, so they can also
+/// be copies of the broker's log dirs.
+Result<std::vector<RepairPlan>> planPutBack(const RescueRequest& request, const RunContext& context,
+                                            const std::function<void(const Text&)>& say);
+
+} // namespace core
