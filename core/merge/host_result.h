@@ -62,12 +62,11 @@ struct HostIncident {
     std::string title = {}; // of the cause
     std::string path = {};  // of the file or directory of the cause
 
-    // A result has these three only for the first of several like incidents, and one of Seglens 0.1 for none.
+    // A result has these two only for the first of several like incidents, and one of Seglens 0.1 for none.
     Text consequence = {};
     std::vector<Text> why = {};
-    Actions advice = {}; // made anew from the host's steps, unless they have a repair (stored_advice.h)
 
-    std::optional<Action> adviceOfFix = {}; // likewise from the sentence on the fix, if the result has one
+    Actions advice = {}; // finding_advice.h
     Need need = Need::Nothing;
     OwnRepairs repairs = {};
     std::shared_ptr<const AffectedRecords> affected = {}; // HostResult::affected, once the merge has the incident

@@ -1,9 +1,8 @@
 // A local incident that the comparison has left standing is reported as its host described it. Its steps can be:
 //
 //   - a part of that host's repair (replica_repairs.h);
-//   - the host's own advice, or a new check on it that prints that advice (stored_advice.h);
-//   - a hold and a request for the assignments, if the host has only empty folders (empty_host_steps.h);
-//   - the finding's sentence on how to fix it, if the result has no steps for the incident.
+//   - the catalogue's advice, or a new check on the host that prints its own (finding_advice.h);
+//   - a hold and a request for the assignments, if the host has only empty folders (empty_host_steps.h).
 
 #include "core/merge/local_incidents.h"
 
@@ -51,7 +50,6 @@ void fillInMissingTexts(HostIncident& incident)
     }
 }
 
-/// Takes the host's advice out of the incident. If there is none, the finding's sentence on how to fix it serves.
 Actions takeAdvice(LocalIncident& incident, bool getsRepair)
 {
     const Finding& cause = incident.cause();
@@ -66,10 +64,6 @@ Actions takeAdvice(LocalIncident& incident, bool getsRepair)
         return advice;
     }
 
-    const auto isStop = [](const Action& each) { return each.kind == StepSpec::Stop; };
-    if (std::ranges::all_of(advice, isStop) && incident.adviceOfFix) {
-        advice.push_back(*incident.adviceOfFix);
-    }
     if (isProblem(cause) && incident.need == HostIncident::Need::ByHand) {
         advice.insert(std::ranges::find_if(advice, &Action::needsCluster), {.kind = StepSpec::Check});
     }

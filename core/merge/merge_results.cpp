@@ -203,7 +203,7 @@ public:
 
         const std::vector<Finding>& findings = report_.assessment.findings;
         std::size_t passedOn = findings.size();
-        reportUnlistedReplicas(logDirs_, causes);
+        reportUnlistedReplicas(logDirs_, groups_, causes);
         reportWipedHosts(logDirs_, localIncidents_, causes);
         reportWronglyFormattedHosts(logDirs_, localIncidents_, causes);
         // No order of starts helps until the other voters can elect a leader.

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/health/catalogue/finding_sets.h"
+#include "core/health/catalogue/records_aside_sets.h"
 #include "core/io/path.h"
 #include "core/steps/command_lines/case_commands.h"
 
@@ -42,6 +43,12 @@ void MergedGroups::addHost(const HostResult& result)
     }
 
     for (const HostIncident& incident : result.incidents) {
+        for (const FindingSet& aside : {kRecordsInStray, kRotatedSegment, kNfsLeftover}) {
+            if (aside.contains(incident.cause().id)) {
+                partitions_[lastName(incident.cause().partition())].hasRecordsAside = true;
+            }
+        }
+
         const std::optional<TextArg> committed = incident.cause().evidence.find("committedOffset");
         if (committed && kGroupBeyondEnd.contains(incident.cause().id)) {
             Offset& seen = partitions_[lastName(incident.cause().partition())].seenBeyondEnd;
@@ -59,7 +66,8 @@ void MergedGroups::addPartition(const GatheredPartition& partition)
     PartitionGroups& groups = partitions_.at(partition.name);
     const std::optional<Offset> end = finalEndOf(partition);
     groups.isListed = true;
-    groups.nextOffset = end && groups.correctable.from(*end).empty() ? end : std::nullopt;
+    const bool staysLost = end && !groups.hasRecordsAside && groups.correctable.from(*end).empty();
+    groups.nextOffset = staysLost ? end : std::nullopt;
 }
 
 Offset MergedGroups::reachedIn(const std::string& partition) const
@@ -76,6 +84,17 @@ Offset MergedGroups::reachedIn(const std::string& partition) const
 Offset MergedGroups::seenBeyondEndOf(const std::string& partition) const
 {
     return partitions_.contains(partition) ? partitions_.at(partition).seenBeyondEnd : Offset{};
+}
+
+std::set<std::string> MergedGroups::unlistedPartitionsOf(std::int32_t node) const
+{
+    std::set<std::string> dirs;
+    for (const auto& [dir, groups] : partitions_) {
+        if (!groups.isListed && !groups.byGroup.empty() && groups.byGroup.begin()->second.onlyReplica == node) {
+            dirs.insert(rawName(dir));
+        }
+    }
+    return dirs;
 }
 
 Actions MergedGroups::resets(const HostedLogDirs& logDirs) const

@@ -21,6 +21,9 @@ public:
     /// The same, but only where a host has seen the commit and the shorter log at one time.
     Offset seenBeyondEndOf(const std::string& partition) const;
 
+    /// Returns the partitions that no result lists, and whose only replica is on this node, as far as groups read them.
+    std::set<std::string> unlistedPartitionsOf(std::int32_t node) const;
+
     /// Returns the steps for when the brokers run again. Call it after all partitions were added.
     Actions resets(const HostedLogDirs& logDirs) const;
 
@@ -29,6 +32,7 @@ private:
         std::map<std::string, ListedCommit> byGroup = {};
         Offset seenBeyondEnd = {};
         OffsetSet correctable = {};
+        bool hasRecordsAside = false; // as in a -stray directory, from which the host can put them back
         bool isListed = false;
         std::optional<Offset> nextOffset = {}; // of a new record; nothing while a replica may have later ones
     };

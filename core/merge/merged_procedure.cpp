@@ -81,6 +81,18 @@ Procedure withResetsAfterStart(Procedure procedure, const Actions& resets)
     return procedure;
 }
 
+/// New records get the offsets of those that such a partition lacks, so a copy is of use only before the start.
+std::set<std::string> partitionsWithOlderFiles(const Assessment& assessment)
+{
+    std::set<std::string> partitions;
+    for (const FollowUp& each : assessment.followUps ? assessment.followUps->open : std::span<const FollowUp>()) {
+        if (each.source == FollowUp::Source::OlderFiles) {
+            partitions.insert(each.records.name);
+        }
+    }
+    return partitions;
+}
+
 class MergedProcedure {
 public:
     MergedProcedure(ClusterReport& report, const MergedWork& work, const HostedLogDirs& logDirs, ClusterHosts hosts)
@@ -160,6 +172,9 @@ public:
                                 .leads = true,
                                 .role = StepRole::OwnDecision}};
             start.what = act::StartWithoutLostPartitions{};
+        }
+        if (const std::set<std::string> older = partitionsWithOlderFiles(assessment_); !older.empty()) {
+            procedure.confirmations.push_back({.what = act::LookForNewerCopy{older}});
         }
         addProvenStart(procedure, withAdviceOnNewDisks(std::move(start), hosts_));
         if (hasOrigins()) {
@@ -249,6 +264,10 @@ Procedure procedureOfMerge(ClusterReport& report, MergedWork work, const HostedL
     hosts.closingNumber = occasion.closingNumber;
     hosts.endsWithMerge = isForUser;
     const bool hasPutOffWork = isAwaited && dropWorkOnRunningHosts(work, hosts);
+
+    for (Action& reset : work.resets) {
+        reset = hosts.all.front().hasOrigin ? withCommand(reset, hosts.connected(commandOfStep(reset))) : reset;
+    }
 
     MergedProcedure merged(report, work, logDirs, hosts);
     if (std::optional<Procedure> procedure = merged.forEmptyHosts()) {

@@ -2,12 +2,12 @@
 // needs an incident for each partition, so that it can set it beside the other replicas. So
 //
 //   1. each finding is read back as far as incidentsOf() and the report need it,
-//   2. the texts and steps in `incidents` are attached to the finding that leads each entry,
+//   2. the texts in `incidents` are attached to the finding that leads each entry,
 //   3. incidentsOf() groups the findings again. This also works for a result that ends before `incidents`.
 //
 // The merge takes over no step that repairs, because the host chose it without seeing the other replicas. Instead, the
-// incident's `need` and `repairs` tell the merge what to choose from (replica_repairs.h). Other steps are made anew
-// (stored_advice.h).
+// incident's `need` and `repairs` tell the merge what to choose from (replica_repairs.h). Other steps come from the
+// catalogue (finding_advice.h).
 
 #include "core/merge/result_findings.h"
 
@@ -20,11 +20,7 @@
 #include "core/health/incident.h"
 #include "core/io/path.h"
 #include "core/merge/misplaced_quotes.h"
-#include "core/merge/stored_advice.h"
 #include "core/merge/stored_effects.h"
-#include "core/steps/disks/rescue_steps.h"
-#include "core/steps/procedure/cluster_words.h"
-#include "core/steps/procedure/loss_words.h"
 
 namespace core {
 
@@ -37,63 +33,10 @@ using untrusted::naturalOf;
 using untrusted::storedTextOf;
 using untrusted::textOf;
 
-/// These bound what a hostile result can put into the report. What exceeds them is dropped without a word.
+/// This bounds what a hostile result can put into the report. What exceeds it is dropped without a word.
 constexpr std::size_t kMaxReasonsOfIncident = 20;
-constexpr std::size_t kMaxAdviceOfIncident = 20;
 
-/// The findings of an incident whose sentences a step is compared with. The later ones are mostly repeats.
-constexpr std::size_t kMaxAdvisingFindings = 10;
-
-/// Makes advice from stored steps that lie all before the start, or all after it. Steps build on each other, so if one
-/// cannot be made anew, a check on the host stands for them all. The resets of groups stay, since no later check may
-/// show the need for them. The first of `findings` is the cause.
-Actions adviceFromSteps(std::span<const JsonNode> steps, std::span<const Finding> findings)
-{
-    Actions all;
-    Actions resets;
-    Action check = checkForAdviceOn(findings.front());
-    bool needsCheck = false;
-    for (const JsonNode& step : steps.first(std::min(steps.size(), kMaxAdviceOfIncident))) {
-        const StepSpec::Kind kind = textOf(step["kind"]) == "hold" ? StepSpec::Hold : StepSpec::Own;
-        check.kind = kind == StepSpec::Hold ? kind : check.kind;
-        check.needsCluster = isTrue(step["needsCluster"]);
-        check.startsBroker = check.startsBroker || isTrue(step["startsBroker"]);
-
-        const Actions rebuilt = rebuiltSteps(step, findings);
-        needsCheck = needsCheck || rebuilt.empty();
-        for (Action advice : rebuilt) {
-            advice.kind = kind;
-            advice.needsCluster = check.needsCluster;
-            advice.startsBroker = advice.startsBroker || isTrue(step["startsBroker"]);
-            if (advice.what.is<act::ResetGroupsBeyondEnd>()) {
-                resets.push_back(advice);
-            }
-            all.push_back(std::move(advice));
-        }
-    }
-    if (!needsCheck) {
-        return all;
-    }
-
-    // One action cannot both forbid a start and make one. Beside a hold, the start is withheld with what builds on it.
-    Actions advice = std::move(resets);
-    if (check.kind == StepSpec::Hold && check.startsBroker) {
-        advice.push_back({.what = check.what, .kind = StepSpec::Hold, .needsCluster = check.needsCluster});
-        check.kind = StepSpec::Own;
-    }
-    advice.push_back(std::move(check));
-    return advice;
-}
-
-Text lossOfOwnRepair(const Finding& finding, const std::string& words)
-{
-    if (words.empty()) {
-        return {};
-    }
-    return ownLossLike(words, finding).value_or(sentence(CORE_TEXT("core", "What the plan of this repair lists.")));
-}
-
-OwnRepairs ownRepairOf(const Finding& finding, const JsonNode& repair)
+OwnRepairs ownRepairOf(const Finding& finding, const std::optional<Finding>& advised, const JsonNode& repair)
 {
     const auto is = [verb = textOf(repair["verb"])](RepairVerb wanted) { return verb == repairVerbName(wanted); };
     const bool isAutomatic = isTrue(repair["auto"]) || is(RepairVerb::PatchHeader);
@@ -107,10 +50,12 @@ OwnRepairs ownRepairOf(const Finding& finding, const JsonNode& repair)
         return {.salvages = true};
     }
 
-    OwnRepairs own{.ids = {finding.id},
-                   .mustBeNamed = !isAutomatic,
-                   .loses = lossOfOwnRepair(finding, textOf(repair["loses"])),
-                   .changesOwner = is(RepairVerb::Permissions)};
+    OwnRepairs own{.ids = {finding.id}, .mustBeNamed = !isAutomatic, .changesOwner = is(RepairVerb::Permissions)};
+    if (!textOf(repair["loses"]).empty()) {
+        const bool knowsLoss = advised && !advised->repair.loses.empty();
+        own.loses =
+            knowsLoss ? advised->repair.loses : sentence(CORE_TEXT("core", "What the plan of this repair lists."));
+    }
     if (!parsePartitionDirName(lastName(finding.partition()))) {
         own.rootFiles.insert(finding.file.empty() && finding.dir.empty() ? finding.id
                                                                          : joinPath(finding.dir, finding.file));
@@ -118,77 +63,12 @@ OwnRepairs ownRepairOf(const Finding& finding, const JsonNode& repair)
     return own;
 }
 
-/// A lost end needs these after any repair.
-Actions groupResetsAmong(std::span<const JsonNode> steps, std::span<const Finding> findings)
+HostIncident::Need needOfWork(const WorkOfHost& work)
 {
-    std::vector<JsonNode> resets;
-    std::ranges::copy_if(steps, std::back_inserter(resets), [](const JsonNode& step) {
-        return isTrue(step["needsCluster"]) && textOf(step["command"]).find("--reset-offsets") != std::string::npos;
-    });
-    return adviceFromSteps(resets, findings);
-}
-
-/// Decides from the host's steps what the incident needs, and makes its advice from them unless they have a repair.
-void takeSteps(HostIncident& incident, std::span<const Finding> findings, std::span<const JsonNode> steps)
-{
-    using Need = HostIncident::Need;
-
-    // Seglens 0.2 wrote no kinds. Its steps are left out, and the need stays as the finding's fix suggests.
-    if (steps.empty() || !isPresent(steps.front()["kind"])) {
-        return;
+    if (work.repairs) {
+        return HostIncident::Need::Repair;
     }
-
-    incident.need = Need::Nothing;
-    std::vector<JsonNode> beforeStop;
-    std::vector<JsonNode> whileStopped;
-    std::vector<JsonNode> afterStart;
-    bool hasStop = false;
-    bool checksAfterStart = false;
-    for (const JsonNode& step : steps) {
-        // The merge has its own rescue, and puts its own condition on a start.
-        if (looksForDeletedSegments(textOf(step["command"])) || isStoredConditionOfStart(textOf(step["text"]))) {
-            continue;
-        }
-        const std::string kind = textOf(step["kind"]);
-        const bool isAfterStart = isTrue(step["needsCluster"]);
-
-        const bool sharesRepair = textOf(step["text"]).starts_with("The repair of an earlier incident");
-        if (sharesRepair || kind == "repair" || kind == "fetch") {
-            incident.need = Need::Repair;
-            incident.advice = groupResetsAmong(steps, findings);
-            return;
-        }
-        if (kind != "advice" && !isAfterStart) {
-            incident.need = Need::ByHand;
-        }
-
-        // The merge has its own stop, check and start.
-        if (kind == "stop") {
-            hasStop = true;
-        } else if (kind == "check") {
-            checksAfterStart = checksAfterStart || isAfterStart;
-        } else if (isAfterStart) {
-            afterStart.push_back(step);
-        } else if (kind != "start" && !isTrue(step["rehearsed"])) {
-            (hasStop ? whileStopped : beforeStop).push_back(step);
-        }
-    }
-
-    Actions& advice = incident.advice;
-    advice = adviceFromSteps(beforeStop, findings);
-    if (hasStop) {
-        advice.push_back({.kind = StepSpec::Stop});
-    }
-    std::ranges::move(adviceFromSteps(whileStopped, findings), std::back_inserter(advice));
-    std::ranges::move(adviceFromSteps(afterStart, findings), std::back_inserter(advice));
-
-    const auto asksHostAfterStart = [](const Action& each) {
-        return each.needsCluster && each.what.is<act::CheckForAdvice>();
-    };
-    if (checksAfterStart && std::ranges::none_of(advice, asksHostAfterStart)) {
-        advice.push_back(checkForAdviceOn(findings.front()));
-        advice.back().needsCluster = true;
-    }
+    return work.worksBeforeStart ? HostIncident::Need::ByHand : HostIncident::Need::Nothing;
 }
 
 /// Stands in for the finding that a verdict names, but that `check --limit` kept out of the result.
@@ -202,7 +82,7 @@ HostIncident unlistedIncident(const HostSummary& summary, const std::string& id,
     return {.findings = {finding},
             .severity = severity,
             .harm = harmOfProblem(finding),
-            .adviceOfFix = checkForAdviceOn(finding),
+            .advice = {checkForAdviceOn(finding)},
             .need = HostIncident::Need::Unknown};
 }
 
@@ -291,18 +171,18 @@ void ResultFindings::add(const JsonNode& json, Severity severity)
         sentenceOnUnseenReplicas_ = textOf(json["sentence"]);
     }
 
-    // Unless the host's steps say otherwise (takeSteps), a repair is assumed to need a stopped broker.
+    // Unless the host's steps say otherwise (needOfWork), a repair is assumed to need a stopped broker.
     const bool hasFix = textOf(json["repair"]["verb"]) != repairVerbName(RepairVerb::None);
     const bool hasRepair = isProblem(finding) && hasFix && !needsNoAction(finding);
     indexAtPosition_[listed_] = findings_.size();
     ++listed_;
-    storedFacts_.push_back(storedFactsOf(finding.id, json["evidence"]));
+    const std::optional<Finding>& advised = advised_.emplace_back(withOwnAdvice(finding, json));
     const std::string path = joinPath(joinPath(logDirPath, finding.dir), finding.file);
     findings_.push_back(std::move(finding));
     incidentOfCause_.push_back({.title = title,
                                 .path = path,
                                 .need = hasRepair ? HostIncident::Need::Repair : HostIncident::Need::Nothing,
-                                .repairs = ownRepairOf(withStoredFacts(findings_.size() - 1), json["repair"])});
+                                .repairs = ownRepairOf(findings_.back(), advised, json["repair"])});
 }
 
 void ResultFindings::addIncidentTexts(const JsonNode& incident)
@@ -328,15 +208,10 @@ void ResultFindings::addIncidentTexts(const JsonNode& incident)
         }
     }
     // Earlier versions gave steps to a problem that ends by itself.
-    if (!needsNoAction(findings_[cause])) {
-        std::vector<Finding> advising;
-        for (const JsonNode& each : elementsOf(incident["findings"])) {
-            const auto found = indexAtPosition_.find(naturalOf(each).value_or(*position));
-            if (found != indexAtPosition_.end() && advising.size() < kMaxAdvisingFindings) {
-                advising.push_back(withStoredFacts(found->second));
-            }
-        }
-        takeSteps(described, advising, elementsOf(incident["steps"]));
+    const std::optional<WorkOfHost> work = workOfHost(incident["steps"]);
+    if (work && !needsNoAction(findings_[cause])) {
+        described.need = needOfWork(*work);
+        workOfCause_[cause] = *work;
     }
 
     // If orders-0 and orders-1 have the same incident, only orders-0 has got texts and steps. The repair that add() has
@@ -371,8 +246,8 @@ void ResultFindings::takeHarm(const JsonNode& incident, std::size_t cause)
     }
 }
 
-std::vector<HostIncident> ResultFindings::intoIncidents(const HostSummary& summary,
-                                                        const std::string& worstFindingId) &&
+std::vector<HostIncident> ResultFindings::intoIncidents(const HostSummary& summary, const std::string& worstFindingId,
+                                                        bool listsCommits) &&
 {
     std::vector<HostIncident> incidents;
     for (const Incident& group : incidentsOf(findings_)) {
@@ -388,10 +263,7 @@ std::vector<HostIncident> ResultFindings::intoIncidents(const HostSummary& summa
         // comes first, which may be another one.
         incident.findings.push_back(findings_[group.cause]);
         incident.findings.front().repair = findings_[group.fix].repair;
-        if (const Text& how = findings_[group.fix].repair.how; !how.empty()) {
-            incident.adviceOfFix = ownAdviceLike(english(how), withStoredFacts(group.fix))
-                                       .value_or(checkForAdviceOn(findings_[group.cause]));
-        }
+        incident.advice = adviceOn(group, listsCommits);
         for (const std::size_t related : group.related) {
             if (isProblem(findings_[related]) && incident.findings.size() < kMostPlaces) {
                 incident.findings.push_back(findings_[related]);
@@ -412,12 +284,17 @@ std::vector<HostIncident> ResultFindings::intoIncidents(const HostSummary& summa
     return incidents;
 }
 
-Finding ResultFindings::withStoredFacts(std::size_t index) const
+Actions ResultFindings::adviceOn(const Incident& incident, bool listsCommits) const
 {
-    Finding finding = findings_[index];
-    finding.facts = storedFacts_[index];
-    finding.evidence = {};
-    return finding;
+    const Finding& cause = findings_[incident.cause];
+    const WorkOfHost work = workOfCause_.contains(incident.cause) ? workOfCause_.at(incident.cause) : WorkOfHost();
+    Actions advice = adviceOfResult(cause, advised_[incident.fix], work);
+
+    // Without the commits, the merge cannot tell which groups the loss of an end leaves beyond it.
+    if (work.hasCommandsAfterStart && !listsCommits && std::ranges::none_of(advice, &Action::needsCluster)) {
+        advice.emplace_back(checkForAdviceOn(cause)).needsCluster = true;
+    }
+    return advice;
 }
 
 /// incidentsOf() tells log dirs apart by Finding::logDir, so each path gets a number of its own.

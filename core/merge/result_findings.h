@@ -3,6 +3,7 @@
 
 #include <map>
 
+#include "core/merge/finding_advice.h"
 #include "core/merge/host_result.h"
 #include "core/merge/untrusted_json.h"
 
@@ -25,15 +26,18 @@ public:
     const std::string& sentenceOnUnseenReplicas() const { return sentenceOnUnseenReplicas_; }
 
     /// Returns the incidents, without the routine ones. `summary` and `worstFindingId` are from the host's verdict.
-    std::vector<HostIncident> intoIncidents(const HostSummary& summary, const std::string& worstFindingId) &&;
+    /// `listsCommits` is false for a result that is too old to have LogDirInfo::groups.
+    std::vector<HostIncident> intoIncidents(const HostSummary& summary, const std::string& worstFindingId,
+                                            bool listsCommits) &&;
 
 private:
     void takeHarm(const JsonNode& incident, std::size_t cause);
     std::uint32_t numberOfLogDir(const std::string& path);
-    Finding withStoredFacts(std::size_t index) const;
+    Actions adviceOn(const Incident& incident, bool listsCommits) const;
 
     std::vector<Finding> findings_;
-    std::vector<TextArgs> storedFacts_; // by finding; they only serve to make its advice anew
+    std::vector<std::optional<Finding>> advised_; // by finding, from withOwnAdvice()
+    std::map<std::size_t, WorkOfHost> workOfCause_;
     /// For each finding, the incident that it would be the cause of, still without findings.
     std::vector<HostIncident> incidentOfCause_;
     std::int64_t listed_ = 0;                             // the findings so far, harmless ones included

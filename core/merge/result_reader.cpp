@@ -135,7 +135,9 @@ public:
             std::erase_if(result_.logDirs,
                           [this](const PackedLogDir& logDir) { return !sawEnd_ || logDir.replicas.size() > 0; });
         }
-        result_.incidents = std::move(findings_).intoIncidents(result_.summary, worstFindingId_);
+
+        const bool listsCommits = !result_.logDirs.empty() && result_.logDirs.front().info.checkedAt;
+        result_.incidents = std::move(findings_).intoIncidents(result_.summary, worstFindingId_, listsCommits);
         result_.time = timeOfResult(result_);
         return std::move(result_);
     }

@@ -1,10 +1,8 @@
 #include "core/merge/stored_commands.h"
 
 #include <algorithm>
-#include <charconv>
 
 #include "core/base/shell_word.h"
-#include "core/io/path.h"
 #include "core/steps/command_lines/case_commands.h"
 
 namespace core {
@@ -48,35 +46,6 @@ std::vector<std::string> wordsOfStoredText(std::string_view text)
     return quotes == Quotes::None ? words : std::vector<std::string>();
 }
 
-/// Takes only the values. The command is then written anew, whatever else these words had.
-std::optional<GroupReset> resetOfStoredWords(const std::vector<std::string>& words)
-{
-    const auto valueOfOption = [&words](std::string_view option) {
-        const auto found = std::ranges::find(words, option);
-        return words.end() - found > 1 ? *std::next(found) : std::string();
-    };
-    const auto isShareTool = [](const std::string& word) { return lastName(word).starts_with("kafka-share-groups"); };
-
-    GroupReset reset{.group = valueOfOption("--group"), .type = "streams"};
-    std::string partition = valueOfOption("--input-topic");
-    if (partition.empty()) {
-        partition = valueOfOption("--topic");
-        reset.type = !words.empty() && isShareTool(words.front()) ? "share" : "classic";
-    }
-    std::ranges::replace(partition, ':', '-');
-    const std::optional<PartitionDirName> name = parsePartitionDirName(partition);
-
-    const std::string offset = valueOfOption("--to-offset");
-    const auto [end, error] = std::from_chars(offset.data(), offset.data() + offset.size(), reset.offset.value);
-    const bool hasOffset = error == std::errc() && end == offset.data() + offset.size() && reset.offset >= Offset{0};
-    if (!name || !hasOffset || !isPlainStoredName(reset.group) || !isPlainStoredName(partition)) {
-        return std::nullopt;
-    }
-    reset.topic = name->topic;
-    reset.partition = name->partition;
-    return reset;
-}
-
 } // namespace
 
 CheckedWith readCheckedWith(std::string_view text)
@@ -102,27 +71,6 @@ bool isPlainStoredName(std::string_view name)
     constexpr std::size_t kLongestFileName = 255;
     const auto isVisibleAscii = [](char c) { return c > ' ' && c <= '~'; };
     return !name.empty() && name.size() <= kLongestFileName && std::ranges::all_of(name, isVisibleAscii);
-}
-
-std::vector<GroupReset> readStoredResets(std::string_view line)
-{
-    constexpr std::string_view kAnd = " && ";
-    constexpr std::size_t kMostResets = 20;
-
-    std::vector<GroupReset> resets;
-    while (resets.size() < kMostResets) {
-        const std::size_t end = line.find(kAnd);
-        const std::optional<GroupReset> reset = resetOfStoredWords(wordsOfStoredText(line.substr(0, end)));
-        if (!reset) {
-            return {};
-        }
-        resets.push_back(*reset);
-        if (end == std::string_view::npos) {
-            return resets;
-        }
-        line.remove_prefix(end + kAnd.size());
-    }
-    return {};
 }
 
 } // namespace core

@@ -1,9 +1,8 @@
 #pragma once
-// A result has commands and options as text for a shell, and may be forged. That text is never printed as it came. It
-// is read as words, which are quoted again, so that the shell of whoever types them expands and chains nothing.
+// A result has the options of its check as text for a shell, and may be forged. That text is never printed as it came.
+// It is read as words, which are quoted again, so that the shell of whoever types them expands and chains nothing.
 
 #include "core/merge/result_log_dir.h"
-#include "core/steps/rules/groups_beyond_end.h"
 
 namespace core {
 
@@ -12,8 +11,5 @@ CheckedWith readCheckedWith(std::string_view text);
 
 /// Whether a stored name is one short word, which cannot read as an instruction where a step quotes it.
 bool isPlainStoredName(std::string_view name);
-
-/// Returns the groups, partitions and offsets of a chain of resets. Empty if any part is something else.
-std::vector<GroupReset> readStoredResets(std::string_view line);
 
 } // namespace core

@@ -53,6 +53,19 @@ std::optional<std::int32_t> nodeOfWipedHost(const HostedLogDir& folder, const Ho
     return std::nullopt;
 }
 
+/// Returns the node's newly formatted disk, or its empty folder if it has no formatted one. Otherwise null.
+const HostedLogDir* newDiskOfNode(std::int32_t node, const HostedCluster& cluster, const HostedLogDirs& logDirs)
+{
+    if (cluster.logDirOfNode.contains(node)) {
+        const HostedLogDir& logDir = logDirs.all[cluster.logDirOfNode.at(node)];
+        return logDir.info.isNewDisk ? &logDir : nullptr;
+    }
+    const auto folder = std::ranges::find_if(logDirs.all, [node](const HostedLogDir& each) {
+        return each.info.isUnformatted && each.info.broker.node == node;
+    });
+    return folder != logDirs.all.end() && logDirs.clusters.size() == 1 ? &*folder : nullptr;
+}
+
 } // namespace
 
 ClusterState assignmentsOf(const HostedCluster& cluster, const HostedLogDirs& logDirs)
@@ -68,24 +81,26 @@ ClusterState assignmentsOf(const HostedCluster& cluster, const HostedLogDirs& lo
     return state;
 }
 
-void reportUnlistedReplicas(const HostedLogDirs& logDirs, MergedCauses& causes)
+void reportUnlistedReplicas(const HostedLogDirs& logDirs, const MergedGroups& groups, MergedCauses& causes)
 {
     for (const auto& [clusterId, cluster] : logDirs.clusters) {
         for (const auto& [node, count] : cluster.unlistedReplicas) {
-            if (count <= 0 || !cluster.logDirOfNode.contains(node)) {
-                continue;
-            }
-            const HostedLogDir& logDir = logDirs.all[cluster.logDirOfNode.at(node)];
-            if (!logDir.info.isNewDisk) {
+            const HostedLogDir* const disk = count > 0 ? newDiskOfNode(node, cluster, logDirs) : nullptr;
+            if (disk == nullptr) {
                 continue;
             }
 
             FindingDraft draft = draftOfLogDir("replica-absent", Severity::Loss, /*dir=*/{}, /*file=*/{});
             draft.variant("on-no-host").phrase("broker", nodesPhrase({node})).plural(count);
-            draft.input = static_cast<std::uint32_t>(logDir.host);
+            draft.input = static_cast<std::uint32_t>(disk->host);
             const std::vector findings{std::move(draft).finish()};
             MergedCause& cause = causes.addCompared(findings, incidentsOf(findings).front(), findings.size());
-            causes.addProcedure(cause, adviceFor(findings.front(), logDir));
+            causes.addProcedure(cause, adviceFor(findings.front(), *disk));
+            if (const std::set<std::string> known = groups.unlistedPartitionsOf(node); !known.empty()) {
+                cause.incident.why.push_back(
+                    sentence(CORE_TEXT("core", "The commits of groups show that this includes %1."),
+                             {arg::text(partitionDirsPhrase(known))}));
+            }
         }
     }
 }

@@ -3,6 +3,7 @@
 
 #include "core/merge/local_incidents.h"
 #include "core/merge/merged_causes.h"
+#include "core/merge/merged_groups.h"
 
 namespace core {
 
@@ -12,7 +13,7 @@ void reportWipedHosts(const HostedLogDirs& logDirs, LocalIncidents& localInciden
 
 /// Adds an incident for each new disk whose broker is assigned partitions that no result lists, not even as absent. A
 /// host that has lost its metadata cannot name those, and no other has a replica of them.
-void reportUnlistedReplicas(const HostedLogDirs& logDirs, MergedCauses& causes);
+void reportUnlistedReplicas(const HostedLogDirs& logDirs, const MergedGroups& groups, MergedCauses& causes);
 
 /// Rebuilds the assignments of the whole cluster. The newest metadata is added last, so it decides on each partition.
 ClusterState assignmentsOf(const HostedCluster& cluster, const HostedLogDirs& logDirs);

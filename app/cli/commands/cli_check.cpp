@@ -33,6 +33,7 @@
 #include "core/segment/without_topics.h"
 #include "core/steps/advise.h"
 #include "core/steps/follow_steps.h"
+#include "core/merge/finding_advice.h"
 
 namespace app {
 
@@ -350,7 +351,12 @@ private:
         }
         ++listed_;
         const core::FindingOrigin origin = originOf(finding.input, finding.dir);
-        document_.object([&](core::JsonWriter& json) { core::writeFinding(json, origin, finding); });
+        document_.object([&](core::JsonWriter& json) {
+            core::writeFinding(json, origin, finding);
+            if (isStreaming()) {
+                core::writeSourceOfAdvice(json, finding);
+            }
+        });
         if (document_.isText()) {
             writeLines(core::findingLines(origin, finding, say_));
         }

@@ -41,16 +41,4 @@ bool isStoredFixByFetching(std::string_view how)
     return how == "Nothing to repair: the broker fetches the partition from the leader once it runs.";
 }
 
-bool isStoredConditionOfStart(std::string_view step)
-{
-    return step.find(" kafka-topics --describe just before the next step starts ") != std::string_view::npos ||
-           step.starts_with("In a cluster of several brokers, interrupt the next step") ||
-           step.starts_with("Interrupt the next step") || step.starts_with("The next step includes a start.");
-}
-
-bool isStoredResetBeyondEnd(std::string_view step)
-{
-    return step.starts_with("If the records stay lost, stop and reset group");
-}
-
 } // namespace core

@@ -15,10 +15,4 @@ Traits traitsOfStoredTitle(std::string_view id, std::string_view title);
 /// Whether this fix of replica-absent is the one that leaves the replica to be fetched again.
 bool isStoredFixByFetching(std::string_view how);
 
-/// Whether this step only says when the start in the next one may be made.
-bool isStoredConditionOfStart(std::string_view step);
-
-/// Whether this is the step that resets the groups beyond the new end of a log.
-bool isStoredResetBeyondEnd(std::string_view step);
-
 } // namespace core

@@ -161,6 +161,13 @@ Text act::wordsOf(const LookForLostPartitions& /*look*/, const Wording& /*wordin
                                       "back and merge new results."));
 }
 
+Text act::wordsOf(const LookForNewerCopy& look, const Wording& /*wording*/)
+{
+    return sentence(CORE_TEXT("core", "Look for a newer copy of %1, as on the old disk. If you find one, put it back "
+                                      "and merge new results. After the start, that is too late."),
+                    {logsOfCluster(look.partitions)});
+}
+
 Text act::wordsOf(const StartWithoutLostPartitions& /*start*/, const Wording& wording)
 {
     return sentence(CORE_TEXT("core", "If you decide to give up the lost partitions, start %1. They will start empty."),

@@ -56,6 +56,9 @@ struct MergeAllResults {};
 struct MergeAgain {};
 struct MergeForRemainingSteps {};
 struct LookForLostPartitions {};
+struct LookForNewerCopy {
+    std::set<std::string> partitions;
+};
 struct StartWithoutLostPartitions {};
 
 Text wordsOf(const FetchFromDonor& fetch, const Wording& wording);
@@ -74,6 +77,7 @@ Text wordsOf(const MergeAllResults& merge, const Wording& wording);
 Text wordsOf(const MergeAgain& merge, const Wording& wording);
 Text wordsOf(const MergeForRemainingSteps& merge, const Wording& wording);
 Text wordsOf(const LookForLostPartitions& look, const Wording& wording);
+Text wordsOf(const LookForNewerCopy& look, const Wording& wording);
 Text wordsOf(const StartWithoutLostPartitions& start, const Wording& wording);
 
 } // namespace core::act

@@ -2,7 +2,8 @@
 // with all earlier ones.
 //
 // In close-forgets-replaced-disk, broker 2 has lost its disk with the only replica of single-0, which had 3,100
-// records. 20 records of pair-0 were corrupt on its other replica.
+// records. 20 records of pair-0 were corrupt on its other replica. In snapshot-results, broker 1 came back with 100 of
+// the 200 records of single-0, and in empty-disk-results with none of 100.
 
 #include <QTest>
 
@@ -170,6 +171,27 @@ private Q_SLOTS:
         const Json merged = TicketFolder::merged(" kafka-2.end.jsonl" + TicketFolder::results({".jsonl"}));
         QCOMPARE(merged.at("hosts").size(), 3U);
         QCOMPARE(merged.at("hosts").at(0).at("status"), "not-checked");
+    }
+
+    void aSnapshotsLossOutlastsTheStart()
+    {
+        const TicketFolder folder("snapshot-results");
+        const std::string first = TicketFolder::merged(TicketFolder::results({".jsonl"})).at("steps").dump();
+        QVERIFY2(mentions(first, "newer copy of single-0") && mentions(first, "--to-offset 100"), first.c_str());
+        QVERIFY(!mentions(first, "HOST:PORT --"));
+
+        const Json closing = TicketFolder::merged(TicketFolder::results({".jsonl", ".end.jsonl"}));
+        QVERIFY(lostRangesOf(closing) == std::set<std::string>{"single-0 100-200"});
+    }
+
+    void anEmptyDiskLeadsWithWhatOnlyItHad()
+    {
+        const TicketFolder folder("empty-disk-results");
+        const std::string first = StepBench::run("report --from" + TicketFolder::results({".jsonl"})).out;
+        QVERIFY2(first.find("this includes single-0") < first.find("What to do"), first.c_str());
+
+        const Json closing = TicketFolder::merged(TicketFolder::results({".jsonl", ".end.jsonl"}));
+        QVERIFY(lostRangesOf(closing) == std::set<std::string>{"single-0 0-100"});
     }
 
     void aGroupOnAnotherHostIsResetAfterTheStart()

@@ -88,6 +88,20 @@ private Q_SLOTS:
         QCOMPARE(forgedStepsOf("case/data case/data1 --source crashed"), "");
     }
 
+    void theResetsComeFromTheCommits()
+    {
+        const StepBench bench;
+        copyTree(fixture("known/share-beyond-end"), "case");
+        std::vector<Json> result = bench.run("check --jsonl case/data case/data1 --source crashed").jsonLines();
+        const Json genuine = stepsOfMerge(result);
+        QVERIFY2(mentions(genuine.dump(), "--to-offset 450"), genuine.dump(1).c_str());
+
+        for (Json& line : result) {
+            forge(line, {"text", "how"}, /*keepsText=*/false);
+        }
+        QCOMPARE(stepsOfMerge(result), genuine);
+    }
+
     void aCommandOnFilesComesFromANewCheck()
     {
         const DemoOnMountPoint bench;

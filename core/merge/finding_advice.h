@@ -1,0 +1,42 @@
+#pragma once
+// A result may be forged, so none of its sentences or commands becomes a step. Instead, each finding names the variants
+// of its row that have its advice, and the merge binds its own catalogue to the finding's facts. Where that is not
+// enough, the step is a new check on that host, which prints the advice itself.
+
+#include "core/health/model/step.h"
+#include "core/merge/untrusted_json.h"
+#include "core/report/text/json_writer.h"
+
+namespace core {
+
+/// On the host: adds the member "advice" to a finding, unless its fix was worded for the case.
+void writeSourceOfAdvice(JsonWriter& json, const Finding& finding);
+
+/// Returns `finding` with the facts of `json`, and with this version's advice. Nothing if those facts do not give it,
+/// as in every result before Seglens 0.10.
+std::optional<Finding> withOwnAdvice(Finding finding, const JsonNode& json);
+
+/// Which kinds of steps a host has given for an incident. It has seen the files, which can rule out general advice.
+struct WorkOfHost {
+    bool repairs = false;
+    bool worksBeforeStart = false; // with more than advice
+    bool stops = false;
+    bool holds = false;
+    bool starts = false;      // as a part of some advice
+    bool hasCommands = false; // of advice before the start
+    bool hasCommandsAfterStart = false;
+    bool hasWarnings = false;
+    bool advisesBeforeStart = false;
+    bool advisesAfterStart = false;
+};
+
+/// Nothing without steps, and for those of Seglens 0.2, which have no kinds.
+std::optional<WorkOfHost> workOfHost(const JsonNode& steps);
+
+/// Returns the advice for an incident with this cause. `fix` is from withOwnAdvice().
+Actions adviceOfResult(const Finding& cause, const std::optional<Finding>& fix, const WorkOfHost& work);
+
+/// The step in the place of advice whose facts a result lacks. adviceOnHost() gives it its command.
+Action checkForAdviceOn(const Finding& cause);
+
+} // namespace core
