@@ -1,8 +1,7 @@
 // Users often send only the small files of a partition and a few segments. `known.unsent` lists the segments that the
 // broker has and this copy lacks, and `whole` is the partition with them added. checkPartialCopy() reports the offsets
 // that the broker itself lacks, asks for the unsent segments that look suspicious, and then checks the small files and
-// each sent segment alone. No finding offers a repair of this copy, since that needs all files. The steps for the
-// broker's host have one (core/steps/rules/partial_repairs.h).
+// each sent segment alone. No finding offers a repair of this copy, since that needs all files.
 //
 // The account says what became of every offset. A story is what the broker's server logs say, and a match is one
 // message in them with its occurrences. An orphan is an index or snapshot whose .log file is gone.

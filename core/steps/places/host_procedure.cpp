@@ -280,10 +280,10 @@ std::optional<Procedure> endingWithRequest(const CaseFacts& ofCase, const Slotte
                                            const std::vector<StepBroker>& places)
 {
     ProcedureForHosts onHosts(ofCase, places);
-    if (!onHosts.addAllButChecks(workBeforeAnswer(work))) {
+    if (!onHosts.addAllButChecks(withHoldKeptUp(ofCase, workBeforeAnswer(work), all))) {
         return std::nullopt;
     }
-    const Actions request = requestBeforeStart(ofCase, onHosts.done(), all, places);
+    const Actions request = requestBeforeStart(ofCase, onHosts.done(), places);
     return std::move(onHosts).closedWith(request);
 }
 

@@ -150,8 +150,25 @@ Action mergeBeside(const Action& check)
 
 } // namespace
 
-Actions requestBeforeStart(const CaseFacts& ofCase, const Actions& done, const Actions& all,
-                           std::span<const StepBroker> places)
+SlottedActions withHoldKeptUp(const CaseFacts& ofCase, SlottedActions work, const Actions& all)
+{
+    const auto withheld = std::ranges::find(all, StepSpec::Hold, &Action::kind);
+    const auto isHold = [](const SlottedAction& each) { return each.action.kind == StepSpec::Hold; };
+    if (withheld != all.end() && std::ranges::none_of(work, isHold)) {
+        work.insert(
+            work.begin(),
+            {Slot::Hold, {.what = act::HoldUntilReport{}, .kind = StepSpec::Hold, .incidents = withheld->incidents}});
+    }
+
+    // The answer can take hours, and a supervisor does not wait for it.
+    const auto first = std::ranges::find_if(work, isHold);
+    if (first != work.end() && !ofCase.assessment().startPermission.brokers.empty()) {
+        first->action.caveats.emplace_back(caveat::NoAutomaticRestart{});
+    }
+    return work;
+}
+
+Actions requestBeforeStart(const CaseFacts& ofCase, const Actions& done, std::span<const StepBroker> places)
 {
     // The answer needs all hosts, so one large broker limits the check on each. A report has no --also-read.
     const bool isLimited = leavesLargeBrokerStopped(ofCase.subject(), done);
@@ -168,14 +185,7 @@ Actions requestBeforeStart(const CaseFacts& ofCase, const Actions& done, const A
         request.push_back(mergeBeside(request.front()));
     }
 
-    Action follow{.what = act::FollowNewReport{}, .caveats = {caveat::StartWithoutProof{}}};
-    const auto hold = std::ranges::find(all, StepSpec::Hold, &Action::kind);
-    if (hold != all.end()) {
-        follow.kind = StepSpec::Hold;
-        follow.incidents = hold->incidents;
-        follow.caveats.insert(follow.caveats.begin(), caveat::NoAutomaticRestart{});
-    }
-    request.push_back(std::move(follow));
+    request.push_back({.what = act::FollowNewReport{}, .caveats = {caveat::StartWithoutProof{}}});
 
     for (Action& action : request) {
         action.role = StepRole::Request;

@@ -6,10 +6,11 @@
 
 namespace core {
 
-/// Ends a procedure after the steps `done`, and before any start. It keeps up the holds among `all` actions of the
-/// case.
-Actions requestBeforeStart(const CaseFacts& ofCase, const Actions& done, const Actions& all,
-                           std::span<const StepBroker> places);
+/// The advice that `work` lacks of `all` actions may have been a hold. A plain hold then opens it in that one's place.
+SlottedActions withHoldKeptUp(const CaseFacts& ofCase, SlottedActions work, const Actions& all);
+
+/// Ends a procedure after the steps `done`, and before any start.
+Actions requestBeforeStart(const CaseFacts& ofCase, const Actions& done, std::span<const StepBroker> places);
 
 /// Its result closes the ticket, or else has the next steps, as when a preview has refused the start.
 Actions closingRequest(const CaseFacts& ofCase, const Actions& done, std::span<const StepBroker> places);

@@ -19,6 +19,11 @@ Text act::wordsOf(const RunCollector& run, const Wording& wording)
         {place});
 }
 
+Text act::wordsOf(const HoldUntilReport& /*hold*/, const Wording& /*wording*/)
+{
+    return sentence(CORE_TEXT("core", "Do not start a broker yet."));
+}
+
 Text act::wordsOf(const CheckStartupOfHost& /*check*/, const Wording& wording)
 {
     return followedBy(sentence(CORE_TEXT("core", "Check what the startup reads, and any partition under suspicion.")),

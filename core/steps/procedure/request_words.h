@@ -17,6 +17,9 @@ Text wordsOf(const RunCollector& run, const Wording& wording);
 struct AwaitAnswer {};
 Text wordsOf(const AwaitAnswer& await, const Wording& wording);
 
+struct HoldUntilReport {};
+Text wordsOf(const HoldUntilReport& hold, const Wording& wording);
+
 /// In the place of the full check, which would keep a large broker down.
 struct CheckStartupOfHost {};
 Text wordsOf(const CheckStartupOfHost& check, const Wording& wording);

@@ -150,7 +150,7 @@ private Q_SLOTS:
         const AdvisedTicket ticket("only-voter-loop");
         const CheckAnswer answer = advisedOn("case/a1.tgz");
         QCOMPARE(answer.evidence("kraft-topics-lost").at("topicCount"), 1);
-        QCOMPARE(stepKinds(answer.steps()), "check hold");
+        QCOMPARE(stepKinds(answer.steps()), "hold check advice");
         QVERIFY(!mentions(answer.json().dump(), "intact voter"));
     }
 

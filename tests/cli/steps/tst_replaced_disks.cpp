@@ -110,7 +110,7 @@ private Q_SLOTS:
         const CheckAnswer answer = TicketCluster::check("case/b1.tgz case/b2.tgz case/b3.tgz case/b7.tgz");
         QCOMPARE(answer.findings("replica-absent").size(), 8U);
         QVERIFY(dumpHas(statesByNode(answer.json()), "2:unsafe"));
-        QCOMPARE(stepKinds(answer.steps()), "check check check check check hold");
+        QCOMPARE(stepKinds(answer.steps()), "hold check check check check check advice");
         QVERIFY(dumpHas(answer.steps(), "report --from *.jsonl") && !dumpHas(answer.steps(), "seglens-collect"));
     }
 

@@ -240,19 +240,17 @@ private Q_SLOTS:
     }
 
     /// A segment that was not sent has a corrupt batch, at which log recovery discarded 900 records.
-    void aStartAfterAMoveFollowsThePreview()
+    void aRepairedCheckpointLeadsToNoStartOnUnreadFiles()
     {
         const CopiedCase copied("ticket/move-then-blind-start");
         const std::vector<Json> steps = StepBench::run("check --json case/a1.tgz").json().at("steps");
-        const auto start =
-            std::ranges::find_if(steps, [](const Json& step) { return step.at("startsBroker") == true; });
-        QVERIFY(start != steps.begin() && start != steps.end());
+        QVERIFY(std::ranges::none_of(steps, [](const Json& step) { return step.at("startsBroker") == true; }));
+        QCOMPARE(steps.at(1).at("kind"), "repair");
 
-        const std::string before = std::prev(start)->at("command");
-        QVERIFY2(before.find("seglens preview /srv/kafka/data /srv/kafka/config/server.properties") !=
+        const std::string request = steps.at(2).at("command");
+        QVERIFY2(request.find("seglens report /srv/kafka/data /srv/kafka/config/server.properties") !=
                      std::string::npos,
-                 before.c_str());
-        QVERIFY(before.find("--backup /srv/kafka/seglens/backup") != std::string::npos);
+                 request.c_str());
     }
 
     /// A start discarded 1,720 records of a segment that was not sent.
