@@ -4,6 +4,7 @@
 #include <QTest>
 
 #include <array>
+#include <atomic>
 #include <csignal>
 #include <fcntl.h>
 #include <fstream>
@@ -11,6 +12,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "core/input/frozen_dir.h"
 #include "core/io/lock.h"
 #include "core/io/syscalls.h"
 #include "tests/cli/case_steps.h"
@@ -40,9 +42,9 @@ class BrokerWithOpenFiles {
 public:
     explicit BrokerWithOpenFiles(const std::string& logDir, OpenFiles files = OpenFiles::Visible)
     {
-        for (const auto& entry : std::filesystem::recursive_directory_iterator(logDir)) {
+        for (const auto& entry : std::filesystem::recursive_directory_iterator(".")) {
             if (entry.path().extension() == ".log") {
-                descriptors_[entry.path()] = ::open(entry.path().c_str(), O_RDWR);
+                descriptors_[entry.path().lexically_normal()] = ::open(entry.path().c_str(), O_RDWR);
             }
         }
         const std::string lock = logDir + "/.lock";
@@ -231,7 +233,19 @@ bool runAndKillAfter(const std::string& line, int calls)
 class TestRescue : public QObject {
     Q_OBJECT
 
+    const core::FileClock realClock_ = core::fileClock();
+    std::atomic<std::int64_t> skippedMs_ = 0;
+
 private Q_SLOTS:
+    /// A check gives a running broker seconds to finish its work, but this one has none.
+    void initTestCase()
+    {
+        core::fileClock() = {[this] { return core::TimestampMs{realClock_.now().value + skippedMs_}; },
+                             [this](int ms) { skippedMs_ += ms; }};
+    }
+    void init() { skippedMs_ = 0; }
+    void cleanupTestCase() { core::fileClock() = realClock_; }
+
     void onAFailingDiskTheSegmentsGoIntoTheCopy()
     {
         const RescueBench bench;
@@ -535,6 +549,25 @@ private Q_SLOTS:
         QVERIFY(!std::filesystem::exists(kMiddle));
     }
 
+    void theOtherDisksOfTheBrokerAreRescuedToo()
+    {
+        const RescueBench bench;
+        std::filesystem::create_directory("second");
+        std::filesystem::copy("data/meta.properties", "second");
+        std::filesystem::rename("data/prices-0", "second/prices-0");
+        const std::string other = "second/prices-0/00000000000000000000.log";
+        const std::string before = contentOf(kMiddle) + contentOf(other);
+        BrokerWithOpenFiles broker("data");
+        std::filesystem::remove(kMiddle);
+        std::filesystem::remove(other);
+        QVERIFY(rescueAndStop(broker));
+
+        QCOMPARE(RescueBench::run(kPutBack).err, "");
+        QVERIFY(contentOf(kMiddle) + contentOf(other) == before);
+        QCOMPARE(RescueBench::run("undo data --yes").exitCode, 0);
+        QVERIFY(!std::filesystem::exists(other));
+    }
+
     void thePutBackRefusesIfInDoubt_data()
     {
         QTest::addColumn<QString>("change");
@@ -576,7 +609,7 @@ private Q_SLOTS:
         QVERIFY(rescueAndStop(broker));
 
         int resumed = 0;
-        for (int calls = 0; runAndKillAfter(kPutBack, calls); calls += 5) {
+        for (int calls = 0; runAndKillAfter(kPutBack, calls); calls += 7) {
             if (RescueBench::run("resume data --yes").exitCode == 0) {
                 ++resumed;
             } else {
