@@ -29,9 +29,10 @@ using RescueCertainty = Rescue::Certainty;
 /// Makes the actions for one broker.
 class RescueActions {
 public:
-    RescueActions(const Rescue& rescue, bool leavesDisk)
+    RescueActions(const Rescue& rescue, std::span<const StepBroker> places, bool leavesDisk)
         : rescue_(rescue)
         , host_(rescue.host)
+        , places_(places)
         , leavesDisk_(leavesDisk)
     {
         if (leavesDisk) { // otherwise the program and its backups would go beside a log dir
@@ -60,7 +61,10 @@ public:
         }
 
         Action start = action({});
-        start.caveats = {caveat::OtherLeadersSuffice{}};
+        const std::size_t place = host_.broker.value_or(places_.size());
+        if (place >= places_.size() || !places_[place].proof.hasNoPeers) {
+            start.caveats = {caveat::OtherLeadersSuffice{}};
+        }
         turn.repairs = {putBack(InRescue::PutBack, {rescue_.logDir})};
         turn.gate = {action(InRescue::Check, rescue_.check, StepSpec::Check)};
         turn.start.emplace(start, AwaitedPermission{{action(act::Preview{}, rescue_.preview, StepSpec::Check)}});
@@ -116,6 +120,7 @@ private:
 
     const Rescue& rescue_;
     ClusterHost host_;
+    std::span<const StepBroker> places_;
     bool leavesDisk_;
 };
 
@@ -128,7 +133,7 @@ void addTurnsOfRescues(Procedure& procedure, std::span<const Rescue> rescues, bo
         if (rescue.certainty == RescueCertainty::BrokerMayRun) {
             continue;
         }
-        const RescueActions actions(rescue, leavesDisk);
+        const RescueActions actions(rescue, procedure.places, leavesDisk);
         const bool isSeen = rescue.certainty == RescueCertainty::Seen;
         (isSeen ? procedure.rescues : inDoubt).push_back(actions.beforeStop());
         (isSeen ? stops : inDoubt).push_back(actions.fromStop());
@@ -203,7 +208,8 @@ std::vector<Rescue> rescuesOf(const Case& subject, const AssessOptions& options,
                                .label = isForOrigin || origins.size() > 1 ? hostLabelOf(origins, index) : "",
                                .broker = index,
                                .hasOrigin = isForOrigin || !broker.running},
-                      .logDir = logDirOnHost(origins[index], finding->logDir)};
+                      .logDir = logDirOnHost(origins[index], finding->logDir),
+                      .isForOrigin = isForOrigin};
         if (broker.running) {
             placeRescueHere(rescue, subject, broker);
         }
@@ -236,6 +242,11 @@ void addRescues(Procedure& procedure, std::span<const Rescue> rescues)
     const bool isCertain = has(RescueCertainty::Seen);
     if (isCertain && !leavesDisk) {
         procedure = {.places = procedure.places, .isForOrigin = procedure.isForOrigin};
+        for (const Rescue& rescue : rescues) {
+            if (rescue.isForOrigin) {
+                procedure.closing.emplace_back(resultAction(rescue.host, /*isOfCluster=*/false)).needsCluster = true;
+            }
+        }
     }
 
     const std::string host = rescues.size() == 1 ? rescues.front().host.label : "";
@@ -250,11 +261,6 @@ void addRescues(Procedure& procedure, std::span<const Rescue> rescues)
     if (has(RescueCertainty::BrokerRuns) && !isCertain && !leavesDisk && !others.empty()) {
         add({.what = InRescue::GoOnWithoutRescue, .host = host});
     }
-}
-
-bool looksForDeletedSegments(const std::string& command)
-{
-    return command.starts_with("find /proc/");
 }
 
 Text fixByRescue()

@@ -18,6 +18,7 @@ struct Rescue {
     std::string logDir = {}; // the absolute path of any of its log dirs, on its host
     Command check = {};      // of the whole broker
     Command preview = {};
+    bool isForOrigin = false; // so its steps end with a report from the host
 
     /// Makes `check` and `preview` name the origin's log dirs and settings.
     void checkPathsOfOrigin();
@@ -29,9 +30,6 @@ std::vector<Rescue> rescuesOf(const Case& subject, const AssessOptions& options,
 /// Fills Procedure::rescues. After a rescue that is certain, the other slots would be about files that have changed, so
 /// they are left to its check.
 void addRescues(Procedure& procedure, std::span<const Rescue> rescues);
-
-/// Whether a step of a stored result only has the user look for such files. A merge decides that anew.
-bool looksForDeletedSegments(const std::string& command);
 
 /// Replaces the general fix of a finding about records that may be rescued.
 Text fixByRescue();
