@@ -9,6 +9,7 @@
 
 #include "core/base/kafka_names.h"
 #include "core/case/case.h"
+#include "core/case/case_evidence.h"
 #include "core/change/executor.h"
 #include "core/change/plan.h"
 
@@ -50,6 +51,36 @@ void distributeChanges(const std::vector<KnownChange>& changes, std::vector<Case
     }
 }
 
+bool isKnownToBeReplicated(const Case& subject, const Broker& broker, const std::string& dir)
+{
+    const PartitionDirName name = parsePartitionDirName(dir).value_or(PartitionDirName());
+    const ClusterTopic* const topic = broker.cluster != nullptr ? broker.cluster->topicNamed(name.topic) : nullptr;
+    if (topic != nullptr && topic->partitions.contains(name.partition)) {
+        return topic->partitions.at(name.partition).replicas.size() > 1;
+    }
+    if (const auto& described = subject.evidence().partitions; described.contains(dir)) {
+        return described.at(dir).replicas.size() > 1;
+    }
+    return std::ranges::any_of(broker.peerLogDirs, [&](std::size_t peer) {
+        const auto entry = subject.logDirs()[peer].directory->find(dir);
+        return entry && entry.value();
+    });
+}
+
+/// A salvage sees one disk, and records all that it could not copy. Where the case shows another replica, nobody has
+/// accepted that loss, and it stays a problem until the records are restored.
+void reopenLossesOfReplicas(const Case& subject, CaseLogDir& logDir)
+{
+    const Broker& broker = subject.brokers()[logDir.broker];
+    for (KnownChange& change : logDir.changes) {
+        if (change.verb == "salvage") {
+            std::erase_if(change.gaps,
+                          [&](const LostRange& gap) { return isKnownToBeReplicated(subject, broker, gap.dir); });
+        }
+    }
+    std::erase_if(logDir.changes, [](const KnownChange& each) { return each.verb == "salvage" && each.gaps.empty(); });
+}
+
 /// A repair deletes the clean shutdown file to force log recovery. That is no crash, unless the broker has run since:
 /// `lastWrite`, the time of its newest root file, then lies after the last change.
 bool lacksCleanShutdownFileByRepair(const CaseLogDir& logDir, std::optional<TimestampMs> lastWrite)
@@ -86,7 +117,8 @@ void Case::readChanges(const std::string& backupRoot, const RunContext& context)
     distributeChanges(knownChanges(paths, backupRoot, context.withoutProgress()), logDirs_);
     readFailures_ = failures.ofReads();
 
-    for (const CaseLogDir& logDir : logDirs_) {
+    for (CaseLogDir& logDir : logDirs_) {
+        reopenLossesOfReplicas(*this, logDir);
         BrokerSource& source = ownSources_.at(logDir.broker);
         const bool seemsCrashed = source == BrokerSource::Crashed || source == BrokerSource::CrashedOrCopied;
         if (seemsCrashed && lacksCleanShutdownFileByRepair(logDir, ownTimes_.at(logDir.broker))) {

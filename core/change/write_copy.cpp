@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/escape.h"
+#include "core/base/kafka_names.h"
 #include "core/change/change_describe.h"
 #include "core/change/planned_content.h"
 #include "core/change/preflight.h"
@@ -209,6 +210,22 @@ Status takeStepsInCopy(const RepairPlan& plan, const std::string& original, cons
         }
     }
     return Done{};
+}
+
+RepairPlan recordOfLossInCopy(std::span<const RepairPlan> plans, const std::string& copy)
+{
+    RepairPlan record;
+    record.rootPath = record.partitionPath = record.logDirPath = realPath(copy).value_or(copy);
+
+    // A gap in the metadata log stops the node, and cannot be accepted.
+    const auto isLossOfRecords = [](const LostRange& gap) { return gap.from < gap.to && gap.dir != kClusterMetadataDir; };
+    for (const RepairPlan& plan : plans) {
+        record.verb = plan.verb;
+        record.command = plan.command;
+        std::ranges::copy_if(gapsOf(plan), std::back_inserter(record.lost), isLossOfRecords);
+        std::ranges::copy(plan.formerLogs, std::back_inserter(record.formerLogs));
+    }
+    return record;
 }
 
 } // namespace core

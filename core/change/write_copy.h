@@ -2,6 +2,7 @@
 // A repair whose result goes into a copy, while the original is left alone.
 
 #include <set>
+#include <span>
 #include <vector>
 
 #include "core/base/run_context.h"
@@ -14,6 +15,10 @@ namespace core {
 /// kept. Refused when the original is no longer what was planned on.
 Status takeStepsInCopy(const RepairPlan& plan, const std::string& original, const std::string& copy,
                        const RunContext& context);
+
+/// `copy` is what the plans have made of a whole log dir, for the broker to go on with. Returns a plan without steps,
+/// whose journal tells later checks which offsets the copy lacks. It is empty if the copy lacks none.
+RepairPlan recordOfLossInCopy(std::span<const RepairPlan> plans, const std::string& copy);
 
 /// The files of `original` of which the plan keeps no bytes in place. A copy need not read them, and may be unable to.
 std::set<std::string> filesReplacedBy(const RepairPlan& plan, const std::string& original);

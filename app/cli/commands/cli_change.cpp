@@ -570,6 +570,22 @@ void PlanRun::writeCopy()
     document_.member("output", [&](core::JsonWriter& json) { json.value(core::escapeName(outputDir_)); });
     document_.line(session_.say(core::sentence(CORE_TEXT("core", "Written to %1; %2 is unchanged."),
                                                {core::arg::path(outputDir_), core::arg::name(path_.shown)})));
+    if (session_.arguments().command == "salvage" && path_.opened.what == core::Opened::What::LogDir) {
+        recordLossInCopy();
+    }
+}
+
+/// The copy is whole without the journal, so a failure to write that is only a note.
+void PlanRun::recordLossInCopy()
+{
+    const core::RepairPlan record = core::recordOfLossInCopy(plans_, outputDir_);
+    if (record.isEmpty()) {
+        return;
+    }
+    if (const auto written = core::execute(record, backupRoot_, session_.context()); !written) {
+        session_.note(CORE_TEXT("core", "the loss was not recorded, so a check of the copy reports it again: %1"),
+                      {core::arg::error(written.error())});
+    }
 }
 
 } // namespace app

@@ -93,6 +93,7 @@ private:
     bool mayExecute();
     void executeAll();
     void writeCopy();
+    void recordLossInCopy();
     void tellPermission();
 
     Session& session_;

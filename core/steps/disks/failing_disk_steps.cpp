@@ -64,8 +64,8 @@ Turn turnOffDisk(const FailingDisk& disk)
         if (folder != dir.to && folders.insert(folder).second) {
             prepare({.task = OffFailingDisk::MakeFolder, .to = folder}, Command("mkdir %1", {word::path(folder)}));
         }
-        prepare({OffFailingDisk::Copy, dir.from, dir.to},
-                Command("seglens salvage %1 -o %2 --keep-corrupt --yes", {word::path(dir.from), word::path(dir.to)}));
+        Command salvage("seglens salvage %1 -o %2 --keep-corrupt --yes", {word::path(dir.from), word::path(dir.to)});
+        prepare({OffFailingDisk::Copy, dir.from, dir.to}, salvage.addOptions(disk.backupWords));
         turn.preparations.back().changesLogDir = true;
         if (disk.isOfBroker) {
             turn.manualFixes.push_back(

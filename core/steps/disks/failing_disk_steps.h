@@ -28,6 +28,7 @@ struct FailingDisk {
     ClusterHost host = {}; // if it has an origin, the paths are that host's, and the origin has all log dirs
     std::optional<std::int32_t> node = {}; // tells the brokers of one result apart
     bool isOfBroker = true;                // false for files on which no broker starts, such as a fetched partition
+    std::string backupWords = {};          // the option that says where the journal of the copy goes
 };
 
 /// For files at hand. `paths` and `options` are those of the case, with the copies in place of the originals.

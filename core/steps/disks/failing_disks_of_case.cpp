@@ -92,7 +92,7 @@ std::vector<std::string> pathsWithCopies(const CaseCommands& commands, const Dir
     return paths;
 }
 
-std::string optionsWithCopies(const CaseCommands& commands, const DirsToCopy& dirs)
+std::string backupWordsOffDisk(const CaseCommands& commands, const DirsToCopy& dirs)
 {
     const Case& subject = commands.subject();
     const bool areBackupsOnFailingDisk = std::ranges::any_of(dirs, [&subject](const auto& each) {
@@ -100,9 +100,14 @@ std::string optionsWithCopies(const CaseCommands& commands, const DirsToCopy& di
         return areOnOneDevice(existingPart(subject.backupRoot()), diskPathOfLogDir(subject, logDir));
     });
 
-    const StartOptions& given = subject.given();
+    return areBackupsOnFailingDisk ? "" : commands.backupWords();
+}
+
+std::string optionsWithCopies(const CaseCommands& commands, const DirsToCopy& dirs)
+{
+    const StartOptions& given = commands.subject().given();
     return optionWords("now", given.now ? std::to_string(given.now->value) : "") + settingWords(given.settings) +
-           (areBackupsOnFailingDisk ? "" : commands.backupWords());
+           backupWordsOffDisk(commands, dirs);
 }
 
 } // namespace
@@ -126,6 +131,7 @@ std::optional<Procedure> procedureForFailingDisks(const CaseCommands& commands, 
             const ClusterHost atHand{.broker = broker, .isRunning = brokers[broker].running, .hasOrigin = false};
             disk = disks.insert(disk, {.host = commands.isForOrigin() ? hostOfCase(commands, broker) : atHand,
                                        .isOfBroker = subject.brokers()[broker].rootFiles && !isCopy});
+            disk->backupWords = commands.isForOrigin() ? "" : backupWordsOffDisk(commands, dirs);
         }
 
         const std::string from =

@@ -118,10 +118,24 @@ private Q_SLOTS:
         QCOMPARE(StepBench::run("check old --json").json().at("startPermission").at("state"), "unsafe");
         StepBench::run(printedCall(steps, "salvage"));
 
-        QCOMPARE(StepBench::run(printedCall(steps, "check")).exitCode, 1);
-        QCOMPARE(StepBench::run("repair new --accept-loss --yes").exitCode, 0);
+        // The loss was announced, so it is no news.
+        const CliRun checked = StepBench::run(printedCall(steps, "check") + " --json");
+        QCOMPARE(checked.exitCode, 0);
+        QCOMPARE(checked.json().at("followUps").at(0).at("affected").at(0).at("partition"), "orders-0");
         const Json preview = StepBench::run(printedCall(steps, "preview") + " --json").json();
         QCOMPARE(preview.at("startPermission").at("state"), "safe");
+    }
+
+    void whatAnotherBrokerHasIsNotGivenUpWithTheDisk()
+    {
+        const StepBench bench;
+        copyNodes(fixture("drills/healthy"), "case", {"payments-0"});
+        const FailingPages bad("case/kafka-1/payments-0/00000000000000000000.log", {20});
+
+        StepBench::run("salvage case/kafka-1 -o new --keep-corrupt --yes");
+        const CliRun alone = StepBench::run("check new --json");
+        QCOMPARE(alone.exitCode, 1);
+        QVERIFY(!alone.json().contains("followUps"));
     }
 
     void aSectorThatReadsAgainCostsNoCorruptBatch()
