@@ -1,5 +1,5 @@
 // No election looks at the logs, so an empty broker that is elected erases the other replicas. There are three ways on:
-//   1. The assignments are unknown. The steps ask for them.
+//   1. The assignments are in ZooKeeper. The steps ask for them.
 //   2. Other brokers lead all its replicated partitions, and the quorum works without it. It is formatted and started,
 //      and fetches everything. The customer confirms the leaders before the format, after which a supervisor may start
 //      the broker. If it had the only replica of a partition, that start is the user's decision.
@@ -58,9 +58,7 @@ public:
 
         const auto fetchesAll = [this](const ReplacedDisk& disk) {
             const DiskNeeds needs = needsOf(disk);
-            // The startup also reads the disks that survived, which only a result of the host can judge.
-            const bool hasOldFiles = !hostOf(disk).logDirOfPartition.empty();
-            return !hasOldFiles && needs.restored.empty() && needs.unseenPeers.empty();
+            return needs.restored.empty() && needs.unseenPeers.empty();
         };
         if (cluster_.assignments == nullptr) {
             askForAssignments();
@@ -91,10 +89,8 @@ private:
         }
 
         // If every voter has lost the metadata, the partitions must be adopted by a new cluster.
-        const auto hasLostVote = [this](const ReplacedDisk& disk) {
-            return isVoter(disk.node) && !hostOf(disk).logDirOfPartition.contains(kClusterMetadataDir);
-        };
-        const auto lostVotes = std::ranges::count_if(cluster_.disks, hasLostVote);
+        const auto lostVotes =
+            std::ranges::count_if(cluster_.disks, [this](const auto& disk) { return isVoter(disk.node); });
         return lostVotes == 0 || lostVotes < std::ssize(cluster_.assignments->quorum.voters);
     }
 
@@ -143,7 +139,7 @@ private:
             }
             for (const auto& [number, state] : topic->partitions) {
                 const std::string dir = name + '-' + std::to_string(number);
-                if (state.hasReplica(disk.node) && !host.logDirOfPartition.contains(dir) && !mayRun(state.leader)) {
+                if (state.hasReplica(disk.node) && !mayRun(state.leader)) {
                     addNeed(needs, dir, state.replicas);
                 }
             }
@@ -153,7 +149,7 @@ private:
         const auto hasMetadataLog = [](const ClusterHost& each) {
             return each.logDirOfPartition.contains(kClusterMetadataDir);
         };
-        const bool canVoteBlindly = isVoter(disk.node) && !hasMetadataLog(host) && !mayQuorumWork();
+        const bool canVoteBlindly = isVoter(disk.node) && !mayQuorumWork();
         if (canVoteBlindly && host.origin.logDirs.size() == 1 && std::ranges::any_of(hosts().all, hasMetadataLog)) {
             needs.restored.emplace_back(kClusterMetadataDir);
         }
@@ -219,34 +215,14 @@ private:
 
     void askForAssignments()
     {
-        if (!hosts().isKraft && !hosts().isAnyRunning()) {
+        if (!hosts().isAnyRunning()) {
             startBrokersWithData();
         }
         askForResults();
-
-        if (!hosts().isKraft) {
-            Command describe = describeTopicsCommand(hosts());
-            describe.outputFile = "topics.txt";
-            procedure_.closing.push_back(
-                withCommand({.what = OnNewDisk{OnNewDisk::SaveAssignments}, .kind = StepSpec::Fetch}, describe));
-            return;
-        }
-        for (const ClusterHost& host : hosts().all) {
-            if (!host.hasNewDisk) {
-                Action collect =
-                    host.action(StepSpec::Fetch, act::RunCollector{.isInsteadOfProgram = true},
-                                collectorCommand(host.origin, /*manifest=*/nullptr, {.metadataLog = true}));
-                collect.caveats = {caveat::AboutRequest::HasCredentials};
-                addForHost(procedure_.closing, std::move(collect));
-            }
-        }
     }
 
     void addFormat(Turn& turn, const ReplacedDisk& disk) const
     {
-        if (disk.isFormatted) {
-            return;
-        }
         const ClusterHost& host = hostOf(disk);
         Command command =
             commandToCreateMetaProperties({.node = disk.node, .clusterId = cluster_.clusterId, .path = disk.logDir});

@@ -1,6 +1,5 @@
 #pragma once
-// The procedure on the hosts of a cluster in which a disk was replaced or emptied. It needs no records, so it serves
-// the collector's archives (replaced_disks_of_case.h) and merged results (core/merge/merged_procedure.h) alike.
+// The procedure for the merged results of a cluster in which some hosts have only an empty disk.
 
 #include "core/payload/cluster_state.h"
 #include "core/steps/command_lines/cluster_hosts.h"
@@ -11,8 +10,7 @@ namespace core {
 /// A node has one of these, however many of its disks are new.
 struct ReplacedDisk {
     std::int32_t node = 0;
-    std::string logDir = {}; // on its host; it gets the restored replicas
-    bool isFormatted = false;
+    std::string logDir = {};          // on its host; it gets the restored replicas
     std::int64_t unnamedReplicas = 0; // that it had besides those in `assignments`, and that no other host has
 };
 
@@ -20,7 +18,7 @@ struct ClusterWithNewDisks {
     ClusterHosts hosts = {}; // including those with the new disks
     std::vector<ReplacedDisk> disks = {};
     std::string clusterId = {};
-    const ClusterState* assignments = nullptr; // the partitions and the voters; null if they are unknown
+    const ClusterState* assignments = nullptr; // the partitions and the voters; null if ZooKeeper has them
 };
 
 /// Returns nothing if these steps cannot help, or if one of the findings must be dealt with first.

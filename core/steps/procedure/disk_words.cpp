@@ -4,7 +4,7 @@
 
 namespace core {
 
-Text act::wordsOf(const OnNewDisk& action, const Wording& wording)
+Text act::wordsOf(const OnNewDisk& action, const Wording& /*wording*/)
 {
     const TextArg brokers = arg::text(action.nodes.empty() ? Text() : nodesPhrase(action.nodes));
     switch (action.task) {
@@ -30,10 +30,6 @@ Text act::wordsOf(const OnNewDisk& action, const Wording& wording)
         return sentence(CORE_TEXT("core", "Format the new disk for this cluster."));
     case OnNewDisk::Restore:
         return sentence(CORE_TEXT("core", "Restore the replicas from those copies, which you can delete afterwards."));
-    case OnNewDisk::SaveAssignments:
-        return sentence(wording.isForCustomer()
-                            ? CORE_TEXT("core", "If you may not run Seglens: Send us this file instead.")
-                            : CORE_TEXT("core", "If you may not run Seglens: Add this file to the check instead."));
     case OnNewDisk::AskUnseenPeers:
         return sentence(CORE_TEXT("core", "Add such a result from %1, which may have further records."), {brokers});
     case OnNewDisk::StartForAssignments:

@@ -16,7 +16,6 @@ struct OnNewDisk {
         ConfirmQuorum,
         Format,
         Restore,
-        SaveAssignments,
         AskUnseenPeers,
         StartForAssignments // of the brokers that still have their data
     };
