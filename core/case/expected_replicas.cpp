@@ -183,13 +183,18 @@ private:
             return false;
         }
         // Without metadata, as in ZooKeeper mode, no registration shows whether the disk is new, so the checkpoints
-        // decide. Recovery points show a use too, unless a repair has written them.
+        // decide. Recovery points show a use too, except those of partitions that a repair has written.
         //
         // A __cluster_metadata-0 shows a KRaft node whose metadata is not at hand, and which may have run here. That is
         // cautious if the directory has no segments: formatting leaves it so, but so does a loss of its files.
         if (cluster_ == nullptr) {
-            const bool hasFlushedLogs =
-                !listed.root->recoveryPoints.entries.empty() && !case_.logDirs()[logDir].wasChangedHere();
+            const auto isOfBroker = [&](const PartitionOffset& point) {
+                const std::string dir = point.topic + '-' + std::to_string(point.partition);
+                return std::ranges::none_of(case_.logDirs()[logDir].changes, [&dir](const KnownChange& each) {
+                    return !each.isPacked && std::ranges::count(each.dirs, dir) > 0;
+                });
+            };
+            const bool hasFlushedLogs = std::ranges::any_of(listed.root->recoveryPoints.entries, isOfBroker);
             return !hasFlushedLogs && !listed.has(kClusterMetadataDir);
         }
 
@@ -480,6 +485,25 @@ std::optional<Offset> loggedEndOf(const Case& subject, const Broker& broker, con
     // An earlier log end offset no longer holds once the replica was removed or created anew.
     const bool showsEnd = last != nullptr && (last->kind == RunEvent::LoadsLog || last->kind == RunEvent::ShowsLogEnd);
     return showsEnd ? std::optional(Offset{last->end}) : std::nullopt;
+}
+
+bool areLoggedEndsFinal(const Case& subject, const Broker& broker)
+{
+    const LogStory* const story = subject.evidence().storyOf(broker.nodeId, subject.brokers().size() == 1);
+    if (story == nullptr) {
+        return false;
+    }
+
+    // Later starts have failed on the empty disk, or run without it.
+    const auto hadAllDisks = [story](const LoggedRun& run) { return run.from <= story->lastGoodStart.time; };
+    const auto last = std::find_if(story->runs.rbegin(), story->runs.rend(), hadAllDisks);
+    if (last == story->runs.rend() || last->end != LoggedRun::End::ShutDown) {
+        return false;
+    }
+    const auto tookDiskOffline = [&](const LogMatch& match) {
+        return match.ending && match.ending->at > story->lastGoodStart && match.ending->at.time <= last->to;
+    };
+    return std::ranges::none_of(story->matches, tookDiskOffline);
 }
 
 std::map<std::int32_t, std::int64_t> replicaCounts(const Case& subject, const ClusterState* cluster)

@@ -62,6 +62,9 @@ AbsentReplicas absentReplicas(const Case& subject, const Broker& broker, const C
 
 /// Returns the log end offset of a replica as its broker last logged it, or nothing if no log of the case shows it.
 std::optional<Offset> loggedEndOf(const Case& subject, const Broker& broker, const std::string& dir);
+/// Tells whether nothing was written after those offsets. A broker logs the end of a log when it closes it, which it
+/// does not do in a crash, or on a disk that has failed.
+bool areLoggedEndsFinal(const Case& subject, const Broker& broker);
 
 /// Counts the replicas of each node, by the metadata or else by the output of kafka-topics.sh --describe.
 std::map<std::int32_t, std::int64_t> replicaCounts(const Case& subject, const ClusterState* cluster);

@@ -8,6 +8,7 @@ namespace core {
 /// Only the first kind leaves a gap in the offsets.
 enum class KindOfLoss : std::uint8_t {
     Offsets,           // the records from `from` up to `to`
+    OpenEnd,           // whatever a vanished partition had from `from` on, which no file tells
     BytesWithoutBatch, // `bytes` that hold no complete batch, such as a partly written one
     RepeatingBatches,  // `records` in `bytes` of valid batches, whose offsets earlier batches have too
     OnlyOnThisReplica  // `records` that a restore drops, such as the diverged end of this replica's log
@@ -16,7 +17,10 @@ enum class KindOfLoss : std::uint8_t {
 inline KindOfLoss kindOfLoss(const LostRange& lost)
 {
     if (lost.records == 0) { // it is set only where the offsets do not count what is lost
-        return lost.from < lost.to ? KindOfLoss::Offsets : KindOfLoss::BytesWithoutBatch;
+        if (lost.from < lost.to) {
+            return KindOfLoss::Offsets;
+        }
+        return lost.bytes > 0 ? KindOfLoss::BytesWithoutBatch : KindOfLoss::OpenEnd;
     }
     return lost.bytes > 0 ? KindOfLoss::RepeatingBatches : KindOfLoss::OnlyOnThisReplica;
 }

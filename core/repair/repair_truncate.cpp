@@ -164,7 +164,9 @@ Offset cutTail(RepairWork& work, const Segment& at, std::uint64_t pos)
 /// Leaves a metadata log as a node does after it has fetched a snapshot: with one empty segment at that offset.
 void truncateToMetadataSnapshot(RepairWork& work, const PartitionDir& partition, Offset snapshot)
 {
-    work.lose({snapshot, std::max(snapshot, glanceLogEnd(partition).value_or(snapshot)), partition.logBytes()});
+    if (partition.logBytes() > 0) {
+        work.lose({snapshot, std::max(snapshot, glanceLogEnd(partition).value_or(snapshot)), partition.logBytes()});
+    }
     dropLaterSegments(work, partition, snapshot);
     for (const char* suffix : {".log", ".index", ".timeindex"}) {
         work.write(work.in(segmentFileName(snapshot, suffix)), std::vector<std::byte>(),

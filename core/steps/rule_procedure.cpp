@@ -8,14 +8,13 @@
 
 #include <algorithm>
 
-#include "core/health/adoption/adoption_paths.h"
-#include "core/health/catalogue/named_facts.h"
 #include "core/steps/places/files_at_hand.h"
 #include "core/steps/places/host_procedure.h"
 #include "core/steps/places/places_of_case.h"
 #include "core/steps/procedure/frame_words.h"
 #include "core/steps/rehearsal/rehearsal.h"
 #include "core/steps/rules/accepted_loss.h"
+#include "core/steps/rules/destroyed_ends.h"
 #include "core/steps/rules/step_rules.h"
 #include "core/steps/rules/stranded_steps.h"
 #include "core/steps/slots/start_gate.h"
@@ -60,60 +59,8 @@ ChosenRepairs chooseRepairs(const CaseFacts& facts, const AssessOptions& options
     ChosenRepairs repairs = rehearseRepairs(facts.subject(), facts.assessment(), options,
                                             repairCandidatesOf(facts, unrecoverable), facts.context());
     addAcceptanceOfMissingRecords(facts, repairs);
+    addExportsBeforeRepairs(facts, repairs);
     return repairs;
-}
-
-/// A broker does not start if its log directory also holds foreign directories, as at a mount point. One fix moves
-/// Kafka's data into a new subdirectory. Returns whether the user's check command can be repeated after that move.
-/// It cannot
-///   - if the log directory has no path on disk, as in an archive. The archive would still show the old state.
-///   - if the user named a partition in the log directory, or a file of one. /data/orders-0 no longer exists then.
-bool inputsSurviveMove(const Case& subject, std::size_t logDir)
-{
-    const auto path = subject.logDirs()[logDir].directory->diskPath();
-    const auto isInsideLogDir = [&path](const CaseInput& input) {
-        return !input.opened.partitionDir.empty() && input.opened.directory->diskPath() == path;
-    };
-    return path && std::ranges::none_of(subject.inputs(), isInsideLogDir);
-}
-
-/// Returns the new subdirectory of each log directory whose data the steps move.
-std::map<std::size_t, CommandWords> newPathsOfLogDirs(const CaseFacts& facts)
-{
-    std::map<std::size_t, CommandWords> paths;
-    for (const Finding* const fix : facts.manualChanges()) {
-        // Other fixes, such as formatting, keep the path and have no such command.
-        if (const std::optional<Command> check = checkOfNewLogDir(*fix)) {
-            paths[fix->logDir] = {check->words.back()};
-        }
-    }
-    return paths;
-}
-
-/// Returns the check or the preview before the start. It covers the whole case, because only the broker's other log
-/// directories and the other replicas show what a moved log directory lacks.
-Command afterMoves(const Command& usual, const CaseFacts& facts, const std::string& workingDir)
-{
-    const Case& subject = facts.subject();
-    const std::map<std::size_t, CommandWords> newPaths = newPathsOfLogDirs(facts);
-    const bool canRepeatInputs = std::ranges::all_of(newPaths, [&](const auto& moved) {
-        const auto& [logDir, newPath] = moved;
-        return inputsSurviveMove(subject, logDir);
-    });
-    if (canRepeatInputs) {
-        return usual;
-    }
-
-    Command command(usual.isSeglens("check") ? "seglens check" : "seglens preview");
-    for (std::size_t i = 0; i < subject.logDirs().size(); ++i) {
-        const Directory& logDir = *subject.logDirs()[i].directory;
-        if (newPaths.contains(i)) {
-            command.add("%1", {newPaths.at(i)});
-        } else if (subject.logDirs()[i].isInView() && logDir.diskPath()) {
-            command.add("%1", {word::path(pathInCommand(logDir, workingDir))});
-        }
-    }
-    return command;
 }
 
 /// The problems come before the notes in Assessment::incidents.
@@ -174,11 +121,9 @@ std::optional<CaseProcedures> proceduresByRules(const CaseFacts& facts, const As
     const ListsOfIncidents lists = listsByRules(facts, repairs);
 
     std::vector<StepBroker> places = stepBrokersOf(facts.subject(), lists.ofProblems);
-    addStartProofs(places, facts, repairs,
-                   previewWithNewLogDirs(facts).value_or(afterMoves(commands.preview(), facts, options.workingDir)));
+    addStartProofs(places, facts, repairs, previewWithNewLogDirs(facts).value_or(commands.preview()));
 
-    const SlottedActions actions =
-        slotsOfProblems(lists, repairs.steps, places, afterMoves(commands.check(), facts, options.workingDir));
+    const SlottedActions actions = slotsOfProblems(lists, repairs.steps, places, commands.check());
     std::optional<Procedure> procedure = commands.isForOrigin() ? procedureOnHosts(facts, actions, places)
                                                                 : procedureAtHand(facts, options, actions, places);
     if (!procedure) {

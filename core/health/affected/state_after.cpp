@@ -10,6 +10,7 @@
 #include <set>
 #include <utility>
 
+#include "core/change/kind_of_loss.h"
 #include "core/fetch/fetch_effect.h"
 #include "core/health/affected/finding_offsets.h"
 #include "core/health/affected/start_discard.h"
@@ -130,6 +131,10 @@ public:
         if (partition_.openEnd && !(held_ - announced_).from(*partition_.openEnd).empty() &&
             std::ranges::none_of(partition_.entries, staysDestroyed)) {
             partition_.openEnd.reset();
+        }
+        const auto open = std::ranges::find(after_.announced, KindOfLoss::OpenEnd, kindOfLoss);
+        if (open != after_.announced.end() && before_.replicas.empty()) {
+            partition_.openEnd = open->from;
         }
     }
 

@@ -110,12 +110,30 @@ Offset firstUncountedOffset(const AffectedPartition& records)
     return !counted.empty() && counted.first() == records.openEnd ? counted.spans().front().to : *records.openEnd;
 }
 
+bool hasLostWholeLog(const FollowUp& followUp)
+{
+    return followUp.records.openEnd == Offset{0} && followUp.records.entries.empty();
+}
+
+Text wholeLogsSentence(std::span<const FollowUp> followUps)
+{
+    std::set<std::string> partitions;
+    for (const FollowUp& followUp : followUps) {
+        if (hasLostWholeLog(followUp)) {
+            partitions.insert(followUp.records.name);
+        }
+    }
+    return partitions.empty() ? Text()
+                              : sentence(CORE_TEXT("core", "Lost: all earlier records of %1. Their number is unknown."),
+                                         {arg::text(partitionDirsPhrase(partitions))});
+}
+
 Text openEndsSentence(std::span<const FollowUp> followUps)
 {
     std::set<std::string> partitions;
     Offset lowest{INT64_MAX};
     for (const FollowUp& followUp : followUps) {
-        if (followUp.records.openEnd) {
+        if (followUp.records.openEnd && !hasLostWholeLog(followUp)) {
             partitions.insert(followUp.records.name);
             lowest = std::min(lowest, firstUncountedOffset(followUp.records));
         }
@@ -138,7 +156,8 @@ Text recordsOfFollowUps(std::span<const FollowUp> followUps, std::size_t mostRan
             text = followedBy(text, sentence(words.withPlace, {sum.records(), arg::text(sum.place(mostRanges))}));
         }
     }
-    return followedBy(text, openEndsSentence(followUps));
+    text = followedBy(text, exportedRecords(followUps, mostRanges));
+    return followedBy(followedBy(text, wholeLogsSentence(followUps)), openEndsSentence(followUps));
 }
 
 /// Empty if the time is unknown.
@@ -154,7 +173,7 @@ const char* eventPatternOf(FollowUp::Source source)
     case FollowUp::Source::Repair:
         return CORE_TEXT("core", "Repaired on %1.");
     case FollowUp::Source::EarlierArchive:
-        return CORE_TEXT("core", "The archive of %1 shows acknowledged records that are gone.");
+        return CORE_TEXT("core", "The files of %1 show acknowledged records that are gone.");
     case FollowUp::Source::ServerLog:
         return CORE_TEXT("core", "Truncated at or before the startup of %1.");
     case FollowUp::Source::OlderFiles:
@@ -166,6 +185,15 @@ const char* eventPatternOf(FollowUp::Source source)
 
 } // namespace
 
+Text permanentLossSentence(AffectedTotal total)
+{
+    constexpr Sentence kCounted{CORE_TEXT_N("core", "%n records are permanently lost."),
+                                "%n record is permanently lost."};
+    constexpr Sentence kAtMost{CORE_TEXT_N("core", "Up to %n records are permanently lost."),
+                               "Up to %n record is permanently lost."};
+    return {total.bound == CountBound::UpTo ? kAtMost : kCounted, {}, total.count};
+}
+
 Text followUpTotal(std::span<const FollowUp> followUps)
 {
     AffectedTotal total;
@@ -173,6 +201,9 @@ Text followUpTotal(std::span<const FollowUp> followUps)
         for (const AffectedEntry& entry : followUp.records.entries) {
             total.add(entry);
         }
+    }
+    if (total.count == 0 && std::ranges::any_of(followUps, hasLostWholeLog)) {
+        return wholeLogsSentence(followUps);
     }
     if (total.count == 0) {
         return sentence(followUps.empty() ? "" : CORE_TEXT("core", "Records may have been lost."));
@@ -185,11 +216,14 @@ Text followUpHeadline(const FollowUp& followUp)
     if (const AftermathWords* const words = worstWordsOf(followUp)) {
         return sentence(words->headline, {AftermathSum({&followUp, 1}, words->aftermath).records()});
     }
-    return openEndsSentence({&followUp, 1});
+    return recordsOfFollowUps({&followUp, 1}, /*mostRanges=*/0);
 }
 
 Text followUpEvent(const FollowUp& followUp)
 {
+    if (followUp.source == FollowUp::Source::EarlierArchive && !followUp.time) {
+        return sentence(CORE_TEXT("core", "An earlier check shows records that are gone."));
+    }
     const TextArg day =
         followUp.time ? arg::name(dayOfFollowUp(followUp)) : arg::text(sentence(CORE_TEXT("core", "an unknown date")));
     return sentence(eventPatternOf(followUp.source), {day});
@@ -198,6 +232,23 @@ Text followUpEvent(const FollowUp& followUp)
 Text followUpRecords(const FollowUp& followUp, std::size_t mostRanges)
 {
     return recordsOfFollowUps({&followUp, 1}, mostRanges);
+}
+
+Text exportedRecords(std::span<const FollowUp> followUps, std::size_t mostRanges)
+{
+    const auto hadNoExport = [](const AffectedEntry& entry) {
+        return entry.state != RecordState::Unverified && entry.after != StateAfter::RemovedButExportable;
+    };
+    std::vector<FollowUp> exported(followUps.begin(), followUps.end());
+    for (FollowUp& each : exported) {
+        std::erase_if(each.records.entries, hadNoExport);
+    }
+
+    // No file of the broker shows whether the export was made.
+    const AftermathSum sum(exported, Aftermath::Lost);
+    return sum.total.count == 0 ? Text()
+                                : sentence(CORE_TEXT("core", "Exported first, if the steps were followed: %1 of %2."),
+                                           {sum.records(), arg::text(sum.place(mostRanges))});
 }
 
 FollowUpAdvice followUpAdvice(const FollowUp& followUp)
@@ -214,9 +265,9 @@ std::vector<Text> followUpLines(std::span<const FollowUp> followUps)
     constexpr std::size_t kMostRangesInLine = 2;
 
     std::map<std::pair<std::string, FollowUp::Source>, std::vector<FollowUp>, std::greater<>> byEvent;
-    for (FollowUp& followUp : countedOnce({followUps.begin(), followUps.end()})) {
-        std::vector<FollowUp>& ofEvent = byEvent[{dayOfFollowUp(followUp), followUp.source}];
-        ofEvent.push_back(std::move(followUp));
+    const std::vector<FollowUp> all = countedOnce({followUps.begin(), followUps.end()});
+    for (const FollowUp& followUp : all) {
+        byEvent[{dayOfFollowUp(followUp), followUp.source}].push_back(followUp);
     }
 
     std::vector<Text> lines;
@@ -234,6 +285,11 @@ std::vector<Text> followUpLines(std::span<const FollowUp> followUps)
         const Text advice = needsAdvice ? followUpAdvice(worst).first : Text();
         lines.push_back(
             followedBy(followedBy(followUpEvent(first), recordsOfFollowUps(ofEvent, kMostRangesInLine)), advice));
+    }
+
+    const auto hasLoss = [](const auto& event) { return AftermathSum(event.second, Aftermath::Lost).total.count > 0; };
+    if (std::ranges::count_if(byEvent, hasLoss) > 1) {
+        lines.insert(lines.begin(), permanentLossSentence(AftermathSum(all, Aftermath::Lost).total));
     }
     return lines;
 }

@@ -5,6 +5,8 @@
 
 namespace core {
 
+/// "60 records are permanently lost."
+Text permanentLossSentence(AffectedTotal total);
 /// "314 records need a follow-up." Empty if there is none.
 Text followUpTotal(std::span<const FollowUp> followUps);
 
@@ -14,6 +16,8 @@ Text followUpHeadline(const FollowUp& followUp);
 Text followUpEvent(const FollowUp& followUp);
 /// "Lost: 60 records of orders-0 (offsets 300 to 359)." It names at most so many ranges of each kind.
 Text followUpRecords(const FollowUp& followUp, std::size_t mostRanges);
+/// Names the lost records that the steps had exported first. Empty if there are none.
+Text exportedRecords(std::span<const FollowUp> followUps, std::size_t mostRanges);
 
 struct FollowUpAdvice {
     Text first; // "Ask the owners of the consumers whether records are missing."
@@ -21,7 +25,8 @@ struct FollowUpAdvice {
 };
 FollowUpAdvice followUpAdvice(const FollowUp& followUp);
 
-/// One dated line for all follow-ups of the same source and day, newest first. There are only a few.
+/// One dated line for all follow-ups of the same source and day, newest first. There are only a few, and
+/// several losses get their total first.
 std::vector<Text> followUpLines(std::span<const FollowUp> followUps);
 
 } // namespace core

@@ -51,21 +51,22 @@ bool isAlternativeTo(const Step& look, const Step& repair)
            look.incidents == repair.incidents;
 }
 
+/// Whether the look for a copy must come before this step, which may give up what that copy has.
+bool mustLookBefore(const Step& look, const Step& step)
+{
+    const bool sharesProblem = std::ranges::find_first_of(look.incidents, step.incidents) != look.incidents.end();
+    return step.startsBroker || step.kind == StepSpec::Stop || (!step.loses.empty() && sharesProblem);
+}
+
 /// Moves the look for a copy down to its alternative, past the work on other problems.
 void bringAlternativesTogether(std::vector<Step>& steps)
 {
-    const auto endsTurn = [](const Step& each) { return each.startsBroker || each.kind == StepSpec::Stop; };
-    for (auto look = steps.begin(); look != steps.end(); ++look) {
-        if (!looksForCopy(*look)) {
-            continue;
-        }
-        const auto repair =
-            std::find_if(look, steps.end(), [&](const Step& each) { return isAlternativeTo(*look, each); });
-        const auto losesRecords = [](const Step& each) { return !each.loses.empty(); };
-        if (repair != steps.end() && std::none_of(look, repair, endsTurn) && std::none_of(look, repair, losesRecords) &&
-            std::none_of(look + 1, repair, looksForCopy)) {
+    for (auto repair = steps.begin(); repair != steps.end(); ++repair) {
+        const auto look =
+            std::find_if(steps.begin(), repair, [&](const Step& each) { return isAlternativeTo(each, *repair); });
+        const auto isInTheWay = [&look](const Step& each) { return mustLookBefore(*look, each); };
+        if (look != repair && std::none_of(look + 1, repair, isInTheWay)) {
             std::rotate(look, look + 1, repair);
-            look = repair;
         }
     }
 }

@@ -2,7 +2,7 @@
 // which. So each absent replica gets one of three answers:
 //   - nothing, if its broker may not have created it yet,
 //   - a loss (replica-absent), if no broker in the case has the partition, and either its disk was replaced or it is
-//     one of a few that had records and are missing from a stopped broker.
+//     missing from a stopped broker although it had records. In a copy, it must be one of a few.
 //     It is also one if its broker has failed on a missing file in it.
 //     And it is one if the replica can be elected, and the file list of another broker shows records,
 //   - otherwise a question (replica-not-here), which asks for the fact that would decide. Many partitions can be left
@@ -27,6 +27,7 @@
 #include <algorithm>
 
 #include "core/case/case_evidence.h"
+#include "core/case/configured_path.h"
 #include "core/case/listed_files.h"
 #include "core/health/replicas/replica_peers.h"
 #include "core/health/replicas/replica_phrases.h"
@@ -75,19 +76,21 @@ private:
         std::vector<std::int32_t> nodes = {};
     };
 
-    /// The partitions whose only replica went with a disk, as far as the server log shows where they ended. A log end
-    /// offset is an upper bound of the number of records.
+    /// The partitions whose only replica went with a disk, as far as the server log shows where they ended.
     struct LoggedLoss {
         std::map<std::string, std::int64_t> endByDir = {};
         std::int64_t total = 0;
         Text partitions = {};
+        bool isFinal = false; // the offsets are then upper bounds of the numbers of records
     };
 
     void judgeAbsencesOf(const Broker& broker)
     {
         const std::optional<std::size_t> logDirInView = wholeLogDirInView(case_, broker);
         // To be cautious, a directory that a running broker lacks is not taken for removed: its files are changing.
-        const bool looksCopiedWhole = !broker.running && lacksOnlyAFew(broker);
+        const auto isOriginal = [this](std::size_t logDir) { return isAtConfiguredPath(case_, logDir); };
+        const bool looksCopiedWhole =
+            !broker.running && (lacksOnlyAFew(broker) || std::ranges::all_of(broker.logDirs, isOriginal));
         const LoggedLoss logged = loggedLossOf(broker);
         const std::vector<StrayRecords> strays =
             cluster_.absent.at(&broker).all.empty() ? std::vector<StrayRecords>() : strayRecordsOf(case_, broker);
@@ -191,6 +194,7 @@ private:
 
         if (!dirs.empty()) {
             loss.partitions = partitionDirsPhrase(dirs);
+            loss.isFinal = areLoggedEndsFinal(case_, broker);
         }
         return loss;
     }
@@ -240,8 +244,11 @@ private:
         // The checkpoints went with a replaced disk, so only the server log can tell how much was lost.
         if (logged.endByDir.contains(dir)) {
             const std::int64_t end = logged.endByDir.at(dir);
-            draft.variant("logged-at-most").fact("lostOffsets", end).plural(end);
-            draft.fact("total", logged.total).phrase("partitions", logged.partitions);
+            draft.fact("lostOffsets", end);
+            if (logged.isFinal) {
+                draft.variant("logged-at-most").plural(end);
+                draft.fact("total", logged.total).phrase("partitions", logged.partitions);
+            }
         }
         if (absence.highWatermark) {
             draft.fact("highWatermark", *absence.highWatermark);

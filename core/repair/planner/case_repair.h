@@ -198,7 +198,8 @@ private:
     // case_repair_give_up.cpp has the phases Salvage and GiveUpGaps.
     Result<DirSet> salvageLogs();
     bool asksForSalvage(const Finding& finding) const;
-    DirSet giveUpGaps();
+    Result<DirSet> giveUpGaps();
+    Status giveUpNamedPartitions(DirSet& changed);
 
     // case_repair_review.cpp checks the files again after a round.
     static AccountIndex accountsByReplica(std::vector<ReplicaAccount> accounts);

@@ -2,7 +2,8 @@
 //   - Salvage rewrites a log without the batches that a restore cannot remove, such as one that has a valid CRC
 //     and does not decode.
 //   - GiveUpGaps changes no file, because a deleted segment leaves nothing to remove. It lists the missing offsets as
-//     lost. They then go into the journal, which tells later checks that they are no longer a problem.
+//     lost. They then go into the journal, which tells later checks that they are no longer a problem. Only a partition
+//     that has vanished as a whole gets new files: those of an empty log.
 // Neither touches a replica that can still get batches from another one, or may get them from what was not compared.
 //
 // CaseRepair (case_repair.h) plans `seglens repair` on an overlay, in rounds. Each round tries the phases of
@@ -23,6 +24,7 @@
 #include "core/repair/planner/copy_refusals.h"
 #include "core/repair/planner/finding_classes.h"
 #include "core/repair/planner/unproven_loss.h"
+#include "core/repair/planner/vanished_partitions.h"
 #include "core/repair/repair_verbs.h"
 
 namespace core {
@@ -105,11 +107,14 @@ bool CaseRepair::asksForSalvage(const Finding& finding) const
 
 /// The user's consent is not tested here, because this phase is only reached with --accept-loss. The phase takes the
 /// gaps of every requested replica, even if the request names other findings.
-CaseRepair::DirSet CaseRepair::giveUpGaps()
+Result<CaseRepair::DirSet> CaseRepair::giveUpGaps()
 {
     DirSet changed;
     if (!rules_.inPlace) { // a copy for --output has no journal
         return changed;
+    }
+    if (const Status created = giveUpNamedPartitions(changed); !created) {
+        return created.error();
     }
 
     for (const Finding& finding : findings_) {
@@ -140,6 +145,26 @@ CaseRepair::DirSet CaseRepair::giveUpGaps()
         }
     }
     return changed;
+}
+
+/// A directory may only be on a disk that is not mounted, so --partition must name each that is given up.
+Status CaseRepair::giveUpNamedPartitions(DirSet& changed)
+{
+    if (request_.partitions.empty() || rules_.withCopies) {
+        return Done{};
+    }
+    for (const Finding& finding : findings_) {
+        const CaseDir replica = CaseDir::of(finding);
+        if (!reportsVanishedPartition(finding, current_) || !mayChangeLog(replica) || !beginAttempt(replica)) {
+            continue;
+        }
+        Result<RepairOutcome> outcome =
+            giveUpVanishedPartition(workOf(replica.logDir).stage(), finding, current_, context_);
+        if (Status recorded = recordOutcome(replica, std::move(outcome), changed); !recorded) {
+            return recorded;
+        }
+    }
+    return Done{};
 }
 
 } // namespace core

@@ -204,7 +204,7 @@ std::vector<LostRange> CaseRepair::announcedLosses() const
 /// whether that has changed a journal.
 bool CaseRepair::keepHiddenLossesOpen(const DirSet& changed, const CheckedRound& after)
 {
-    if (phase_ == RepairPhase::GiveUpGaps) { // changes no file
+    if (phase_ == RepairPhase::GiveUpGaps) { // removes no record
         return false;
     }
 
@@ -227,7 +227,7 @@ bool CaseRepair::keepHiddenLossesOpen(const DirSet& changed, const CheckedRound&
 /// reading unchanged segments again.
 Status CaseRepair::guardRound(const DirSet& changed, CheckedRound& after, const EarlierReading& earlier)
 {
-    if (phase_ == RepairPhase::GiveUpGaps) { // changes no file
+    if (phase_ == RepairPhase::GiveUpGaps) { // removes no record
         return Done{};
     }
     std::map<std::size_t, GuardedPlan> plans = plansForGuard(changed, after);

@@ -52,7 +52,7 @@ enum class RepairPhase : std::uint8_t {
     Salvage,
     /// Files such as checkpoints are replaced although some of their content is lost. That costs no record.
     ReplaceFiles,
-    /// The journal records the offsets that are still missing as given up.
+    /// The journal records the offsets that are still missing as given up. A vanished partition gets an empty log.
     GiveUpGaps
 };
 

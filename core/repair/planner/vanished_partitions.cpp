@@ -1,10 +1,53 @@
 #include "core/repair/planner/vanished_partitions.h"
 
+#include <algorithm>
 #include <map>
 
+#include "core/base/kafka_names.h"
+#include "core/case/expected_replicas.h"
+#include "core/health/catalogue/finding_sets.h"
 #include "core/health/catalogue/named_facts.h"
+#include "core/repair/planner/unproven_loss.h"
+#include "core/repair/repair_steps.h"
 
 namespace core {
+
+namespace {
+
+void listVanishedRecords(RepairWork& work, const Finding& absence, const Case& subject)
+{
+    const Broker& broker = subject.brokerOf(absence.logDir);
+    const std::optional<Offset> logged = loggedEndOf(subject, broker, work.dir());
+    const std::optional<Offset> reported = formerEndOfAbsentReplica(absence);
+    const Offset end = std::max(logged, reported).value_or(Offset{0});
+    if (end > Offset{0}) {
+        work.lose({.from = Offset{0}, .to = end});
+    }
+
+    // Only a clean shutdown writes down where the log really ended.
+    const bool isEndKnown =
+        (logged && areLoggedEndsFinal(subject, broker)) || (reported && work.stage().root()->cleanMarker);
+    if (!isEndKnown || end <= Offset{0}) {
+        work.lose({.from = end, .to = end});
+    }
+}
+
+/// A KRaft broker rejects a log without its topic ID. In ZooKeeper mode, it writes the file itself.
+void writeTopicIdOfVanished(RepairWork& work, const Broker& broker, const Case& subject, const Text& why)
+{
+    if (!broker.kraft) {
+        return;
+    }
+    const std::string topic = parsePartitionDirName(work.dir()).value().topic;
+    const std::shared_ptr<const ClusterState> metadata = subject.newestMetadata(broker, work.run());
+    if (metadata == nullptr || !metadata->topicIdByName.contains(topic)) {
+        refuse(sentence(CORE_TEXT("core", "The topic ID of %1 is unknown. Add the directory with the metadata log."),
+                        {arg::path(work.dir())}));
+    }
+    partitionMetadataStep(work, metadata->topicIdByName.at(topic), why);
+}
+
+} // namespace
 
 std::vector<ReplicaAccount> accountsOfVanished(const Assessment& assessment)
 {
@@ -41,6 +84,50 @@ std::vector<ReplicaAccount> accountsOfVanished(const Assessment& assessment)
         }
     }
     return accounts;
+}
+
+bool reportsVanishedPartition(const Finding& finding, const Case& subject)
+{
+    if (!kAbsentReplica.contains(finding.id) || finding.severity != Severity::Loss) {
+        return false;
+    }
+    const std::string dir = lastName(finding.partition());
+    const auto mayHaveIt = [&](std::size_t logDir) {
+        const auto entry = subject.logDirs()[logDir].directory->find(dir);
+        return !entry || entry.value();
+    };
+    const Broker& broker = subject.brokerOf(finding.logDir);
+    return parsePartitionDirName(dir) && dir != kClusterMetadataDir &&
+           std::ranges::none_of(broker.logDirs, mayHaveIt) && std::ranges::none_of(broker.peerLogDirs, mayHaveIt);
+}
+
+Result<RepairOutcome> giveUpVanishedPartition(const RepairStage& logDir, const Finding& absence, const Case& subject,
+                                              const RunContext& context)
+{
+    const std::string dir = lastName(absence.partition());
+    const OffsetSet everyOffset({{Offset{0}, Offset{INT64_MAX}}});
+    if (std::optional<Error> unproven = refusalOfUnprovenLoss(subject, {absence.logDir, dir}, everyOffset)) {
+        return std::move(*unproven);
+    }
+
+    const Broker& broker = subject.brokerOf(absence.logDir);
+    return makeRepair(logDir, /*dir=*/{}, broker.settings, context, [&](RepairWork& work) {
+        orThrow(work.overlay()->makeDirectory(dir));
+        work.enter(dir);
+        listVanishedRecords(work, absence, subject);
+
+        const Text why = sentence(CORE_TEXT("core", "The partition starts again at offset 0."));
+        writeTopicIdOfVanished(work, broker, subject, why);
+        for (const char* const suffix : {".log", ".index", ".timeindex"}) {
+            work.write(work.in(segmentFileName(Offset{0}, suffix)), std::vector<std::byte>(),
+                       sentence(CORE_TEXT("core", "Create an empty file")), why);
+        }
+        for (const char* const file : {kRecoveryPointFile, kLogStartFile, kHighWatermarkFile, kCleanerPointFile}) {
+            if (logDir.setCheckpointLine(file, parsePartitionDirName(dir).value(), std::nullopt)) {
+                work.note(file, sentence(CORE_TEXT("core", "Remove the entries of the lost partitions")), why);
+            }
+        }
+    });
 }
 
 } // namespace core

@@ -105,6 +105,9 @@ Text describeOtherLoss(const LostRange& lost)
     const auto records = static_cast<std::int64_t>(lost.records);
 
     const KindOfLoss kind = kindOfLoss(lost);
+    if (kind == KindOfLoss::OpenEnd) {
+        return sentence(CORE_TEXT("core", "Any records that %1 had from offset %2 on are lost."), {partition, from});
+    }
     if (kind == KindOfLoss::BytesWithoutBatch) {
         return {{CORE_TEXT_N("core", "%n bytes of %1 are lost near offset %2. They hold no complete batch."),
                  "%n byte of %1 is lost near offset %2. It holds no complete batch."},

@@ -160,15 +160,6 @@ void addLossesToTable(FrontPage& page, std::span<const FollowUp> followUps)
 
 } // namespace
 
-Text permanentLossSentence(AffectedTotal total)
-{
-    constexpr Sentence kCounted{CORE_TEXT_N("core", "%n records are permanently lost."),
-                                "%n record is permanently lost."};
-    constexpr Sentence kAtMost{CORE_TEXT_N("core", "Up to %n records are permanently lost."),
-                               "Up to %n record is permanently lost."};
-    return {total.bound == CountBound::UpTo ? kAtMost : kCounted, {}, total.count};
-}
-
 bool hasFollowUpOfLoss(const Assessment& assessment)
 {
     return assessment.followUps != nullptr && std::ranges::any_of(assessment.followUps->open, mayHaveLostRecords);
@@ -178,6 +169,9 @@ void addFollowUps(FrontPage& page, const Assessment& assessment)
 {
     const std::vector<FollowUp> all = followUpsIn(assessment);
     if (std::ranges::all_of(all, [&page](const FollowUp& each) { return isInTableOfRecords(each, page); })) {
+        if (const Text exported = exportedRecords(all, kMostFollowUpRangesOnFront); !exported.empty()) {
+            page.outlook.push_back(exported);
+        }
         return;
     }
 
@@ -202,8 +196,8 @@ void addFollowUps(FrontPage& page, const Assessment& assessment)
         const bool hasCount =
             std::ranges::any_of(all, [](const FollowUp& each) { return !each.records.entries.empty(); });
         addLossesToTable(page, all);
-        page.loss = followedBy(page.loss,
-                               sentence(hasOpenEnd && hasCount ? CORE_TEXT("core", "More may have been lost.") : ""));
+        page.loss = followedBy(
+            page.loss, sentence(hasOpenEnd && hasCount ? CORE_TEXT("core", "Later records may be lost too.") : ""));
         if (page.style != severityName(Severity::Loss)) {
             page.style = severityName(std::ranges::any_of(all, mayHaveLostRecords) ? Severity::Loss : Severity::Wrong);
         }

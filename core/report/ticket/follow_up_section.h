@@ -6,9 +6,6 @@
 
 namespace core {
 
-/// "60 records are permanently lost."
-Text permanentLossSentence(AffectedTotal total);
-
 /// Whether some follow-up is about more than what consumers have read.
 bool hasFollowUpOfLoss(const Assessment& assessment);
 

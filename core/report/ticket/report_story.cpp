@@ -19,7 +19,7 @@
 #include "core/change/repair_memory.h"
 #include "core/health/catalogue/check_row.h"
 #include "core/health/catalogue/manual_fixes.h"
-#include "core/health/follow_up/follow_up.h"
+#include "core/health/follow_up/follow_up_words.h"
 #include "core/health/replicas/replica_findings.h"
 #include "core/health/replicas/replica_phrases.h"
 #include "core/io/path_status.h"

@@ -13,6 +13,7 @@
 
 #include "core/case/case_evidence.h"
 #include "core/case/option_words.h"
+#include "core/case/origin_commands.h"
 #include "core/change/executor.h"
 #include "core/commands/command_fact.h"
 #include "core/health/adoption/log_dir_names.h"
@@ -207,6 +208,16 @@ CaseCommands::CaseCommands(const Case& subject, const AssessOptions& options, st
     }
 }
 
+void CaseCommands::assumeMoved(std::size_t logDir, const std::string& path)
+{
+    movedTo_[logDir] = path;
+    if (isForOrigin()) {
+        Origin& origin = origins_[case_.logDirs()[logDir].broker];
+        const std::string before = logDirOnHost(origin, logDir);
+        std::ranges::replace(origin.logDirs, before, joinPath(before, lastName(path)));
+    }
+}
+
 Settings CaseCommands::afterUpgrade(Settings settings) const
 {
     if (upgrade_) {
@@ -252,6 +263,21 @@ std::vector<std::string> CaseCommands::paths() const
     return all;
 }
 
+/// Returns the paths of the log dirs as they are after the steps, and those of the server logs and settings.
+std::vector<std::string> CaseCommands::pathsOfWholeLogDirs() const
+{
+    std::vector<std::string> all;
+    for (std::size_t i = 0; i < case_.logDirs().size(); ++i) {
+        const std::string present = case_.brokerOf(i).rootFiles ? pathOfLogDir(i) : "LOG_DIR";
+        const std::string path = movedTo_.contains(i) ? movedTo_.at(i) : present;
+        if (!case_.logDirs()[i].isPeerCopy && std::ranges::count(all, path) == 0) {
+            all.push_back(path);
+        }
+    }
+    std::ranges::copy(case_.evidence().paths, std::back_inserter(all));
+    return all;
+}
+
 /// Returns the option --backup, unless the case uses the default directory.
 std::string CaseCommands::backupWords() const
 {
@@ -260,7 +286,7 @@ std::string CaseCommands::backupWords() const
 
 Command CaseCommands::checkOf(const std::set<std::string>& partitions) const
 {
-    Command command("seglens check %1", {word::paths(paths())});
+    Command command("seglens check %1", {word::paths(movedTo_.empty() ? paths() : pathsOfWholeLogDirs())});
     for (const std::string& partition : partitions) {
         command.add("--partition %1", {word::value(partition)});
     }
@@ -281,21 +307,12 @@ Command CaseCommands::preview() const
         return {};
     }
 
-    std::vector<std::string> all = paths();
     const auto isWholeOnDisk = [](const CaseLogDir& each) {
         return !each.isInView() || (!each.onlyDirs() && each.directory->diskPath());
     };
-    if (!std::ranges::all_of(case_.logDirs(), isWholeOnDisk) ||
-        std::ranges::none_of(case_.brokers(), &Broker::rootFiles)) {
-        all.clear();
-        for (std::size_t i = 0; i < case_.logDirs().size(); ++i) {
-            const std::string path = case_.brokerOf(i).rootFiles ? pathOfLogDir(i) : "LOG_DIR";
-            if (!case_.logDirs()[i].isPeerCopy && std::ranges::count(all, path) == 0) {
-                all.push_back(path);
-            }
-        }
-        std::ranges::copy(case_.evidence().paths, std::back_inserter(all));
-    }
+    const bool doGivenPathsServe = movedTo_.empty() && std::ranges::all_of(case_.logDirs(), isWholeOnDisk) &&
+                                   std::ranges::any_of(case_.brokers(), &Broker::rootFiles);
+    std::vector<std::string> all = doGivenPathsServe ? paths() : pathsOfWholeLogDirs();
     std::erase(all, kStandardInputPath);
 
     const StartOptions& given = case_.given();

@@ -47,6 +47,9 @@ public:
     /// Returns these settings with the Kafka version to which the steps upgrade, if they do.
     Settings afterUpgrade(Settings settings) const;
 
+    /// A step moves the data of this log dir into its subdirectory `path`. The checks and previews then name that.
+    void assumeMoved(std::size_t logDir, const std::string& path);
+
     /// Returns the `seglens check` that repeats this one.
     Command check() const { return checkOf(options_.partitions); }
     /// The same for these partitions, or for all if none is named.
@@ -72,12 +75,14 @@ public:
 private:
     std::string relativeToWorkingDir(const std::string& path) const;
     std::vector<std::string> paths() const;
+    std::vector<std::string> pathsOfWholeLogDirs() const;
 
     const Case& case_;
     mutable Strandings strandings_; // read at first use, since most commands need none
     const AssessOptions& options_;
     std::vector<Origin> origins_;
     std::optional<Release> upgrade_;
+    std::map<std::size_t, std::string> movedTo_; // by log dir
 };
 
 } // namespace core

@@ -268,16 +268,6 @@ Text act::wordsOf(const LeaveStartToUser& /*start*/, const Wording& wording)
                     {wording.names(wording.action.brokers)});
 }
 
-Text act::wordsOf(const StartWithoutDirs& /*start*/, const Wording& wording)
-{
-    const TextArg names = isWholeClusterDown(wording.places) ? arg::text(sentence(CORE_TEXT("core", "the brokers")))
-                                                             : wording.names(wording.action.brokers);
-    return sentence(
-        CORE_TEXT("core", "Start %1 without the missing directories only when you are sure that no copy is left. "
-                          "Checks report the loss until then. If you have restored any directory, check again first."),
-        {names});
-}
-
 Text caveat::wordsOf(const StartWithoutProof& /*caveat*/, const Wording& /*wording*/)
 {
     return sentence(CORE_TEXT("core", "Without that, a start is your decision. It can truncate logs, so it needs a "

@@ -28,10 +28,6 @@ Text wordsOf(const StartAndAwaitIsr& start, const Wording& wording);
 struct LeaveStartToUser {};
 Text wordsOf(const LeaveStartToUser& start, const Wording& wording);
 
-/// Partition directories are gone for good, so no check can ever allow the start.
-struct StartWithoutDirs {};
-Text wordsOf(const StartWithoutDirs& start, const Wording& wording);
-
 } // namespace act
 
 namespace caveat {

@@ -28,7 +28,7 @@ constexpr std::size_t kMostNamedLosses = 20;
 /// The losses of more partitions than this are added up.
 constexpr std::size_t kMostPartitionsWithOffsets = 3;
 
-/// What all replicas of one partition lose, by the four kinds of LostRange.
+/// What all replicas of one partition lose, by the kinds of LostRange.
 struct LossOfRepair {
     /// Offsets that no longer have a record.
     std::vector<OffsetSpan> offsets;
@@ -38,12 +38,17 @@ struct LossOfRepair {
     std::uint64_t misplacedRecords = 0;
     /// Bytes that hold no whole batch, and so no offset.
     std::uint64_t bytesWithoutBatch = 0;
+    /// The partition has vanished, and may have had more records than any file shows.
+    bool isAll = false;
 
     void add(const LostRange& range)
     {
         switch (kindOfLoss(range)) {
         case KindOfLoss::Offsets:
             offsets.push_back({range.from, range.to});
+            break;
+        case KindOfLoss::OpenEnd:
+            isAll = true;
             break;
         case KindOfLoss::OnlyOnThisReplica: // several replicas can drop the same records, so they are not added up
             replacedRecords[range.from] = std::max(replacedRecords[range.from], range.records);
@@ -134,15 +139,26 @@ Text totalLossText(const std::map<std::string, LossOfRepair>& byPartition)
 Text lostRecordsText(std::span<const LostRange> lost)
 {
     std::map<std::string, LossOfRepair> byPartition;
+    std::set<std::string> uncounted;
     for (const LostRange& range : lost) {
         byPartition[range.dir].add(range);
+        if (byPartition[range.dir].isAll) {
+            uncounted.insert(range.dir);
+        }
     }
-    std::erase_if(byPartition, [](const auto& entry) { return entry.second.isEmpty(); });
-    if (byPartition.size() > kMostPartitionsWithOffsets) {
-        return totalLossText(byPartition);
-    }
+    std::erase_if(byPartition, [](const auto& entry) { return entry.second.isEmpty() || entry.second.isAll; });
 
     std::vector<Text> phrases;
+    if (!uncounted.empty()) {
+        phrases.push_back(
+            sentence(CORE_TEXT("core", "all records of %1"), {arg::text(partitionDirsPhrase(uncounted))}));
+    }
+    if (byPartition.size() > kMostPartitionsWithOffsets) {
+        const Text total = totalLossText(byPartition);
+        return phrases.empty()
+                   ? total
+                   : sentence(CORE_TEXT("core", "%1, and %2"), {arg::text(phrases.front()), arg::text(total)});
+    }
     for (const auto& [partition, loss] : byPartition) {
         appendLossPhrases(phrases, partition, loss);
     }

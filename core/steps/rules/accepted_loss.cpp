@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/escape.h"
+#include "core/case/origin_commands.h"
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/copies/checked_account.h"
 #include "core/health/permission/permission_of_case.h"
@@ -27,22 +28,46 @@ RepairRequest requestToAcceptLoss(const CaseFacts& ofCase, const std::vector<con
     return request;
 }
 
+using OpenLosses = std::vector<RepairCandidate*>;
+
+OpenLosses lossesToAccept(const CaseFacts& ofCase, ChosenRepairs& repairs)
+{
+    // All offsets are one argument, which Linux limits to 128 KiB. The next check lists the other partitions.
+    constexpr std::size_t kMostAcceptedProblems = 400;
+    OpenLosses losses;
+    for (RepairCandidate& candidate : repairs.candidates) {
+        const bool isOpen = candidate.hasNoOwnRepair && !candidate.resolved;
+        if (isOpen && losses.size() < kMostAcceptedProblems &&
+            ofCase.factsOf(ofCase.finding(candidate.occurrence->fix)).mayAcceptLoss()) {
+            losses.push_back(&candidate);
+        }
+    }
+    return losses;
+}
+
+/// Each incident gets its own command, so that a backup of one partition holds up no other. But a command accepts all
+/// that a partition lacks, so incidents that share a partition share the command.
+std::map<std::size_t, OpenLosses> dividedByCommand(const CaseFacts& ofCase, const OpenLosses& losses)
+{
+    std::map<std::size_t, OpenLosses> byIncident;
+    std::map<std::string, std::size_t> incidentOfPartition;
+    for (RepairCandidate* const loss : losses) {
+        const std::string partition = lastName(ofCase.finding(loss->occurrence->fix).partition());
+        if (incidentOfPartition.try_emplace(partition, loss->incident).first->second != loss->incident) {
+            return {{0, losses}};
+        }
+        byIncident[loss->incident].push_back(loss);
+    }
+    return byIncident;
+}
+
 class LossAcceptance {
 public:
-    LossAcceptance(const CaseFacts& ofCase, ChosenRepairs& repairs)
+    LossAcceptance(const CaseFacts& ofCase, ChosenRepairs& repairs, OpenLosses candidates)
         : ofCase_(ofCase)
         , repairs_(repairs)
+        , candidates_(std::move(candidates))
     {
-        // All offsets are one argument, which Linux limits to 128 KiB. The next check lists the other partitions.
-        constexpr std::size_t kMostAcceptedProblems = 400;
-        for (RepairCandidate& candidate : repairs.candidates) {
-            const bool isOpen = candidate.hasNoOwnRepair && !candidate.resolved;
-            if (isOpen && candidates_.size() < kMostAcceptedProblems &&
-                ofCase.factsOf(fixOf(candidate)).mayAcceptLoss()) {
-                candidates_.push_back(&candidate);
-            }
-        }
-
         // If another partition of the incident can be restored, that comes first.
         for (const std::size_t incident : incidents()) {
             if (IncidentFacts(ofCase, incident, repairs).lacksRecordsOfUnseenReplica()) {
@@ -60,7 +85,8 @@ public:
         const auto runs = [this](const Finding* each) { return ofCase_.subject().brokerOf(each->logDir).running; };
         // A rehearsal takes several times as long as the check, and a crash can hit every partition.
         constexpr std::size_t kMostRehearsedProblems = 100;
-        if (candidates_.size() > kMostRehearsedProblems || std::ranges::any_of(problems(), runs)) {
+        const bool isTooCostly = candidates_.size() > kMostRehearsedProblems && !areWholePartitions();
+        if (isTooCostly || std::ranges::any_of(problems(), runs)) {
             // In a transactional log, the command can lose more. It then refuses, and names the other offsets.
             addCommand(lossByAccounts(ofCase_.assessment(), problems()).losses, /*before=*/nullptr, /*after=*/nullptr);
             return;
@@ -80,6 +106,12 @@ private:
         std::ranges::transform(candidates_, std::back_inserter(fixes),
                                [this](const RepairCandidate* each) { return &fixOf(*each); });
         return fixes;
+    }
+
+    bool areWholePartitions() const
+    {
+        return std::ranges::all_of(
+            problems(), [this](const Finding* each) { return ofCase_.factsOf(*each).lacksWholePartition(); });
     }
 
     std::set<std::size_t> incidents() const
@@ -122,14 +154,17 @@ private:
         const std::set<std::size_t> brokers = ofCase_.brokersOf(problems());
         const std::set<std::size_t> served = incidents();
         RepairRequest request = requestToAcceptLoss(ofCase_, problems());
-        const Action step{.what = act::AcceptMissingRecords{},
-                          .loses = lossText(losses.lost, losses.transactions),
-                          .kind = StepSpec::Repair,
-                          .rehearsed = isRehearsed,
-                          .repair = std::make_shared<const RepairRequest>(request),
-                          .brokers = {brokers.begin(), brokers.end()},
-                          .incidents = {served.begin(), served.end()},
-                          .lost = losses.lost};
+        Action step{.what = act::AcceptMissingRecords{areWholePartitions()},
+                    .loses = lossText(losses.lost, losses.transactions),
+                    .kind = StepSpec::Repair,
+                    .rehearsed = isRehearsed,
+                    .repair = std::make_shared<const RepairRequest>(request),
+                    .brokers = {brokers.begin(), brokers.end()},
+                    .incidents = {served.begin(), served.end()},
+                    .lost = losses.lost};
+        if (areWholePartitions() && ofCase_.subject().brokers()[*brokers.begin()].kraft) {
+            step.caveats = {caveat::LeaderMayNeedRestart{}};
+        }
         if (!ofCase_.commands().isForOrigin()) {
             boundRequest(request, losses);
             repairs_.steps.push_back(withCommand(step, ofCase_.commands().repair(request)));
@@ -147,7 +182,7 @@ private:
 
     const CaseFacts& ofCase_;
     ChosenRepairs& repairs_;
-    std::vector<RepairCandidate*> candidates_;
+    OpenLosses candidates_;
 };
 
 /// A broker reads no remote segment beyond its log end, so those records come back only through a restore.
@@ -184,7 +219,9 @@ std::vector<Meaning> hintsAtUploadedRecords(const IncidentFacts& incident)
 
 void addAcceptanceOfMissingRecords(const CaseFacts& ofCase, ChosenRepairs& repairs)
 {
-    LossAcceptance(ofCase, repairs).add();
+    for (auto& [incident, losses] : dividedByCommand(ofCase, lossesToAccept(ofCase, repairs))) {
+        LossAcceptance(ofCase, repairs, std::move(losses)).add();
+    }
 }
 
 void noteWayToGiveUp(Action& advice, const CaseFacts& ofCase, const Finding& finding)
@@ -223,6 +260,15 @@ Actions give::lookForCopy(const IncidentFacts& incident)
         if (!facts.isOnlyReplica() && look.replicas != Replicas::Unknown) {
             look.replicas = facts.isLostForGood() ? Replicas::AllLackThem : Replicas::Unknown;
         }
+    }
+
+    if (ofCase.factsOf(incident.fix()).lacksWholePartition()) {
+        const CaseCommands& commands = ofCase.commands();
+        const std::size_t logDir = incident.fix().logDir;
+        look.logDir = commands.isForOrigin()
+                          ? logDirOnHost(commands.origins()[ofCase.subject().logDirs()[logDir].broker], logDir)
+                          : commands.pathOfLogDir(logDir);
+        return {Action{.what = look, .role = StepRole::OffersLoss}};
     }
 
     // A copy is for one partition, and what a customer finds is checked before it is used.

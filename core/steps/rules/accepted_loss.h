@@ -1,13 +1,13 @@
 #pragma once
-// The way to a start if records are simply missing, as after a segment was deleted. There is nothing to repair, so the
-// user looks for a copy, and without one accepts the loss. The journal of that command lifts the hold on the start.
+// The way to a start if records are simply missing, as after a segment was deleted or a disk replaced. The user looks
+// for a copy, and without one accepts the loss. The journal of that command lifts the hold on the start.
 
 #include "core/steps/rules/step_facts.h"
 
 namespace core {
 
-/// Adds the one command that accepts the missing records which the other repairs leave, and which nothing in the case
-/// can supply. It adds none if a rehearsal shows that the command would accept nothing.
+/// Adds the commands that accept the missing records which the other repairs leave, and which nothing in the case can
+/// supply. It leaves out one that a rehearsal shows to accept nothing.
 void addAcceptanceOfMissingRecords(const CaseFacts& ofCase, ChosenRepairs& repairs);
 
 /// Adds a caveat with the command that gives up what the finding's replica lacks. It is for a loss that the case does

@@ -4,51 +4,104 @@
 
 #include "core/health/model/step_command.h"
 #include "core/offsets/affected_records.h"
+#include "core/repair/planner/readable_records.h"
 #include "core/steps/command_lines/unverified_export.h"
 
 namespace core {
 
-Actions exportsOfDestroyedEnds(const IncidentFacts& incident)
+namespace {
+
+/// What goes from one log dir.
+struct RemovedOffsets {
+    std::map<std::string, OffsetSet> byPartition = {};
+    std::set<std::size_t> incidents = {};
+};
+using RemovedByLogDir = std::map<std::size_t, RemovedOffsets>;
+
+/// Adds the destroyed ends of the incident's replicas, and what `lost` says about their partitions.
+void addRemovedOffsets(RemovedByLogDir& removed, const IncidentFacts& incident, std::span<const LostRange> lost)
 {
-    const CaseFacts& ofCase = incident.ofCase();
-    std::map<std::size_t, std::map<std::string, OffsetSet>> readable; // by log dir and partition
-    for (const Incident* const occurrence : incident.occurrences()) {
-        const Finding& cause = ofCase.finding(occurrence->cause);
-        const AffectedPartition* const own = ofCase.assessment().verdict.affected().find(lastName(cause.partition()));
-        if (own == nullptr || !own->openEnd || !cause.has(Trait::CorruptLog)) {
-            continue;
+    for (const Finding* const cause : incident.causes()) {
+        const std::string dir = lastName(cause->partition());
+        OffsetSet offsets;
+        const AffectedPartition* const own = incident.ofCase().assessment().verdict.affected().find(dir);
+        if (own != nullptr && own->openEnd && cause->has(Trait::CorruptLog)) {
+            offsets = own->offsetsIn(RecordState::Unverified).from(*own->openEnd);
         }
-        if (OffsetSet offsets = own->offsetsIn(RecordState::Unverified).from(*own->openEnd); !offsets.empty()) {
-            readable[cause.logDir][own->name] = std::move(offsets);
+        for (const LostRange& range : lost) {
+            if (range.dir == dir) {
+                offsets = offsets | OffsetSet({{range.from, range.to}});
+            }
+        }
+
+        if (!offsets.empty()) {
+            OffsetSet& all = removed[cause->logDir].byPartition[dir];
+            all = all | offsets;
+            removed[cause->logDir].incidents.insert(incident.index());
         }
     }
+}
 
+Actions exportsOfRemoved(const CaseFacts& ofCase, const RemovedByLogDir& removed)
+{
+    const Case& subject = ofCase.subject();
     Actions steps;
-    for (const auto& [logDir, partitions] : readable) {
+    for (const auto& [logDir, ofLogDir] : removed) {
+        std::map<std::string, OffsetSpan> readable;
         std::int64_t records = 0;
-        for (const auto& [name, offsets] : partitions) {
-            records += offsets.size();
+        for (const auto& [dir, offsets] : ofLogDir.byPartition) {
+            const ReadableRecords found = readableRecordsAmong(offsets, subject.logDirs()[logDir].directory, dir,
+                                                               ofCase.context().withoutProgress());
+            if (found.records > 0) {
+                readable[dir] = found.offsets;
+                records += found.records;
+            }
         }
+        if (readable.empty()) {
+            continue;
+        }
+
         const std::string path = ofCase.commands().pathOfLogDir(logDir);
-        const auto& [name, offsets] = *partitions.begin();
-        Command command = unverifiedExportCommand(path, name, {offsets.first(), offsets.spans().back().to});
-        if (partitions.size() > 1) {
+        const auto& [name, offsets] = *readable.begin();
+        Command command = unverifiedExportCommand(path, name, offsets);
+        if (readable.size() > 1) {
             command = Command("seglens records %1 --filter corrupt --payload base64 --jsonl", {word::path(path)});
         }
         // The export of one replica must not overwrite that of another.
-        if (partitions.size() > 1 || ofCase.subject().brokers().size() > 1) {
-            command.outputFile = fmt::format("unverified-{}-{}.jsonl", exportNumberOf(ofCase.subject(), logDir), name);
+        if (readable.size() > 1 || subject.brokers().size() > 1) {
+            command.outputFile = fmt::format("unverified-{}-{}.jsonl", exportNumberOf(subject, logDir), name);
         }
-        steps.push_back(withCommand({.advice = unverifiedExportText(records), .kind = StepSpec::Export}, command));
+        steps.push_back(withCommand({.advice = unverifiedExportText(records),
+                                     .kind = StepSpec::Export,
+                                     .brokers = {subject.logDirs()[logDir].broker},
+                                     .incidents = {ofLogDir.incidents.begin(), ofLogDir.incidents.end()}},
+                                    command));
     }
     return steps;
 }
 
-Actions give::exportEnds(const IncidentFacts& incident)
+} // namespace
+
+Actions exportsOfDestroyedEnds(const IncidentFacts& incident)
 {
-    // An export would stand in for the hold that an unrepaired loss needs (safeguards.h).
-    const bool isRepaired = !incident.repairs().empty() && !incident.startLosesWithoutRepair();
-    return isRepaired && !incident.ofCase().commands().isForOrigin() ? exportsOfDestroyedEnds(incident) : Actions();
+    RemovedByLogDir removed;
+    addRemovedOffsets(removed, incident, /*lost=*/{});
+    return exportsOfRemoved(incident.ofCase(), removed);
+}
+
+void addExportsBeforeRepairs(const CaseFacts& ofCase, ChosenRepairs& repairs)
+{
+    if (ofCase.commands().isForOrigin()) {
+        return;
+    }
+    RemovedByLogDir removed;
+    for (const Action& repair : repairs.steps) {
+        for (const std::size_t incident : repair.incidents) {
+            addRemovedOffsets(removed, IncidentFacts(ofCase, incident, repairs), repair.lost);
+        }
+    }
+    const Actions exports = exportsOfRemoved(ofCase, removed);
+    repairs.steps.insert(repairs.steps.begin(), exports.begin(), exports.end());
 }
 
 } // namespace core

@@ -1,5 +1,5 @@
 #pragma once
-// Exports what is still readable of the end of a log, before log recovery or a repair removes it.
+// Exports what is still readable of corrupt batches, before log recovery or a repair removes them.
 
 #include "core/steps/rules/step_facts.h"
 
@@ -8,11 +8,7 @@ namespace core {
 /// For the ends of the incident's partitions that a crash has destroyed. There is at most one step for each log dir.
 Actions exportsOfDestroyedEnds(const IncidentFacts& incident);
 
-namespace give {
-
-/// The same before a repair of the files at hand. That on a host has its own exports (host_repairs.h).
-Actions exportEnds(const IncidentFacts& incident);
-
-} // namespace give
+/// Likewise, for all that these repairs of the files at hand remove. Those on a host have their own (host_repairs.h).
+void addExportsBeforeRepairs(const CaseFacts& ofCase, ChosenRepairs& repairs);
 
 } // namespace core

@@ -9,7 +9,6 @@
 #include "core/health/copies/checked_account.h"
 #include "core/health/incident_text.h"
 #include "core/health/topics/group_findings.h"
-#include "core/steps/procedure/loss_words.h"
 #include "core/steps/rehearsal/repair_bounds.h"
 
 namespace core {
@@ -22,6 +21,9 @@ constexpr std::size_t kMostResetsOfStep = 8;
 /// Returns the offset of the next new record, if the incident's repairs give up the end of this replica.
 std::optional<Offset> endAfterLoss(const IncidentFacts& incident, const Finding& fix)
 {
+    if (incident.acceptsMissingRecords() && kAbsentReplica.contains(fix.id)) {
+        return Offset{0};
+    }
     const CaseDir replica{fix.logDir, lastName(fix.partition())};
     const Account* const account = checkedAccountOf(incident.ofCase().assessment(), replica.key());
     if (account == nullptr || account->ranges.empty()) {
@@ -78,9 +80,8 @@ std::optional<Offset> targetOfReset(const Group& group, const PartitionKey& part
 Actions give::resetsBeyondEnd(const IncidentFacts& incident)
 {
     const CaseFacts& ofCase = incident.ofCase();
-    const bool startsEmpty = incident.lacksPartitionsForGood();
     const auto losesNothing = [](const Action* repair) { return repair->lost.empty(); };
-    if (!startsEmpty && std::ranges::all_of(incident.repairs(), losesNothing)) {
+    if (std::ranges::all_of(incident.repairs(), losesNothing)) {
         return {};
     }
 
@@ -89,7 +90,7 @@ Actions give::resetsBeyondEnd(const IncidentFacts& incident)
     std::map<std::string, Offset> ends;
     for (const Incident* const occurrence : std::span(all).first(std::min(all.size(), kMostExaminedReplicas))) {
         const Finding& fix = ofCase.finding(occurrence->fix);
-        if (const std::optional<Offset> end = startsEmpty ? Offset{0} : endAfterLoss(incident, fix)) {
+        if (const std::optional<Offset> end = endAfterLoss(incident, fix)) {
             ends.emplace(lastName(fix.partition()), *end);
         }
     }
@@ -122,8 +123,7 @@ Actions resetSteps(std::span<const GroupReset> resets)
         Command command;
         for (const GroupReset& reset : resets) {
             if ((reset.type == "share") == ofShareGroups) {
-                what.groups.insert(reset.group);
-                what.partitions.insert(reset.topic + '-' + std::to_string(reset.partition));
+                what.resets.push_back(reset);
                 command.andThen(resetGroupCommand(reset.group, reset.type, reset.topic, reset.partition,
                                                   "--to-offset " + std::to_string(reset.offset.value)));
             }

@@ -2,17 +2,10 @@
 // If the end of a log is given up, new records get those offsets again. A group that has committed a later offset skips
 // them without an error, once the log has grown past it.
 
+#include "core/steps/procedure/loss_words.h"
 #include "core/steps/rules/step_facts.h"
 
 namespace core {
-
-struct GroupReset {
-    std::string group = {}; // not escaped
-    std::string type = {};  // as Group::type
-    std::string topic = {};
-    std::int32_t partition = 0;
-    Offset offset = {};
-};
 
 /// Returns at most one step for the share groups, and one for all others.
 Actions resetSteps(std::span<const GroupReset> resets);

@@ -78,11 +78,6 @@ Actions withSafeguards(const IncidentFacts& problem, Actions steps)
     if (problem.startLosesWithoutRepair() && std::ranges::none_of(steps, dealsWithLossAtStartup)) {
         turnAdviceIntoHold(problem, steps);
     }
-    // Without a backup, every later check would repeat that hold. This mark leaves the start to the user.
-    if (problem.lacksPartitionsForGood()) {
-        const std::set<std::size_t> brokers = problem.brokers();
-        steps.push_back({.kind = StepSpec::Start, .brokers = {brokers.begin(), brokers.end()}});
-    }
     steps = joinedActions({steps, give::resetsBeyondEnd(problem)});
 
     if (problem.isFullDisk()) { // every other change needs that room

@@ -30,6 +30,7 @@
 #include "core/offsets/affected_records.h"
 #include "core/offsets/partial_copy.h"
 #include "core/repair/planner/case_repair.h"
+#include "core/repair/planner/vanished_partitions.h"
 #include "core/steps/procedure/loss_words.h"
 #include "core/steps/rules/identity_steps.h"
 #include "core/steps/rules/left_to_startup.h"
@@ -157,19 +158,31 @@ bool FindingFacts::lacksRecordsWithoutRepair() const
     return isAtLeast(finding_.severity, Severity::Loss) && finding_.has(Trait::MissingRecords) && !hasRepair(finding_);
 }
 
-/// A ZooKeeper broker has no file with its assignments, so its user must decide. For a lone partition or a KRaft node
-/// without its metadata log, the rest of the broker's files would tell.
+bool FindingFacts::lacksWholePartition() const
+{
+    return reportsVanishedPartition(finding_, case_);
+}
+
+/// Without the assignments, the user must know of other replicas, as before a repair that removes corrupt batches. For
+/// a lone partition, or an archive of a KRaft node, the rest of the broker's files would tell.
 bool FindingFacts::mayAcceptLoss() const
 {
     const Broker& broker = case_.brokerOf(finding_.logDir);
-    const bool isWholeZooKeeperBroker = !broker.kraft && broker.nodeId && wholeLogDirInView(case_, broker);
-    return hasNoSourceInCase() && (isWholeZooKeeperBroker || isAssignmentKnown());
+    const bool wasCollected = broker.manifest != nullptr || !case_.logDirs()[finding_.logDir].directory->diskPath();
+    const bool isLeftToUser = broker.nodeId && wholeLogDirInView(case_, broker) && !(broker.kraft && wasCollected);
+    const bool canBeConfirmed = (finding_.has(Trait::OffsetGap) || lacksWholePartition()) && !finding_.assumes.crash;
+    return (isLossProven() || canBeConfirmed) && isEverySourceRuledOut() && (isLeftToUser || isAssignmentKnown());
 }
 
 bool FindingFacts::hasNoSourceInCase() const
 {
+    return isLossProven() && isEverySourceRuledOut();
+}
+
+bool FindingFacts::isEverySourceRuledOut() const
+{
     const std::string dir = lastName(finding_.partition());
-    if (!lacksRecordsWithoutRepair() || !isLossProven() || dir.empty() || dir == kClusterMetadataDir) {
+    if (!(lacksRecordsWithoutRepair() || lacksWholePartition()) || dir.empty() || dir == kClusterMetadataDir) {
         return false;
     }
 
@@ -276,6 +289,9 @@ CaseFacts::CaseFacts(const Case& subject, const AssessOptions& options, const As
         const Finding& fix = finding(first.fix);
         if (first.kind == Incident::Kind::Problem && isFixedByManualChange(fix) && !hasProblemThatComesFirst()) {
             manualChanges_.push_back(&fix);
+            if (const std::optional<Command> check = checkOfNewLogDir(fix)) {
+                commands_.assumeMoved(fix.logDir, check->words.back().text);
+            }
         }
     }
 }
@@ -433,13 +449,6 @@ bool IncidentFacts::lacksRecordsForGood() const
     // A running broker that may have other replicas is stopped first ("missing while running").
     return (ofFix.hasNoSourceInCase() && !lacksRecordsOnRunningBroker()) ||
            (lacksRecordsWithoutRepair() && ofFix.isLossProven() && ofFix.isLostForGood());
-}
-
-bool IncidentFacts::lacksPartitionsForGood() const
-{
-    const auto isGone = [this](const Finding* each) { return ofCase_.factsOf(*each).isLostForGood(); };
-    return kAbsentReplica.contains(fix().id) && hasNoFixInFiles() && startLosesWithoutRepair() &&
-           std::ranges::all_of(fixes(), isGone);
 }
 
 const Finding* IncidentFacts::firstFixWithUncomparedSource() const

@@ -39,9 +39,11 @@ public:
     bool isLossProven() const;
     /// Whether records are missing that only another replica or a backup has, and the finding has no repair.
     bool lacksRecordsWithoutRepair() const;
-    /// Whether that is so, and the case shows no place that may have them. The user may still know of one.
+    /// Whether the partition's directory is gone on every broker of the case.
+    bool lacksWholePartition() const;
+    /// Whether one of these is so for certain, and the case shows no place that may have the records.
     bool hasNoSourceInCase() const;
-    /// Whether a step may then accept the loss.
+    /// Whether a step may accept the loss. That includes an inferred one, which the user is asked to confirm first.
     bool mayAcceptLoss() const;
     /// Whether the finding's repair may give up or hide what a replica has that was not read.
     bool waitsForReplicas() const;
@@ -52,6 +54,7 @@ public:
 
 private:
     bool repairHidesDamage() const;
+    bool isEverySourceRuledOut() const;
 
     const Case& case_;
     const Assessment& assessment_;
@@ -119,6 +122,7 @@ public:
     IncidentFacts(const CaseFacts& ofCase, std::size_t index, const ChosenRepairs& repairs);
 
     const CaseFacts& ofCase() const { return ofCase_; }
+    std::size_t index() const { return index_; }
     const Repeats& occurrences() const { return ofCase_.incidents()[index_]; }
     const Finding& cause() const { return ofCase_.finding(occurrences().front()->cause); }
     const Finding& fix() const { return ofCase_.finding(occurrences().front()->fix); }
@@ -159,8 +163,6 @@ public:
     bool lacksRecordsForGood() const;
     /// Records are missing, and only the user can rule out compaction, other replicas, or files that are still open.
     bool isLossForUserToConfirm() const;
-    /// Partition directories are missing that no replica has. Only a backup or the broker's start ends that problem.
-    bool lacksPartitionsForGood() const;
     /// Returns the fix of the first occurrence whose records an uncompared source may have, or null. The partitions of
     /// one incident can have different replicas, so the first occurrence does not speak for all here.
     const Finding* firstFixWithUncomparedSource() const;

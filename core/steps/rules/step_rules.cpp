@@ -20,7 +20,6 @@
 #include "core/base/table_constant.h"
 #include "core/steps/procedure/loss_words.h"
 #include "core/steps/rules/accepted_loss.h"
-#include "core/steps/rules/destroyed_ends.h"
 #include "core/steps/rules/identity_steps.h"
 #include "core/steps/rules/leftover_steps.h"
 #include "core/steps/rules/only_copy.h"
@@ -134,9 +133,7 @@ CORE_TABLE StepRule kFixRules[] = {
     {"manual change first", &If::hasCaseManualChange, {give::stop, give::repair, give::check}, kBarsRepair},
     // Nothing is in the way. The hint is only given before a repair that gives up records of a partition whose replicas
     // are unknown: the user should rather restore from one of those.
-    {"repair",
-     kAlways,
-     {give::stop, give::hintAtOtherReplica, give::exportEnds, give::repair, give::adviceForUnrepaired, give::check}},
+    {"repair", kAlways, {give::stop, give::hintAtOtherReplica, give::repair, give::adviceForUnrepaired, give::check}},
 };
 
 bool rowApplies(const StepRule& rule, const IncidentFacts& incident)

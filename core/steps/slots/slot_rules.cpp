@@ -99,11 +99,6 @@ void uniteIndexes(std::vector<std::size_t>& indexes, const std::vector<std::size
     indexes.assign(all.begin(), all.end());
 }
 
-bool isStartDespiteLoss(const Action& action)
-{
-    return action.kind == StepSpec::Start && action.what.empty() && action.advice.empty();
-}
-
 /// Two incidents can ask for one command on a broker, each in words that name its own partition. Any other action may
 /// say more than its command does, such as what to look for in the output.
 bool isSameWork(const Action& a, const Action& b)
@@ -147,10 +142,6 @@ public:
 
     void addList(const Actions& list, std::size_t incident)
     {
-        if (std::ranges::any_of(list, forbidsStart) && std::ranges::none_of(list, isStartDespiteLoss)) {
-            hasHoldThatCheckLifts_ = true;
-        }
-
         const auto stop = std::ranges::find(list, StepSpec::Stop, &Action::kind);
         for (std::size_t i = 0; i < list.size(); ++i) {
             const Slot slot = slotInList(list, i);
@@ -159,10 +150,7 @@ public:
             action.incidents = {incident};
             action.needsCluster = slot == Slot::AfterStart;
 
-            if (isStartDespiteLoss(action)) {
-                std::erase_if(action.brokers, [this](std::size_t broker) { return places_[broker].running; });
-                absorbAction(startDespiteLoss_, action);
-            } else if (slot == Slot::Stop) {
+            if (slot == Slot::Stop) {
                 addStop(action);
             } else if (slot != Slot::Repair) { // that mark stands for the commands of the whole case
                 const bool isInTurn =
@@ -345,11 +333,6 @@ private:
             }
             sorted_.push_back({Slot::Restart, advice});
         }
-
-        // Any other hold or start leads to a later check, which offers this start once only the final loss is left.
-        if (!startDespiteLoss_.brokers.empty() && !hasHoldThatCheckLifts_ && !hasStart()) {
-            sorted_.push_back({Slot::Start, startDespiteLoss_});
-        }
     }
 
     /// A check waits for the work of all incidents. It also serves for the reminder of withheld advice.
@@ -385,8 +368,6 @@ private:
     std::map<std::size_t, std::vector<std::size_t>> incidentsOfStopped_; // by broker
     std::set<std::size_t> stoppedTogether_;
     BrokerIndexes damaged_;
-    bool hasHoldThatCheckLifts_ = false;
-    Action startDespiteLoss_{.what = act::StartWithoutDirs{}, .startsBroker = true, .role = StepRole::OwnDecision};
     SlottedActions sorted_;
 };
 

@@ -68,12 +68,72 @@ private Q_SLOTS:
         }
     }
 
-    void soDoesAGapThatIsOnlyInferred()
+    void aGapThatIsOnlyInferredIsAcceptedByAStep()
     {
         copyTree(sourceDir() + "/resources/demo", "inferred");
-        QCOMPARE(std::system("rm inferred/orders-0/*1178.*"), 0);
-        QVERIFY(
-            mentions(stepsOf("inferred").dump(), "loss: seglens repair inferred --partition orders-0 --accept-loss"));
+        QCOMPARE(std::system("rm inferred/orders-0/*1178.* inferred/prices-0/*.log"), 0);
+
+        // Each partition has its own choice between a backup and the loss.
+        const std::string text = run("check inferred").out;
+        QCOMPARE(QString::fromStdString(text).count(u"b. If there is no copy, accept the loss."), 2);
+        QCOMPARE(followRepairs(stepsOf("inferred")), "");
+        QVERIFY2(problems("inferred").empty(), stepsOf("inferred").dump().c_str());
+    }
+
+    // The first disk of broker 1 had the only replicas of solo-0 and solo-1, with 3,700 records each.
+    void partitionsThatWentWithADiskStartEmptyAndStayInTheReport()
+    {
+        copyTree(fixture("account/jbod-first-disk-replaced") + "/jbod-first-disk-replaced", "jbod");
+        run("repair jbod --accept-loss --yes");
+        QVERIFY2(!std::filesystem::exists("jbod/kafka-1/solo-0"), "only a partition that is named is given up");
+
+        QVERIFY(mentions(stepsOf("jbod").dump(), "--only-offsets solo-0:0-3699,solo-1:0-3699"));
+        QCOMPARE(followRepairs(stepsOf("jbod")), "");
+        QCOMPARE(run("preview jbod --json").json().at("startPermission").at("state"), "safe");
+        const std::string report = run("report jbod -o -").out;
+        QVERIFY2(mentions(report, "7,400 records are permanently lost"), report.c_str());
+    }
+
+    void withoutAServerLogTheirRecordsAreLostButNotCounted()
+    {
+        copyTree(fixture("account/jbod-first-disk-replaced") + "/jbod-first-disk-replaced", "unlogged");
+        std::filesystem::remove_all("unlogged/logs");
+        QVERIFY(mentions(stepsOf("unlogged").dump(), "all records of solo-0 and solo-1"));
+        QCOMPARE(followRepairs(stepsOf("unlogged")), "");
+        const std::string after = run("check unlogged").out;
+        QVERIFY2(mentions(after, "Lost: all earlier records of solo-0 and solo-1"), after.c_str());
+    }
+
+    void oneExportHasAllThatTheRepairsRemove()
+    {
+        copyTree(sourceDir() + "/resources/demo", "flipped");
+        for (const std::string log : {"orders-0/00000000000000000554.log", "orders-0/00000000000000002295.log"}) {
+            auto bytes = readFile("flipped/" + log);
+            bytes.at(asText(bytes).find('{', 20'000)) ^= std::byte{0x0f};
+            writeFile("flipped/" + log, bytes);
+        }
+        const std::string readable = run("records flipped/orders-0 --filter corrupt --jsonl").out;
+        const std::string count = std::to_string(QString::fromStdString(readable).count(u"\"offset\":"));
+
+        const Json steps = stepsOf("flipped");
+        QVERIFY2(mentions(stepKinds(steps), "export") && mentions(steps.dump(), "Export the " + count + " records"),
+                 steps.dump().c_str());
+        QCOMPARE(followRepairs(steps), "");
+        const std::string report = run("report flipped -o -").out;
+        QVERIFY2(mentions(report, "Exported first, if the steps were followed: " + count), report.c_str());
+    }
+
+    void theStepsGoOnWithThePathThatTheDataWasMovedTo()
+    {
+        copyTree(sourceDir() + "/resources/demo", "mount");
+        QCOMPARE(std::system("mkdir mount/backup mount/lost+found"), 0);
+        const std::string steps = stepsOf("mount").dump();
+        QVERIFY2(mentions(steps, "seglens check mount/kafka-logs") && mentions(steps, "preview mount/kafka-logs"),
+                 steps.c_str());
+
+        writeFile("mount.properties", ofText("node.id=1\nprocess.roles=broker,controller\nlog.dirs=/mnt/kafka\n"));
+        const std::string report = run("report mount mount.properties -o -").out;
+        QVERIFY2(mentions(report, "seglens report /mnt/kafka/kafka-logs "), report.c_str());
     }
 
     void aMetadataLogWithoutItsBeginningGoesBackToItsSnapshot()
@@ -132,8 +192,9 @@ private Q_SLOTS:
         QVERIFY2(mentions(report, "sh -s -- -m ") && mentions(report, " prices-0 < seglens-collect"), report.c_str());
 
         writeFile("error.txt", ofText("java.io.IOException: Too many open files\n"));
-        const Json steps = stepsOf(fixture("ticket/gap-dropped") + "/gap-dropped/1.tgz error.txt");
-        QVERIFY2(mentions(steps.dump(), "orders-1/00000000000000000479.log"), steps.dump().c_str());
+        const std::string archive = fixture("ticket/gap-dropped") + "/gap-dropped/1.tgz";
+        const Json requests = run("check --json " + archive + " error.txt").json().at("requests");
+        QVERIFY2(mentions(requests.dump(), "orders-1/00000000000000000479.log"), requests.dump().c_str());
     }
 
     // Each of these forms was run with the tools of that version, and against a listener with SASL.

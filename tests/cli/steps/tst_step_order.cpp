@@ -111,21 +111,12 @@ private Q_SLOTS:
         QVERIFY(mentions(steps.at(1).value("command", ""), "--replica COPY"));
     }
 
-    void aRestoredBackupLeadsToANewCheck()
-    {
-        const RecordedCase recorded("jbod-first-disk-replaced");
-        const Json steps = RecordedCase::steps();
-        const std::size_t check = positionOfStep(steps, "repeat this check");
-        QVERIFY2(positionOfStep(steps, "backup") < check && check + 1 < steps.size(), steps.dump(1).c_str());
-        QCOMPARE(steps[check + 1].at("kind"), "repair");
-    }
-
     void theAdviceNamesEveryLostPartition()
     {
         const RecordedCase recorded("jbod-first-disk-replaced");
         const Json steps = RecordedCase::steps();
         const std::string advice = steps.at(positionOfStep(steps, "backup")).dump();
-        QVERIFY2(mentions(advice, "Do the same for solo-1."), advice.c_str());
+        QVERIFY2(mentions(advice, "solo-0 and solo-1"), advice.c_str());
     }
 
     void aTopicIsChangedAfterTheStartOfAHeldBroker()
@@ -144,15 +135,6 @@ private Q_SLOTS:
         const std::string steps =
             RecordedCase::steps("case/data1 case/data case/server.log case/server.properties").dump();
         QVERIFY2(mentions(steps, "mv case/data/applog-"), steps.c_str());
-    }
-
-    void theOrderOfArchivesDoesNotChooseTheDonor()
-    {
-        const StepBench bench;
-        test::copyTree(test::fixture("ticket/collected") + "/collected", "case");
-        const std::string steps =
-            RecordedCase::steps("case/kafka-3-b.tgz case/kafka-2-b.tgz case/kafka-1-b.tgz").dump();
-        QVERIFY2(mentions(steps, "from-1-for-2") && !mentions(steps, "from-3-for-2"), steps.c_str());
     }
 
     void theOrderOfResultsDoesNotChooseTheHold()

@@ -53,7 +53,7 @@ private Q_SLOTS:
             QVERIFY(answer.evidence("replica-absent").at("highWatermark") == 200);
 
             const std::string out = checked(folder).out;
-            QVERIFY2(!test::mentions(out, "no damage") && test::mentions(out, "Put the directory back"), out.c_str());
+            QVERIFY2(!test::mentions(out, "no damage") && test::mentions(out, "copy those directories"), out.c_str());
         }
     }
 
