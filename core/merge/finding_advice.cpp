@@ -139,9 +139,7 @@ Actions checksInPlaceOfAdvice(const Finding& cause, const WorkOfHost& work)
 
 void writeSourceOfAdvice(JsonWriter& json, const Finding& finding)
 {
-    const FindingText* const fix = textWithFixOf(finding);
-    if (finding.harmless || fix == nullptr || fix->fix.how == nullptr ||
-        std::string_view(fix->fix.how) != finding.repair.how.sentence.many) {
+    if (finding.harmless || !hasFixOfCatalogue(finding)) {
         return;
     }
 
@@ -162,8 +160,8 @@ void writeSourceOfAdvice(JsonWriter& json, const Finding& finding)
     }
 
     json.key("advice").beginObject();
-    for (const auto& [key, text] :
-         {std::pair("fix", fix), std::pair("steps", finding.stepsFrom), std::pair("confirm", finding.confirmFrom)}) {
+    for (const auto& [key, text] : {std::pair("fix", textWithFixOf(finding)), std::pair("steps", finding.stepsFrom),
+                                    std::pair("confirm", finding.confirmFrom)}) {
         if (text != nullptr) {
             json.member(key, std::string_view(text->variant));
         }

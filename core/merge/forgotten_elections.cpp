@@ -22,20 +22,15 @@ void reportForgottenElections(const HostedLogDirs& logDirs, LocalIncidents& loca
         }
 
         for (const std::int32_t node : forgetful) {
-            const std::size_t index = cluster.logDirOfNode.at(node);
-            const HostedLogDir& logDir = logDirs.all[index];
+            const HostedLogDir& logDir = logDirs.all[cluster.logDirOfNode.at(node)];
             if (logDir.info.broker.running || logDir.info.source == BrokerSource::LiveCopy) {
                 continue;
             }
-            Finding finding = forgottenElectionFinding(node, electionOfVoter.at(node));
-            finding.logDir = static_cast<std::uint32_t>(index);
-            finding.input = static_cast<std::uint32_t>(logDir.host); // in a merge, the input is the host
+            const Finding finding = forgottenElectionFinding(node, electionOfVoter.at(node));
 
             // The host may have concluded the same from its metadata log.
             localIncidents.supersedeOnHost(logDir.host, finding.id);
-            const std::vector findings{finding};
-            MergedCause& cause = causes.addCompared(findings, incidentsOf(findings).front(), findings.size());
-            causes.addProcedure(cause, adviceFor(finding, logDir));
+            causes.addAboutHost(finding, logDir);
         }
     }
 }

@@ -118,13 +118,10 @@ bool reportLostQuorums(const HostedLogDirs& logDirs, std::span<const Finding> fo
 
     for (const ReplacedVoter& voter : needed) {
         const HostedLogDir& logDir = logDirs.all[voter.logDir];
-        std::vector findings{lostQuorumFinding(voter)};
-        findings.front().input = static_cast<std::uint32_t>(logDir.host); // in a merge, the input is the host
-        localIncidents.supersedeOnHost(logDir.host, findings.front().id);
+        const Finding finding = lostQuorumFinding(voter);
+        localIncidents.supersedeOnHost(logDir.host, finding.id);
         localIncidents.supersedeOnHost(logDir.host, kForgottenElection.ids);
-
-        MergedCause& cause = causes.addCompared(findings, incidentsOf(findings).front(), findings.size());
-        causes.addProcedure(cause, adviceFor(findings.front(), logDir));
+        causes.addAboutHost(finding, logDir);
     }
     return !needed.empty();
 }

@@ -16,6 +16,7 @@
 #include "core/health/consumer_effects.h"
 #include "core/health/incident_text.h"
 #include "core/health/problem_order.h"
+#include "core/merge/host_steps.h"
 #include "core/steps/procedure/cluster_words.h"
 
 namespace core {
@@ -94,6 +95,15 @@ MergedCause& MergedCauses::addCompared(const std::vector<Finding>& findings, con
         }
     }
     return add(std::move(compared), /*fromComparison=*/true);
+}
+
+MergedCause& MergedCauses::addAboutHost(Finding finding, const HostedLogDir& logDir)
+{
+    finding.input = static_cast<std::uint32_t>(logDir.host);
+    const std::vector findings{std::move(finding)};
+    MergedCause& cause = addCompared(findings, incidentsOf(findings).front(), findings.size());
+    addProcedure(cause, adviceFor(findings.front(), logDir));
+    return cause;
 }
 
 MergedCause& MergedCauses::add(HostIncident incident, bool fromComparison)

@@ -3,6 +3,7 @@
 
 #include "core/merge/cluster_report.h"
 #include "core/merge/host_steps.h"
+#include "core/merge/hosted_log_dirs.h"
 #include "core/merge/replica_repairs.h"
 
 namespace core {
@@ -49,6 +50,9 @@ public:
     /// Does the same for an incident of the comparison, which refers to `findings`. Only the first `comparedCount` of
     /// those come from the comparison. The others are the hosts' own, which explain it but are not listed.
     MergedCause& addCompared(const std::vector<Finding>& findings, const Incident& incident, std::size_t comparedCount);
+
+    /// Adds a finding that the merge has made about a whole host, with the catalogue's advice.
+    MergedCause& addAboutHost(Finding finding, const HostedLogDir& logDir);
 
     /// Returns whether the cause may get advice for one more partition or host, of at most `limit`. If not, its steps
     /// tell the user to merge again for the rest.

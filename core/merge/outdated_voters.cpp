@@ -79,7 +79,7 @@ bool mayBeCopyOfRunningNode(const HostedLogDir* node)
            node->info.source.value_or(BrokerSource::CrashedOrCopied) == BrokerSource::CrashedOrCopied;
 }
 
-Finding findingOfOutdatedVoters(const LogDirsOfNodes& voters, const HostedLogDir& broker, const HostedLogDirs& logDirs)
+Finding findingOfOutdatedVoters(const LogDirsOfNodes& voters, const HostedLogDir& broker)
 {
     std::vector<std::int32_t> nodes;
     std::int64_t longestEnd = 0;
@@ -92,8 +92,6 @@ Finding findingOfOutdatedVoters(const LogDirsOfNodes& voters, const HostedLogDir
     draft.variant("in-results").phrase("nodes", nodeIdsPhrase(nodes));
     draft.fact("logEnd", longestEnd).fact("otherLogEnd", broker.info.metadata.progress.offset);
     draft.fact("otherNode", *broker.info.broker.node);
-    draft.logDir = static_cast<std::uint32_t>(voters.front() - logDirs.all.data());
-    draft.input = static_cast<std::uint32_t>(voters.front()->host); // in a merge, the input is the host
     return std::move(draft).finish();
 }
 
@@ -113,13 +111,12 @@ void reportOutdatedVoters(const HostedLogDirs& logDirs, MergedCauses& causes, st
             continue;
         }
 
-        const std::vector findings{findingOfOutdatedVoters(voters, *broker, logDirs)};
-        MergedCause& cause = causes.addCompared(findings, incidentsOf(findings).front(), findings.size());
-        causes.addProcedure(cause, adviceFor(findings.front(), *voters.front()));
+        const Finding finding = findingOfOutdatedVoters(voters, *broker);
+        causes.addAboutHost(finding, *voters.front());
 
         // The text of a report has only the title of a note, so the hold goes among what was not checked. The notes of
         // a host are kept in English.
-        const std::string note = english(findings.front().sentence) + ' ' + english(findings.front().repair.how);
+        const std::string note = english(finding.sentence) + ' ' + english(finding.repair.how);
         for (const HostedLogDir* const voter : voters) {
             HostSummary& host = hosts[voter->host];
             host.unsettled = true;

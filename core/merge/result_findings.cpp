@@ -19,7 +19,6 @@
 #include "core/health/harm_of_finding.h"
 #include "core/health/incident.h"
 #include "core/io/path.h"
-#include "core/merge/misplaced_quotes.h"
 #include "core/merge/stored_effects.h"
 
 namespace core {
@@ -61,6 +60,36 @@ OwnRepairs ownRepairOf(const Finding& finding, const std::optional<Finding>& adv
                                                                          : joinPath(finding.dir, finding.file));
     }
     return own;
+}
+
+/// The evidence that the merge's own rules go by.
+struct WantedEvidence {
+    FindingSet findings;
+    const char* key;
+    TextArg::Kind kind = TextArg::Kind::Number;
+};
+
+constexpr auto kWantedEvidence = std::to_array<WantedEvidence>({
+    {{Trait::Replicas}, "highWatermark", TextArg::Kind::LogOffset}, // the only measure of what an absent replica held
+    {kEmptyLogDir, "node"},                                         // only the host's settings say whose it is
+    {kReplacedVoter, "node"},                                       // one result can have several voters
+    {kReplacedVoter, "voterDirectoryId", TextArg::Kind::Name},
+    {kGroupBeyondEnd, "committedOffset", TextArg::Kind::LogOffset},
+    {{Trait::ReadError}, "readErrors"},
+    {{Trait::ReadError}, "bytes"},
+});
+
+TextArgs evidenceForMerge(const Finding& finding, const JsonNode& evidence)
+{
+    std::vector<TextArg> kept;
+    for (const auto& [findings, key, kind] : kWantedEvidence) {
+        const JsonNode value = evidence[key];
+        const bool isGiven = kind == TextArg::Kind::Name ? !textOf(value).empty() : naturalOf(value).has_value();
+        if (isGiven && findings.contains(finding.id)) {
+            kept.push_back({.kind = kind, .number = naturalOf(value).value_or(0), .text = textOf(value), .key = key});
+        }
+    }
+    return kept;
 }
 
 HostIncident::Need needOfWork(const WorkOfHost& work)
@@ -124,39 +153,7 @@ void ResultFindings::add(const JsonNode& json, Severity severity)
     finding.assumes.crash = isTrue(json["copyExplains"]);
     finding.consumers = storedConsumerEffects(json["consumers"]);
 
-    // Of an absent replica, only its finding has the high watermark, which is the only measure of what it held.
-    const std::optional<std::int64_t> highWatermark = naturalOf(json["evidence"]["highWatermark"]);
-    if (highWatermark && finding.has(Trait::Replicas)) {
-        finding.evidence = {
-            TextArg{.kind = TextArg::Kind::LogOffset, .number = *highWatermark, .key = "highWatermark"}};
-    }
-
-    // An empty folder does not say whose it is, but the host's settings did (wiped_hosts.h). And one result can have
-    // several voters.
-    const std::optional<std::int64_t> node = naturalOf(json["evidence"]["node"]);
-    if (node && (kEmptyLogDir.contains(finding.id) || kReplacedVoter.contains(finding.id))) {
-        finding.evidence = {TextArg{.kind = TextArg::Kind::Number, .number = *node, .key = "node"}};
-    }
-
-    // Only the merge can tell whether the voter needs this ID back (lost_quorum.h).
-    if (std::string id = textOf(json["evidence"]["voterDirectoryId"]); !id.empty()) {
-        finding.evidence.append(
-            {TextArg{.kind = TextArg::Kind::Name, .text = std::move(id), .key = "voterDirectoryId"}});
-    }
-
-    if (const auto committed = naturalOf(json["evidence"]["committedOffset"]);
-        committed && kGroupBeyondEnd.contains(finding.id)) {
-        finding.evidence.append(
-            {TextArg{.kind = TextArg::Kind::LogOffset, .number = *committed, .key = "committedOffset"}});
-    }
-    // The steps for a failing disk depend on how much of it fails.
-    if (finding.has(Trait::ReadError)) {
-        for (const char* const key : {"readErrors", "bytes"}) {
-            if (const std::optional<std::int64_t> number = naturalOf(json["evidence"][key])) {
-                finding.evidence.append({TextArg{.kind = TextArg::Kind::Number, .number = *number, .key = key}});
-            }
-        }
-    }
+    finding.evidence = evidenceForMerge(finding, json["evidence"]);
 
     // The message tells what its advice does (fix_advice.h).
     if (finding.has(Trait::Logged)) {
@@ -271,8 +268,6 @@ std::vector<HostIncident> ResultFindings::intoIncidents(const HostSummary& summa
             }
         }
     }
-
-    moveMisplacedQuotes(incidents);
 
     // With `check --limit`, the finding behind the host's verdict may not be listed. The merged report must not look
     // better than that verdict, so it gets a stand-in.

@@ -92,10 +92,7 @@ void reportUnlistedReplicas(const HostedLogDirs& logDirs, const MergedGroups& gr
 
             FindingDraft draft = draftOfLogDir("replica-absent", Severity::Loss, /*dir=*/{}, /*file=*/{});
             draft.variant("on-no-host").phrase("broker", nodesPhrase({node})).plural(count);
-            draft.input = static_cast<std::uint32_t>(disk->host);
-            const std::vector findings{std::move(draft).finish()};
-            MergedCause& cause = causes.addCompared(findings, incidentsOf(findings).front(), findings.size());
-            causes.addProcedure(cause, adviceFor(findings.front(), *disk));
+            MergedCause& cause = causes.addAboutHost(std::move(draft).finish(), *disk);
             if (const std::set<std::string> known = groups.unlistedPartitionsOf(node); !known.empty()) {
                 cause.incident.why.push_back(
                     sentence(CORE_TEXT("core", "The commits of groups show that this includes %1."),
@@ -140,17 +137,11 @@ void reportWipedHosts(const HostedLogDirs& logDirs, LocalIncidents& localInciden
             const EmptyZooKeeperDir dir{.node = *node, .clusterId = clusterId, .path = folder->commandPath()};
             finding = withEmptyZooKeeperStart(std::move(finding), dir, assignments);
         }
-        finding.input = static_cast<std::uint32_t>(folder->host); // in a merge, the input is the host
 
         // A host that was checked with its settings has reported the folder too, but could not tell what is at stake.
         localIncidents.supersedeOnHost(folder->host, finding.id);
 
-        // The finding is added like one from the comparison of replicas, as an incident of its own. The report lists
-        // only the first `comparedCount` findings of such an incident, which here is all.
-        const std::vector findings{finding};
-        MergedCause& cause =
-            causes.addCompared(findings, incidentsOf(findings).front(), /*comparedCount=*/findings.size());
-        causes.addProcedure(cause, adviceFor(finding, *folder));
+        causes.addAboutHost(std::move(finding), *folder);
     }
 }
 

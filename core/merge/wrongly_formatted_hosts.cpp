@@ -135,13 +135,7 @@ void reportWronglyFormattedHosts(const HostedLogDirs& logDirs, LocalIncidents& l
         } else if (logDirs.clusters.at(rightId).newestMetadata.dynamicQuorum) {
             draft.variant("dynamic-quorum");
         }
-        const HostedLogDir& logDir = logDirs.all[index];
-        draft.logDir = static_cast<std::uint32_t>(index);
-        draft.input = static_cast<std::uint32_t>(logDir.host); // in a merge, the input is the host
-
-        const std::vector findings{std::move(draft).finish()};
-        MergedCause& cause = causes.addCompared(findings, incidentsOf(findings).front(), findings.size());
-        causes.addProcedure(cause, adviceFor(findings.front(), logDir));
+        causes.addAboutHost(std::move(draft).finish(), logDirs.all[index]);
     }
 }
 

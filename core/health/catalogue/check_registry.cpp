@@ -126,6 +126,13 @@ bool FindingSet::contains(std::string_view id) const
     return row != nullptr && row->traits.hasAny(traits);
 }
 
+bool hasFixOfCatalogue(const Finding& finding)
+{
+    const FindingText* const text = textWithFixOf(finding);
+    return text != nullptr && text->fix.how != nullptr &&
+           std::string_view(text->fix.how) == finding.repair.how.sentence.many;
+}
+
 const FindingText* textWithFixOf(const Finding& finding)
 {
     const CheckRow* const row = findRow(finding.id);

@@ -235,6 +235,9 @@ const CheckRow& checkRow(std::string_view id);
 const CheckRow* findRow(std::string_view id);
 /// Returns the row's text or variant that has the finding's fix, or null.
 const FindingText* textWithFixOf(const Finding& finding);
+/// Whether the finding still has the fix of that text, and none that a later stage has worded for the case.
+bool hasFixOfCatalogue(const Finding& finding);
+
 bool offersVariant(const Finding& finding, std::string_view name);
 
 } // namespace core

@@ -19,7 +19,7 @@ private Q_SLOTS:
             runCli({"report", "--json", "--from", results + "3.jsonl", results + "2.jsonl", results + "1.jsonl"})
                 .json()
                 .at("steps");
-        QCOMPARE(stepKinds(steps), "stop fetch repair fetch export repair fetch repair check check start check");
+        QCOMPARE(stepKinds(steps), "stop fetch repair fetch export repair fetch repair check check start check check");
 
         const std::map<std::size_t, std::string> said{{1, "Fetch orders-0 and orders-1 from kafka-3"},
                                                       {3, "Fetch orders-1 from kafka-3"},

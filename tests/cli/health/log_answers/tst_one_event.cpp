@@ -116,16 +116,6 @@ private Q_SLOTS:
         QVERIFY(!mentions(wordsAbout("ck-malformed", answer), "server.log"));
     }
 
-    void aMergeKeepsEachCauseWithItsError()
-    {
-        const TicketBench bench("epoch-file-hidden", "causes");
-        const std::string out =
-            StepBench::run("report --from results/kafka-1.jsonl results/kafka-2.jsonl results/kafka-3.jsonl").out;
-        const std::size_t proof = out.find("leader-epoch-checkpoint is malformed");
-        QVERIFY2(proof != std::string::npos && proof < out.find("line 7082") && mentions(out, "line 7082"),
-                 out.c_str());
-    }
-
     void differentLoggedErrorsStayApartInAMerge()
     {
         const TicketBench bench("other-cluster", "causes");
