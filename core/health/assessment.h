@@ -11,6 +11,7 @@
 
 namespace core {
 
+struct CaseFixes;
 struct EarlierReading;
 struct FollowUps;
 struct LogAnswer;
@@ -47,6 +48,8 @@ struct AssessOptions {
     /// Set by a caller that has simulated the startup itself, and tells whether that leaves a partition unharmed. A
     /// glance then reads the other partitions, and so settles the startup.
     std::function<bool(std::size_t logDir, const std::string& dir)> loadsUnharmed = {};
+    /// Set by a caller that has simulated the startup itself. The affected records then have what that discards.
+    std::optional<std::vector<StartupDiscard>> discards = {};
     ReachSink reached = {};
 
     /// A depth that the user asked for has no limit. Nothing: the default of all commands.
@@ -133,6 +136,7 @@ struct Assessment {
     std::shared_ptr<const SourceQuestion> question = {};   // null if nothing is asked (source_question.h)
     std::shared_ptr<const RecentDeletions> deletions = {}; // null if there are none (recent_deletions.h)
     std::shared_ptr<const FollowUps> followUps = {};       // null without any, and without a repair (follow_up.h)
+    std::shared_ptr<const CaseFixes> fixes = {};           // null until the steps are known (case_fixes.h)
 
     std::vector<SurveyedPartition> replicas;   // the partitions whose replicas lack offsets or have diverged
     std::vector<ReplicaAccount> accounts = {}; // of the replicas in view, absent ones included

@@ -8,7 +8,6 @@
 #include "core/health/broker_agreement.h"
 #include "core/health/check.h"
 #include "core/health/incident.h"
-#include "core/health/model/loss.h"
 
 namespace core {
 
@@ -122,10 +121,11 @@ struct Verdict {
     std::vector<Text> scope; // what an all-clear does not cover although every file was read
     bool complete = false;   // Coverage::isComplete(), and no question is open
     bool dependsOnSettings = false;
+    /// The note that stands beside an all-clear, as an index of the findings. Its fix follows `problem.details`.
+    std::optional<std::size_t> notice = {};
 
-    // These need the accounts, so verdictOf() leaves them to listAffected().
+    // This needs the accounts, so verdictOf() leaves it to listAffected().
     std::shared_ptr<const AffectedRecords> affectedList = {};
-    Loss loss = {}; // the sums of that list
 
     /// The affected records (core/offsets/affected_records.h). Empty until they are listed.
     const AffectedRecords& affected() const;

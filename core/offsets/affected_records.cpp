@@ -138,6 +138,14 @@ const AffectedPartition* AffectedRecords::find(const std::string& partition) con
     return found != partitions.end() && found->name == partition ? &*found : nullptr;
 }
 
+AffectedRecords AffectedRecords::ofPartitions(const std::set<std::string>& names) const
+{
+    AffectedRecords chosen;
+    std::ranges::copy_if(partitions, std::back_inserter(chosen.partitions),
+                         [&names](const AffectedPartition& each) { return names.contains(each.name); });
+    return chosen;
+}
+
 AffectedRecords AffectedRecords::onReplica(const std::string& partition, std::size_t logDir) const
 {
     const AffectedPartition* const whole = find(partition);
@@ -145,7 +153,11 @@ AffectedRecords AffectedRecords::onReplica(const std::string& partition, std::si
         return {};
     }
 
-    AffectedPartition own{.name = partition, .openEnd = whole->openEnd, .assumesCrash = whole->assumesCrash};
+    AffectedPartition own{.name = partition,
+                          .openEnd = whole->openEnd,
+                          .assumesCrash = whole->assumesCrash,
+                          .discard = whole->discard,
+                          .isLossFinal = whole->isLossFinal};
     for (const AffectedEntry& entry : whole->entries) {
         const auto replica = std::ranges::find(entry.replicas, logDir, &ReplicaOffsets::logDir);
         if (replica != entry.replicas.end()) {

@@ -3,6 +3,7 @@
 // reports, the window, JSON and the journal only show it.
 
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -99,6 +100,8 @@ struct AffectedEntry {
 
     std::vector<ReplicaOffsets> replicas = {}; // where the state applies; not in JSON
     bool isOfDivergedLog = false;              // other replicas can have other records at these offsets; not in JSON
+    /// False if the list only names a possible loss, which no figure may state (loss_figures.h); not in JSON.
+    bool isInFigures = true;
 
     bool hasUnknownOffsets() const { return count > offsets.size(); }
     /// The offsets that have this state on the replica in this log dir.
@@ -110,6 +113,27 @@ struct AffectedEntry {
     friend bool operator==(const AffectedEntry&, const AffectedEntry&) = default;
 };
 
+enum class DiscardCause : std::uint8_t {
+    Recovery,        // the broker truncates its log when it loads it
+    UncleanRecovery, // it does so after a crash, and the broker runs or its last shutdown is unknown
+    Election         // replicas truncate their logs to follow the one that is elected
+};
+
+/// What a start truncates. That is more than the Discardable entry, because log recovery also removes the corrupt batch
+/// at which it stops, and those records have a worse state.
+struct DiscardAtStart {
+    OffsetSet offsets = {};
+    std::int64_t count = 0;
+    std::int64_t intact = 0; // those of them that can be read now
+    DiscardCause cause = DiscardCause::Recovery;
+    bool isUpperBound = false;
+    bool isAcknowledged = false; // all of them, for certain
+    bool isDiverged = false;     // they are the diverged end of a replica
+
+    bool isByElection() const { return count > 0 && cause == DiscardCause::Election; }
+    friend bool operator==(const DiscardAtStart&, const DiscardAtStart&) = default;
+};
+
 struct AffectedPartition {
     std::string name = {};                   // "orders-0", not escaped
     std::vector<AffectedEntry> entries = {}; // worst first; no offset is in two
@@ -119,6 +143,9 @@ struct AffectedPartition {
     bool assumesCrash = false; // a copy of a running broker would show the same end; not in JSON
     /// Which replica can decode which of the Unverified records; not in JSON.
     std::vector<ReplicaOffsets> decodable = {};
+    DiscardAtStart discard = {}; // from the files as they are now; not in JSON
+    /// Every replica was read, so only a backup can have the records that are missing; not in JSON.
+    bool isLossFinal = false;
 
     /// Joins the entry to one with the same states, or inserts it in order. Ignores one without records.
     void add(AffectedEntry entry);
@@ -137,6 +164,8 @@ struct AffectedRecords {
 
     /// Null if no record of the partition is affected.
     const AffectedPartition* find(const std::string& partition) const;
+    /// The list of only these partitions.
+    AffectedRecords ofPartitions(const std::set<std::string>& names) const;
     /// What concerns one replica.
     AffectedRecords onReplica(const std::string& partition, std::size_t logDir) const;
     /// The same without the list around it. It has no entries if nothing does.

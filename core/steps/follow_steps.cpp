@@ -7,6 +7,7 @@
 #include "core/health/model/log_answer.h"
 #include "core/health/recommendation.h"
 #include "core/io/path.h"
+#include "core/offsets/loss_figures.h"
 #include "core/server_log/messages/log_messages.h"
 #include "core/server_log/quote_text.h"
 #include "core/steps/command_lines/fix_advice.h"
@@ -22,7 +23,7 @@ bool canStartCostRecords(const Assessment& assessment)
     const auto harmsPeers = [](const BrokerPermission& each) { return each.peers.state == StartState::Unsafe; };
     return std::ranges::any_of(assessment.startPermission.brokers, harmsPeers) ||
            std::ranges::count(assessment.findings, Severity::Loss, &Finding::severity) > 0 ||
-           assessment.verdict.loss.total(&PartitionLoss::discarded) > 0;
+           sumOfFigure(assessment.verdict.affected(), LossFigure::Discarded).count > 0;
 }
 
 bool advisesCopyOfReplica(const Finding& finding)
@@ -39,8 +40,8 @@ void withdrawAdviceToCopy(Assessment& assessment)
         if (!advisesCopyOfReplica(finding)) {
             continue;
         }
-        const PartitionLoss* const loss = assessment.verdict.loss.find(lastName(finding.partition()));
-        if (loss != nullptr && loss->isFinal && assessment.sources.size() == 1) {
+        const AffectedPartition* const loss = assessment.verdict.affected().find(lastName(finding.partition()));
+        if (loss != nullptr && loss->isLossFinal && assessment.sources.size() == 1) {
             finding.repair.how = sentence(CORE_TEXT(
                 "core",
                 "This is the only replica, so only a backup can have these records. Follow the steps of the check."));

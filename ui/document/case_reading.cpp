@@ -304,9 +304,6 @@ core::Assessment partOf(const core::Case& subject, const core::Assessment& whole
     part.verdict.affectedList = std::make_shared<const core::AffectedRecords>(
         whole.verdict.affected().onReplica(core::lastName(dir), share.logDir));
     part.followUps = whole.followUps;
-    if (const core::PartitionLoss* const loss = whole.verdict.loss.find(core::lastName(dir))) {
-        part.verdict.loss.partitions = {*loss};
-    }
     return part;
 }
 

@@ -5,7 +5,6 @@
 #include "core/case/known_copies.h"
 #include "core/health/model/loss_words.h"
 #include "core/health/permission/start_facts.h"
-#include "core/health/verdict/unreadable_words.h"
 #include "ui/look/words.h"
 
 namespace ui {
@@ -54,8 +53,9 @@ VerdictWords wordVerdict(const core::Verdict& verdict, const core::Coverage& cov
     VerdictWords words;
     words.look = lookOf(verdict.problem.rating);
     words.headline = wordProblem(verdict.problem);
-    words.loss = localizedAll(core::affectedSentences(verdict.loss, verdict.affected()));
-    if (const core::Text givenUp = core::givenUpSentence(verdict.loss); !givenUp.empty() && !verdict.problem.severity) {
+    words.loss = localizedAll(core::lossSentences(verdict.affected()));
+    const core::Text givenUp = core::givenUpSentence(verdict.affected());
+    if (!givenUp.empty() && !verdict.problem.severity) {
         words.givenUp = localized(givenUp);
         words.headline = withGivenUp(words.headline, words);
     }

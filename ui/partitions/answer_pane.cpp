@@ -51,9 +51,8 @@ bool showsThatNothingIsLost(const core::Assessment& assessment)
     const auto missesRecords = [](const core::Finding& each) {
         return core::provesMissingRecords(each) || (core::isProblem(each) && each.has(core::Trait::DependsOnSettings));
     };
-    return assessment.verdict.complete && assessment.verdict.loss.partitions.empty() &&
-           assessment.verdict.affected().partitions.empty() && assessment.deletions == nullptr &&
-           std::ranges::all_of(assessment.incidents, isMild) &&
+    return assessment.verdict.complete && assessment.verdict.affected().partitions.empty() &&
+           assessment.deletions == nullptr && std::ranges::all_of(assessment.incidents, isMild) &&
            std::ranges::none_of(assessment.findings, missesRecords);
 }
 

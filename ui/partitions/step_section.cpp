@@ -171,7 +171,7 @@ private:
     QStringList plannedLosses() const
     {
         // No step names what is gone already, but the plan counts it among its losses.
-        QStringList sentences{localized(core::destroyedSentence(answer_.assessment->verdict.loss))};
+        QStringList sentences{localized(core::destroyedSentence(answer_.assessment->verdict.affected()))};
         bool copyHelps = false;
         for (const core::Step* const step : planned_) {
             // Every repair has one caveat, on its risk, which the loss replaces. Further ones are worth reading.

@@ -28,7 +28,6 @@
 #include "core/health/startup_reading.h"
 #include "core/health/verdict/mark_assumptions.h"
 #include "core/health/verdict/source_question.h"
-#include "core/health/verdict/unreadable_words.h"
 #include "core/input/frozen_dir.h"
 #include "core/input/log_dir_set.h"
 #include "core/offsets/affected_json.h"
@@ -509,7 +508,7 @@ private:
         previews_.front().write(json);
         core::writeStartPermission(json.key("startPermission"), loss_.permission());
         json.key("loss").beginObject();
-        core::writeLoss(json, loss_.figures());
+        core::writeLoss(json, loss_.affected());
         json.member("logsRead", loss_.hasReadLogs());
         if (!loss_.affected().partitions.empty()) {
             json.key("affected").raw(core::affectedToJson(loss_.affected()));
@@ -617,8 +616,8 @@ private:
 
     bool endangersRecords() const
     {
-        const core::Loss& figures = loss_.figures();
-        return figures.total(&core::PartitionLoss::discarded) > 0 || figures.total(&core::PartitionLoss::missing) > 0;
+        return core::sumOfFigure(loss_.affected(), core::LossFigure::Discarded).count > 0 ||
+               core::sumOfFigure(loss_.affected(), core::LossFigure::Missing).count > 0;
     }
 
     /// Then each broker's line has its permission, and the answer needs no closing line.
@@ -782,7 +781,7 @@ private:
 
     core::Sheet lossSheet() const
     {
-        core::Sheet sheet{.answer = core::affectedSentences(loss_.figures(), loss_.affected()), .tone = core::SheetTone::Loss};
+        core::Sheet sheet{.answer = core::lossSentences(loss_.affected()), .tone = core::SheetTone::Loss};
         if (loss_.assumesCrash() && !sheet.answer.empty()) {
             sheet.answer.front() = core::assumingCrash(sheet.answer.front());
             sheet.explanation.push_back(core::sentence(

@@ -15,6 +15,7 @@
 #include "core/health/assess/assess.h"
 #include "core/health/permission/permission_of_case.h"
 #include "core/io/path.h"
+#include "core/offsets/loss_figures.h"
 
 namespace app {
 
@@ -51,17 +52,30 @@ core::Text loggedFailureIn(const core::Assessment& assessment)
     return {};
 }
 
+core::AffectedRecords partitionsWithLoss(const core::AffectedRecords& list)
+{
+    using core::LossFigure;
+    std::set<std::string> names;
+    for (const LossFigure figure : {LossFigure::Missing, LossFigure::Suspected, LossFigure::GivenUp,
+                                    LossFigure::Destroyed, LossFigure::Discarded}) {
+        for (const core::AffectedPartition* const partition : core::sumOfFigure(list, figure).partitions) {
+            names.insert(partition->name);
+        }
+    }
+    return list.ofPartitions(names);
+}
+
 /// Whether copying a running broker would explain all problems of the partitions that lack or lose records.
-bool copyExplainsLoss(const core::Assessment& assessment, const core::Loss& loss)
+bool copyExplainsLoss(const core::Assessment& assessment, const core::AffectedRecords& loss)
 {
     std::set<std::string> explained;
     for (const core::Finding& finding : assessment.findings) {
-        if (const core::PartitionLoss* const lost = loss.find(core::lastName(finding.partition()));
+        if (const core::AffectedPartition* const lost = loss.find(core::lastName(finding.partition()));
             lost != nullptr && core::isProblem(finding)) {
             if (!finding.assumes.crash) {
                 return false;
             }
-            explained.insert(lost->partition);
+            explained.insert(lost->name);
         }
     }
     // A partition can lose records without a finding of its own, for example if an empty broker is elected.
@@ -134,9 +148,8 @@ core::Status PreviewLoss::count(const core::Case& subject, bool isAsOnDisk, cons
         assessment.outlook.discards = std::move(discards_);
         core::listAffected(assessment, subject, context.withoutProgress());
     }
-    figures_ = assessment.verdict.loss;
     affected_ = assessment.verdict.affected();
-    assumesCrash_ = copyExplainsLoss(assessment, figures_);
+    assumesCrash_ = copyExplainsLoss(assessment, partitionsWithLoss(affected_));
     findConcernedReplicas(assessment);
     return core::Done{};
 }
@@ -145,21 +158,19 @@ core::Status PreviewLoss::count(const core::Case& subject, bool isAsOnDisk, cons
 /// What log recovery discards is left out, because the prediction for that replica shows it.
 void PreviewLoss::findConcernedReplicas(const core::Assessment& assessment)
 {
-    const auto isElection = [](const core::PartitionLoss& loss) {
-        return loss.discarded.count > 0 && loss.cause == core::PartitionLoss::Cause::Election;
-    };
+    const core::AffectedRecords withLoss = partitionsWithLoss(affected_);
     for (const core::Finding& finding : assessment.findings) {
-        const core::PartitionLoss* const loss = figures_.find(core::lastName(finding.partition()));
+        const core::AffectedPartition* const loss = withLoss.find(core::lastName(finding.partition()));
         if (loss != nullptr && core::isProblem(finding)) {
-            withProblem_.insert({finding.logDir, loss->partition});
-            if (isElection(*loss) && finding.has(core::Trait::Replicas)) {
-                concerned_.insert({finding.logDir, loss->partition});
+            withProblem_.insert({finding.logDir, loss->name});
+            if (loss->discard.isByElection() && finding.has(core::Trait::Replicas)) {
+                concerned_.insert({finding.logDir, loss->name});
             }
         }
     }
 
     for (const core::ReplicaAccount& replica : assessment.accounts) {
-        const core::PartitionLoss* const loss = figures_.find(core::lastName(replica.name));
+        const core::AffectedPartition* const loss = withLoss.find(core::lastName(replica.name));
         if (loss == nullptr) {
             continue;
         }
@@ -168,9 +179,11 @@ void PreviewLoss::findConcernedReplicas(const core::Assessment& assessment)
         const core::OffsetSet readable = core::offsetsWhere(replica.account, [](const core::AccountRange& range) {
             return range.state == core::OffsetState::Readable;
         });
-        const bool lacksRecords = haveCommonOffsets(damaged, loss->missing.offsets | loss->suspected.offsets);
-        if (lacksRecords || (isElection(*loss) && haveCommonOffsets(readable, loss->discarded.offsets))) {
-            concerned_.insert({replica.logDir, loss->partition});
+        const bool lacksRecords =
+            haveCommonOffsets(damaged, core::recordsInFigure(*loss, core::LossFigure::Missing).offsets |
+                                           core::recordsInFigure(*loss, core::LossFigure::Suspected).offsets);
+        if (lacksRecords || (loss->discard.isByElection() && haveCommonOffsets(readable, loss->discard.offsets))) {
+            concerned_.insert({replica.logDir, loss->name});
         }
     }
 }

@@ -1,5 +1,5 @@
 #pragma once
-// The figures of a loss (core/health/model/loss.h) for `preview`. A predicted startup shows only what one broker
+// The figures of a loss (core/offsets/loss_figures.h) for `preview`. A predicted startup shows only what one broker
 // truncates. What is missing already, and what an election discards, take a check of the logs. That check also finds
 // the problems that a prediction does not show, which `preview` must not seem to deny.
 
@@ -37,7 +37,6 @@ public:
     core::Status count(const core::Case& subject, bool isAsOnDisk, const core::RunContext& context);
 
     const core::StartPermission& permission() const { return permission_; }
-    const core::Loss& figures() const { return figures_; }
     const core::AffectedRecords& affected() const { return affected_; }
     /// Whether the replica lacks records that the figures count as lost, or has records that an election discards.
     bool concerns(const PreviewedReplica& replica) const { return concerned_.contains(replica); }
@@ -63,7 +62,6 @@ private:
     std::set<PreviewedReplica> unharmed_;
     std::set<std::string> repaired_;
     core::StartPermission permission_;
-    core::Loss figures_;
     core::AffectedRecords affected_;
     std::set<PreviewedReplica> concerned_;
     std::set<PreviewedReplica> withProblem_;

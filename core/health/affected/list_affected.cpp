@@ -42,6 +42,8 @@ public:
     {
         for (AffectedEntry& entry : entries) {
             entry.bound = entry.state == RecordState::Unproven ? CountBound::UpTo : bound_;
+            const bool isProven = entry.state < RecordState::Unproven;
+            listed_.isLossFinal = listed_.isLossFinal || (isProven && entry.after == StateAfter::NeedsBackup);
             add(std::move(entry));
         }
     }
@@ -50,16 +52,21 @@ public:
     {
         listed_.openEnd = end.openFrom;
         listed_.assumesCrash = end.mayBeLiveCopy;
+
+        const bool isCertain = !end.mayBeLiveCopy && !evidence_.hasProblem(Trait::Refetched);
+        end.destroyed.isInFigures = isCertain || end.destroyed.state == RecordState::Unreadable;
         add(end.destroyed.within(end.destroyed.offsets - taken_));
     }
 
     /// Log recovery also discards the corrupt batch at which it truncates, and that has an entry already.
     void addDiscardable(const DiscardAtStart& discard)
     {
-        const OffsetSet& all = discard.records.offsets;
-        const auto lost = std::clamp<std::int64_t>(commonOffsets(all, taken_).size(), 0, discard.records.count);
+        listed_.discard = discard;
+
+        const OffsetSet& all = discard.offsets;
+        const auto lost = std::clamp<std::int64_t>(commonOffsets(all, taken_).size(), 0, discard.count);
         const OffsetSet offsets = all - taken_;
-        const std::int64_t rest = offsets.empty() && lost > 0 ? 0 : discard.records.count - lost;
+        const std::int64_t rest = offsets.empty() && lost > 0 ? 0 : discard.count - lost;
         add({.state = RecordState::Discardable,
              .offsets = offsets,
              .count = std::max(discard.intact, rest),
@@ -260,45 +267,6 @@ private:
     OffsetSet taken_; // the offsets of the entries so far
 };
 
-/// The sum that the entry is a part of, or null.
-LossKind sumOfEntry(const AffectedEntry& entry, bool isDestructionCertain)
-{
-    if (entry.isAboveWatermark) {
-        return isDestructionCertain ? &PartitionLoss::destroyed : nullptr;
-    }
-    if (entry.state == RecordState::Unproven) {
-        return &PartitionLoss::suspected;
-    }
-    if (entry.state == RecordState::GivenUp) {
-        return &PartitionLoss::givenUp;
-    }
-    return isLost(entry.state) ? &PartitionLoss::missing : nullptr;
-}
-
-/// Nothing if all of them are 0.
-std::optional<PartitionLoss> sumsOfPartition(const AffectedPartition& listed, const DiscardAtStart& discard,
-                                             const PartitionEvidence& evidence)
-{
-    PartitionLoss sums{.partition = listed.name,
-                       .discarded = discard.records,
-                       .intactDiscarded = discard.intact,
-                       .discardsAtMost = discard.isUpperBound,
-                       .cause = discard.cause,
-                       .isAcknowledged = discard.isAcknowledged,
-                       .onlyRecords = evidence.hasOnlyRecords()};
-    bool hasFigure = discard.records.count > 0;
-    const bool isDestructionCertain = listed.openEnd && !listed.assumesCrash && !evidence.hasProblem(Trait::Refetched);
-    for (const AffectedEntry& entry : listed.entries) {
-        if (const LossKind kind = sumOfEntry(entry, isDestructionCertain)) {
-            LostRecords& sum = sums.*kind;
-            sum = {sum.offsets | entry.offsets, sum.count + std::min(entry.count, INT64_MAX - sum.count)};
-            sums.isFinal = sums.isFinal || (kind == &PartitionLoss::missing && entry.after == StateAfter::NeedsBackup);
-            hasFigure = true;
-        }
-    }
-    return hasFigure ? std::optional(std::move(sums)) : std::nullopt;
-}
-
 EvidenceByPartition evidenceOfAssessment(const Assessment& assessment)
 {
     EvidenceByPartition all = evidenceByPartition(assessment.findings, assessment.accounts);
@@ -322,11 +290,10 @@ void listAffected(Assessment& assessment, const Case& subject, const RunContext&
     CorruptContentReader content(subject, context);
 
     AffectedRecords list;
-    Loss loss;
     for (const auto& [name, evidence] : evidenceOfAssessment(assessment)) {
         const DiscardAtStart discard = discards.discardIn(evidence);
         std::vector<AffectedEntry> lost = lostEntriesOf(evidence, assessment, subject);
-        if (evidence.problems.empty() && lost.empty() && discard.records.count == 0) {
+        if (evidence.problems.empty() && lost.empty() && discard.count == 0) {
             continue;
         }
 
@@ -340,11 +307,8 @@ void listAffected(Assessment& assessment, const Case& subject, const RunContext&
         lister.addDisownedRecords();
         AffectedPartition listed = std::move(lister).finish();
 
-        if (std::optional<PartitionLoss> sums = sumsOfPartition(listed, discard, evidence)) {
-            loss.partitions.push_back(std::move(*sums));
-        }
-        listed.add(recordsOfVanishedPartition(evidence)); // in no sum, since its incident says "all records"
-        if (hasCorruptEnd) {                              // its incident says how much of it can be exported
+        listed.add(recordsOfVanishedPartition(evidence));
+        if (hasCorruptEnd) { // its incident says how much of it can be exported
             content.divideCorruptEntries(listed, evidence);
         }
         if (!listed.entries.empty() || listed.openEnd) {
@@ -352,7 +316,6 @@ void listAffected(Assessment& assessment, const Case& subject, const RunContext&
         }
     }
     assessment.verdict.affectedList = std::make_shared<const AffectedRecords>(std::move(list));
-    assessment.verdict.loss = std::move(loss);
 }
 
 } // namespace core

@@ -5,7 +5,7 @@
 
 namespace core {
 
-/// Sets Verdict::affectedList and Verdict::loss from the findings, accounts, compared replicas and outlook. Of the
+/// Sets Verdict::affectedList from the findings, accounts, compared replicas and outlook. Of the
 /// logs, it reads only the ends that a crash has damaged. affected_details.h and state_after.h complete the list.
 void listAffected(Assessment& assessment, const Case& subject, const RunContext& context);
 

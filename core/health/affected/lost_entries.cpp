@@ -280,9 +280,12 @@ std::vector<AffectedEntry> lostEntriesOf(const PartitionEvidence& evidence, cons
 
 AffectedEntry recordsOfVanishedPartition(const PartitionEvidence& evidence)
 {
-    // Retention may have deleted any part of them before, and the directory may be missing only in this copy.
-    AffectedEntry entry{
-        .state = RecordState::Unproven, .bound = CountBound::UpTo, .after = StateAfter::NeedsReplicaOrBackup};
+    // Retention may have deleted any part of them before, and the directory may be missing only in this copy. So its
+    // incident says "all records", and gives no figure.
+    AffectedEntry entry{.state = RecordState::Unproven,
+                        .bound = CountBound::UpTo,
+                        .after = StateAfter::NeedsReplicaOrBackup,
+                        .isInFigures = false};
     if (!evidence.replicas.empty() || evidence.compared != nullptr) {
         return entry;
     }

@@ -31,7 +31,10 @@ DiscardAtStart discardOfAllRecords(const PartitionEvidence& evidence)
     for (const ReplicaAccount* const replica : evidence.replicas) {
         count = std::max(count, replica->account.count(OffsetState::Readable));
     }
-    return {{evidence.onAnyReplica(OffsetState::Readable), count}, count, PartitionLoss::Cause::Election};
+    return {.offsets = evidence.onAnyReplica(OffsetState::Readable),
+            .count = count,
+            .intact = count,
+            .cause = DiscardCause::Election};
 }
 
 /// Each finding about a discard counts what one order of starting costs, and the worst order gives the figure.
@@ -47,9 +50,10 @@ DiscardAtStart discardOfWorstElection(const PartitionEvidence& evidence)
     const bool isDiverged = worst.has(Trait::DiscardsOwnRecords);
     const PartitionOutcome elections = outcomeOf(evidence.compared->partition, evidence.compared->comparison);
     const OffsetSet offsets = isDiverged ? evidence.divergedIn(worst.logDir) : elections.discardable();
-    return {.records = {offsets, count},
+    return {.offsets = offsets,
+            .count = count,
             .intact = count,
-            .cause = PartitionLoss::Cause::Election,
+            .cause = DiscardCause::Election,
             .isUpperBound = countsAtMost(worst),
             .isAcknowledged = !isDiverged && !offsets.empty() && offsets.from(elections.acknowledged).empty(),
             .isDiverged = isDiverged};
@@ -57,9 +61,10 @@ DiscardAtStart discardOfWorstElection(const PartitionEvidence& evidence)
 
 DiscardAtStart discardOfRecovery(const StartupDiscard& predicted)
 {
-    return {.records = {predicted.offsets, asSignedCount(predicted.records)},
+    return {.offsets = predicted.offsets,
+            .count = asSignedCount(predicted.records),
             .intact = asSignedCount(predicted.intact),
-            .cause = predicted.isCertain ? PartitionLoss::Cause::Recovery : PartitionLoss::Cause::UncleanRecovery,
+            .cause = predicted.isCertain ? DiscardCause::Recovery : DiscardCause::UncleanRecovery,
             .isUpperBound = predicted.isUpperBound};
 }
 

@@ -7,15 +7,6 @@
 
 namespace core {
 
-struct DiscardAtStart {
-    LostRecords records = {}; // with the corrupt batch at which log recovery truncates
-    std::int64_t intact = 0;
-    PartitionLoss::Cause cause = PartitionLoss::Cause::Recovery;
-    bool isUpperBound = false;
-    bool isAcknowledged = false; // all of them, for certain
-    bool isDiverged = false;     // they are the diverged end of a replica
-};
-
 class DiscardFinder {
 public:
     /// The first two must outlive this object.
@@ -43,7 +34,7 @@ private:
 /// deletes the remote segments whose leader epochs it has lost.
 bool disownsRecords(const Finding& problem);
 
-/// Those records. They are in no sum of Loss, which counts what is truncated.
+/// Those records. They are not part of DiscardAtStart, which is what is truncated.
 AffectedEntry disownedRecordsOf(const PartitionEvidence& evidence);
 
 } // namespace core

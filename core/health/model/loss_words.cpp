@@ -1,9 +1,3 @@
-// A Loss has several counts of records for each partition, and a LossKind is a pointer to one of these members.
-// `missing` is gone already, `suspected` probably is, and `givenUp` was accepted as lost in an earlier repair.
-// `discarded` is still in the logs, but log recovery or a leader election removes it at the next start.
-//
-// A Text is a translatable sentence. One with %n is built from its plural and singular, its arguments, and the count.
-
 #include "core/health/model/loss_words.h"
 
 #include <algorithm>
@@ -15,39 +9,22 @@ namespace core {
 
 namespace {
 
-std::vector<const PartitionLoss*> partitionsWithFigure(const Loss& loss, LossKind kind)
-{
-    std::vector<const PartitionLoss*> chosen;
-    for (const PartitionLoss& each : loss.partitions) {
-        if ((each.*kind).count > 0) {
-            chosen.push_back(&each);
-        }
-    }
-    return chosen;
-}
-
-/// `pattern` takes the records and their place.
-Text sentenceAboutFigure(const char* pattern, const Loss& loss, LossKind kind)
-{
-    if (loss.total(kind) == 0) {
-        return {};
-    }
-    return sentence(pattern, {arg::text(lostRecordsPhrase(loss, kind)), arg::text(lossPlacePhrase(loss, kind))});
-}
-
 /// The sentence claims only what holds for all of the partitions.
-Sentence discardPatternFor(const std::vector<const PartitionLoss*>& partitions)
+Sentence discardPatternFor(const FigureSum& discarded)
 {
-    using Cause = PartitionLoss::Cause;
-    const auto countWith = [&](Cause cause) { return std::ranges::count(partitions, cause, &PartitionLoss::cause); };
-    const bool isUpperBound = std::ranges::any_of(partitions, &PartitionLoss::discardsAtMost);
-    const bool areAcknowledged = std::ranges::all_of(partitions, &PartitionLoss::isAcknowledged);
+    const auto someAreBy = [&discarded](DiscardCause cause) {
+        return std::ranges::any_of(discarded.partitions,
+                                   [cause](const AffectedPartition* each) { return each->discard.cause == cause; });
+    };
+    const bool isUpperBound = discarded.isUpperBound();
+    const bool areAcknowledged = std::ranges::all_of(
+        discarded.partitions, [](const AffectedPartition* each) { return each->discard.isAcknowledged; });
 
     if (isUpperBound && areAcknowledged) {
         return {CORE_TEXT_N("core", "Starting the cluster now can discard up to %n acknowledged records of %1."),
                 "Starting the cluster now can discard up to %n acknowledged record of %1."};
     }
-    if (isUpperBound && countWith(Cause::Election) > 0) {
+    if (isUpperBound && someAreBy(DiscardCause::Election)) {
         return {CORE_TEXT_N("core", "Starting the cluster now can discard up to %n records of %1."),
                 "Starting the cluster now can discard up to %n record of %1."};
     }
@@ -55,22 +32,23 @@ Sentence discardPatternFor(const std::vector<const PartitionLoss*>& partitions)
         return {CORE_TEXT_N("core", "Starting the cluster now can discard %n acknowledged records of %1."),
                 "Starting the cluster now can discard %n acknowledged record of %1."};
     }
-    if (countWith(Cause::Election) > 0) {
+    if (someAreBy(DiscardCause::Election)) {
         return {CORE_TEXT_N("core", "Starting the cluster now can discard %n records of %1."),
                 "Starting the cluster now can discard %n record of %1."};
     }
-    return recoveryDiscardPattern(countWith(Cause::UncleanRecovery) > 0 ? Cause::UncleanRecovery : Cause::Recovery,
+    return recoveryDiscardPattern(someAreBy(DiscardCause::UncleanRecovery) ? DiscardCause::UncleanRecovery
+                                                                           : DiscardCause::Recovery,
                                   isUpperBound);
 }
 
 /// Only log recovery discards corrupt batches, which then count as missing too.
-Text intactShareSentence(const Loss& loss)
+Text intactShareSentence(const FigureSum& discarded)
 {
     std::int64_t intact = 0;
-    for (const PartitionLoss& each : loss.partitions) {
-        intact += std::min(each.intactDiscarded, INT64_MAX - intact);
+    for (const AffectedPartition* const each : discarded.partitions) {
+        intact += std::min(each->discard.intact, INT64_MAX - intact);
     }
-    if (intact == 0 || intact >= loss.total(&PartitionLoss::discarded)) {
+    if (intact == 0 || intact >= discarded.count) {
         return {};
     }
     return {{CORE_TEXT_N("core", "%n of them are still intact on disk."), "%n of them is still intact on disk."},
@@ -102,10 +80,10 @@ Sentence lostForGoodPattern(LostWording wording, bool isExact)
 
 } // namespace
 
-Sentence recoveryDiscardPattern(PartitionLoss::Cause cause, bool isUpperBound)
+Sentence recoveryDiscardPattern(DiscardCause cause, bool isUpperBound)
 {
     // The broker still runs, or it is not known whether its last shutdown was clean.
-    if (cause == PartitionLoss::Cause::UncleanRecovery) {
+    if (cause == DiscardCause::UncleanRecovery) {
         return isUpperBound
                    ? Sentence{CORE_TEXT_N("core", "After a crash, log recovery can discard up to %n records of %1."),
                               "After a crash, log recovery can discard up to %n record of %1."}
@@ -123,112 +101,108 @@ Text recordCountPhrase(std::int64_t count, bool isUpperBound)
     return boundedRecordsPhrase(count, isUpperBound ? CountBound::UpTo : CountBound::Exact);
 }
 
-Text discardedRecordsPhrase(const Loss& loss)
+Text lossPlacePhrase(const FigureSum& sum)
 {
-    return recordCountPhrase(loss.total(&PartitionLoss::discarded),
-                             std::ranges::any_of(loss.partitions, &PartitionLoss::discardsAtMost));
-}
-
-Text lostRecordsPhrase(const Loss& loss, LossKind kind)
-{
-    const bool isExact = std::ranges::all_of(partitionsWithFigure(loss, kind), &PartitionLoss::onlyRecords);
-    return recordCountPhrase(loss.total(kind), !isExact);
-}
-
-Text lossPlacePhrase(const Loss& loss, LossKind kind)
-{
-    const std::vector<const PartitionLoss*> partitions = partitionsWithFigure(loss, kind);
-    if (partitions.size() == 1) {
-        return sentence("%1", {arg::path(partitions.front()->partition)});
+    if (sum.partitions.size() == 1) {
+        return sentence("%1", {arg::path(sum.partitions.front()->name)});
     }
-    return {{CORE_TEXT_N("core", "%n partitions"), "%n partition"}, {}, std::ssize(partitions)};
+    return {{CORE_TEXT_N("core", "%n partitions"), "%n partition"}, {}, std::ssize(sum.partitions)};
 }
 
-Text namedLossPlacesPhrase(const Loss& loss, LossKind kind)
+Text sentenceAboutFigure(const char* pattern, const FigureSum& sum)
+{
+    if (sum.count == 0) {
+        return {};
+    }
+    return sentence(pattern,
+                    {arg::text(recordCountPhrase(sum.count, sum.isUpperBound())), arg::text(lossPlacePhrase(sum))});
+}
+
+Text placesOfDiscardPhrase(const FigureSum& discarded)
 {
     constexpr std::size_t kMostNamed = 3;
-    const std::vector<const PartitionLoss*> partitions = partitionsWithFigure(loss, kind);
+    const std::vector<const AffectedPartition*>& partitions = discarded.partitions;
     if (partitions.size() <= kMostNamed) {
         std::vector<std::string> names;
-        std::ranges::transform(partitions, std::back_inserter(names), &PartitionLoss::partition);
+        std::ranges::transform(partitions, std::back_inserter(names), &AffectedPartition::name);
         return ownTopicsFirstPhrase(std::move(names), kMostNamed);
     }
 
     // People look for their own topics, so an internal one is the example only if there is no other.
-    const PartitionLoss* const example = std::ranges::max(partitions, {}, [kind](const PartitionLoss* each) {
-        const bool isInternal = each->partition.starts_with("__");
-        return std::pair(!isInternal, (each->*kind).count);
+    const AffectedPartition* const example = std::ranges::max(partitions, {}, [](const AffectedPartition* each) {
+        const bool isInternal = each->name.starts_with("__");
+        return std::pair(!isInternal, each->discard.count);
     });
     return sentence(CORE_TEXT("core", "%1 partitions (including %2)"),
-                    {arg::count(std::ssize(partitions)), arg::path(example->partition)});
+                    {arg::count(std::ssize(partitions)), arg::path(example->name)});
 }
 
-Text discardSentence(const Loss& loss)
+Text discardSentence(const FigureSum& discarded)
 {
-    constexpr LossKind kKind = &PartitionLoss::discarded;
-    if (loss.total(kKind) == 0) {
+    if (discarded.count == 0) {
         return {};
     }
-    return {discardPatternFor(partitionsWithFigure(loss, kKind)),
-            {arg::text(lossPlacePhrase(loss, kKind))},
-            loss.total(kKind)};
+    return {discardPatternFor(discarded), {arg::text(lossPlacePhrase(discarded))}, discarded.count};
 }
 
-Text destroyedSentence(const Loss& loss)
+Text destroyedSentence(const AffectedRecords& list)
 {
-    constexpr LossKind kKind = &PartitionLoss::destroyed;
-    const std::vector<const PartitionLoss*> partitions = partitionsWithFigure(loss, kKind);
-    if (partitions.empty()) {
+    const FigureSum destroyed = sumOfFigure(list, LossFigure::Destroyed);
+    if (destroyed.count == 0) {
         return {};
     }
 
     // Transaction markers have offsets too.
     const Text amount =
-        std::ranges::all_of(partitions, &PartitionLoss::onlyRecords)
-            ? boundedRecordsPhrase(loss.total(kKind), CountBound::AtLeast)
-            : Text{{CORE_TEXT_N("core", "at least %n offsets"), "at least %n offset"}, {}, loss.total(kKind)};
-    return sentence(loss.total(&PartitionLoss::missing) > 0
+        destroyed.isUpperBound()
+            ? Text{{CORE_TEXT_N("core", "at least %n offsets"), "at least %n offset"}, {}, destroyed.count}
+            : boundedRecordsPhrase(destroyed.count, CountBound::AtLeast);
+    return sentence(sumOfFigure(list, LossFigure::GoneOrCorrupt).count > 0
                         ? CORE_TEXT("core", "Above the high watermark, the crash has also destroyed %1 of %2.")
                         : CORE_TEXT("core", "The crash has destroyed %1 of %2."),
-                    {arg::text(amount), arg::text(lossPlacePhrase(loss, kKind))});
+                    {arg::text(amount), arg::text(lossPlacePhrase(destroyed))});
 }
 
-Text givenUpSentence(const Loss& loss)
+Text givenUpSentence(const AffectedRecords& list)
 {
-    return sentenceAboutFigure(CORE_TEXT("core", "An earlier repair recorded the loss of %1 of %2."), loss,
-                               &PartitionLoss::givenUp);
+    return sentenceAboutFigure(CORE_TEXT("core", "An earlier repair recorded the loss of %1 of %2."),
+                               sumOfFigure(list, LossFigure::GivenUp));
 }
 
-Text lostForGoodSentence(const Loss& loss, LostWording wording)
+Text unreadableRecordsSentence(const AffectedRecords& list)
 {
-    constexpr LossKind kKind = &PartitionLoss::missing;
-    const std::vector<const PartitionLoss*> partitions = partitionsWithFigure(loss, kKind);
-    if (partitions.empty()) {
+    return sentenceAboutFigure(CORE_TEXT("core", "The disk fails to read %1 of %2."),
+                               sumOfFigure(list, LossFigure::Unreadable));
+}
+
+Text lostForGoodSentence(const FigureSum& lost, LostWording wording)
+{
+    if (lost.count == 0) {
         return {};
     }
 
     // Two counts of one partition can happen to be equal, and only the offsets then show that the records differ.
-    Text place = lossPlacePhrase(loss, kKind);
-    const OffsetSet& offsets = partitions.front()->missing.offsets;
-    if (wording == LostWording::BesidesDiscard && partitions.size() == 1 && offsets.spans().size() == 1) {
+    Text place = lossPlacePhrase(lost);
+    const OffsetSet offsets = recordsInFigure(*lost.partitions.front(), LossFigure::GoneOrCorrupt).offsets;
+    if (wording == LostWording::BesidesDiscard && lost.partitions.size() == 1 && offsets.spans().size() == 1) {
         place = sentence(CORE_TEXT("core", "%1 (%2)"), {arg::text(place), arg::text(offsetsPhrase(offsets))});
     }
-    const bool isExact = std::ranges::all_of(partitions, &PartitionLoss::onlyRecords);
-    return {lostForGoodPattern(wording, isExact), {arg::text(place)}, loss.total(kKind)};
+    return {lostForGoodPattern(wording, /*isExact=*/!lost.isUpperBound()), {arg::text(place)}, lost.count};
 }
 
-std::vector<Text> lossSentences(const Loss& loss)
+std::vector<Text> lossSentences(const AffectedRecords& list)
 {
-    const Loss told = loss.withoutDiscardOfDestroyed();
+    const FigureSum discarded = sumOfFigure(list, LossFigure::DiscardedBesidesDestroyed);
     std::vector<Text> sentences{
-        discardSentence(told),
-        intactShareSentence(told),
-        sentenceAboutFigure(CORE_TEXT("core", "These files have already lost %1 of %2."), loss,
-                            &PartitionLoss::missing),
-        sentenceAboutFigure(CORE_TEXT("core", "The files suggest the loss of %1 of %2, but do not prove it."), loss,
-                            &PartitionLoss::suspected),
-        destroyedSentence(loss),
-        givenUpSentence(loss)};
+        unreadableRecordsSentence(list),
+        discardSentence(discarded),
+        intactShareSentence(discarded),
+        sentenceAboutFigure(CORE_TEXT("core", "These files have already lost %1 of %2."),
+                            sumOfFigure(list, LossFigure::GoneOrCorrupt)),
+        sentenceAboutFigure(CORE_TEXT("core", "The files suggest the loss of %1 of %2, but do not prove it."),
+                            sumOfFigure(list, LossFigure::Suspected)),
+        destroyedSentence(list),
+        givenUpSentence(list)};
     std::erase_if(sentences, [](const Text& each) { return each.empty(); });
     return sentences;
 }

@@ -1,31 +1,31 @@
 #pragma once
-// The sentences for the figures of loss.h. Each is empty if its figure is 0.
+// The sentences for the figures of a loss (core/offsets/loss_figures.h). Each is empty if its figure is 0.
 
 #include "core/base/text.h"
-#include "core/health/model/loss.h"
+#include "core/offsets/loss_figures.h"
 
 namespace core {
 
 /// "40 records", or "up to 40 records".
 Text recordCountPhrase(std::int64_t count, bool isUpperBound);
-/// The same for all that a start discards.
-Text discardedRecordsPhrase(const Loss& loss);
 /// What log recovery discards. The pattern takes the partition and the count.
-Sentence recoveryDiscardPattern(PartitionLoss::Cause cause, bool isUpperBound);
+Sentence recoveryDiscardPattern(DiscardCause cause, bool isUpperBound);
 
-/// "17 records", or "up to 17 records" if some of the offsets may have been no records. Not for `discarded`.
-Text lostRecordsPhrase(const Loss& loss, LossKind kind);
-/// "orders-0", or "3 partitions": those that have this figure.
-Text lossPlacePhrase(const Loss& loss, LossKind kind);
-/// "orders-0 and pay-1", or "5 partitions (including orders-0)". Some partition must have this figure.
-Text namedLossPlacesPhrase(const Loss& loss, LossKind kind);
+/// "orders-0", or "3 partitions".
+Text lossPlacePhrase(const FigureSum& sum);
+/// `pattern` takes the records, as in "up to 17 records", and then their place.
+Text sentenceAboutFigure(const char* pattern, const FigureSum& sum);
+/// "orders-0 and pay-1", or "5 partitions (including orders-0)". `discarded` must not be 0.
+Text placesOfDiscardPhrase(const FigureSum& discarded);
 
 /// "The next startup discards 780 records of orders-1."
-Text discardSentence(const Loss& loss);
+Text discardSentence(const FigureSum& discarded);
 /// "The crash has destroyed at least 120 records of orders-0."
-Text destroyedSentence(const Loss& loss);
+Text destroyedSentence(const AffectedRecords& list);
 /// "An earlier repair recorded the loss of 1,667 records of orders-0."
-Text givenUpSentence(const Loss& loss);
+Text givenUpSentence(const AffectedRecords& list);
+/// "The disk fails to read 82 records of orders-0."
+Text unreadableRecordsSentence(const AffectedRecords& list);
 
 /// How lostForGoodSentence() connects to the sentence before it.
 enum class LostWording : std::uint8_t {
@@ -33,9 +33,11 @@ enum class LostWording : std::uint8_t {
     WithPlace,
     BesidesDiscard // the sentence before has counted records that can still be saved
 };
-/// "60 records of orders-0 are lost unless you have a backup." `loss` has only partitions whose figure is final.
-Text lostForGoodSentence(const Loss& loss, LostWording wording);
-/// One sentence for each figure: what a start discards, and then what is missing, suspected, destroyed and given up.
-std::vector<Text> lossSentences(const Loss& loss);
+/// "60 records of orders-0 are lost unless you have a backup." The loss of each partition of `lost` must be final.
+Text lostForGoodSentence(const FigureSum& lost, LostWording wording);
+
+/// One sentence for each figure: what is unreadable, what a start discards, and then what is missing, suspected,
+/// destroyed and given up.
+std::vector<Text> lossSentences(const AffectedRecords& list);
 
 } // namespace core

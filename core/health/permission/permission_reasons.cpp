@@ -20,7 +20,7 @@ Text reasonOfFinding(const Finding& finding)
     }
     const bool failsStartup = finding.effect <= BrokerEffect::DirOffline;
     if (finding.cost.records > 0 && !failsStartup && !kTopicsVanish.contains(finding.id)) {
-        return {recoveryDiscardPattern(PartitionLoss::Cause::Recovery, finding.cost.isUpperBound),
+        return {recoveryDiscardPattern(DiscardCause::Recovery, finding.cost.isUpperBound),
                 {arg::path(lastName(finding.partition()))},
                 static_cast<std::int64_t>(std::min<std::uint64_t>(finding.cost.records, INT64_MAX))};
     }

@@ -1,10 +1,10 @@
 #include "core/health/verdict/loss_totals.h"
 
 #include <algorithm>
+#include <map>
 
 #include "core/health/affected/finding_offsets.h"
 #include "core/health/model/loss_words.h"
-#include "core/health/verdict/unreadable_words.h"
 #include "core/io/path.h"
 
 namespace core {
@@ -31,29 +31,26 @@ Sentence lostTotalPattern(bool hasCorrupt, bool hasMissing, bool isExact)
 
 } // namespace
 
-Text lostTotalSentence(const Loss& loss, std::span<const ReplicaAccount> accounts)
+Text lostTotalSentence(const FigureSum& lost, std::span<const ReplicaAccount> accounts)
 {
-    Loss joined = loss;
-    bool isExact = true;
-    for (PartitionLoss& each : joined.partitions) {
-        isExact = isExact && each.suspected.count == 0 && (each.missing.count == 0 || each.onlyRecords);
-        each.missing.offsets = each.missing.offsets | each.suspected.offsets;
-        each.missing.count += std::min(each.suspected.count, INT64_MAX - each.missing.count);
-    }
-    const std::int64_t total = joined.total(&PartitionLoss::missing);
-    if (total == 0) {
+    if (lost.count == 0) {
         return {};
     }
 
+    std::map<std::string, OffsetSet> byPartition;
+    for (const AffectedPartition* const each : lost.partitions) {
+        byPartition[each->name] = recordsInFigure(*each, LossFigure::GoneOrCorrupt).offsets |
+                                  recordsInFigure(*each, LossFigure::Suspected).offsets;
+    }
     const auto someAre = [&](OffsetState state) {
         return std::ranges::any_of(accounts, [&](const ReplicaAccount& replica) {
-            const PartitionLoss* const own = joined.find(lastName(replica.name));
-            return own != nullptr && !commonOffsets(own->missing.offsets, offsetsIn(replica.account, state)).empty();
+            const auto own = byPartition.find(lastName(replica.name));
+            return own != byPartition.end() && !commonOffsets(own->second, offsetsIn(replica.account, state)).empty();
         });
     };
-    return {lostTotalPattern(someAre(OffsetState::Corrupt), someAre(OffsetState::Missing), isExact),
-            {arg::text(lossPlacePhrase(joined, &PartitionLoss::missing))},
-            total};
+    return {lostTotalPattern(someAre(OffsetState::Corrupt), someAre(OffsetState::Missing), !lost.isUpperBound()),
+            {arg::text(lossPlacePhrase(lost))},
+            lost.count};
 }
 
 Text misindexedTotalSentence(const Assessment& assessment, const Incident& incident)
@@ -62,27 +59,20 @@ Text misindexedTotalSentence(const Assessment& assessment, const Incident& incid
     const auto skips = isMisleadingIndex(cause) && cause.consumers != nullptr
                            ? cause.consumers->total(FetchEffect::Kind::Skips)
                            : std::nullopt;
-    const Loss all = skips ? sumsOfState(assessment.verdict.affected(), RecordState::Misindexed) : Loss();
-    if (!skips || all.total(&PartitionLoss::missing) <= skips->records) {
+    const FigureSum all = sumOfFigure(assessment.verdict.affected(), LossFigure::Misindexed);
+    if (!skips || all.count <= skips->records) {
         return {};
     }
-    return sentence(CORE_TEXT("core", "In total, wrong indexes put %1 of %2 at risk."),
-                    {arg::text(lostRecordsPhrase(all, &PartitionLoss::missing)),
-                     arg::text(lossPlacePhrase(all, &PartitionLoss::missing))});
+    return sentenceAboutFigure(CORE_TEXT("core", "In total, wrong indexes put %1 of %2 at risk."), all);
 }
 
-Text lackedTotalSentence(const Loss& lacked)
+Text lackedTotalSentence(const FigureSum& lacked)
 {
     constexpr Sentence kExact{CORE_TEXT_N("core", "%n records of %1 are missing or corrupt on a replica."),
                               "%n record of %1 is missing or corrupt on a replica."};
     constexpr Sentence kAtMost{CORE_TEXT_N("core", "Up to %n records of %1 are missing or corrupt on a replica."),
                                "Up to %n record of %1 is missing or corrupt on a replica."};
-    if (lacked.partitions.empty()) {
-        return {};
-    }
-    return {std::ranges::all_of(lacked.partitions, &PartitionLoss::onlyRecords) ? kExact : kAtMost,
-            {arg::text(lossPlacePhrase(lacked, &PartitionLoss::missing))},
-            lacked.total(&PartitionLoss::missing)};
+    return {lacked.isUpperBound() ? kAtMost : kExact, {arg::text(lossPlacePhrase(lacked))}, lacked.count};
 }
 
 bool titleCountsDamage(const Assessment& assessment, const Incident& incident)

@@ -2,15 +2,16 @@
 // How many records are missing or corrupt in all partitions of a problem together.
 
 #include "core/health/assessment.h"
+#include "core/offsets/loss_figures.h"
 
 namespace core {
 
-/// "45 records of payments-0 are corrupt." It counts what no replica has, with "up to" if a part is unproven. The
+/// "45 records of payments-0 are corrupt." `lost` has what is gone, corrupt or suspected. The
 /// accounts tell corrupt records from missing ones. Empty if nothing is lost.
-Text lostTotalSentence(const Loss& loss, std::span<const ReplicaAccount> accounts);
+Text lostTotalSentence(const FigureSum& lost, std::span<const ReplicaAccount> accounts);
 
-/// "4,040 records of 2 partitions are missing or corrupt on a replica." Empty if there are none.
-Text lackedTotalSentence(const Loss& lacked);
+/// "4,040 records of 2 partitions are missing or corrupt on a replica."
+Text lackedTotalSentence(const FigureSum& lacked);
 
 /// "In total, wrong indexes put up to 26,039 records of orders-0 at risk." Empty unless the title of the incident
 /// counts skipped records, and there are more.

@@ -7,6 +7,7 @@
 #include "core/health/catalogue/named_facts.h"
 #include "core/health/harm_of_finding.h"
 #include "core/io/path.h"
+#include "core/offsets/loss_figures.h"
 
 namespace core {
 
@@ -82,37 +83,34 @@ public:
         }
     }
 
-    void add(const PartitionLoss& loss)
+    void add(const AffectedPartition& whole)
     {
-        const ProblemsOfPartition& problems = problems_[loss.partition];
+        const ProblemsOfPartition& problems = problems_[whole.name];
         const std::size_t otherwise =
             firstIncidentWith(problems, showsAnyLoss).value_or(problems.empty() ? 0 : problems.front().incident);
 
-        if (loss.discarded.count > 0) {
-            PartitionLoss& share = shareOf(ownerOfDiscard(loss, problems).value_or(otherwise), loss);
-            share.discarded = loss.discarded;
-            share.intactDiscarded = loss.intactDiscarded;
+        if (whole.discard.count > 0) {
+            shareOf(ownerOfDiscard(whole.discard, problems).value_or(otherwise), whole).discard = whole.discard;
         }
-        if (loss.destroyed.count > 0) {
-            shareOf(firstIncidentWith(problems, canShowDestroyedEnd).value_or(otherwise), loss).destroyed =
-                loss.destroyed;
+        if (const AffectedEntry destroyed = recordsInFigure(whole, LossFigure::Destroyed); destroyed.count > 0) {
+            shareOf(firstIncidentWith(problems, canShowDestroyedEnd).value_or(otherwise), whole).add(destroyed);
         }
 
         std::map<Offset, std::size_t> owners = incidentsByDamagedOffset(problems);
         if (owners.empty()) {
             owners.emplace(Offset{}, otherwise);
         }
-        divideByOffset(loss, &PartitionLoss::missing, owners);
-        divideByOffset(loss, &PartitionLoss::suspected, owners);
+        divideByOffset(whole, LossFigure::GoneOrCorrupt, owners);
+        divideByOffset(whole, LossFigure::Suspected, owners);
     }
 
-    std::vector<Loss> take() && { return std::move(shares_); }
+    std::vector<AffectedRecords> take() && { return std::move(shares_); }
 
 private:
-    std::optional<std::size_t> ownerOfDiscard(const PartitionLoss& loss, const ProblemsOfPartition& problems) const
+    std::optional<std::size_t> ownerOfDiscard(const DiscardAtStart& discard, const ProblemsOfPartition& problems) const
     {
         const std::optional<std::size_t> own = firstIncidentWith(problems, causesDiscard);
-        if (loss.cause == PartitionLoss::Cause::Election) {
+        if (discard.isByElection()) {
             return own ? own : erasingBroker_;
         }
         // If the last shutdown is unknown, no finding has the cost of log recovery, which stops at corrupt bytes.
@@ -120,9 +118,9 @@ private:
     }
 
     /// Each place gets the offsets up to the next one, and the first also those before it.
-    void divideByOffset(const PartitionLoss& loss, LossKind kind, const std::map<Offset, std::size_t>& owners)
+    void divideByOffset(const AffectedPartition& whole, LossFigure figure, const std::map<Offset, std::size_t>& owners)
     {
-        const LostRecords& all = loss.*kind;
+        const AffectedEntry all = recordsInFigure(whole, figure);
         if (all.count <= 0) {
             return;
         }
@@ -139,46 +137,42 @@ private:
 
         // The count can differ from the number of offsets, and the worst incident takes the difference.
         const std::size_t worst = spans.empty() ? owners.begin()->second : spans.begin()->first;
-        LostRecords ofWorst{OffsetSet(std::move(spans[worst])), all.count};
+        AffectedEntry ofWorst = all;
+        ofWorst.offsets = OffsetSet(std::move(spans[worst]));
         spans.erase(worst);
         for (auto& [incident, own] : spans) {
-            OffsetSet offsets(std::move(own));
-            const std::int64_t count = std::clamp<std::int64_t>(offsets.size(), 0, ofWorst.count);
-            ofWorst.count -= count;
-            shareOf(incident, loss).*kind = {std::move(offsets), count};
+            AffectedEntry part{.state = all.state, .offsets = OffsetSet(std::move(own)), .bound = all.bound};
+            part.count = std::clamp<std::int64_t>(part.offsets.size(), 0, ofWorst.count);
+            ofWorst.count -= part.count;
+            shareOf(incident, whole).add(std::move(part));
         }
-        shareOf(worst, loss).*kind = std::move(ofWorst);
+        shareOf(worst, whole).add(std::move(ofWorst));
     }
 
     /// The partitions come in order, so that of this one is the last.
-    PartitionLoss& shareOf(std::size_t incident, const PartitionLoss& whole)
+    AffectedPartition& shareOf(std::size_t incident, const AffectedPartition& whole)
     {
-        std::vector<PartitionLoss>& partitions = shares_[incident].partitions;
-        if (partitions.empty() || partitions.back().partition != whole.partition) {
-            partitions.push_back({.partition = whole.partition,
-                                  .discardsAtMost = whole.discardsAtMost,
-                                  .cause = whole.cause,
-                                  .isAcknowledged = whole.isAcknowledged,
-                                  .onlyRecords = whole.onlyRecords,
-                                  .isFinal = whole.isFinal});
+        std::vector<AffectedPartition>& partitions = shares_[incident].partitions;
+        if (partitions.empty() || partitions.back().name != whole.name) {
+            partitions.push_back({.name = whole.name, .isLossFinal = whole.isLossFinal});
         }
         return partitions.back();
     }
 
-    std::vector<Loss> shares_;
+    std::vector<AffectedRecords> shares_;
     std::map<std::string, ProblemsOfPartition> problems_;
     std::optional<std::size_t> erasingBroker_; // the incident of an empty broker that must be elected
 };
 
 } // namespace
 
-std::vector<Loss> lossOfEachIncident(const Assessment& assessment, const Loss& loss)
+std::vector<AffectedRecords> lossOfEachIncident(const Assessment& assessment)
 {
     if (assessment.incidents.empty()) {
         return {};
     }
     LossDivider divider(assessment);
-    for (const PartitionLoss& partition : loss.partitions) {
+    for (const AffectedPartition& partition : assessment.verdict.affected().partitions) {
         divider.add(partition);
     }
     return std::move(divider).take();

@@ -5,7 +5,8 @@
 
 namespace core {
 
-/// Returns the part of `loss` that each of Assessment::incidents causes. Every figure is in one of them.
-std::vector<Loss> lossOfEachIncident(const Assessment& assessment, const Loss& loss);
+/// Returns what each of Assessment::incidents costs: the records that are gone, corrupt, suspected or destroyed because
+/// of it, and those that a start discards. Each such record of the verdict's list is in one of them.
+std::vector<AffectedRecords> lossOfEachIncident(const Assessment& assessment);
 
 } // namespace core

@@ -23,7 +23,6 @@
 #include "core/health/verdict/loss_totals.h"
 #include "core/health/verdict/note_total.h"
 #include "core/health/verdict/own_loss.h"
-#include "core/health/verdict/unreadable_words.h"
 #include "core/io/path.h"
 
 namespace core {
@@ -38,20 +37,22 @@ struct ProblemWords {
 /// Words the figures of one incident.
 class FigureWords {
 public:
-    FigureWords(const Assessment& assessment, const CaseIncident& incident, const Loss& own)
+    FigureWords(const Assessment& assessment, const CaseIncident& incident, const AffectedRecords& own)
         : assessment_(assessment)
         , incident_(incident)
         , cause_(assessment.findings[incident.first.cause])
         , harm_(incident.first.harm.kind)
-        , loss_(own.withoutDiscardOfDestroyed())
-        , discarded_(loss_.total(&PartitionLoss::discarded))
-        , missing_(loss_.total(&PartitionLoss::missing))
+        , own_(own)
+        , discarded_(sumOfFigure(own, LossFigure::DiscardedBesidesDestroyed))
+        , missing_(sumOfFigure(own, LossFigure::GoneOrCorrupt))
+        , lost_(sumOfFigure(own, LossFigure::Suspected))
     {
+        lost_.join(missing_);
     }
 
     ProblemWords around(const Text& title) const
     {
-        const Text discard = discardSentence(loss_);
+        const Text discard = discardSentence(discarded_);
         if (hasProblemWith(Trait::MayBeHeldOpen)) {
             return aboutRescue(title);
         }
@@ -60,12 +61,12 @@ public:
         if (harm_ == ProblemHarm::Outage || losesTopics || cause_.has(Trait::ComesFirst)) {
             return {title, {discard, lostSentence(LostWording::WithPlace)}};
         }
-        if (discarded_ == 0 && harm_ == ProblemHarm::ImminentLoss && cause_.has(Trait::SpreadsIfLeader)) {
+        if (discarded_.count == 0 && harm_ == ProblemHarm::ImminentLoss && cause_.has(Trait::SpreadsIfLeader)) {
             const Text spreads =
                 sentence(CORE_TEXT("core", "Its election makes the other replicas delete their copies too."));
             return {followedBy(withLostRecords(title), spreads)};
         }
-        if (discarded_ == 0 || (harm_ != ProblemHarm::ImminentLoss && harm_ != ProblemHarm::RiskOfLoss)) {
+        if (discarded_.count == 0 || (harm_ != ProblemHarm::ImminentLoss && harm_ != ProblemHarm::RiskOfLoss)) {
             return {withLostRecords(title), {discard}};
         }
         return isOfElection() ? aboutElection(title) : aboutRecovery(title);
@@ -81,29 +82,21 @@ private:
 
     bool isOfElection() const
     {
-        return std::ranges::any_of(loss_.partitions, [](const PartitionLoss& each) {
-            return each.discarded.count > 0 && each.cause == PartitionLoss::Cause::Election;
-        });
+        return std::ranges::any_of(discarded_.partitions,
+                                   [](const AffectedPartition* each) { return each->discard.isByElection(); });
     }
 
     /// Whether only a backup can have any of the missing records.
     bool isLossFinal() const
     {
-        return missing_ > 0 && std::ranges::all_of(loss_.partitions, [](const PartitionLoss& each) {
-                   return each.suspected.count == 0 && (each.isFinal || each.missing.count == 0);
-               });
+        const bool isAllProven = lost_.count == missing_.count;
+        return missing_.count > 0 && isAllProven &&
+               std::ranges::all_of(missing_.partitions, &AffectedPartition::isLossFinal);
     }
 
     Text lostSentence(LostWording wording) const
     {
-        return isLossFinal() ? lostForGoodSentence(loss_, wording) : lostTotalSentence(loss_, assessment_.accounts);
-    }
-
-    std::ptrdiff_t partitionsThatLost() const
-    {
-        return std::ranges::count_if(loss_.partitions, [](const PartitionLoss& each) {
-            return each.missing.count > 0 || each.suspected.count > 0;
-        });
+        return isLossFinal() ? lostForGoodSentence(missing_, wording) : lostTotalSentence(lost_, assessment_.accounts);
     }
 
     ProblemWords aboutRescue(const Text& title) const
@@ -112,19 +105,19 @@ private:
         if (!cause_.isOfRunningBroker) {
             const Text warning = sentence(CORE_TEXT(
                 "core", "If the broker still runs, do not stop it: deleted records can probably be rescued."));
-            return {followedBy(withLostRecords(title), warning), {discardSentence(loss_)}};
+            return {followedBy(withLostRecords(title), warning), {discardSentence(discarded_)}};
         }
 
-        const std::int64_t deleted = std::max(missing_, isHeld ? 0 : incident_.first.harm.records);
+        const std::int64_t deleted = std::max(missing_.count, isHeld ? 0 : incident_.first.harm.records);
         if (deleted == 0) {
             return {sentence(CORE_TEXT("core", "Do not stop the broker: deleted records can probably be rescued.")),
-                    {title, discardSentence(loss_)}};
+                    {title, discardSentence(discarded_)}};
         }
         return {{{CORE_TEXT_N("core", "Do not stop the broker: %n deleted records can probably be rescued."),
                   "Do not stop the broker: %n deleted record can probably be rescued."},
                  {},
                  deleted},
-                {title, discardSentence(loss_)}};
+                {title, discardSentence(discarded_)}};
     }
 
     /// The catalogue's title names the move, and says whether the records of one partition were acknowledged.
@@ -134,57 +127,57 @@ private:
         const Finding& titled = discardedByElection(cause_) > 0 ? cause_ : fix;
         const Text lost = isLossFinal() ? lostSentence(LostWording::BesidesDiscard) : Text();
         if (discardedByElection(titled) == 0) {
-            return {followedBy(withLostRecords(title), discardSentence(loss_))};
+            return {followedBy(withLostRecords(title), discardSentence(discarded_))};
         }
-        if (discardedByElection(titled) == discarded_) {
+        if (discardedByElection(titled) == discarded_.count) {
             return {followedBy(title, lost)};
         }
 
         // Two counts of one loss read as a contradiction, so the total takes the place of a part.
         const auto hasSameWords = [&](std::size_t i) { return assessment_.findings[i].titleFrom == titled.titleFrom; };
         if (!titled.has(Trait::DiscardsIfElected) || !std::ranges::all_of(incident_.repeats, hasSameWords)) {
-            return {followedBy(discardSentence(loss_), lost)};
+            return {followedBy(discardSentence(discarded_), lost)};
         }
-        TextArg places = arg::text(namedLossPlacesPhrase(loss_, &PartitionLoss::discarded));
+        TextArg places = arg::text(placesOfDiscardPhrase(discarded_));
         places.key = "dir";
-        return {followedBy(Text{titled.titleFrom->consequence, {places}, discarded_}, lost)};
+        return {followedBy(Text{titled.titleFrom->consequence, {places}, discarded_.count}, lost)};
     }
 
     /// Log recovery also discards the corrupt batch at which it truncates, so the two counts can overlap.
     ProblemWords aboutRecovery(const Text& title) const
     {
-        const Text discard = discardSentence(loss_);
-        const Text destroyed = destroyedSentence(loss_);
-        if (missing_ == 0 || harm_ == ProblemHarm::RiskOfLoss) {
+        const Text discard = discardSentence(discarded_);
+        const Text destroyed = destroyedSentence(own_);
+        if (missing_.count == 0 || harm_ == ProblemHarm::RiskOfLoss) {
             const bool hasOwnConsequence = cause_.titleFrom != nullptr;
             return {discard, {hasOwnConsequence ? title : Text(), lostSentence(LostWording::WithPlace), destroyed}};
         }
 
         std::int64_t inBoth = 0;
-        for (const PartitionLoss& each : loss_.partitions) {
-            inBoth += commonOffsets(each.missing.offsets, each.discarded.offsets).size();
+        for (const AffectedPartition* const each : discarded_.partitions) {
+            const OffsetSet missing = recordsInFigure(*each, LossFigure::GoneOrCorrupt).offsets;
+            inBoth += commonOffsets(missing, each->discard.offsets).size();
         }
-        if (inBoth >= missing_) {
+        if (inBoth >= missing_.count) {
             const Sentence corrupt{CORE_TEXT_N("core", "%n of them are corrupt."), "%n of them is corrupt."};
             const Sentence lost{CORE_TEXT_N("core", "%n of them are corrupt, and lost unless you have a backup."),
                                 "%n of them is corrupt, and lost unless you have a backup."};
-            return {followedBy(discard, Text{isLossFinal() ? lost : corrupt, {}, missing_}), {destroyed}};
+            return {followedBy(discard, Text{isLossFinal() ? lost : corrupt, {}, missing_.count}), {destroyed}};
         }
 
-        const bool isUpperBound = std::ranges::any_of(loss_.partitions, &PartitionLoss::discardsAtMost);
         const Text more =
-            sentence(isUpperBound ? CORE_TEXT("core", "A start without the repair discards up to %1 more.")
-                                  : CORE_TEXT("core", "A start without the repair discards %1 more."),
-                     {arg::count(discarded_ - inBoth)});
+            sentence(discarded_.isUpperBound() ? CORE_TEXT("core", "A start without the repair discards up to %1 more.")
+                                               : CORE_TEXT("core", "A start without the repair discards %1 more."),
+                     {arg::count(discarded_.count - inBoth)});
         const Text lost = lostSentence(LostWording::WithPlace);
-        return {discarded_ > inBoth ? followedBy(lost, more) : lost, {destroyed}};
+        return {discarded_.count > inBoth ? followedBy(lost, more) : lost, {destroyed}};
     }
 
     /// The title with the records that are gone already, unless it counts them.
     Text withLostRecords(const Text& title) const
     {
-        Text destroyed = destroyedSentence(loss_);
-        if (partitionsThatLost() == 0) {
+        Text destroyed = destroyedSentence(own_);
+        if (lost_.count == 0) {
             if (!destroyed.empty() && harm_ == ProblemHarm::Lost) {
                 return destroyed;
             }
@@ -195,23 +188,26 @@ private:
         const bool saysWhatIsMissing = titleCountsDamage(assessment_, incident_.first) ||
                                        cause_.has(Trait::OffsetGap) || kGroupBeyondEnd.contains(cause_.id) ||
                                        (titled.titleFrom != nullptr && titled.has(Trait::MissingRecords));
-        const bool isOnePartition = partitionsThatLost() == 1;
+        const bool isOnePartition = lost_.partitions.size() == 1;
         if (saysWhatIsMissing && isOnePartition && (!isLossFinal() || isCountedBy(titled))) {
             return followedBy(title, destroyed);
         }
 
         // A total comes before the figure of one partition, and lost records before what consumers do.
         const bool leads = saysWhatIsMissing ? !isOnePartition : harm_ == ProblemHarm::Lost;
-        const bool isNamedInTitle = isOnePartition && loss_.find(lastName(cause_.partition())) != nullptr;
+        const bool isNamedInTitle = isOnePartition && own_.find(lastName(cause_.partition())) != nullptr;
         const Text lost = lostSentence(!leads && isNamedInTitle ? LostWording::SamePartition : LostWording::WithPlace);
         return followedBy(leads ? followedBy(lost, title) : followedBy(title, lost), destroyed);
     }
 
     bool isCountedBy(const Finding& titled) const
     {
-        const auto says = [this](const std::optional<TextArg>& count) { return count && count->number == missing_; };
+        const auto says = [this](const std::optional<TextArg>& count) {
+            return count && count->number == missing_.count;
+        };
         const bool namesBothEnds = titled.has(Trait::OffsetGap) && says(titled.evidence.find("missingOffsets"));
-        return says(titled.facts.find(kPluralFact)) || namesBothEnds || acknowledgedInCorruptEnd(cause_) == missing_;
+        return says(titled.facts.find(kPluralFact)) || namesBothEnds ||
+               acknowledgedInCorruptEnd(cause_) == missing_.count;
     }
 
     /// The total of several partitions, whose records another replica has. Empty for one partition.
@@ -224,8 +220,8 @@ private:
         for (const std::size_t i : incident_.findings) {
             names.insert(lastName(assessment_.findings[i].partition()));
         }
-        Loss lacked = sumsOfState(assessment_.verdict.affected(), RecordState::Lacked);
-        std::erase_if(lacked.partitions, [&](const PartitionLoss& each) { return !names.contains(each.partition); });
+        const AffectedRecords listed = assessment_.verdict.affected().ofPartitions(names);
+        const FigureSum lacked = sumOfFigure(listed, LossFigure::Lacked);
         return lacked.partitions.size() > 1 ? lackedTotalSentence(lacked) : Text();
     }
 
@@ -233,16 +229,11 @@ private:
     const CaseIncident& incident_;
     const Finding& cause_;
     const ProblemHarm harm_;
-    const Loss loss_;
-    const std::int64_t discarded_;
-    const std::int64_t missing_;
+    const AffectedRecords& own_; // what this incident costs
+    const FigureSum discarded_;
+    const FigureSum missing_;
+    FigureSum lost_; // `missing_`, and what is only suspected
 };
-
-/// Records that a failing disk hides are neither lost nor corrupt.
-std::vector<Loss> readableLossOfEachIncident(const Assessment& assessment, const Loss& loss)
-{
-    return lossOfEachIncident(assessment, withoutUnreadable(loss, assessment.verdict.affected()));
-}
 
 FindingAt findingsOfAssessment(const Assessment& assessment)
 {
@@ -274,7 +265,7 @@ Text asQuestionIfAssumed(const Text& title, const Finding& cause)
                     : title;
 }
 
-void wordProblem(CaseIncident& incident, const Assessment& assessment, const Loss& own)
+void wordProblem(CaseIncident& incident, const Assessment& assessment, const AffectedRecords& own)
 {
     const Finding& cause = assessment.findings[incident.first.cause];
     ProblemWords words = FigureWords(assessment, incident, own).around(incident.title);
@@ -356,7 +347,7 @@ void describeIncidents(Assessment& assessment)
         assessment.incidents.push_back(incidentOfRepeats(repeats, assessment));
     }
 
-    const std::vector<Loss> losses = readableLossOfEachIncident(assessment, assessment.verdict.loss);
+    const std::vector<AffectedRecords> losses = lossOfEachIncident(assessment);
     for (CaseIncident& incident : assessment.incidents) {
         if (incident.first.kind == Incident::Kind::Problem) {
             wordProblem(incident, assessment, losses[incident.index]);
@@ -370,19 +361,6 @@ void describeIncidents(Assessment& assessment)
     countUnreadableRecords(assessment);
     warnOfUncheckedCrcs(assessment);
     tellDestroyedEnds(assessment);
-}
-
-Text headlineWithLoss(const Assessment& assessment, const CaseIncident& incident, const Loss& loss)
-{
-    const std::vector<Repeats> all = repeatsOf(assessment.verdict.incidents, assessment.findings);
-    const auto own =
-        std::ranges::find(all, incident.first.cause, [](const Repeats& each) { return each.front()->cause; });
-    if (own == all.end() || incident.first.isQuestion) {
-        return incident.title;
-    }
-    return FigureWords(assessment, incident, readableLossOfEachIncident(assessment, loss)[incident.index])
-        .around(incidentTitle(findingsOfAssessment(assessment), *own))
-        .title;
 }
 
 } // namespace core

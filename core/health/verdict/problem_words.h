@@ -8,7 +8,4 @@ namespace core {
 /// Sets Assessment::incidents from those of the verdict. The affected records must be listed.
 void describeIncidents(Assessment& assessment);
 
-/// Returns the headline of the incident as it would be with this loss, as when an added replica restores a part.
-Text headlineWithLoss(const Assessment& assessment, const CaseIncident& incident, const Loss& loss);
-
 } // namespace core

@@ -184,9 +184,10 @@ public:
         }
 
         // The title is that of only the worst of the problems that were joined.
-        const Loss& loss = assessment_.verdict.loss;
-        if (asked.decidesLoss && loss.total(&PartitionLoss::discarded) > incident_.first.harm.records) {
-            asked.ifNo = twoSentences(asked.ifNo, discardSentence(loss.withoutDiscardOfDestroyed()));
+        const AffectedRecords& affected = assessment_.verdict.affected();
+        if (asked.decidesLoss && sumOfFigure(affected, LossFigure::Discarded).count > incident_.first.harm.records) {
+            const FigureSum discarded = sumOfFigure(affected, LossFigure::DiscardedBesidesDestroyed);
+            asked.ifNo = twoSentences(asked.ifNo, discardSentence(discarded));
         }
         return asked;
     }
@@ -399,7 +400,8 @@ std::vector<Step> stepsBeforeAnswer(const Assessment& assessment)
     std::vector<Step> shown;
     std::set<std::size_t> waiting;
     bool isStartWithheld = false;
-    for (Step step : assessment.steps) {
+    const auto request = std::ranges::find(assessment.steps, StepRole::Request, &Step::role);
+    for (Step step : std::span(assessment.steps.begin(), request)) {
         std::erase(step.incidents, assessment.question->incident);
         const bool holdsOrStarts = step.kind == StepSpec::Hold || step.kind == StepSpec::Start;
         isStartWithheld = isStartWithheld || (holdsOrStarts && step.incidents.empty());
@@ -418,8 +420,10 @@ std::vector<Step> stepsBeforeAnswer(const Assessment& assessment)
         }
     }
 
-    // The check with the answer takes the place of the closing one.
-    if (!waiting.empty()) {
+    // A check on the host sees whether its broker runs. Otherwise the check with the answer replaces the closing one.
+    if (request != assessment.steps.end()) {
+        shown.insert(shown.end(), request, assessment.steps.end());
+    } else if (!waiting.empty()) {
         std::erase_if(shown, [](const Step& step) { return step.kind == StepSpec::Check; });
         shown.emplace_back(
             Action{.advice = sentence(CORE_TEXT("core", "Answer the question to get the remaining steps.")),

@@ -126,10 +126,12 @@ void PlanNotes::take(const Assessment& assessment, const std::set<std::string>& 
     std::ranges::copy_if(accountsOfVanished(assessment), std::back_inserter(accounts), partitionHasFindings);
 
     // A partition can lose records without a finding of its own, as when a broker with an empty disk is elected.
-    std::ranges::copy_if(
-        assessment.verdict.loss.partitions, std::back_inserter(loss.partitions),
-        [&partitions](const PartitionLoss& each) { return partitions.empty() || partitions.contains(each.partition); });
     affected = assessment.verdict.affected();
+    for (const AffectedPartition& each : affected.partitions) {
+        if (each.discard.count > 0 && (partitions.empty() || partitions.contains(each.name))) {
+            endangered.insert(each.name);
+        }
+    }
     leading = leadingProblemOf(assessment, partitions);
     checked = true;
 }

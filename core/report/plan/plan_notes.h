@@ -42,8 +42,8 @@ struct PlanNotes {
     std::vector<Finding> problems = {};         // before the plan
     std::vector<ReplicaAccount> accounts = {};  // before the plan, of the partitions with findings
     std::vector<CopiedBatches> copies = {};     // what the restores take from other replicas
-    Loss loss = {};                             // before the plan, of the requested partitions
     AffectedRecords affected = {};              // before the plan, of all partitions that were checked
+    std::set<std::string> endangered = {};      // the requested partitions of which a startup can discard records
     std::optional<LeadingProblem> leading = {}; // before the plan, among the requested partitions
 
     /// Keeps the problems of the check before the repair, and the accounts of the partitions that have findings.

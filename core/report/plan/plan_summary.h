@@ -68,10 +68,9 @@ struct PlanSummary {
     std::map<std::string, std::int64_t> repeatedRecords = {};
     std::int64_t replacedRecords = 0; // likewise: those that only the replica had which a restore replaces
 
-    Loss lossWithoutRepair = {}; // as the check before the plans has it, for the requested partitions
-    /// What a startup still discards after the plans, in the partitions where it discards records without them. It is
-    /// nothing if that is unknown.
-    std::optional<Loss> lossAfterRepair = {};
+    AffectedRecords lossWithoutRepair = {}; // the list before the plans, for PlanNotes::endangered
+    /// The list of the same partitions after the plans. It is nothing if a startup's discard is then unknown.
+    std::optional<AffectedRecords> lossAfterRepair = {};
     /// A warning for each partition that loses intact records because a plan forces log recovery or replaces an
     /// outdated log. That can be any partition of the log dir, so `lossAfterRepair` need not include it.
     std::vector<Text> forcedRecoveryWarnings = {};

@@ -16,9 +16,6 @@ namespace core {
 
 namespace {
 
-/// Selects the figure of each partition for the records that are in the logs now, and not after a startup.
-constexpr LossKind kDiscardedAtStartup = &PartitionLoss::discarded;
-
 /// Whether the check after the plans has read each replica of these partitions. It leaves out one that stays absent.
 bool hasReadAllReplicas(const PlanOutcome& outcome, const PlanNotes& notes, const std::set<std::string>& partitions)
 {
@@ -44,56 +41,33 @@ bool hasErasingBroker(const PlanNotes& notes)
 }
 
 /// The other causes depend on the kind of the last shutdown, or on which replica is elected.
-bool isDiscardCertain(const Loss& loss)
+bool isDiscardCertain(const FigureSum& discarded)
 {
-    return std::ranges::all_of(loss.partitions, [](const PartitionLoss& each) {
-        return each.discarded.count == 0 || each.cause == PartitionLoss::Cause::Recovery;
+    return std::ranges::all_of(discarded.partitions, [](const AffectedPartition* each) {
+        return each->discard.cause == DiscardCause::Recovery;
     });
-}
-
-/// `format` has the number of records as %1, and their partitions as %2.
-Text sentenceAboutDiscard(const char* format, const Loss& loss)
-{
-    return sentence(format,
-                    {arg::text(discardedRecordsPhrase(loss)), arg::text(lossPlacePhrase(loss, kDiscardedAtStartup))});
 }
 
 /// Whether the plans remove corrupt bytes whose records count among those that a startup discards.
 bool removesEndangeredBytes(const PlanSummary& summary)
 {
     return std::ranges::any_of(summary.otherLosses, [&summary](const LostRange& lost) {
-        const PartitionLoss* const loss = summary.lossWithoutRepair.find(lastName(lost.dir));
-        return loss != nullptr && loss->intactDiscarded < loss->discarded.count &&
-               !loss->discarded.offsets.from(lost.from).empty();
+        const AffectedPartition* const loss = summary.lossWithoutRepair.find(lastName(lost.dir));
+        return loss != nullptr && loss->discard.intact < loss->discard.count &&
+               !loss->discard.offsets.from(lost.from).empty();
     });
 }
 
 } // namespace
 
-std::set<std::string> partitionsEndangeredByStartup(const Loss& loss)
+std::optional<AffectedRecords> startupLossIn(const PlanOutcome& outcome, const PlanNotes& notes)
 {
-    std::set<std::string> partitions;
-    for (const PartitionLoss& each : loss.partitions) {
-        if (each.discarded.count > 0) {
-            partitions.insert(each.partition);
-        }
-    }
-    return partitions;
-}
-
-std::optional<Loss> startupLossIn(const PlanOutcome& outcome, const PlanNotes& notes)
-{
-    const std::set<std::string> endangered = partitionsEndangeredByStartup(notes.loss);
     // A startup that fails discards nothing, but will once its failure is fixed.
     const bool startupFails = outcome.verdict.startup.rating == Rating::Blocked;
-    if (startupFails || hasErasingBroker(notes) || !hasReadAllReplicas(outcome, notes, endangered)) {
+    if (startupFails || hasErasingBroker(notes) || !hasReadAllReplicas(outcome, notes, notes.endangered)) {
         return std::nullopt;
     }
-
-    Loss loss = outcome.verdict.loss;
-    std::erase_if(loss.partitions,
-                  [&endangered](const PartitionLoss& each) { return !endangered.contains(each.partition); });
-    return loss;
+    return outcome.verdict.affected().ofPartitions(notes.endangered);
 }
 
 std::vector<Text> forcedRecoveryWarningsOf(std::span<const RepairPlan> plans)
@@ -146,19 +120,19 @@ Text remainingRiskSentence(const PlanSummary& summary)
 
 Text startupLossSentence(const PlanSummary& summary)
 {
-    const Loss& loss = summary.lossWithoutRepair;
-    if (loss.withoutDiscardOfDestroyed().total(kDiscardedAtStartup) == 0) {
+    if (sumOfFigure(summary.lossWithoutRepair, LossFigure::DiscardedBesidesDestroyed).count == 0) {
         return {};
     }
-    return sentenceAboutDiscard(isDiscardCertain(loss)
-                                    ? CORE_TEXT("core", "As the files are now, the next startup discards %1 of %2.")
-                                    : CORE_TEXT("core", "As the files are now, the next startup can discard %1 of %2."),
-                                loss);
+    const FigureSum loss = sumOfFigure(summary.lossWithoutRepair, LossFigure::Discarded);
+    return sentenceAboutFigure(isDiscardCertain(loss)
+                                   ? CORE_TEXT("core", "As the files are now, the next startup discards %1 of %2.")
+                                   : CORE_TEXT("core", "As the files are now, the next startup can discard %1 of %2."),
+                               loss);
 }
 
 Text startupLossOutcomeSentence(const PlanSummary& summary)
 {
-    const std::int64_t before = summary.lossWithoutRepair.total(kDiscardedAtStartup);
+    const std::int64_t before = sumOfFigure(summary.lossWithoutRepair, LossFigure::Discarded).count;
     if (before == 0) {
         return {};
     }
@@ -166,16 +140,15 @@ Text startupLossOutcomeSentence(const PlanSummary& summary)
         return sentence(CORE_TEXT("core", "That danger may remain after this plan, so check again before you start."));
     }
 
-    const Loss& remaining = *summary.lossAfterRepair;
-    const std::int64_t after = remaining.total(kDiscardedAtStartup);
-    if (after == before) {
+    const FigureSum remaining = sumOfFigure(*summary.lossAfterRepair, LossFigure::Discarded);
+    if (remaining.count == before) {
         return sentence(CORE_TEXT("core", "This plan does not prevent that."));
     }
-    if (after > 0) {
-        return sentenceAboutDiscard(isDiscardCertain(remaining)
-                                        ? CORE_TEXT("core", "After this plan, it still discards %1 of %2.")
-                                        : CORE_TEXT("core", "After this plan, it can still discard %1 of %2."),
-                                    remaining);
+    if (remaining.count > 0) {
+        return sentenceAboutFigure(isDiscardCertain(remaining)
+                                       ? CORE_TEXT("core", "After this plan, it still discards %1 of %2.")
+                                       : CORE_TEXT("core", "After this plan, it can still discard %1 of %2."),
+                                   remaining);
     }
 
     if (discardedPhrase(summary).empty() && removesEndangeredBytes(summary)) {

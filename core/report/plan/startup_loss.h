@@ -7,12 +7,9 @@
 
 namespace core {
 
-/// Returns the partitions of which a startup discards records, or can do so.
-std::set<std::string> partitionsEndangeredByStartup(const Loss& loss);
-
 /// Returns what a startup still discards of the partitions that were endangered before the plans. `outcome` is the
 /// check of those partitions after the plans. Returns nothing if that check could have missed a danger.
-std::optional<Loss> startupLossIn(const PlanOutcome& outcome, const PlanNotes& notes);
+std::optional<AffectedRecords> startupLossIn(const PlanOutcome& outcome, const PlanNotes& notes);
 
 /// Returns the warnings of the plans that the log recovery which they force discards intact records.
 std::vector<Text> forcedRecoveryWarningsOf(std::span<const RepairPlan> plans);

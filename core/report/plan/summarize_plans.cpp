@@ -150,7 +150,7 @@ public:
     {
         summary_.affected = affectedByPlans(plans_, case_, notes_, after_, context);
         summary_.hasSeveralBrokers = case_.brokers().size() > 1;
-        summary_.lossWithoutRepair = notes_.loss;
+        summary_.lossWithoutRepair = notes_.affected.ofPartitions(notes_.endangered);
         addCopies();
 
         // This fills `summary_.lost`, which addReplicas() and addExplainedFiles() read.
@@ -567,12 +567,13 @@ private:
 
 /// Predicts what a startup still discards after the plans, or returns nothing if that cannot be told. `outcome` is the
 /// check of the partitions whose records change, or null if there are none.
-std::optional<Loss> predictLossAfterPlans(std::span<const RepairPlan> plans, const Case& subject,
-                                          const PlanNotes& notes, const PlanOutcome* outcome, const RunContext& context)
+std::optional<AffectedRecords> predictLossAfterPlans(std::span<const RepairPlan> plans, const Case& subject,
+                                                     const PlanNotes& notes, const PlanOutcome* outcome,
+                                                     const RunContext& context)
 {
-    const std::set<std::string> endangered = partitionsEndangeredByStartup(notes.loss);
+    const std::set<std::string>& endangered = notes.endangered;
     if (endangered.empty() || std::ranges::all_of(plans, &RepairPlan::isEmpty)) {
-        return notes.loss;
+        return notes.affected.ofPartitions(endangered);
     }
 
     std::set<std::string> unchecked = endangered;

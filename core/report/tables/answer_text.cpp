@@ -388,7 +388,7 @@ private:
             return each.source == FollowUp::Source::Repair &&
                    std::ranges::count(each.records.entries, Aftermath::Lost, aftermathOf) > 0;
         };
-        return std::ranges::any_of(openFollowUps(), tellsLoss) ? Text() : givenUpSentence(verdict_.loss);
+        return std::ranges::any_of(openFollowUps(), tellsLoss) ? Text() : givenUpSentence(verdict_.affected());
     }
 
     void insertFollowUps(Paragraphs& screen, Paragraphs::iterator before) const

@@ -8,6 +8,7 @@
 #include "core/fetch/fetch_effect.h"
 #include "core/health/log_answers/recent_deletions.h"
 #include "core/offsets/affected_json.h"
+#include "core/offsets/loss_figures.h"
 
 namespace core {
 
@@ -174,15 +175,13 @@ void writeFinding(JsonWriter& json, const FindingOrigin& origin, const Finding& 
     writePlaces(json, finding.places);
 }
 
-static void writeLostRecords(JsonWriter& json, const PartitionLoss& partition, LossKind kind)
+static void writeLostRecords(JsonWriter& json, const AffectedEntry& lost)
 {
-    const LostRecords& lost = partition.*kind;
-    const bool isUpperBound = kind == &PartitionLoss::discarded ? partition.discardsAtMost : !partition.onlyRecords;
     constexpr std::size_t kMostRanges = 100;
     const std::span<const OffsetSpan> spans = lost.offsets.spans();
     json.beginObject();
     json.member("count", lost.count);
-    json.member("upTo", lost.count > 0 && isUpperBound);
+    json.member("upTo", lost.count > 0 && lost.bound == CountBound::UpTo);
     json.key("ranges").beginArray();
     for (const OffsetSpan& span : spans.first(std::min(spans.size(), kMostRanges))) {
         json.beginObject();
@@ -194,26 +193,24 @@ static void writeLostRecords(JsonWriter& json, const PartitionLoss& partition, L
     json.endObject();
 }
 
-void writeLoss(JsonWriter& json, const Loss& loss)
+void writeLoss(JsonWriter& json, const AffectedRecords& affected)
 {
-    using Figure = std::pair<const char*, LossKind>;
     constexpr std::array kFigures{
-        Figure{"missing", &PartitionLoss::missing}, Figure{"suspected", &PartitionLoss::suspected},
-        Figure{"givenUp", &PartitionLoss::givenUp}, Figure{"discarded", &PartitionLoss::discarded}};
-    for (const auto& [name, kind] : kFigures) {
-        json.member(name, loss.total(kind));
+        std::pair("missing", LossFigure::Missing), std::pair("suspected", LossFigure::Suspected),
+        std::pair("givenUp", LossFigure::GivenUp), std::pair("discarded", LossFigure::Discarded)};
+    FigureSum all;
+    for (const auto& [name, figure] : kFigures) {
+        const FigureSum sum = sumOfFigure(affected, figure);
+        json.member(name, sum.count);
+        all.join(sum);
     }
 
     json.key("partitions").beginArray();
-    for (const PartitionLoss& partition : loss.partitions) {
-        if (std::ranges::none_of(kFigures, [&](const Figure& each) { return (partition.*each.second).count > 0; })) {
-            continue;
-        }
+    for (const AffectedPartition* const partition : all.partitions) {
         json.beginObject();
-        json.member("partition", escapeName(partition.partition));
-        for (const auto& [name, kind] : kFigures) {
-            json.key(name);
-            writeLostRecords(json, partition, kind);
+        json.member("partition", escapeName(partition->name));
+        for (const auto& [name, figure] : kFigures) {
+            writeLostRecords(json.key(name), recordsInFigure(*partition, figure));
         }
         json.endObject();
     }
@@ -243,7 +240,7 @@ void writeVerdict(JsonWriter& json, const Verdict& verdict)
     json.member("records", startup.lostRecords);
     json.member("intactRecords", startup.intactRecords);
     json.member("sentence", english(startup.lossSentence));
-    writeLoss(json, verdict.loss);
+    writeLoss(json, verdict.affected());
     json.endObject();
     if (!verdict.affected().partitions.empty()) {
         json.key("affected").raw(affectedToJson(verdict.affected()));

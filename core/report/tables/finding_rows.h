@@ -19,7 +19,7 @@ struct FindingOrigin {
 void writeFinding(JsonWriter& json, const FindingOrigin& origin, const Finding& finding);
 void writeVerdict(JsonWriter& json, const Verdict& verdict);
 /// The members `missing`, `suspected`, `givenUp`, `discarded` and `partitions`.
-void writeLoss(JsonWriter& json, const Loss& loss);
+void writeLoss(JsonWriter& json, const AffectedRecords& affected);
 /// The members `title`, `certainty` and `steps`.
 void writeIncidentSteps(JsonWriter& json, const CaseIncident& incident);
 /// An array. Only the first `listed` findings are in the output, so the others are not referred to.

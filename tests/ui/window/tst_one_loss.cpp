@@ -305,14 +305,6 @@ private Q_SLOTS:
         QVERIFY2(namesCount(bannerOf(shown), 1667), bannerOf(shown).c_str());
     }
 
-    void anAddedReplicaTakesOffOnlyWhatItHas()
-    {
-        core::Loss loss{{{.partition = "orders-0", .missing = {core::OffsetSet({{{10}, {20}}, {{50}, {55}}}), 15}}}};
-        loss.restore("orders-0", {{0}, {20}});
-        loss.restore("orders-1", {{50}, {55}});
-        QCOMPARE(loss.total(&core::PartitionLoss::missing), std::int64_t{5});
-    }
-
     void theBannerSaysThatTieredStorageWasNotRead()
     {
         const core::Coverage coverage{.uncompared = core::Tri::Yes, .remoteSegments = true};
