@@ -1,6 +1,7 @@
 #pragma once
 // The bytes of the log to which a wrong index entry points, and those to which it should.
 
+#include "core/base/run_context.h"
 #include "core/health/catalogue/marks.h"
 #include "core/io/directory.h"
 
