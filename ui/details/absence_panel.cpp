@@ -9,6 +9,7 @@
 
 #include <QAction>
 #include <QCoreApplication>
+#include <QTimer>
 
 #include <algorithm>
 
@@ -318,8 +319,12 @@ AbsencePanel::AbsencePanel(const ViewContext& context, QWidget* parent, Qt::Orie
         layRow(this, {first_});
     }
 
-    connect(&ShownAccount::of(context.document), &ShownAccount::changed, this, &AbsencePanel::refresh);
-    connect(&context.document, &Document::assessed, this, &AbsencePanel::refresh);
+    // The end of a check sends both signals. One refresh follows, after the other views have had their turn.
+    auto* const soon = new QTimer(this);
+    soon->setSingleShot(true);
+    connect(soon, &QTimer::timeout, this, &AbsencePanel::refresh);
+    connect(&ShownAccount::of(context.document), &ShownAccount::changed, soon, qOverload<>(&QTimer::start));
+    connect(&context.document, &Document::assessed, soon, qOverload<>(&QTimer::start));
     onEvent(this, {QEvent::Show}, [this] { refresh(); });
     afterRestyle(this, [this] { refresh(); });
 }
