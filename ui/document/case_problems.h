@@ -7,12 +7,14 @@
 #include <vector>
 
 #include "core/health/assessment.h"
+#include "ui/look/icons.h"
 
 namespace ui {
 
 struct CaseProblem {
     core::Text title = {};
     core::Severity severity = core::Severity::Info;
+    ProblemMark mark = ProblemMark::OfSeverity;
     std::set<std::string> partitions = {}; // TOPIC-PARTITION of each finding; "" stands for a log dir's own files
     core::StartPermission holds = {};      // of the brokers whose start it forbids
 };

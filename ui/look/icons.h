@@ -22,4 +22,9 @@ enum class ProblemMark : std::uint8_t { OfSeverity, Blocked, RiskOfLoss, Questio
 ProblemMark markOfIncident(const core::Incident& incident);
 QPixmap problemGlyph(Look look, ProblemMark mark, int size, qreal dpr);
 
+struct ProblemSign {
+    Look look = Look::Info;
+    ProblemMark mark = ProblemMark::OfSeverity;
+};
+
 } // namespace ui

@@ -3,7 +3,6 @@
 #include <QPainter>
 
 #include "ui/look/fonts.h"
-#include "ui/look/icons.h"
 #include "ui/look/style_paint.h"
 #include "ui/look/widgets.h"
 
@@ -29,16 +28,16 @@ LinkButton::LinkButton(QWidget* parent, const QString& text)
     setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
 }
 
-void LinkButton::setGlyphs(QList<Look> looks)
+void LinkButton::setGlyphs(QList<ProblemSign> signs)
 {
-    looks_ = std::move(looks);
+    signs_ = std::move(signs);
     updateGeometry();
     update();
 }
 
 QSize LinkButton::sizeHint() const
 {
-    return {static_cast<int>(looks_.size()) * scaled(kLinkGlyphStep) + fontMetrics().horizontalAdvance(text()) +
+    return {static_cast<int>(signs_.size()) * scaled(kLinkGlyphStep) + fontMetrics().horizontalAdvance(text()) +
                 2 * kLinkPadding + 1,
             std::max(scaled(24), fontMetrics().height())};
 }
@@ -53,8 +52,8 @@ void LinkButton::paintEvent(QPaintEvent*)
     QPainter painter(this);
     QRect rest = rect().adjusted(kLinkPadding, 0, -kLinkPadding, 0);
     const int side = scaled(kLinkGlyph);
-    for (const Look look : looks_) {
-        painter.drawPixmap(rest.left(), (height() - side) / 2, glyph(look, side, devicePixelRatioF()));
+    for (const auto& [look, mark] : signs_) {
+        painter.drawPixmap(rest.left(), (height() - side) / 2, problemGlyph(look, mark, side, devicePixelRatioF()));
         rest.setLeft(rest.left() + scaled(kLinkGlyphStep));
     }
     QFont shown = font();

@@ -3,7 +3,7 @@
 
 #include <QAbstractButton>
 
-#include "ui/look/tints.h"
+#include "ui/look/icons.h"
 
 namespace ui {
 
@@ -13,7 +13,7 @@ public:
     explicit LinkButton(QWidget* parent, const QString& text = {});
 
     /// Shown before the text.
-    void setGlyphs(QList<Look> looks);
+    void setGlyphs(QList<ProblemSign> signs);
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
 
@@ -21,7 +21,7 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    QList<Look> looks_;
+    QList<ProblemSign> signs_;
 };
 
 } // namespace ui

@@ -319,7 +319,7 @@ BarContent barContentOf(Document& document, const QuickRebuild& rebuild, const B
     const bool listsAllProblems = place.page == u"overview" && !document.canGoUp();
     if (!listsAllProblems && document.isAssessed()) { // until then, a button may come and push the link aside
         for (const CaseProblem& problem : document.caseProblems()) {
-            bar.elsewhere.push_back(lookOf(problem.severity));
+            bar.elsewhere.push_back({lookOf(problem.severity), problem.mark});
         }
     }
     chooseHeadline(document, place, bar);

@@ -23,7 +23,7 @@ struct BarContent {
     ProblemMark mark = {};      // goes with the label
     QString warning = {};       // opens the second line in bold: "Do not start broker 1 yet."
     QString secondLine = {};    // follows the warning
-    QList<Look> elsewhere = {}; // the problems of the case, while a part of it is in view
+    QList<ProblemSign> elsewhere = {}; // the problems of the case, while a part of it is in view
     QString yes = {};           // the answers, if it is open whether the files are a live copy
     QString no = {};
     bool offersReport = false;
