@@ -387,7 +387,7 @@ void PlacePicture::paintCell(QPainter& painter, const Layout& layout, const Box&
     drawElided(&painter, caption, labelOf(cell), marked ? bold(font) : font, captionInk, Qt::AlignHCenter);
     if (box.first) {
         drawElided(&painter, QRectF(0, box.rect.top(), box.rect.left() - scaled(12), box.rect.height()),
-                   formatCount(cell.field.pos), font, tints.color(Tint::Text2), Qt::AlignRight);
+                   formatCount(cell.from), font, tints.color(Tint::Text2), Qt::AlignRight);
     }
 }
 

@@ -62,7 +62,7 @@ QWidget* PinCard::makeWarning()
     auto* const lock = new QLabel(warning);
     lock->setPixmap(icon(QStringLiteral("lock")).pixmap(scaled(16)));
     auto* const what = new ElidedLabel(warning);
-    what->setText(tr("It can show keys, values or headers."));
+    what->setText(tr("It can show keys or values, which this report hides."));
     what->setFont(secondaryFont());
     setInk(what, Tints::current().foreground(Look::Slow));
     QPushButton* const allow = newButton(warning, "pin.allow", [this] { emit contentsWanted(); });

@@ -39,6 +39,24 @@ bool coversByte(const Field& field, std::uint64_t pos)
     return pos >= field.pos && pos < field.end();
 }
 
+/// The number in a field that ends before the mark at `pos`. From the mark on, any field may be misread.
+std::optional<std::int64_t> numberBeforeMark(const Field& parent, std::string_view name, std::uint64_t pos)
+{
+    const auto field = std::ranges::find(parent.children, name, &Field::name);
+    const bool isBefore = field != parent.children.end() && field->end() <= pos;
+    const auto* const number = isBefore ? std::get_if<std::int64_t>(&field->value) : nullptr;
+    return number != nullptr ? std::optional(*number) : std::nullopt;
+}
+
+Text titleOfMarkedRecord(const Field& batch, const Field& record, std::uint64_t pos)
+{
+    const std::optional<std::int64_t> base = numberBeforeMark(batch, "baseOffset", pos);
+    const std::optional<std::int64_t> delta = numberBeforeMark(record, "offsetDelta", pos);
+    const bool hasOffset = base && delta && *base >= 0 && *delta >= 0 && *delta <= INT64_MAX - *base;
+    return hasOffset ? sentence(CORE_TEXT("core", "Record %1"), {arg::offset(*base + *delta)})
+                     : sentence(CORE_TEXT("core", "Record"));
+}
+
 class PlaceReader {
 public:
     PlaceReader(FieldsOf of, Mark mark)
@@ -134,7 +152,7 @@ private:
 
         const bool isRecord = unit->spec == &kRecordGroup;
         place_.pos = unit->pos;
-        place_.title = sentence(isRecord ? CORE_TEXT("core", "Record") : CORE_TEXT("core", "Batch header"));
+        place_.title = isRecord ? titleOfMarkedRecord(tree, *unit, at_) : sentence(CORE_TEXT("core", "Batch header"));
         for (const Field& child : unit->children) {
             // Of what follows a batch header, only the marked field is shown.
             const bool isPayload = !isRecord && child.pos >= unit->pos + at(kBatchV2, "records");

@@ -229,6 +229,15 @@ private Q_SLOTS:
         QVERIFY(static_cast<std::uint64_t>(position) - w.wrongBytes().front().from < w.wrongBytes().front().length);
     }
 
+    void theRecordWithAFlippedBitIsNamedByItsOffset()
+    {
+        MarkedWindow w;
+        w.openFlipped(kSegment + u".log"_s, 42'800, 0x02);
+        const std::optional<core::Offset> selected = w.window().workspace()->selection().current().offset;
+        QVERIFY(selected);
+        QCOMPARE(ui::localized(w.picture().place().title), u"Record "_s + ui::formatOffset(selected->value));
+    }
+
     void theLaneLabelsOnlyTheSelectedProblem()
     {
         MarkedWindow w;
