@@ -187,7 +187,8 @@ void TrialPanel::refresh()
     for (const auto& [name, row] : rows_) {
         const bool isLimit = name.starts_with(isTiered ? "local.retention." : "retention.");
         const bool isTried = !row.field->text().isEmpty();
-        const bool isShown = row.applies && (isLimit || isTried || row.field->hasFocus() || more_->isChecked());
+        const bool isOffered = isLimit || more_->isChecked() || (name == kTrialDateRow && isOn());
+        const bool isShown = row.applies && (isOffered || isTried || row.field->hasFocus());
         row.name->setVisible(isShown);
         row.field->setVisible(isShown);
         row.field->setFont(isTried ? bold(bodyFont()) : bodyFont());

@@ -60,12 +60,15 @@ SizeLines contentLines(const SizeAnswer& content)
                                       : CORE_TEXT("core", "This partition has no data records."))}};
     }
 
-    SizeLines lines = {codecLine(profile), averageLine(profile)};
+    // This remark stands right below the parts, which can add up to more than the size on disk.
+    SizeLines lines;
     if (profile.isCompressed()) {
         lines.push_back({.style = Style::Remark,
                          .text = sentence(CORE_TEXT("core", "The parts take %1 before compression."),
                                           {arg::fileSize(profile.parts.total() - profile.parts.indexes)})});
     }
+    lines.push_back(codecLine(profile));
+    lines.push_back(averageLine(profile));
     if (const std::optional<LargeRecords>& large = profile.large) {
         lines.push_back(
             {.style = Style::Remark,

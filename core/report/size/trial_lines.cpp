@@ -129,6 +129,18 @@ Text triedSettingsText(const TrialOutcome& outcome)
     return cell::list(changes);
 }
 
+/// The timeline around this label shows the present, so the label names a date that differs.
+Text labelOfTrial(const TrialOutcome& outcome, const Text& effect)
+{
+    const SizeTrial& trial = outcome.trial;
+    if (trial.settings.empty()) {
+        return sentence(CORE_TEXT("core", "At the date of the trial, %1"), {arg::text(effect)});
+    }
+    return sentence(trial.now ? CORE_TEXT("core", "At the date of the trial and with %1, %2")
+                              : CORE_TEXT("core", "With %1, %2"),
+                    {arg::text(triedSettingsText(outcome)), arg::text(effect)});
+}
+
 } // namespace
 
 Text settingValueText(const TopicSetting& setting)
@@ -177,10 +189,7 @@ std::vector<SheetSpan> trialSpans(const TrialOutcome& outcome)
                                 "the next retention check would delete this segment"},
                                tried.going);
     }
-    const Text label =
-        outcome.trial.settings.empty()
-            ? sentence(CORE_TEXT("core", "At the date of the trial, %1"), {arg::text(effect)})
-            : sentence(CORE_TEXT("core", "With %1, %2"), {arg::text(triedSettingsText(outcome)), arg::text(effect)});
+    const Text label = labelOfTrial(outcome, effect);
     if (tried.going == 0) {
         return {{start, end, label}};
     }

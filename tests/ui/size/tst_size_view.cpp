@@ -192,6 +192,16 @@ private Q_SLOTS:
         VERIFY_CONTAINS(week.said("trial.result"), u"not a valid value");
     }
 
+    void aTrialOffersAnotherDateAndItsBarSaysSo()
+    {
+        const WeekOfRecords week;
+        showAndWait(*week.shown, u"size"_s);
+        week.tryAndWait("trial.retention.ms", u"3 d"_s);
+        QVERIFY(week.part("trial.date").isVisible());
+        week.tryAndWait("trial.date", u"2025-03-10 00:00"_s);
+        VERIFY_CONTAINS(week.said("timeline.trial"), u"At the date of the trial and with retention.ms = 3 d");
+    }
+
     void aTrialStaysOnThePage()
     {
         const WeekOfRecords week;
