@@ -118,6 +118,7 @@ private Q_SLOTS:
 
         constexpr int kReadable = 20 + 27;
         QVERIFY(plan.page().content().offers.at(PlanChoice::Export).sentence.startsWith(QString::number(kReadable)));
+        QVERIFY(said(plan, Band::Kept).contains(u" records in orders-1"));
         broker.expectExportOf(kReadable);
         QVERIFY(test::filesIn(broker.logDir) == broker.before);
 

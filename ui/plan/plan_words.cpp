@@ -348,6 +348,16 @@ void offerCopies(const PlanFacts& facts, std::map<PlanChoice, PlanOffer>& offers
     }
 }
 
+QString readableLossText(const core::PlanBalance& balance)
+{
+    const int readable = pluralCount(static_cast<std::uint64_t>(balance.readableRecords));
+    if (readable == 0) {
+        return Say::tr("Some of the lost records may still be readable.");
+    }
+    const QString count = Say::tr("%Ln lost record(s) are still readable, but unverified.", nullptr, readable);
+    return paragraphOf({count, localized(core::partitionsWithoutExport(balance))});
+}
+
 std::map<PlanChoice, PlanOffer> planOffers(const PlanFacts& facts)
 {
     std::map<PlanChoice, PlanOffer> offers;
@@ -371,11 +381,7 @@ std::map<PlanChoice, PlanOffer> planOffers(const PlanFacts& facts)
     if (balance.intactLoss && !facts.request.isCopy()) {
         offers[PlanChoice::Export] = {Say::tr("The plan discards intact records."), Say::tr("Export records…")};
     } else if (!balance.readableLosses.empty() && !facts.request.isCopy()) {
-        const int readable = pluralCount(static_cast<std::uint64_t>(balance.readableRecords));
-        offers[PlanChoice::Export] = {
-            readable > 0 ? Say::tr("%Ln lost record(s) are still readable, but unverified.", nullptr, readable)
-                         : Say::tr("Some of the lost records may still be readable."),
-            Say::tr("Export records…")};
+        offers[PlanChoice::Export] = {readableLossText(balance), Say::tr("Export records…")};
     }
     if (facts.request.isCopy() && facts.hasWork()) {
         offers[PlanChoice::ChooseFolder] = {

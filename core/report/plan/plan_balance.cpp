@@ -303,8 +303,8 @@ private:
                                  std::ranges::none_of(found->second->ranges, &AccountRange::isUnexplained) &&
                                  balance_.otherLosses.empty();
             total.add({.count = records});
-            phrases.push_back(sentence(isWhole ? CORE_TEXT("core", "all %2 of %1") : CORE_TEXT("core", "%2 of %1"),
-                                       {arg::path(partition), arg::count(records)}));
+            phrases.push_back(sentence(isWhole ? CORE_TEXT("core", "all %2 in %1") : CORE_TEXT("core", "%2 in %1"),
+                                       {arg::path(partition), arg::text(recordsPhrase({.offsets = records}))}));
         }
         balance_.kept.records = total;
         if (phrases.size() > 1) {
@@ -419,6 +419,22 @@ PlanBalance balanceOf(const PlanSummary& summary, std::span<const RepairPlan> pl
                       bool hasCopies)
 {
     return BalanceWriter(summary, plans, notes, hasCopies).write();
+}
+
+Text partitionsWithoutExport(const PlanBalance& balance)
+{
+    std::set<std::string> partitions;
+    for (const auto& [partition, offsets] : balance.lostOffsets) {
+        partitions.insert(partition);
+    }
+    for (const PlanSummary::ReadableLoss& readable : balance.readableLosses) {
+        partitions.erase(lastName(readable.path));
+    }
+
+    if (partitions.size() > 1) {
+        return sentence(CORE_TEXT("core", "%1 of the partitions have none."), {arg::count(std::ssize(partitions))});
+    }
+    return partitions.empty() ? Text() : sentence(CORE_TEXT("core", "%1 has none."), {arg::path(*partitions.begin())});
 }
 
 } // namespace core

@@ -26,7 +26,7 @@ struct PlanBalance {
 
     BalanceItem restored = {};
     /// The records of the changed partitions afterwards; 0 unless all of them were read. For several partitions, the
-    /// text is a phrase: "9,000 of orders-0 and all 11,140 of orders-2".
+    /// text is a phrase: "9,000 records in orders-0 and all 11,140 records in orders-2".
     BalanceItem kept = {};
     BalanceItem remaining = {};
     Text doubt = {}; // says that some of what remains only seems to be missing; mostly empty
@@ -44,5 +44,8 @@ struct PlanBalance {
 /// `hasCopies`: the request names other replicas.
 PlanBalance balanceOf(const PlanSummary& summary, std::span<const RepairPlan> plans, const PlanNotes& notes,
                       bool hasCopies);
+
+/// Names the partitions that lose records, of which none can be exported. Empty if there are none.
+Text partitionsWithoutExport(const PlanBalance& balance);
 
 } // namespace core
