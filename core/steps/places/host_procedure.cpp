@@ -231,8 +231,7 @@ private:
 /// Whether we must see the files again before a start, because `seglens preview` on each host cannot decide it.
 bool needsAnswerBeforeStart(const CaseFacts& ofCase, const Actions& procedure, std::span<const StepBroker> brokers)
 {
-    // A loss that no check can lift ends with the user's own decision (slot_rules.cpp), and some holds have their own
-    // way to start.
+    // Some holds have their own way to start.
     const auto startsInOwnWay = [](const Action& step) { return step.startsBroker && step.kind == StepSpec::Own; };
     const bool changesByHand = std::ranges::any_of(procedure, &Action::changesLogDir);
     if (std::ranges::any_of(procedure, startsInOwnWay) && !changesByHand) {

@@ -16,11 +16,8 @@
 #include "core/health/adoption/old_replicas.h"
 #include "core/health/replicas/replica_phrases.h"
 #include "core/health/replicas/surveyed_partition.h"
-#include "core/health/verdict/crashed_end_words.h"
 #include "core/repair/planner/loss_bound.h"
-#include "core/repair/planner/readable_records.h"
 #include "core/steps/command_lines/fetch_copies.h"
-#include "core/steps/command_lines/unverified_export.h"
 #include "core/steps/procedure/repair_words.h"
 #include "core/steps/rehearsal/loss_text.h"
 #include "core/steps/rehearsal/repair_bounds.h"
@@ -111,9 +108,11 @@ std::map<std::size_t, HostChanges> changesByBroker(const TriedRepair& tried, con
     for (auto& [broker, changes] : byBroker) {
         changes.repairsRootFile = changes.partitions.empty();
         for (const Finding* const problem : tried.problems) {
-            // The repair of a log corrects its lines in the checkpoints too.
+            // The repair of a partition corrects its lines in the checkpoints too.
+            const std::string lineOf = lastName(problem->lineOf);
             const bool isOutsidePartitions = !parsePartitionDirName(lastName(problem->dir)) &&
-                                             !changes.withChangedLog.contains(lastName(problem->lineOf));
+                                             !changes.withChangedLog.contains(lineOf) &&
+                                             !tried.step.repair->partitions.contains(lineOf);
             if (isOutsidePartitions && brokerOnHost(commands, problem->logDir) == broker) {
                 changes.repairsRootFile = true;
             }
@@ -161,7 +160,7 @@ public:
     {
     }
 
-    void appendTo(Actions& steps, const Assessment& assessment, const RunContext& context) const
+    void appendTo(Actions& steps, const Assessment& assessment) const
     {
         // The broker's user cannot take files back from root.
         const auto isOnThisBroker = [this](const Finding* each) {
@@ -194,23 +193,14 @@ public:
         if (changes_.repairsRootFile) {
             const std::set<std::string> alongWithRoot = groups[CommandNeeds{}];
             groups.erase(CommandNeeds{});
-            appendExports(steps, alongWithRoot, assessment, context);
             steps.push_back(repairStep({}, alongWithRoot, /*namesPartitions=*/false));
         }
         for (const auto& [needs, partitions] : groups) {
-            appendExports(steps, partitions, assessment, context);
             appendRepairOrRebuilds(steps, repairStep(needs, partitions, /*namesPartitions=*/true), partitions);
         }
     }
 
 private:
-    Action stepOnHost(StepSpec::Kind kind, Text text, Command command) const
-    {
-        Action step = servingRepair(hostOf(index_).action(kind, {}, std::move(command)));
-        step.advice = std::move(text);
-        return step;
-    }
-
     /// Returns the log dirs of the other hosts' replicas, unless the replica's own files are enough for its repair.
     std::set<std::size_t> peersToCompare(const CaseDir& replica, const Assessment& assessment) const
     {
@@ -293,38 +283,6 @@ private:
         std::erase_if(losses.lost, isElsewhere);
         std::erase_if(losses.transactions, isElsewhere);
         return losses;
-    }
-
-    /// Even a lossless repair removes the end that a crash has destroyed.
-    OffsetsByPartition offsetsRemovedIn(const std::set<std::string>& partitions, const Assessment& assessment) const
-    {
-        const RepairPlan losses = tried_.step.repair->acceptLoss ? lossesIn(partitions) : RepairPlan();
-        OffsetsByPartition removed = offsetsLostBy({&losses, 1});
-        for (const std::string& dir : partitions) {
-            const AffectedPartition* const own = assessment.verdict.affected().find(dir);
-            if (own != nullptr && own->openEnd && changes_.withChangedLog.contains(dir) &&
-                !own->offsetsIn(RecordState::Unverified).empty()) {
-                removed[dir] = removed[dir] | destroyedOffsetsOf(*own);
-            }
-        }
-        return removed;
-    }
-
-    void appendExports(Actions& steps, const std::set<std::string>& partitions, const Assessment& assessment,
-                       const RunContext& context) const
-    {
-        const Case& files = tried_.before != nullptr ? tried_.before->current() : case_;
-        for (const auto& [dir, offsets] : offsetsRemovedIn(partitions, assessment)) {
-            const std::size_t logDir = changes_.partitions.at(dir);
-            const ReadableRecords readable =
-                readableRecordsAmong(offsets, files.logDirs()[logDir].directory, dir, context);
-            if (readable.records == 0) {
-                continue;
-            }
-
-            steps.push_back(stepOnHost(StepSpec::Export, unverifiedExportText(readable.records),
-                                       unverifiedExportCommand(logDirOnHost(origin_, logDir), dir, readable.offsets)));
-        }
     }
 
     /// Returns the paths that the command reads. Kafka's defaults need no file, which spares a placeholder.
@@ -444,11 +402,10 @@ private:
         }
         if (request.acceptLoss && request.onlyOffsets.empty()) {
             // Nobody has seen what this would lose, so nobody can have agreed to it.
-            return stepOnHost(
-                StepSpec::Hold,
-                sentence(CORE_TEXT("core", "Send us the plan that this command prints. It changes nothing. "
-                                           "The repair can lose records, and could not be simulated.")),
-                command.add("--dry-run"));
+            Action hold = servingRepair(hostOf(index_).action(StepSpec::Hold, {}, command.add("--dry-run")));
+            hold.advice = sentence(CORE_TEXT("core", "Send us the plan that this command prints. It changes nothing. "
+                                                     "The repair can lose records, and could not be simulated."));
+            return hold;
         }
         setCommand(step, atOrigin(origin_, command));
         step.repair = std::make_shared<const RepairRequest>(std::move(request));
@@ -484,8 +441,7 @@ private:
 
 } // namespace
 
-Actions repairOnHosts(const TriedRepair& tried, const CaseCommands& commands, const Assessment& assessment,
-                      const RunContext& context)
+Actions repairOnHosts(const TriedRepair& tried, const CaseCommands& commands, const Assessment& assessment)
 {
     Actions steps;
     const std::map<std::size_t, HostChanges> byBroker = changesByBroker(tried, commands);
@@ -494,7 +450,7 @@ Actions repairOnHosts(const TriedRepair& tried, const CaseCommands& commands, co
     for (const bool changesLogs : {false, true}) {
         for (const auto& [broker, changes] : byBroker) {
             if (changes.withChangedLog.empty() != changesLogs) {
-                HostRepair(tried, commands, broker, changes).appendTo(steps, assessment, context);
+                HostRepair(tried, commands, broker, changes).appendTo(steps, assessment);
             }
         }
     }

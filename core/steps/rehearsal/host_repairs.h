@@ -16,9 +16,8 @@ struct TriedRepair {
     const CaseRepair* after = nullptr;
 };
 
-/// Returns, for each broker that the repair changes, the steps that bring records from other hosts, those that export
-/// what can still be read, and the repair. Their commands are final, which Action::hostOfBroker marks.
-Actions repairOnHosts(const TriedRepair& tried, const CaseCommands& commands, const Assessment& assessment,
-                      const RunContext& context);
+/// Returns, for each broker that the repair changes, the steps that bring records from other hosts, and the repair.
+/// Their commands are final, which Action::hostOfBroker marks.
+Actions repairOnHosts(const TriedRepair& tried, const CaseCommands& commands, const Assessment& assessment);
 
 } // namespace core

@@ -297,7 +297,7 @@ void RepairTrials::addStep(Action step, const std::set<ProblemKey>& before, cons
     }
 
     if (commands_.isForOrigin()) {
-        std::ranges::move(repairOnHosts(tried, commands_, assessment_, context_), std::back_inserter(steps_));
+        std::ranges::move(repairOnHosts(tried, commands_, assessment_), std::back_inserter(steps_));
         return;
     }
 

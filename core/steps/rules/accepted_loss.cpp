@@ -171,9 +171,8 @@ private:
             return;
         }
 
-        const Actions onHosts =
-            repairOnHosts({.step = step, .problems = problems(), .before = before, .after = after}, ofCase_.commands(),
-                          ofCase_.assessment(), ofCase_.context().withoutProgress());
+        const Actions onHosts = repairOnHosts({.step = step, .problems = problems(), .before = before, .after = after},
+                                              ofCase_.commands(), ofCase_.assessment());
         // A broker that has nothing to accept is not stopped for this.
         std::ranges::remove_copy_if(onHosts, std::back_inserter(repairs_.steps), [](const Action& each) {
             return each.repair != nullptr && each.repair->lossless && each.repair->replicas.empty();

@@ -91,9 +91,6 @@ Actions exportsOfDestroyedEnds(const IncidentFacts& incident)
 
 void addExportsBeforeRepairs(const CaseFacts& ofCase, ChosenRepairs& repairs)
 {
-    if (ofCase.commands().isForOrigin()) {
-        return;
-    }
     RemovedByLogDir removed;
     for (const Action& repair : repairs.steps) {
         for (const std::size_t incident : repair.incidents) {

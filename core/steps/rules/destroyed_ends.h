@@ -8,7 +8,7 @@ namespace core {
 /// For the ends of the incident's partitions that a crash has destroyed. There is at most one step for each log dir.
 Actions exportsOfDestroyedEnds(const IncidentFacts& incident);
 
-/// Likewise, for all that these repairs of the files at hand remove. Those on a host have their own (host_repairs.h).
+/// Likewise, for all that these repairs remove.
 void addExportsBeforeRepairs(const CaseFacts& ofCase, ChosenRepairs& repairs);
 
 } // namespace core

@@ -149,7 +149,7 @@ private Q_SLOTS:
     {
         const Json steps = stepsOf(recorded("accept-is-lossless") + " --source live-copy");
         QCOMPARE(commandsWith(" repair ", steps).size(), 1U);
-        QCOMPARE(commandsWith("--accept-loss --only-offsets single-0:2700-2899 ", steps).size(), 1U);
+        QCOMPARE(commandsWith("--partition single-0 --accept-loss --only-offsets 2700-2899 ", steps).size(), 1U);
     }
 
     // The zeroed page hits three batches of 15 records from offset 14,235 on.

@@ -139,10 +139,10 @@ private Q_SLOTS:
         setUpZeroPage(kHostileName);
         collect(kHostileName, "-m -o first.tgz", kAllOfZeroPage);
         const Json steps = stepsOf("first.tgz");
-        QCOMPARE(test::stepKinds(steps), "stop export repair check start check");
+        QCOMPARE(test::stepKinds(steps), "stop export repair repair check start check");
         QCOMPARE(steps[2]["endsOutage"], true);
-        QVERIFY(contains(steps[2]["command"], "--partition payments-0 --accept-loss --only-offsets 14235-14279"));
-        QCOMPARE(runStep(steps[3]), 1); // the preview, before the repair
+        QVERIFY(contains(steps[3]["command"], "--partition payments-0 --accept-loss --only-offsets 14235-14279"));
+        QCOMPARE(runStep(steps[4]), 1); // the preview, before the repair
         QVERIFY(!contains(commandsOf(steps), "first.tgz"));
 
         QCOMPARE(follow(steps), "");
@@ -204,7 +204,7 @@ private Q_SLOTS:
         collect("host", "-m -o first.tgz", "payments-0");
         const Json steps = stepsOf("first.tgz");
         zero("host/data/payments-0/00000000000000000000.log", 70, 30);
-        QCOMPARE(runStep(steps.at(2)), 4);
+        QCOMPARE(runStep(steps.at(3)), 4);
     }
 
     // Without the metadata log, nothing shows that no other replica has the records.
@@ -223,8 +223,8 @@ private Q_SLOTS:
         setUpZeroPage("host");
         collect("host", options.toStdString() + " -o first.tgz", sent.toStdString());
         const Json steps = stepsOf("first.tgz");
-        QCOMPARE(steps.size(), 2U);
-        QVERIFY2(!contains(commandsOf(steps), "payments-0") && !startsAny(steps), steps.dump().c_str());
+        QVERIFY(test::stepKinds(steps).ends_with(kRequest));
+        QVERIFY2(!contains(commandsOf(steps), "--accept-loss") && !startsAny(steps), steps.dump().c_str());
 
         QCOMPARE(follow(steps), "");
         QVERIFY2(contains(fileText("report.md"), "--only-offsets 14235-14279"), fileText("report.md").c_str());
@@ -329,8 +329,8 @@ private Q_SLOTS:
 
         // Without the other replicas' files, the steps only ask for them.
         const Json request = stepsOf("2.tgz --source crashed");
-        QCOMPARE(request.size(), 3U);
-        QVERIFY2(contains(request[0].dump(), "any other node") && contains(request[1]["command"], " --from "),
+        QCOMPARE(test::stepKinds(request), "hold check check advice");
+        QVERIFY2(contains(request[1].dump(), "any other node") && contains(request[2]["command"], " --from "),
                  request.dump().c_str());
 
         for (const Json& step : stepsOf("1.tgz 2.tgz 3.tgz --source crashed")) {
