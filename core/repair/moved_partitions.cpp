@@ -10,6 +10,7 @@ namespace core {
 namespace {
 
 /// A broker lists all partitions of a log dir among its recovery points, so those without one have come since.
+/// That includes a partition that it created shortly before a crash, whose other entries must stay.
 void takeOverEntries(RepairWork& work, const RepairStage& source)
 {
     const Text why = sentence(CORE_TEXT("core", "The partition was moved here from another log directory."));
@@ -28,7 +29,9 @@ void takeOverEntries(RepairWork& work, const RepairStage& source)
         hasMoved = true;
         work.enter(dir);
         for (const char* const file : {kHighWatermarkFile, kLogStartFile, kCleanerPointFile, kRecoveryPointFile}) {
-            setCheckpointLine(work, file, source.checkpoint(file).find(name->topic, name->partition), why);
+            if (const std::optional<Offset> entry = source.checkpoint(file).find(name->topic, name->partition)) {
+                setCheckpointLine(work, file, entry, why);
+            }
         }
     }
 
@@ -43,7 +46,9 @@ void takeOverEntries(RepairWork& work, const RepairStage& source)
 Result<RepairPlan> planMovedPartitions(const std::string& from, const std::string& to, const RunContext& context)
 {
     for (const std::string& path : {from, to}) {
-        if (!statusOf(joinPath(path, kRecoveryPointFile))) {
+        // A newly formatted disk has no checkpoints yet.
+        const bool isNewDisk = path == to && statusOf(joinPath(path, kMetaPropertiesFile));
+        if (!isNewDisk && !statusOf(joinPath(path, kRecoveryPointFile))) {
             return makeError(Errc::Refused, CORE_TEXT("core", "%1 is not a log directory with checkpoints"),
                              {arg::path(path)});
         }

@@ -40,6 +40,20 @@ private Q_SLOTS:
         QVERIFY(moved > 0 && !std::filesystem::exists("case/data1/.kafka_cleanshutdown"));
         QVERIFY(test::mentions(test::StepBench::run("place case/data1 --moved-from case/data").out, "Nothing to do"));
     }
+
+    void aDiskWithoutRecoveryPointsKeepsItsOtherEntries()
+    {
+        const test::StepBench bench;
+        test::copyTree(test::sourceDir() + "/resources/demo", "full");
+        QCOMPARE(std::system("mkdir spare && cp full/meta.properties spare && mv full/orders-0 spare && "
+                             "cp -r full/prices-0 spare/own-0 && "
+                             "printf '0\\n1\\nown 0 7\\n' > spare/replication-offset-checkpoint"),
+                 0);
+        QCOMPARE(test::StepBench::run("place spare --moved-from full --yes").err, "");
+
+        const auto marks = core::readOffsetCheckpoint(test::readFile("spare/replication-offset-checkpoint"));
+        QVERIFY(marks.find("own", 0) == core::Offset{7} && marks.find("orders", 0) == core::Offset{3369});
+    }
 };
 
 QTEST_GUILESS_MAIN(TestSpareDisk)
