@@ -211,6 +211,11 @@ Offset replaceableBelow(const PartitionDir& partition, RemoteUploads& uploads, c
 
 bool segmentsWereNotSent(const Case& openedCase)
 {
+    // The files of a broker that runs here are no copy.
+    if (std::ranges::any_of(openedCase.brokers(), &Broker::running)) {
+        return false;
+    }
+
     const bool anyHasRootFiles = std::ranges::any_of(
         openedCase.logDirs(), [](const CaseLogDir& each) { return each.directory->hasRootFiles(); });
 

@@ -1,7 +1,6 @@
 #include "core/rescue/kept_segments.h"
 
 #include <algorithm>
-#include <set>
 
 #include "core/base/kafka_names.h"
 #include "core/io/atomic_file.h"
@@ -18,7 +17,8 @@ namespace core {
 namespace {
 
 /// Makes the file at `path` equal to `source` from position `from` on. It writes only the blocks that differ, so that
-/// what was saved earlier is never at risk. A page that the disk fails to read becomes zeros, and the rest is copied.
+/// what was saved earlier is never at risk. A page that the disk fails to read keeps its earlier copy, or becomes
+/// zeros.
 void updateCopyOfSegment(const OpenFile& source, const std::string& path, std::uint64_t from, const RunContext& context)
 {
     constexpr std::uint64_t kBlockBytes = std::uint64_t{1} << 20;
@@ -36,11 +36,15 @@ void updateCopyOfSegment(const OpenFile& source, const std::string& path, std::u
             throw makeError(Errc::Cancelled, CORE_TEXT("core", "the copy was cancelled"));
         }
         const Bytes mapped = content.bytes(pos, kBlockBytes);
-        const std::vector<std::byte> block(mapped.begin(), mapped.end());
+        std::vector<std::byte> block(mapped.begin(), mapped.end());
         content.giveBack(pos, pos + block.size());
 
         std::vector<std::byte> saved(block.size());
-        if (sys::readAt(earlier.fd(), saved, pos) != std::ssize(block) || textOf(saved) != textOf(block)) {
+        const bool isSaved = sys::readAt(earlier.fd(), saved, pos) == std::ssize(block);
+        for (const ByteSpan bad : content.unreadableIn({pos, pos + block.size()})) {
+            std::ranges::copy(std::span(saved).subspan(bad.from - pos, bad.size()), &block[bad.from - pos]);
+        }
+        if (!isSaved || textOf(saved) != textOf(block)) {
             orThrow(sys::seek(target.fd(), pos) ? writeAll(target.fd(), block, path) : ioError("write", path, errno));
         }
         context.report(pos + block.size(), content.size());
@@ -67,8 +71,12 @@ KeptSegments::KeptSegments(OtherProcess broker, std::vector<std::string> logDirs
 
 void KeptSegments::look()
 {
-    if (isProcessRunning(broker_.identity)) {
-        std::ranges::for_each(openSegmentsOf(broker_.id), [this](const OpenSegment& each) { open(each); });
+    std::set<std::string> dirs;
+    for (const OpenSegment& segment :
+         isProcessRunning(broker_.identity) ? openSegmentsOf(broker_.id) : std::vector<OpenSegment>()) {
+        if (openIfNew(segment) && dirs.insert(parentPath(segment.path)).second) {
+            readSmallFiles(parentPath(segment.path));
+        }
     }
 
     for (auto each = named_.begin(); each != named_.end();) {
@@ -80,27 +88,29 @@ void KeptSegments::look()
         }
         if (segment) {
             const std::string dir = parentPath(segment->path);
-            deleted_.emplace(inode, Deleted{std::move(file), dir, joinPath(lastName(dir), lastName(segment->path))});
+            std::string copy = joinPath(lastName(dir), lastName(segment->path));
+            // Compaction and a new topic use a name again, and a cleanup job can then delete that file too.
+            if (!copies_.insert(copy).second) {
+                copy += '.' + std::to_string(inode.second);
+            }
+            deleted_.emplace(inode, Deleted{std::move(file), dir, copy});
         }
         each = named_.erase(each);
     }
 }
 
-void KeptSegments::open(const OpenSegment& segment)
+bool KeptSegments::openIfNew(const OpenSegment& segment)
 {
     const std::optional<PathStatus> seen = statusOf(segment.descriptor);
     if (!seen || named_.contains({seen->device, seen->inode}) || deleted_.contains({seen->device, seen->inode})) {
-        return;
-    }
-    if (!smallFiles_.contains(parentPath(segment.path))) {
-        readSmallFiles(parentPath(segment.path));
+        return false;
     }
 
     // The deleted segments must always find a descriptor, and so must our own work.
     constexpr std::size_t kForOwnWork = 32;
     const std::size_t inUse = named_.size() + deleted_.size();
     if (!segment.vanishesWhenClosed() && inUse >= mostOpen_ / 2) {
-        return;
+        return false;
     }
     if (inUse + kForOwnWork >= mostOpen_) {
         throw ioError("open", segment.path, EMFILE);
@@ -109,10 +119,12 @@ void KeptSegments::open(const OpenSegment& segment)
     // Meanwhile the broker may have closed the descriptor, or given its number to another file.
     OpenFile file = sys::open(segment.descriptor, sys::Open::Read);
     if (const std::optional<PathStatus> opened = file ? statusOfOpen(file.fd()) : std::nullopt) {
-        named_.emplace(Inode{opened->device, opened->inode}, std::move(file));
-    } else if (const int failure = errno; segment.vanishesWhenClosed() && segmentBehind(segment.descriptor)) {
+        return named_.emplace(Inode{opened->device, opened->inode}, std::move(file)).second;
+    }
+    if (const int failure = errno; segment.vanishesWhenClosed() && segmentBehind(segment.descriptor)) {
         throw ioError("open", segment.path, failure);
     }
+    return false;
 }
 
 std::uint64_t KeptSegments::deletedBytes() const
@@ -150,10 +162,20 @@ void KeptSegments::copy(const RescueFolder& folder, const RunContext& context)
             copySmallFiles(segment.dir, folder);
         }
         const FileStamp now = stampOf(pathOfOpenFile(segment.file));
-        if (now != segment.copied) {
-            updateCopyOfSegment(segment.file, folder.pathOf(segment.copy), segment.copied.size, context);
-            segment.hasChanged = segment.copied.exists;
-            segment.copied = now;
+        if (now == segment.copied) {
+            continue;
+        }
+
+        // A preallocated segment gains records without growing.
+        const std::uint64_t from = now.size > segment.copied.size ? segment.copied.size : 0;
+        updateCopyOfSegment(segment.file, folder.pathOf(segment.copy), from, context);
+        segment.hasChanged = segment.copied.exists;
+        segment.copied = now;
+
+        // The first copy can take an hour, in which the broker rolls segments, and retention needs its room.
+        constexpr std::uint64_t kLongCopyBytes = std::uint64_t{64} << 20;
+        if (now.size - from >= kLongCopyBytes) {
+            look();
         }
     }
 }
@@ -191,7 +213,9 @@ void KeptSegments::copySmallFiles(const std::string& dir, const RescueFolder& fo
 
     readSmallFiles(dir);
     for (const auto& [name, content] : smallFiles_.at(dir)) {
-        if (folder.read(joinPath(partition, name)) != content) {
+        // The copies keep their topic ID, or else they could be put into a new topic of the same name.
+        const std::string saved = folder.read(joinPath(partition, name));
+        if (saved.empty() || (saved != content && name != kPartitionMetadataFile)) {
             folder.write(joinPath(partition, name), content);
         }
     }

@@ -5,6 +5,7 @@
 // than the next look would notice. The functions throw Error.
 
 #include <map>
+#include <set>
 
 #include "core/base/run_context.h"
 #include "core/io/deleted_files.h"
@@ -29,7 +30,7 @@ public:
     void requireRoom(const RescueFolder& folder) const;
     /// Adds what the deleted segments have gained to their copies, and syncs those.
     void copy(const RescueFolder& folder, const RunContext& context);
-    /// After the broker's end. It also finds bytes that have changed, as by a truncation or in a preallocated file.
+    /// After the broker's end. It also finds bytes that have changed, as when a follower has truncated.
     void copyFinally(const RescueFolder& folder, const RunContext& context);
 
 private:
@@ -43,7 +44,7 @@ private:
     using SmallFiles = std::map<std::string, std::string>; // the contents by name
     using Inode = std::pair<std::uint64_t, std::uint64_t>; // with its device
 
-    void open(const OpenSegment& segment);
+    bool openIfNew(const OpenSegment& segment);
     void readSmallFiles(const std::string& dir);
     void copySmallFiles(const std::string& dir, const RescueFolder& folder);
     std::string logDirOf(const std::string& dir) const;
@@ -53,6 +54,7 @@ private:
     std::size_t mostOpen_;
     std::map<Inode, OpenFile> named_;
     std::map<Inode, Deleted> deleted_;
+    std::set<std::string> copies_;                 // the names that deleted segments have taken
     std::map<std::string, SmallFiles> smallFiles_; // by partition dir; they can be deleted at any time too
 };
 

@@ -39,8 +39,7 @@ void awaitLastCopy(RescueFolder& folder, const RunContext& context, const std::f
         }
     }
     if (!statusOf(folder.pathOf(RescueFolder::kComplete))) {
-        say(sentence(
-            CORE_TEXT("core", "The rescue ended before the broker, so the copies may lack the last records.")));
+        say(sentence(CORE_TEXT("core", "The rescue ended before the broker, so the copies may be incomplete.")));
     }
 }
 
@@ -51,6 +50,15 @@ void requireSameNode(const RescueFolder& folder, const std::string& logDir)
     if (!rescued.empty() && !given.empty() && rescued != given) {
         refuse(sentence(CORE_TEXT("core", "The copies in %1 are from another broker than that of %2."),
                         {arg::path(folder.path()), arg::path(logDir)}));
+    }
+}
+
+/// Root may be given the folder of the broker's user, who must not get at other files that way.
+void requireNoLinksIn(const std::string& dir)
+{
+    if (const std::vector<std::string> links = sys::linksIn(dir); !links.empty()) {
+        refuse(sentence(CORE_TEXT("core", "%1 is a link, and not a copy from seglens rescue."),
+                        {arg::path(joinPath(dir, links.front()))}));
     }
 }
 
@@ -242,9 +250,11 @@ Result<std::vector<RepairPlan>> planPutBack(const RescueRequest& request, const 
         }
         command += " -o " + shellPath(request.folder) + " --put-back";
 
+        requireNoLinksIn(folder.path());
         const auto saved = diskDirectory(folder.path(), /*hasRootFiles=*/false);
         std::map<std::string, std::vector<PartitionDir>> byLogDir;
         for (const std::string& partition : orThrow(listLogDir(*saved)).partitionDirs) {
+            requireNoLinksIn(folder.pathOf(partition));
             byLogDir[logDirForRescued(partition, folder, request.logDirs)].push_back(
                 orThrow(glancePartition(saved, partition, std::make_shared<const RootState>())));
         }

@@ -140,6 +140,9 @@ private:
             return true;
         }
 
+        if (hasFailed_) { // the copy may fail again, and the broker goes on rolling and deleting segments
+            segments_.look();
+        }
         const std::size_t copied = segments_.deletedCount();
         segments_.copy(folder_, context);
         segments_.look();

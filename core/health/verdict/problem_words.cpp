@@ -109,6 +109,13 @@ private:
         }
 
         const std::int64_t deleted = std::max(missing_.count, isHeld ? 0 : incident_.first.harm.records);
+        if (deleted == 0 && isHeld && lost_.count > 0) { // only the files beside the segments tell their offsets
+            return {{{CORE_TEXT_N("core", "Do not stop the broker: up to %n deleted records can probably be rescued."),
+                      "Do not stop the broker: up to %n deleted record can probably be rescued."},
+                     {},
+                     lost_.count},
+                    {title, discardSentence(discarded_)}};
+        }
         if (deleted == 0) {
             return {sentence(CORE_TEXT("core", "Do not stop the broker: deleted records can probably be rescued.")),
                     {title, discardSentence(discarded_)}};

@@ -1,6 +1,7 @@
 // Segments that were deleted under a running broker. A child process stands in for it: it has Java's kind of lock, and
 // every segment open.
 
+#include <QScopeGuard>
 #include <QTest>
 
 #include <array>
@@ -15,6 +16,7 @@
 #include "core/input/frozen_dir.h"
 #include "core/io/lock.h"
 #include "core/io/syscalls.h"
+#include "core/rescue/kept_segments.h"
 #include "tests/cli/case_steps.h"
 #include "tests/cli/check_answer.h"
 #include "tests/support/failing_pages.h"
@@ -156,6 +158,12 @@ public:
     }
 
     void signal(int number) const { ::kill(pid_, number); }
+
+    bool hasOpen(const std::string& path) const
+    {
+        return std::ranges::any_of(std::filesystem::directory_iterator("/proc/" + std::to_string(pid_) + "/fd"),
+                                   [&path](const auto& each) { return core::isSameFile(each.path(), path); });
+    }
 
     void loseTerminal() const
     {
@@ -472,6 +480,111 @@ private Q_SLOTS:
         QVERIFY(contentOf("saved/orders-0/00000000000000002793.log") == bytes);
     }
 
+    void aPreallocatedSegmentIsFollowed()
+    {
+        const RescueBench bench;
+        const std::string whole = contentOf(kActive);
+        std::filesystem::resize_file(kActive, whole.size() / 2);
+        std::filesystem::resize_file(kActive, whole.size());
+        const BrokerWithOpenFiles broker("data");
+        std::filesystem::remove(kActive);
+        const RunningRescue rescue;
+        QVERIFY(rescue.says(kMayStop));
+
+        std::fstream(broker.handleOf(kActive)) << whole;
+        QTRY_VERIFY_WITH_TIMEOUT(contentOf("saved/orders-0/00000000000000002793.log") == whole, 60'000);
+    }
+
+    void aPageThatFailsLaterKeepsItsCopy()
+    {
+        const RescueBench bench;
+        const std::string active = contentOf(kActive);
+        const BrokerWithOpenFiles broker("data");
+        std::filesystem::remove(kActive);
+        const core::RescueFolder folder("saved", "data");
+        folder.makeDirectory("");
+        core::KeptSegments segments(core::processWithId(core::processThatLocks("data").value()).value(), {});
+        segments.look();
+        segments.copy(folder, {});
+
+        broker.append(kActive, "last");
+        const test::FailingPages bad(broker.handleOf(kActive), {0});
+        segments.copyFinally(folder, {});
+        QVERIFY(contentOf("saved/orders-0/00000000000000002793.log") == active + "last");
+    }
+
+    void twoSegmentsOfOneNameGetTwoCopies()
+    {
+        const RescueBench bench;
+        const std::set<std::string> both = {contentOf(kMiddle), contentOf(kOldest)};
+        BrokerWithOpenFiles broker("data");
+        std::filesystem::rename(kOldest, kMiddle);
+        std::filesystem::remove(kMiddle);
+        QVERIFY(rescueAndStop(broker));
+
+        std::set<std::string> copies;
+        for (const auto& file : std::filesystem::directory_iterator("saved/orders-0")) {
+            if (test::mentions(file.path().filename(), ".log")) {
+                copies.insert(contentOf(file.path()));
+            }
+        }
+        QVERIFY(copies == both);
+        QVERIFY(refuses(kPutBack, "does not fit"));
+    }
+
+    void theCopiesStayOutOfANewTopicOfTheSameName()
+    {
+        const RescueBench bench;
+        BrokerWithOpenFiles broker("data");
+        std::filesystem::remove(kActive);
+        RunningRescue rescue;
+        QVERIFY(rescue.says(kMayStop));
+
+        QCOMPARE(std::system("cd data && mv orders-0 orders-0.0123abcd-delete && cp -r prices-0 orders-0"), 0);
+        broker.stop();
+        QCOMPARE(rescue.exitCode(), 0);
+        QVERIFY(contentOf("saved/orders-0/partition.metadata") != contentOf("data/orders-0/partition.metadata"));
+        QVERIFY(refuses(kPutBack, "does not fit"));
+    }
+
+    void insideTheContainerOfTheBrokerNoStopIsAllowed()
+    {
+        const RescueBench bench;
+        if (::fork() == 0) {
+            if (::fork() == 0) { // an orphan gets the parent that a container's main process has
+                ::alarm(120);
+                ::open(kActive.c_str(), O_RDONLY);
+                ::_exit(::lockf(::open("data/.lock", O_RDWR | O_CREAT, 0644), F_LOCK, 0) == 0 ? ::pause() : 1);
+            }
+            ::_exit(0);
+        }
+        ::wait(nullptr);
+        QTRY_VERIFY_WITH_TIMEOUT(core::processThatLocks("data").has_value(), 60'000);
+        const int broker = core::processThatLocks("data").value();
+        const auto stop = qScopeGuard([broker] { ::kill(broker, SIGKILL); });
+        std::ostringstream status;
+        status << std::ifstream("/proc/" + std::to_string(broker) + "/status").rdbuf();
+        if (!test::mentions(status.str(), "\nPPid:\t1\n")) {
+            QSKIP("Another process than the first adopts orphans here.");
+        }
+
+        std::filesystem::remove(kActive);
+        const RunningRescue rescue("/usr/bin/env SEGLENS_CONTAINER=yes seglens rescue data -o saved");
+        QVERIFY(rescue.says("Copied 1 deleted segment"));
+        rescue.signal(SIGTERM);
+        QVERIFY(rescue.says("runs in its container"));
+    }
+
+    void aBrokerWithoutAnySegmentIsNoPartialCopy()
+    {
+        const RescueBench bench;
+        const BrokerWithOpenFiles broker("data");
+        QCOMPARE(std::system("rm data/*/*.log"), 0);
+        const std::string answer = RescueBench::run("check data").out;
+        QVERIFY2(test::mentions(answer, "up to 4,183 deleted records"), answer.c_str()); // the sum of the log ends
+        QVERIFY(!test::mentions(answer, "not sent") && !test::mentions(answer, "seglens-collect"));
+    }
+
     void refusalsComeBeforeAnyStop()
     {
         const RescueBench bench;
@@ -504,6 +617,12 @@ private Q_SLOTS:
         std::filesystem::resize_file(kActive, 2 * std::filesystem::space(".").capacity);
         std::filesystem::remove(kActive);
         QVERIFY(rescue.says("Do not stop the broker"));
+
+        // Retention can still make room.
+        QVERIFY(rescue.hasOpen(kOldest));
+        std::filesystem::rename(kOldest, kOldest + ".deleted");
+        QTRY_VERIFY_WITH_TIMEOUT(!rescue.hasOpen(kOldest + ".deleted"), 60'000);
+
         rescue.signal(SIGSTOP);
         std::filesystem::resize_file(broker.handleOf(kActive), active.size());
         rescue.signal(SIGCONT);
@@ -527,7 +646,7 @@ private Q_SLOTS:
 
         broker.stop();
         QVERIFY(refuses("rescue data -o saved", "Add --put-back"));
-        QVERIFY(test::mentions(RescueBench::run(kPutBack).out, "may lack the last records"));
+        QVERIFY(test::mentions(RescueBench::run(kPutBack).out, "may be incomplete"));
         QVERIFY(contentOf(kMiddle) == middle);
     }
 
@@ -580,6 +699,8 @@ private Q_SLOTS:
                                        << "does not fit";
         QTest::newRow("another broker") << "echo cluster.id=other > ../meta.properties"
                                         << "another broker";
+        QTest::newRow("a link for a copy") << "ln -sf $PWD/*0554.log ../../saved/orders-0/00000000000000009999.log"
+                                           << "is a link";
         QTest::newRow("another disk") << "rm -r ../orders-0; echo /gone > ../../saved/orders-0/log-dir"
                                       << "Name that one too";
     }
