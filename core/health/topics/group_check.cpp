@@ -72,6 +72,23 @@ void countLostRecords(FindingDraft& finding, const TopicContext& topic, const Gr
     finding.variant("lost");
 }
 
+/// Gives the finding the reset to the first record that was written after the loss. The log end serves only while
+/// there is none, since the group would skip them. The steps withhold it while some file may have the lost records.
+void addResetAfterLoss(FindingDraft& finding, const TopicContext& topic, const Group& group, const GroupOffset& at)
+{
+    const std::optional<TimestampMs> last = topic.lastRecordTime();
+    const bool mayHaveNewRecords = last && *last > at.time;
+    const std::optional<Offset> laterLeader = startOfLaterLeader(topic, at);
+    const bool isLossFinal = finding.severity == Severity::Loss || isFinalCopy(topic);
+    if (finding.severity == Severity::Info || !isLossFinal || (mayHaveNewRecords && !laterLeader)) {
+        return;
+    }
+
+    // A share group can still owe the delivery of earlier records.
+    const Offset target = std::min(at.offset, laterLeader.value_or(*topic.end));
+    finding.phrase("command", commandFact(topic.resetCommand(group, "--to-offset " + std::to_string(target.value))));
+}
+
 /// The finding is only a note if this replica may merely lag, or if an administrator may have set the offset. A commit
 /// that is `fromConsumer` has a leader epoch, which an administrator's lacks.
 FindingDraft beyondEnd(const TopicContext& topic, const Group& group, const GroupOffset& at)
@@ -93,12 +110,12 @@ FindingDraft beyondEnd(const TopicContext& topic, const Group& group, const Grou
         finding.severity = Severity::Info;
         finding.variant(isFinalCopy(topic) ? "set-by-hand" : "may-lag");
     }
+    addResetAfterLoss(finding, topic, group, at);
     return finding;
 }
 
-/// A share group only ever reaches offsets that the log has had, so no administrator can have put it there. The finding
-/// has no command: new records may follow the loss already, and a reset to the log end would skip them.
-FindingDraft shareGroupBeyondEnd(const TopicContext& topic, const GroupOffset& at)
+/// A share group only ever reaches offsets that the log has had, so no administrator can have put it there.
+FindingDraft shareGroupBeyondEnd(const TopicContext& topic, const Group& group, const GroupOffset& at)
 {
     FindingDraft finding = topic.draft("group-offset-beyond-end", Severity::Degraded);
     finding.fact("committedOffset", at.reached()).fact("committedAt", at.time).fact("logEnd", *topic.end);
@@ -108,6 +125,7 @@ FindingDraft shareGroupBeyondEnd(const TopicContext& topic, const GroupOffset& a
         finding.severity = Severity::Info;
         finding.variant("may-lag");
     }
+    addResetAfterLoss(finding, topic, group, at);
     return finding;
 }
 
@@ -333,7 +351,8 @@ void checkGroupOffsets(const TopicContext& topic)
             topic.end && at->reached() > std::max(*topic.end, highWatermark) && !hasGrownTo(topic, at->reached());
         const bool isShareGroup = group->type == "share"; // the broker moves it to the log start itself
         if (isBeyondEnd) {
-            findings.add(*group, isShareGroup ? shareGroupBeyondEnd(topic, *at) : beyondEnd(topic, *group, *at));
+            findings.add(*group,
+                         isShareGroup ? shareGroupBeyondEnd(topic, *group, *at) : beyondEnd(topic, *group, *at));
         } else if (!isShareGroup && at->offset < topic.start && !isOfEarlierTopic(topic, *at)) {
             findings.add(*group, belowStart(topic, *group, *at));
         }

@@ -16,6 +16,17 @@ constexpr const char* kCheckOfCrash = "check case/data case/data1 --source crash
 struct LostEndOfJobs : StepBench {
     LostEndOfJobs() { copyTree(fixture("known/share-beyond-end"), "case"); }
 
+    static void closeCleanly()
+    {
+        for (const std::string logDir : {"case/data", "case/data1"}) {
+            writeFile(logDir + "/recovery-point-offset-checkpoint",
+                      readFile(logDir + "/replication-offset-checkpoint"));
+            writeFile(logDir + "/.kafka_cleanshutdown", ofText(R"({"version":0,"brokerEpoch":-1})"));
+        }
+        QCOMPARE(std::system("find case -name '*index' -size +63k -exec truncate -s 0 {} +"),
+                 0); // the preallocated ones
+    }
+
     /// Whether a step has this tool reset the group to the new end.
     static bool resets(const Json& steps, const std::string& tool, const std::string& group)
     {
@@ -49,11 +60,23 @@ private Q_SLOTS:
     {
         const LostEndOfJobs bench;
         QVERIFY(bench.run("repair case/data case/data1 --partition jobs-0 --accept-loss --yes").exitCode <= 1);
-        for (const std::string logDir : {"case/data", "case/data1"}) {
-            writeFile(logDir + "/.kafka_cleanshutdown", ofText(R"({"version":0,"brokerEpoch":-1})"));
-        }
+        LostEndOfJobs::closeCleanly();
         const std::string findings = bench.run("check case/data case/data1 --json").json().at("findings").dump();
         QVERIFY(mentions(findings, "Share group workers has reached offset 1000, but jobs-0 ends at 450."));
+        const Json steps = bench.run("check case/data case/data1 --json").json().at("steps");
+        QVERIFY2(bench.resets(steps, "kafka-share-groups", "workers"), steps.dump(1).c_str());
+    }
+
+    void noGroupIsResetWhileADeletedDirectoryHasItsRecords()
+    {
+        const LostEndOfJobs bench;
+        const std::string deleted = "case/data1/jobs-0.0123456789abcdef0123456789abcdef-delete";
+        copyTree("case/data/jobs-0", "whole");
+        bench.run("truncate case/data/jobs-0 --to-offset 200 --source crashed --yes --backup forgotten");
+        copyTree("whole", deleted);
+        LostEndOfJobs::closeCleanly();
+        const std::string steps = bench.run("check case/data case/data1 --json").json().at("steps").dump();
+        QVERIFY2(mentions(steps, deleted) && !mentions(steps, "--reset-offsets"), steps.c_str());
     }
 };
 
