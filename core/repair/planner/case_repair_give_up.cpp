@@ -20,6 +20,7 @@
 //   rules_.withCopies       the command has --replica
 //   rules_.inPlace          the command has no --output
 
+#include "core/health/catalogue/finding_sets.h"
 #include "core/repair/planner/case_repair.h"
 #include "core/repair/planner/copy_refusals.h"
 #include "core/repair/planner/finding_classes.h"
@@ -38,12 +39,13 @@ bool showsAcceptableGap(const Finding& finding)
     return lacksRecords && finding.partition() != kClusterMetadataDir;
 }
 
-bool isGapToGiveUp(const AccountRange& range)
+bool isGapToGiveUp(const AccountRange& range, const Finding& finding)
 {
     // Offsets that compaction or an incomplete copy of the files could explain are not called lost.
     const bool isSurelyMissing = range.state == OffsetState::Missing && range.unless == AccountRange::Unless::Nothing;
-    // A missing end is given up by lowering the checkpoints instead, since the broker writes new records there.
-    const bool isAtLogEnd = range.location == AccountRange::Location::End;
+    // A missing end is given up by lowering the checkpoints instead, since the broker writes new records there. But
+    // where all .log files are gone, the indexes that are left can reach further than any checkpoint.
+    const bool isAtLogEnd = range.location == AccountRange::Location::End && !kEmptiedPartition.contains(finding.id);
     const bool existsElsewhere = range.hasCopy(); // on another replica, or in tiered storage
     return isSurelyMissing && !existsElsewhere && !isAtLogEnd;
 }
@@ -137,7 +139,7 @@ Result<CaseRepair::DirSet> CaseRepair::giveUpGaps()
 
         const Account& account = found->second;
         for (const AccountRange& range : account.ranges) {
-            if (isGapToGiveUp(range)) {
+            if (isGapToGiveUp(range, finding)) {
                 const LostRange lost{.from = range.offsets.from, .to = range.offsets.to, .dir = replica.name};
                 workOf(replica.logDir).lost().push_back(lost);
                 changed.insert(replica);
