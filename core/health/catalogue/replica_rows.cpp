@@ -503,8 +503,9 @@ CORE_TABLE CheckRow kReplicaRows[] = {
                       .consequence = {CORE_TEXT(
                           "core", "Partitions of {broker} were lost with its disk, unless another host has them.")}},
                   {.variant = "server-log",
-                   .message = {CORE_TEXT("core", "The server log shows records in this replica. It is on no disk of "
-                                                 "{broker}, and one of them was formatted since.")},
+                   .message = {CORE_TEXT("core",
+                                         "The server log shows {lostOffsets} offsets in this replica. It is on no "
+                                         "disk of {broker}, and one of them was formatted since.")},
                    .cause = "",
                    .inService = kStartsEmpty,
                    .fix = kPutOnNewDisk,

@@ -221,7 +221,7 @@ private:
         if (absence.isOnlyInEarlierArchive) {
             draft.variant("earlier-archive");
         } else if (absence.isOnlyInServerLog) {
-            draft.variant("server-log");
+            draft.variant("server-log").fact("lostOffsets", loggedEndOf(case_, broker, dir).value_or(Offset{}).value);
         } else if (absence.kind == Kind::Checkpointed || absence.kind == Kind::Lingering) {
             draft.variant("peers-unknown");
         } else if (absence.others.empty()) {

@@ -118,10 +118,10 @@ private Q_SLOTS:
         QCOMPARE(StepBench::run("check old --json").json().at("startPermission").at("state"), "unsafe");
         StepBench::run(printedCall(steps, "salvage"));
 
-        // The loss was announced, so it is no news.
-        const CliRun checked = StepBench::run(printedCall(steps, "check") + " --json");
-        QCOMPARE(checked.exitCode, 0);
-        QCOMPARE(checked.json().at("followUps").at(0).at("affected").at(0).at("partition"), "orders-0");
+        // The loss was announced, so it is no news. The demo's wrong index is left.
+        const Json checked = StepBench::run(printedCall(steps, "check") + " --json").json();
+        QVERIFY2(!mentions(checked.at("steps").dump(), "--accept-loss"), checked.at("steps").dump().c_str());
+        QCOMPARE(checked.at("followUps").at(0).at("affected").at(0).at("partition"), "orders-0");
         const Json preview = StepBench::run(printedCall(steps, "preview") + " --json").json();
         QCOMPARE(preview.at("startPermission").at("state"), "safe");
     }

@@ -257,7 +257,9 @@ private Q_SLOTS:
     void eachLossIsNamedWithItsPartition()
     {
         const ClusterBench bench("lossless-step-loses", {"plain-0", "rf2-2"});
-        const Json steps = bench.steps();
+        Json steps = bench.steps();
+        QCOMPARE(steps.at(1).at("kind"), "export");
+        steps.erase(1);
         QCOMPARE(steps.size(), 6U); // with a preview and its start, because the other partitions are not here
         QVERIFY(steps[1].at("loses").is_null() && steps[1].at("rehearsed") == true);
         VERIFY_SAYS(steps[2].value("loses", ""), "300 to 319 of rf2-2");
