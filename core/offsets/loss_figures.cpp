@@ -6,7 +6,32 @@ namespace core {
 
 namespace {
 
-bool isEntryInFigure(const AffectedEntry& entry, LossFigure figure)
+AffectedEntry joinEntriesInFigure(const AffectedPartition& partition, LossFigure figure)
+{
+    AffectedEntry joined{.isAboveWatermark = figure == LossFigure::Destroyed};
+    AffectedTotal total;
+    for (const AffectedEntry& entry : partition.entries) {
+        if (isInFigure(entry, figure)) {
+            joined.state = total.count == 0 ? entry.state : joined.state;
+            joined.offsets = joined.offsets | entry.offsets;
+            total.add(entry);
+        }
+    }
+    joined.count = total.count;
+    joined.bound = total.bound;
+    return joined;
+}
+
+bool discardsOnlyDestroyed(const AffectedPartition& partition)
+{
+    const AffectedEntry destroyed = joinEntriesInFigure(partition, LossFigure::Destroyed);
+    const DiscardAtStart& discard = partition.discard;
+    return destroyed.count > 0 && discard.intact == 0 && (discard.offsets - destroyed.offsets).empty();
+}
+
+} // namespace
+
+bool isInFigure(const AffectedEntry& entry, LossFigure figure)
 {
     if (!entry.isInFigures) {
         return false;
@@ -34,31 +59,6 @@ bool isEntryInFigure(const AffectedEntry& entry, LossFigure figure)
         return false;
     }
 }
-
-AffectedEntry joinEntriesInFigure(const AffectedPartition& partition, LossFigure figure)
-{
-    AffectedEntry joined{.isAboveWatermark = figure == LossFigure::Destroyed};
-    AffectedTotal total;
-    for (const AffectedEntry& entry : partition.entries) {
-        if (isEntryInFigure(entry, figure)) {
-            joined.state = total.count == 0 ? entry.state : joined.state;
-            joined.offsets = joined.offsets | entry.offsets;
-            total.add(entry);
-        }
-    }
-    joined.count = total.count;
-    joined.bound = total.bound;
-    return joined;
-}
-
-bool discardsOnlyDestroyed(const AffectedPartition& partition)
-{
-    const AffectedEntry destroyed = joinEntriesInFigure(partition, LossFigure::Destroyed);
-    const DiscardAtStart& discard = partition.discard;
-    return destroyed.count > 0 && discard.intact == 0 && (discard.offsets - destroyed.offsets).empty();
-}
-
-} // namespace
 
 AffectedEntry recordsInFigure(const AffectedPartition& partition, LossFigure figure)
 {

@@ -22,6 +22,9 @@ enum class LossFigure : std::uint8_t {
     DiscardedBesidesDestroyed // without the partitions where a start only removes what a crash has destroyed
 };
 
+/// No entry is in the two figures of a discard.
+bool isInFigure(const AffectedEntry& entry, LossFigure figure);
+
 /// The records of one partition in that figure, as one entry. It has the worst of their states, and no details.
 AffectedEntry recordsInFigure(const AffectedPartition& partition, LossFigure figure);
 

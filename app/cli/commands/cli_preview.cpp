@@ -7,7 +7,6 @@
 #include <span>
 
 #include "app/cli/commands/cli_commands.h"
-#include "app/cli/commands/preview_loss.h"
 #include "app/cli/frame/cli_answers.h"
 #include "app/cli/frame/cli_settings.h"
 #include "app/cli/frame/cli_start_options.h"
@@ -19,6 +18,7 @@
 #include "core/case/unsent_files.h"
 #include "core/health/adoption/old_replicas.h"
 #include "core/health/assess/assess.h"
+#include "core/health/assess/preview_assessment.h"
 #include "core/health/brokers/held_segments.h"
 #include "core/health/catalogue/finding.h"
 #include "core/health/first_minutes.h"
@@ -115,9 +115,9 @@ struct LogDirPreview {
     std::set<std::string> removedWithTopic = {}; // partition dirs whose records go because their topic was deleted
     std::size_t index = 0;                       // in Case::logDirs()
 
-    PreviewedReplica replicaOf(const core::PartitionStart& partition) const
+    core::ReplicaKey replicaOf(const core::PartitionStart& partition) const
     {
-        return {.logDir = index, .partition = core::lastName(partition.dir)};
+        return {.logDir = index, .partitionDir = core::lastName(partition.dir)};
     }
 
     /// `partition.dir` may have the path of the log dir before it.
@@ -252,6 +252,27 @@ const char* adviceToCheck(const core::StartPermission& permission)
                : CORE_TEXT("core", "Run seglens check for the steps that fix this.");
 }
 
+/// Its title, or nothing.
+core::Text worstProblemIn(const core::Assessment& assessment)
+{
+    const auto worst = std::ranges::find_if(assessment.incidents, [](const core::CaseIncident& each) {
+        return each.first.kind == core::Incident::Kind::Problem;
+    });
+    return worst != assessment.incidents.end() ? worst->title : core::Text{};
+}
+
+/// The title of a failure in a server log that has stopped a broker, or nothing.
+core::Text loggedFailureIn(const core::Assessment& assessment)
+{
+    for (const core::CaseIncident& incident : assessment.incidents) {
+        const core::Finding& cause = assessment.findings[incident.first.cause];
+        if (cause.has(core::Trait::Logged) && cause.severity == core::Severity::Fatal) {
+            return incident.title;
+        }
+    }
+    return {};
+}
+
 void countAsLossForExitCode(Session& session)
 {
     const std::optional<core::Severity> failOn = core::parseSeverity(session.arguments().failOn);
@@ -294,10 +315,9 @@ public:
                                {core::arg::name(path_.shown)});
             return;
         }
-        const bool hasSeveralInView = std::ranges::count_if(case_.brokers(), &core::Broker::inView) > 1;
         for (const core::Broker& broker : case_.brokers()) {
             // No broker starts on a log dir that its settings no longer name, unless the user asks about it alone.
-            if (hasSeveralInView && core::isUnusedLogDir(case_, broker)) {
+            if (isCluster() && core::isUnusedLogDir(case_, broker)) {
                 continue;
             }
             if (!predictBroker(broker)) {
@@ -315,19 +335,22 @@ public:
         for (const std::string& name : session_.arguments().alsoRead) {
             expectRepaired(partitionNameIn(name));
         }
-        if (const core::Status counted = loss_.count(case_, session_.arguments().whatIf.empty(), session_.context());
-            !counted) {
-            session_.fail(counted.error());
+        predicted_.isAsOnDisk = session_.arguments().whatIf.empty();
+        assessment_ = core::assessForPreview(case_, predicted_, session_.context());
+        if (session_.context().stopRequested()) {
+            session_.fail(core::Error{core::Errc::Cancelled, "preview stopped"});
             return;
         }
+        replicasInLoss_ = core::replicasInLoss(assessment_);
+
         warnOfHeldSegments();
         showOutcomes();
         showPartitions();
-        if (loss_.permission().state() == core::StartState::Unsafe) {
+        if (assessment_.startPermission.state() == core::StartState::Unsafe) {
             document_.line();
         }
         if (!isAllClear()) {
-            concludeWithPermission(session_, loss_.permission());
+            concludeWithPermission(session_, assessment_.startPermission);
         }
         const std::optional<core::Severity> failOn = core::parseSeverity(session_.arguments().failOn);
         const std::optional<core::Severity> worst =
@@ -347,7 +370,7 @@ private:
                                               CORE_TEXT("core", "--repaired: these paths have no partition %1"),
                                               {core::arg::path(dir)}));
         }
-        loss_.expectRepaired(dir);
+        predicted_.repaired.insert(dir);
     }
 
     /// False after a failure, which has been reported.
@@ -407,11 +430,11 @@ private:
         askWhetherDisksBelongTogether(preview, options);
         for (const core::PartitionStart& partition : preview.prediction.partitions) {
             if (core::loadsUnharmed(partition)) {
-                loss_.addUnharmed(preview.replicaOf(partition));
+                predicted_.unharmed.insert(preview.replicaOf(partition));
             }
             const bool isWanted = !losesRecords(partition) || !isOfDeletedTopic(index, partition.dir);
             if (isWanted) {
-                loss_.add(*logDir.value(), partition, context);
+                predicted_.add(*logDir.value(), partition, context);
             } else if (isRenamed(partition) || becomesStray(partition)) {
                 preview.removedWithTopic.insert(partition.dir);
             }
@@ -501,17 +524,19 @@ private:
         }
     }
 
+    bool isCluster() const { return std::ranges::count_if(case_.brokers(), &core::Broker::inView) > 1; }
+    bool hasReadLogs() const { return assessment_.coverage.depth != core::Depth::Glance; }
     bool isOfOnePartition() const { return path_.opened.what == core::Opened::What::PartitionDir; }
 
     void writeOutcomes(core::JsonWriter& json) const
     {
         previews_.front().write(json);
-        core::writeStartPermission(json.key("startPermission"), loss_.permission());
+        core::writeStartPermission(json.key("startPermission"), assessment_.startPermission);
         json.key("loss").beginObject();
-        core::writeLoss(json, loss_.affected());
-        json.member("logsRead", loss_.hasReadLogs());
-        if (!loss_.affected().partitions.empty()) {
-            json.key("affected").raw(core::affectedToJson(loss_.affected()));
+        core::writeLoss(json, assessment_.verdict.affected());
+        json.member("logsRead", hasReadLogs());
+        if (!assessment_.verdict.affected().partitions.empty()) {
+            json.key("affected").raw(core::affectedToJson(assessment_.verdict.affected()));
         }
         json.endObject();
         if (previews_.size() == 1) {
@@ -567,9 +592,9 @@ private:
             document_.line();
         }
         // A broker that can erase the others usually loads well, and its line would read as an all-clear.
-        const bool isUnsafe = loss_.permission().state() == core::StartState::Unsafe;
+        const bool isUnsafe = assessment_.startPermission.state() == core::StartState::Unsafe;
         if (isUnsafe && outcomes.size() > 1 && loss.answer.empty() && !previews_.front().prediction.failure) {
-            session_.print(core::Sheet{.answer = {core::permissionSentences(loss_.permission()).front()},
+            session_.print(core::Sheet{.answer = {core::permissionSentences(assessment_.startPermission).front()},
                                        .tone = core::SheetTone::Loss});
             document_.line();
         }
@@ -583,7 +608,7 @@ private:
         const bool hasWarned = showsLoggedFailure() || previewOfUnusedLogDir() != nullptr || !loss.answer.empty() ||
                                previews_.front().prediction.failure;
         const bool showsOtherProblem =
-            !hasWarned && !loss_.worstProblem().empty() && session_.arguments().whatIf.empty();
+            !hasWarned && !worstProblemIn(assessment_).empty() && session_.arguments().whatIf.empty();
         if (showsOtherProblem) {
             document_.line();
             session_.print(otherProblemSheet());
@@ -612,25 +637,25 @@ private:
             .tone = core::SheetTone::Loss};
     }
 
-    bool showsLoggedFailure() const { return !loss_.loggedFailure().empty() && !previews_.front().prediction.failure; }
+    bool showsLoggedFailure() const { return !loggedFailureIn(assessment_).empty() && !previews_.front().prediction.failure; }
 
     bool endangersRecords() const
     {
-        return core::sumOfFigure(loss_.affected(), core::LossFigure::Discarded).count > 0 ||
-               core::sumOfFigure(loss_.affected(), core::LossFigure::Missing).count > 0;
+        return core::sumOfFigure(assessment_.verdict.affected(), core::LossFigure::Discarded).count > 0 ||
+               core::sumOfFigure(assessment_.verdict.affected(), core::LossFigure::Missing).count > 0;
     }
 
     /// Then each broker's line has its permission, and the answer needs no closing line.
     bool isAllClear() const
     {
-        return !isVerbose() && loss_.permission().state() == core::StartState::Safe && loss_.worstProblem().empty();
+        return !isVerbose() && assessment_.startPermission.state() == core::StartState::Safe && worstProblemIn(assessment_).empty();
     }
 
     /// Empty for a running broker. An assumption that the first broker's line has named is not repeated.
     core::Text permissionOf(const LogDirPreview& preview) const
     {
         const auto of = [this](const LogDirPreview& disk) {
-            return loss_.permission().of(case_.logDirs()[disk.index].broker);
+            return assessment_.startPermission.of(case_.logDirs()[disk.index].broker);
         };
         const core::BrokerPermission* const first = of(previews_.front());
         const core::BrokerPermission* const own = of(preview);
@@ -689,7 +714,7 @@ private:
             if (disk.partial || (!disk.prediction.clean && !sibling->preview->partial)) {
                 sibling->preview = &disk;
             }
-            if (!loss_.isCluster()) {
+            if (!isCluster()) {
                 sibling->name = {};
             } else if (broker.nodeId) {
                 sibling->name = core::sentence(CORE_TEXT("core", "Broker %1"), {core::arg::number(*broker.nodeId)});
@@ -760,7 +785,7 @@ private:
     core::Sheet loggedFailureSheet() const
     {
         return {.answer = {core::sentence(CORE_TEXT("core", "The server log shows a failure that can happen again: %1"),
-                                          {core::arg::text(loss_.loggedFailure())})},
+                                          {core::arg::text(loggedFailureIn(assessment_))})},
                 .explanation = {core::sentence(CORE_TEXT(
                     "core", "This preview covers only the loading of the files. Run seglens check for the steps to "
                             "take."))},
@@ -770,31 +795,31 @@ private:
     core::Sheet otherProblemSheet() const
     {
         // The check of a large broker takes hours.
-        const char* const advice = loss_.hasReadLogs() || loss_.permission().brokers.empty()
-                                       ? adviceToCheck(loss_.permission())
+        const char* const advice = hasReadLogs() || assessment_.startPermission.brokers.empty()
+                                       ? adviceToCheck(assessment_.startPermission)
                                        : CORE_TEXT("core", "Run seglens check with --partition for its steps.");
         return {.answer = {core::sentence(CORE_TEXT("core", "However, the check finds a problem: %1"),
-                                          {core::arg::text(loss_.worstProblem())})},
+                                          {core::arg::text(worstProblemIn(assessment_))})},
                 .explanation = {core::sentence(advice)},
                 .tone = core::SheetTone::Degraded};
     }
 
     core::Sheet lossSheet() const
     {
-        core::Sheet sheet{.answer = core::lossSentences(loss_.affected()), .tone = core::SheetTone::Loss};
-        if (loss_.assumesCrash() && !sheet.answer.empty()) {
+        core::Sheet sheet{.answer = core::lossSentences(assessment_.verdict.affected()), .tone = core::SheetTone::Loss};
+        if (!sheet.answer.empty() && core::copyExplainsLoss(assessment_)) {
             sheet.answer.front() = core::assumingCrash(sheet.answer.front());
             sheet.explanation.push_back(core::sentence(
                 CORE_TEXT("core", "If these files were copied from a running broker, that broker has lost nothing.")));
         }
         if (endangersRecords()) {
-            sheet.explanation.push_back(core::sentence(adviceToCheck(loss_.permission())));
+            sheet.explanation.push_back(core::sentence(adviceToCheck(assessment_.startPermission)));
         }
-        if (!loss_.hasReadLogs() && loss_.isCluster() && loss_.permission().state() != core::StartState::Safe) {
+        if (!hasReadLogs() && isCluster() && assessment_.startPermission.state() != core::StartState::Safe) {
             sheet.explanation.push_back(core::sentence(
                 CORE_TEXT("core", "The replicas were not compared, because the logs are large. Run seglens check "
                                   "to see whether an election can discard records.")));
-        } else if (!loss_.hasReadLogs()) {
+        } else if (!hasReadLogs()) {
             sheet.explanation.push_back(core::sentence(CORE_TEXT(
                 "core",
                 "Records that are already corrupt or missing were not counted. Run seglens check to count them.")));
@@ -824,14 +849,21 @@ private:
     std::set<const core::PartitionStart*> examplesOfLoss() const
     {
         constexpr std::size_t kMostExamples = 6;
+        std::set<core::ReplicaKey> withProblem;
+        for (const core::Finding& finding : assessment_.findings) {
+            if (core::isProblem(finding)) {
+                withProblem.insert({finding.logDir, core::lastName(finding.partition())});
+            }
+        }
+
         std::vector<const core::PartitionStart*> candidates;
         std::vector<const core::PartitionStart*> intact;
         for (const LogDirPreview& preview : previews_) {
             for (const core::PartitionStart& partition : preview.prediction.partitions) {
-                const PreviewedReplica replica = preview.replicaOf(partition);
-                if (loss_.concerns(replica) && !preview.isRemovedWithTopic(partition) &&
+                const core::ReplicaKey replica = preview.replicaOf(partition);
+                if (replicasInLoss_.contains(replica) && !preview.isRemovedWithTopic(partition) &&
                     !changesAtStartup(preview, partition)) {
-                    (loss_.hasProblem(replica) ? candidates : intact).push_back(&partition);
+                    (withProblem.contains(replica) ? candidates : intact).push_back(&partition);
                 }
             }
         }
@@ -929,7 +961,7 @@ private:
                 if (isOfOnePartition() || changesAtStartup(preview, partition) || examples.contains(&partition)) {
                     eventful = true;
                     printPartition(preview, partition);
-                } else if (loss_.concerns(preview.replicaOf(partition))) {
+                } else if (replicasInLoss_.contains(preview.replicaOf(partition))) {
                     ++unlistedWithLoss;
                 } else if (isEmpty(partition)) {
                     ++empty;
@@ -978,7 +1010,7 @@ private:
                 CORE_TEXT("core", "The topic was deleted, so the broker will not serve these records again."))};
             sheet.tone = core::SheetTone::Info;
             sheet.explanation.clear();
-        } else if (loss_.concerns(preview.replicaOf(partition)) && !core::isEventful(partition) && next == nullptr) {
+        } else if (replicasInLoss_.contains(preview.replicaOf(partition)) && !core::isEventful(partition) && next == nullptr) {
             sheet.answer = {core::sentence(
                 CORE_TEXT("core", "The loss above affects this partition, but is not caused by loading this log."))};
         }
@@ -999,7 +1031,9 @@ private:
     const OpenedPath& path_;
     core::Case case_;
     std::vector<LogDirPreview> previews_;
-    PreviewLoss loss_;
+    core::PredictedReplicas predicted_;
+    core::Assessment assessment_;
+    std::set<core::ReplicaKey> replicasInLoss_;
     bool hasAdvisedCheck_ = false;
 };
 

@@ -703,6 +703,9 @@ private:
         // From here on, the findings are referred to by their indexes.
         result_.verdict = verdictOf(result_.findings, outlook_, result_.coverage);
         writeSummary();
+        if (options_.discards) {
+            outlook_.discards = *options_.discards;
+        }
         listAffected(result_, case_, context_.withoutProgress());
         result_.startFacts =
             std::make_shared<const StartFacts>(startFactsOf(case_, result_, startupReadings_, context_));
