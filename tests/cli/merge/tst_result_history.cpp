@@ -3,7 +3,8 @@
 //
 // In close-forgets-replaced-disk, broker 2 has lost its disk with the only replica of single-0, which had 3,100
 // records. 20 records of pair-0 were corrupt on its other replica. In snapshot-results, broker 1 came back with 100 of
-// the 200 records of single-0, and in empty-disk-results with none of 100.
+// the 200 records of single-0, and in empty-disk-results with none of 100. In power-cut-closed, three brokers in
+// ZooKeeper mode run again. Broker 2 has lost the last 50 records of single-0, and got those of invoices-0 back.
 
 #include <QTest>
 
@@ -125,6 +126,13 @@ private Q_SLOTS:
         fs::rename("kafka-3.start.jsonl", "kafka-3.end.jsonl");
         const Json second = TicketFolder::merged(" kafka-1.start.jsonl kafka-2.start.jsonl kafka-3.end.jsonl");
         QVERIFY(mentions(second.at("steps").dump(), "> kafka-3.end2.jsonl"));
+    }
+
+    void theCloseNamesNoEndThatIsBack()
+    {
+        const TicketFolder folder("power-cut-closed");
+        const Json merged = TicketFolder::merged(TicketFolder::results({".jsonl", ".end.jsonl"}));
+        QVERIFY2(lostRangesOf(merged) == std::set<std::string>{"single-0 150-200"}, merged.dump(1).c_str());
     }
 
     void theCloseNamesEveryLoss()

@@ -152,6 +152,21 @@ private Q_SLOTS:
         QVERIFY(answer.has("replica-not-here") && !answer.has("replica-absent"));
     }
 
+    void repairAfterPowerFailureMakesNoNewDisk()
+    {
+        take("zk-snapshot-new-topic");
+        QCOMPARE(followRepairs(check().steps()), "");
+        writeFile("case/kafka-1/data/replication-offset-checkpoint", ofText(std::string(60, '\0')));
+        run("repair case/kafka-1/data --finding ck-malformed --yes");
+        QVERIFY(!check().has("ck-malformed"));
+
+        for (const std::string host : {"kafka-1", "kafka-2", "kafka-3"}) {
+            writeFile(host + ".jsonl", ofText(run("check --jsonl case/" + host + "/data").out));
+        }
+        const Json merged = Json::parse(run("report --json --from kafka-1.jsonl kafka-2.jsonl kafka-3.jsonl").out);
+        QCOMPARE(merged.at("startPermission").at("brokers").at(0).at("state").dump(), "\"safe\"");
+    }
+
     void rollingRestartIsANote()
     {
         take("zk-rolling-restart");
