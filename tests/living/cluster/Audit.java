@@ -61,7 +61,7 @@ record Audit(Cluster cluster, TopicPartition partition) {
     }
 
     private List<Batch> batches(int node) throws Exception {
-        return Batch.readAll(cluster.logDir(node).resolve(partition.toString()));
+        return Batch.readAll(cluster.replicaDir(node, partition));
     }
 
     private List<ByteBuffer> content(int node) throws Exception {

@@ -149,6 +149,16 @@ final class Cluster implements AutoCloseable {
         return movedLogDirs.getOrDefault(node, layout == Layout.COMBINED ? host(node) : host(node).resolve("data"));
     }
 
+    /** A host may have this disk beside its log dir. */
+    Path secondDisk(int node) {
+        return host(node).resolve("data2");
+    }
+
+    Path replicaDir(int node, TopicPartition partition) {
+        Path onSecondDisk = secondDisk(node).resolve(partition.toString());
+        return Files.exists(onSecondDisk) ? onSecondDisk : logDir(node).resolve(partition.toString());
+    }
+
     Path host(int node) {
         return files().resolve(layout.hostName(node));
     }

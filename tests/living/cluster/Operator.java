@@ -134,13 +134,19 @@ record Operator(Path seglens, Path files, Layout layout) {
 
     void type(String command) throws Exception {
         Support.say("$ %s", command);
-        boolean asks = command.matches("seglens (repair|place|rebuild|salvage|undo) .*");
+        boolean asks = command.matches("seglens (repair|place|rebuild|salvage|undo|rescue) .*");
         Path output = files.resolveSibling("command.log");
         int code = shell(asks ? command.replace(" && ", " --yes && ") + " --yes" : command).redirectErrorStream(true).redirectOutput(output.toFile())
             .start().waitFor();
         // 1 means that problems remain, for which the next check has steps.
         Support.require(code == 0 || (code == 1 && command.startsWith("seglens ")), "exit code %d:%n%s", code,
             Files.readString(output));
+    }
+
+    SecondTerminal leaveRunning(String command) throws IOException {
+        Support.say("$ %s", command);
+        Path screen = files.resolveSibling("second-terminal.log");
+        return new SecondTerminal(shell(command).redirectErrorStream(true).redirectOutput(screen.toFile()).start(), screen);
     }
 
     JsonNode check() throws Exception {

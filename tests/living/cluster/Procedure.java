@@ -92,22 +92,28 @@ final class Procedure {
         String command = step.get("command").asText("");
         if (text.startsWith("Stop broker") || text.startsWith("Stop node")) {
             cluster.stop(runningNodesNamedIn(text));
-        } else if (text.contains(", stop the broker, ")) { // in a rescue of deleted segments
+        } else if (text.contains(", stop the broker from another terminal")) { // in a rescue of deleted segments
             cluster.stop(List.of(node));
         } else if (command.contains("HOST:PORT") && !cluster.isRunning()) {
             return false; // it belongs to the start
         } else if (command.endsWith(" --replica COPY")) {
             return false; // there is no backup
+        } else if (command.startsWith("seglens rescue ") && !command.contains(" --put-back")) {
+            operator.leaveRunning(filledIn(command)).await("You can stop the broker now");
         } else if (!command.isEmpty()) {
-            operator.type(command.replace("SERVER_PROPERTIES", cluster.settings(node).toString())
-                .replace("/var/tmp/seglens-rescue", cluster.files().resolveSibling("rescue").toString())
-                .replace("HOST:PORT", cluster.bootstrapServers()));
+            operator.type(filledIn(command));
         } else if (text.contains("log.dirs")) {
             cluster.setLogDir(node, movedLogDir());
         } else {
             return false;
         }
         return true;
+    }
+
+    private String filledIn(String command) {
+        return command.replace("SERVER_PROPERTIES", cluster.settings(node).toString())
+            .replace("/var/tmp/seglens-rescue", cluster.files().resolveSibling("rescue").toString())
+            .replace("HOST:PORT", cluster.bootstrapServers());
     }
 
     /** In the order of the first sentence, such as "Stop broker 2 now, and brokers 1 and 3 right afterwards." */

@@ -56,6 +56,7 @@ final class Customer {
     private SecondTerminal secondTerminal;
     private String lastOutput = "";
     private boolean hasChanged;
+    private boolean isRequestedOutdated; // by a start
     private boolean mayRestart; // by this or an earlier step
     private boolean isHalted; // by a refusal or a preview, after which the customer only sends files
 
@@ -112,21 +113,20 @@ final class Customer {
         requested.clear();
         unrequested.clear();
         followReport(answer.report());
-
-        // If no step asks for a file, the mail that comes with the report does (ticket.md).
         if (isHalted) {
             requested.addAll(unrequested);
         }
-        List<Path> attachments = List.copyOf(requested);
-        if (attachments.isEmpty()) {
+
+        // If no step asks for a file at the end, the mail that comes with the report does (ticket.md).
+        if (requested.isEmpty() || isRequestedOutdated) {
             if (mayRunProgram) {
                 runProgramOfFirstMail();
             } else {
                 runCollectorOfFirstMail();
             }
-            attachments = newAttachments();
+            requested.addAll(newAttachments());
         }
-        return new Mail(attachments, hasChanged);
+        return new Mail(List.copyOf(requested), hasChanged);
     }
 
     private void followReport(String report) throws Exception {
@@ -176,6 +176,9 @@ final class Customer {
                 continue;
             }
             Support.say("%s", step.text());
+            if (step.text().startsWith("Go on only if there was nothing to rescue") && secondTerminal != null) {
+                return;
+            }
             Support.require(!step.text().contains("Ask for "), "this step is for the engineer");
             Support.require(!step.text().contains("has no steps"), "silence is taken for the permission to start");
 
@@ -197,15 +200,26 @@ final class Customer {
                 runCommandOf(step, where);
             }
 
-            (step.text().matches("(?i).*send us .*") ? requested : unrequested).addAll(newAttachments());
+            putAsideFilesOf(step);
             if (step.text().startsWith("Follow the steps of that report")) {
                 followOwnReport();
             }
         }
     }
 
+    private void putAsideFilesOf(PrintedStep step) throws Exception {
+        List<Path> files = newAttachments();
+        if (!files.isEmpty() && step.text().matches("(?i).*send us .*")) {
+            requested.addAll(files);
+            isRequestedOutdated = false;
+        } else {
+            unrequested.addAll(files);
+        }
+    }
+
     private void start(List<Integer> nodes) throws Exception {
         hasChanged = true;
+        isRequestedOutdated = true;
         cluster.startIfStopped(nodes);
         if (cluster.stoppedNodes().isEmpty()) {
             restartOnceWithoutLeader(List.of(Trouble.NODE));

@@ -9,7 +9,6 @@ record Host(Installation installation, Cluster cluster, int node) {
     static final String USER = "nobody";
     static final String AS_BROKER = "sudo -u " + USER + " ";
     static final String HOME = "/srv/home"; // where commands are typed; the broker's user cannot enter it
-    static final String SECOND_DISK = "data2"; // beside the log dir, in one ticket
     private static final String ADMINISTRATOR = "daemon";
     private static final List<String> OPEN_FOLDERS = List.of("tmp", "var-tmp");
 
@@ -25,7 +24,7 @@ record Host(Installation installation, Cluster cluster, int node) {
 
     /** What the first mail asks to give the program. */
     String paths() {
-        String second = Files.exists(folder().resolve(SECOND_DISK)) ? " /srv/" + SECOND_DISK : "";
+        String second = Files.exists(cluster.secondDisk(node)) ? " " + asSeenHere(cluster.secondDisk(node).toString()) : "";
         return " /srv/data" + second + " /srv/server.properties /srv/logs";
     }
 
@@ -60,7 +59,7 @@ record Host(Installation installation, Cluster cluster, int node) {
 
     private boolean givesLogDirBack(String command) {
         String path = Pattern.quote(asSeenHere(logDir().toString()));
-        String chown = "chown -RH? (-- )?" + USER + "(:nogroup)? " + path;
+        String chown = "chown -RH? (-- )?(" + USER + "|65534)(:nogroup)? " + path;
         return command.matches("sudo " + chown)
             || command.matches("sudo sh -c '" + chown + " && chmod -R u\\+rwX " + path + "'");
     }

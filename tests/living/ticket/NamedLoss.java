@@ -5,7 +5,7 @@ import java.util.regex.*;
 final class NamedLoss {
     private static final String PARTITION = "([\\w.]+-\\d+)";
     private static final Pattern TOTAL = Pattern.compile("([\\d,]+) records? (?:is|are) permanently lost");
-    private static final Pattern ROW_OF_TABLE = Pattern.compile("(?m)^  - Offsets: (.*(?:\\n {4}.*)*)");
+    private static final Pattern ROW_OF_TABLE = Pattern.compile("(?m)^  - Offsets: (.*?)(; and \\d+ more partitions?)?$");
     private static final Pattern IN_ROW = Pattern.compile("(?:" + PARTITION + ": )?(\\d[\\d–, ]*)");
     private static final Pattern FOLLOW_UP = Pattern.compile("[Ll]ost[^:*]*: [^:*]*? of " + PARTITION + " \\((offset.*?)\\)");
     private static final Pattern RANGE = Pattern.compile("(\\d+)(?:(?:–| to )(\\d+))?");
@@ -31,14 +31,16 @@ final class NamedLoss {
 
     /**
      * Where no file shows how far a log went, the report can only say from which offset on records are missing. That
-     * names all later ones that were `acknowledged`, and is wrong for a partition that has lost nothing.
+     * names all later ones that were `acknowledged`. It is wrong for a partition that has lost nothing, unless a write
+     * has failed halfway: no file shows that this one was never acknowledged.
      */
-    void requireExactly(Loss lost, Ledger acknowledged) {
+    void requireExactly(Loss lost, Ledger acknowledged, boolean hasFailedWrite) {
         Loss named = new Loss();
         counted.offsets().forEach((partition, offsets) -> offsets.forEach(offset -> named.add(partition, offset, offset)));
         for (MatchResult end : OPEN_END.matcher(front).results().toList()) {
             String partition = end.group(1);
-            Support.require(!lost.of(partition).isEmpty(), "the closing report doubts %s, which has lost nothing", partition);
+            Support.require(hasFailedWrite || !lost.of(partition).isEmpty(), "the report doubts %s, which has lost nothing",
+                partition);
             acknowledged.entries.stream()
                 .filter(each -> each.partition().toString().equals(partition) && each.offset() >= Long.parseLong(end.group(2)))
                 .forEach(each -> named.add(partition, each.offset(), each.offset()));
@@ -48,7 +50,8 @@ final class NamedLoss {
         Matcher total = TOTAL.matcher(headline);
         int inHeadline = total.find() ? Integer.parseInt(total.group(1).replace(",", "")) : 0;
         Support.require(inHeadline == counted.size(), "the report lists %d lost records under %s", counted.size(), headline);
-        Support.require(headline.contains(" lost") == (lost.size() > 0), "%s are lost under %s", lost, headline);
+        Support.require(hasFailedWrite || headline.contains(" lost") == (lost.size() > 0), "%s are lost under %s", lost,
+            headline);
     }
 
     private void count(String partition, String ranges) {

@@ -8,7 +8,7 @@ record PrintedStep(List<String> hosts, String text, String command) {
     private static final Pattern NUMBERED = Pattern.compile("(?s)\\d+[ab]?\\. (.*?)((?:\\s+" + HOST + ":)?\\n+ *```.*)?");
     private static final Pattern COMMAND = Pattern.compile("(?s)(?:(" + HOST + "):)?\\n+ *```\\w*\\n(.*?)\\n *```");
     private static final Pattern COLLECTOR_CALL =
-            Pattern.compile("(?m)^(\\D.* on (" + HOST + ").*)\\n+```\\w*\\n(.*seglens-collect)\\n```");
+            Pattern.compile("(?m)^(\\D.* on " + HOST + ".*)\\n+```\\w*\\n(.*seglens-collect)\\n```");
 
     static List<PrintedStep> readAll(String report) {
         List<PrintedStep> steps = new ArrayList<>();
@@ -22,7 +22,7 @@ record PrintedStep(List<String> hosts, String text, String command) {
 
             Matcher step = NUMBERED.matcher(block);
             if (block.startsWith("#")) {
-                hosts = HOST.matcher(withoutMarkup(block)).results().map(MatchResult::group).toList();
+                hosts = hostsIn(block);
             } else if (isInSteps && step.matches()) {
                 String text = withoutMarkup(step.group(1));
                 Matcher onHost = ON_HOST.matcher(text);
@@ -50,7 +50,7 @@ record PrintedStep(List<String> hosts, String text, String command) {
     /** What stands below the steps, for a customer who may not run Seglens. */
     static List<PrintedStep> collectorCallsOf(String report) {
         return COLLECTOR_CALL.matcher(report).results()
-            .map(call -> new PrintedStep(List.of(call.group(2)), withoutMarkup(call.group(1)), call.group(3))).toList();
+            .map(call -> new PrintedStep(hostsIn(call.group(1)), withoutMarkup(call.group(1)), call.group(2))).toList();
     }
 
     boolean runsSeglens(String verb) {
@@ -80,6 +80,10 @@ record PrintedStep(List<String> hosts, String text, String command) {
 
     boolean acceptsLoss() {
         return command.contains("--accept-loss");
+    }
+
+    private static List<String> hostsIn(String text) {
+        return HOST.matcher(withoutMarkup(text)).results().map(MatchResult::group).toList();
     }
 
     private static String withoutMarkup(String text) {

@@ -27,7 +27,8 @@ record TicketTest(Installation installation, Path home) {
 
         /** Facts that the engineer must ask for cost one more round, and so does damage that appears meanwhile. */
         int mostMails() {
-            boolean lacksFacts = !mayRunProgram() || ticket == Ticket.DISK_OF_STOPPED_ZOOKEEPER_CLUSTER;
+            boolean seemsHealthy = ticket == Ticket.CORRUPT_INDEX && opening == Opening.COLLECTOR;
+            boolean lacksFacts = !mayRunProgram() || seemsHealthy || ticket == Ticket.DISK_OF_STOPPED_ZOOKEEPER_CLUSTER;
             int rounds = (lacksFacts ? 1 : 0) + (ticket == Ticket.NEW_DAMAGE ? 1 : 0);
             return (ticket.needsOneList() ? MOST_MAILS_OF_ONE_LIST : MOST_MAILS_OF_TWO_LISTS) + rounds * MAILS_OF_ROUND;
         }
@@ -100,7 +101,7 @@ record TicketTest(Installation installation, Path home) {
                 Support.require(new Audit(cluster, partition).verify(ledger, destroyed).equals(destroyed),
                     "%s serves records that should have been destroyed", partition);
             }
-            new NamedLoss(engineer.lastReport()).requireExactly(trouble.destroyed, ledger);
+            new NamedLoss(engineer.lastReport()).requireExactly(trouble.destroyed, ledger, ticket == Ticket.FULL_DISK);
             Support.require(customer.refusals == (ticket == Ticket.NEW_DAMAGE ? 1 : 0), "%d commands refused",
                 customer.refusals);
             boolean wasOnlyTold = ticket.losesWithoutConsent() && customer.acceptedLoss.size() == 0;

@@ -309,11 +309,11 @@ final class Trouble implements AutoCloseable {
         consumeAll(History.ORDERS); // so that the groups are on the first disk
         cluster.stop(List.of(NODE));
 
-        Path disk = logDir.resolveSibling(Host.SECOND_DISK);
+        Path disk = cluster.secondDisk(NODE);
         String identity = Files.readString(logDir.resolve("meta.properties")).replaceFirst("directory.id=.*\n", "");
         Files.writeString(Files.createDirectory(disk).resolve("meta.properties"), identity);
         Support.run("chown", "-R", Host.USER + ":", disk);
-        Support.run("sed", "-i", "/^log.dirs=/s|$|,/srv/" + Host.SECOND_DISK + "|", cluster.settings(NODE));
+        Support.run("sed", "-i", "/^log.dirs=/s|$|,/srv/" + disk.getFileName() + "|", cluster.settings(NODE));
 
         // A new partition goes to the disk that has the fewest.
         startWithUnreplicatedPartition();

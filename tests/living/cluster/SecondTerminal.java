@@ -1,7 +1,7 @@
 import java.io.IOException;
 import java.nio.file.*;
 
-/** A command that the customer leaves running during the next steps. `screen` is a file with its output. */
+/** A command that is left running during the next steps. `screen` is a file with its output. */
 record SecondTerminal(Process process, Path screen) {
     void await(String words) throws Exception {
         Support.waitFor("the words \"" + words + "\"", () -> !process.isAlive() || text().contains(words));
