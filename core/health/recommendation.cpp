@@ -65,9 +65,10 @@ bool isFixedByIndexRebuild(const Finding& finding)
 /// Sums up the steps of a case that has a problem.
 class StepSummary {
 public:
-    explicit StepSummary(const Assessment& assessment)
+    StepSummary(const Assessment& assessment, const FixWords& fixOf)
         : assessment_(assessment)
         , coverage_(assessment.coverage)
+        , fixOf_(fixOf)
     {
     }
 
@@ -137,11 +138,11 @@ private:
                });
     }
 
-    /// The words of a step depend on where it runs, and the verdict must not. This fix agrees with the steps by now.
+    /// The words of a step depend on where it runs, and the verdict must not.
     Text firstFix() const
     {
         const std::vector<Incident>& incidents = assessment_.verdict.incidents;
-        return incidents.empty() ? Text() : assessment_.findings[incidents.front().fix].repair.how;
+        return incidents.empty() ? Text() : fixOf_(assessment_.findings[incidents.front().fix]);
     }
 
     Recommendation ofRepairs() const
@@ -198,11 +199,11 @@ private:
 
     const Assessment& assessment_;
     const Coverage& coverage_;
+    const FixWords& fixOf_;
 };
 
-} // namespace
-
-Recommendation recommendationBeforeSteps(std::span<const Finding> findings, const Coverage& coverage)
+Recommendation recommendationWithoutSteps(std::span<const Finding> findings, const Coverage& coverage,
+                                          const FixWords& fixOf)
 {
     if (std::ranges::any_of(findings, isProblem)) {
         return recommending(coverage.live ? Advice::LookOnly : Advice::Wait);
@@ -210,7 +211,7 @@ Recommendation recommendationBeforeSteps(std::span<const Finding> findings, cons
     const auto question =
         std::ranges::find_if(findings, [](const Finding& each) { return each.has(Trait::Unsettled); });
     if (question != findings.end()) {
-        return recommending(coverage.live ? Advice::LookOnly : Advice::CheckAgain, question->repair.how);
+        return recommending(coverage.live ? Advice::LookOnly : Advice::CheckAgain, fixOf(*question));
     }
 
     if (coverage.live) {
@@ -230,16 +231,23 @@ Recommendation recommendationBeforeSteps(std::span<const Finding> findings, cons
     return recommending(coverage.isComplete() ? Advice::NothingToDo : Advice::CheckAgain);
 }
 
-Recommendation recommendationOf(const Assessment& assessment)
+} // namespace
+
+Recommendation recommendationBeforeSteps(std::span<const Finding> findings, const Coverage& coverage)
+{
+    return recommendationWithoutSteps(findings, coverage, [](const Finding& each) { return each.repair.how; });
+}
+
+Recommendation recommendationOf(const Assessment& assessment, const FixWords& fixOf)
 {
     if (std::ranges::any_of(assessment.findings, isProblem)) {
-        return StepSummary(assessment).inOneWord();
+        return StepSummary(assessment, fixOf).inOneWord();
     }
 
     // A note can hold a start too.
-    Recommendation action = recommendationBeforeSteps(assessment.findings, assessment.coverage);
+    Recommendation action = recommendationWithoutSteps(assessment.findings, assessment.coverage, fixOf);
     const bool isUnsafe = assessment.startPermission.state() == StartState::Unsafe;
-    return isUnsafe && action.advice == Advice::NothingToDo ? StepSummary(assessment).inOneWord() : action;
+    return isUnsafe && action.advice == Advice::NothingToDo ? StepSummary(assessment, fixOf).inOneWord() : action;
 }
 
 } // namespace core

@@ -5,10 +5,13 @@
 
 namespace core {
 
+/// Returns the fix of a finding as it may be shown.
+using FixWords = std::function<Text(const Finding&)>;
+
 /// Without a problem, what was read decides. With one, this says to wait for the steps.
 Recommendation recommendationBeforeSteps(std::span<const Finding> findings, const Coverage& coverage);
 
 /// The assessment must have its steps.
-Recommendation recommendationOf(const Assessment& assessment);
+Recommendation recommendationOf(const Assessment& assessment, const FixWords& fixOf);
 
 } // namespace core

@@ -180,9 +180,8 @@ Problem problemOf(std::span<const Finding> findings, const Verdict& verdict, con
         if (verdict.complete) {
             problem.details.insert(problem.details.end(), verdict.scope.begin(), verdict.scope.end());
         }
-        if (const Finding* const notice = leadingNotice(findings, verdict);
-            notice != nullptr && !notice->has(Trait::LimitsCoverage)) {
-            problem.details = {notice->sentence, notice->repair.how};
+        if (verdict.notice) {
+            problem.details = {findings[*verdict.notice].sentence};
         }
         problem.details.resize(std::min<std::size_t>(problem.details.size(), 2));
     }
@@ -276,10 +275,13 @@ Verdict verdictOf(std::span<const Finding> findings, const StartOutlook& outlook
         verdict.notChecked.push_back(
             sentence(CORE_TEXT("core", "These files do not show whether the open transactions are hanging.")));
     }
+    const Finding* const notice = leadingNotice(findings, verdict);
+    if (notice != nullptr && !anyProblem && !notice->has(Trait::LimitsCoverage)) {
+        verdict.notice = verdict.incidents.front().cause;
+    }
     verdict.problem = problemOf(findings, verdict, coverage);
     verdict.action = recommendationBeforeSteps(findings, coverage);
 
-    const Finding* const notice = leadingNotice(findings, verdict);
     const Finding* const lead = verdict.problem.id.empty() ? notice : &findings[verdict.incidents.front().cause];
     verdict.startup = nextStartupOf(findings, outlook, coverage, notice);
     verdict.dependsOnSettings = outlook.expiredSegments > 0 || (lead != nullptr && lead->has(Trait::DependsOnSettings));

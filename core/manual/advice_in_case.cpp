@@ -5,28 +5,14 @@
 #include "core/health/permission/permission_words.h"
 #include "core/report/ticket/markup.h"
 #include "core/steps/command_lines/fix_advice.h"
+#include "core/steps/slots/start_gate.h"
 
 namespace core {
 
 AdviceInCase::AdviceInCase(const Assessment& assessment)
-    : gate(gateOf(assessment))
+    : fixes{.gate = gateOf(assessment)}
     , permission(assessment.startPermission)
 {
-}
-
-Text AdviceInCase::fixOf(const LogMessage& message) const
-{
-    return adviceBehind(gate, adviceOfFix(message));
-}
-
-std::vector<Diagnosis> AdviceInCase::appliedTo(std::vector<Diagnosis> diagnoses) const
-{
-    for (Diagnosis& diagnosis : diagnoses) {
-        for (Finding& finding : diagnosis.findings) {
-            finding.repair.how = adviceBehind(gate, adviceOfFix(finding));
-        }
-    }
-    return diagnoses;
 }
 
 std::string AdviceInCase::permissionMarkdown(const Translate& translate) const

@@ -21,7 +21,6 @@
 #include "core/report/ticket/markup.h"
 #include "core/server_log/messages/message_rows.h"
 #include "core/server_log/quote_text.h"
-#include "core/steps/command_lines/fix_advice.h"
 
 namespace core {
 
@@ -352,13 +351,13 @@ std::string requestMarkdown(const Step& request, const Translate& translate)
 }
 
 std::string answersMarkdown(std::span<const LogAnswer> answers, std::span<const Diagnosis> diagnoses,
-                            const Translate& translate)
+                            const CaseFixes& fixes, const Translate& translate)
 {
     const bool diagnosesAsk =
         std::ranges::any_of(diagnoses, [](const Diagnosis& each) { return !each.requests.empty(); });
     std::string out;
     for (const LogAnswer& answer : answers) {
-        const std::string text = translate(sentencesAsOneText({answer.verdict, answer.explanation}));
+        const std::string text = translate(sentencesAsOneText({answer.verdict, fixes.explanationOf(answer)}));
         out += fmt::format("{}\n\n{}\n\n", markdownEscaped(translate(headingOf(answer))), markdownEscaped(text));
         if (answer.request && !diagnosesAsk) {
             out += requestMarkdown(*answer.request, translate) + '\n';
@@ -492,7 +491,7 @@ Result<std::vector<Diagnosis>> diagnose(std::vector<Diagnosis> diagnoses, const 
     return diagnoses;
 }
 
-std::string diagnosisMarkdown(const Diagnosis& diagnosis, const Translate& translate)
+std::string diagnosisMarkdown(const Diagnosis& diagnosis, const CaseFixes& fixes, const Translate& translate)
 {
     const std::string path = pathMarkdown(diagnosis.place.dir, diagnosis.place.file);
     std::string state = translate(sentence(kStateTexts.at(static_cast<std::size_t>(diagnosis.state)).sentence));
@@ -515,8 +514,8 @@ std::string diagnosisMarkdown(const Diagnosis& diagnosis, const Translate& trans
     for (const Finding& finding : diagnosis.findings) {
         const std::string where = pathMarkdown(finding.dir, finding.file);
         out += fmt::format("- {}{} {} (`{}`)\n", where == path || where.empty() ? "" : where + ": ",
-                           markdownEscaped(translate(finding.sentence)), markdownEscaped(translate(finding.repair.how)),
-                           finding.id);
+                           markdownEscaped(translate(finding.sentence)),
+                           markdownEscaped(translate(fixes.fixOf(finding).how)), finding.id);
     }
     for (const Step& request : diagnosis.requests) {
         out += requestMarkdown(request, translate);
@@ -526,13 +525,13 @@ std::string diagnosisMarkdown(const Diagnosis& diagnosis, const Translate& trans
 
 std::string matchesMarkdown(std::span<const LogMatch> matches, std::span<const Diagnosis> diagnoses,
                             const Translate& translate, const std::function<std::string(std::size_t)>& nextStep,
-                            std::span<const LogAnswer> answers, AdviceGate gate)
+                            std::span<const LogAnswer> answers, const CaseFixes& fixes)
 {
     const bool failed = std::ranges::any_of(matches, [](const LogMatch& each) { return failureSentence(each.role); });
     const bool alone = matches.size() == 1;
 
     // A message that matters gets a section. The others are only listed at the end.
-    std::string out = answersMarkdown(answers, diagnoses, translate);
+    std::string out = answersMarkdown(answers, diagnoses, fixes, translate);
     std::string unknown;
     std::string sideNotes;
     for (const LogMatch& match : matches) {
@@ -553,12 +552,11 @@ std::string matchesMarkdown(std::span<const LogMatch> matches, std::span<const D
 
         out += fmt::format("## {}\n\n", title) + occurrenceMarkdown(match, alone, translate);
         const bool answerHasMeaning = answer != answers.end() && answer->kind == LogAnswer::Kind::NotInFiles;
-        const std::string entry =
-            messageMarkdown(*match.message, adviceBehind(gate, adviceOfFix(*match.message)), translate);
+        const std::string entry = messageMarkdown(*match.message, fixes.fixOf(*match.message), translate);
         out += answerHasMeaning ? withoutFirstParagraph(entry) : entry;
         for (std::size_t i = 0; i < diagnoses.size() && match.byPartition.empty(); ++i) {
             if (diagnoses[i].message == match.message) {
-                out += diagnosisMarkdown(diagnoses[i], translate) + nextStep(i);
+                out += diagnosisMarkdown(diagnoses[i], fixes, translate) + nextStep(i);
             }
         }
         if (match.morePlaces) {

@@ -4,7 +4,7 @@
 #include "core/health/assessment.h"
 #include "core/health/model/log_answer.h"
 #include "core/server_log/log_story.h"
-#include "core/steps/follow_steps.h"
+#include "core/steps/case_fixes.h"
 
 namespace core {
 
@@ -45,11 +45,11 @@ std::vector<Diagnosis> diagnosesOf(std::span<const LogMatch> matches);
 Result<std::vector<Diagnosis>> diagnose(std::vector<Diagnosis> diagnoses, const Case& subject,
                                         const RunContext& context, std::vector<LogAnswer>* answers = nullptr);
 
-std::string diagnosisMarkdown(const Diagnosis& diagnosis, const Translate& translate = inEnglish);
+std::string diagnosisMarkdown(const Diagnosis& diagnosis, const CaseFixes& fixes, const Translate& translate);
 /// Each message with its diagnoses. `nextStep` returns the Markdown to put after the diagnosis with that index. The
 /// `answers` come first, and a message that is over gets no advice.
 std::string matchesMarkdown(std::span<const LogMatch> matches, std::span<const Diagnosis> diagnoses,
                             const Translate& translate, const std::function<std::string(std::size_t)>& nextStep,
-                            std::span<const LogAnswer> answers = {}, AdviceGate gate = AdviceGate::Open);
+                            std::span<const LogAnswer> answers = {}, const CaseFixes& fixes = {});
 
 } // namespace core

@@ -19,6 +19,7 @@
 #include "core/report/tables/answer_text.h"
 #include "core/report/tables/follow_up_json.h"
 #include "core/report/tables/permission_json.h"
+#include "core/steps/case_fixes.h"
 
 namespace core {
 
@@ -127,7 +128,7 @@ void writeCauseOnHost(JsonWriter& json, const ClusterReport& report, std::size_t
     writeOptionalText(json, "place", report.sources[ownFindings.front()].path);
     json.member("sentence", english(example.sentence));
     writeOptionalText(json, "cause", example.cause);
-    writeOptionalText(json, "fix", example.repair.how);
+    writeOptionalText(json, "fix", fixesOf(&report.assessment).fixOf(example).how);
     json.endObject();
 }
 

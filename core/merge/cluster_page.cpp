@@ -12,6 +12,7 @@
 #include "core/report/ticket/follow_up_section.h"
 #include "core/report/ticket/report_question.h"
 #include "core/report/ticket/report_words.h"
+#include "core/steps/case_fixes.h"
 
 namespace core {
 
@@ -143,7 +144,7 @@ private:
         if (const std::string likelyCause = translated(cause.cause); !likelyCause.empty()) {
             explanation.rows.push_back({translated(CORE_TEXT("core", "Likely cause")), likelyCause});
         }
-        if (const std::string fix = translated(cause.repair.how); !fix.empty()) {
+        if (const std::string fix = translated(fixesOf(&report_.assessment).fixOf(cause).how); !fix.empty()) {
             explanation.rows.push_back({translated(CORE_TEXT("core", "Fix")), fix});
         }
         blocks_.push_back(std::move(explanation));

@@ -137,9 +137,10 @@ Actions checksInPlaceOfAdvice(const Finding& cause, const WorkOfHost& work)
 
 } // namespace
 
-void writeSourceOfAdvice(JsonWriter& json, const Finding& finding)
+void writeSourceOfAdvice(JsonWriter& json, const Finding& finding, const CaseFixes& fixes)
 {
-    if (finding.harmless || !hasFixOfCatalogue(finding)) {
+    const bool isOverruledBySteps = fixes.fixOf(finding).how != finding.repair.how;
+    if (finding.harmless || isOverruledBySteps || !hasFixOfCatalogue(finding)) {
         return;
     }
 

@@ -6,11 +6,12 @@
 #include "core/health/model/step.h"
 #include "core/merge/untrusted_json.h"
 #include "core/report/text/json_writer.h"
+#include "core/steps/case_fixes.h"
 
 namespace core {
 
 /// On the host: adds the member "advice" to a finding, unless its fix was worded for the case.
-void writeSourceOfAdvice(JsonWriter& json, const Finding& finding);
+void writeSourceOfAdvice(JsonWriter& json, const Finding& finding, const CaseFixes& fixes);
 
 /// Returns `finding` with the facts of `json`, and with this version's advice. Nothing if those facts do not give it,
 /// as in every result before Seglens 0.10.

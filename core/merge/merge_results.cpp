@@ -40,8 +40,7 @@
 #include "core/merge/result_rounds.h"
 #include "core/merge/wiped_hosts.h"
 #include "core/merge/wrongly_formatted_hosts.h"
-#include "core/steps/command_lines/fix_advice.h"
-#include "core/steps/follow_steps.h"
+#include "core/steps/case_fixes.h"
 #include "core/steps/open_questions.h"
 
 namespace core {
@@ -165,12 +164,7 @@ QuestionedBrokers brokersOnHostsOf(const std::vector<const Finding*>& findings, 
 /// Each host has worded its advice without knowing of the holds on the others.
 void withholdAdviceOfHosts(ClusterReport& report)
 {
-    const AdviceGate gate = gateOf(report.assessment);
-    for (Finding& finding : report.assessment.findings) {
-        if (const Action advice = adviceOfFix(finding); isGated(advice)) {
-            finding.repair.how = adviceBehind(gate, advice);
-        }
-    }
+    report.assessment.fixes = std::make_shared<const CaseFixes>(CaseFixes{.gate = gateOf(report.assessment)});
     for (const BrokerPermission& broker : report.assessment.startPermission.brokers) {
         HostSummary& host = report.hosts[*broker.broker];
         if (broker.state() == StartState::Unsafe && host.startPermission.state() != StartState::Unsafe) {

@@ -4,7 +4,7 @@
 //   2. Whichever it was, the open questions and the rescue of deleted segments fill their own slots.
 //   3. The start is judged with its hold as a fact, and the renderer words the procedure (procedure/render.h).
 //   4. The problems that a copy of a running broker would explain become one question (source_question.h).
-//   5. All other advice is made to agree with the steps (follow_steps.h), and the affected records get their states
+//   5. The steps decide how the general fixes may be shown (case_fixes.h), and the affected records get their states
 //      after them (affected_after_steps.h).
 //
 // Two lists are called incidents. `verdict.incidents` has each occurrence, such as a corrupt batch in orders-0 and one
@@ -22,11 +22,12 @@
 #include "core/health/assess/case_progress.h"
 #include "core/health/log_answers/evidence_check.h"
 #include "core/health/permission/permission_of_case.h"
+#include "core/health/recommendation.h"
 #include "core/health/verdict/mark_assumptions.h"
 #include "core/health/verdict/source_question.h"
+#include "core/steps/case_fixes.h"
 #include "core/steps/disks/failing_disks_of_case.h"
 #include "core/steps/disks/rescue_steps.h"
-#include "core/steps/follow_steps.h"
 #include "core/steps/open_questions.h"
 #include "core/steps/places/collector_calls.h"
 #include "core/steps/places/places_of_case.h"
@@ -221,7 +222,10 @@ void concludeAssessment(const Case& subject, const AssessOptions& options, Asses
     if (std::ranges::any_of(assessment.findings, assumesCrash)) {
         askForSource(assessment, brokerNamerOf(subject));
     }
-    followSteps(assessment);
+
+    assessment.fixes = std::make_shared<const CaseFixes>(fixesBySteps(assessment));
+    assessment.verdict.action =
+        recommendationOf(assessment, [&assessment](const Finding& each) { return assessment.fixes->fixOf(each).how; });
     completeAffected(assessment, subject, procedures.result.get(), context.withoutProgress());
 }
 

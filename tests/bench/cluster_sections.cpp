@@ -29,7 +29,7 @@ std::string findingLine(const std::string& dir, bool harmless)
         core::sentence("A sentence that is about as long as those of real findings.");
     std::string line = "{";
     core::JsonWriter json(line);
-    core::writeFinding(json, {.dir = dir}, finding);
+    core::writeFinding(json, {.dir = dir}, finding, {});
     return line + "}\n";
 }
 

@@ -10,7 +10,7 @@ inline core::Recommendation recommendedFor(std::vector<core::Finding> findings)
     core::Assessment assessment;
     assessment.findings = std::move(findings);
     assessment.verdict = core::verdictOf(assessment.findings);
-    return core::recommendationOf(assessment);
+    return core::recommendationOf(assessment, [](const core::Finding& each) { return each.repair.how; });
 }
 
 } // namespace test

@@ -236,6 +236,12 @@ private:
             file.text.find("system_clock::now") != std::string::npos) {
             broken.push_back(fmt::format("{} reads the system clock: use RunContext::clock", file.path));
         }
+        const bool showsAnswers = file.path.starts_with("app/") || file.path.starts_with("ui/") ||
+                                  file.path.starts_with("core/report/tables/") ||
+                                  file.path.starts_with("core/report/ticket/") || file.path.starts_with("core/manual/");
+        if (showsAnswers && file.text.find("repair.how") != std::string::npos) {
+            broken.push_back(fmt::format("{} reads a general fix, which can be unsafe: use CaseFixes", file.path));
+        }
         checkSystemCalls(file);
         checkTypeNames(file);
         checkIdentities(file);

@@ -531,7 +531,7 @@ void TestReportDialog::formulasAreDefused()
         finding.file = "=cmd|' /C calc'!A0";
         finding.dir = "+a-0";
         finding.sentence = {{sentence, ""}, {}, {}};
-        return QString::fromStdString(core::findingsCsv(std::span(&finding, 1), {}));
+        return QString::fromStdString(core::findingsCsv(std::span(&finding, 1), {}, {}));
     };
     QVERIFY(row("fine").contains(u"\"'+a-0\",,\"'=cmd|' /C calc'!A0\""_s));
     QVERIFY(row("-1 and \"more\"").contains(u"\"'-1 and \"\"more\"\"\""_s));

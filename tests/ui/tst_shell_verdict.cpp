@@ -63,7 +63,7 @@ core::Recommendation actionOf(const std::vector<core::Finding>& findings, bool l
     assessment.coverage = coverageOf(false, live);
     assessment.steps = {core::Step(core::Action{.kind = core::StepSpec::Start})};
     assessment.startPermission.brokers = {{.ownStartup = {core::StartState::Safe}, .peers = {core::StartState::Safe}}};
-    return core::recommendationOf(assessment);
+    return core::recommendationOf(assessment, [](const core::Finding& each) { return each.repair.how; });
 }
 
 } // namespace

@@ -14,6 +14,7 @@
 #include <algorithm>
 
 #include "core/offsets/account_text.h"
+#include "core/steps/case_fixes.h"
 #include "core/steps/disks/rescue_steps.h"
 #include "ui/document/document.h"
 #include "ui/document/failing_disk.h"
@@ -273,7 +274,8 @@ Section wayBackSection(const ViewContext& context, const core::AccountRange& ran
     section.add(AbsenceText::tr("How to get them back"), SectionLine::Style::Subheading);
     section.add(isLoss ? openQuestionLine(document) : QString());
     if (known) {
-        section.add(advice.isEmpty() ? localized(known->fix->repair.how) : advice);
+        const core::Repair fix = core::fixesOf(document.assessment().get()).fixOf(*known->fix);
+        section.add(advice.isEmpty() ? localized(fix.how) : advice);
     } else if (range.state == core::OffsetState::Missing && std::ranges::any_of(document.findings(), mayBeHeldOpen)) {
         section.add(localized(core::fixByRescue()));
     } else {

@@ -304,6 +304,7 @@ core::Assessment partOf(const core::Case& subject, const core::Assessment& whole
     part.verdict.affectedList = std::make_shared<const core::AffectedRecords>(
         whole.verdict.affected().onReplica(core::lastName(dir), share.logDir));
     part.followUps = whole.followUps;
+    part.fixes = whole.fixes;
     return part;
 }
 

@@ -87,7 +87,7 @@ QString headline(const core::Finding& finding)
     return sentence;
 }
 
-QString asPlainText(const core::Finding& finding)
+QString asPlainText(const core::Finding& finding, const core::CaseFixes& fixes)
 {
     QStringList lines;
     const auto fact = [&lines](const QString& label, const QString& value) {
@@ -110,8 +110,9 @@ QString asPlainText(const core::Finding& finding)
     }
     fact(HealthText::tr("Likely cause"), localized(finding.cause));
     fact(HealthText::tr("Broker"), localized(finding.broker));
-    fact(HealthText::tr("Fix"), localized(finding.repair.how));
-    fact(HealthText::tr("Cost"), localized(finding.repair.loses));
+    const core::Repair fix = fixes.fixOf(finding);
+    fact(HealthText::tr("Fix"), localized(fix.how));
+    fact(HealthText::tr("Cost"), localized(fix.loses));
     fact(HealthText::tr("Rule"), QString::fromStdString(finding.id));
     return lines.join(QLatin1Char('\n'));
 }

@@ -4,6 +4,7 @@
 #include <QString>
 
 #include "core/health/catalogue/finding.h"
+#include "core/steps/case_fixes.h"
 #include "ui/look/tints.h"
 
 namespace ui {
@@ -25,6 +26,6 @@ QString commandOf(const core::Finding& finding);
 /// The sentence as a title: without its full stop.
 QString headline(const core::Finding& finding);
 /// All that the page knows of it, for a mail or a ticket.
-QString asPlainText(const core::Finding& finding);
+QString asPlainText(const core::Finding& finding, const core::CaseFixes& fixes);
 
 } // namespace ui

@@ -212,7 +212,8 @@ std::vector<ManualStep> manualSteps(const ProblemFacts& facts)
     }
 
     // Without steps of its own, it gets the general fix of its kind.
-    const core::Repair& fix = facts.fix.repair.how.empty() ? finding.repair : facts.fix.repair;
+    const core::Repair ofIncident = facts.fixes.fixOf(facts.fix);
+    const core::Repair fix = ofIncident.how.empty() ? facts.fixes.fixOf(finding) : ofIncident;
     const QString cost = fix.loses.empty() ? QString() : localized(core::lossSentence(fix.loses));
     const QString advice = paragraphOf({localized(fix.how), cost, canPlan(finding) ? facts.obstacle : QString()});
     if (!advice.isEmpty()) {
@@ -324,13 +325,14 @@ FactList::Facts furtherFacts(const ProblemFacts& facts, const ProblemWords& said
     for (const ManualStep& step : said.toDo) {
         all += step.text + QString::fromStdString(step.command);
     }
+    const core::Repair fix = facts.fixes.fixOf(finding);
     FactList::Facts further{{ProblemText::tr("Finding"), localized(finding.sentence)},
                             {ProblemText::tr("Likely cause"), localized(finding.cause)},
                             {ProblemText::tr("Broker"), localized(finding.broker)},
                             {ProblemText::tr("Consumers"), localized(core::consumersText(finding))},
-                            {ProblemText::tr("Fix"), localized(finding.repair.how)},
+                            {ProblemText::tr("Fix"), localized(fix.how)},
                             {ProblemText::tr("Command"), commandOf(finding)},
-                            {ProblemText::tr("Cost"), localized(finding.repair.loses)}};
+                            {ProblemText::tr("Cost"), localized(fix.loses)}};
     std::erase_if(further, [&all](const auto& fact) { return all.contains(fact.second); });
 
     const QString count = formatCount(finding.count);

@@ -7,6 +7,7 @@
 #include "core/health/assessment.h"
 #include "core/health/catalogue/marks.h"
 #include "core/report/sheets/marked_place.h"
+#include "core/steps/case_fixes.h"
 #include "ui/look/fact_list.h"
 
 namespace ui {
@@ -15,9 +16,10 @@ namespace ui {
 struct ProblemFacts {
     const core::Finding& finding;
     std::size_t place = 0;
-    const core::MarkedPlace& marked;           // empty until it is read
-    const core::Finding& cause;                // of its incident; may be the finding itself
-    const core::Finding& fix;                  // the one of its incident whose fix comes first
+    const core::MarkedPlace& marked; // empty until it is read
+    const core::Finding& cause;      // of its incident; may be the finding itself
+    const core::Finding& fix;        // the one of its incident whose fix comes first
+    const core::CaseFixes& fixes;
     const core::Account* account = nullptr;    // null until the offsets are known
     const core::Assessment* checked = nullptr; // null while the check runs
     std::optional<core::Offset> nextSegment = {};

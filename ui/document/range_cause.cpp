@@ -6,6 +6,7 @@
 #include "core/health/consumer_effects.h"
 #include "core/health/incident_text.h"
 #include "core/payload/cluster_state.h"
+#include "core/steps/case_fixes.h"
 #include "ui/document/document.h"
 #include "ui/document/repair_request.h"
 
@@ -73,7 +74,8 @@ std::optional<RangeCause> causeOtherThanLoss(const Document& document, const cor
             continue;
         }
         const RangeCause found{&findings[incident.cause], &findings[incident.fix]};
-        if (explainsAbsence(*found.cause) && explainsAbsence(*found.fix) && !found.fix->repair.how.empty()) {
+        const bool hasFix = !core::fixesOf(document.assessment().get()).fixOf(*found.fix).how.empty();
+        if (explainsAbsence(*found.cause) && explainsAbsence(*found.fix) && hasFix) {
             return found;
         }
     }

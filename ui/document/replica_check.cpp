@@ -8,6 +8,7 @@
 #include "core/health/assess/case_progress.h"
 #include "core/health/assess/first_glance.h"
 #include "core/io/path.h"
+#include "core/steps/case_fixes.h"
 #include "ui/document/document.h"
 
 namespace ui {
@@ -64,13 +65,6 @@ std::optional<core::UnreadPlace> firstPlaceIn(const core::PartitionDir& partitio
     }
     const core::Offset first = partition.segments.front().base;
     return core::UnreadPlace{.segment = first, .offset = first};
-}
-
-/// The steps can withhold the fix of a finding (core/steps/follow_steps.h).
-bool haveOtherFixes(std::span<const core::Finding> before, std::span<const core::Finding> after)
-{
-    const auto fixOf = [](const core::Finding& finding) -> const core::Text& { return finding.repair.how; };
-    return !std::ranges::equal(before, after, {}, fixOf, fixOf);
 }
 
 } // namespace
@@ -215,8 +209,12 @@ void ReplicaCheck::advise()
 void ReplicaCheck::takeAdvice(const SharedAssessment& withSteps)
 {
     assessment_ = withSteps;
-    if (haveOtherFixes(findings_, assessment_->findings)) {
-        findings_ = assessment_->findings;
+
+    const core::CaseFixes& fixes = core::fixesOf(assessment_.get());
+    const auto hasOtherFix = [&fixes](const core::Finding& each) {
+        return fixes.fixOf(each).how != core::CaseFixes().fixOf(each).how;
+    };
+    if (std::ranges::any_of(findings_, hasOtherFix)) {
         emit findingsChanged();
     }
 }

@@ -213,6 +213,7 @@ ProblemFacts FindingDetail::facts(const core::Assessment* checked, const core::A
             .marked = picture_->place(),
             .cause = *choice_.cause,
             .fix = *choice_.fix,
+            .fixes = core::fixesOf(document.assessment().get()),
             .account = account,
             .checked = checked,
             .nextSegment = segment != nullptr ? segment->nextBase : std::nullopt,
@@ -274,7 +275,7 @@ void FindingDetail::showPlace(const ProblemFacts& facts, const ProblemWords& sai
 
     if (!showsFacts_ && facts.isAboutAbsence()) {
         const core::OffsetSpan offsets = facts.range()->offsets;
-        absence_->setAdvice(localized(facts.fix.repair.how));
+        absence_->setAdvice(localized(facts.fixes.fixOf(facts.fix).how));
         absence_->setOffset(offsets.from);
         show(absence_, tr("Where are offsets %1?").arg(rangeText(offsets.from.value, offsets.to.value)), {});
     } else if (!showsFacts_ && showsRows()) {

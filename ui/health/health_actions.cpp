@@ -153,9 +153,11 @@ void HealthView::addFindingActions(QMenu& menu)
     }
 
     menu.addSeparator();
-    menu.addAction(tr("Copy Finding"), this, [finding] { copyText(asPlainText(*finding)); });
-    menu.addAction(tr("Copy as JSON"), this,
-                   [finding] { copyText(QString::fromStdString(core::findingsJson(std::vector{*finding}))); });
+    const core::CaseFixes fixes = core::fixesOf(context_.document.assessment().get());
+    menu.addAction(tr("Copy Finding"), this, [finding, fixes] { copyText(asPlainText(*finding, fixes)); });
+    menu.addAction(tr("Copy as JSON"), this, [finding, fixes] {
+        copyText(QString::fromStdString(core::findingsJson(std::vector{*finding}, fixes)));
+    });
     if (!commandOf(*finding).isEmpty()) {
         menu.addAction(tr("Copy Command"), this, [finding] { copyText(commandOf(*finding)); });
     }
@@ -257,7 +259,7 @@ void HealthView::copyFindings(const std::vector<std::size_t>& numbers) const
 {
     QStringList texts;
     for (const std::size_t number : numbers) {
-        texts << asPlainText(findings_->at(number));
+        texts << asPlainText(findings_->at(number), core::fixesOf(context_.document.assessment().get()));
     }
     copyText(texts.join(QStringLiteral("\n\n")));
 }
@@ -276,13 +278,14 @@ void HealthView::exportTo(const QString& file)
 {
     const core::ReportLanguage language = reportLanguage(currentLanguage());
     const std::vector<core::Finding> findings = shownFindings();
+    const core::CaseFixes& fixes = core::fixesOf(context_.document.assessment().get());
     std::string content;
     if (file.endsWith(QLatin1String(".json"))) {
-        content = core::findingsJson(findings);
+        content = core::findingsJson(findings, fixes);
     } else if (file.endsWith(QLatin1String(".csv"))) {
-        content = core::findingsCsv(findings, language);
+        content = core::findingsCsv(findings, fixes, language);
     } else {
-        content = core::findingsMarkdown(findings, context_.document.title().toStdString(), language);
+        content = core::findingsMarkdown(findings, fixes, context_.document.title().toStdString(), language);
     }
     exportText(context_, file, {}, [content] { return content; });
 }

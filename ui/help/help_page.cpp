@@ -106,7 +106,7 @@ core::Result<CheckedLines> checkLines(std::span<const core::LogMatch> matches,
     if (core::needsPermission(matches, diagnoses.value())) {
         inCase = core::AdviceInCase(core::assessForStart(subject, context));
     }
-    return CheckedLines{inCase.appliedTo(diagnoses.value()), inCase};
+    return CheckedLines{diagnoses.value(), inCase};
 }
 
 } // namespace
@@ -252,7 +252,7 @@ void HelpPage::check()
     }
 
     status_ = tr("Checking the files…");
-    inCase_.gate = core::AdviceGate::Conditional; // until the files have told
+    inCase_.fixes.gate = core::AdviceGate::Conditional; // until the files have told
     document.run<CheckedLines>(
         this, QStringLiteral("diagnosis"), status_,
         [matches = matches_, diagnoses = diagnoses_, input, widens,
@@ -397,7 +397,7 @@ void HelpPage::refresh()
         }
         return links.toStdString() + "\n\n";
     };
-    std::string markdown = core::matchesMarkdown(matches_, diagnoses_, inWindowLanguage, linksOf, {}, inCase_.gate);
+    std::string markdown = core::matchesMarkdown(matches_, diagnoses_, inWindowLanguage, linksOf, {}, inCase_.fixes);
     markdown += inCase_.permissionMarkdown(inWindowLanguage);
     markdown += core::markdownEscaped(status_.toStdString());
     if (markdown.empty()) {

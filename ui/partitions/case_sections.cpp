@@ -8,6 +8,7 @@
 #include "core/health/follow_up/follow_up_words.h"
 #include "core/health/log_answers/recent_deletions.h"
 #include "core/health/permission/permission_words.h"
+#include "core/steps/case_fixes.h"
 #include "core/steps/command_lines/case_commands.h"
 #include "ui/document/names.h"
 #include "ui/document/selection.h"
@@ -86,7 +87,7 @@ Section logAnswerSection(const CaseAnswer& answer, const core::LogAnswer& line,
     section.add(shownName(QString::fromStdString(line.line)), SectionLine::Style::Quote);
     section.lines.push_back({.text = localized(line.verdict),
                              .style = SectionLine::Style::Strong,
-                             .remark = localized(line.explanation),
+                             .remark = localized(core::fixesOf(answer.assessment.get()).explanationOf(line)),
                              .look = lookOfAnswer(line, *answer.assessment)});
     if (line.request) {
         section.add(QString::fromStdString(line.request->command), SectionLine::Style::Command);
@@ -180,7 +181,7 @@ Section requestSection(const CaseAnswer& answer)
         };
         const bool isStep = std::ranges::count(assessment.steps, request.command, &core::Step::command) > 0;
         if (!isStep && std::ranges::none_of(core::shownAnswers(assessment.answers), asksTheSame)) {
-            section.add(localized(request.text));
+            section.add(localized(core::sentenceOf(request)));
             section.add(QString::fromStdString(request.command), SectionLine::Style::Command);
         }
     }

@@ -11,6 +11,7 @@
 #include "core/health/problem_order.h"
 #include "core/health/verdict/source_question.h"
 #include "core/io/path.h"
+#include "core/steps/case_fixes.h"
 #include "ui/document/demo.h"
 #include "ui/document/document.h"
 #include "ui/document/failing_disk.h"
@@ -46,8 +47,13 @@ VerdictWords wordsSoFar(const Document& document)
     } else if (result != nullptr && result->verdict.problem.severity && result->steps.empty()) {
         coverage.progress = core::Coverage::Progress::Stopped; // during the rehearsal
     }
-    return wordVerdict(document.verdict(), coverage,
-                       result != nullptr ? std::span(result->steps) : std::span<const core::Step>());
+
+    VerdictWords words = wordVerdict(document.verdict(), coverage,
+                                     result != nullptr ? std::span(result->steps) : std::span<const core::Step>());
+    if (result != nullptr && result->verdict.notice) {
+        words.details << localized(core::fixesOf(result.get()).fixOf(result->findings[*result->verdict.notice]).how);
+    }
+    return words;
 }
 
 std::vector<const core::CaseIncident*> incidentsInView(const Document& document, const core::Assessment& result)

@@ -32,8 +32,8 @@
 #include "core/segment/open_input.h"
 #include "core/segment/without_topics.h"
 #include "core/steps/advise.h"
-#include "core/steps/follow_steps.h"
 #include "core/merge/finding_advice.h"
+#include "core/steps/case_fixes.h"
 
 namespace app {
 
@@ -150,7 +150,7 @@ public:
         }
         if (!showsIncidents()) {
             for (const core::Finding& finding : std::span(result.findings).subspan(listed_)) {
-                list(finding);
+                list(finding, core::fixesOf(&result));
             }
         }
         document_.endRows();
@@ -289,7 +289,7 @@ private:
                 // The steps may withhold such a fix. Later findings wait with it, since incidents count on their order.
                 awaitsSteps_ = awaitsSteps_ || core::mayStepsChangeFix(finding);
                 if (!awaitsSteps_) {
-                    list(finding);
+                    list(finding, core::CaseFixes());
                 }
             };
         }
@@ -344,7 +344,7 @@ private:
         return {core::escapeName(path), dir == input.opened.partitionDir ? "" : core::escapeName(dir)};
     }
 
-    void list(const core::Finding& finding)
+    void list(const core::Finding& finding, const core::CaseFixes& fixes)
     {
         if (listed_ == limit_ || session_.mustEnd()) {
             return;
@@ -352,13 +352,13 @@ private:
         ++listed_;
         const core::FindingOrigin origin = originOf(finding.input, finding.dir);
         document_.object([&](core::JsonWriter& json) {
-            core::writeFinding(json, origin, finding);
+            core::writeFinding(json, origin, finding, fixes);
             if (isStreaming()) {
-                core::writeSourceOfAdvice(json, finding);
+                core::writeSourceOfAdvice(json, finding, fixes);
             }
         });
         if (document_.isText()) {
-            writeLines(core::findingLines(origin, finding, say_));
+            writeLines(core::findingLines(origin, finding, fixes, say_));
         }
     }
 
@@ -381,7 +381,7 @@ private:
                 core::writeRecentDeletions(json.key("recentDeletions"), *result.deletions);
             }
             core::writeFollowUps(json, result.followUps.get());
-            core::writeLogAnswers(json, result.answers);
+            core::writeLogAnswers(json, result.answers, core::fixesOf(&result));
             writeAccounts(json.key("accounts"), result.accounts);
             if (isStreaming()) {
                 core::writeResultLogDirs(json.key("logDirs"), std::move(replicas_).finish(result));

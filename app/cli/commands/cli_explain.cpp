@@ -216,10 +216,6 @@ private:
             return;
         }
         inCase_ = core::AdviceInCase(core::assessForStart(subject, session_.context()));
-        diagnoses_ = inCase_.appliedTo(std::move(diagnoses_));
-        for (core::LogAnswer& answer : answers_) {
-            core::applyGate(inCase_.gate, answer);
-        }
     }
 
     void writePermission()
@@ -306,7 +302,7 @@ private:
         }
 
         const auto nextStep = [this](std::size_t index) { return repairHint(diagnoses_[index]); };
-        print(core::matchesMarkdown(asked, diagnoses_, say_, nextStep, core::shownAnswers(answers_), inCase_.gate));
+        print(core::matchesMarkdown(asked, diagnoses_, say_, nextStep, core::shownAnswers(answers_), inCase_.fixes));
         document_.beginRows("messages");
         for (const core::LogMatch& match : matches_) {
             if (!core::isKnown(match)) {
@@ -317,7 +313,7 @@ private:
                 json.member("title", match.message->title);
                 json.member("meaning", match.message->meaning);
                 json.member("versions", match.message->versions);
-                json.member("fix", core::english(inCase_.fixOf(*match.message)));
+                json.member("fix", core::english(inCase_.fixes.fixOf(*match.message)));
                 json.member("count", match.count);
                 json.member("firstLine", match.firstLine);
                 json.member("morePlaces", match.morePlaces);
@@ -333,7 +329,7 @@ private:
             answer.incident.reset();
         }
         if (!answers_.empty()) {
-            document_.members([&](core::JsonWriter& json) { core::writeLogAnswers(json, answers_); });
+            document_.members([&](core::JsonWriter& json) { core::writeLogAnswers(json, answers_, inCase_.fixes); });
         }
     }
 
@@ -364,7 +360,7 @@ private:
         for (const core::Diagnosis& each : diagnoses_) {
             // The diagnosis of a log message has been printed with the message.
             if (each.message == nullptr) {
-                print(core::diagnosisMarkdown(each, say_) + repairHint(each));
+                print(core::diagnosisMarkdown(each, inCase_.fixes, say_) + repairHint(each));
             }
             document_.object([&](core::JsonWriter& json) {
                 json.member("message", nameOrNull(each.message == nullptr ? "" : each.message->id));
@@ -378,7 +374,7 @@ private:
                 json.key("findings").beginArray();
                 for (const core::Finding& finding : each.findings) {
                     json.beginObject();
-                    core::writeFinding(json, {.dir = core::escapeName(finding.dir)}, finding);
+                    core::writeFinding(json, {.dir = core::escapeName(finding.dir)}, finding, inCase_.fixes);
                     json.endObject();
                 }
                 json.endArray();

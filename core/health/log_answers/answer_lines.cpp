@@ -503,8 +503,6 @@ private:
             reasons.insert(reasons.begin(),
                            sentence(CORE_TEXT("core", "The error that matters is another one: %1."), {title}));
         }
-        answer.beforeAdvice = sentencesAsOneText(reasons);
-        reasons.push_back(answer.advice);
         answer.explanation = sentencesAsOneText(reasons);
         return answer;
     }

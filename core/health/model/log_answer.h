@@ -42,8 +42,7 @@ struct LogAnswer {
     std::optional<std::size_t> finding = {};  // the line's own, in Assessment::findings
     std::optional<std::size_t> incident = {}; // in Assessment::incidents; only a problem
 
-    // A note has no steps, so its explanation can end with the line's general advice. These are then its two parts.
-    Text beforeAdvice = {};
+    /// A note has no steps, so the line's general advice can follow its explanation (core/steps/case_fixes.h).
     Text advice = {};
 };
 

@@ -38,6 +38,7 @@
 #include "core/report/tables/check_text.h"
 #include "core/report/tables/log_answer_rows.h"
 #include "core/report/text/readable.h"
+#include "core/steps/case_fixes.h"
 
 namespace core {
 
@@ -644,8 +645,8 @@ private:
                 continue;
             }
             const bool answers = !assessment_.coverage.onlyEvidence && causeOf(*note).has(Trait::Logged);
-            notes.push_back(
-                indentedParagraph(say(causeOf(*note).repair.how), Tone::Plain, answers ? Spare::Detail : Spare::Aside));
+            const Text fix = fixesOf(&assessment_).fixOf(causeOf(*note)).how;
+            notes.push_back(indentedParagraph(say(fix), Tone::Plain, answers ? Spare::Detail : Spare::Aside));
         }
 
         const std::optional<Step>& further = assessment_.further;

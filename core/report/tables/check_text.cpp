@@ -68,7 +68,8 @@ std::string findingPath(const FindingOrigin& origin, const Finding& finding)
                                                          : std::filesystem::path(path).lexically_normal().string();
 }
 
-std::vector<TonedLine> findingLines(const FindingOrigin& origin, const Finding& finding, const Translate& say)
+std::vector<TonedLine> findingLines(const FindingOrigin& origin, const Finding& finding, const CaseFixes& fixes,
+                                    const Translate& say)
 {
     std::vector<TonedLine> lines{findingHeading(origin, finding, say)};
     const auto add = [&](const char* label, const Text& text, Tone tone) {
@@ -80,7 +81,7 @@ std::vector<TonedLine> findingLines(const FindingOrigin& origin, const Finding& 
     add("%1", consumersText(finding), Tone::Plain);
     add(CORE_TEXT("core", "likely cause: %1"), finding.harmless ? Text{} : finding.cause, Tone::Dim);
     add(brokerLabel(finding.effect), finding.broker == finding.sentence ? Text{} : finding.broker, Tone::Dim);
-    add(CORE_TEXT("core", "fix: %1"), finding.harmless ? Text{} : finding.repair.how, Tone::Plain);
+    add(CORE_TEXT("core", "fix: %1"), finding.harmless ? Text{} : fixes.fixOf(finding).how, Tone::Plain);
     if (const std::optional<TextArg> command = finding.evidence.find("command")) {
         add("%1", sentence("%1", {arg::name(command->text)}), Tone::Plain);
     }

@@ -9,6 +9,7 @@ namespace core {
 std::string findingPath(const FindingOrigin& origin, const Finding& finding);
 
 /// One finding in full.
-std::vector<TonedLine> findingLines(const FindingOrigin& origin, const Finding& finding, const Translate& say);
+std::vector<TonedLine> findingLines(const FindingOrigin& origin, const Finding& finding, const CaseFixes& fixes,
+                                    const Translate& say);
 
 } // namespace core

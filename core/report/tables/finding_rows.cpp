@@ -66,13 +66,13 @@ void writeArgument(JsonWriter& json, const TextArg& argument)
     }
 }
 
-void writeRepair(JsonWriter& json, const Repair& repair)
+void writeRepair(JsonWriter& json, const Repair& fix)
 {
     json.beginObject();
-    json.member("verb", repairVerbName(repair.verb));
-    json.member("auto", repair.automatic);
-    json.member("how", englishOrNothing(repair.how));
-    json.member("loses", englishOrNothing(repair.loses));
+    json.member("verb", repairVerbName(fix.verb));
+    json.member("auto", fix.automatic);
+    json.member("how", englishOrNothing(fix.how));
+    json.member("loses", englishOrNothing(fix.loses));
     json.endObject();
 }
 
@@ -131,7 +131,7 @@ void writeConsumerEffects(JsonWriter& json, const ConsumerEffects& effects)
 
 } // namespace
 
-void writeFinding(JsonWriter& json, const FindingOrigin& origin, const Finding& finding)
+void writeFinding(JsonWriter& json, const FindingOrigin& origin, const Finding& finding, const CaseFixes& fixes)
 {
     const FindingPlace* const place = finding.places.empty() ? nullptr : &finding.places.front();
     json.member("id", finding.id);
@@ -162,7 +162,7 @@ void writeFinding(JsonWriter& json, const FindingOrigin& origin, const Finding& 
     json.member("broker", englishOrNothing(finding.broker));
     json.member("effect", effectName(finding.effect));
     json.key("repair");
-    writeRepair(json, finding.repair);
+    writeRepair(json, fixes.fixOf(finding));
     json.member("harmless", finding.harmless);
     if (finding.assumes.crash) {
         json.member("copyExplains", true);

@@ -7,6 +7,7 @@
 #include "core/health/assessment.h"
 #include "core/report/text/json_writer.h"
 #include "core/report/text/row.h"
+#include "core/steps/case_fixes.h"
 
 namespace core {
 
@@ -16,7 +17,7 @@ struct FindingOrigin {
     std::string dir = {};  // escaped
 };
 
-void writeFinding(JsonWriter& json, const FindingOrigin& origin, const Finding& finding);
+void writeFinding(JsonWriter& json, const FindingOrigin& origin, const Finding& finding, const CaseFixes& fixes);
 void writeVerdict(JsonWriter& json, const Verdict& verdict);
 /// The members `missing`, `suspected`, `givenUp`, `discarded` and `partitions`.
 void writeLoss(JsonWriter& json, const AffectedRecords& affected);

@@ -21,7 +21,7 @@ std::optional<std::string> localTimeOfLog(std::int64_t time)
     return text;
 }
 
-void writeLogAnswer(JsonWriter& json, const LogAnswer& answer)
+void writeLogAnswer(JsonWriter& json, const LogAnswer& answer, const CaseFixes& fixes)
 {
     json.member("answer", answerKindName(answer.kind));
     json.member("message", answer.message);
@@ -40,7 +40,7 @@ void writeLogAnswer(JsonWriter& json, const LogAnswer& answer)
     json.member("morePartitions", answer.morePartitions);
 
     json.member("verdict", english(answer.verdict));
-    json.member("explanation", english(answer.explanation));
+    json.member("explanation", english(fixes.explanationOf(answer)));
     json.member("incident",
                 answer.incident ? std::optional(static_cast<std::int64_t>(*answer.incident)) : std::nullopt);
     if (answer.request) {
@@ -61,6 +61,7 @@ std::vector<LogAnswer> printedAnswers(const Assessment& assessment)
     std::vector<LogAnswer> printed;
     for (const LogAnswer& answer : shownAnswers(wanted)) {
         printed.push_back(answer);
+        printed.back().explanation = fixesOf(&assessment).explanationOf(answer);
         if (assessment.stepsAreForOrigin && !assessment.steps.empty()) { // the collector is named once, below them
             printed.back().request.reset();
         }
@@ -81,7 +82,7 @@ Text textBelowHeadline(const LogAnswer& answer)
     return sentencesAsOneText({answer.verdict, answer.explanation});
 }
 
-void writeLogAnswers(JsonWriter& json, std::span<const LogAnswer> answers)
+void writeLogAnswers(JsonWriter& json, std::span<const LogAnswer> answers, const CaseFixes& fixes)
 {
     if (answers.empty()) {
         return;
@@ -89,7 +90,7 @@ void writeLogAnswers(JsonWriter& json, std::span<const LogAnswer> answers)
     json.key("answers").beginArray();
     for (const LogAnswer& answer : answers) {
         json.beginObject();
-        writeLogAnswer(json, answer);
+        writeLogAnswer(json, answer, fixes);
         json.endObject();
     }
     json.endArray();

@@ -5,6 +5,7 @@
 #include "core/health/assessment.h"
 #include "core/health/model/log_answer.h"
 #include "core/report/text/json_writer.h"
+#include "core/steps/case_fixes.h"
 
 namespace core {
 
@@ -16,6 +17,6 @@ std::vector<LogAnswer> printedAnswers(const Assessment& assessment);
 Text textBelowHeadline(const LogAnswer& answer);
 
 /// Writes the member `answers`, unless there are none.
-void writeLogAnswers(JsonWriter& json, std::span<const LogAnswer> answers);
+void writeLogAnswers(JsonWriter& json, std::span<const LogAnswer> answers, const CaseFixes& fixes);
 
 } // namespace core

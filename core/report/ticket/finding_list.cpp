@@ -53,18 +53,18 @@ private:
 
 } // namespace
 
-std::string findingsJson(std::span<const Finding> findings)
+std::string findingsJson(std::span<const Finding> findings, const CaseFixes& fixes)
 {
-    return jsonDocument("check", [findings](DocumentWriter& document) {
+    return jsonDocument("check", [&](DocumentWriter& document) {
         document.beginRows("findings");
         for (const Finding& finding : findings) {
-            document.object([&](JsonWriter& json) { writeFinding(json, {}, finding); });
+            document.object([&](JsonWriter& json) { writeFinding(json, {}, finding, fixes); });
         }
         document.endRows();
     });
 }
 
-std::string findingsMarkdown(std::span<const Finding> findings, const std::string& title,
+std::string findingsMarkdown(std::span<const Finding> findings, const CaseFixes& fixes, const std::string& title,
                              const ReportLanguage& language)
 {
     const auto said = [&](const Text& text) { return markdownEscaped(language.text(text)); };
@@ -77,7 +77,7 @@ std::string findingsMarkdown(std::span<const Finding> findings, const std::strin
             first = false;
         }
         out += "\n";
-        for (const auto& lines : {evidenceOf(finding), consequencesOf(finding)}) {
+        for (const auto& lines : {evidenceOf(finding), consequencesOf(finding, fixes.fixOf(finding))}) {
             for (const SheetFact& line : lines) {
                 out += "  - " + said(line.label) + ": " + said(line.value) + "\n";
             }
@@ -89,7 +89,7 @@ std::string findingsMarkdown(std::span<const Finding> findings, const std::strin
     return out;
 }
 
-std::string findingsCsv(std::span<const Finding> findings, const ReportLanguage& language)
+std::string findingsCsv(std::span<const Finding> findings, const CaseFixes& fixes, const ReportLanguage& language)
 {
     std::string out = kByteOrderMark;
     CsvRow head(out);
@@ -113,8 +113,9 @@ std::string findingsCsv(std::span<const Finding> findings, const ReportLanguage&
         row.number(numberOf(place != nullptr ? place->offset : std::nullopt));
         row.number(std::optional(finding.count));
         row.text(finding.harmless ? "true" : "false");
+        const Repair fix = fixes.fixOf(finding);
         for (const Text* const text :
-             {&finding.sentence, &finding.cause, &finding.broker, &finding.repair.how, &finding.repair.loses}) {
+             {&finding.sentence, &finding.cause, &finding.broker, &fix.how, &fix.loses}) {
             row.text(text->empty() ? std::string() : language.text(*text));
         }
         row.end();

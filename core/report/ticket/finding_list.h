@@ -6,16 +6,17 @@
 
 #include "core/health/catalogue/finding.h"
 #include "core/report/ticket/report.h"
+#include "core/steps/case_fixes.h"
 
 namespace core {
 
 /// The document of `check --json`, without its verdict.
-std::string findingsJson(std::span<const Finding> findings);
+std::string findingsJson(std::span<const Finding> findings, const CaseFixes& fixes);
 /// `title` is escaped as names are (escape.h).
-std::string findingsMarkdown(std::span<const Finding> findings, const std::string& title,
+std::string findingsMarkdown(std::span<const Finding> findings, const CaseFixes& fixes, const std::string& title,
                              const ReportLanguage& language);
 /// RFC 4180, UTF-8 with a byte order mark, a row a finding. Text that a spreadsheet would take for a formula has an
 /// apostrophe in front.
-std::string findingsCsv(std::span<const Finding> findings, const ReportLanguage& language);
+std::string findingsCsv(std::span<const Finding> findings, const CaseFixes& fixes, const ReportLanguage& language);
 
 } // namespace core

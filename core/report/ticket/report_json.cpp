@@ -16,12 +16,13 @@ namespace core {
 
 namespace {
 
-void writeFindings(JsonWriter& json, const std::vector<ReportFinding>& findings, PayloadForm form)
+void writeFindings(JsonWriter& json, const std::vector<ReportFinding>& findings, const Report& report)
 {
+    const PayloadForm form = report.payload;
     json.beginArray();
     for (const ReportFinding& one : findings) {
         json.beginObject();
-        writeFinding(json, {}, one.finding);
+        writeFinding(json, {}, one.finding, fixesOf(report.assessment.get()));
         json.key("excerpt");
         if (one.excerpt) {
             std::string bytes;
@@ -77,11 +78,11 @@ void writeFindingReference(JsonWriter& json, const Finding& finding)
     json.member("sentence", english(finding.sentence));
 }
 
-void writeReportIncident(JsonWriter& json, const ReportIncident& incident)
+void writeReportIncident(JsonWriter& json, const ReportIncident& incident, const CaseFixes& fixes)
 {
     writeFindingReference(json, incident.cause.finding);
     json.member("severity", severityName(incident.severity));
-    json.member("fix", english(incident.fix.repair.how));
+    json.member("fix", english(fixes.fixOf(incident.fix).how));
     writeIncidentSteps(json, incident.told);
     const auto reference =
         +[](JsonWriter& out, const Finding* const& finding) { writeFindingReference(out, *finding); };
@@ -176,8 +177,17 @@ void writeTicketMembers(JsonWriter& json, const Report& report)
     json.member("release", releaseText(report.settings.release));
     writeCommands(json, report);
     writeSteps(json.key("steps"), report.assessment->steps);
-    writeObjects(json, "incidents", report.incidents, writeReportIncident);
-    writeLogAnswers(json, report.assessment->answers);
+
+    const CaseFixes& fixes = fixesOf(report.assessment.get());
+    json.key("incidents").beginArray();
+    for (const ReportIncident& incident : report.incidents) {
+        json.beginObject();
+        writeReportIncident(json, incident, fixes);
+        json.endObject();
+    }
+    json.endArray();
+    writeLogAnswers(json, report.assessment->answers, fixes);
+
     writeObjects(json, "logDirs", report.logDirs, writeReportLogDir);
     writeObjects(json, "repairs", report.repairs, writePastRepair);
     writeFollowUps(json, report.assessment->followUps.get());
@@ -203,7 +213,7 @@ void writeReportPartition(JsonWriter& json, const Report& report, const ReportPa
     writeSettings(json, settingValues(settingsOf(report, partition)));
     writeObjects(json, "density", partition.densities, writeDensity);
     json.key("findings");
-    writeFindings(json, partition.findings, report.payload);
+    writeFindings(json, partition.findings, report);
     json.key("start");
     if (partition.start != nullptr) {
         json.beginObject();
@@ -243,7 +253,7 @@ void writeReport(JsonWriter& json, const Report& report, const std::function<boo
         json.null();
     }
     json.key("findings");
-    writeFindings(json, report.rootFindings, report.payload);
+    writeFindings(json, report.rootFindings, report);
     writeTicketMembers(json, report);
     json.key("partitions").beginArray();
     for (const ReportPartition& partition : report.partitions) {

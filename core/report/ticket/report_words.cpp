@@ -78,7 +78,7 @@ std::vector<SheetFact> evidenceOf(const Finding& finding)
     return lines;
 }
 
-std::vector<SheetFact> consequencesOf(const Finding& finding)
+std::vector<SheetFact> consequencesOf(const Finding& finding, const Repair& fix)
 {
     std::vector<SheetFact> lines;
     const auto add = [&lines](const char* label, const Text& value) {
@@ -89,8 +89,8 @@ std::vector<SheetFact> consequencesOf(const Finding& finding)
     add(CORE_TEXT("core", "Likely cause"), finding.cause);
     add(CORE_TEXT("core", "Broker behaviour"), finding.broker);
     add(CORE_TEXT("core", "Consumers"), consumersText(finding));
-    add(CORE_TEXT("core", "Repair"), finding.repair.how);
-    add(CORE_TEXT("core", "Cost"), finding.repair.loses);
+    add(CORE_TEXT("core", "Repair"), fix.how);
+    add(CORE_TEXT("core", "Cost"), fix.loses);
     return lines;
 }
 

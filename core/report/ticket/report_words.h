@@ -14,7 +14,7 @@ Text severityTitle(Severity severity); // "Loses data"
 std::vector<Text> placeOf(const Finding& finding);
 std::vector<SheetFact> evidenceOf(const Finding& finding);
 /// Cause, what the broker does, what can be done about it and what that costs.
-std::vector<SheetFact> consequencesOf(const Finding& finding);
+std::vector<SheetFact> consequencesOf(const Finding& finding, const Repair& fix);
 
 SheetTable settingTable(const Settings& settings);
 /// How much was read, by what.

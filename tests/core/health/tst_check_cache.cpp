@@ -39,7 +39,7 @@ Judged judge(const std::shared_ptr<const core::Directory>& logDir, core::CheckOp
     };
     options.cache = cache;
     const core::Assessment checked = test::assessed({logDir}, options, events);
-    judged.findings = core::findingsJson(checked.findings);
+    judged.findings = core::findingsJson(checked.findings, {});
     judged.verdict = core::verdictSentences(checked.verdict);
     judged.records = checked.scanned.records;
     return judged;

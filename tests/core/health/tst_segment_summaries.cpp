@@ -124,7 +124,7 @@ std::string checkOf(const std::string& logDir, const core::Settings& settings, c
 {
     const core::Case subject({{{.directory = core::diskDirectory(logDir, true)}}}, {.settings = settings}, context);
     const core::Assessment result = core::assessAndAdvise(subject, {}, context);
-    std::string all = core::findingsJson(result.findings);
+    std::string all = core::findingsJson(result.findings, {});
     all += fmt::format("\n{} {} {}", result.scanned.bytes, result.scanned.batches, result.scanned.records);
     for (const core::Text& sentence : core::verdictSentences(result.verdict)) {
         all += '\n' + core::english(sentence);
