@@ -26106,24 +26106,12 @@
         <translation>这些命令只更改这份拷贝，不会更改 broker 上的 %1。</translation>
     </message>
     <message>
-        <source>Move the malformed checkpoint away. The broker must be stopped, and writes a new one. No record is lost. Move no other file.</source>
-        <translation>移走格式错误的检查点文件。broker 必须已停止，启动后会写入新文件。不会丢失消息。请勿移动其他文件。</translation>
-    </message>
-    <message>
-        <source>Move these indexes of %1 away. The broker must be stopped, and rebuilds them at startup. No record is lost. Move no other file.</source>
-        <translation>移走 %1 的这些索引。broker 必须已停止，启动时会重建索引。不会丢失消息。请勿移动其他文件。</translation>
-    </message>
-    <message>
         <source>Send us the plan that this command prints. It changes nothing. The repair can lose records, and could not be simulated.</source>
         <translation>把此命令输出的计划发给我们。此命令不做任何更改。该修复可能丢失消息，且未能模拟。</translation>
     </message>
     <message>
         <source>With -m, it can contain credentials.</source>
         <translation>使用 -m 时，归档可能包含凭据。</translation>
-    </message>
-    <message>
-        <source>Run the collector again, and send us its archive.</source>
-        <translation>再次运行收集脚本，并把归档发给我们。</translation>
     </message>
     <message>
         <source>Run the collector, and send us its archive.</source>
@@ -26636,14 +26624,6 @@
         <translation>启动 %1。</translation>
     </message>
     <message>
-        <source>Do the same on every other node.</source>
-        <translation>请在其他每个节点上执行同样的操作。</translation>
-    </message>
-    <message>
-        <source>If you may not run Seglens: %1</source>
-        <translation>如果不允许运行 Seglens：%1</translation>
-    </message>
-    <message>
         <source>Change no other file, and start or restart no broker, until our answer allows it.</source>
         <translation>在我们答复允许之前，请勿更改其他文件，也不要启动或重启任何 broker。</translation>
     </message>
@@ -26720,10 +26700,6 @@
         <translation>--only-offsets 需要与 --accept-loss 或 --finding 一起使用</translation>
     </message>
     <message>
-        <source>Repair %1. The command also reads the segments that were not sent, and refuses to lose records. This can be undone.</source>
-        <translation>修复 %1。该命令还会读取未发送的日志段，并拒绝丢失消息。此操作可以撤销。</translation>
-    </message>
-    <message>
         <source>On each broker that has a replica, run seglens report with the static program, or else this. SETTINGS is its server.properties and LOGS is the folder with its server.log.</source>
         <translation>在每台持有副本的 broker 上用静态程序运行 seglens report，或者运行这条命令。SETTINGS 是它的 server.properties，LOGS 是其 server.log 所在的目录。</translation>
     </message>
@@ -26734,10 +26710,6 @@
     <message>
         <source>This is the only replica, so only a backup can have these records. Follow the steps of the check.</source>
         <translation>这是唯一的副本，因此只有备份中可能有这些消息。请按检查给出的步骤操作。</translation>
-    </message>
-    <message>
-        <source>If you may not run Seglens: Send us this file instead.</source>
-        <translation>如果不允许运行 Seglens：请改为把此文件发给我们。</translation>
     </message>
     <message>
         <source>Format the new disk for this cluster.</source>
@@ -26762,10 +26734,6 @@
     <message>
         <source>Make the lossless repairs in %1. This can be undone.</source>
         <translation>对 %1 进行无损修复。此操作可以撤销。</translation>
-    </message>
-    <message>
-        <source>Unless a backup or another replica has the corrupt records, repair %1 without them. The command also reads the segments that were not sent, and refuses to lose any others. This can be undone.</source>
-        <translation>如果备份和其他副本都没有受损的消息，请丢弃它们并修复 %1。该命令还会读取未发送的日志段，并拒绝丢失其他消息。此操作可以撤销。</translation>
     </message>
     <message>
         <source>The broker will start if its KRaft metadata is intact.</source>
@@ -28100,44 +28068,12 @@
         <translation>暂时不要停止 broker，因为它会保持已删除的日志段打开。要查找它们，请在它的主机上以它的用户检查其所有日志目录。</translation>
     </message>
     <message>
-        <source>If the broker&apos;s container ends with it, run the shell commands on the container&apos;s host, under the broker&apos;s user ID and with the host&apos;s path of the log directory.</source>
-        <translation>如果容器会随 broker 一起结束，请在宿主机上以 broker 的用户 ID 运行 shell 命令，并使用日志目录在宿主机上的路径。</translation>
-    </message>
-    <message>
-        <source>As the broker&apos;s user, list the deleted segments that it has open. If it has none, skip the next %1 steps.</source>
-        <translation>以 broker 的用户列出它仍打开着的已删除日志段。如果没有，请跳过接下来的 %1 步。</translation>
-    </message>
-    <message>
-        <source>Copy the segments again, to get the records that were written since.</source>
-        <translation>再次复制这些日志段，以取得此后写入的消息。</translation>
-    </message>
-    <message>
-        <source>Check again. If that finds a problem, such as missing indexes, follow its steps up to the start.</source>
-        <translation>再次检查。如果发现问题（例如缺少索引），请执行其中启动之前的步骤。</translation>
-    </message>
-    <message>
         <source>Preview the startup.</source>
         <translation>预览启动。</translation>
     </message>
     <message>
-        <source>Once consumers can read the rescued records, delete the copies.</source>
-        <translation>消费者能读到抢救回的消息后，删除复制出的文件。</translation>
-    </message>
-    <message>
         <source>Do not stop the broker if it still runs. On its host, as its user, this lists the deleted segments that it has open. To rescue those, check its log directory there.</source>
         <translation>如果 broker 仍在运行，不要停止它。在它的主机上以它的用户运行此命令，可列出它仍打开着的已删除日志段。要抢救它们，请在那里检查其日志目录。</translation>
-    </message>
-    <message>
-        <source>Do not stop the broker yet, and let nothing delete more files. It still has the deleted segments open, and they vanish when it ends.</source>
-        <translation>暂时不要停止 broker，也不要再删除任何文件。它仍打开着已删除的日志段，进程一结束它们就会消失。</translation>
-    </message>
-    <message>
-        <source>Do not stop the broker yet, and let nothing delete more files. It may still have the missing segments open, and they vanish when it ends.</source>
-        <translation>暂时不要停止 broker，也不要再删除任何文件。它可能仍打开着缺失的日志段，进程一结束它们就会消失。</translation>
-    </message>
-    <message>
-        <source>Go on only if no deleted segment was listed.</source>
-        <translation>仅当没有列出已删除的日志段时才继续。</translation>
     </message>
     <message>
         <source>Do not stop the broker if it still runs, because it keeps deleted segments open. Follow the steps of the check.</source>
@@ -28766,10 +28702,6 @@
         <translation>修复于 %1。</translation>
     </message>
     <message>
-        <source>The archive of %1 shows acknowledged records that are gone.</source>
-        <translation>%1 的归档表明，有已确认的消息现已不存在。</translation>
-    </message>
-    <message>
         <source>The only replica is on a broker whose files of %1 lack its last writes, as after a restore from a snapshot or a power failure.</source>
         <translation>唯一副本所在 broker 的文件（%1）缺少它最后的写入，例如从快照恢复或断电之后。</translation>
     </message>
@@ -28832,10 +28764,6 @@
         <translation>完整报告会列出它们。</translation>
     </message>
     <message>
-        <source>More may have been lost.</source>
-        <translation>可能还丢失了更多消息。</translation>
-    </message>
-    <message>
         <source>This restored %1.</source>
         <translation>由此恢复了 %1。</translation>
     </message>
@@ -28854,10 +28782,6 @@
     <message>
         <source>FOLLOW-UP</source>
         <translation>待跟进</translation>
-    </message>
-    <message>
-        <source>The server log shows records in this replica. It is on no disk of {broker}, and one of them was formatted since.</source>
-        <translation>服务端日志表明此副本有消息。它不在 {broker} 的任何磁盘上，而其中一块磁盘此后被格式化过。</translation>
     </message>
     <message>
         <source>Unreadable on this disk</source>
@@ -29480,14 +29404,6 @@
         <translation>确认 %1 挂载的是正确的卷。如果旧数据仍在某处，请不要继续：需要先检查旧数据。</translation>
     </message>
     <message>
-        <source>Go on only if this shows another broker leading every partition that has a replica on %1. Otherwise skip the format and the start, and add its output to the results.</source>
-        <translation>仅当输出显示，在 %1 上有副本的每个分区都由其他 broker 担任 leader 时，才继续。否则跳过格式化和启动，并将该输出附在结果中。</translation>
-    </message>
-    <message>
-        <source>If you may not run Seglens: Add this file to the check instead.</source>
-        <translation>如果不允许运行 Seglens：请改为将此文件加入检查。</translation>
-    </message>
-    <message>
         <source>Add such a result from %1, which may have further records.</source>
         <translation>再附上 %1 的同类结果，那里可能还有更多消息。</translation>
     </message>
@@ -29592,10 +29508,6 @@
         <translation>完成这些步骤后，仍不能安全地启动 %1。如果已无法挽回更多数据，是否启动由你决定。请先把受影响的分区复制到别处。</translation>
     </message>
     <message>
-        <source>Start %1 without the missing directories only when you are sure that no copy is left. Checks report the loss until then. If you have restored any directory, check again first.</source>
-        <translation>只有确定已没有任何拷贝，才在缺少这些目录的情况下启动 %1。在此之前，检查会一直报告该丢失。如果恢复了任何目录，请先重新检查。</translation>
-    </message>
-    <message>
         <source>Without that, or after a failed or declined repair, skip only the start.</source>
         <translation>如果不满足，或有修复失败、被拒绝，则只跳过启动这一步。</translation>
     </message>
@@ -29630,14 +29542,6 @@
     <message>
         <source>This is only for a problem that remains after the startup.</source>
         <translation>此步骤只适用于启动后仍然存在的问题。</translation>
-    </message>
-    <message>
-        <source>For a check, send us the collector&apos;s archive of each broker.</source>
-        <translation>如需检查，请把收集脚本为每个 broker 生成的归档发给我们。</translation>
-    </message>
-    <message>
-        <source>A check needs the collector&apos;s archive of each broker.</source>
-        <translation>检查需要收集脚本为每个 broker 生成的归档。</translation>
     </message>
     <message>
         <source>No .log file is changed, and this can be undone.</source>
@@ -29902,28 +29806,12 @@
         <translation>为 ZooKeeper 的磁盘腾出空间，将小于 16 字节的 log.* 文件移出其 version-2 文件夹，然后启动 ZooKeeper。保留其他所有文件。</translation>
     </message>
     <message>
-        <source>Run the collector again, and check its archive.</source>
-        <translation>再次运行收集脚本，并检查其归档。</translation>
-    </message>
-    <message>
-        <source>Run the collector, and check its archive.</source>
-        <translation>运行收集脚本，并检查其归档。</translation>
-    </message>
-    <message>
         <source>Change no other file, and start or restart no broker, until that answer allows it.</source>
         <translation>在该结果允许之前，不要更改其他文件，也不要启动或重启任何 broker。</translation>
     </message>
     <message>
         <source>It has {size} of records.</source>
         <translation>其中包含 {size} 的消息。</translation>
-    </message>
-    <message>
-        <source>These replicas may have the missing records. Adapt the paths to each host, and leave out a partition that it does not have.</source>
-        <translation>这些副本可能有缺失的消息。请按各主机调整路径，并去掉该主机没有的分区。</translation>
-    </message>
-    <message>
-        <source>Only Seglens on the host can show that the start is safe.</source>
-        <translation>只有在主机上运行 Seglens 才能证明启动是安全的。</translation>
     </message>
     <message>
         <source>Start %1 if it is the only one, or kafka-topics shows other brokers leading all its replicated partitions.</source>
@@ -30700,14 +30588,6 @@
     <message>
         <source>If you still need the old records that the repair removes, export them.</source>
         <translation>如果仍需要修复将移除的旧消息，请导出它们。</translation>
-    </message>
-    <message>
-        <source>As the broker&apos;s user, copy the deleted segments at once. A background process then keeps them open, and producers can go on writing.</source>
-        <translation>以 broker 的用户身份立即复制已删除的日志段。此后一个后台进程会保持它们打开，生产者可以继续写入。</translation>
-    </message>
-    <message>
-        <source>If that succeeded, stop the broker, but not its host, and turn off its automatic restart.</source>
-        <translation>如果命令成功，请停止 broker（不要关闭主机），并关闭其自动重启。</translation>
     </message>
     <message>
         <source>Put the segments back, with the records that were written since.</source>
@@ -32316,14 +32196,6 @@
         <translation>活跃段最早可在%1 滚动（segment.ms）。</translation>
     </message>
     <message>
-        <source>all %2 of %1</source>
-        <translation>%1 的全部 %2 条</translation>
-    </message>
-    <message>
-        <source>%2 of %1</source>
-        <translation>%1 的 %2 条</translation>
-    </message>
-    <message>
         <source>Segment %1 has a timestamp in the future, %2. It cannot expire before then.</source>
         <translation>日志段 %1 含有未来的时间戳（%2），在此之前不会过期。</translation>
     </message>
@@ -32366,6 +32238,336 @@
     <message>
         <source>past the end of the file, which has %1 bytes.</source>
         <translation>文件末尾之后，文件只有 %1 字节。</translation>
+    </message>
+    <message>
+        <source>The server log shows {lostOffsets} offsets in this replica. It is on no disk of {broker}, and one of them was formatted since.</source>
+        <translation>服务端日志显示该副本有 {lostOffsets} 个偏移量。{broker} 的任何磁盘上都没有它，而其中一块磁盘此后被格式化过。</translation>
+    </message>
+    <message>
+        <source>Lost: all earlier records of %1. Their number is unknown.</source>
+        <translation>已丢失：%1 之前的全部消息，数量未知。</translation>
+    </message>
+    <message>
+        <source>The files of %1 show acknowledged records that are gone.</source>
+        <translation>%1 的文件显示有已确认的消息现已不存在。</translation>
+    </message>
+    <message>
+        <source>An earlier check shows records that are gone.</source>
+        <translation>之前的检查显示有消息现已不存在。</translation>
+    </message>
+    <message>
+        <source>Exported first, if the steps were followed: %1 of %2.</source>
+        <translation>如已按步骤操作，则已事先导出：%2 的 %1。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Do not stop the broker: up to %n deleted records can probably be rescued.</source>
+        <translation>
+            <numerusform>不要停止 broker：最多 %n 条被删除的消息很可能还能抢救。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The commits of groups show that this includes %1.</source>
+        <translation>消费者组的提交记录表明，其中包括 %1。</translation>
+    </message>
+    <message>
+        <source>The partition was moved here from another log directory.</source>
+        <translation>该分区是从另一个日志目录移来的。</translation>
+    </message>
+    <message>
+        <source>%1 is in both log directories, so its move is incomplete.</source>
+        <translation>%1 同时存在于两个日志目录中，移动尚未完成。</translation>
+    </message>
+    <message>
+        <source>%1 is not a log directory with checkpoints</source>
+        <translation>%1 不是带有检查点的日志目录</translation>
+    </message>
+    <message>
+        <source>The topic ID of %1 is unknown. Add the directory with the metadata log.</source>
+        <translation>%1 的主题 ID 未知。请加上含有元数据日志的目录。</translation>
+    </message>
+    <message>
+        <source>The partition starts again at offset 0.</source>
+        <translation>该分区从偏移量 0 重新开始。</translation>
+    </message>
+    <message>
+        <source>Remove the entries of the lost partitions</source>
+        <translation>删除已丢失分区的条目</translation>
+    </message>
+    <message>
+        <source>all %2 in %1</source>
+        <translation>%1 中的全部 %2</translation>
+    </message>
+    <message>
+        <source>%2 in %1</source>
+        <translation>%1 中的 %2</translation>
+    </message>
+    <message>
+        <source>%1 of the partitions have none.</source>
+        <translation>其中 %1 个分区没有这样的消息。</translation>
+    </message>
+    <message>
+        <source>%1 has none.</source>
+        <translation>%1 中没有这样的消息。</translation>
+    </message>
+    <message>
+        <source>Any records that %1 had from offset %2 on are lost.</source>
+        <translation>%1 从偏移量 %2 起的消息（如有）全部丢失。</translation>
+    </message>
+    <message>
+        <source>At the date of the trial and with %1, %2</source>
+        <translation>在试用的日期，若 %1，%2</translation>
+    </message>
+    <message>
+        <source>Later records may be lost too.</source>
+        <translation>其后的消息也可能已丢失。</translation>
+    </message>
+    <message>
+        <source>%1 has %2 free, but the copies need %3</source>
+        <translation>%1 有 %2 可用空间，但拷贝需要 %3</translation>
+    </message>
+    <message>
+        <source>%1 has no copies from seglens rescue.</source>
+        <translation>%1 中没有 seglens rescue 生成的拷贝。</translation>
+    </message>
+    <message>
+        <source>The broker still runs. Stop it once seglens rescue says that you can.</source>
+        <translation>broker 仍在运行。请在 seglens rescue 提示可以停止后再停止它。</translation>
+    </message>
+    <message>
+        <source>Waiting for the last copy. If that takes long, make room in %1.</source>
+        <translation>正在等待最后一次复制。如果等待很久，请为 %1 腾出空间。</translation>
+    </message>
+    <message>
+        <source>The rescue ended before the broker, so the copies may be incomplete.</source>
+        <translation>抢救先于 broker 结束，因此拷贝可能不完整。</translation>
+    </message>
+    <message>
+        <source>The copies in %1 are from another broker than that of %2.</source>
+        <translation>%1 中的拷贝来自另一个 broker，而不是 %2 所属的 broker。</translation>
+    </message>
+    <message>
+        <source>%1 is a link, and not a copy from seglens rescue.</source>
+        <translation>%1 是链接，而不是 seglens rescue 生成的拷贝。</translation>
+    </message>
+    <message>
+        <source>%1 was in the log directory %2. Name that one too, or create the empty directory %1 in the one that takes its place.</source>
+        <translation>%1 原先位于日志目录 %2。请同时指定该目录，或在取代它的日志目录中创建空目录 %1。</translation>
+    </message>
+    <message>
+        <source>Put the rescued file back</source>
+        <translation>放回抢救出的文件</translation>
+    </message>
+    <message>
+        <source>It was deleted while the broker was running.</source>
+        <translation>它在 broker 运行期间被删除。</translation>
+    </message>
+    <message>
+        <source>%1 does not fit the records that %2 has now. The broker may have started since the rescue. To put the others back, move that copy elsewhere.</source>
+        <translation>%1 与 %2 现有的消息不符。broker 可能在抢救之后启动过。要放回其余文件，请先把这份拷贝移到别处。</translation>
+    </message>
+    <message>
+        <source>the broker has user ID %1 and group ID %2, and this command has %3 and %4, so it cannot see the broker&apos;s open files. Run it with the broker&apos;s user and group, or as root on the host</source>
+        <translation>broker 的用户 ID 是 %1、组 ID 是 %2，而这条命令的是 %3 和 %4，因此看不到 broker 打开的文件。请以 broker 的用户和组运行，或在主机上以 root 运行</translation>
+    </message>
+    <message>
+        <source>this user sees no process that has %1 locked. If the broker still runs, run this command on its host, with its user and group or as root</source>
+        <translation>当前用户看不到任何锁定了 %1 的进程。如果 broker 仍在运行，请在它的主机上以它的用户和组（或以 root）运行这条命令</translation>
+    </message>
+    <message>
+        <source>The broker has no deleted segment open, so there is nothing to rescue.</source>
+        <translation>broker 没有打开任何已删除的日志段，因此没有需要抢救的内容。</translation>
+    </message>
+    <message>
+        <source>The broker has ended, and the copies in %1 are complete. Before it starts again, repeat this command with --put-back.</source>
+        <translation>broker 已结束，%1 中的拷贝已完整。在它再次启动之前，请加上 --put-back 重新运行这条命令。</translation>
+    </message>
+    <message>
+        <source>%1 has the copies from a broker that has ended. Add --put-back to put those back, or name another folder for a new rescue</source>
+        <translation>%1 中有来自已结束的 broker 的拷贝。加上 --put-back 可将其放回；要重新抢救，请指定另一个文件夹</translation>
+    </message>
+    <message>
+        <source>another rescue is copying into %1. To see how far it is, end that process and repeat this command</source>
+        <translation>另一个抢救进程正在向 %1 复制。要查看进度，请结束该进程并重新运行这条命令</translation>
+    </message>
+    <message>
+        <source>Do not stop the broker or this command: %1. The command keeps the files open, and tries again.</source>
+        <translation>不要停止 broker 或这条命令：%1。命令会保持文件打开并不断重试。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Copied %n deleted segments (%1) to %2.</source>
+        <translation>
+            <numerusform>已把 %n 个已删除的日志段（%1）复制到 %2。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Do not stop the broker yet: this command runs in its container or service, and would end with it. Repeat it on the host. If you cannot, stop all producers and wait a few seconds before you stop the broker.</source>
+        <translation>先不要停止 broker：这条命令运行在它的容器或服务中，会随它一起结束。请在主机上重新运行。如果做不到，请先停止所有生产者，等待几秒后再停止 broker。</translation>
+    </message>
+    <message>
+        <source>You can stop the broker now, from another terminal. Leave this command running: it copies new records and later deletions until the broker has ended.</source>
+        <translation>现在可以停止 broker 了，请在另一个终端操作。让这条命令保持运行：它会持续复制新消息和之后被删除的文件，直到 broker 结束。</translation>
+    </message>
+    <message>
+        <source>do not stop the broker yet: %1</source>
+        <translation>先不要停止 broker：%1</translation>
+    </message>
+    <message>
+        <source>%1 belongs to another user</source>
+        <translation>%1 属于其他用户</translation>
+    </message>
+    <message>
+        <source>Copy the new results into the folder with all earlier ones, and merge them all. Only the earlier results show every loss.</source>
+        <translation>将新的结果复制到存放所有早先结果的文件夹中，然后全部合并。只有结合早先的结果才能看到全部损失。</translation>
+    </message>
+    <message>
+        <source>Look for a newer copy of %1, as on the old disk. If you find one, put it back and merge new results. After the start, that is too late.</source>
+        <translation>查找 %1 的较新副本，例如在旧磁盘上。如果找到，将其放回，并合并新的结果。启动之后就来不及了。</translation>
+    </message>
+    <message>
+        <source>Go on only if this shows another broker leading every replicated partition of %1. Otherwise skip the format and the start, and add its output to the results.</source>
+        <translation>仅当输出显示 %1 的每个多副本分区都由其他 broker 担任 leader 时，才继续。否则跳过格式化和启动，并将该输出附在结果中。</translation>
+    </message>
+    <message>
+        <source>For a check, send us a new result of Seglens from each host.</source>
+        <translation>如需检查，请把 Seglens 在每台主机上的新结果发给我们。</translation>
+    </message>
+    <message>
+        <source>A check needs a new result of Seglens from each host.</source>
+        <translation>检查需要 Seglens 在每台主机上的新结果。</translation>
+    </message>
+    <message>
+        <source>If you have one, or the old disk, copy those directories into %1, and check again.</source>
+        <translation>如果找到拷贝或旧磁盘，请把这些目录复制到 %1，然后再次检查。</translation>
+    </message>
+    <message>
+        <source>If there is no copy, accept the loss. The partitions start empty.</source>
+        <translation>如果没有拷贝，接受丢失。这些分区将从空日志开始。</translation>
+    </message>
+    <message>
+        <source>If they have no leader after the startup, restart the broker once.</source>
+        <translation>如果启动后这些分区没有 Leader，请再重启一次 broker。</translation>
+    </message>
+    <message>
+        <source>Do the same on %1.</source>
+        <translation>在 %1 上执行同样的操作。</translation>
+    </message>
+    <message>
+        <source>Run the collector on %1, and send us its archive.</source>
+        <translation>请在 %1 上运行收集脚本，并把归档发给我们。</translation>
+    </message>
+    <message>
+        <source>If you may not run Seglens, run the collector on %1 instead, and send us its archive.</source>
+        <translation>如果不允许运行 Seglens，请改为在 %1 上运行收集脚本，并把归档发给我们。</translation>
+    </message>
+    <message>
+        <source>If the customer may not run Seglens, ask for this archive of the collector from %1.</source>
+        <translation>如果客户不能运行 Seglens，请索取收集脚本在 %1 上生成的这份归档。</translation>
+    </message>
+    <message>
+        <source>Do not start a broker yet.</source>
+        <translation>暂时不要启动任何 broker。</translation>
+    </message>
+    <message>
+        <source>Check what the startup reads, and any partition under suspicion.</source>
+        <translation>检查启动时要读取的内容，以及有嫌疑的分区。</translation>
+    </message>
+    <message>
+        <source>The full check can wait until the brokers run.</source>
+        <translation>完整检查可以等 broker 运行后再做。</translation>
+    </message>
+    <message>
+        <source>Follow the steps of that report, or wait for our answer.</source>
+        <translation>请按该报告中的步骤操作，或等待我们的答复。</translation>
+    </message>
+    <message>
+        <source>Follow the steps of that report.</source>
+        <translation>按该报告中的步骤操作。</translation>
+    </message>
+    <message>
+        <source>Until then, change no other file, and start or restart no broker.</source>
+        <translation>在此之前，不要更改其他文件，也不要启动或重启任何 broker。</translation>
+    </message>
+    <message>
+        <source>Do the same on any other node, even one with an empty disk.</source>
+        <translation>如果还有其他节点，请同样执行，磁盘为空的节点也不例外。</translation>
+    </message>
+    <message>
+        <source>Do not stop the broker yet. As its user, copy the deleted segments that it has open, and leave this command running. Producers can go on writing.</source>
+        <translation>先不要停止 broker。以它的用户复制它仍打开着的已删除日志段，并让这条命令保持运行。生产者可以继续写入。</translation>
+    </message>
+    <message>
+        <source>Do not stop the broker yet. It may still have the missing segments open. As its user, copy them, and leave this command running.</source>
+        <translation>先不要停止 broker。它可能仍打开着缺失的日志段。以它的用户复制这些日志段，并让这条命令保持运行。</translation>
+    </message>
+    <message>
+        <source>When that says &quot;You can stop the broker now&quot;, stop the broker from another terminal, but not its host, and turn off its automatic restart.</source>
+        <translation>等它显示“现在可以停止 broker 了”，在另一个终端停止 broker（不要关闭主机），并关闭其自动重启。</translation>
+    </message>
+    <message>
+        <source>Check again. If that finds a problem, follow its steps instead.</source>
+        <translation>再次检查。如果发现问题，请改按它给出的步骤操作。</translation>
+    </message>
+    <message>
+        <source>Go on only if there was nothing to rescue.</source>
+        <translation>只有在没有需要抢救的内容时才继续。</translation>
+    </message>
+    <message numerus="yes">
+        <source>If it finds nothing to rescue, skip the next %n steps.</source>
+        <translation>
+            <numerusform>如果它没有发现需要抢救的内容，请跳过接下来的 %n 步。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>If the broker&apos;s container ends with it, run both rescue commands on the container&apos;s host, as root and with the host&apos;s path of the log directory.</source>
+        <translation>如果 broker 的容器会随它一起结束，请在容器的宿主机上以 root 运行这两条 rescue 命令，并使用日志目录在宿主机上的路径。</translation>
+    </message>
+    <message>
+        <source>all records of %1</source>
+        <translation>%1 的全部消息</translation>
+    </message>
+    <message>
+        <source>%1, and %2</source>
+        <translation>%1，以及%2</translation>
+    </message>
+    <message>
+        <source>the loss was not recorded, so a check of the copy reports it again: %1</source>
+        <translation>未能记录这次丢失，因此检查拷贝时会再次报告：%1</translation>
+    </message>
+    <message>
+        <source>--moved-from takes only the log directory that has got the partitions</source>
+        <translation>--moved-from 只接受分区所移入的那一个日志目录</translation>
+    </message>
+    <message>
+        <source>Run seglens check before you start the broker. Keep %1 until consumers can read the rescued records.</source>
+        <translation>启动 broker 之前请运行 seglens check。在消费者能读到抢救出的消息之前，请保留 %1。</translation>
+    </message>
+    <message>
+        <source>--dry-run needs --put-back</source>
+        <translation>--dry-run 需要与 --put-back 一起使用</translation>
+    </message>
+    <message>
+        <source>Cannot lose records. Run it before the broker stops, with the broker&apos;s user and group, and outside its container. It says when you can stop the broker, and ends after the broker. seglens undo reverts --put-back.</source>
+        <translation>不会丢失消息。请在 broker 停止之前，以 broker 的用户和组、在其容器之外运行。它会提示何时可以停止 broker，并在 broker 结束后退出。seglens undo 可以撤销 --put-back。</translation>
+    </message>
+    <message>
+        <source>Give the log directory DIR the checkpoint entries of the partitions that you have moved there from LOG_DIR</source>
+        <translation>为你从 LOG_DIR 移到日志目录 DIR 的分区补上检查点条目</translation>
+    </message>
+    <message>
+        <source>The folder for the copies, outside the log directories</source>
+        <translation>存放拷贝的文件夹，须在日志目录之外</translation>
+    </message>
+    <message>
+        <source>Once the broker has stopped, put the copies in DIR back into their partitions</source>
+        <translation>broker 停止后，把 DIR 中的拷贝放回各自的分区</translation>
+    </message>
+    <message>
+        <source>Save the segments that were deleted under a running broker, and put them back</source>
+        <translation>抢救 broker 运行期间被删除的日志段，并将其放回</translation>
+    </message>
+    <message>
+        <source>One or more log directories of that broker</source>
+        <translation>该 broker 的一个或多个日志目录</translation>
     </message>
 </context>
 <context>
@@ -36993,16 +37195,16 @@ Uses Qt %1.</source>
         <translation>没有图片</translation>
     </message>
     <message>
-        <source>It can show keys, values or headers.</source>
-        <translation>它可能显示键、值或消息头。</translation>
-    </message>
-    <message>
         <source>Its picture was not stored. Double-click, and pin the place again.</source>
         <translation>图片没有保存。请双击，然后重新固定该位置。</translation>
     </message>
     <message>
         <source>Allow them in figures</source>
         <translation>允许在图中显示</translation>
+    </message>
+    <message>
+        <source>It can show keys or values, which this report hides.</source>
+        <translation>图中可能有键或值，而本报告不显示它们。</translation>
     </message>
 </context>
 <context>
