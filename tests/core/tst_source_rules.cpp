@@ -120,6 +120,7 @@ void TestSourceRules::aBrokenRuleIsSeen_data()
     row("std::filesystem on disk", "ui/log/a.cpp", QStringLiteral("std::filesystem::remove_all(path);\n"));
     row("its short name", "core/lab/a.cpp", QStringLiteral("return fs::exists(path);\n"));
     row("system clock", "core/health/a.cpp", QStringLiteral("auto now = system_clock::now();\n"));
+    row("a general fix is shown", "ui/log/a.cpp", QStringLiteral("return localized(finding.repair.how);\n"));
     row("a module that isn't one", "core/misc/a.cpp", including("\"core/base/b.h\""));
     row("product code uses test code", "core/base/a.cpp", including("\"tests/support/b.h\""));
     row("include beside the file", "core/base/a.cpp", including("\"id.h\""));

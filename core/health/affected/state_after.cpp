@@ -281,6 +281,7 @@ private:
         undecodable.state = RecordState::Undecodable;
         intact.state = RecordState::Intact;
         rest.bound = CountBound::UpTo;
+        rest.isInFigures = false; // `preview` has no steps, and must give the same figures
         add(std::move(undecodable), StateAfter::Removed);
         add(std::move(intact), StateAfter::Removed);
         add(std::move(rest), StateAfter::NeedsReplicaOrBackup);
