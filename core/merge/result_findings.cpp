@@ -12,14 +12,17 @@
 #include "core/merge/result_findings.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/catalogue/manual_fixes.h"
 #include "core/health/catalogue/stored_wording.h"
 #include "core/health/harm_of_finding.h"
 #include "core/health/incident.h"
+#include "core/health/log_answers/same_event.h"
 #include "core/io/path.h"
 #include "core/merge/stored_effects.h"
+#include "core/server_log/messages/match_entry.h"
 
 namespace core {
 
@@ -98,6 +101,28 @@ HostIncident::Need needOfWork(const WorkOfHost& work)
         return HostIncident::Need::Repair;
     }
     return work.worksBeforeStart ? HostIncident::Need::ByHand : HostIncident::Need::Nothing;
+}
+
+/// Results of Seglens 0.7 and older can quote the error about one checkpoint file as the proof for another. Such a
+/// quote moves to the incident about its file, or is dropped if the host has none.
+void moveMisplacedQuotes(std::span<HostIncident> ofHost)
+{
+    const LogMessage& message = logMessage("malformed-checkpoint");
+    for (HostIncident& incident : ofHost) {
+        for (const Text& reason : std::exchange(incident.why, {})) {
+            LogPlace place;
+            if (const std::string words = english(reason); matchEntry(words, Fallbacks::Skip).message == &message) {
+                completePlace(place, message, words);
+            }
+
+            const auto isOfFile = [&place](const HostIncident& each) { return namesFileOf(place, each.cause()); };
+            if (!namesOtherCheckpoint(place, incident.cause())) {
+                incident.why.push_back(reason);
+            } else if (const auto owner = std::ranges::find_if(ofHost, isOfFile); owner != ofHost.end()) {
+                owner->why.push_back(reason);
+            }
+        }
+    }
 }
 
 /// Stands in for the finding that a verdict names, but that `check --limit` kept out of the result.
@@ -268,6 +293,8 @@ std::vector<HostIncident> ResultFindings::intoIncidents(const HostSummary& summa
             }
         }
     }
+
+    moveMisplacedQuotes(incidents);
 
     // With `check --limit`, the finding behind the host's verdict may not be listed. The merged report must not look
     // better than that verdict, so it gets a stand-in.

@@ -116,6 +116,16 @@ private Q_SLOTS:
         QVERIFY(!mentions(wordsAbout("ck-malformed", answer), "server.log"));
     }
 
+    void aMergeKeepsEachCauseWithItsError()
+    {
+        const TicketBench bench("epoch-file-hidden", "causes");
+        const std::string out =
+            StepBench::run("report --from results/kafka-1.jsonl results/kafka-2.jsonl results/kafka-3.jsonl").out;
+        const std::size_t quote = out.find("line 7082");
+        QVERIFY2(out.find("leader-epoch-checkpoint is malformed") < quote, out.c_str());
+        QVERIFY2(quote < out.find("replication-offset-checkpoint is malformed"), out.c_str());
+    }
+
     void differentLoggedErrorsStayApartInAMerge()
     {
         const TicketBench bench("other-cluster", "causes");
