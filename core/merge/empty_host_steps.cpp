@@ -68,7 +68,7 @@ Actions stepsForEmptyHost(const Finding& cause, const HostedLogDir& folder, cons
     // The usual condition of a start needs the very output that this start is for.
     for (Action& step : steps) {
         if (step.kind == StepSpec::Start) {
-            step.caveats.emplace_back(caveat::StartIsForAssignments{});
+            step.caveats.emplace_back(caveat::StartIsForAssignments);
             step.role = StepRole::OwnDecision;
         }
     }
@@ -96,9 +96,8 @@ std::optional<Procedure> procedureForEmptyHosts(const ClusterHosts& hosts, const
 
     for (const HostedLogDir& logDir : logDirs.all) {
         ClusterHost& host = *std::ranges::find(cluster.hosts.all, std::optional(logDir.host), &ClusterHost::broker);
-        for (std::size_t i = 0; i < logDir.replicas.size(); ++i) {
-            const std::string_view dir = logDir.replicas.partition(i);
-            if (!logDir.replicas.unpack(i).state.absent && !logDir.dirsOfDeletedTopics.contains(dir)) {
+        for (const std::string_view dir : logDir.replicas.presentPartitions()) {
+            if (!logDir.dirsOfDeletedTopics.contains(dir)) {
                 host.logDirOfPartition[rawName(dir)] = logDir.commandPath();
             }
         }

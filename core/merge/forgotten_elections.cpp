@@ -23,7 +23,7 @@ void reportForgottenElections(const HostedLogDirs& logDirs, LocalIncidents& loca
 
         for (const std::int32_t node : forgetful) {
             const HostedLogDir& logDir = logDirs.all[cluster.logDirOfNode.at(node)];
-            if (logDir.info.broker.running || logDir.info.source == BrokerSource::LiveCopy) {
+            if (logDir.info.broker.running) {
                 continue;
             }
             const Finding finding = forgottenElectionFinding(node, electionOfVoter.at(node));

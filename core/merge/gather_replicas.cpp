@@ -85,12 +85,10 @@ bool showStoppedQuorum(const HostedCluster& cluster, const HostedLogDirs& logDir
     for (const std::uint32_t index : cluster.logDirs) {
         const HostedLogDir& logDir = logDirs.all[index];
         const bool isNewest = logDir.info.metadata.progress == cluster.newestMetadata.progress;
-        for (std::size_t i = 0; isNewest && i < logDir.replicas.size(); ++i) {
-            const bool isMetadataLog = logDir.replicas.partition(i) == kClusterMetadataDir;
-            if (const auto quorum = isMetadataLog ? logDir.replicas.unpack(i).assignment : std::nullopt) {
-                const std::vector<std::int32_t>& voters = quorum->state.replicas;
-                return 2 * std::ranges::count_if(voters, isStopped) >= std::ssize(voters);
-            }
+        const auto metadataLog = isNewest ? logDir.replicas.find(kClusterMetadataDir) : std::nullopt;
+        if (metadataLog && metadataLog->assignment) {
+            const std::vector<std::int32_t>& voters = metadataLog->assignment->state.replicas;
+            return 2 * std::ranges::count_if(voters, isStopped) >= std::ssize(voters);
         }
     }
     return false;

@@ -26,16 +26,6 @@ void addCatalogueStep(Actions& steps, const StepSpec& spec, const Finding& findi
     }
 }
 
-/// With the server logs, since a problem may show only in them.
-Command checkOfWholeHost(const ClusterHost& host)
-{
-    Command check = host.onAllFiles(Command("seglens check"));
-    if (!host.origin.logsPath.empty()) {
-        check.add("%1", {word::path(host.origin.logsPath)});
-    }
-    return host.placed(std::move(check));
-}
-
 } // namespace
 
 Actions adviceFor(const Finding& finding, const HostedLogDir& logDir)
@@ -83,7 +73,7 @@ Action adviceOnHost(Action action, const ClusterHosts& hosts)
 
     Command command = commandOfStep(action);
     if (action.what.is<act::CheckForAdvice>()) {
-        command = checkOfWholeHost(host);
+        command = host.placed(onFilesAndLogs(host, Command("seglens check")));
     } else if (command.empty() || !host.hasOrigin) {
         return action;
     } else if (command.tool == Command::Tool::Kafka && !command.formatsStorage()) {

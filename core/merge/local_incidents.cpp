@@ -110,7 +110,7 @@ void reportLocalIncident(LocalIncident incident, MergedCauses& causes, AdvisedHo
     const std::size_t advisedAs = isSameOnAllHosts(incident.cause()) ? kAllHosts : host;
     std::set<std::size_t> hostsToRepair = std::move(incident.hostsToRepair);
 
-    MergedCause& cause = causes.addLocal(std::move(incident));
+    MergedCause& cause = causes.add(std::move(incident), /*fromComparison=*/false);
     if (getsRepair) {
         cause.hostsToRepair.insert(host);
         cause.hostsToRepair.merge(hostsToRepair);
@@ -136,7 +136,7 @@ void reportEmptyHost(LocalIncident incident, const HostedLogDir& folder, const H
     fillInMissingTexts(incident);
     const Finding ofHost = incident.cause();
 
-    MergedCause& cause = causes.addLocal(std::move(incident));
+    MergedCause& cause = causes.add(std::move(incident), /*fromComparison=*/false);
     if (causes.reserveAdvice(cause, kMostAdvisedHosts)) {
         causes.addProcedure(cause, stepsForEmptyHost(ofHost, folder, logDirs));
     }

@@ -6,12 +6,12 @@
 //
 //   key                       one record
 //   segments                  base offset
-//   epochs                    EpochColumns
-//   damage.holes, .givenUp    HoleColumns
-//   damage.tail               HoleColumns; exactly one record
+//   epochs                    leader epoch, start offset
+//   damage.holes, .givenUp    first offset, the offset after the last, the corrupt bytes in their place, a HoleContent
+//   damage.tail               the same; exactly one record
 //   damage.markers            offset of a transaction marker
-//   metadata.brokerEpochs     BrokerEpochColumns
-//   replicaCounts             ReplicaCountColumns
+//   metadata.brokerEpochs     node, broker epoch
+//   replicaCounts             node, the number of its replicas
 //
 // A replica is in one of three conditions:
 //
@@ -25,37 +25,7 @@
 
 namespace core {
 
-/// The positions of the numbers of one leader epoch.
-struct EpochColumns {
-    static constexpr std::size_t kEpoch = 0;
-    static constexpr std::size_t kStartOffset = 1;
-    static constexpr std::size_t kCount = 2;
-};
-
-/// The positions of the numbers of one registered broker.
-struct BrokerEpochColumns {
-    static constexpr std::size_t kNode = 0;
-    static constexpr std::size_t kEpoch = 1;
-    static constexpr std::size_t kCount = 2;
-};
-
-/// The positions of the numbers of one node with replicas.
-struct ReplicaCountColumns {
-    static constexpr std::size_t kNode = 0;
-    static constexpr std::size_t kReplicas = 1;
-    static constexpr std::size_t kCount = 2;
-};
-
-/// The positions of the numbers of one hole.
-struct HoleColumns {
-    static constexpr std::size_t kFrom = 0;    // the first offset
-    static constexpr std::size_t kTo = 1;      // the offset after the last
-    static constexpr std::size_t kBytes = 2;   // the corrupt bytes in place of those offsets
-    static constexpr std::size_t kContent = 3; // a HoleContent
-    static constexpr std::size_t kCount = 4;
-};
-
-/// The values of HoleColumns::kContent: whether there are valid batches among the corrupt bytes.
+/// Whether there are valid batches among the corrupt bytes of a hole.
 struct HoleContent {
     static constexpr std::int64_t kNoBatches = 0;
     static constexpr std::int64_t kMisplacedBatches = 1; // they may be the replica's own, with a wrong header

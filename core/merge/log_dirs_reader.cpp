@@ -28,26 +28,40 @@ using untrusted::int32Of;
 using untrusted::isPresent;
 using untrusted::isTrue;
 using untrusted::naturalOf;
+using untrusted::nodeIdOf;
 using untrusted::offsetOf;
 using untrusted::textOf;
+using untrusted::timestampOf;
+
+/// Cuts a flat array into records of this many numbers.
+template <std::size_t Columns>
+std::vector<std::array<JsonNode, Columns>> flatRecordsOf(const JsonNode& array)
+{
+    std::vector<std::array<JsonNode, Columns>> records;
+    if (simdjson::dom::array numbers; array.get(numbers) == simdjson::SUCCESS) {
+        records.resize(numbers.size() / Columns);
+        auto next = numbers.begin();
+        for (std::size_t i = 0; i < records.size() * Columns; ++i, ++next) {
+            records[i / Columns][i % Columns] = *next;
+        }
+    }
+    return records;
+}
 
 /// Returns the holes in order and without overlaps: one that begins too early is moved to the end of the one before.
 std::vector<SurveyedHole> readHoles(const JsonNode& array)
 {
-    const std::vector<JsonNode> numbers = elementsOf(array);
-    const std::size_t count = std::min(numbers.size() / HoleColumns::kCount, kMaxListedHoles);
-
     std::vector<SurveyedHole> holes;
     Offset previousEnd{};
-    for (std::size_t i = 0; i < count; ++i) {
-        const std::span<const JsonNode> record = std::span(numbers).subspan(i * HoleColumns::kCount);
-        const Offset from = std::max(offsetOf(record[HoleColumns::kFrom]).value_or(Offset{}), previousEnd);
-        const Offset to = std::max(from, offsetOf(record[HoleColumns::kTo]).value_or(from));
-        const std::optional<std::int64_t> content = naturalOf(record[HoleColumns::kContent]);
-        const BytesInHole bytes{.size = static_cast<std::uint64_t>(naturalOf(record[HoleColumns::kBytes]).value_or(0)),
-                                .hasMisplacedBatches = content == HoleContent::kMisplacedBatches,
-                                .hasForeignBatches = content == HoleContent::kForeignBatches};
-        holes.push_back({.offsets = {from, to}, .bytes = bytes});
+    for (const auto& [first, end, size, content] : flatRecordsOf<4>(array)) {
+        const Offset from = std::max(offsetOf(first).value_or(Offset{}), previousEnd);
+        const Offset to = std::max(from, offsetOf(end).value_or(from));
+        const BytesInHole bytes{.size = static_cast<std::uint64_t>(naturalOf(size).value_or(0)),
+                                .hasMisplacedBatches = naturalOf(content) == HoleContent::kMisplacedBatches,
+                                .hasForeignBatches = naturalOf(content) == HoleContent::kForeignBatches};
+        if (holes.size() < kMaxListedHoles) {
+            holes.push_back({.offsets = {from, to}, .bytes = bytes});
+        }
         previousEnd = to;
     }
     return holes;
@@ -88,19 +102,11 @@ std::vector<Offset> readSegmentBases(const JsonNode& array)
 
 std::vector<EpochEntry> readNewestEpochs(const JsonNode& array)
 {
-    // The newest epochs are the last. An array that is too long and also has an odd length is read with swapped
-    // columns, which is accepted because no genuine result has one.
-    const std::vector<JsonNode> all = elementsOf(array);
-    const std::span<const JsonNode> numbers =
-        std::span(all).last(std::min(all.size(), EpochColumns::kCount * kMaxListedEpochs));
-    const std::size_t count = numbers.size() / EpochColumns::kCount;
-
+    // The newest epochs are the last.
+    const auto all = flatRecordsOf<2>(array);
     std::vector<EpochEntry> epochs;
-    epochs.reserve(count);
-    for (std::size_t i = 0; i < count; ++i) {
-        const std::span<const JsonNode> record = numbers.subspan(i * EpochColumns::kCount);
-        epochs.push_back({.epoch = int32Of(record[EpochColumns::kEpoch]),
-                          .startOffset = offsetOf(record[EpochColumns::kStartOffset]).value_or(Offset{})});
+    for (const auto& [epoch, start] : std::span(all).last(std::min(all.size(), kMaxListedEpochs))) {
+        epochs.push_back({.epoch = int32Of(epoch), .startOffset = offsetOf(start).value_or(Offset{})});
     }
     std::ranges::stable_sort(epochs, {}, &EpochEntry::startOffset);
     return epochs;
@@ -152,19 +158,13 @@ void readDamage(const JsonNode& damage, ResultReplica& replica)
     }
 }
 
-std::optional<TimestampMs> readTime(const JsonNode& json)
-{
-    const std::optional<std::int64_t> time = naturalOf(json);
-    return time ? std::optional(TimestampMs{*time}) : std::nullopt;
-}
-
 std::optional<Purge> readPurge(const JsonNode& json)
 {
-    const std::optional<TimestampMs> dueBefore = readTime(json["purgedBefore"]);
+    const std::optional<TimestampMs> dueBefore = timestampOf(json["purgedBefore"]);
     if (!dueBefore) {
         return std::nullopt;
     }
-    return Purge{.dueBefore = *dueBefore, .changedAt = readTime(json["purgeChangedAt"]).value_or(*dueBefore)};
+    return Purge{.dueBefore = *dueBefore, .changedAt = timestampOf(json["purgeChangedAt"]).value_or(*dueBefore)};
 }
 
 RetentionFacts readRetention(const JsonNode& json)
@@ -176,12 +176,12 @@ RetentionFacts readRetention(const JsonNode& json)
             .knowsTimeLimit = !isTrue(json["timeUnknown"]),
             .knowsSizeLimit = !isTrue(json["sizeUnknown"]),
             .firstKept = offsetOf(json["firstKept"]),
-            .firstKeptTime = readTime(json["firstKeptTime"]).value_or(TimestampMs{0}),
+            .firstKeptTime = timestampOf(json["firstKeptTime"]).value_or(TimestampMs{0}),
             .purge = readPurge(json),
             .firstUnpurged = offsetOf(json["firstUnpurged"]),
-            .lastRun = readTime(json["lastRun"]),
-            .startUnchangedSince = readTime(json["unchangedSince"]),
-            .metadataTime = readTime(json["metadataTime"])};
+            .lastRun = timestampOf(json["lastRun"]),
+            .startUnchangedSince = timestampOf(json["unchangedSince"]),
+            .metadataTime = timestampOf(json["metadataTime"])};
 }
 
 /// Results of 0.4.0 say only whether retention would keep a replica's first segment. That can still confirm the loss
@@ -239,20 +239,14 @@ ResultReplica readReplica(const JsonNode& json)
 HostMetadata readMetadata(const JsonNode& json)
 {
     ElectionRules rules{.eligibleLeaders = isTrue(json["eligibleLeaders"])};
-    const std::vector<JsonNode> numbers = elementsOf(json["brokerEpochs"]);
-    for (std::size_t i = 0; i < numbers.size() / BrokerEpochColumns::kCount; ++i) {
-        const std::span<const JsonNode> record = std::span(numbers).subspan(i * BrokerEpochColumns::kCount);
-        const std::int32_t node = int32Of(record[BrokerEpochColumns::kNode]);
-        rules.brokerEpochs[node] = naturalOf(record[BrokerEpochColumns::kEpoch]).value_or(-1);
-    }
-    if (const std::optional<std::int64_t> time = naturalOf(json["time"])) {
-        rules.asOf = TimestampMs{*time};
+    rules.asOf = timestampOf(json["time"]);
+    for (const auto& [node, epoch] : flatRecordsOf<2>(json["brokerEpochs"])) {
+        rules.brokerEpochs[int32Of(node)] = naturalOf(epoch).value_or(-1);
     }
 
     std::optional<KnownElection> lastElection;
-    if (const JsonNode election = json["lastElection"]; untrusted::isPresent(election)) {
-        lastElection = KnownElection{.leader = untrusted::int32Of(election["leader"]),
-                                     .epoch = untrusted::int32Of(election["epoch"])};
+    if (const JsonNode election = json["lastElection"]; isPresent(election)) {
+        lastElection = KnownElection{.leader = int32Of(election["leader"]), .epoch = int32Of(election["epoch"])};
     }
 
     return {.progress = {.epoch = naturalOf(json["epoch"]).value_or(MetadataProgress::kUnknown),
@@ -293,11 +287,8 @@ void readFactsForStart(const JsonNode& json, LogDirInfo& info)
         info.startupDoubts.push_back({.partition = textOf(doubt["dir"]), .findingId = textOf(doubt["finding"])});
     }
 
-    const std::vector<JsonNode> numbers = elementsOf(json["replicaCounts"]);
-    for (std::size_t i = 0; i < numbers.size() / ReplicaCountColumns::kCount; ++i) {
-        const std::span<const JsonNode> record = std::span(numbers).subspan(i * ReplicaCountColumns::kCount);
-        info.replicaCounts[int32Of(record[ReplicaCountColumns::kNode])] =
-            int32Of(record[ReplicaCountColumns::kReplicas]);
+    for (const auto& [node, replicas] : flatRecordsOf<2>(json["replicaCounts"])) {
+        info.replicaCounts[int32Of(node)] = int32Of(replicas);
     }
 }
 
@@ -310,10 +301,8 @@ std::vector<ListedCommit> readListedCommits(const JsonNode& array)
                               .type = textOf(json["type"]),
                               .partition = textOf(json["dir"]),
                               .reached = offsetOf(json["reached"]).value_or(Offset{}),
-                              .committed = offsetOf(json["committed"])};
-        if (const std::int32_t node = int32Of(json["onlyReplica"]); node >= 0) {
-            position.onlyReplica = node;
-        }
+                              .committed = offsetOf(json["committed"]),
+                              .onlyReplica = nodeIdOf(json["onlyReplica"])};
         if (isPlainStoredName(position.group) && isPlainStoredName(position.partition) &&
             positions.size() < kMaxListedCommits) {
             positions.push_back(std::move(position));
@@ -329,9 +318,7 @@ LogDirInfo readLogDirInfo(const JsonNode& json)
                     .path = textOf(json["path"]),
                     .isNewDisk = isTrue(json["unused"]),
                     .isUnformatted = isTrue(json["empty"])};
-    if (const std::int32_t node = int32Of(json["nodeId"]); node >= 0) {
-        info.broker.node = node;
-    }
+    info.broker.node = nodeIdOf(json["nodeId"]);
     // A broker that was copied while running is compared, and stopped, like one that runs.
     info.source = parseSourceName(textOf(json["source"]));
     info.broker.running = isTrue(json["running"]) || info.source == BrokerSource::LiveCopy;
@@ -344,14 +331,15 @@ LogDirInfo readLogDirInfo(const JsonNode& json)
         info.metadata = readMetadata(metadata);
     }
     // A command that is too long is dropped, because a part of it would do something else.
-    if (!untrusted::isOverlongCommand(json["checkedWith"])) {
-        info.checkedWith = readCheckedWith(textOf(json["checkedWith"], untrusted::kMaxCommandBytes));
+    constexpr std::size_t kMaxCommandBytes = std::size_t{128} << 10;
+    if (untrusted::valueOr(json["checkedWith"], std::string_view()).size() <= kMaxCommandBytes) {
+        info.checkedWith = readCheckedWith(textOf(json["checkedWith"], kMaxCommandBytes));
     }
     if (const JsonNode origin = json["origin"]; origin.is_object()) {
         info.origin = readOriginOfResult(origin, info);
     }
     readFactsForStart(json, info);
-    info.checkedAt = readTime(json["now"]);
+    info.checkedAt = timestampOf(json["now"]);
     info.groups = readListedCommits(json["groups"]);
     return info;
 }

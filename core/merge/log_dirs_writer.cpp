@@ -18,8 +18,15 @@ std::optional<std::string_view> viewUnlessEmpty(std::string_view text)
     return text.empty() ? std::nullopt : std::optional(text);
 }
 
+void writeFlagIfSet(JsonWriter& json, std::string_view key, bool isSet)
+{
+    if (isSet) {
+        json.member(key, true);
+    }
+}
+
 /// Appends one record to the open array. Records get no brackets of their own, which keeps the result small.
-void writeNumbers(JsonWriter& json, std::span<const std::int64_t> numbers)
+void writeNumbers(JsonWriter& json, std::initializer_list<std::int64_t> numbers)
 {
     for (const std::int64_t number : numbers) {
         json.value(number);
@@ -41,10 +48,7 @@ void writeNewestEpochs(JsonWriter& json, std::span<const EpochEntry> epochs)
 {
     json.key("epochs").beginArray();
     for (const EpochEntry& entry : epochs.last(std::min(epochs.size(), kMaxListedEpochs))) {
-        std::array<std::int64_t, EpochColumns::kCount> record{};
-        record[EpochColumns::kEpoch] = entry.epoch;
-        record[EpochColumns::kStartOffset] = entry.startOffset.value;
-        writeNumbers(json, record);
+        writeNumbers(json, {entry.epoch, entry.startOffset.value});
     }
     json.endArray();
 }
@@ -62,12 +66,8 @@ void writeHoles(JsonWriter& json, std::string_view key, std::span<const Surveyed
 {
     json.key(key).beginArray();
     for (const SurveyedHole& hole : holes) {
-        std::array<std::int64_t, HoleColumns::kCount> record{};
-        record[HoleColumns::kFrom] = hole.offsets.from.value;
-        record[HoleColumns::kTo] = hole.offsets.to.value;
-        record[HoleColumns::kBytes] = static_cast<std::int64_t>(hole.bytes.size);
-        record[HoleColumns::kContent] = contentOf(hole);
-        writeNumbers(json, record);
+        const auto bytes = static_cast<std::int64_t>(hole.bytes.size);
+        writeNumbers(json, {hole.offsets.from.value, hole.offsets.to.value, bytes, contentOf(hole)});
     }
     json.endArray();
 }
@@ -131,9 +131,8 @@ void writeRetention(JsonWriter& json, const ReplicaState& state)
 {
     const RetentionFacts& facts = *state.retention;
     const bool keepsFirstRecord = facts.firstKept && *facts.firstKept <= state.start && facts.logStart <= state.start;
-    if (state.running && keepsFirstRecord && facts.knowsTimeLimit && !facts.mayDeleteBySize) {
-        json.member("keepsItsStart", true);
-    }
+    writeFlagIfSet(json, "keepsItsStart",
+                   state.running && keepsFirstRecord && facts.knowsTimeLimit && !facts.mayDeleteBySize);
 
     json.key("retention").beginObject();
     json.member("logStart", facts.logStart.value);
@@ -155,15 +154,10 @@ void writeRetention(JsonWriter& json, const ReplicaState& state)
     json.member("unchangedSince", valueOf(facts.startUnchangedSince));
     json.member("metadataTime", valueOf(facts.metadataTime));
 
-    const auto writeIfTrue = [&json](const char* name, bool value) {
-        if (value) {
-            json.member(name, true);
-        }
-    };
-    writeIfTrue("onlyCompacts", facts.onlyCompacts);
-    writeIfTrue("bySize", facts.mayDeleteBySize);
-    writeIfTrue("timeUnknown", !facts.knowsTimeLimit);
-    writeIfTrue("sizeUnknown", !facts.knowsSizeLimit);
+    writeFlagIfSet(json, "onlyCompacts", facts.onlyCompacts);
+    writeFlagIfSet(json, "bySize", facts.mayDeleteBySize);
+    writeFlagIfSet(json, "timeUnknown", !facts.knowsTimeLimit);
+    writeFlagIfSet(json, "sizeUnknown", !facts.knowsSizeLimit);
     json.endObject();
 }
 
@@ -181,12 +175,8 @@ void writeReplica(JsonWriter& json, const ResultReplica& replica)
     json.member("logStart", present ? std::optional(replica.logStart.value_or(Offset{}).value) : std::nullopt);
     json.member("logEnd", present ? std::optional(state.end.value) : std::nullopt);
     json.member("highWatermark", valueOf(state.highWatermark));
-    if (state.uncommitted.wasInFlight) {
-        json.member("uncommittedWasInFlight", true);
-    }
-    if (state.uncommitted.outlastsLag) {
-        json.member("uncommittedOutlastsLag", true);
-    }
+    writeFlagIfSet(json, "uncommittedWasInFlight", state.uncommitted.wasInFlight);
+    writeFlagIfSet(json, "uncommittedOutlastsLag", state.uncommitted.outlastsLag);
     if (present && state.highWatermark && *state.highWatermark < state.end) {
         json.member("longTailFrom", valueOf(state.uncommitted.longTailFrom));
     }
@@ -236,9 +226,7 @@ void writeMetadata(JsonWriter& json, const HostMetadata& metadata)
     // ElectionRules::asOf is a timestamp, unlike the offset of that name in ClusterState.
     json.member("time", valueOf(metadata.rules->asOf));
     json.member("eligibleLeaders", metadata.rules->eligibleLeaders);
-    if (metadata.dynamicQuorum) {
-        json.member("dynamicQuorum", true);
-    }
+    writeFlagIfSet(json, "dynamicQuorum", metadata.dynamicQuorum);
     if (const std::optional<KnownElection>& election = metadata.lastElection) {
         json.key("lastElection").beginObject();
         json.member("leader", std::int64_t{election->leader});
@@ -248,10 +236,7 @@ void writeMetadata(JsonWriter& json, const HostMetadata& metadata)
 
     json.key("brokerEpochs").beginArray();
     for (const auto& [node, epoch] : metadata.rules->brokerEpochs) {
-        std::array<std::int64_t, BrokerEpochColumns::kCount> record{};
-        record[BrokerEpochColumns::kNode] = node;
-        record[BrokerEpochColumns::kEpoch] = epoch;
-        writeNumbers(json, record);
+        writeNumbers(json, {node, epoch});
     }
     json.endArray();
     json.endObject();
@@ -292,10 +277,7 @@ void writeFactsForStart(JsonWriter& json, const LogDirInfo& info)
     if (!info.replicaCounts.empty()) {
         json.key("replicaCounts").beginArray();
         for (const auto& [node, replicas] : info.replicaCounts) {
-            std::array<std::int64_t, ReplicaCountColumns::kCount> record{};
-            record[ReplicaCountColumns::kNode] = node;
-            record[ReplicaCountColumns::kReplicas] = replicas;
-            writeNumbers(json, record);
+            writeNumbers(json, {node, replicas});
         }
         json.endArray();
     }
@@ -334,11 +316,8 @@ void writeLogDir(JsonWriter& json, const ResultLogDir& logDir)
     // A lost disk can leave two things behind: a folder that is not even formatted ("empty"), or a newly formatted disk
     // ("unused"). The replicas that a broker lacks are taken to belong on its new disk. The keys differ from the names
     // of the members, and must stay as they are for stored results.
-    if (info.isUnformatted) {
-        json.member("empty", true);
-    } else if (info.isNewDisk) {
-        json.member("unused", true);
-    }
+    writeFlagIfSet(json, "empty", info.isUnformatted);
+    writeFlagIfSet(json, "unused", info.isNewDisk && !info.isUnformatted);
 
     // The merge prints commands for the user to run on a host. With these arguments, such a command gets the
     // same server logs and settings as this check.

@@ -18,16 +18,6 @@ namespace core {
 
 namespace {
 
-bool listsMetadataLog(const HostedLogDir& logDir)
-{
-    for (std::size_t i = 0; i < logDir.replicas.size(); ++i) {
-        if (logDir.replicas.partition(i) == kClusterMetadataDir) {
-            return true;
-        }
-    }
-    return false;
-}
-
 class VotersInResults {
 public:
     VotersInResults(const HostedLogDirs& logDirs, std::span<const Finding> found, const LocalIncidents& localIncidents)
@@ -52,7 +42,7 @@ private:
     std::optional<ReplacedVoter> ifReformatted(std::int32_t node, const HostedCluster& cluster) const
     {
         const auto withLog = std::ranges::find_if(cluster.logDirs, [&](std::uint32_t i) {
-            return logDirs_.all[i].info.broker.node == node && listsMetadataLog(logDirs_.all[i]);
+            return logDirs_.all[i].info.broker.node == node && logDirs_.all[i].replicas.find(kClusterMetadataDir);
         });
         const std::size_t index = withLog != cluster.logDirs.end() ? *withLog : cluster.logDirOfNode.at(node);
         const HostedLogDir& logDir = logDirs_.all[index];

@@ -35,7 +35,7 @@ constexpr std::size_t kMostProceduresWithReminders = 2 * kMostProcedures;
 /// the reminder is a hold, so that no broker starts before them. Otherwise it is an ordinary step.
 Actions mergeAgainProcedure(Severity severity)
 {
-    const Action reminder{.what = act::MergeForRemainingSteps{},
+    const Action reminder{.what = act::MergeForRemainingSteps,
                           .kind = isAtLeast(severity, Severity::Loss) ? StepSpec::Hold : StepSpec::Own};
     return {reminder, Action{.kind = StepSpec::Check}};
 }
@@ -67,11 +67,6 @@ MergedCause newCause(const HostIncident& incident, std::size_t causeIndex, bool 
 }
 
 } // namespace
-
-MergedCause& MergedCauses::addLocal(HostIncident incident)
-{
-    return add(std::move(incident), /*fromComparison=*/false);
-}
 
 MergedCause& MergedCauses::addCompared(const std::vector<Finding>& findings, const Incident& incident,
                                        std::size_t comparedCount)

@@ -45,8 +45,8 @@ public:
     {
     }
 
-    /// Adds an incident that a host has found, and returns the cause that it counts for.
-    MergedCause& addLocal(HostIncident incident);
+    /// Adds an incident, and returns the cause that it counts for.
+    MergedCause& add(HostIncident incident, bool fromComparison);
     /// Does the same for an incident of the comparison, which refers to `findings`. Only the first `comparedCount` of
     /// those come from the comparison. The others are the hosts' own, which explain it but are not listed.
     MergedCause& addCompared(const std::vector<Finding>& findings, const Incident& incident, std::size_t comparedCount);
@@ -79,7 +79,6 @@ private:
         friend auto operator<=>(const Key&, const Key&) = default;
     };
 
-    MergedCause& add(HostIncident incident, bool fromComparison);
     std::vector<MergedCause*> inReportOrder();
     void addRepairs(MergedCause& cause, MergedWork& work);
     void describeRepeats(MergedCause& cause) const;

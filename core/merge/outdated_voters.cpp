@@ -41,13 +41,9 @@ std::vector<std::int32_t> votersKnownTo(const HostedLogDir& node, const HostedCl
 {
     for (const std::uint32_t index : cluster.logDirs) {
         const HostedLogDir& disk = logDirs.all[index];
-        if (disk.info.broker.node != node.info.broker.node) {
-            continue;
-        }
-        for (std::size_t i = 0; i < disk.replicas.size(); ++i) {
-            if (disk.replicas.partition(i) == kClusterMetadataDir) {
-                return disk.replicas.unpack(i).assignment.value_or(Assignment{}).state.replicas;
-            }
+        const bool isOfNode = disk.info.broker.node == node.info.broker.node;
+        if (const auto metadataLog = isOfNode ? disk.replicas.find(kClusterMetadataDir) : std::nullopt) {
+            return metadataLog->assignment.value_or(Assignment{}).state.replicas;
         }
     }
     return {};
@@ -63,9 +59,8 @@ LogDirsOfNodes votersIfAllAreBehind(const HostedLogDir& broker, const HostedClus
             return {};
         }
         const HostedLogDir& voter = logDirs.all[cluster.logDirOfNode.at(node)];
-        const bool wasRunning = voter.info.broker.running || voter.info.source == BrokerSource::LiveCopy;
         const bool isBehind = hasIntactMetadata(voter) && voter.info.metadata.progress < broker.info.metadata.progress;
-        if (wasRunning || !isBehind) {
+        if (voter.info.broker.running || !isBehind) {
             return {};
         }
         voters.push_back(&voter);

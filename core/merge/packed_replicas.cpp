@@ -172,4 +172,25 @@ ResultReplica PackedReplicas::unpack(std::size_t index, const ReplicaState& brok
     return replica;
 }
 
+std::optional<ResultReplica> PackedReplicas::find(std::string_view name) const
+{
+    for (std::size_t i = 0; i < size(); ++i) {
+        if (partition(i) == name) {
+            return unpack(i);
+        }
+    }
+    return std::nullopt;
+}
+
+std::vector<std::string_view> PackedReplicas::presentPartitions() const
+{
+    std::vector<std::string_view> names;
+    for (std::size_t i = 0; i < size(); ++i) {
+        if (!unpack(i).state.absent) {
+            names.push_back(partition(i));
+        }
+    }
+    return names;
+}
+
 } // namespace core

@@ -18,6 +18,10 @@ public:
     /// Returns a replica without the name of its partition. `broker` is LogDirInfo::broker, which supplies `node`,
     /// `running` and `cleanShutdown`. A caller that needs none of the three can omit it.
     ResultReplica unpack(std::size_t index, const ReplicaState& broker = {}) const;
+    /// Searches all replicas for that of a partition, which may be absent.
+    std::optional<ResultReplica> find(std::string_view name) const;
+    /// Returns the partitions that are not absent. It unpacks all replicas.
+    std::vector<std::string_view> presentPartitions() const;
 
 private:
     std::vector<std::byte> bytes_;

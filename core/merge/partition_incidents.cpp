@@ -37,16 +37,6 @@ bool stopsAllReplicas(const Finding& finding)
     return finding.has(Trait::StopsAllReplicas);
 }
 
-bool listsPartition(const HostedLogDir& logDir, std::string_view name)
-{
-    for (std::size_t i = 0; i < logDir.replicas.size(); ++i) {
-        if (logDir.replicas.partition(i) == name) {
-            return true;
-        }
-    }
-    return false;
-}
-
 class PartitionReporter {
 public:
     PartitionReporter(const GatheredPartition& partition, const ReplicaComparison& comparison,
@@ -300,7 +290,7 @@ private:
         const auto withholdsNewerMetadata = [&](std::size_t index) {
             const HostedLogDir& donor = logDirs_.all[index];
             return donor.info.metadata.progress > logDirOfReplica(replica).info.metadata.progress &&
-                   !listsPartition(donor, kClusterMetadataDir);
+                   !donor.replicas.find(kClusterMetadataDir);
         };
         return comparison_.needs[replica].otherTopic && std::ranges::any_of(repair.donors, withholdsNewerMetadata);
     }
@@ -310,7 +300,7 @@ private:
     {
         const HostedLogDir& logDir = logDirOfReplica(replica);
         return partition_.replicas[replica].absent && !partition_.isMetadataLog() && !logDir.info.isNewDisk &&
-               !listsPartition(logDir, partition_.name);
+               !logDir.replicas.find(partition_.name);
     }
 
     /// There are none if advice is enough.

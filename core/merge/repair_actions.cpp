@@ -129,7 +129,7 @@ private:
         const bool mayBeRefused = request.acceptLoss || !what.isRestoredExact || !copies_.empty();
         Action& action = actions_.emplace_back(host_.action(StepSpec::Repair, std::move(what), std::move(command)));
         if (mayBeRefused) {
-            action.caveats.emplace_back(caveat::IfRefusedAgain{});
+            action.caveats.emplace_back(caveat::IfRefusedAgain);
         }
         action.repair = std::make_shared<const RepairRequest>(request);
         return action;

@@ -267,9 +267,7 @@ private:
         }
 
         BrokerPermission& broker = brokers.emplace_back();
-        if (const std::int32_t node = untrusted::int32Of(json["nodeId"]); node >= 0) {
-            broker.node = node;
-        }
+        broker.node = untrusted::nodeIdOf(json["nodeId"]);
         broker.ownStartup.state = parseStartState(textOf(json["ownStartup"]));
         broker.peers.state = parseStartState(textOf(json["peers"]));
 

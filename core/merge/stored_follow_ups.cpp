@@ -17,9 +17,8 @@ void readStoredFollowUps(const JsonNode& line, FollowUps& followUps)
         }
         AffectedRecords list = affectedFromJson(simdjson::minify(affected));
         if (!list.partitions.empty()) {
-            const std::optional<std::int64_t> time = untrusted::naturalOf(json["time"]);
             followUps.open.push_back({.source = *source,
-                                      .time = time ? std::optional(TimestampMs{*time}) : std::nullopt,
+                                      .time = untrusted::timestampOf(json["time"]),
                                       .records = std::move(list.partitions.front())});
         }
     }

@@ -56,11 +56,6 @@ Text storedTextOf(const JsonNode& node)
     return text.empty() ? Text() : storedSentence(std::move(text));
 }
 
-bool isOverlongCommand(const JsonNode& node)
-{
-    return valueOr(node, std::string_view()).size() > kMaxCommandBytes;
-}
-
 std::optional<std::int64_t> naturalOf(const JsonNode& node)
 {
     const auto number = valueOr<std::int64_t>(node, -1);
@@ -73,10 +68,21 @@ std::optional<Offset> offsetOf(const JsonNode& node)
     return number ? std::optional(Offset{*number}) : std::nullopt;
 }
 
+std::optional<TimestampMs> timestampOf(const JsonNode& node)
+{
+    const std::optional<std::int64_t> number = naturalOf(node);
+    return number ? std::optional(TimestampMs{*number}) : std::nullopt;
+}
+
 std::int32_t int32Of(const JsonNode& node)
 {
     // No genuine result has a larger number. The limit only keeps the conversion from wrapping around.
     return static_cast<std::int32_t>(std::min<std::int64_t>(naturalOf(node).value_or(-1), INT32_MAX));
+}
+
+std::optional<std::int32_t> nodeIdOf(const JsonNode& node)
+{
+    return naturalOf(node) ? std::optional(int32Of(node)) : std::nullopt;
 }
 
 } // namespace core::untrusted

@@ -19,7 +19,6 @@ using JsonNode = simdjson::simdjson_result<simdjson::dom::element>;
 namespace core::untrusted {
 
 inline constexpr std::size_t kMaxTextBytes = 2000;
-inline constexpr std::size_t kMaxCommandBytes = std::size_t{128} << 10;
 
 template <class Value>
 Value valueOr(const JsonNode& node, Value otherwise)
@@ -38,14 +37,14 @@ std::vector<JsonNode> elementsOf(const JsonNode& node);
 std::string textOf(const JsonNode& node, std::size_t maxBytes = kMaxTextBytes);
 /// Returns an English sentence as a Text that can be translated. A missing one gives the empty Text.
 Text storedTextOf(const JsonNode& node);
-/// Whether a command is too long to be kept whole. A part of a command would do something else, so it must be dropped.
-bool isOverlongCommand(const JsonNode& node);
 
 /// Returns an integer unless it is negative. Offsets, epochs and IDs are read with this, so that their
 /// differences cannot overflow.
 std::optional<std::int64_t> naturalOf(const JsonNode& node);
 std::optional<Offset> offsetOf(const JsonNode& node);
+std::optional<TimestampMs> timestampOf(const JsonNode& node);
 /// Returns a node ID or a leader epoch, limited to Kafka's 32 bits. Without one it returns -1, as Kafka does.
 std::int32_t int32Of(const JsonNode& node);
+std::optional<std::int32_t> nodeIdOf(const JsonNode& node);
 
 } // namespace core::untrusted

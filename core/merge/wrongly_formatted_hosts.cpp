@@ -17,21 +17,10 @@ namespace core {
 namespace {
 
 /// A result also lists the absent replicas that the broker's server log names.
-PartitionNames presentPartitionDirs(const HostedLogDir& logDir)
-{
-    PartitionNames dirs;
-    for (std::size_t i = 0; i < logDir.replicas.size(); ++i) {
-        if (!logDir.replicas.unpack(i).state.absent) {
-            dirs.emplace(logDir.replicas.partition(i));
-        }
-    }
-    return dirs;
-}
-
 bool hasOnlyMetadataLog(const HostedLogDir& logDir)
 {
-    return std::ranges::all_of(presentPartitionDirs(logDir),
-                               [](const std::string& dir) { return dir == kClusterMetadataDir; });
+    return std::ranges::all_of(logDir.replicas.presentPartitions(),
+                               [](std::string_view dir) { return dir == kClusterMetadataDir; });
 }
 
 /// Returns the ID of the KRaft cluster that misses this node. Empty unless there is exactly one.
@@ -52,7 +41,8 @@ Command commandToUndoFormat(const HostedCluster& own, const HostedLogDirs& logDi
     for (const std::uint32_t index : own.logDirs) {
         const HostedLogDir& logDir = logDirs.all[index];
         std::vector<std::string> entries{kMetaPropertiesFile};
-        if (presentPartitionDirs(logDir).contains(kClusterMetadataDir)) {
+        if (const auto metadataLog = logDir.replicas.find(kClusterMetadataDir);
+            metadataLog && !metadataLog->state.absent) {
             entries.emplace_back(kClusterMetadataDir);
         }
         commands.andThen(moveOutCommand(logDir.commandPath(), entries));

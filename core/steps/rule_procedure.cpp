@@ -97,7 +97,7 @@ SlottedActions slotsOfProblems(const ListsOfIncidents& lists, Actions repairs, s
     const auto first = std::ranges::find(repairs, StepSpec::Repair, &Action::kind);
     if (lists.mayChangeFilesByHand && first != repairs.end()) {
         const BrokerIndexes turn = first->brokers.empty() ? BrokerIndexes() : BrokerIndexes{first->brokers.front()};
-        repairs.insert(first, {.what = act::CheckIfChanged{},
+        repairs.insert(first, {.what = act::CheckIfChanged,
                                .brokers = turn,
                                .incidents = first->incidents,
                                .role = StepRole::AsksForCheck});

@@ -69,12 +69,15 @@ void addForHost(Actions& steps, Action step)
     }
 }
 
+Command onFilesAndLogs(const ClusterHost& host, Command command)
+{
+    command = host.onAllFiles(std::move(command));
+    return host.origin.logsPath.empty() ? command : command.add("%1", {word::path(host.origin.logsPath)});
+}
+
 Action resultAction(const ClusterHost& host, bool isOfCluster)
 {
-    Command command = host.onAllFiles(Command(isOfCluster ? "seglens check" : "seglens report"));
-    if (!host.origin.logsPath.empty()) {
-        command.add("%1", {word::path(host.origin.logsPath)});
-    }
+    Command command = onFilesAndLogs(host, Command(isOfCluster ? "seglens check" : "seglens report"));
 
     // A merge names each host after its file.
     const std::string name = host.origin.host.empty() || host.origin.host != host.label
@@ -96,7 +99,7 @@ Action ownershipAction(const ClusterHost& host)
     // The collector names the owner of most files. Root is denied nothing, so it cannot be this broker's user.
     const std::string user = userOnHost(userOnHost(host.origin) != "root" ? host.origin : Origin());
     return host.action(
-        StepSpec::Repair, act::ReturnOwnership{},
+        StepSpec::Repair, act::ReturnOwnership,
         Command("sudo chown -RH -- %1 %2 && chmod -R u+rwX %2", {word::value(user), word::paths(host.origin.logDirs)}));
 }
 

@@ -53,6 +53,9 @@ Settings optionsOnHost(Settings given, const Settings& ofBroker);
 /// Appends the step, or adds its host to one in `steps` that has the same words and command.
 void addForHost(Actions& steps, Action step);
 
+/// Like ClusterHost::onAllFiles(), but with the server logs, since a problem may show only in them.
+Command onFilesAndLogs(const ClusterHost& host, Command command);
+
 Action previewAction(const ClusterHost& host);
 /// Asks for what Seglens finds on the host: its report, or for a cluster a result to merge. Neither has records.
 Action resultAction(const ClusterHost& host, bool isOfCluster);

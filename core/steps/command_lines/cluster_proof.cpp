@@ -33,7 +33,7 @@ Action saveLeadersOn(const ClusterHost& host, const ClusterHosts& hosts)
         describe.add("| %1", {word::quoted(render(host.placed(Command("tee %1", {word::path(describe.outputFile)}))))});
         describe.outputFile = "/dev/null";
     }
-    return withCommand(host.action(StepSpec::Check, act::SaveLeaders{}, {}), std::move(describe));
+    return withCommand(host.action(StepSpec::Check, act::SaveLeaders, {}), std::move(describe));
 }
 
 /// `actions` has one for each host. Hosts that are set up alike share one, whose result is named by the shell. A merge
@@ -88,7 +88,7 @@ Action mergeOn(const ClusterHost& host)
     Command merge = host.placed(Command("seglens report --from *%1", {word::value(kExtensionOfStartResult)}));
     merge.user = Command::User::Anyone;
     merge.place.backupFolder.clear();
-    return withCommand(host.action(StepSpec::Check, act::MergeResults{}, {}), std::move(merge));
+    return withCommand(host.action(StepSpec::Check, act::MergeResults, {}), std::move(merge));
 }
 
 /// `otherwise` follows the condition. A plain start has that itself, and any other leaves it to the last gate.
@@ -161,7 +161,7 @@ void fillForCluster(Procedure& procedure, const SlottedActions& sorted, ClusterH
             procedure.confirmations.push_back(action);
         } else if (slot == Slot::Stop && isWholeClusterDown(procedure.places)) {
             addToSlot(procedure, slot, action);
-            procedure.turns.back().stop->caveats.emplace_back(caveat::NoAutomaticRestart{});
+            procedure.turns.back().stop->caveats.emplace_back(caveat::NoAutomaticRestart);
         } else if (slot == Slot::StartOfTurn) {
             procedure.turns.back().start = startAfterLastTurn(action, procedure, hosts);
         } else if (stop != nullptr && isFirstStart && (!procedure.gate.empty() || action.kind == StepSpec::Start)) {
@@ -199,7 +199,7 @@ Actions resultsForStart(const ClusterHosts& hosts, const std::set<std::string>& 
 
     Actions all;
     if (usesSavedLeaders) {
-        all.push_back({.what = act::CopyLeadersToHosts{}});
+        all.push_back({.what = act::CopyLeadersToHosts});
     }
     Actions results;
     for (const ClusterHost& host : hosts.all) {
@@ -214,7 +214,7 @@ Actions resultsForStart(const ClusterHosts& hosts, const std::set<std::string>& 
         for (const std::string& partition : repaired) {
             check.add("--also-read %1", {word::value(partition)});
         }
-        results.push_back(host.action(StepSpec::Check, act::WriteResultForStart{}, std::move(check)));
+        results.push_back(host.action(StepSpec::Check, act::WriteResultForStart, std::move(check)));
     }
     std::ranges::move(writingResultFiles(std::move(results), hosts, kExtensionOfStartResult), std::back_inserter(all));
     return all;
@@ -226,12 +226,12 @@ Start startByRepairedFiles(Action start, const ClusterHosts& hosts, const std::s
     const bool isOneStopped = std::ranges::count(hosts.all, false, &ClusterHost::isRunning) == 1;
     if (isOneStopped && stopped->peers != ClusterHost::Peers::MustBeCompared) {
         return startBehindGates(std::move(start), previewBesideLeaders(*stopped, hosts, repaired),
-                                caveat::IfPreviewObjects{});
+                                caveat::IfPreviewObjects);
     }
 
     Actions gates = resultsForStart(hosts, repaired);
     gates.push_back(mergeOn(*std::ranges::min_element(hosts.all, {}, &ClusterHost::label)));
-    return startBehindGates(std::move(start), std::move(gates), caveat::IfMergeObjects{});
+    return startBehindGates(std::move(start), std::move(gates), caveat::IfMergeObjects);
 }
 
 Actions closingResults(const ClusterHosts& hosts, const Procedure& procedure)
@@ -241,10 +241,7 @@ Actions closingResults(const ClusterHosts& hosts, const Procedure& procedure)
 
     Actions results;
     for (const ClusterHost& host : hosts.all) {
-        Command check = host.onAllFiles(Command("seglens check"));
-        if (!host.origin.logsPath.empty()) {
-            check.add("%1", {word::path(host.origin.logsPath)});
-        }
+        Command check = onFilesAndLogs(host, Command("seglens check"));
         Command command = deletesCopies ? Command("rm -rf %1", {word::path(folderOfCopies(host))}) : Command();
         command.andThen(check.add("--jsonl"));
         const act::CheckHostAtEnd what{.deletesCopies = deletesCopies, .isFollowedByMerge = hosts.endsWithMerge};
@@ -254,7 +251,7 @@ Actions closingResults(const ClusterHosts& hosts, const Procedure& procedure)
 
     Actions closing = writingResultFiles(std::move(results), hosts, extensionOfClosingResult(hosts.closingNumber));
     if (hosts.endsWithMerge) {
-        closing.push_back(withCommand({.what = act::MergeAllResults{}, .kind = StepSpec::Check, .needsCluster = true},
+        closing.push_back(withCommand({.what = act::MergeAllResults, .kind = StepSpec::Check, .needsCluster = true},
                                       Command("seglens report --from *.jsonl")));
     }
     return closing;

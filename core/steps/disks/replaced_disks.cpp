@@ -81,7 +81,7 @@ private:
 
     bool canHelp() const
     {
-        if (cluster_.disks.empty() || cluster_.disks.size() == hosts().all.size()) {
+        if (cluster_.disks.size() == hosts().all.size()) {
             return false;
         }
         if (cluster_.assignments == nullptr) {
@@ -132,13 +132,9 @@ private:
     {
         const ClusterHost& host = hostOf(disk);
         DiskNeeds needs;
-        for (const auto& [name, id] : cluster_.assignments->topicIdByName) {
-            const ClusterTopic* const topic = cluster_.assignments->topicOfId(id);
-            if (topic == nullptr) {
-                continue;
-            }
-            for (const auto& [number, state] : topic->partitions) {
-                const std::string dir = name + '-' + std::to_string(number);
+        for (const auto& [id, topic] : cluster_.assignments->topics) {
+            for (const auto& [number, state] : topic.partitions) {
+                const std::string dir = topic.name + '-' + std::to_string(number);
                 if (state.hasReplica(disk.node) && !mayRun(state.leader)) {
                     addNeed(needs, dir, state.replicas);
                 }
@@ -198,7 +194,7 @@ private:
         }
 
         const Action start{.what = OnNewDisk{OnNewDisk::StartForAssignments, nodes},
-                           .caveats = {caveat::StartIsForAssignments{}},
+                           .caveats = {caveat::StartIsForAssignments},
                            .kind = StepSpec::Start};
         procedure_.starts.emplace_back(start, UsersDecision{});
     }
@@ -242,7 +238,7 @@ private:
             Turn& turn = procedure_.turns.emplace_back();
             const bool losesPartitions = !needsOf(disk).lost.empty() || disk.unnamedReplicas > 0;
             if (losesPartitions) {
-                turn.preparations.push_back(hostOf(disk).action(StepSpec::Hold, act::LookForLostPartitions{}, {}));
+                turn.preparations.push_back(hostOf(disk).action(StepSpec::Hold, act::LookForLostPartitions, {}));
             }
             turn.preparations.push_back(action(disk, OnNewDisk::ConfirmLeaders, describeTopicsCommand(hosts())));
             if (isVoter(disk.node)) {
@@ -259,7 +255,7 @@ private:
             start.caveats = {caveat::AfterNewDisk::FetchesReplicas};
             start.brokers = {placeOf(disk)};
             if (losesPartitions) {
-                start.what = act::StartWithoutLostPartitions{};
+                start.what = act::StartWithoutLostPartitions;
                 start.startsBroker = true;
                 turn.start.emplace(withAdviceOnNewDisks(std::move(start), hosts()), UsersDecision{});
             } else {
@@ -308,7 +304,7 @@ private:
             procedure_.closing.push_back(
                 {.what = OnNewDisk{OnNewDisk::AskUnseenPeers, {unseenPeers.begin(), unseenPeers.end()}}});
         }
-        procedure_.closing.push_back({.what = act::AwaitAnswer{}, .kind = StepSpec::Hold});
+        procedure_.closing.push_back({.what = act::AwaitAnswer, .kind = StepSpec::Hold});
     }
 
     /// ssh hands its command to a shell as one argument, which Linux limits to 128 KiB. So many partitions take several

@@ -15,8 +15,8 @@ struct ReplacedDisk {
 };
 
 struct ClusterWithNewDisks {
-    ClusterHosts hosts = {}; // including those with the new disks
-    std::vector<ReplacedDisk> disks = {};
+    ClusterHosts hosts = {};              // including those with the new disks
+    std::vector<ReplacedDisk> disks = {}; // at least one
     std::string clusterId = {};
     const ClusterState* assignments = nullptr; // the partitions and the voters; null if ZooKeeper has them
 };

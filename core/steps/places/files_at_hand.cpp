@@ -171,7 +171,7 @@ Procedure plainProcedureAtHand(const CaseFacts& ofCase, const SlottedActions& ac
     }
 
     if (!waiting.empty()) {
-        procedure.closing.push_back({.what = act::LeaveStartsToMerge{}, .incidents = {waiting.begin(), waiting.end()}});
+        procedure.closing.push_back({.what = act::LeaveStartsToMerge, .incidents = {waiting.begin(), waiting.end()}});
     }
     return procedure;
 }

@@ -57,7 +57,7 @@ public:
         }
         const bool asksForCheck = action.role == StepRole::AsksForCheck || action.role == StepRole::WithheldAdvice;
         if (asksForCheck && !std::exchange(hasExplainedCheck_, true)) {
-            action.caveats.emplace_back(caveat::CheckOnHosts{});
+            action.caveats.emplace_back(caveat::CheckOnHosts);
         }
 
         const Actions moved = movedToHosts(action);

@@ -129,7 +129,7 @@ Action limitedToStartup(Action check, std::span<const std::string> suspects)
     for (const std::string& partition : suspects) {
         command.add("--also-read %1", {word::value(partition)});
     }
-    check.what = act::CheckStartupOfHost{};
+    check.what = act::CheckStartupOfHost;
     return withCommand(std::move(check), std::move(command));
 }
 
@@ -143,7 +143,7 @@ Action mergeBeside(const Action& check)
     merge.place.backupFolder.clear();
 
     Action action = withCommand(check, std::move(merge));
-    action.what = act::MergeResults{};
+    action.what = act::MergeResults;
     action.caveats.clear();
     return action;
 }
@@ -157,13 +157,13 @@ SlottedActions withHoldKeptUp(const CaseFacts& ofCase, SlottedActions work, cons
     if (withheld != all.end() && std::ranges::none_of(work, isHold)) {
         work.insert(
             work.begin(),
-            {Slot::Hold, {.what = act::HoldUntilReport{}, .kind = StepSpec::Hold, .incidents = withheld->incidents}});
+            {Slot::Hold, {.what = act::HoldUntilReport, .kind = StepSpec::Hold, .incidents = withheld->incidents}});
     }
 
     // The answer can take hours, and a supervisor does not wait for it.
     const auto first = std::ranges::find_if(work, isHold);
     if (first != work.end() && !ofCase.assessment().startPermission.brokers.empty()) {
-        first->action.caveats.emplace_back(caveat::NoAutomaticRestart{});
+        first->action.caveats.emplace_back(caveat::NoAutomaticRestart);
     }
     return work;
 }
@@ -185,7 +185,7 @@ Actions requestBeforeStart(const CaseFacts& ofCase, const Actions& done, std::sp
         request.push_back(mergeBeside(request.front()));
     }
 
-    request.push_back({.what = act::FollowNewReport{}, .caveats = {caveat::StartWithoutProof{}}});
+    request.push_back({.what = act::FollowNewReport, .caveats = {caveat::StartWithoutProof{}}});
 
     for (Action& action : request) {
         action.role = StepRole::Request;

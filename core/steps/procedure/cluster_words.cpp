@@ -66,7 +66,7 @@ Text act::wordsOf(const AskForMissingResults& ask, const Wording& wording)
         CORE_TEXT("core",
                   "The results do not show a safe repair. Do not accept any loss until you have a result from %1."),
         {arg::text(ask.hosts)});
-    return followedBy(hold, wordsOf(MergeAgain{}, wording));
+    return followedBy(hold, wordsOf(MergeAgain, wording));
 }
 
 Text act::wordsOf(const AskForFiles& ask, const Wording& wording)
@@ -100,29 +100,36 @@ Text act::wordsOf(const CheckForAdvice& check, const Wording& wording)
                     {arg::text(problem)});
 }
 
-Text act::wordsOf(const ReturnOwnership& /*ownership*/, const Wording& /*wording*/)
+Text act::wordsOf(AmongHosts action, const Wording& wording)
 {
-    return sentence(CORE_TEXT("core", "Give the files back to the broker's user."));
-}
-
-Text act::wordsOf(const SaveLeaders& /*save*/, const Wording& /*wording*/)
-{
-    return sentence(CORE_TEXT("core", "Save the current leaders of all partitions."));
-}
-
-Text act::wordsOf(const CopyLeadersToHosts& /*copy*/, const Wording& /*wording*/)
-{
-    return sentence(CORE_TEXT("core", "Copy the saved description of the topics to each host, as topics.txt."));
-}
-
-Text act::wordsOf(const WriteResultForStart& /*write*/, const Wording& /*wording*/)
-{
-    return sentence(CORE_TEXT("core", "Write a new result."));
-}
-
-Text act::wordsOf(const MergeResults& /*merge*/, const Wording& /*wording*/)
-{
-    return sentence(CORE_TEXT("core", "Copy the new results of all hosts to this one, and merge them."));
+    switch (action) {
+    case ReturnOwnership:
+        return sentence(CORE_TEXT("core", "Give the files back to the broker's user."));
+    case SaveLeaders:
+        return sentence(CORE_TEXT("core", "Save the current leaders of all partitions."));
+    case CopyLeadersToHosts:
+        return sentence(CORE_TEXT("core", "Copy the saved description of the topics to each host, as topics.txt."));
+    case WriteResultForStart:
+        return sentence(CORE_TEXT("core", "Write a new result."));
+    case MergeResults:
+        return sentence(CORE_TEXT("core", "Copy the new results of all hosts to this one, and merge them."));
+    case MergeAllResults:
+        return sentence(CORE_TEXT("core", "Copy the new results into the folder with all earlier ones, and merge them "
+                                          "all. Only the earlier results show every loss."));
+    case MergeAgain:
+        return sentence(wording.isForCustomer() ? CORE_TEXT("core", "Send us a new result from each host.")
+                                                : CORE_TEXT("core", "Collect and merge the results again."));
+    case MergeForRemainingSteps:
+        return sentence(CORE_TEXT("core", "Merge the results again afterwards to get the remaining steps."));
+    case LookForLostPartitions:
+        return sentence(CORE_TEXT("core", "Look for a copy of the partitions that no host has. If you find one, put it "
+                                          "back and merge new results."));
+    case StartWithoutLostPartitions:
+        return sentence(
+            CORE_TEXT("core", "If you decide to give up the lost partitions, start %1. They will start empty."),
+            {wording.names(wording.action.brokers)});
+    }
+    return {};
 }
 
 Text act::wordsOf(const CheckHostAtEnd& check, const Wording& wording)
@@ -138,40 +145,11 @@ Text act::wordsOf(const CheckHostAtEnd& check, const Wording& wording)
                                    : CORE_TEXT("core", "Then merge the results of all hosts.")));
 }
 
-Text act::wordsOf(const MergeAllResults& /*merge*/, const Wording& /*wording*/)
-{
-    return sentence(CORE_TEXT("core", "Copy the new results into the folder with all earlier ones, and merge them "
-                                      "all. Only the earlier results show every loss."));
-}
-
-Text act::wordsOf(const MergeAgain& /*merge*/, const Wording& wording)
-{
-    return sentence(wording.isForCustomer() ? CORE_TEXT("core", "Send us a new result from each host.")
-                                            : CORE_TEXT("core", "Collect and merge the results again."));
-}
-
-Text act::wordsOf(const MergeForRemainingSteps& /*merge*/, const Wording& /*wording*/)
-{
-    return sentence(CORE_TEXT("core", "Merge the results again afterwards to get the remaining steps."));
-}
-
-Text act::wordsOf(const LookForLostPartitions& /*look*/, const Wording& /*wording*/)
-{
-    return sentence(CORE_TEXT("core", "Look for a copy of the partitions that no host has. If you find one, put it "
-                                      "back and merge new results."));
-}
-
 Text act::wordsOf(const LookForNewerCopy& look, const Wording& /*wording*/)
 {
     return sentence(CORE_TEXT("core", "Look for a newer copy of %1, as on the old disk. If you find one, put it back "
                                       "and merge new results. After the start, that is too late."),
                     {logsOfCluster(look.partitions)});
-}
-
-Text act::wordsOf(const StartWithoutLostPartitions& /*start*/, const Wording& wording)
-{
-    return sentence(CORE_TEXT("core", "If you decide to give up the lost partitions, start %1. They will start empty."),
-                    {wording.names(wording.action.brokers)});
 }
 
 Text caveat::wordsOf(const DestroyedEnds& ends, const Wording& /*wording*/)
@@ -183,32 +161,25 @@ Text caveat::wordsOf(const DestroyedEnds& ends, const Wording& /*wording*/)
         {logsOfCluster(ends.partitions), arg::offset(ends.from.value)});
 }
 
-Text caveat::wordsOf(const NoAutomaticRestart& /*restart*/, const Wording& /*wording*/)
+Text caveat::wordsOf(AboutCluster about, const Wording& wording)
 {
-    return sentence(CORE_TEXT("core", "Turn off any automatic restart."));
-}
-
-Text caveat::wordsOf(const StartIsForAssignments& /*start*/, const Wording& /*wording*/)
-{
-    return sentence(CORE_TEXT("core", "This is your decision: one that has lost records too can truncate the rest. "
-                                      "Copy their log directories first."));
-}
-
-Text caveat::wordsOf(const IfRefusedAgain& /*refusal*/, const Wording& /*wording*/)
-{
-    return sentence(CORE_TEXT("core", "If it changes nothing, go on: the next merge tries again. After two such tries, "
-                                      "run the collector with these partitions on each host."));
-}
-
-Text caveat::wordsOf(const IfMergeObjects& /*objection*/, const Wording& wording)
-{
-    return sentence(wording.isForCustomer() ? CORE_TEXT("core", "Otherwise send us the results.")
-                                            : CORE_TEXT("core", "Otherwise follow its steps."));
-}
-
-Text caveat::wordsOf(const IfPreviewObjects& /*objection*/, const Wording& /*wording*/)
-{
-    return sentence(CORE_TEXT("core", "Otherwise skip to the closing check of all files."));
+    switch (about) {
+    case NoAutomaticRestart:
+        return sentence(CORE_TEXT("core", "Turn off any automatic restart."));
+    case StartIsForAssignments:
+        return sentence(CORE_TEXT("core", "This is your decision: one that has lost records too can truncate the rest. "
+                                          "Copy their log directories first."));
+    case IfRefusedAgain:
+        return sentence(CORE_TEXT("core",
+                                  "If it changes nothing, go on: the next merge tries again. After two such tries, "
+                                  "run the collector with these partitions on each host."));
+    case IfMergeObjects:
+        return sentence(wording.isForCustomer() ? CORE_TEXT("core", "Otherwise send us the results.")
+                                                : CORE_TEXT("core", "Otherwise follow its steps."));
+    case IfPreviewObjects:
+        return sentence(CORE_TEXT("core", "Otherwise skip to the closing check of all files."));
+    }
+    return {};
 }
 
 Text caveat::wordsOf(const NewDisksStartLast& disks, const Wording& /*wording*/)

@@ -41,25 +41,29 @@ struct CheckForAdvice {
     std::string findingId = {}; // empty if this version does not know it
     bool operator==(const CheckForAdvice&) const = default;
 };
-struct ReturnOwnership {};
 
-struct SaveLeaders {};
-struct CopyLeadersToHosts {};
-struct WriteResultForStart {};
-struct MergeResults {};
+enum AmongHosts : std::uint8_t {
+    ReturnOwnership,
+    SaveLeaders,
+    CopyLeadersToHosts,
+    WriteResultForStart,
+    MergeResults,
+    MergeAllResults,
+    MergeAgain,
+    MergeForRemainingSteps,
+    LookForLostPartitions,
+    StartWithoutLostPartitions,
+};
+Text wordsOf(AmongHosts action, const Wording& wording);
+
 struct CheckHostAtEnd {
     bool deletesCopies = false;
     bool isFollowedByMerge = false;
     bool operator==(const CheckHostAtEnd&) const = default;
 };
-struct MergeAllResults {};
-struct MergeAgain {};
-struct MergeForRemainingSteps {};
-struct LookForLostPartitions {};
 struct LookForNewerCopy {
     std::set<std::string> partitions;
 };
-struct StartWithoutLostPartitions {};
 
 Text wordsOf(const FetchFromDonor& fetch, const Wording& wording);
 Text wordsOf(const ExportFromHost& exported, const Wording& wording);
@@ -67,18 +71,8 @@ Text wordsOf(const RepairFromResults& repair, const Wording& wording);
 Text wordsOf(const AskForMissingResults& ask, const Wording& wording);
 Text wordsOf(const AskForFiles& ask, const Wording& wording);
 Text wordsOf(const CheckForAdvice& check, const Wording& wording);
-Text wordsOf(const ReturnOwnership& ownership, const Wording& wording);
-Text wordsOf(const SaveLeaders& save, const Wording& wording);
-Text wordsOf(const CopyLeadersToHosts& copy, const Wording& wording);
-Text wordsOf(const WriteResultForStart& write, const Wording& wording);
-Text wordsOf(const MergeResults& merge, const Wording& wording);
 Text wordsOf(const CheckHostAtEnd& check, const Wording& wording);
-Text wordsOf(const MergeAllResults& merge, const Wording& wording);
-Text wordsOf(const MergeAgain& merge, const Wording& wording);
-Text wordsOf(const MergeForRemainingSteps& merge, const Wording& wording);
-Text wordsOf(const LookForLostPartitions& look, const Wording& wording);
 Text wordsOf(const LookForNewerCopy& look, const Wording& wording);
-Text wordsOf(const StartWithoutLostPartitions& start, const Wording& wording);
 
 } // namespace core::act
 
@@ -88,21 +82,21 @@ struct DestroyedEnds {
     std::set<std::string> partitions;
     Offset from; // in the first of them
 };
-struct NoAutomaticRestart {};
-struct StartIsForAssignments {};
-struct IfRefusedAgain {};
-struct IfMergeObjects {};
-struct IfPreviewObjects {};
+
+enum AboutCluster : std::uint8_t {
+    NoAutomaticRestart,
+    StartIsForAssignments,
+    IfRefusedAgain,
+    IfMergeObjects,
+    IfPreviewObjects,
+};
+Text wordsOf(AboutCluster about, const Wording& wording);
+
 struct NewDisksStartLast {
     std::vector<std::int32_t> nodes;
 };
 
 Text wordsOf(const DestroyedEnds& ends, const Wording& wording);
-Text wordsOf(const NoAutomaticRestart& restart, const Wording& wording);
-Text wordsOf(const StartIsForAssignments& start, const Wording& wording);
-Text wordsOf(const IfRefusedAgain& refusal, const Wording& wording);
-Text wordsOf(const IfMergeObjects& objection, const Wording& wording);
-Text wordsOf(const IfPreviewObjects& objection, const Wording& wording);
 Text wordsOf(const NewDisksStartLast& disks, const Wording& wording);
 
 } // namespace core::caveat

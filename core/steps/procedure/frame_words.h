@@ -25,25 +25,19 @@ Text wordsOf(const CheckAgain& action, const Wording& wording);
 struct Preview {};
 Text wordsOf(const Preview& action, const Wording& wording);
 
-/// The files look like a copy that broke off (open_questions.h).
-struct ConfirmCopy {};
-Text wordsOf(const ConfirmCopy& action, const Wording& wording);
-
-/// The problem says what would settle its question.
-struct AnswerQuestion {};
-Text wordsOf(const AnswerQuestion& action, const Wording& wording);
-
-/// The repairs were worked out without the change that earlier advice suggests.
-struct CheckIfChanged {};
-Text wordsOf(const CheckIfChanged& action, const Wording& wording);
-
-/// Stands for the advice that a hold has left to a later check (start_gate.h).
-struct CheckForWithheldAdvice {};
-Text wordsOf(const CheckForWithheldAdvice& action, const Wording& wording);
-
-/// Fetched copies prove no start.
-struct LeaveStartsToMerge {};
-Text wordsOf(const LeaveStartsToMerge& action, const Wording& wording);
+enum AroundWork : std::uint8_t {
+    /// The files look like a copy that broke off (open_questions.h).
+    ConfirmCopy,
+    /// The problem says what would settle its question.
+    AnswerQuestion,
+    /// The repairs were worked out without the change that earlier advice suggests.
+    CheckIfChanged,
+    /// Stands for the advice that a hold has left to a later check (start_gate.h).
+    CheckForWithheldAdvice,
+    /// Fetched copies prove no start.
+    LeaveStartsToMerge,
+};
+Text wordsOf(AroundWork action, const Wording& wording);
 
 /// A report, or a result to merge.
 struct CheckWholeHost {};
@@ -63,17 +57,15 @@ struct NeedsRunningBroker {
 };
 Text wordsOf(const NeedsRunningBroker& caveat, const Wording& wording);
 
-/// One command serves several turns, and would seem to do all its work in the first.
-struct OnlyStoppedBrokers {};
-Text wordsOf(const OnlyStoppedBrokers& caveat, const Wording& wording);
-
-/// On advice to restart, after the brokers have started.
-struct IfProblemRemains {};
-Text wordsOf(const IfProblemRemains& caveat, const Wording& wording);
-
-/// Nobody on a host can repeat the check of the case.
-struct CheckOnHosts {};
-Text wordsOf(const CheckOnHosts& caveat, const Wording& wording);
+enum AboutWork : std::uint8_t {
+    /// One command serves several turns, and would seem to do all its work in the first.
+    OnlyStoppedBrokers,
+    /// On advice to restart, after the brokers have started.
+    IfProblemRemains,
+    /// Nobody on a host can repeat the check of the case.
+    CheckOnHosts,
+};
+Text wordsOf(AboutWork about, const Wording& wording);
 
 } // namespace caveat
 

@@ -18,7 +18,6 @@ void walkProcedure(const Procedure& procedure, const std::function<void(const Ac
         if (turn.start) {
             onStart(*turn.start);
         }
-        std::ranges::for_each(turn.afterStart, onAction);
     };
 
     std::ranges::for_each(procedure.rescues, walkTurn);

@@ -19,7 +19,6 @@ struct Turn {
     Actions manualFixes = {};
     Actions gate = {};               // what looks at the result
     std::optional<Start> start = {}; // if its brokers must be back before the next turn
-    Actions afterStart = {};
 };
 
 struct Procedure {

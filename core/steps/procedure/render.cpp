@@ -111,10 +111,7 @@ private:
         if (command.place.kind == CommandPlace::Kind::Container && command.user == Command::User::Root) {
             addCaveatTo(step, sentence(CORE_TEXT("core", "For this command only, run the helper container as root.")));
         }
-        // The command of a stored result is only a string.
-        if (render(command) == action.command) {
-            setCommand(step, withAccess(command, procedure_.access));
-        }
+        setCommand(step, withAccess(command, procedure_.access));
         step.setUp = setUpFor(commandOfStep(step));
         return step;
     }

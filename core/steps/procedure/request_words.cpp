@@ -19,33 +19,31 @@ Text act::wordsOf(const RunCollector& run, const Wording& wording)
         {place});
 }
 
-Text act::wordsOf(const HoldUntilReport& /*hold*/, const Wording& /*wording*/)
+Text act::wordsOf(InRequest action, const Wording& wording)
 {
-    return sentence(CORE_TEXT("core", "Do not start a broker yet."));
-}
-
-Text act::wordsOf(const CheckStartupOfHost& /*check*/, const Wording& wording)
-{
-    return followedBy(sentence(CORE_TEXT("core", "Check what the startup reads, and any partition under suspicion.")),
-                      sentence(wording.isForCustomer()
-                                   ? CORE_TEXT("core", "Send us the file that this command writes. It has no records.")
-                                   : CORE_TEXT("core", "The full check can wait until the brokers run.")));
-}
-
-Text act::wordsOf(const FollowNewReport& /*follow*/, const Wording& wording)
-{
-    return followedBy(sentence(wording.isForCustomer()
-                                   ? CORE_TEXT("core", "Follow the steps of that report, or wait for our answer.")
-                                   : CORE_TEXT("core", "Follow the steps of that report.")),
-                      sentence(CORE_TEXT("core", "Until then, change no other file, and start or restart no broker.")));
-}
-
-Text act::wordsOf(const AwaitAnswer& /*await*/, const Wording& wording)
-{
-    return sentence(
-        wording.isForCustomer()
-            ? CORE_TEXT("core", "Change no other file, and start or restart no broker, until our answer allows it.")
-            : CORE_TEXT("core", "Change no other file, and start or restart no broker, until that answer allows it."));
+    switch (action) {
+    case AwaitAnswer:
+        return sentence(
+            wording.isForCustomer()
+                ? CORE_TEXT("core", "Change no other file, and start or restart no broker, until our answer allows it.")
+                : CORE_TEXT("core",
+                            "Change no other file, and start or restart no broker, until that answer allows it."));
+    case HoldUntilReport:
+        return sentence(CORE_TEXT("core", "Do not start a broker yet."));
+    case CheckStartupOfHost:
+        return followedBy(
+            sentence(CORE_TEXT("core", "Check what the startup reads, and any partition under suspicion.")),
+            sentence(wording.isForCustomer()
+                         ? CORE_TEXT("core", "Send us the file that this command writes. It has no records.")
+                         : CORE_TEXT("core", "The full check can wait until the brokers run.")));
+    case FollowNewReport:
+        return followedBy(
+            sentence(wording.isForCustomer()
+                         ? CORE_TEXT("core", "Follow the steps of that report, or wait for our answer.")
+                         : CORE_TEXT("core", "Follow the steps of that report.")),
+            sentence(CORE_TEXT("core", "Until then, change no other file, and start or restart no broker.")));
+    }
+    return {};
 }
 
 Text caveat::wordsOf(const SizeOfRecords& records, const Wording& /*wording*/)

@@ -13,20 +13,16 @@ struct RunCollector {
 };
 Text wordsOf(const RunCollector& run, const Wording& wording);
 
-/// Ends a procedure before the start.
-struct AwaitAnswer {};
-Text wordsOf(const AwaitAnswer& await, const Wording& wording);
-
-struct HoldUntilReport {};
-Text wordsOf(const HoldUntilReport& hold, const Wording& wording);
-
-/// In the place of the full check, which would keep a large broker down.
-struct CheckStartupOfHost {};
-Text wordsOf(const CheckStartupOfHost& check, const Wording& wording);
-
-/// Ends a procedure before the start. The step before it has written a report that has seen all files.
-struct FollowNewReport {};
-Text wordsOf(const FollowNewReport& follow, const Wording& wording);
+enum InRequest : std::uint8_t {
+    /// Ends a procedure before the start.
+    AwaitAnswer,
+    HoldUntilReport,
+    /// In the place of the full check, which would keep a large broker down.
+    CheckStartupOfHost,
+    /// Ends a procedure before the start. The step before it has written a report that has seen all files.
+    FollowNewReport,
+};
+Text wordsOf(InRequest action, const Wording& wording);
 
 } // namespace core::act
 
