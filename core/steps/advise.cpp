@@ -216,7 +216,9 @@ void concludeAssessment(const Case& subject, const AssessOptions& options, Asses
                         const RunContext& context)
 {
     const CaseProcedures procedures = advise(subject, options, assessment, context);
-    assessment.startPermission = judgeStartWithHold(assessment, findingBehindHold(procedures.ofProblems, assessment));
+    const Finding* const heldFor = findingBehindHold(procedures.ofProblems, assessment);
+    assessment.startPermission =
+        judgeStartWithHold(assessment, heldFor != nullptr ? heldFor : lossThatStartMakesFinal(subject, assessment));
     wordProcedures(assessment, subject, procedures, options);
 
     if (std::ranges::any_of(assessment.findings, assumesCrash)) {

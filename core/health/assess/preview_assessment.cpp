@@ -76,9 +76,9 @@ Assessment assessForPreview(const Case& subject, const PredictedReplicas& predic
     }
 
     Assessment assessment = assess(subject, options, context);
-    assessment.startPermission = predicted.isAsOnDisk
-                                     ? judgeStartWithHold(assessment, damageLeftIn(predicted.repaired, assessment))
-                                     : StartPermission();
+    const Finding* const damage = damageLeftIn(predicted.repaired, assessment);
+    const Finding* const heldFor = damage != nullptr ? damage : lossThatStartMakesFinal(subject, assessment);
+    assessment.startPermission = predicted.isAsOnDisk ? judgeStartWithHold(assessment, heldFor) : StartPermission();
     return assessment;
 }
 

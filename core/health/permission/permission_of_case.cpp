@@ -10,6 +10,8 @@
 #include "core/health/permission/permission_reasons.h"
 #include "core/health/permission/replicas_of_case.h"
 #include "core/health/replicas/listed_cluster.h"
+#include "core/health/replicas/stray_records.h"
+#include "core/io/path.h"
 
 namespace core {
 
@@ -196,6 +198,26 @@ StartPermission judgeStartWithHold(const Assessment& assessment, const Finding* 
         }
     }
     return judgeStart(facts, refsTo(assessment.findings));
+}
+
+const Finding* lossThatStartMakesFinal(const Case& subject, const Assessment& assessment)
+{
+    UncomparedSourcesCache sources(subject, assessment);
+    for (const Finding& finding : assessment.findings) {
+        const std::string dir = lastName(finding.partition());
+        const bool isLoss = isProblem(finding) && finding.severity == Severity::Loss && !dir.empty();
+        if (!isLoss || subject.brokerOf(finding.logDir).wasRunning() ||
+            setAsideDirsOf(subject, finding.logDir, dir).empty()) {
+            continue;
+        }
+
+        const std::optional<UncomparedFile> file = sources.of(finding).file;
+        if (file && file->entry.ends_with("-delete") &&
+            &subject.brokerOf(file->logDir) == &subject.brokerOf(finding.logDir)) {
+            return &finding;
+        }
+    }
+    return nullptr;
 }
 
 StartPermission holdsOfIncident(const Assessment& assessment, const Incident& incident)

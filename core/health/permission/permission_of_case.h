@@ -32,6 +32,9 @@ StartPermission permissionAfter(const Assessment& before, const RepairedCase& af
 /// the planner refuses its repair. Null if it holds none.
 StartPermission judgeStartWithHold(const Assessment& assessment, const Finding* heldFor);
 
+/// Returns a loss whose records are in a -delete directory of the same broker, which a startup removes. Null if none.
+const Finding* lossThatStartMakesFinal(const Case& subject, const Assessment& assessment);
+
 /// Returns the permission of the brokers whose start this incident forbids by itself.
 StartPermission holdsOfIncident(const Assessment& assessment, const Incident& incident);
 

@@ -4,7 +4,9 @@
 #include <map>
 
 #include "core/base/kafka_names.h"
+#include "core/case/broker_disks.h"
 #include "core/case/expected_replicas.h"
+#include "core/change/preflight.h"
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/catalogue/named_facts.h"
 #include "core/repair/planner/unproven_loss.h"
@@ -45,6 +47,33 @@ void writeTopicIdOfVanished(RepairWork& work, const Broker& broker, const Case& 
                         {arg::path(work.dir())}));
     }
     partitionMetadataStep(work, metadata->topicIdByName.at(topic), why);
+}
+
+/// A move between disks can have left the records elsewhere on the broker, whether Kafka or an operator has made it.
+std::optional<Error> refusalOfMovedPartition(const Case& subject, const Broker& broker, const std::string& dir)
+{
+    // In ZooKeeper mode, a new disk stays an empty folder until the broker starts.
+    const std::size_t newDisks = broker.kraft ? 0 : broker.emptyDisks.size();
+    if (disksOf(subject, broker, broker.cluster.get()).unseen > newDisks) {
+        return refusalOf(sentence(CORE_TEXT("core", "%1 may be on a disk that was not given, or is not mounted. Pass "
+                                                    "all log directories of the broker."),
+                                  {arg::path(dir)}));
+    }
+
+    for (const std::shared_ptr<const Directory>& logDir : subject.directoriesOf(broker.logDirs)) {
+        const Result<std::vector<DirEntry>> entries = logDir->names("");
+        if (!entries) {
+            return entries.error();
+        }
+        for (const DirEntry& entry : entries.value()) {
+            if (entry.name.starts_with(dir + '.') && entry.name.ends_with("-future")) {
+                return refusalOf(sentence(CORE_TEXT("core", "%1 is left of a move between disks, and may have the "
+                                                            "records. Rename it to %2, and check again."),
+                                          {arg::path(logDir->displayPath(entry.name)), arg::path(dir)}));
+            }
+        }
+    }
+    return std::nullopt;
 }
 
 } // namespace
@@ -111,6 +140,10 @@ Result<RepairOutcome> giveUpVanishedPartition(const RepairStage& logDir, const F
     }
 
     const Broker& broker = subject.brokerOf(absence.logDir);
+    if (std::optional<Error> moved = refusalOfMovedPartition(subject, broker, dir)) {
+        return std::move(*moved);
+    }
+
     return makeRepair(logDir, /*dir=*/{}, broker.settings, context, [&](RepairWork& work) {
         orThrow(work.overlay()->makeDirectory(dir));
         work.enter(dir);

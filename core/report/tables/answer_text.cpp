@@ -188,7 +188,8 @@ public:
         addRecentDeletions(screen);
         insertLogAnswers(screen);
         if (isAllClear) { // a reader would stop at "No problems found", or at an error that is over
-            insertFollowUps(screen, afterBlockOf(std::ranges::find_if(screen, isTitleParagraph), screen));
+            const auto title = std::ranges::find_if(screen, isTitleParagraph);
+            insertFollowUps(screen, hasUnacceptedLoss() ? title : afterBlockOf(title, screen));
         }
         for (const Paragraph& paragraph : screen) {
             for (std::string& line :
@@ -380,6 +381,16 @@ private:
     std::span<const FollowUp> openFollowUps() const
     {
         return assessment_.followUps != nullptr ? assessment_.followUps->open : std::span<const FollowUp>();
+    }
+
+    /// Whoever has repaired knows what that has cost. Any other loss may be news, and leads the answer.
+    bool hasUnacceptedLoss() const
+    {
+        return std::ranges::any_of(openFollowUps(), [](const FollowUp& each) {
+            const bool isLoss =
+                each.records.openEnd || std::ranges::count(each.records.entries, Aftermath::Lost, aftermathOf) > 0;
+            return isLoss && each.source != FollowUp::Source::Repair;
+        });
     }
 
     /// The gaps of an accepted loss stay in the log, also once no follow-up tells of them any more.

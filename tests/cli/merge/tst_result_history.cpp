@@ -147,6 +147,9 @@ private Q_SLOTS:
             QVERIFY(merged.at("cluster").at("severity").is_null() && merged.at("steps").empty());
             QVERIFY2(lostRangesOf(merged) == kLostInTicket, merged.at("followUps").dump(1).c_str());
             QVERIFY(mentions(StepBench::run("report -o - --from" + files).out, "3,120 records"));
+
+            const std::string text = StepBench::run("report --from" + files).out;
+            QVERIFY2(text.find("3,120 records") < text.find("No problems found"), text.c_str());
         }
     }
 

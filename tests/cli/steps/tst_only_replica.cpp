@@ -104,6 +104,33 @@ private Q_SLOTS:
         QVERIFY2(mentions(after, "Lost: all earlier records of solo-0 and solo-1"), after.c_str());
     }
 
+    void aPartitionThatWasMovedIsNotGivenUp()
+    {
+        copyTree(sourceDir() + "/resources/demo", "moved");
+        const std::string giveUp = "repair moved --partition prices-0 --accept-loss --yes";
+        std::filesystem::rename("moved/prices-0", "moved/prices-0.0123456789abcdef0123456789abcdef-future");
+        QVERIFY(mentions(run(giveUp).err, "is left of a move between disks"));
+
+        std::filesystem::rename("moved/prices-0.0123456789abcdef0123456789abcdef-future", "on-other-disk");
+        writeFile("two.properties", ofText("node.id=1\nprocess.roles=broker,controller\nlog.dirs=/a/moved,/b/other\n"));
+        QVERIFY(mentions(run(giveUp + " two.properties").err, "a disk that was not given"));
+        QVERIFY(!std::filesystem::exists("moved/prices-0"));
+    }
+
+    void noStartIsAllowedWhileADeletedDirectoryHasTheRecords()
+    {
+        copyTree(sourceDir() + "/resources/demo", "aside");
+        const std::string deleted = "aside/orders-0.0123456789abcdef0123456789abcdef-delete";
+        copyTree("aside/orders-0", deleted);
+        QCOMPARE(std::system("rm aside/orders-0/*1178.*"), 0);
+        for (const std::string command : {"check", "preview"}) {
+            QCOMPARE(run(command + " aside --json").json().at("startPermission").at("state"), "unsafe");
+        }
+
+        run("repair aside/orders-0 --yes --replica " + deleted);
+        QCOMPARE(run("preview aside --json").json().at("startPermission").at("state"), "safe");
+    }
+
     void oneExportHasAllThatTheRepairsRemove()
     {
         copyTree(sourceDir() + "/resources/demo", "flipped");
