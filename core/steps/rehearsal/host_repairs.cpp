@@ -14,6 +14,7 @@
 #include "core/case/option_words.h"
 #include "core/case/origin_commands.h"
 #include "core/health/adoption/old_replicas.h"
+#include "core/health/catalogue/finding_sets.h"
 #include "core/health/replicas/replica_phrases.h"
 #include "core/health/replicas/surveyed_partition.h"
 #include "core/repair/planner/loss_bound.h"
@@ -299,6 +300,13 @@ private:
             all.push_back(origin_.settingsPath);
         } else if (!differingSettingWords(broker_.settings, defaults).empty()) {
             all.push_back(settingsOnHost(origin_));
+        }
+
+        // Only the server log may still show how many records went with a directory, and the journal must name them.
+        const auto isAbsence = [](const Finding* problem) { return kAbsentReplica.contains(problem->id); };
+        if (tried_.step.repair->acceptLoss && !origin_.logsPath.empty() &&
+            std::ranges::any_of(tried_.problems, isAbsence)) {
+            all.push_back(origin_.logsPath);
         }
         return all;
     }
