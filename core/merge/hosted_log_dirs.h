@@ -29,6 +29,9 @@ struct HostedLogDir : PackedLogDir {
     std::string commandPath() const;
 };
 
+/// In ZooKeeper mode no file lists the brokers. By default, the offsets topic needs this many.
+inline constexpr std::size_t kFewestBrokers = 3;
+
 /// The log dirs with one cluster ID. Replicas are compared only within a cluster.
 struct HostedCluster {
     std::vector<std::uint32_t> logDirs; // indexes into HostedLogDirs::all

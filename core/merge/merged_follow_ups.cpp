@@ -32,6 +32,17 @@ bool hasRegisteredSince(const LogDirInfo& info, const HostMetadata& newest, std:
     return areAllFilesOld && newest.rules->brokerEpochs.at(node) > own;
 }
 
+std::set<std::size_t> hostsWithLostEnd(std::span<const FollowUp> followUps)
+{
+    std::set<std::size_t> hosts;
+    for (const FollowUp& followUp : followUps) {
+        if (followUp.records.openEnd) {
+            hosts.insert(followUp.logDir);
+        }
+    }
+    return hosts;
+}
+
 } // namespace
 
 void MergedFollowUps::addHost(FollowUps ofHost, std::size_t host, const std::string& hostName)
@@ -51,8 +62,10 @@ void MergedFollowUps::addPartition(const GatheredPartition& partition, Offset re
                                    std::vector<FollowUp> earlierLosses)
 {
     if (byPartition_.contains(partition.name)) {
-        for (FollowUp& followUp : byPartition_.at(partition.name)) {
-            dropWhatPeersHave(followUp, partition);
+        std::vector<FollowUp>& followUps = byPartition_.at(partition.name);
+        const bool haveAllLostEnd = hostsWithLostEnd(followUps).size() >= partition.replicas.size();
+        for (FollowUp& followUp : followUps) {
+            holdAgainstPeers(followUp, partition, haveAllLostEnd);
         }
     }
     for (FollowUp& loss : earlierLosses) {
@@ -89,7 +102,8 @@ void MergedFollowUps::addPartition(const GatheredPartition& partition, Offset re
     }
 }
 
-void MergedFollowUps::dropWhatPeersHave(FollowUp& followUp, const GatheredPartition& partition) const
+void MergedFollowUps::holdAgainstPeers(FollowUp& followUp, const GatheredPartition& partition,
+                                       bool haveAllLostEnd) const
 {
     const auto own = std::ranges::find_if(
         partition.replicas, [&](const ReplicaState& each) { return logDirs_.of(each).host == followUp.logDir; });
@@ -104,7 +118,28 @@ void MergedFollowUps::dropWhatPeersHave(FollowUp& followUp, const GatheredPartit
         return;
     }
 
-    dropEndThatPeersHave(records, *own, partition.replicas);
+    // In ZooKeeper mode, a leader can go on in its old epoch. Its new records then look like the lost ones.
+    const bool mayAllHaveNewRecords = haveAllLostEnd && records.openEnd && *records.openEnd < own->end;
+    if (!mayAllHaveNewRecords) {
+        dropEndThatPeersHave(records, *own, partition.replicas);
+    }
+    if (runsWithoutPeers(partition)) {
+        for (AffectedEntry& entry : records.entries) {
+            entry.after = entry.after == StateAfter::NeedsReplicaOrBackup ? StateAfter::NeedsBackup : entry.after;
+        }
+    }
+}
+
+/// For ZooKeeper mode. If a broker without a result had the partition too, a running replica would have fetched its
+/// records, or made it discard them.
+bool MergedFollowUps::runsWithoutPeers(const GatheredPartition& partition) const
+{
+    if (partition.assignment || partition.hasLeftOutReplica || partition.replicas.size() != 1) {
+        return false;
+    }
+    const ReplicaState& only = partition.replicas.front();
+    const HostedCluster& cluster = logDirs_.clusters.at(logDirs_.of(only).info.clusterId);
+    return only.running && cluster.logDirOfNode.size() >= kFewestBrokers;
 }
 
 bool MergedFollowUps::hasOlderFiles(std::size_t logDir) const

@@ -22,7 +22,8 @@ public:
     std::shared_ptr<const FollowUps> finish() &&;
 
 private:
-    void dropWhatPeersHave(FollowUp& followUp, const GatheredPartition& partition) const;
+    void holdAgainstPeers(FollowUp& followUp, const GatheredPartition& partition, bool haveAllLostEnd) const;
+    bool runsWithoutPeers(const GatheredPartition& partition) const;
     bool hasOlderFiles(std::size_t logDir) const;
 
     const HostedLogDirs& logDirs_;

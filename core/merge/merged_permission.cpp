@@ -350,8 +350,6 @@ bool MergedPermission::knowsAllReplicasOf(const MergedBroker& broker) const
         return broker.cluster->newestMetadata.exists();
     }
 
-    // In ZooKeeper mode no file lists the brokers. By default, the offsets topic needs this many.
-    constexpr std::size_t kFewestBrokers = 3;
     const bool hasAllResults = std::ranges::count(hosts_, HostSummary::Status::NotChecked, &HostSummary::status) == 0;
     const bool seemsWhole = hasAllResults && !shape.isUneven && broker.cluster->logDirOfNode.size() >= kFewestBrokers;
     return !shape.lacksAssignments || (seemsWhole && !hasNewDisk) || broker.arePeersSafeByHost;

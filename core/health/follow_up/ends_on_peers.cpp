@@ -25,8 +25,7 @@ std::optional<EndAfterLoss> endAfterLossOf(const ReplicaState& own, std::optiona
     return epoch ? std::optional(EndAfterLoss{*openEnd, *epoch}) : std::nullopt;
 }
 
-/// Returns the offsets beyond that end at which `peer` continues the same log. A partition with several replicas gets a
-/// new leader epoch after a crash, so whatever lies below the next one is old.
+/// Returns the offsets beyond that end at which `peer` continues the same log.
 OffsetSet offsetsContinuedBy(const ReplicaState& peer, EndAfterLoss own)
 {
     const auto nextLeader =

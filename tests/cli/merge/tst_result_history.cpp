@@ -133,6 +133,28 @@ private Q_SLOTS:
         const TicketFolder folder("power-cut-closed");
         const Json merged = TicketFolder::merged(TicketFolder::results({".jsonl", ".end.jsonl"}));
         QVERIFY2(lostRangesOf(merged) == std::set<std::string>{"single-0 150-200"}, merged.dump(1).c_str());
+
+        // Only with the results of three brokers does the partition seem to have no other replica.
+        const std::string total = "50 records are permanently lost";
+        QVERIFY(mentions(StepBench::run("report -o - --from" + TicketFolder::results({".end.jsonl"})).out, total));
+        QVERIFY(!mentions(StepBench::run("report -o - --from kafka-1.end.jsonl kafka-2.end.jsonl").out, total));
+    }
+
+    void anEndThatEveryReplicaHasLostIsNotBack()
+    {
+        const TicketFolder folder("power-cut-closed");
+        Json lostEnds;
+        TicketFolder::rewrite("kafka-2.end.jsonl", "kafka-2.end.jsonl",
+                              [&](Json& line) { lostEnds = line.value("followUps", lostEnds); });
+        for (const std::string file : {"kafka-1.end.jsonl", "kafka-3.end.jsonl"}) {
+            TicketFolder::rewrite(file, file, [&](Json& line) {
+                if (line.contains("startPermission")) {
+                    line["followUps"] = Json::array({lostEnds.at(0)});
+                }
+            });
+        }
+        const Json merged = TicketFolder::merged(TicketFolder::results({".end.jsonl"}));
+        QVERIFY2(lostRangesOf(merged).contains("invoices-0 250-300"), merged.dump(1).c_str());
     }
 
     void theCloseNamesEveryLoss()

@@ -94,6 +94,21 @@ private Q_SLOTS:
         QVERIFY2(mentions(report, "7,400 records are permanently lost"), report.c_str());
     }
 
+    void theCommandForTheHostReadsTheServerLogThatCountsThem()
+    {
+        std::filesystem::create_directories("host/logs");
+        copyTree(sourceDir() + "/resources/demo", "host/data");
+        std::filesystem::remove_all("host/data/orders-0");
+        writeFile("host/logs/server.log",
+                  ofText("[2026-12-31 05:36:30,000] INFO [ProducerStateManager partition=orders-0] Wrote producer "
+                         "snapshot at offset 3369 with 0 producer ids in 0 ms. (kafka.log.ProducerStateManager)\n"));
+        const std::string logDir = std::filesystem::canonical("host/data").string();
+        writeFile("host/server.properties", ofText("node.id=1\nprocess.roles=broker,controller\nlog.dirs=" + logDir));
+
+        const std::string report = run("report host/data host/server.properties host/logs -o -").out;
+        QVERIFY2(mentions(report, "/host/logs --partition orders-0 --accept-loss"), report.c_str());
+    }
+
     void withoutAServerLogTheirRecordsAreLostButNotCounted()
     {
         copyTree(fixture("account/jbod-first-disk-replaced") + "/jbod-first-disk-replaced", "unlogged");
