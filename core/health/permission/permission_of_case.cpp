@@ -128,6 +128,27 @@ void addBrokersWithoutFiles(StartFacts& facts, const Case& subject, std::span<co
     }
 }
 
+/// A startup removes a -delete directory, which may have the records that the partition lacks.
+bool isLossBesideDeletedDir(const Case& subject, const Finding& finding)
+{
+    const std::string dir = lastName(finding.partition());
+    const bool isLoss = isProblem(finding) && finding.severity == Severity::Loss && !dir.empty();
+    if (!isLoss || subject.brokerOf(finding.logDir).wasRunning()) {
+        return false;
+    }
+    return std::ranges::any_of(setAsideDirsOf(subject, finding.logDir, dir),
+                               [](const SetAsideDir& aside) { return aside.files.dir.ends_with("-delete"); });
+}
+
+void doubtStartOfBroker(StartFacts& facts, const Finding& finding)
+{
+    for (BrokerAtStart& broker : facts.brokers) {
+        if (std::ranges::count(broker.logDirs, finding.logDir) > 0 && broker.startup.state == StartState::Safe) {
+            broker.startup = {.state = StartState::Unknown, .reason = reasonOfFinding(finding)};
+        }
+    }
+}
+
 } // namespace
 
 StartFacts startFactsOf(const Case& subject, const Assessment& assessment,
@@ -173,6 +194,11 @@ StartPermission permissionAfter(const Assessment& before, const RepairedCase& af
             broker.startup = {.state = StartState::Unknown, .reason = after.unproven};
         }
     }
+    for (const Finding& finding : after.findings) {
+        if (isLossBesideDeletedDir(after.files, finding)) {
+            doubtStartOfBroker(facts, finding);
+        }
+    }
     addReplicasAtStart(facts, after.files, {.differing = after.replicas, .depth = depthOfComparison(before.coverage)},
                        context);
     return judgeStart(facts, after.findings, LoggedFailures::Ignore);
@@ -204,10 +230,7 @@ const Finding* lossThatStartMakesFinal(const Case& subject, const Assessment& as
 {
     UncomparedSourcesCache sources(subject, assessment);
     for (const Finding& finding : assessment.findings) {
-        const std::string dir = lastName(finding.partition());
-        const bool isLoss = isProblem(finding) && finding.severity == Severity::Loss && !dir.empty();
-        if (!isLoss || subject.brokerOf(finding.logDir).wasRunning() ||
-            setAsideDirsOf(subject, finding.logDir, dir).empty()) {
+        if (!isLossBesideDeletedDir(subject, finding)) {
             continue;
         }
 

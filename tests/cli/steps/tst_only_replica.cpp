@@ -142,6 +142,10 @@ private Q_SLOTS:
             QCOMPARE(run(command + " aside --json").json().at("startPermission").at("state"), "unsafe");
         }
 
+        const auto rebuilt = run("repair aside --lossless --yes");
+        QVERIFY2(mentions(rebuilt.out, "seglens undo") && !mentions(rebuilt.out, "can be started"),
+                 rebuilt.out.c_str());
+
         run("repair aside/orders-0 --yes --replica " + deleted);
         QCOMPARE(run("preview aside --json").json().at("startPermission").at("state"), "safe");
     }
