@@ -169,6 +169,17 @@ private:
     /// Tells whether the settings or the metadata list a log dir of the broker that was not given.
     bool lacksListedDisks() const { return disks_.unseen.value_or(0) > 0; }
 
+    /// Tells whether a checkpoint of the log dir names a partition that no repair has written there.
+    bool hasEntriesOfBroker(std::size_t logDir, std::span<const PartitionOffset> entries) const
+    {
+        return std::ranges::any_of(entries, [&](const PartitionOffset& entry) {
+            const std::string dir = entry.topic + '-' + std::to_string(entry.partition);
+            return std::ranges::none_of(case_.logDirs()[logDir].changes, [&dir](const KnownChange& each) {
+                return !each.isPacked && std::ranges::count(each.dirs, dir) > 0;
+            });
+        });
+    }
+
     /// Tells whether no broker has run on the log dir since it was formatted. It must have no high watermarks, and with
     /// metadata it must also be either bare or newly formatted, as defined below. A repair may have restored some of
     /// its replicas since, so partition dirs alone do not prove a use.
@@ -188,13 +199,7 @@ private:
         // A __cluster_metadata-0 shows a KRaft node whose metadata is not at hand, and which may have run here. That is
         // cautious if the directory has no segments: formatting leaves it so, but so does a loss of its files.
         if (cluster_ == nullptr) {
-            const auto isOfBroker = [&](const PartitionOffset& point) {
-                const std::string dir = point.topic + '-' + std::to_string(point.partition);
-                return std::ranges::none_of(case_.logDirs()[logDir].changes, [&dir](const KnownChange& each) {
-                    return !each.isPacked && std::ranges::count(each.dirs, dir) > 0;
-                });
-            };
-            const bool hasFlushedLogs = std::ranges::any_of(listed.root->recoveryPoints.entries, isOfBroker);
+            const bool hasFlushedLogs = hasEntriesOfBroker(logDir, listed.root->recoveryPoints.entries);
             return !hasFlushedLogs && !listed.has(kClusterMetadataDir);
         }
 
@@ -230,8 +235,9 @@ private:
         // be new, the caller has found all log dirs of the broker unused, and any of them will do.
         const std::size_t logDir = disks_.formatted.empty() ? broker_.logDirs.front() : disks_.formatted.front();
         // A log dir can look newly formatted only because the metadata at hand is older than its registration. If it
-        // has high watermarks, the broker has used it, and the replica is an ordinary missing one.
-        const bool wasUsed = hasHighWatermarks(listings_.at(logDir));
+        // has high watermarks that no restore wrote, the broker has used it, and the replica is an ordinary missing
+        // one.
+        const bool wasUsed = hasEntriesOfBroker(logDir, listings_.at(logDir).root->highWatermarks.entries);
         return {.kind = wasUsed ? Kind::Assigned : Kind::WithItsDisk, .logDir = logDir};
     }
 
