@@ -267,7 +267,11 @@ Actions give::lookForCopy(const IncidentFacts& incident)
         look.logDir = commands.isForOrigin()
                           ? logDirOnHost(commands.origins()[ofCase.subject().logDirs()[logDir].broker], logDir)
                           : commands.pathOfLogDir(logDir);
-        return {Action{.what = look, .role = StepRole::OffersLoss}};
+
+        // A start would create the partitions empty, whichever other problem asks for it. The steps for the hosts prove
+        // the start there, and a hold would make the customer wait for another answer instead.
+        const StepSpec::Kind kind = commands.isForOrigin() ? StepSpec::Own : StepSpec::Hold;
+        return {Action{.what = look, .kind = kind, .role = StepRole::OffersLoss}};
     }
 
     // A copy is for one partition, and what a customer finds is checked before it is used.

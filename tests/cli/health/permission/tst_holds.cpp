@@ -166,6 +166,11 @@ bool offersStart(const Json& steps)
     return std::ranges::any_of(steps, [](const Json& step) { return step.at("startsBroker") == true; });
 }
 
+bool acceptsLoss(const Json& step)
+{
+    return mentions(step.at("command").dump(), "--accept-loss");
+}
+
 /// Holds the lock of a log dir until the file is closed, as its broker does.
 bool lockAsBroker(QFile& lockFile)
 {
@@ -196,16 +201,23 @@ private Q_SLOTS:
 
         // Every replicated partition is restored before a step starts the broker.
         QCOMPARE(breachOfCheck(paths), "");
-        QCOMPARE(StepBench::followRepairs(RecordedCase::steps(paths)), "");
+        Json restores = RecordedCase::steps(paths);
+        restores.erase(std::find_if(restores.begin(), restores.end(), acceptsLoss), restores.end());
+        QCOMPARE(StepBench::followRepairs(restores), "");
         for (const std::string partition : {"orders-0", "orders-1", "orders-2", "pay-0", "pair-0", "late-0"}) {
             const std::string log = '/' + partition + "/00000000000000000000.log";
             QVERIFY2(readFile("case/kafka-2/data" + log) == readFile("case/kafka-1/data" + log), partition.c_str());
         }
 
-        // single-0 had no other replica, so every check reports its loss. The steps must reach a start all the same.
+        // single-0 had no other replica, so it holds the broker until its loss is accepted.
         const Json last = RecordedCase::steps(paths);
         QVERIFY2(RecordedCase::has(last, "hold") && offersStart(last), last.dump().c_str());
         QCOMPARE(breachOfCheck(paths), "");
+
+        QCOMPARE(StepBench::followRepairs(last), "");
+        const Json accepted = StepBench::run("check --json " + paths).json();
+        QCOMPARE(accepted.at("startPermission").at("state"), "safe");
+        QVERIFY(!RecordedCase::has(accepted.at("steps"), "hold") && offersStart(accepted.at("steps")));
     }
 
     void onlyAFinalLossEndsInAStartDespiteIt()
