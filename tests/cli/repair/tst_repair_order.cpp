@@ -77,6 +77,9 @@ std::map<std::string, std::string> filesOfCase()
 class TestRepairOrder : public QObject {
     Q_OBJECT
 
+    static constexpr const char* kLogDirsAfterMove =
+        "case/kafka-1/d1 case/kafka-1/d2/kafka-logs case/kafka-2/d1 case/kafka-2/d2 case/kafka-3/d1 case/kafka-3/d2";
+
 private Q_SLOTS:
     void aLengthIsCorrectedWithoutLogRecovery()
     {
@@ -559,10 +562,10 @@ private Q_SLOTS:
 
         const Json move = RecordedCase::steps();
         QCOMPARE(stepKinds(move), "stop hold advice advice check check start");
-        QCOMPARE(move.at(5).value("command", ""), "seglens preview case");
+        QCOMPARE(move.at(5).value("command", ""), std::string("seglens preview ") + kLogDirsAfterMove);
         QVERIFY(mentions(move.at(6).value("text", ""), "can be started") &&
                 move.at(6).value("text", "").starts_with("If that says"));
-        QCOMPARE(move.at(4).value("command", ""), "seglens check case");
+        QCOMPARE(move.at(4).value("command", ""), std::string("seglens check ") + kLogDirsAfterMove);
         QCOMPARE(RecordedCase::follow({{"steps", Json::array({move.at(2)})}}), "");
 
         QCOMPARE(RecordedCase::follow({{"steps", RecordedCase::steps()}}), "");
@@ -578,7 +581,7 @@ private Q_SLOTS:
         test::writeFile("case/kafka-1/d2/analytics/000003.log", test::ofText("a write-ahead log"));
 
         const Json move = RecordedCase::steps();
-        QCOMPARE(move.at(4).value("command", ""), "seglens check case");
+        QCOMPARE(move.at(4).value("command", ""), std::string("seglens check ") + kLogDirsAfterMove);
         QCOMPARE(RecordedCase::follow({{"steps", Json::array({move.at(2)})}}), "");
 
         const std::string answer = RecordedCase::run("check --json case").out;
