@@ -180,13 +180,23 @@ private:
         });
     }
 
-    /// Tells whether no broker has run on the log dir since it was formatted. It must have no high watermarks, and with
-    /// metadata it must also be either bare or newly formatted, as defined below. A repair may have restored some of
-    /// its replicas since, so partition dirs alone do not prove a use.
+    /// A restore writes high watermarks too. If it has written all partitions, only the cleaner's checkpoint file
+    /// tells, which a broker creates at its first startup.
+    bool hasHighWatermarksOfBroker(std::size_t logDir) const
+    {
+        const ListedLogDir& listed = listings_.at(logDir);
+        const auto isOfCleaner = [](const NamedFile& file) { return file.entry.name == kCleanerPointFile; };
+        return hasEntriesOfBroker(logDir, listed.root->highWatermarks.entries) ||
+               (hasHighWatermarks(listed) && std::ranges::any_of(listed.root->files, isOfCleaner));
+    }
+
+    /// Tells whether no broker has run on the log dir since it was formatted. It must have no high watermarks of one,
+    /// and with metadata it must also be either bare or newly formatted, as defined below. A repair may have restored
+    /// some of its replicas since, so partition dirs alone do not prove a use.
     bool isUnused(std::size_t logDir) const
     {
         const ListedLogDir& listed = listings_.at(logDir);
-        if (hasHighWatermarks(listed)) {
+        if (hasHighWatermarksOfBroker(logDir)) {
             return false;
         }
         // The broker may have run with all its replicas on the disk that was not given.
@@ -237,7 +247,7 @@ private:
         // A log dir can look newly formatted only because the metadata at hand is older than its registration. If it
         // has high watermarks that no restore wrote, the broker has used it, and the replica is an ordinary missing
         // one.
-        const bool wasUsed = hasEntriesOfBroker(logDir, listings_.at(logDir).root->highWatermarks.entries);
+        const bool wasUsed = hasHighWatermarksOfBroker(logDir);
         return {.kind = wasUsed ? Kind::Assigned : Kind::WithItsDisk, .logDir = logDir};
     }
 
