@@ -212,6 +212,27 @@ Status takeStepsInCopy(const RepairPlan& plan, const std::string& original, cons
     return Done{};
 }
 
+namespace {
+
+/// After a crash, no file says how far a log went. A journal of offsets alone would pass such a loss off as complete.
+bool mayBeOpenEnd(const LostRange& gap, const std::string& copy)
+{
+    const std::shared_ptr<const Directory> files = diskDirectory(copy, /*hasRootFiles=*/true);
+    const Result<std::shared_ptr<const RootState>> root = readRoot(*files);
+    if (!root) {
+        return true;
+    }
+    if (root.value()->cleanMarker) {
+        return false;
+    }
+
+    const Result<PartitionDir> partition = glancePartition(files, gap.dir, root.value());
+    const std::optional<Offset> end = partition ? glanceLogEnd(partition.value()) : std::nullopt;
+    return !end || *end <= gap.to;
+}
+
+} // namespace
+
 RepairPlan recordOfLossInCopy(std::span<const RepairPlan> plans, const std::string& copy)
 {
     RepairPlan record;
@@ -225,6 +246,9 @@ RepairPlan recordOfLossInCopy(std::span<const RepairPlan> plans, const std::stri
         std::ranges::copy_if(gapsOf(plan), std::back_inserter(record.lost), isLossOfRecords);
         std::ranges::copy(plan.formerLogs, std::back_inserter(record.formerLogs));
     }
+
+    // The check of the copy reports those, and the repair that it names records the open end too.
+    std::erase_if(record.lost, [&copy](const LostRange& gap) { return mayBeOpenEnd(gap, copy); });
     return record;
 }
 
