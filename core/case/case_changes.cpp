@@ -108,6 +108,7 @@ void Case::readChanges(const std::string& backupRoot, const RunContext& context)
 {
     backupRoot_ = backupRoot;
     if (backupRoot.empty()) {
+        distributeChanges({}, logDirs_);
         return;
     }
     std::vector<std::string> paths;

@@ -6,6 +6,7 @@
 #include <set>
 
 #include "core/change/change_store.h"
+#include "core/change/plan.h"
 #include "core/health/assess/assess.h"
 #include "core/io/disk_file.h"
 #include "core/io/overlay.h"
@@ -75,6 +76,27 @@ bool revertInMemory(Overlay& files, const JournalStep& step, const std::string& 
     }
 }
 
+/// Reverting files does not revert an accepted loss. So the case forgets its journals, and keeps only the losses that
+/// the other changes have accepted.
+void forgetAcceptedLoss(Case& subject, const Journal& repair, const RunContext& context)
+{
+    std::vector<RepairPlan> others;
+    for (const CaseLogDir& logDir : subject.logDirs()) {
+        for (const KnownChange& change : logDir.changes) {
+            if (!change.isPacked && change.startedMs != repair.startedMs) {
+                RepairPlan& plan = others.emplace_back();
+                plan.verb = change.verb;
+                plan.rootPath = change.logDir;
+                plan.lost = change.gaps;
+                plan.openGaps = change.openGaps;
+            }
+        }
+    }
+
+    subject.readChanges(/*backupRoot=*/"", context);
+    subject.assumeChanges(Case(subject), others);
+}
+
 /// Nothing unless the repair could still be undone, which shows that its files and backups are as it left them.
 std::optional<Problem> problemBefore(const Journal& repair, const std::string& journalPath, const ReportInput& input)
 {
@@ -94,8 +116,12 @@ std::optional<Problem> problemBefore(const Journal& repair, const std::string& j
 
     const Case& subject = input.subject;
     const auto dirs = subject.logDirs().at(subject.indexOf()).onlyDirs().value_or(std::vector<std::string>());
-    const Assessment before =
-        assess(subject.afterChange(files, dirs, input.context), input.options.check, input.context);
+    Case reverted = subject.afterChange(files, dirs, input.context);
+    if (!repair.gaps.empty()) {
+        forgetAcceptedLoss(reverted, repair, input.context);
+    }
+
+    const Assessment before = assess(reverted, input.options.check, input.context);
     return before.error ? std::nullopt : std::optional(before.verdict.problem);
 }
 
