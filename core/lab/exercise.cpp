@@ -121,9 +121,10 @@ constexpr std::array<ExerciseFault, 10> kExerciseFaults = {{
                "All files of segment %1 were deleted. The broker starts without complaint, and consumers skip its "
                "records. Compaction leaves gaps too, so confirm with kafka-configs.sh that the topic is not compacted. "
                "Then copy the partition from an intact replica, because replication never fills a gap."),
-     "start\nread orders",
+     "repair --accept-loss\nstart\nread orders",
      CORE_TEXT("core", "There is no other replica, so only a backup can bring segment %1 back. The broker runs without "
-                       "it, and consumers skip the gap. Tell the owners of the topic.")},
+                       "it, and consumers skip the gap. Tell the owners of the topic. On real files, run seglens "
+                       "repair with --accept-loss before the start, which records the loss.")},
     {FaultKind::Torn, FaultPlaces::Tail, FaultEffect::Recovered, "kill --torn 70",
      CORE_TEXT("core", "The broker was killed during its last write. That batch was never acknowledged, and log "
                        "recovery removes it at the next startup."),

@@ -17,6 +17,7 @@
 #include "core/input/log_dir_set.h"
 #include "core/lab/lab_cluster.h"
 #include "core/lab/lab_commands.h"
+#include "core/offsets/affected_records.h"
 #include "core/repair/repair_findings.h"
 #include "core/repair/repair_verbs.h"
 #include "core/repair/restore/restore.h"
@@ -216,6 +217,21 @@ void doRebuild(LabCall& call)
     sayIfUnchanged(call);
 }
 
+/// Records that are absent leave nothing to salvage, so accepting their loss changes no file.
+void acceptMissingRecords(LabCall& call, const std::string& dir)
+{
+    const Assessment checked = labAssessment(call, LabCheckScope::AddressedBroker);
+    const AffectedPartition* const own = checked.verdict.affected().find(dir);
+    if (own == nullptr) {
+        return;
+    }
+
+    const OffsetSet missing = own->offsetsIn(RecordState::Gone) | own->offsetsIn(RecordState::Unproven);
+    for (const OffsetSpan& span : missing.spans()) {
+        call.state.acceptedLoss.push_back({.from = span.from, .to = span.to, .dir = dir});
+    }
+}
+
 void doRepair(LabCall& call)
 {
     const bool restoreBits = call.words.flag("--restore-bits");
@@ -231,6 +247,7 @@ void doRepair(LabCall& call)
             applyRepair(call, salvaged);
             // applyRepair() has thrown if the salvage failed. labAssessment() reads these gaps as an accepted loss.
             std::ranges::copy(salvaged.value().lost, std::back_inserter(call.state.acceptedLoss));
+            acceptMissingRecords(call, log->dir());
             continue;
         }
         const Assessment checked = labAssessment(call, LabCheckScope::AddressedBroker);

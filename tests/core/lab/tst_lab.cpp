@@ -476,11 +476,10 @@ void TestLab::exercisesHaveTheirFault()
         const core::LabFrame solved = core::playLessonStep(puzzle.lab, exercise, 3, {}).value().done;
         QVERIFY2(!solved.isPuzzle && solved.lab.state().results.at("finding") != "none", exercise.file.c_str());
         const core::LabFrame repaired = core::playLessonStep(solved.lab, exercise, 4, {}).value().done;
-        const bool isGone = exercise.steps[3].introduction.starts_with("All files");
         const std::string left = repaired.lab.state().results.at("finding");
-        QVERIFY2(left == (isGone ? "seg-gap" : "none"), (exercise.file + left).c_str());
+        QVERIFY2(left == "none", (exercise.file + left).c_str());
         QCOMPARE(solved.lab.state().results.at("problems"), "1");
-        QCOMPARE(repaired.lab.state().results.at("problems"), isGone ? "1" : "0");
+        QCOMPARE(repaired.lab.state().results.at("problems"), "0");
         for (const core::LessonStep& question : std::span(exercise.steps).first(3)) {
             QCOMPARE(question.objections.size(), question.choices.size());
         }
