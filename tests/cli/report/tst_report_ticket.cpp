@@ -43,7 +43,11 @@ struct TicketCase {
         for (const QString& word : QProcess::splitCommand(QString::fromStdString(command)).mid(1)) {
             args.push_back((word.startsWith(u"salvaged-") ? root + "/" : "") + word.toStdString());
         }
-        args.insert(args.end(), {"--yes", "--backup", root + "/backup"});
+        if (args.front() == "records") {
+            args.erase(std::ranges::find(args, ">"), args.end());
+        } else {
+            args.insert(args.end(), {"--yes", "--backup", root + "/backup"});
+        }
         return test::runCli(args);
     }
 
@@ -315,7 +319,8 @@ private Q_SLOTS:
         test::writeFile(log, bytes);
         const test::Json commands = demo.json("short")["commands"];
         test::Json before;
-        for (const std::size_t i : {0U, 1U}) { // the demo's index, then the batch
+        QVERIFY(commands.at(0).get<std::string>().starts_with("seglens records "));
+        for (const std::size_t i : {1U, 2U}) { // the demo's index, then the batch
             before = demo.json("short");
             const test::CliRun run = demo.execute(commands.at(i));
             QVERIFY2(run.exitCode == 0, run.err.c_str());

@@ -85,6 +85,9 @@ private Q_SLOTS:
         const std::vector<Json> listed = answer.json().at("findings");
         std::vector<Json> streamed = StepBench::run("check case --jsonl").jsonLines();
         std::erase_if(streamed, [](const Json& line) { return !line.contains("id"); });
+        for (Json& finding : streamed) {
+            finding.erase("advice"); // only a result that can be merged says where its advice comes from
+        }
         QCOMPARE(streamed.size(), listed.size());
         QVERIFY(std::is_permutation(streamed.begin(), streamed.end(), listed.begin()));
     }

@@ -469,7 +469,8 @@ private Q_SLOTS:
         const TicketBench bench("second-disk-stays-empty");
         std::ofstream("data/log-start-offset-checkpoint") << "0\n4\napplog 0 7\napplog 1 7\napplog 2 7\napplog 3 7\n";
         std::ofstream("data1/.kafka_cleanshutdown").close();
-        QCOMPARE(std::system(commandStartingWith(answerAbout("."), "rm -f ").c_str()), 0);
+        const std::string move = commandStartingWith(answerAbout("."), "mv ");
+        QCOMPARE(std::system(("PATH=" + test::buildDir() + "/bin:$PATH; " + move).c_str()), 0);
 
         std::string lines;
         for (int partition = 0; partition < 4; ++partition) {

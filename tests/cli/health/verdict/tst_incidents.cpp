@@ -185,7 +185,8 @@ private Q_SLOTS:
              {"torn-12-clean", "torn-12-unclean", "log-empty-active-clean", "seg-log-missing-active-clean"}) {
             const QStringList lines =
                 screenOf({recoveryCase(name), "--config", "retention.ms=-1", "--source", "crashed"});
-            const QStringList fixes = lines.filter(QRegularExpression(u"^ +\\d\\. .*(from a replica|for a copy)"_s));
+            const QStringList fixes =
+                lines.filter(QRegularExpression(u"^ +\\d[ab]?\\. .*(from a replica|for a copy)"_s));
             QVERIFY2(fixes.size() == 1, qPrintable(lines.join(u'\n')));
         }
     }

@@ -48,7 +48,7 @@ private Q_SLOTS:
         QVERIFY2(mentions(deleted.out, "running") && mentions(deleted.out, "1. Do not stop"), deleted.out.c_str());
         const test::CheckAnswer answer(runOnTicket("check case/data/audit-0 --json"));
         QCOMPARE(answer.evidence("seg-first-missing").at("missingOffsets").get<int>(), 1120);
-        QVERIFY(deleted.out.find("/proc/") < deleted.out.find("Stop the broker"));
+        QVERIFY(deleted.out.find("seglens rescue ") < deleted.out.find("Stop the broker"));
 
         // Retention may be about to trim the leader epochs. core.running_broker has that race without .deleted files.
         test::writeFile("case/data/audit-0/00000000000000000560.log.deleted", {});

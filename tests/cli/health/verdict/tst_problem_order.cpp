@@ -250,8 +250,8 @@ private Q_SLOTS:
     void aCopyAndALossAreAlternatives()
     {
         const std::string text = runCli({"check", knownCase("headline-blames-time-index") + "/clicks-0"}).out;
-        QVERIFY2(mentions(text, "\n  2a. Look for a copy") && mentions(text, "\n  2b. Remove the corrupt data") &&
-                     mentions(text, "\n  3. Check again"),
+        QVERIFY2(mentions(text, "\n  3a. Look for a copy") && mentions(text, "\n  3b. Remove the corrupt data") &&
+                     mentions(text, "\n  4. Check again") && mentions(text, "\n  1. Export the 43 records"),
                  text.c_str());
     }
 
