@@ -4,9 +4,10 @@ import java.util.regex.*;
 /** A step of a report in Markdown, with one of its commands. `hosts` and `command` are empty if it has none. */
 record PrintedStep(List<String> hosts, String text, String command) {
     private static final Pattern HOST = Pattern.compile("(?:kafka|controller)-\\d");
+    private static final String HOSTS = HOST + "(?:, " + HOST + ")*";
     private static final Pattern ON_HOST = Pattern.compile("On (" + HOST + "): (.*)");
-    private static final Pattern NUMBERED = Pattern.compile("(?s)\\d+[ab]?\\. (.*?)((?:\\s+" + HOST + ":)?\\n+ *```.*)?");
-    private static final Pattern COMMAND = Pattern.compile("(?s)(?:(" + HOST + "):)?\\n+ *```\\w*\\n(.*?)\\n *```");
+    private static final Pattern NUMBERED = Pattern.compile("(?s)\\d+[ab]?\\. (.*?)((?:\\s+" + HOSTS + ":)?\\n+ *```.*)?");
+    private static final Pattern COMMAND = Pattern.compile("(?s)(?:(" + HOSTS + "):)?\\n+ *```\\w*\\n(.*?)\\n *```");
     private static final Pattern COLLECTOR_CALL =
             Pattern.compile("(?m)^(\\D.* on " + HOST + ".*)\\n+```\\w*\\n(.*seglens-collect)\\n```");
 
@@ -33,7 +34,7 @@ record PrintedStep(List<String> hosts, String text, String command) {
                     continue;
                 }
                 for (MatchResult each : COMMAND.matcher(step.group(2)).results().toList()) {
-                    steps.add(new PrintedStep(each.group(1) == null ? where : List.of(each.group(1)), words,
+                    steps.add(new PrintedStep(each.group(1) == null ? where : hostsIn(each.group(1)), words,
                         each.group(2).stripIndent()));
                 }
             }

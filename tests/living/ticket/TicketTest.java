@@ -28,7 +28,7 @@ record TicketTest(Installation installation, Path home) {
         /** Facts that the engineer must ask for cost one more round, and so does damage that appears meanwhile. */
         int mostMails() {
             boolean seemsHealthy = ticket == Ticket.CORRUPT_INDEX && opening == Opening.COLLECTOR;
-            boolean lacksFacts = !mayRunProgram() || seemsHealthy || ticket == Ticket.DISK_OF_STOPPED_ZOOKEEPER_CLUSTER;
+            boolean lacksFacts = !mayRunProgram() || seemsHealthy;
             int rounds = (lacksFacts ? 1 : 0) + (ticket == Ticket.NEW_DAMAGE ? 1 : 0);
             return (ticket.needsOneList() ? MOST_MAILS_OF_ONE_LIST : MOST_MAILS_OF_TWO_LISTS) + rounds * MAILS_OF_ROUND;
         }
