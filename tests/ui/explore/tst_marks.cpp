@@ -233,9 +233,8 @@ private Q_SLOTS:
     {
         MarkedWindow w;
         w.openFlipped(kSegment + u".log"_s, 42'800, 0x02);
-        const std::optional<core::Offset> selected = w.window().workspace()->selection().current().offset;
-        QVERIFY(selected);
-        QCOMPARE(ui::localized(w.picture().place().title), u"Record "_s + ui::formatOffset(selected->value));
+        // By kafka-dump-log, records 5366 to 5368 take 58, 62 and 58 bytes, from position 42,633 on.
+        QCOMPARE(ui::localized(w.picture().place().title), u"Record 5,368"_s);
     }
 
     void theLaneLabelsOnlyTheSelectedProblem()
