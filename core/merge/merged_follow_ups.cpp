@@ -167,8 +167,9 @@ std::shared_ptr<const FollowUps> MergedFollowUps::finish() &&
     std::vector<FollowUp> open;
     for (auto& [partition, ofPartition] : byPartition_) {
         // Of a loss on several replicas, only the first follow-up is kept. This one says what could be exported.
-        std::ranges::stable_partition(
-            ofPartition, [](const FollowUp& each) { return !each.records.offsetsIn(RecordState::Unverified).empty(); });
+        std::stable_partition(ofPartition.begin(), ofPartition.end(), [](const FollowUp& each) {
+            return !each.records.offsetsIn(RecordState::Unverified).empty();
+        });
         std::ranges::move(ofPartition, std::back_inserter(open));
     }
     for (auto& [logDir, unreplicated] : ifFilesAreOlder_) {

@@ -65,7 +65,7 @@ void requireNoLinksIn(const std::string& dir)
 std::string logDirForRescued(const std::string& partition, const RescueFolder& folder,
                              const std::vector<std::string>& given)
 {
-    const std::string home = folder.read(joinPath(partition, RescueFolder::kHome));
+    std::string home = folder.read(joinPath(partition, RescueFolder::kHome));
     const auto hasPartition = [&partition](const std::string& logDir) {
         return isOfKind(joinPath(logDir, partition), PathKind::Directory);
     };

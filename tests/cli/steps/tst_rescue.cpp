@@ -430,7 +430,8 @@ private Q_SLOTS:
         for (const auto& file : std::filesystem::directory_iterator("original")) {
             const std::string name = file.path().filename();
             const bool isRestored = name.ends_with(".log") || name.ends_with(".txnindex") || name.starts_with("leader");
-            QVERIFY2(!isRestored || contentOf(partition + '/' + name) == contentOf(file.path()), name.c_str());
+            QVERIFY2(!isRestored || contentOf(std::filesystem::path(partition) / name) == contentOf(file.path()),
+                     name.c_str());
         }
     }
 
