@@ -20702,10 +20702,6 @@
         <translation>索引是由日志生成的，所以没有任何消息改变。对真实文件，请运行 seglens repair 并加上 --lossless。</translation>
     </message>
     <message>
-        <source>There is no other replica, so only a backup can bring segment %1 back. The broker runs without it, and consumers skip the gap. Tell the owners of the topic.</source>
-        <translation>没有其他副本，所以只有备份能找回日志段 %1。broker 没有它也能运行，消费者会跳过这个空缺。请通知该主题的负责人。</translation>
-    </message>
-    <message>
         <source>Starting the broker was the only repair needed. The producer sends the batch again, because it got no acknowledgement.</source>
         <translation>只需启动 broker 即可修复。生产者没有收到确认，会重新发送这个批次。</translation>
     </message>
@@ -32568,6 +32564,18 @@
     <message>
         <source>One or more log directories of that broker</source>
         <translation>该 broker 的一个或多个日志目录</translation>
+    </message>
+    <message>
+        <source>There is no other replica, so only a backup can bring segment %1 back. The broker runs without it, and consumers skip the gap. Tell the owners of the topic. On real files, run seglens repair with --accept-loss before the start, which records the loss.</source>
+        <translation>没有其他副本，所以只有备份能找回日志段 %1。broker 没有它也能运行，消费者会跳过这个空缺。请通知该主题的负责人。对真实文件，请在启动前运行带 --accept-loss 的 seglens repair，以记录这次丢失。</translation>
+    </message>
+    <message>
+        <source>%1 may be on a disk that was not given, or is not mounted. Pass all log directories of the broker.</source>
+        <translation>%1 可能位于未提供或未挂载的磁盘上。请传入该 broker 的所有日志目录。</translation>
+    </message>
+    <message>
+        <source>%1 is left of a move between disks, and may have the records. Rename it to %2, and check again.</source>
+        <translation>%1 是磁盘间迁移留下的目录，其中可能有这些记录。请将其重命名为 %2，然后重新检查。</translation>
     </message>
 </context>
 <context>
