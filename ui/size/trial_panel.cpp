@@ -91,7 +91,9 @@ void TrialPanel::setRow(const std::string& name, const QString& title, const QSt
 {
     Row& row = rows_[name];
     if (row.field == nullptr) {
-        row = {new QLabel(this), new QLineEdit(this), new QLabel(this)};
+        row.name = new QLabel(this);
+        row.field = new QLineEdit(this);
+        row.real = new QLabel(this);
         row.field->setObjectName(QString::fromStdString("trial." + name));
         row.real->setTextFormat(Qt::PlainText);
         const int line = grid_->rowCount();
