@@ -185,7 +185,9 @@ private Q_SLOTS:
         test::HoldAt hold(2);
         broken.execute();
         QTRY_VERIFY(hold.reached);
-        broken.shown->window->actions().action(u"analyse.stop"_s)->trigger();
+        QAction* const stop = broken.shown->window->actions().action(u"analyse.stop"_s);
+        QTRY_VERIFY(stop->isEnabled()); // the worker can reach the hold before the next round of events
+        stop->trigger();
         auto* question = broken.shown->window->findChild<QMessageBox*>(u"writing.question"_s);
         QVERIFY(question != nullptr);
         QTest::keyClick(question, Qt::Key_Escape);
