@@ -15,8 +15,7 @@ std::vector<CaseProblem> problemsOfCase(const core::Assessment& whole)
             continue;
         }
         CaseProblem problem{.title = incident.title,
-                            .severity = incident.first.severity,
-                            .mark = markOfIncident(incident.first),
+                            .sign = {lookOf(incident.first.severity), markOfIncident(incident.first)},
                             .holds = core::holdsOfIncident(whole, incident.first)};
         for (const std::size_t number : incident.findings) {
             const core::Finding& finding = whole.findings.at(number);

@@ -13,8 +13,7 @@ namespace ui {
 
 struct CaseProblem {
     core::Text title = {};
-    core::Severity severity = core::Severity::Info;
-    ProblemMark mark = ProblemMark::OfSeverity;
+    ProblemSign sign = {};
     std::set<std::string> partitions = {}; // TOPIC-PARTITION of each finding; "" stands for a log dir's own files
     core::StartPermission holds = {};      // of the brokers whose start it forbids
 };

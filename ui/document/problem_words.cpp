@@ -17,7 +17,6 @@
 #include "core/health/consumer_effects.h"
 #include "core/health/replicas/replica_phrases.h"
 #include "ui/document/health_words.h"
-#include "ui/document/names.h"
 #include "ui/document/offered_steps.h"
 #include "ui/document/range_cause.h"
 #include "ui/document/repair_request.h"

@@ -10,7 +10,6 @@
 
 #include "core/health/catalogue/named_facts.h"
 #include "core/health/follow_up/follow_up.h"
-#include "core/health/replicas/replica_findings.h"
 #include "core/health/replicas/surveyed_partition.h"
 #include "core/health/verdict/note_interest.h"
 #include "core/health/verdict/source_question.h"
@@ -23,7 +22,6 @@
 #include "ui/look/item_menu.h"
 #include "ui/look/row_table.h"
 #include "ui/look/widgets.h"
-#include "ui/look/words.h"
 #include "ui/partitions/case_sections.h"
 #include "ui/partitions/log_events.h"
 #include "ui/partitions/step_section.h"

@@ -351,11 +351,9 @@ void offerCopies(const PlanFacts& facts, std::map<PlanChoice, PlanOffer>& offers
 QString readableLossText(const core::PlanBalance& balance)
 {
     const int readable = pluralCount(static_cast<std::uint64_t>(balance.readableRecords));
-    if (readable == 0) {
-        return Say::tr("Some of the lost records may still be readable.");
-    }
     const QString count = Say::tr("%Ln lost record(s) are still readable, but unverified.", nullptr, readable);
-    return paragraphOf({count, localized(core::partitionsWithoutExport(balance))});
+    return readable > 0 ? paragraphOf({count, localized(core::partitionsWithoutExport(balance))})
+                        : Say::tr("Some of the lost records may still be readable.");
 }
 
 std::map<PlanChoice, PlanOffer> planOffers(const PlanFacts& facts)

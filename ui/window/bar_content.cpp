@@ -325,7 +325,7 @@ BarContent barContentOf(Document& document, const QuickRebuild& rebuild, const B
     const bool listsAllProblems = place.page == u"overview" && !document.canGoUp();
     if (!listsAllProblems && document.isAssessed()) { // until then, a button may come and push the link aside
         for (const CaseProblem& problem : document.caseProblems()) {
-            bar.elsewhere.push_back({lookOf(problem.severity), problem.mark});
+            bar.elsewhere.push_back(problem.sign);
         }
     }
     chooseHeadline(document, place, bar);
