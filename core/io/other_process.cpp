@@ -3,6 +3,7 @@
 #include <fstream>
 #include <iterator>
 #include <sstream>
+#include <unistd.h>
 #include <vector>
 
 #include "core/io/path_status.h"
@@ -53,6 +54,7 @@ std::optional<OtherProcess> processWithId(int id)
 {
     constexpr std::size_t kState = 0;
     constexpr std::size_t kParent = 1;
+    constexpr std::size_t kSession = 3;
     constexpr std::size_t kThreads = 17;
     constexpr std::size_t kStartTime = 19;
 
@@ -66,7 +68,9 @@ std::optional<OtherProcess> processWithId(int id)
     const std::string status = textInProc(name + "/status");
     const std::string groups = textInProc(name + "/cgroup");
     const bool isService = groups.find(".service\n") != std::string::npos;
-    const bool isMainProcess = id == 1 || columns[kParent] == "1";
+    // Below a container's start scripts, a process is still in the session of the first. A later shell has its own.
+    const bool isBelowStartScripts = columns[kSession] == "1" && ::getsid(0) != 1;
+    const bool isMainProcess = id == 1 || columns[kParent] == "1" || isBelowStartScripts;
     return OtherProcess{.id = id,
                         .identity = name + ' ' + columns[kStartTime] + ' ' + textInProc("sys/kernel/random/boot_id"),
                         .uid = numberInStatus(status, "Uid:"),
