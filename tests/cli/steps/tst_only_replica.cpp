@@ -208,9 +208,9 @@ private Q_SLOTS:
 
     void noRepairIsAdvisedThatAnEarlierOneMakesNeedless()
     {
-        copyTree(fixture("ticket/moved-and-kept-files") + "/moved-and-kept-files/after", "moved");
-        QCOMPARE(followRepairs(stepsOf("moved")), "");
-        QVERIFY(problems("moved").empty());
+        copyTree(fixture("ticket/moved-and-kept-files") + "/moved-and-kept-files/after", "kept");
+        QCOMPARE(followRepairs(stepsOf("kept")), "");
+        QVERIFY(problems("kept").empty());
     }
 
     void aLostIdentityHasAWayOnWithoutABackup()

@@ -125,7 +125,7 @@ private Q_SLOTS:
         test::copyTree(test::fixture("ticket/real-names") + "/real-names/data", "case");
         const Json steps = RecordedCase::steps();
         const std::size_t change = positionOfStep(steps, "Set cleanup.policy=compact");
-        QVERIFY2(positionOfStep(steps, "start the broker") < change && change < steps.size(), steps.dump(1).c_str());
+        QVERIFY2(positionOfStep(steps, "can be started") < change && change < steps.size(), steps.dump(1).c_str());
     }
 
     void theOrderOfDisksDoesNotChooseTheFullOne()
