@@ -32441,7 +32441,7 @@
     </message>
     <message>
         <source>If they have no leader after the startup, restart the broker once.</source>
-        <translation>如果启动后这些分区没有 Leader，请再重启一次 broker。</translation>
+        <translation>如果启动后这些分区没有 leader，请再重启一次 broker。</translation>
     </message>
     <message>
         <source>Do the same on %1.</source>
