@@ -67,6 +67,7 @@ SizeLines contentLines(const SizeAnswer& content)
                          .text = sentence(CORE_TEXT("core", "The parts take %1 before compression."),
                                           {arg::fileSize(profile.parts.total() - profile.parts.indexes)})});
     }
+    const std::size_t lineOfCodec = lines.size();
     lines.push_back(codecLine(profile));
     lines.push_back(averageLine(profile));
     if (const std::optional<LargeRecords>& large = profile.large) {
@@ -82,7 +83,7 @@ SizeLines contentLines(const SizeAnswer& content)
     // What compaction would save stands in compactionLines().
     for (const SizeMeasure& measure : content.measures) {
         if (!measure.codec.empty()) {
-            SizeLine& codec = lines.front();
+            SizeLine& codec = lines[lineOfCodec];
             codec.aside = sentence(CORE_TEXT("core", "%1 would save about %2 % on new records"),
                                    {arg::name(measure.codec), savedPercentOf(measure)});
             codec.asideStyle = Style::Advice;
