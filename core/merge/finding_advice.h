@@ -14,7 +14,7 @@ namespace core {
 void writeSourceOfAdvice(JsonWriter& json, const Finding& finding, const CaseFixes& fixes);
 
 /// Returns `finding` with the facts of `json`, and with this version's advice. Nothing if those facts do not give it,
-/// as in every result before Seglens 0.10.
+/// as in every result before Seglens 0.9.
 std::optional<Finding> withOwnAdvice(Finding finding, const JsonNode& json);
 
 /// Which kinds of steps a host has given for an incident. It has seen the files, which can rule out general advice.

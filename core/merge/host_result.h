@@ -82,7 +82,7 @@ struct HostResult {
     std::vector<RecentDeletion> deletions = {};
     FollowUps followUps = {};
     AffectedRecords affected = {}; // by the host's own files
-    /// When it was checked. For a result before Seglens 0.10, the last time that its files show.
+    /// When it was checked. For a result before Seglens 0.9, the last time that its files show.
     std::optional<TimestampMs> time = {};
     bool isExport = false; // the file is the output of `records`, and no result
 };

@@ -105,7 +105,7 @@ struct LogDirInfo {
     /// See anyNodeElectsUncleanly(). Nothing in the result of an older version.
     std::optional<bool> electsUncleanly = {};
 
-    // Both are missing in a result before Seglens 0.10.
+    // Both are missing in a result before Seglens 0.9.
     std::optional<TimestampMs> checkedAt = {};
     std::vector<ListedCommit> groups = {}; // only in the first log dir of a broker
 };
