@@ -5,7 +5,7 @@
 //   1. sections with that name, or else table rows with it in their first cell, in the reader's language;
 //   2. the same in the other language;
 //   3. the place to which a former page or heading has moved (former_names.h);
-//   4. for a link with an unknown anchor, its page.
+//   4. for a link with an unknown anchor, a section of that name on another page, or else the link's page.
 //
 // explain() asks the glossary before that, because someone who types a word wants its meaning and not a whole page.
 
@@ -310,7 +310,11 @@ std::vector<ManualEntry> Manual::find(std::string_view what) const
             return found.empty() ? findIn(former.link, !asksInChinese) : found;
         }
     }
-    return anchor == std::string_view::npos ? std::vector<ManualEntry>() : find(what.substr(0, anchor + 3));
+    if (anchor == std::string_view::npos) {
+        return {};
+    }
+    const std::vector<ManualEntry> moved = findIn(heading, asksInChinese);
+    return moved.size() == 1 ? moved : find(what.substr(0, anchor + 3));
 }
 
 std::vector<ManualEntry> Manual::findIn(std::string_view what, bool chinese) const

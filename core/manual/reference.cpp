@@ -221,16 +221,20 @@ std::string messagesTable()
     return out;
 }
 
-constexpr std::string_view kGeneratedStart = "<!-- generated -->";
-constexpr std::string_view kGeneratedEnd = "<!-- end of generated -->";
+bool asksForTable(std::string_view line)
+{
+    return directiveArgument(line, "fields") || directiveArgument(line, "findings") ||
+           directiveArgument(line, "messages");
+}
 
-/// The lines of a page without its stored tables.
+/// The lines of a page without the stored tables of its directives. Other generated parts, such as the output of a
+/// command, cannot be made again here, so they stay.
 std::vector<std::string_view> writtenLines(std::string_view markdown)
 {
     std::vector<std::string_view> lines;
     bool generated = false;
     for (const std::string_view line : piecesOf(markdown, "\n")) {
-        generated = generated || line == kGeneratedStart;
+        generated = generated || (line == kGeneratedStart && !lines.empty() && asksForTable(lines.back()));
         if (!generated) {
             lines.push_back(line);
         }
@@ -283,7 +287,8 @@ std::string withReference(std::string_view markdown, const Translate& translate)
             }
         } else if (directiveArgument(line, "messages")) {
             out += messagesMarkdown(translate);
-        } else if (!line.starts_with("![")) { // the pictures are not built in
+        } else if (line != kGeneratedStart && line != kGeneratedEnd &&
+                   !line.starts_with("![")) { // no built-in pictures
             out.append(line).append("\n");
         }
     }

@@ -11,6 +11,10 @@
 
 namespace core {
 
+/// These lines enclose a part of a page that nobody edits by hand.
+inline constexpr std::string_view kGeneratedStart = "<!-- generated -->";
+inline constexpr std::string_view kGeneratedEnd = "<!-- end of generated -->";
+
 /// The ARGUMENT of a line "<!-- name: ARGUMENT -->".
 std::optional<std::string_view> directiveArgument(std::string_view line, std::string_view name);
 /// A paragraph with a bold label; nothing for an empty value.

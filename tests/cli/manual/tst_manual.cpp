@@ -92,27 +92,36 @@ private:
     std::set<std::filesystem::file_time_type> times_;
 };
 
-/// What a terminal of 100 columns shows for a line of the worked cases.
-QString consoleOutput(const QString& line, const QString& home, FileTimes& times)
+/// The result that a comment "exit code N" states for a line of an example, or else 0.
+int statedExitCode(const QString& line)
 {
-    QStringList words = QProcess::splitCommand(QString(line).replace(u'\'', u'"'));
-    const QString program = words.takeFirst();
-    if (program == u"cd") {
-        times = {};
-        return QDir::setCurrent(words.front()) ? QString() : u"cd failed\n"_s;
-    }
-    if (program != u"seglens" && !line.contains(u"$CASES")) {
-        const QString resources = QString::fromStdString(test::sourceDir() + "/resources/");
-        return QProcess::execute(u"sh"_s, {u"-c"_s, QString(line).replace(u"resources/"_s, resources)}) == 0
-                   ? QString()
-                   : line + u" failed\n"_s;
-    }
-    if (program == u"tar") {
-        test::skipSuiteWithout("zstd");
-        QDir::setCurrent(home);
-        words.replaceInStrings(u"$CASES"_s, QString::fromStdString(test::sourceDir() + "/resources/cases"));
-        return QProcess::execute(program, words << u"--warning=no-timestamp"_s) == 0 ? QString() : u"tar failed\n"_s;
-    }
+    return captures(u"#.*exit code (\\d)"_s, line).value(0).toInt();
+}
+
+struct ConsoleRun {
+    QString shown;
+    int exitCode = 0;
+};
+
+ConsoleRun runInShell(QString line)
+{
+    const QString sources = QString::fromStdString(test::sourceDir());
+    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    environment.insert(u"PATH"_s, QString::fromStdString(test::buildDir() + "/bin:") + environment.value(u"PATH"_s));
+    environment.insert(u"CASES"_s, sources + u"/resources/cases"_s);
+    environment.insert(u"TAR_OPTIONS"_s, u"--warning=no-timestamp"_s);
+
+    QProcess shell;
+    shell.setProcessEnvironment(environment);
+    shell.setProcessChannelMode(QProcess::MergedChannels);
+    shell.setStandardInputFile(QProcess::nullDevice());
+    shell.start(u"sh"_s, {u"-c"_s, line.replace(u" resources/"_s, u' ' + sources + u"/resources/"_s)});
+    shell.waitForFinished(-1);
+    return {QString::fromUtf8(shell.readAll()), shell.exitCode()};
+}
+
+ConsoleRun runOnTerminal(const QStringList& arguments)
+{
     std::string shown;
     app::CliStreams streams;
     streams.err = [&](std::string_view text) { shown += text; };
@@ -123,13 +132,103 @@ QString consoleOutput(const QString& line, const QString& home, FileTimes& times
     streams.changing = [](bool) {};
     streams.columns = 100;
     std::vector<std::string> args;
-    std::ranges::transform(words, std::back_inserter(args), [](const QString& word) { return word.toStdString(); });
-    times.keepFromChanging(".");
-    app::runCli(args, streams);
-    return QString::fromStdString(shown)
-        .replace(home, u"/home/you"_s)
-        .replace(QRegularExpression(u"((?:Repaired on|修复于) )\\d{4}-\\d\\d-\\d\\d"_s), u"\\1YYYY-MM-DD"_s)
-        .replace(QRegularExpression(u"\\d{8}T\\d{6}\\.\\d+Z-[0-9a-f-]+"_s), u"TIME-ID"_s);
+    std::ranges::transform(arguments, std::back_inserter(args), [](const QString& word) { return word.toStdString(); });
+    const int exitCode = app::runCli(args, streams);
+    return {QString::fromStdString(shown), exitCode};
+}
+
+/// The terminal of a reader who types the commands of one page. It has 100 columns, and begins in a folder that has
+/// only a copy of the demo.
+class Console {
+public:
+    Console()
+        : home_(QDir(dir_.path()).canonicalPath())
+    {
+        QDir::setCurrent(home_);
+        test::copyTree(test::sourceDir() + "/resources/demo", home_.toStdString() + "/demo");
+        qputenv("XDG_STATE_HOME", QFile::encodeName(home_ + u"/.local/state"_s));
+    }
+
+    /// What the terminal shows. An error that the line does not state is added to failures().
+    QString type(const QString& line)
+    {
+        const QString command = line.section(u" #"_s, 0, 0).replace(u" /tmp/"_s, u' ' + home_ + u'/');
+        ConsoleRun run = execute(command);
+
+        // `check` exits with 1 for the very faults that the examples are about.
+        const bool onlyFoundSomething = run.exitCode == 1 && command.startsWith(u"seglens ");
+        if (run.exitCode != statedExitCode(line) && !onlyFoundSomething) {
+            failures_ += line + u": "_s + run.shown;
+        }
+
+        run.shown.replace(home_, u"/home/you"_s)
+            .replace(QRegularExpression(u"((?:Repaired on|修复于) )\\d{4}-\\d\\d-\\d\\d"_s), u"\\1YYYY-MM-DD"_s)
+            .replace(QRegularExpression(u"\\d{8}T\\d{6}\\.\\d+Z-[0-9a-f-]+"_s), u"TIME-ID"_s);
+        if (line.contains(u" /tmp/")) { // the backups stay in the reader's home
+            run.shown.replace(QRegularExpression(u"/home/you(?!/\\.local/)"_s), u"/tmp"_s);
+        }
+        return run.shown;
+    }
+
+    const QString& failures() const { return failures_; }
+
+private:
+    ConsoleRun execute(const QString& command)
+    {
+        QStringList words = QProcess::splitCommand(QString(command).replace(u'\'', u'"'));
+        const QString program = words.takeFirst();
+        if (program == u"cd") {
+            times_ = {};
+            return {{}, QDir::setCurrent(words.front()) ? 0 : 1};
+        }
+        if (command.contains(u"$CASES")) {
+            test::skipSuiteWithout("zstd");
+            QDir::setCurrent(home_);
+            times_ = {};
+        }
+        if (program != u"seglens") {
+            return runInShell(command);
+        }
+
+        times_.keepFromChanging(".");
+        // A '>' in quotes belongs to a filter.
+        const QString unquoted = QString(command).remove(QRegularExpression(u"'[^']*'"_s));
+        return unquoted.contains(QRegularExpression(u"[|>*]"_s)) ? runInShell(command) : runOnTerminal(words);
+    }
+
+    QTemporaryDir dir_;
+    QString home_;
+    FileTimes times_;
+    QString failures_;
+};
+
+const QString kGeneratedStart = QString::fromUtf8(core::kGeneratedStart) + u'\n';
+const QString kGeneratedEnd = QString::fromUtf8(core::kGeneratedEnd) + u'\n';
+
+/// The page with what `console` shows below each "$ " line of its console blocks, which are marked as generated.
+QString withRealOutput(QString page, Console& console)
+{
+    const QString opening = u"```console\n"_s;
+    const QString closing = u"```\n"_s;
+    page.replace(kGeneratedStart + opening, opening).replace(closing + kGeneratedEnd, closing);
+
+    QString current;
+    bool inBlock = false;
+    for (const QString& text : page.chopped(1).split(u'\n')) {
+        const QString line = text + u'\n';
+        if (line == opening) {
+            inBlock = true;
+            current += kGeneratedStart + line;
+        } else if (!inBlock) {
+            current += line;
+        } else if (line == closing) {
+            inBlock = false;
+            current += line + kGeneratedEnd;
+        } else if (line.startsWith(u"$ ")) {
+            current += line + console.type(text.mid(2));
+        }
+    }
+    return current;
 }
 
 /// Such as "`--limit N`, `-n`".
@@ -185,7 +284,7 @@ QString ownOptionsTable(const app::CommandSpec& command)
             rows += u"| %1 | %2 |\n"_s.arg(formsOf(option), QString::fromUtf8(option.help));
         }
     }
-    return rows.isEmpty() ? QString() : u"\n| Option | Meaning |\n|---|---|\n"_s + rows;
+    return rows.isEmpty() ? QString() : u"| Option | Meaning |\n|---|---|\n"_s + rows;
 }
 
 QString sharedOptionsTable()
@@ -201,7 +300,7 @@ QString sharedOptionsTable()
     }
     rows.sort();
     rows.removeDuplicates();
-    return u"\n| Option | Meaning | Commands |\n|---|---|---|\n"_s + rows.join(QString());
+    return u"| Option | Meaning | Commands |\n|---|---|---|\n"_s + rows.join(QString());
 }
 
 /// From this heading up to the next one. Empty if the page lacks it.
@@ -213,7 +312,8 @@ QString sectionUnder(const QString& heading, const QString& page)
 /// The table of options is the end of its section.
 QString withOptionsTable(const QString& section, const QString& table)
 {
-    return section.section(u"\n| Option | Meaning |"_s, 0, 0) + table;
+    const QString written = section.section(u'\n' + kGeneratedStart + u"\n| Option | Meaning |"_s, 0, 0);
+    return table.isEmpty() ? written : written + u'\n' + kGeneratedStart + u'\n' + table + u'\n' + kGeneratedEnd;
 }
 
 } // namespace
@@ -373,7 +473,8 @@ private Q_SLOTS:
         for (const app::CommandSpec& command : app::commandSpecs()) {
             const QString call = u"seglens "_s + QString::fromUtf8(command.name);
             const QString section = sectionUnder(call, page);
-            QVERIFY2(section.contains(u"\n%1 "_s.arg(call)), qPrintable(u"cli.md has no example of "_s + call));
+            const bool hasExample = section.contains(QRegularExpression(u"\n(\\$ )?%1 |\\]\\("_s.arg(call)));
+            QVERIFY2(hasExample, qPrintable(u"cli.md neither has nor links to an example of "_s + call));
             page.replace(section, withOptionsTable(section, ownOptionsTable(command)));
         }
 
@@ -391,26 +492,9 @@ private Q_SLOTS:
         std::vector<std::string> pages = {"../../README", "../../README.zh_CN"};
         std::ranges::transform(core::manualPages(), std::back_inserter(pages), &core::ManualPage::name);
         for (const std::string& page : pages) {
-            const QTemporaryDir dir;
-            const QString home = QDir(dir.path()).canonicalPath();
-            QDir::setCurrent(home);
-            qputenv("XDG_STATE_HOME", QFile::encodeName(home + u"/.local/state"_s));
-            QString current;
-            FileTimes times;
-            bool console = false;
-            for (const QString& line : sourceText("resources/docs/" + page + ".md").chopped(1).split(u'\n')) {
-                console = console && line != u"```";
-                if (!console || line.startsWith(u"$ ")) {
-                    const QString typed = line.mid(2).replace(u" /tmp/"_s, u' ' + home + u'/');
-                    QString shown = console ? consoleOutput(typed, home, times) : QString();
-                    if (typed != line.mid(2)) { // the backups stay in the reader's home
-                        shown.replace(QRegularExpression(u"/home/you(?!/\\.local/)"_s), u"/tmp"_s);
-                    }
-                    current += line + u'\n' + shown;
-                }
-                console = console || line == u"```console";
-            }
-            QVERIFY2(!current.contains(u"\nseglens: "), qPrintable(current.section(u"\nseglens: "_s, 1).left(200)));
+            Console console;
+            const QString current = withRealOutput(sourceText("resources/docs/" + page + ".md"), console);
+            QVERIFY2(console.failures().isEmpty(), qPrintable(console.failures()));
             expectPage(page, current);
         }
     }
@@ -429,6 +513,16 @@ private Q_SLOTS:
         QCOMPARE(leadsTo("architecture.md#one-case-one-answer"), "README.md#for-developers");
         QCOMPARE(leadsTo("repairs.md#no-such-heading"), "repairs.md");
         QVERIFY(core::Manual().find("nothing.md#at-all").empty());
+    }
+
+    /// People keep links and `explain` commands in their tickets and runbooks.
+    void releasedNamesLeadSomewhere()
+    {
+        QStringList names = sourceText("tests/data/stored/manual-names.txt").split(u'\n', Qt::SkipEmptyParts);
+        QVERIFY(names.size() > 1'000);
+        const core::Manual manual;
+        names.removeIf([&](const QString& name) { return !manual.find(name.toStdString()).empty(); });
+        QVERIFY2(names.isEmpty(), qPrintable(names.join(u", ")));
     }
 
     void chinesePagesLinkToTranslations()
@@ -511,8 +605,7 @@ private Q_SLOTS:
             shell.setStandardInputFile(QProcess::nullDevice());
             shell.start(u"bash"_s, {u"-c"_s, line.replace(u"/tmp"_s, dir.path())});
             QVERIFY(shell.waitForFinished(-1));
-            const int expected = captures(u"#.*exit code (\\d)"_s, line).value(0).toInt();
-            QVERIFY2(shell.exitStatus() == QProcess::NormalExit && shell.exitCode() == expected,
+            QVERIFY2(shell.exitStatus() == QProcess::NormalExit && shell.exitCode() == statedExitCode(line),
                      qPrintable(line + u": "_s + QString::fromUtf8(shell.readAllStandardError())));
         }
     }
