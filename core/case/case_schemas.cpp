@@ -83,10 +83,10 @@ SchemaDecoder CaseSchemas::decoderFor(const PartitionDir& partition, const std::
 {
     // Internal topics have formats of their own (core/payload).
     const std::string topic = partition.name ? partition.name->topic : "";
-    if (sets_.empty() || internalTopicOf(topic)) {
+    if (internalTopicOf(topic)) {
         return SchemaDecoder();
     }
-    return SchemaDecoder(sets_[logDirOf(partition)], topic, stop);
+    return SchemaDecoder(sets_.empty() ? nullptr : sets_[logDirOf(partition)], topic, stop);
 }
 
 Result<SchemaDecoder> CaseSchemas::loadedDecoderFor(const PartitionDir& partition, const RunContext& context) const

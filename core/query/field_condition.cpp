@@ -99,6 +99,19 @@ bool FieldCondition::accepts(std::string_view text) const
     return (!low_ || isOn(kAbove, *low_)) && (!high_ || isOn(kBelow, *high_));
 }
 
+bool FieldCondition::acceptsStored(std::string_view json) const
+{
+    if (isRange_) {
+        return hasOnlyNumericBounds() && accepts(json);
+    }
+    return accepts(json.starts_with('"') ? json.substr(1, json.size() - 2) : json);
+}
+
+bool FieldCondition::mayAcceptConverted() const
+{
+    return mayAcceptContainers() || onlyText().find_first_not_of("0123456789+-.:EPSTZ") == std::string_view::npos;
+}
+
 std::optional<bool> FieldCondition::acceptsRounded(double number) const
 {
     // Rounding never reverses the order of two numbers, but it can make them equal.

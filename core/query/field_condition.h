@@ -15,6 +15,12 @@ public:
 
     /// `text` is a scalar, or an object or array as JSON. Strings come without quotes and escapes.
     bool accepts(std::string_view text) const;
+    /// For what is stored in place of a converted field, as JSON. A range applies to it only if both are numbers,
+    /// because the day 20820 sorts behind the text 2027-01-05, and base64 can consist of digits.
+    bool acceptsStored(std::string_view json) const;
+    /// False if no converted field is accepted, which is a number, a time or a duration.
+    bool mayAcceptConverted() const;
+    bool isRange() const { return isRange_; }
     /// For a number whose digits were lost in rounding. Nothing if the answer depends on them.
     std::optional<bool> acceptsRounded(double number) const;
     /// False if no object or array as a whole is accepted.

@@ -1,5 +1,6 @@
 // Plain JSON is tested in up to three steps, each slower than the one before: a search of its bytes rules most records
-// out, simdjson decides nearly all others, and the schema decoder takes the rest, as it does Avro and Protobuf.
+// out, simdjson decides nearly all others, and the schema decoder takes the rest, as it does all other formats.
+// Connect's envelope counts as plain JSON, unless the conversion of a field can change the answer.
 
 #include "core/query/field_test.h"
 
@@ -8,6 +9,8 @@
 #include "core/format/java_text.h"
 #include "core/query/ascii_search.h"
 #include "core/query/json_lookup.h"
+#include "core/schema/connect_json.h"
+#include "core/schema/known_headers.h"
 #include "core/schema/value_format.h"
 #include "core/schema/value_writer.h"
 
@@ -34,9 +37,17 @@ bool mayBeArrayIndex(std::string_view step)
     return step.find_first_not_of("0123456789") == std::string_view::npos;
 }
 
-/// Whether the path of a filter leads to the field at `actual`. It may leave out the indexes of arrays.
+std::span<const std::string> withoutPayloadStep(std::span<const std::string> path)
+{
+    return path.subspan(path.size() > 1 && path.front() == "payload" ? 1 : 0);
+}
+
+/// Whether the path of a filter leads to the field at `actual`. It may leave out the indexes of arrays. Either may
+/// leave out the payload of Connect's envelope.
 bool leadsTo(std::span<const std::string> wanted, std::span<const std::string> actual)
 {
+    wanted = withoutPayloadStep(wanted);
+    actual = withoutPayloadStep(actual);
     for (const std::string& step : actual) {
         if (!wanted.empty() && step == wanted.front()) {
             wanted = wanted.subspan(1);
@@ -70,6 +81,7 @@ FieldTest::FieldTest(std::string_view name, FieldCondition condition)
     : name_(name)
     , condition_(std::move(condition))
     , hasPlainName_(ValueWriter::memberName(name) == '"' + name_ + "\":")
+    , mayAcceptConverted_(condition_.mayAcceptConverted())
 {
     Path path = stepsOfPath(name);
     if (namesPart(name)) {
@@ -81,6 +93,11 @@ FieldTest::FieldTest(std::string_view name, FieldCondition condition)
     }
     if (!part_ && path != Path{name_}) {
         paths_.push_back({name_});
+    }
+    pathsInEnvelope_ = paths_;
+    if (part_ && path.front() != "payload") {
+        Path& inPayload = pathsInEnvelope_.emplace_back(path);
+        inPayload.insert(inPayload.begin(), "payload");
     }
 
     // The content rules out more records than the name, which usually all of them have.
@@ -130,7 +147,15 @@ bool FieldTest::holdsFor(const RecordField& field, std::string_view content) con
 bool FieldTest::passesInHeaders(const Record& record) const
 {
     return std::ranges::any_of(record.headers, [this](const RecordHeader& header) {
-        return textOf(header.key) == name_ && condition_.accepts(header.value ? textOf(*header.value) : "null");
+        if (textOf(header.key) != name_) {
+            return false;
+        }
+        const std::optional<KnownHeader> known = readKnownHeader(header);
+        if (known && (condition_.accepts(known->text()) || condition_.acceptsStored(std::to_string(known->number)))) {
+            return true;
+        }
+        // The bytes of a number would sort before every date.
+        return !(known && condition_.isRange()) && condition_.accepts(header.value ? textOf(*header.value) : "null");
     });
 }
 
@@ -148,32 +173,67 @@ FieldTest::Result FieldTest::testPart(RecordPart part, const SchemaDecoder& sche
     if (!payload) {
         return Result::Fails;
     }
-    const bool isPlain = !schemas.mayHaveSchema(record, part);
-    if (isPlain && (!mayPassIn(textOf(*payload)) || formatOfValue(*payload) != ValueFormat::Json)) {
+    if (schemas.mayNeedDecoding(record, part)) {
+        return testDecoded(part, schemas, record);
+    }
+    const std::string_view json = textOf(*payload);
+    if (!mayBeConnectJson(json)) {
+        return mayPassIn(json) ? testJson(part, schemas, record, paths_) : Result::Fails;
+    }
+
+    // The decoder knows both forms of the payload. The JSON as it is stored also has the schema, but must not be
+    // compared with a range.
+    if (mayAcceptConverted_ && mayHaveConnectConversions(json)) {
+        const Result result = testDecoded(part, schemas, record);
+        if (result != Result::Fails || condition_.isRange()) {
+            return result;
+        }
+    }
+    return mayPassIn(json) ? testJson(part, schemas, record, pathsInEnvelope_) : Result::Fails;
+}
+
+FieldTest::Result FieldTest::testJson(RecordPart part, const SchemaDecoder& schemas, const Record& record,
+                                      std::span<const Path> paths) const
+{
+    const Bytes payload = *(part == RecordPart::Key ? record.key : record.value);
+    if (formatOfValue(payload) != ValueFormat::Json) {
         return Result::Fails;
     }
 
     const PathStart start = part_ ? PathStart::Root : PathStart::AnyDepth;
-    bool wasRead = false;
-    const bool passed = std::ranges::any_of(paths_, [&](const Path& path) {
+    for (const Path& path : paths) {
         // lookUpInJson() takes only names that need no escape, and gives no answer where it cannot be sure.
-        if (isPlain && hasPlainName_) {
-            if (const std::optional<bool> answer = lookUpInJson(textOf(*payload), path, start, condition_)) {
-                wasRead = true;
-                return *answer;
-            }
+        const std::optional<bool> answer =
+            hasPlainName_ ? lookUpInJson(textOf(payload), path, start, condition_) : std::nullopt;
+        if (!answer) {
+            return testDecoded(part, schemas, record);
         }
-        const auto accepts = [&](std::string_view text) {
-            wasRead = true;
-            return condition_.accepts(text);
-        };
-        return schemas.anyField(record, part, path, accepts, start);
-    });
-
-    if (passed) {
-        return Result::Passes;
+        if (*answer) {
+            return Result::Passes;
+        }
     }
-    return wasRead || !hasUnreadableFields(schemas, record, part, *payload) ? Result::Fails : Result::Unreadable;
+    return Result::Fails;
+}
+
+FieldTest::Result FieldTest::testDecoded(RecordPart part, const SchemaDecoder& schemas, const Record& record) const
+{
+    bool wasRead = false;
+    const FieldVisitor accepts = [&](std::string_view text) {
+        wasRead = true;
+        return condition_.accepts(text);
+    };
+    const ConvertedFieldVisitor acceptsEitherForm = [&](std::string_view text, std::string_view stored) {
+        return accepts(text) || condition_.acceptsStored(stored);
+    };
+
+    const PathStart start = part_ ? PathStart::Root : PathStart::AnyDepth;
+    for (const Path& path : paths_) {
+        if (schemas.anyField(record, part, path, accepts, start, acceptsEitherForm)) {
+            return Result::Passes;
+        }
+    }
+    const Bytes payload = *(part == RecordPart::Key ? record.key : record.value);
+    return wasRead || !hasUnreadableFields(schemas, record, part, payload) ? Result::Fails : Result::Unreadable;
 }
 
 } // namespace core

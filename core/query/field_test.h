@@ -30,14 +30,19 @@ private:
     using Path = std::vector<std::string>;
 
     Result testPart(RecordPart part, const SchemaDecoder& schemas, const Record& record) const;
+    Result testJson(RecordPart part, const SchemaDecoder& schemas, const Record& record,
+                    std::span<const Path> paths) const;
+    Result testDecoded(RecordPart part, const SchemaDecoder& schemas, const Record& record) const;
     bool passesInHeaders(const Record& record) const;
     bool mayPassIn(std::string_view json) const;
 
     std::string name_;
     FieldCondition condition_;
-    std::optional<RecordPart> part_; // nothing: the value, the key and the headers
-    std::vector<Path> paths_;        // a.b is a path of two steps, and can also be the name of one member
-    bool hasPlainName_ = false;      // JSON needs no escape for it
+    std::optional<RecordPart> part_;    // nothing: the value, the key and the headers
+    std::vector<Path> paths_;           // a.b is a path of two steps, and can also be the name of one member
+    std::vector<Path> pathsInEnvelope_; // of Connect, where a path may leave out "payload"
+    bool hasPlainName_ = false;         // JSON needs no escape for it
+    bool mayAcceptConverted_ = false;
     // JSON without escapes passes only if it contains this text, and a member with this name and accepted content.
     std::string requiredText_;
     std::string requiredMember_; // in quotes

@@ -20,7 +20,8 @@ namespace {
 /// The name or the value may match, and for a pattern with an equals sign also NAME=VALUE.
 bool headerMatches(const RecordHeader& header, const Pattern& pattern)
 {
-    if (pattern.matches(header.key) || (header.value && pattern.matches(*header.value))) {
+    if (pattern.matches(header.key) || (header.value && pattern.matches(*header.value)) ||
+        matchesKnownHeader(pattern, header)) {
         return true;
     }
     if (!header.value || pattern.text().find('=') == std::string::npos) {

@@ -13,6 +13,7 @@
 
 #include "core/base/escape.h"
 #include "core/query/find_query.h"
+#include "core/schema/known_headers.h"
 #include "core/schema/schema_decoder.h"
 
 namespace core {
@@ -63,12 +64,18 @@ std::string headerEqualsFilter(const std::string& name, std::string_view content
     return "header = " + filterLiteral(name + '=' + std::string(content));
 }
 
-std::optional<std::string> contentOfHeader(const std::string& name, const Record& record, std::size_t maxBytes)
+std::optional<std::string> contentOfHeader(const std::string& name, const Record& record, std::size_t maxBytes,
+                                           ContentForm form)
 {
     // Like Kafka's Headers.lastHeader(), this takes the last of several with one name.
     std::optional<std::string> content;
     for (const RecordHeader& header : record.headers) {
-        if (textOf(header.key) == name) {
+        if (textOf(header.key) != name) {
+            continue;
+        }
+        if (const auto known = form == ContentForm::Converted ? readKnownHeader(header) : std::nullopt) {
+            content = known->text();
+        } else {
             content = header.value ? textOf(*header.value).substr(0, maxBytes) : "null";
         }
     }
@@ -127,10 +134,10 @@ std::string extendedSearch(std::string_view typed, const std::string& condition,
 }
 
 std::optional<std::string> contentOfField(const RecordField& field, const SchemaDecoder& schemas, const Record& record,
-                                          std::size_t maxBytes)
+                                          std::size_t maxBytes, ContentForm form)
 {
     if (field.part == RecordField::Part::Header) {
-        return field.path.empty() ? std::nullopt : contentOfHeader(field.path.front(), record, maxBytes);
+        return field.path.empty() ? std::nullopt : contentOfHeader(field.path.front(), record, maxBytes, form);
     }
 
     std::optional<std::string> content;
@@ -139,9 +146,13 @@ std::optional<std::string> contentOfField(const RecordField& field, const Schema
         const bool isWholeArray = text.starts_with('['); // its elements would be visited next
         return isWholeArray || content->size() >= maxBytes;
     };
+    const auto appendConverted = [&](std::string_view text, std::string_view json) {
+        const std::string_view stored = json.starts_with('"') ? json.substr(1, json.size() - 2) : json;
+        return appendUntilFull(form == ContentForm::Stored ? stored : text);
+    };
     const RecordPart part = field.part == RecordField::Part::Key ? RecordPart::Key : RecordPart::Value;
     // anyField() calls back for each field at the path, until the callback returns true.
-    schemas.anyField(record, part, field.path, appendUntilFull);
+    schemas.anyField(record, part, field.path, appendUntilFull, PathStart::Root, appendConverted);
     return content;
 }
 

@@ -32,8 +32,11 @@ std::string fieldEqualsFilter(const RecordField& field, std::string_view content
 /// The search `typed` with one more condition that must hold, or with `exclude` must not hold.
 std::string extendedSearch(std::string_view typed, const std::string& condition, bool exclude);
 
+/// Of a field that is converted, such as a date that is stored as a number.
+enum class ContentForm : std::uint8_t { Converted, Stored };
+
 /// The content in `record`, cut after about `maxBytes`. The elements of an array on the path are joined with commas.
 std::optional<std::string> contentOfField(const RecordField& field, const SchemaDecoder& schemas, const Record& record,
-                                          std::size_t maxBytes);
+                                          std::size_t maxBytes, ContentForm form = ContentForm::Converted);
 
 } // namespace core

@@ -8,13 +8,12 @@
 #include "core/payload/cluster_state.h"
 #include "core/payload/record_sentence.h"
 #include "core/query/serde_guess.h"
+#include "core/schema/connect_json.h"
+#include "core/schema/known_headers.h"
 
 namespace core {
 
 namespace {
-
-constexpr std::size_t kLargestReorderedEnvelope = std::size_t{16} << 20; // a row gets a copy
-constexpr std::string_view kJsonSpace = " \t\r\n";
 
 /// The fields that name what a metadata record is about.
 constexpr std::array<std::string_view, 3> kSubjectFields = {"Name", "TopicName", "ResourceName"};
@@ -22,58 +21,6 @@ constexpr std::array<std::string_view, 3> kSubjectFields = {"Name", "TopicName",
 bool hasSizeOfNumber(const std::optional<Bytes>& stored)
 {
     return stored && (stored->size() == sizeof(std::int64_t) || stored->size() == sizeof(std::int32_t));
-}
-
-/// Takes these tokens, and the white space before each, off the front of `json`.
-bool takeJsonTokens(std::string_view& json, std::initializer_list<std::string_view> tokens)
-{
-    for (const std::string_view token : tokens) {
-        json.remove_prefix(std::min(json.find_first_not_of(kJsonSpace), json.size()));
-        if (!json.starts_with(token)) {
-            return false;
-        }
-        json.remove_prefix(token.size());
-    }
-    return true;
-}
-
-/// The length of the value with which `json` starts, up to the comma behind it.
-std::size_t lengthOfJsonValue(std::string_view json)
-{
-    std::int64_t depth = 0;
-    bool inString = false;
-    for (std::size_t pos = 0; pos < json.size(); ++pos) {
-        const char c = json[pos];
-        if (inString) {
-            inString = c != '"';
-            pos += c == '\\' ? 1 : 0;
-        } else if (c == '"') {
-            inString = true;
-        } else if (c == '{' || c == '[') {
-            ++depth;
-        } else if (c == '}' || c == ']') {
-            --depth;
-        } else if (c == ',' && depth == 0) {
-            return pos;
-        }
-    }
-    return json.size();
-}
-
-/// Connect's JsonConverter writes {"schema":...,"payload":...}, where the schema is long and the same in every record.
-std::optional<std::string> envelopeWithPayloadFirst(std::string_view json)
-{
-    if (json.size() > kLargestReorderedEnvelope || !takeJsonTokens(json, {"{", R"("schema")", ":"})) {
-        return std::nullopt;
-    }
-    const std::string_view schema = json.substr(0, lengthOfJsonValue(json));
-    json.remove_prefix(schema.size());
-    json = json.substr(0, json.find_last_not_of(kJsonSpace) + 1);
-    if (!takeJsonTokens(json, {",", R"("payload")", ":"}) || !json.ends_with('}')) {
-        return std::nullopt;
-    }
-    json.remove_suffix(1);
-    return std::string(R"({"payload":)").append(json).append(R"(,"schema":)").append(schema).append("}");
 }
 
 bool matchesShownText(const Pattern& pattern, std::string_view text)
@@ -156,20 +103,48 @@ bool matchesBinaryNumber(const Pattern& pattern, Bytes stored, RecordPart part)
     return digits && matchesShownText(pattern, *digits);
 }
 
+bool matchesAnyKnownHeader(const Pattern& pattern, const Record& record)
+{
+    return std::ranges::any_of(record.headers,
+                               [&pattern](const RecordHeader& header) { return matchesKnownHeader(pattern, header); });
+}
+
+/// Only a converted field differs from what is stored, and it has digits. But the payload alone can equal a pattern.
+bool mayMatchOnlyInPayload(const Pattern& pattern, std::string_view envelope)
+{
+    if (pattern.kind() == Pattern::Kind::Equals &&
+        (pattern.text().find_first_of("{[") == 0 || pattern.mayOccurIn(textAsBytes(envelope)))) {
+        return true;
+    }
+    const bool mayHaveDigit =
+        pattern.kind() == Pattern::Kind::Regex || pattern.text().find_first_of("0123456789") != std::string::npos;
+    return mayHaveDigit && mayHaveConnectConversions(envelope);
+}
+
 } // namespace
+
+bool matchesKnownHeader(const Pattern& pattern, const RecordHeader& header)
+{
+    const std::optional<KnownHeader> known = readKnownHeader(header);
+    if (!known || pattern.kind() == Pattern::Kind::ContainsBytes) {
+        return false;
+    }
+    const bool mayHaveName = pattern.text().find('=') != std::string::npos;
+    return std::ranges::any_of(std::array{known->text(), std::to_string(known->number)}, [&](const std::string& text) {
+        return matchesShownText(pattern, text) ||
+               (mayHaveName && matchesShownText(pattern, std::string(textOf(header.key)) + '=' + text));
+    });
+}
 
 std::optional<std::string> plainPreview(Bytes stored, RecordPart part)
 {
-    if (const std::optional<std::int64_t> number = binaryNumberOf(stored, part)) {
-        return std::to_string(*number);
-    }
-    return envelopeWithPayloadFirst(textOf(stored));
+    const std::optional<std::int64_t> number = binaryNumberOf(stored, part);
+    return number ? std::optional(std::to_string(*number)) : std::nullopt;
 }
 
 std::optional<std::string> previewWithGuesses(Bytes stored, RecordPart part)
 {
-    const std::optional<std::string> guess = markedGuess(stored, part);
-    return guess ? guess : envelopeWithPayloadFirst(textOf(stored));
+    return markedGuess(stored, part);
 }
 
 bool ShownContent::mayBeInternal(const Record& record) const
@@ -191,7 +166,15 @@ bool ShownContent::mayMatch(const Pattern& pattern, const Record& record) const
     const bool mayShowNumber = hasSizeOfNumber(record.key) || hasSizeOfNumber(record.value);
     return (mayShowNumber && pattern.mayMatchNumber()) || mayBeInternal(record) ||
            (record.key && matchesWindowedKey(pattern, *record.key)) ||
-           schemas().mayHaveSchema(record, RecordPart::Key) || schemas().mayHaveSchema(record, RecordPart::Value);
+           mayMatchDecoded(pattern, record, RecordPart::Key) || mayMatchDecoded(pattern, record, RecordPart::Value) ||
+           matchesAnyKnownHeader(pattern, record);
+}
+
+bool ShownContent::mayMatchDecoded(const Pattern& pattern, const Record& record, RecordPart part) const
+{
+    const std::string_view stored = textOf((part == RecordPart::Key ? record.key : record.value).value_or(Bytes()));
+    return schemas().mayNeedDecoding(record, part) ||
+           (mayBeConnectJson(stored) && mayMatchOnlyInPayload(pattern, stored));
 }
 
 bool ShownContent::matches(const Pattern& pattern, const Record& record, std::optional<RecordPart> part) const
@@ -205,7 +188,8 @@ bool ShownContent::matches(const Pattern& pattern, const Record& record, std::op
         }
     }
     return (part != RecordPart::Value && matchesPart(pattern, record, RecordPart::Key)) ||
-           (part != RecordPart::Key && matchesPart(pattern, record, RecordPart::Value));
+           (part != RecordPart::Key && matchesPart(pattern, record, RecordPart::Value)) ||
+           (!part && matchesAnyKnownHeader(pattern, record));
 }
 
 bool ShownContent::matchesPart(const Pattern& pattern, const Record& record, RecordPart part) const
@@ -217,7 +201,7 @@ bool ShownContent::matchesPart(const Pattern& pattern, const Record& record, Rec
 
     std::string json;
     const Decoding decoding =
-        schemas().mayHaveSchema(record, part) ? schemas().appendJson(json, record, part) : Decoding();
+        mayMatchDecoded(pattern, record, part) ? schemas().appendJson(json, record, part) : Decoding();
     if (decoding.hasValue()) {
         // A key that is one string equals that string, with or without its quotes.
         const bool isString = json.size() >= 2 && json.starts_with('"');

@@ -53,55 +53,23 @@ bool isPrimitive(AvroKind kind)
     return kind <= AvroKind::String;
 }
 
-/// A logical type, which gives a meaning to a number or to bytes.
-struct AvroLogical {
-    enum Kind : std::uint8_t { Date, Time, Instant, Local, Decimal, BigDecimal, Uuid, Duration };
-    const char* name;
-    Kind kind;
-    int digits = 0; // decimal places of a second
-
-    bool annotates(AvroKind type) const
-    {
-        switch (kind) {
-        case Date:
-        case Time:
-        case Instant:
-        case Local:
-            return type == AvroKind::Int || type == AvroKind::Long;
-        case Decimal:
-        case BigDecimal:
-            return type == AvroKind::Fixed || type == AvroKind::Binary;
-        case Uuid:
-        case Duration:
-            break;
-        }
-        return type == AvroKind::Fixed;
+bool canAnnotate(const LogicalType& logical, AvroKind type)
+{
+    switch (logical.kind) {
+    case LogicalType::Date:
+    case LogicalType::Time:
+    case LogicalType::Instant:
+    case LogicalType::Local:
+        return type == AvroKind::Int || type == AvroKind::Long;
+    case LogicalType::Decimal:
+    case LogicalType::BigDecimal:
+        return type == AvroKind::Fixed || type == AvroKind::Binary;
+    case LogicalType::Uuid:
+    case LogicalType::Duration:
+        break;
     }
-};
-
-/// Debezium names its types in "connect.name" instead of "logicalType".
-constexpr auto kAvroLogicals = std::to_array<AvroLogical>({
-    {"decimal", AvroLogical::Decimal},
-    {"big-decimal", AvroLogical::BigDecimal},
-    {"uuid", AvroLogical::Uuid},
-    {"duration", AvroLogical::Duration},
-    {"date", AvroLogical::Date},
-    {"time-millis", AvroLogical::Time, 3},
-    {"time-micros", AvroLogical::Time, 6},
-    {"timestamp-millis", AvroLogical::Instant, 3},
-    {"timestamp-micros", AvroLogical::Instant, 6},
-    {"timestamp-nanos", AvroLogical::Instant, 9},
-    {"local-timestamp-millis", AvroLogical::Local, 3},
-    {"local-timestamp-micros", AvroLogical::Local, 6},
-    {"local-timestamp-nanos", AvroLogical::Local, 9},
-    {"io.debezium.time.Date", AvroLogical::Date},
-    {"io.debezium.time.Time", AvroLogical::Time, 3},
-    {"io.debezium.time.MicroTime", AvroLogical::Time, 6},
-    {"io.debezium.time.NanoTime", AvroLogical::Time, 9},
-    {"io.debezium.time.Timestamp", AvroLogical::Local, 3},
-    {"io.debezium.time.MicroTimestamp", AvroLogical::Local, 6},
-    {"io.debezium.time.NanoTimestamp", AvroLogical::Local, 9},
-});
+    return type == AvroKind::Fixed;
+}
 
 struct AvroType {
     struct Part {
@@ -109,7 +77,7 @@ struct AvroType {
         const AvroType* type;
     };
     AvroKind kind = AvroKind::Null;
-    const AvroLogical* logical = nullptr;
+    const LogicalType* logical = nullptr;
     std::int32_t scale = 0;       // of a decimal
     std::size_t size = 0;         // in bytes, of a boolean, a float, a double or a fixed
     std::vector<Part> parts = {}; // fields, symbols, branches, the item type, or what a name refers to
@@ -209,8 +177,8 @@ private:
 
     bool close(const AvroType& type)
     {
-        writer_.close(pos_,
-                      type.logical != nullptr ? type.logical->name : kAvroKinds[static_cast<std::size_t>(type.kind)]);
+        writer_.close(pos_, type.logical != nullptr ? type.logical->name.data()
+                                                    : kAvroKinds[static_cast<std::size_t>(type.kind)]);
         return true;
     }
 
@@ -296,20 +264,10 @@ private:
         if (!readLong(value, type.kind == AvroKind::Int ? kMostBytesOfAvroInt : kMostBytesOfAvroLong)) {
             return false;
         }
-        if (type.logical == nullptr || !writeTime(*type.logical, value)) {
+        if (type.logical == nullptr || !writeTime(writer_, *type.logical, value)) {
             writer_.number(value);
         }
         return close(type);
-    }
-
-    bool writeTime(const AvroLogical& logical, std::int64_t value)
-    {
-        if (logical.kind == AvroLogical::Date) {
-            return writeDate(writer_, value);
-        }
-        return logical.kind == AvroLogical::Time
-                   ? writeTimeOfDay(writer_, value, logical.digits)
-                   : writeDateTime(writer_, 0, value, logical.digits, logical.kind == AvroLogical::Instant);
     }
 
     /// A value of a known length. The caller has checked that so many bytes are left.
@@ -333,11 +291,11 @@ private:
 
     bool writeLogicalBytes(const AvroType& type, Bytes bytes)
     {
-        if (type.logical->kind == AvroLogical::Decimal) {
+        if (type.logical->kind == LogicalType::Decimal) {
             return writeDecimal(writer_, bytes, type.scale);
         }
-        if (type.logical->kind != AvroLogical::BigDecimal) {
-            return type.logical->kind == AvroLogical::Uuid ? writeUuid(writer_, bytes)
+        if (type.logical->kind != LogicalType::BigDecimal) {
+            return type.logical->kind == LogicalType::Uuid ? writeUuid(writer_, bytes)
                                                            : writeAvroDuration(writer_, bytes);
         }
 
@@ -649,10 +607,9 @@ private:
     {
         const std::string name = (json["logicalType"] ? json["logicalType"] : json["connect.name"]).text();
         type.scale = json["scale"].integer().value_or(0);
-        for (const AvroLogical& logical : kAvroLogicals) {
-            if (name == logical.name && logical.annotates(type.kind) && type.scale >= 0) {
-                type.logical = &logical;
-            }
+        const LogicalType* const logical = logicalTypeNamed(name);
+        if (logical != nullptr && canAnnotate(*logical, type.kind) && type.scale >= 0) {
+            type.logical = logical;
         }
     }
 

@@ -14,6 +14,30 @@ constexpr std::int64_t kLastDay = 2'932'896; // of 9999
 constexpr std::size_t kMostDecimalBytes = 128;
 constexpr std::int32_t kMostWrittenZeros = 400;
 
+/// Those of Avro, and those of Debezium, which it names in "connect.name" instead of "logicalType".
+constexpr auto kLogicalTypes = std::to_array<LogicalType>({
+    {"decimal", LogicalType::Decimal},
+    {"big-decimal", LogicalType::BigDecimal},
+    {"uuid", LogicalType::Uuid},
+    {"duration", LogicalType::Duration},
+    {"date", LogicalType::Date},
+    {"time-millis", LogicalType::Time, 3},
+    {"time-micros", LogicalType::Time, 6},
+    {"timestamp-millis", LogicalType::Instant, 3},
+    {"timestamp-micros", LogicalType::Instant, 6},
+    {"timestamp-nanos", LogicalType::Instant, 9},
+    {"local-timestamp-millis", LogicalType::Local, 3},
+    {"local-timestamp-micros", LogicalType::Local, 6},
+    {"local-timestamp-nanos", LogicalType::Local, 9},
+    {"io.debezium.time.Date", LogicalType::Date},
+    {"io.debezium.time.Time", LogicalType::Time, 3},
+    {"io.debezium.time.MicroTime", LogicalType::Time, 6},
+    {"io.debezium.time.NanoTime", LogicalType::Time, 9},
+    {"io.debezium.time.Timestamp", LogicalType::Local, 3},
+    {"io.debezium.time.MicroTimestamp", LogicalType::Local, 6},
+    {"io.debezium.time.NanoTimestamp", LogicalType::Local, 9},
+});
+
 std::int64_t unitsOfSecond(int digits)
 {
     switch (digits) {
@@ -106,7 +130,46 @@ std::string magnitudeDigits(Bytes unscaled, bool negative)
     return digits;
 }
 
+/// "PT90.500000S"
+void writeSeconds(ValueWriter& writer, std::int64_t units, int digits)
+{
+    const auto magnitude = units < 0 ? 0 - static_cast<std::uint64_t>(units) : static_cast<std::uint64_t>(units);
+    const auto perSecond = static_cast<std::uint64_t>(unitsOfSecond(digits));
+    writer.put(
+        fmt::format("\"{}PT{}.{:0{}}S\"", units < 0 ? "-" : "", magnitude / perSecond, magnitude % perSecond, digits));
+}
+
 } // namespace
+
+const LogicalType* logicalTypeNamed(std::string_view name)
+{
+    const auto* const found = std::ranges::find(kLogicalTypes, name, &LogicalType::name);
+    return found == kLogicalTypes.end() ? nullptr : found;
+}
+
+bool writeTime(ValueWriter& writer, const LogicalType& type, std::int64_t value)
+{
+    switch (type.kind) {
+    case LogicalType::Date:
+        return writeDate(writer, value);
+    case LogicalType::Time:
+        return writeTimeOfDay(writer, value, type.digits);
+    case LogicalType::Duration:
+        writeSeconds(writer, value, type.digits);
+        return true;
+    default:
+        return writeDateTime(writer, 0, value, type.digits, type.kind == LogicalType::Instant);
+    }
+}
+
+void writeConvertedTime(ValueWriter& writer, const LogicalType& type, std::int64_t value)
+{
+    if (writeTime(writer, type, value)) {
+        writer.noteConversion(std::to_string(value), type.name);
+    } else {
+        writer.number(value);
+    }
+}
 
 bool writeDecimal(ValueWriter& writer, Bytes unscaled, std::int32_t scale)
 {

@@ -8,6 +8,22 @@
 
 namespace core {
 
+/// Gives a meaning to a number or to bytes.
+struct LogicalType {
+    enum Kind : std::uint8_t { Date, Time, Instant, Local, Decimal, BigDecimal, Uuid, Duration };
+    std::string_view name;
+    Kind kind;
+    int digits = 0; // decimal places of a second
+};
+
+/// A type of Avro or Debezium, or null.
+const LogicalType* logicalTypeNamed(std::string_view name);
+
+/// A number of a type that is a date, a time or a duration.
+bool writeTime(ValueWriter& writer, const LogicalType& type, std::int64_t value);
+/// The same, and notes the conversion. Outside the range, it writes the number.
+void writeConvertedTime(ValueWriter& writer, const LogicalType& type, std::int64_t value);
+
 /// "-12.30", from big-endian two's complement.
 bool writeDecimal(ValueWriter& writer, Bytes unscaled, std::int32_t scale);
 /// "2024-02-29", from days since 1970.

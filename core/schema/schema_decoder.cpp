@@ -1,8 +1,10 @@
 // Finds the schema of a key or value by its framing, and words the result. decode() takes the first of these:
-//   1. the schema that an Avro container file brings along;
-//   2. the schema that the framing names, from the user's files or else from the _schemas topic;
-//   3. the schema that the user gave for all keys or all values;
-//   4. none. If the framing names a schema, the result says that it is missing.
+//   1. the layout of MirrorMaker's records, in its topics;
+//   2. the schema that an Avro container file brings along;
+//   3. the schema that the framing names, from the user's files or else from the _schemas topic;
+//   4. the schema that the user gave for all keys or all values;
+//   5. a format that needs no schema;
+//   6. none. If the framing names a schema, the result says that it is missing.
 // Bytes can look like a framing by chance, and an ID can be that of another registry. So PayloadReader may read a
 // payload in several ways, and a result that may come from the wrong schema gets a sentence of doubt.
 
@@ -11,7 +13,9 @@
 #include <algorithm>
 
 #include "core/schema/logical_types.h"
+#include "core/schema/mirror_records.h"
 #include "core/schema/schema_set.h"
+#include "core/schema/self_described.h"
 #include "core/schema/value_format.h"
 
 namespace core {
@@ -337,32 +341,51 @@ bool readPlainJson(ValueWriter& writer, Bytes payload)
            readJson(writer, textOf(payload), pos, JsonDialect::WithNonFinite);
 }
 
-/// A child that the next step names uses that step up. Any other element of an array is searched with the same path.
-bool anyFieldBelow(JsonValue value, std::span<const std::string> path, const FieldVisitor& accepts)
-{
-    if (path.empty() && accepts(value.text())) {
-        return true;
-    }
-    const std::vector<JsonValue> children = value.children();
-    for (std::size_t i = 0; i < children.size(); ++i) {
-        const bool named = !path.empty() && path[0] == (value.isArray() ? std::to_string(i) : children[i].name());
-        if ((named || value.isArray()) && anyFieldBelow(children[i], path.subspan(named ? 1 : 0), accepts)) {
-            return true;
-        }
-    }
-    return false;
-}
+/// Visits the fields of what a writer holds, until one is accepted.
+struct DecodedFieldSearch {
+    using Path = std::span<const std::string>;
 
-bool anyFieldAtAnyDepth(const ValueWriter& writer, std::span<const std::string> path, const FieldVisitor& accepts)
-{
-    for (std::size_t node = 0; node < writer.nodes().size(); ++node) {
-        const JsonValue value(writer.json(), writer.nodes(), node);
-        if (value.isMember() && value.name() == path[0] && anyFieldBelow(value, path.subspan(1), accepts)) {
+    const ValueWriter& writer;
+    const FieldVisitor& accepts;
+    const ConvertedFieldVisitor& acceptsConverted;
+
+    bool find(Path path, PathStart start) const
+    {
+        if (start == PathStart::Root) {
+            return findBelow({writer.json(), writer.nodes()}, path);
+        }
+        for (std::size_t node = 0; node < writer.nodes().size(); ++node) {
+            const JsonValue value(writer.json(), writer.nodes(), node);
+            if (value.isMember() && value.name() == path[0] && findBelow(value, path.subspan(1))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// A child that the next step names uses that step up. Any other element of an array is searched with the same
+    /// path.
+    bool findBelow(JsonValue value, Path path) const
+    {
+        if (path.empty() && visit(value)) {
             return true;
         }
+        const std::vector<JsonValue> children = value.children();
+        for (std::size_t i = 0; i < children.size(); ++i) {
+            const bool named = !path.empty() && path[0] == (value.isArray() ? std::to_string(i) : children[i].name());
+            if ((named || value.isArray()) && findBelow(children[i], path.subspan(named ? 1 : 0))) {
+                return true;
+            }
+        }
+        return false;
     }
-    return false;
-}
+
+    bool visit(JsonValue value) const
+    {
+        const ValueConversion* const conversion = acceptsConverted ? writer.conversionOf(value.index()) : nullptr;
+        return conversion != nullptr ? acceptsConverted(value.text(), conversion->stored) : accepts(value.text());
+    }
+};
 
 } // namespace
 
@@ -373,6 +396,18 @@ std::string_view schemaFormatName(SchemaFormat format)
         return "Avro";
     case SchemaFormat::Protobuf:
         return "Protobuf";
+    case SchemaFormat::Connect:
+        return "Kafka Connect JSON";
+    case SchemaFormat::MessagePack:
+        return "MessagePack";
+    case SchemaFormat::Cbor:
+        return "CBOR";
+    case SchemaFormat::Bson:
+        return "BSON";
+    case SchemaFormat::MirrorMaker:
+        return "MirrorMaker 2";
+    case SchemaFormat::Text:
+        return "Text";
     case SchemaFormat::Json:
         break;
     }
@@ -382,6 +417,7 @@ std::string_view schemaFormatName(SchemaFormat format)
 SchemaDecoder::SchemaDecoder(std::shared_ptr<const SchemaSet> schemas, std::string topic, std::stop_token stop)
     : schemas_(std::move(schemas))
     , topic_(std::move(topic))
+    , mirror_(mirrorLayoutOf(topic_))
     , stop_(std::move(stop))
 {
 }
@@ -389,11 +425,22 @@ SchemaDecoder::SchemaDecoder(std::shared_ptr<const SchemaSet> schemas, std::stri
 Decoding SchemaDecoder::decode(ValueWriter& writer, const Record& record, RecordPart part) const
 {
     const std::optional<Bytes>& payload = part == RecordPart::Key ? record.key : record.value;
-    if (!payload || schemas_ == nullptr) {
+    if (!payload) {
         return {};
     }
-    const Framing framing = framingOf(record, part, *payload);
-    PayloadReader reader(writer, *payload, framing);
+    // The value of a heartbeat begins like the schema ID 1.
+    if (mirror_ != nullptr) {
+        if (Decoding result = readMirrorRecord(writer, *mirror_, record, part); result.state != DecodingState::Plain) {
+            return result;
+        }
+    }
+    return schemas_ != nullptr ? decodeBySchemas(writer, record, part, *payload) : readSelfDescribed(writer, *payload);
+}
+
+Decoding SchemaDecoder::decodeBySchemas(ValueWriter& writer, const Record& record, RecordPart part, Bytes payload) const
+{
+    const Framing framing = framingOf(record, part, payload);
+    PayloadReader reader(writer, payload, framing);
     if (framing.kind == FramingKind::Container) {
         return reader.readContainer(*schemas_);
     }
@@ -412,7 +459,7 @@ Decoding SchemaDecoder::decode(ValueWriter& writer, const Record& record, Record
     }
 
     // A small number from LongSerializer begins with a zero byte, as a framing does.
-    const bool mayBeLong = !framing.inHeader && payload->size() == sizeof(std::int64_t);
+    const bool mayBeLong = !framing.inHeader && payload.size() == sizeof(std::int64_t);
     const ValueSchema* const fallback = given.byPart[static_cast<std::size_t>(part)].get();
     if (found.entry != nullptr && found.entry->schema()) {
         const ValueSchema& schema = *found.entry->schema().value();
@@ -449,9 +496,10 @@ Decoding SchemaDecoder::decode(ValueWriter& writer, const Record& record, Record
         return reader.readByGiven(*fallback);
     }
 
-    // No schema is known, and the bytes may only look like a framing. They count as plain, not as lacking a schema.
-    if (mayBeLong || framing.unlikely) {
-        return {};
+    // No schema is known, and the bytes may only look like a framing. They do not count as lacking a schema then.
+    Decoding ownFormat = framing.inHeader ? Decoding() : readSelfDescribed(writer, payload);
+    if (ownFormat.hasValue() || mayBeLong || framing.unlikely) {
+        return ownFormat;
     }
     const bool hasRegistry = !given.index.empty() || (stored != nullptr && !stored->empty());
     return reader.readWithoutSchema(hasRegistry);
@@ -466,26 +514,43 @@ Decoding SchemaDecoder::appendJson(std::string& out, const Record& record, Recor
 }
 
 bool SchemaDecoder::anyField(const Record& record, RecordPart part, std::span<const std::string> path,
-                             const FieldVisitor& accepts, PathStart start) const
+                             const FieldVisitor& accepts, PathStart start,
+                             const ConvertedFieldVisitor& acceptsConverted) const
 {
     std::string json;
     ValueWriter writer(json, /*withNodes=*/true);
+    const DecodedFieldSearch search{writer, accepts, acceptsConverted};
     const Bytes payload = (part == RecordPart::Key ? record.key : record.value).value_or(Bytes());
-    if (!decode(writer, record, part).hasValue() && !readPlainJson(writer, payload)) {
-        return false;
+    const Decoding decoding = decode(writer, record, part);
+    if (!decoding.hasValue()) {
+        return readPlainJson(writer, payload) && search.find(path, start);
     }
-    return start == PathStart::Root ? anyFieldBelow({writer.json(), writer.nodes()}, path, accepts)
-                                    : anyFieldAtAnyDepth(writer, path, accepts);
+    if (search.find(path, start)) {
+        return true;
+    }
+
+    // The writer holds only the payload of an envelope.
+    const std::string_view member = decoding.format == SchemaFormat::Connect && !path.empty() ? path[0].c_str() : "";
+    if (member == "payload") {
+        return search.find(path.subspan(1), PathStart::Root);
+    }
+    return member == "schema" && readPlainJson(writer, payload) && search.find(path, PathStart::Root);
 }
 
-bool SchemaDecoder::mayHaveSchema(const Record& record, RecordPart part) const
+bool SchemaDecoder::mayNeedDecoding(const Record& record, RecordPart part) const
 {
     const std::optional<Bytes>& payload = part == RecordPart::Key ? record.key : record.value;
-    if (!payload || schemas_ == nullptr) {
+    if (!payload) {
         return false;
     }
-    return schemas_->given().byPart[static_cast<std::size_t>(part)] != nullptr ||
-           (mayHaveFraming(record, *payload) && framingOf(record, part, *payload).kind != FramingKind::None);
+    // MirrorMaker's keys begin with the length of a name.
+    const bool mayBeMirrors = mirror_ != nullptr && record.key && textOf(*record.key).starts_with('\0');
+    if (mayBeMirrors || mayBeSelfDescribedBinary(*payload)) {
+        return true;
+    }
+    return schemas_ != nullptr &&
+           (schemas_->given().byPart[static_cast<std::size_t>(part)] != nullptr ||
+            (mayHaveFraming(record, *payload) && framingOf(record, part, *payload).kind != FramingKind::None));
 }
 
 } // namespace core

@@ -73,7 +73,9 @@ public:
         const std::size_t end = failed ? decoding.position.value_or(0) : root.node().end;
 
         FieldBuilder builder(payload_, pos_);
-        addBytes(builder, specs_.framing, start);
+        // Connect's schema stands before or behind the payload.
+        const bool isEnvelope = decoding.format == SchemaFormat::Connect;
+        addBytes(builder, isEnvelope ? specs_.encoding : specs_.framing, start);
         if (builder.pos() > pos_ && decoding.schemaId) {
             builder.last().value = std::int64_t{*decoding.schemaId};
         }
@@ -84,6 +86,7 @@ public:
             addChildren(builder, root, end);
         }
 
+        addBytes(builder, specs_.encoding, isEnvelope ? payload_.size() : 0);
         const bool mismatch = decoding.state == Decoding::State::Mismatch;
         builder.rest(mismatch ? kDamagedSpec : kUnparsedSpec, decoding.why);
         return builder.take();
@@ -188,8 +191,14 @@ std::optional<Bytes> bytesOfChild(const Field* field, Bytes bytes)
 
 Text decodedCaption(const Decoding& decoding)
 {
-    std::string text = fmt::format("{}{}{}", schemaFormatName(*decoding.format), decoding.typeName.empty() ? "" : " ",
-                                   shortenedUtf8(decoding.typeName, kLongestLabel));
+    const bool hasNoSchema = decoding.framing == FramingKind::Gzip || decoding.framing == FramingKind::Utf16;
+    std::string text(hasNoSchema && decoding.format == SchemaFormat::Json ? "JSON"
+                                                                          : schemaFormatName(*decoding.format));
+    // The name of Connect's schema is whatever the record says.
+    if (!decoding.typeName.empty()) {
+        const std::string name = shortenedUtf8(decoding.typeName, kLongestLabel);
+        text += ' ' + (decoding.format == SchemaFormat::Connect ? escapeName(name) : name);
+    }
     if (const std::string_view framing = framingName(decoding.framing); !framing.empty()) {
         text += fmt::format(" ({})", framing);
     }
@@ -209,9 +218,7 @@ bool isDecodedField(const Field& field)
 void SchemaDecoder::addFields(Field& tree, Bytes bytes) const
 {
     std::size_t budget = kMostTreeFields;
-    if (schemas_ != nullptr) {
-        addFieldsBelow(tree, bytes, budget);
-    }
+    addFieldsBelow(tree, bytes, budget);
 }
 
 void SchemaDecoder::addFieldsBelow(Field& tree, Bytes bytes, std::size_t& budget) const

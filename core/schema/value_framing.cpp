@@ -204,6 +204,10 @@ std::string_view framingName(FramingKind kind)
         return "Avro single object";
     case FramingKind::Container:
         return "Avro container file";
+    case FramingKind::Gzip:
+        return "gzip";
+    case FramingKind::Utf16:
+        return "UTF-16";
     case FramingKind::None:
     case FramingKind::Confluent:
         break;

@@ -1,5 +1,6 @@
 // Makes the tree of a key or value. The reader of its schema writes JSON and a node for each field, and those nodes
-// become the tree. JSON itself, with or without a schema, is read by treeOfJson().
+// become the tree. JSON itself, with or without a schema, is read by treeOfJson(). So is Connect's envelope, whose
+// converted fields are then found by their positions.
 
 #include "core/schema/value_tree.h"
 
@@ -32,13 +33,64 @@ ValueField::Kind kindOfNode(JsonValue value, const std::vector<JsonValue>& child
     return value.json().find_first_of("-0123456789") == 0 ? Kind::Number : Kind::Literal;
 }
 
+void showConverted(ValueField& field, JsonValue converted, const ValueConversion& conversion)
+{
+    field.kind = conversion.scale ? ValueField::Kind::Number : ValueField::Kind::String;
+    field.setText(converted.text());
+    field.stored = conversion.stored.substr(0, kLongestTreeText);
+    field.storedType = conversion.type;
+    if (conversion.scale) {
+        field.storedType += ", scale " + std::to_string(*conversion.scale);
+    }
+    field.children.clear();
+    field.childCount = 0;
+}
+
+/// Null if the tree had no room for it.
+ValueField* fieldStartingAt(ValueField& parent, std::size_t pos)
+{
+    const auto behind = std::ranges::upper_bound(parent.children, pos, {}, &ValueField::pos);
+    if (behind == parent.children.begin()) {
+        return nullptr;
+    }
+    ValueField& child = *(behind - 1);
+    return child.pos == pos ? &child : fieldStartingAt(child, pos);
+}
+
+std::optional<ValueField> treeOfEnvelope(const ValueWriter& writer, Bytes envelope)
+{
+    std::optional<ValueField> root = treeOfJson(textOf(envelope));
+    if (!root) {
+        return std::nullopt;
+    }
+    const auto payload = std::ranges::find(root->children, "payload", &ValueField::name);
+    if (payload == root->children.end()) { // the schema has used up the tree
+        return std::nullopt;
+    }
+
+    for (const ValueConversion& conversion : writer.conversions()) {
+        const JsonValue value(writer.json(), writer.nodes(), conversion.node);
+        if (ValueField* const field = conversion.node == 0 ? &*payload : fieldStartingAt(*payload, value.node().pos)) {
+            showConverted(*field, value, conversion);
+        }
+    }
+    return root;
+}
+
 class TreeOfNodes {
 public:
+    explicit TreeOfNodes(const ValueWriter& writer)
+        : writer_(writer)
+    {
+    }
+
     ValueField build(JsonValue value, int depth)
     {
         std::vector<JsonValue> children = value.children();
         ValueField field{.kind = kindOfNode(value, children)};
-        if (!field.isContainer()) {
+        if (const ValueConversion* const conversion = writer_.conversionOf(value.index())) {
+            showConverted(field, value, *conversion);
+        } else if (!field.isContainer()) {
             field.setText(value.text());
         }
 
@@ -81,6 +133,7 @@ private:
         }
     }
 
+    const ValueWriter& writer_;
     std::size_t fieldsLeft_ = kMostFieldsInTree;
 };
 
@@ -102,7 +155,7 @@ std::optional<ValueField> treeOfDecoded(const ValueWriter& writer, const Decodin
         }
     }
 
-    ValueField tree = TreeOfNodes().build(root, 0);
+    ValueField tree = TreeOfNodes(writer).build(root, 0);
     if (!decoding.hasValue() && tree.children.empty()) {
         return std::nullopt;
     }
@@ -198,9 +251,17 @@ ValueTree SchemaDecoder::treeOf(const Record& record, RecordPart part) const
     ValueWriter writer(json, /*withNodes=*/true);
     const Decoding decoding = decode(writer, record, part);
 
-    ValueTree tree{.root = treeOfDecoded(writer, decoding, payload),
-                   .fault = decoding.why,
-                   .isMismatch = decoding.state == Decoding::State::Mismatch};
+    ValueTree tree{.fault = decoding.why, .isMismatch = decoding.state == Decoding::State::Mismatch};
+    if (decoding.format == SchemaFormat::Connect && decoding.hasValue() && !decoding.unpacked) {
+        tree.root = treeOfEnvelope(writer, payload);
+    }
+    tree.isConnectEnvelope = tree.root.has_value();
+    if (tree.isConnectEnvelope) {
+        tree.format = sentence(CORE_TEXT("core", "JSON with schema"));
+        return tree;
+    }
+
+    tree.root = treeOfDecoded(writer, decoding, payload);
     if (decoding.format) {
         tree.format = decodedCaption(decoding);
     }

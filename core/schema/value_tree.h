@@ -1,5 +1,5 @@
 #pragma once
-// A key or value as a tree of its fields, each with its place in the bytes. JSON, Avro and Protobuf give the same tree.
+// A key or value as a tree of its fields, each with its place in the bytes. All formats give the same tree.
 // It is made for people, so it stays small whatever the value is: what exceeds a limit is only counted.
 
 #include <cstdint>
@@ -25,6 +25,9 @@ struct ValueField {
     std::string name = {}; // of a member, or the index of an element; empty for the root
     std::string text = {}; // of a scalar: a string without quotes and escapes, anything else as it is written
     bool isTextCut = false;
+    /// If `text` is converted: the JSON that is stored, such as 20820, and the type, such as "Decimal, scale 2".
+    std::string stored = {};
+    std::string storedType = {};
     /// Counted from the first byte of the key or value. A member's bytes include its name or tag. The length is 0 if
     /// the field has no bytes there, such as a null in Avro.
     std::size_t pos = 0;
@@ -40,9 +43,10 @@ struct ValueField {
 struct ValueTree {
     /// Nothing if the bytes have no fields. After a fault, it has the fields that come before the fault.
     std::optional<ValueField> root = {};
-    Text format = {};        // "JSON", or "Avro shop.Order, schema ID 2"; empty if it is unknown
-    Text fault = {};         // why the schema does not decode all of it, in whole sentences
-    bool isMismatch = false; // a deserializer with this schema fails
+    Text format = {};               // "JSON", or "Avro shop.Order, schema ID 2"; empty if it is unknown
+    Text fault = {};                // why the schema does not decode all of it, in whole sentences
+    bool isMismatch = false;        // a deserializer with this schema fails
+    bool isConnectEnvelope = false; // the root has the members "schema" and "payload"
 };
 
 /// Nothing unless `json` is an object or an array. What lies beyond the limits is not validated.

@@ -66,6 +66,7 @@ bool ValueWriter::begin(std::size_t bytes)
     depth_ = 0;
     nodes_.clear();
     open_.clear();
+    conversions_.clear();
     traits_ = {};
     if (fault_.state != Decoding::State::Decoded) {
         fault_ = {};
@@ -184,6 +185,19 @@ void ValueWriter::base64(Bytes bytes)
         size_ += length;
     }
     put('"');
+}
+
+void ValueWriter::noteConversion(std::string_view stored, std::string_view type, std::optional<std::int32_t> scale)
+{
+    if (withNodes_) {
+        conversions_.push_back({open_.back(), std::string(stored), type, scale});
+    }
+}
+
+const ValueConversion* ValueWriter::conversionOf(std::size_t node) const
+{
+    const auto found = std::ranges::lower_bound(conversions_, node, {}, &ValueConversion::node);
+    return found != conversions_.end() && found->node == node ? &*found : nullptr;
 }
 
 bool ValueWriter::stop(Decoding::State state, std::size_t pos, Text what)

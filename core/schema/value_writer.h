@@ -27,6 +27,14 @@ struct ValueNode {
     const char* type = nullptr; // null: it has no bytes of its own, like a repeated field of Protobuf
 };
 
+/// A field whose JSON is not what is stored, such as a date that is stored as a number.
+struct ValueConversion {
+    std::size_t node = 0;
+    std::string stored = {};    // as JSON
+    std::string_view type = {}; // a literal
+    std::optional<std::int32_t> scale = {};
+};
+
 struct ValueFault {
     Decoding::State state = Decoding::State::Decoded;
     Text what = {};
@@ -63,6 +71,10 @@ public:
     std::string_view json() const { return {out_.data() + start_, size_}; }
     const std::vector<ValueNode>& nodes() const { return nodes_; }
     std::vector<ValueNode> takeNodes() { return std::move(nodes_); }
+    /// In the order of their nodes.
+    const std::vector<ValueConversion>& conversions() const { return conversions_; }
+    /// Null if that node is as it is stored.
+    const ValueConversion* conversionOf(std::size_t node) const;
     const ValueFault& fault() const { return fault_; }
     ValueTraits& traits() { return traits_; }
 
@@ -109,6 +121,8 @@ public:
     /// False if it is not UTF-8; such bytes become U+FFFD.
     bool string(std::string_view text);
     void base64(Bytes bytes);
+    /// The open value, which has no children, was converted from `stored`. It is only kept along with the nodes.
+    void noteConversion(std::string_view stored, std::string_view type, std::optional<std::int32_t> scale = {});
 
     /// These note a fault that ends the reading, and return false for the reader to pass up. `what` is a whole
     /// sentence. giveUp(), undefinedType() and overLimit() don't blame the data, so their state is Unknown.
@@ -180,6 +194,7 @@ private:
     int depth_ = 0;
     std::vector<ValueNode> nodes_;
     std::vector<std::uint32_t> open_; // the nodes that are not closed yet, the innermost last
+    std::vector<ValueConversion> conversions_;
     ValueFault fault_;
     ValueTraits traits_;
 };

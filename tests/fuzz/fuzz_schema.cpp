@@ -68,7 +68,8 @@ int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
     std::string json;
     if (core::appendSchemaJson(json, record, decoder)) {
         // That parser refuses numbers beyond the range of a double, which a record in JSON may hold.
-        const bool passedOn = json.find(R"("format":"json")") != std::string::npos;
+        const bool passedOn = json.find(R"("format":"json")") != std::string::npos ||
+                              json.find(R"("format":"connect")") != std::string::npos;
         fuzz::require(passedOn || nlohmann::json::accept(json), "it is JSON");
     }
     const std::string path[] = {"items", "0"};

@@ -51,11 +51,10 @@ private Q_SLOTS:
         QCOMPARE(textOf(row.value), u"n: a\\u202Eb");
     }
 
-    void connectsPayloadComesFirst()
+    void connectsCellIsItsPayload()
     {
         const std::string envelope = R"({"schema":{"type":"struct"},"payload":{"id":7}})";
-        QCOMPARE(textOf(rowOf("k", envelope, ui::PayloadForm::Json).value),
-                 u"payload: {id: 7}  schema: {type: struct}");
+        QCOMPARE(textOf(rowOf("k", envelope, ui::PayloadForm::Json).value), u"id: 7");
         QCOMPARE(textOf(rowOf("k", envelope, ui::PayloadForm::Text).value).toStdString(), envelope);
     }
 };

@@ -96,7 +96,7 @@ std::string csvTitleOfField(const RecordField& field)
 std::string csvField(const RecordField& field, const Record& record, const SchemaDecoder& schemas)
 {
     constexpr std::size_t kMostBytes = std::size_t{1} << 20; // the cell of the key or value has all of it
-    const std::optional<std::string> content = contentOfField(field, schemas, record, kMostBytes);
+    const std::optional<std::string> content = contentOfField(field, schemas, record, kMostBytes, ContentForm::Stored);
     if (!content) {
         return "";
     }

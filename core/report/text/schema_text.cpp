@@ -2,7 +2,8 @@
 //
 //   {"value":{"id":7},"valueSchema":{"state":"decoded","format":"avro","id":12,"name":"shop.Order"}}
 //
-// A part that cannot be decoded is null, and its "keySchema" or "valueSchema" says why in "reason".
+// A part that cannot be decoded is null, and its "keySchema" or "valueSchema" says why in "reason". Headers that
+// hold a known number follow as "headers":[{"key":"kafka_dlt-original-offset","value":4711,"type":"int64"}].
 
 #include "core/report/text/schema_text.h"
 
@@ -12,6 +13,7 @@
 #include "core/report/text/append.h"
 #include "core/report/text/json_writer.h"
 #include "core/report/text/payload_text.h"
+#include "core/schema/known_headers.h"
 
 namespace core {
 
@@ -27,9 +29,15 @@ constexpr auto kDecodingStates = std::to_array<std::string_view>({
     R"(Schema":{"state":"mismatch")",  // Mismatch
 });
 constexpr auto kDecodedFormats = std::to_array<std::string_view>({
-    R"(,"format":"avro")",     // Avro
-    R"(,"format":"protobuf")", // Protobuf
-    R"(,"format":"json")",     // Json
+    R"(,"format":"avro")",        // Avro
+    R"(,"format":"protobuf")",    // Protobuf
+    R"(,"format":"json")",        // Json
+    R"(,"format":"connect")",     // Connect
+    R"(,"format":"msgpack")",     // MessagePack
+    R"(,"format":"cbor")",        // Cbor
+    R"(,"format":"bson")",        // Bson
+    R"(,"format":"mirrormaker")", // MirrorMaker
+    R"(,"format":"text")",        // Text
 });
 constexpr auto kDecodedFramings = std::to_array<std::string_view>({
     "",                              // None
@@ -38,6 +46,8 @@ constexpr auto kDecodedFramings = std::to_array<std::string_view>({
     R"(,"framing":"glue")",          // Glue
     R"(,"framing":"single-object")", // SingleObject
     R"(,"framing":"container")",     // Container
+    R"(,"framing":"gzip")",          // Gzip
+    R"(,"framing":"utf-16")",        // Utf16
 });
 
 /// Appends `"key":...,"keySchema":{...},` or the same for the value. Appends nothing if no schema applies.
@@ -77,6 +87,25 @@ void appendDecodedPart(std::string& out, const Record& record, RecordPart part, 
     out += ',';
 }
 
+/// Appends `"headers":[...],` if any is known.
+void appendKnownHeaders(std::string& out, const Record& record)
+{
+    bool hasAny = false;
+    for (const RecordHeader& header : record.headers) {
+        if (const std::optional<KnownHeader> known = readKnownHeader(header)) {
+            out += std::exchange(hasAny, true) ? "," : R"("headers":[)";
+            appendJsonString(out += R"({"key":)", textOf(header.key));
+            out += R"(,"value":)";
+            out += known->time.empty() ? known->text() : '"' + known->time + '"';
+            appendJsonString(out += R"(,"type":)", known->type);
+            out += '}';
+        }
+    }
+    if (hasAny) {
+        out += "],";
+    }
+}
+
 } // namespace
 
 bool appendSchemaJson(std::string& out, const Record& record, const SchemaDecoder& schemas)
@@ -84,8 +113,9 @@ bool appendSchemaJson(std::string& out, const Record& record, const SchemaDecode
     out += '{';
     appendDecodedPart(out, record, RecordPart::Key, schemas);
     appendDecodedPart(out, record, RecordPart::Value, schemas);
+    appendKnownHeaders(out, record);
 
-    // Remove the last comma, or the opening brace if neither part was appended.
+    // Remove the last comma, or the opening brace if nothing was appended.
     const bool any = out.back() == ',';
     out.pop_back();
     if (any) {

@@ -8,8 +8,8 @@
 
 namespace core {
 
-/// The member `decoded` of a record: {"key", "keySchema", "value", "valueSchema"}. Appends nothing, and returns false,
-/// if no schema applies to either.
+/// The member `decoded` of a record: {"key", "keySchema", "value", "valueSchema", "headers"}. Appends nothing, and
+/// returns false, if there is nothing to decode.
 bool appendSchemaJson(std::string& out, const Record& record, const SchemaDecoder& schemas);
 
 /// Key and value for people: the JSON, or else the bytes as text, and what is wrong in brackets.

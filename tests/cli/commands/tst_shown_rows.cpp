@@ -204,17 +204,13 @@ private Q_SLOTS:
         QCOMPARE(preview("order-17", RecordPart::Key).c_str(), "as stored");
         QCOMPARE(preview("Köln-17", RecordPart::Key).c_str(), "as stored");
         QCOMPARE(preview("\x40\x09\x21\xfb\x54\x44\x2d\x18", RecordPart::Value).c_str(), "as stored"); // a double
-        QCOMPARE(preview("{\"schema\":{\"doc\":\"\\\",}\"}, \"payload\":{\"id\":7}} ", RecordPart::Value).c_str(),
-                 "{\"payload\":{\"id\":7},\"schema\":{\"doc\":\"\\\",}\"}}");
-        QCOMPARE(preview(R"({"schema":"public","table":"t"})", RecordPart::Value).c_str(), "as stored");
-        QCOMPARE(preview("{\"schema\":{\"a\":\"\\", RecordPart::Value).c_str(), "as stored");
     }
 
-    void connectsPayloadComesFirst()
+    void connectsCellIsItsPayload()
     {
         const std::string customers = ticketPath("unreadable-rows", "customers-0");
         QVERIFY(test::mentions(test::runCli({"records", customers, "-n", "1", "--payload", "decoded"}).out,
-                               R"({"payload":{"before":null)"));
+                               R"(  {"before":null)"));
     }
 
     void nanIsANumber()

@@ -187,7 +187,7 @@ private Q_SLOTS:
     {
         BytesMode b;
         const std::string thousand("\0\0\0\0\0\0\x03\xe8", 8);
-        b.write(b.active.batch({.records = {{thousand, R"({"schema":{},"payload":7})"}}}));
+        b.write(b.active.batch({.records = {{thousand, R"({"schema":{},"payload":[7]})"}}}));
         b.press(Qt::Key_F5);
         b.enterMode();
         b.press(Qt::Key_End);
@@ -197,7 +197,7 @@ private Q_SLOTS:
                 return ui::chipValue(block, field).startsWith(text);
             });
         };
-        QVERIFY(shows(u"1000"_s) && shows(u"{\"payload\":7"_s));
+        QVERIFY(shows(u"1000"_s) && shows(u"[7]"_s));
         b.press(Qt::Key_Right);
         QVERIFY(shows(u"1000"_s));
     }

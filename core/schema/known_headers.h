@@ -1,0 +1,24 @@
+#pragma once
+// Headers whose name tells that their bytes are a binary number. Spring for Apache Kafka adds them to the records that
+// it sends to a retry topic or a dead letter topic.
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "core/format/record.h"
+
+namespace core {
+
+struct KnownHeader {
+    std::int64_t number = 0;
+    std::string time = {};      // if the number is one: "2025-03-04T08:00:00.000Z"
+    std::string_view type = {}; // "int32", "int64" or "timestamp"
+
+    std::string text() const { return time.empty() ? std::to_string(number) : time; }
+};
+
+/// Nothing for another name, and for a value that Spring would not have written.
+std::optional<KnownHeader> readKnownHeader(const RecordHeader& header);
+
+} // namespace core
