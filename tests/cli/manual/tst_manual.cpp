@@ -130,6 +130,8 @@ ConsoleRun runOnTerminal(const QStringList& arguments)
         return 0;
     };
     streams.changing = [](bool) {};
+    streams.outIsTerminal = true;
+    streams.noColour = true;
     streams.columns = 100;
     std::vector<std::string> args;
     std::ranges::transform(arguments, std::back_inserter(args), [](const QString& word) { return word.toStdString(); });
@@ -163,7 +165,8 @@ public:
 
         run.shown.replace(home_, u"/home/you"_s)
             .replace(QRegularExpression(u"((?:Repaired on|修复于) )\\d{4}-\\d\\d-\\d\\d"_s), u"\\1YYYY-MM-DD"_s)
-            .replace(QRegularExpression(u"\\d{8}T\\d{6}\\.\\d+Z-[0-9a-f-]+"_s), u"TIME-ID"_s);
+            .replace(QRegularExpression(u"\\d{8}T\\d{6}\\.\\d+Z-[0-9a-f-]+"_s), u"TIME-ID"_s)
+            .replace(QRegularExpression(u"[\\d-]{10} [\\d:.]{12} UTC(?=  .*journal\\.json)"_s), u"DATE TIME"_s);
         if (line.contains(u" /tmp/")) { // the backups stay in the reader's home
             run.shown.replace(QRegularExpression(u"/home/you(?!/\\.local/)"_s), u"/tmp"_s);
         }
@@ -421,7 +424,8 @@ private Q_SLOTS:
             return captures(u"(?m)^(#+ (?:\\d[\\d.]* )?)"_s, text.remove(QRegularExpression(u"(?s)```.*?```"_s)));
         };
         const auto commands = [](const QString& text) {
-            QStringList all = captures(u"(?m)(?|^(?:\\$ )?(seglens[^#\\n]*)|`((?:seglens|--[a-z])[^`\\n]*)`)"_s, text);
+            QStringList all =
+                captures(u"(?m)(?|^(?:\\$ )?(seglens(?!:)[^#\\n]*)|`((?:seglens|--[a-z])[^`\\n]*)`)"_s, text);
             all.replaceInStrings(QRegularExpression(u" --lang zh_CN| +$"_s), QString());
             all.removeAll(u"--lang zh_CN"_s);
             all.sort();
