@@ -1,6 +1,8 @@
 // Forwards, ListScan walks the logs from a place and gives each row to a sink. It keeps an "edge", the place up to
 // which everything was looked at, so that a read that ends early can be continued.
 //
+// With ListQuery::latest nothing is walked: the scan jumps from one batch with such a record to the next.
+//
 // A log cannot be walked backwards. So findBack() steps back by a growing number of bytes to the start of a batch
 // (BatchStarts), reads forwards from there, and repeats that until it has seen enough rows.
 
@@ -8,7 +10,9 @@
 
 #include <algorithm>
 
+#include "core/format/inner_message.h"
 #include "core/query/committed_reader.h"
+#include "core/query/latest_records.h"
 #include "core/segment/batch_finder.h"
 #include "core/segment/damage_parts.h"
 #include "core/segment/unverified_records.h"
@@ -22,7 +26,8 @@ constexpr std::size_t kOpenPartitions = 8;
 constexpr std::uint64_t kFirstBackStep = std::uint64_t{32} << 10;
 constexpr std::uint64_t kLargestBackStep = std::uint64_t{8} << 20;
 constexpr std::uint64_t kMarkSpacing = std::uint64_t{256} << 10;
-constexpr std::uint64_t kCostOfOpening = std::uint64_t{256} << 10;            // a file, counted as bytes read
+constexpr std::uint64_t kCostOfOpening = std::uint64_t{256} << 10; // a file, counted as bytes read
+constexpr std::uint64_t kMostMappedBytes = std::uint64_t{4} << 20;
 constexpr std::int64_t kPastBatch = std::numeric_limits<std::int64_t>::max(); // as an index: after all of its records
 
 const Error kListStopped{Errc::Cancelled, "listing records was cancelled"};
@@ -204,19 +209,36 @@ private:
             return false;
         }
 
+        const bool isFirst = std::is_eq(comparedWith(from_));
+        const std::uint64_t firstPos = isFirst ? from_.pos : 0;
+        if (query_.latest != nullptr && !findLatestFrom(firstPos)) {
+            return true;
+        }
+
         const Result<FileContent> log = openFile(entry_.partition->dir, segment.log.name);
         if (!log) {
             return giveUnreadable(log.error()) && pass(kCostOfOpening);
         }
         entry_.log = log.value().bytes();
         unverified_.emplace(entry_.partition->dir, segment, log.value(), context_);
-        spent_ += kCostOfOpening;
+        spent_ += isFirst ? 0 : kCostOfOpening;
+        if (query_.latest != nullptr) {
+            return scanLatest(log.value());
+        }
 
         // Only the segments of `from_` and `to_` are walked in part.
-        previous_ = std::is_eq(comparedWith(from_)) ? std::min(from_.walkFrom, log.value().size()) : 0;
+        previous_ = isFirst ? std::min(from_.walkFrom, log.value().size()) : 0;
         WalkOptions options{.from = previous_};
         if (std::is_eq(comparedWith(to_)) && to_.pos < entry_.log.size()) {
             options.to = to_.pos + 1;
+        }
+
+        // A walk checks up to a MiB before it hands out a batch, which a short read must not pay for.
+        const std::uint64_t bytesLeft = maxBytes_ - std::min(spent_, maxBytes_);
+        const std::uint64_t end = options.to.value_or(entry_.log.size());
+        const bool isCutShort = firstPos < end && bytesLeft < end - firstPos - 1;
+        if (isCutShort) {
+            options.to = firstPos + bytesLeft + 1;
         }
 
         bool goOn = true;
@@ -226,13 +248,78 @@ private:
                 [this](const DamagedRange& found) { return scanDamage(found); });
             return goOn;
         });
-        return walked && goOn;
+        if (!walked) {
+            return false;
+        }
+
+        // The search for a transaction's marker keeps the file mapped, and with it the pages that were read here.
+        const std::uint64_t walkedTo = options.from + walked.value().bytes;
+        if (entry_.batch.header.isTransactional()) {
+            log.value().giveBack(options.from, walkedTo);
+        }
+        if (goOn && isCutShort) {
+            edge_ =
+                std::max(edge_, {entry_.place.partition, segment.base, walkedTo, ListPlace::kWholeBatch, previous_});
+        }
+        return goOn && !isCutShort;
+    }
+
+    /// Returns false if the current segment has no latest record from this position on.
+    bool findLatestFrom(std::uint64_t pos)
+    {
+        const LatestOfPartition& latest = query_.latest->partitions[entry_.place.partition];
+        part_ = latest.partOf(entry_.segment->base);
+        latest_ = part_ != nullptr ? latest.recordsFrom(*part_, pos) : std::span<const LatestRecord>();
+        return !latest_.empty();
+    }
+
+    /// The CRCs were checked when these records were found. Since then, the log cleaner may have replaced the file.
+    bool scanLatest(const FileContent& log)
+    {
+        const bool isSameFile = entry_.segment->isActive() ? log.size() >= part_->bytes : log.size() == part_->bytes;
+        std::uint64_t mappedFrom = 0;
+        while (!latest_.empty()) {
+            const std::uint64_t pos = part_->posOf(latest_.front());
+            const std::optional<BatchHeader> header = isSameFile ? wholeEntryAt(entry_.log, pos) : std::nullopt;
+            if (!header) {
+                enter({.header = {.pos = {static_cast<std::int64_t>(pos)}}});
+                return giveUnreadable(makeError(Errc::Io, CORE_TEXT("core", "%1 changed while it was being read"),
+                                                {arg::path(entry_.segment->log.name)}));
+            }
+
+            previous_ = pos;
+            if (!scanBatch({*header, header->crc})) {
+                return false;
+            }
+            while (!latest_.empty() && part_->posOf(latest_.front()) == pos) { // those that the scan did not reach
+                latest_ = latest_.subspan(1);
+            }
+            if (pos - mappedFrom >= kMostMappedBytes) {
+                log.giveBack(std::exchange(mappedFrom, pos), pos);
+            }
+        }
+        return true;
+    }
+
+    /// Whether this record of the current batch is the next of `latest_`, which then moves on.
+    bool takeIfLatest(std::int64_t index)
+    {
+        const bool isLatest =
+            !latest_.empty() &&
+            latest_.front().place == part_->placeOf(entry_.place.pos, static_cast<std::uint64_t>(index));
+        if (isLatest) {
+            latest_ = latest_.subspan(1);
+        }
+        return isLatest;
     }
 
     bool giveUnreadable(const Error& error)
     {
-        return give(ListEntry::Kind::Unreadable, ListPlace::kWholeBatch,
-                    sentence(CORE_TEXT("core", "Not listed: %1."), {arg::error(error)}));
+        entry_.error = &error;
+        const bool goOn = give(ListEntry::Kind::Unreadable, ListPlace::kWholeBatch,
+                               sentence(CORE_TEXT("core", "Not listed: %1."), {arg::error(error)}));
+        entry_.error = nullptr;
+        return goOn;
     }
 
     bool scanDamage(const DamagedRange& range)
@@ -260,7 +347,7 @@ private:
         if (filter_.needsRecords()) {
             return !isTailOfZeros(range);
         }
-        if (filter_.matches(range)) {
+        if (filter_.matches(range) || (query_.listsAllDamage && !isTailOfZeros(range))) {
             return true;
         }
 
@@ -284,7 +371,7 @@ private:
                 return true;
             }
             entry_.record = &found.record;
-            const bool goOn = give(ListEntry::Kind::Record, found.index, {});
+            const bool goOn = give(ListEntry::Kind::Record, found.index);
             entry_.record = nullptr;
             return goOn;
         });
@@ -305,7 +392,16 @@ private:
         } else if (mayBeListed()) {
             goOn = scanRecords();
         }
-        return goOn && pass(walked.header.size);
+        if (!goOn) {
+            return false;
+        }
+
+        // From the end of this batch, the next read walks only this one again.
+        goOn = pass(walked.header.size);
+        if (edge_ == entry_.place) {
+            edge_ = {edge_.partition, edge_.segment, walked.header.end(), ListPlace::kWholeBatch, previous_};
+        }
+        return goOn;
     }
 
     void enter(const BatchRow& row)
@@ -324,12 +420,14 @@ private:
             (!filter_.needsOutcome() && !filter_.mayMatch(entry_.log, row))) {
             return false;
         }
-        row.transaction = entry_.partition->outcomes.of(entry_.segment->base, row.header, context_);
+        const bool isKnownCommitted = query_.latest != nullptr && row.header.isTransactional();
+        row.transaction = isKnownCommitted ? TxnOutcome::Committed
+                                           : entry_.partition->outcomes.of(entry_.segment->base, row.header, context_);
         return (!filter_.needsOutcome() || filter_.mayMatch(entry_.log, row)) &&
                !(isAsConsumer() && row.transaction == TxnOutcome::Aborted);
     }
 
-    bool isAsConsumer() const { return query_.rows == ListQuery::Rows::ReadCommitted; }
+    bool isAsConsumer() const { return query_.rows == ListQuery::Rows::ReadCommitted && query_.latest == nullptr; }
     bool hasConsumerStopped() const
     {
         return std::tie(entry_.place.segment, entry_.place.pos) >= std::tie(stop_.segment, stop_.pos);
@@ -355,18 +453,27 @@ private:
         std::int64_t index = 0;
         // A consumer gets nothing below the log start offset. An empty `start` compares below every offset.
         const std::optional<Offset> start = isAsConsumer() ? entry_.partition->dir.logStart() : std::nullopt;
-        const DecodeOutcome outcome = decodeBatch([&](const Record& record) {
-            const std::int64_t number = index++;
+        const auto takeRecord = [&](const Record& record, std::int64_t number) {
             if (record.offset < start || !matches(record, number)) {
                 return !context_.stopRequested();
             }
             entry_.record = &record;
+            entry_.failsOwnCrc = row.crcValid && failsInnerCrc(row.header, decoder_.stream(), record);
             if (std::exchange(needsBatchRow, false)) {
                 goOn = give(Kind::Batch, ListPlace::kWholeBatch, batchSentence(row));
             }
-            goOn = goOn && (listsBatches || give(Kind::Record, number, {}));
+            goOn = goOn && (listsBatches || give(Kind::Record, number));
             entry_.record = nullptr;
+            entry_.failsOwnCrc = false;
             return goOn && !listsBatches && !context_.stopRequested();
+        };
+
+        const std::int64_t firstIndex = entry_.place.isInBatchOf(from_) ? from_.index : 0;
+        const bool listsLatest = query_.latest != nullptr;
+        const DecodeOutcome outcome = decodeBatch([&](const Record& record) {
+            const std::int64_t number = index++;
+            const bool isWanted = (!listsLatest || takeIfLatest(number)) && number >= firstIndex;
+            return !isWanted || takeRecord(record, number);
         });
 
         // A batch that gave no record at all is listed if it could hide a match, or if the filter matches its header.
@@ -377,12 +484,20 @@ private:
         }
 
         // Records that could not be decoded may hide a match, so they get a row whatever the filter is.
-        return goOn && (listsBatches || whole || give(Kind::Undecodable, index, restSentence(outcome)));
+        if (goOn && !listsBatches && !whole) {
+            entry_.decoding = &outcome;
+            goOn = give(Kind::Undecodable, index, restSentence(outcome));
+            entry_.decoding = nullptr;
+        }
+        return goOn;
     }
 
     /// Also counts the record if it could not be searched and lies in [from, to).
     bool matches(const Record& record, std::int64_t index)
     {
+        if (filter_.empty()) {
+            return true;
+        }
         const BatchFilter::Verdict verdict = filter_.judge(entry_.batch, record, entry_.log);
         if (verdict.unsearched) {
             ListPlace place = entry_.place;
@@ -392,25 +507,33 @@ private:
         return verdict.matches;
     }
 
-    DecodeOutcome decodeBatch(const std::function<bool(const Record&)>& sink)
+    template <class Sink>
+    DecodeOutcome decodeBatch(const Sink& sink)
     {
         const BatchRow& row = entry_.batch;
         if (row.crcValid) {
-            return decoder_.decode(entry_.log, row.header, sink);
+            return decoder_.decodeInline(entry_.log, row.header, sink);
         }
         return unverified_->read(row.header, decoder_,
                                  [&](const UnverifiedRecord& found) { return sink(found.record); });
     }
 
-    /// Gives the current entry to the sink, if it lies in [from, to).
     bool give(ListEntry::Kind kind, std::int64_t index, Text problem)
+    {
+        entry_.problem = std::move(problem);
+        const bool goOn = give(kind, index);
+        entry_.problem = {};
+        return goOn;
+    }
+
+    /// Gives the current entry to the sink, if it lies in [from, to).
+    bool give(ListEntry::Kind kind, std::int64_t index)
     {
         entry_.place.index = index;
         if (entry_.place < from_ || entry_.place >= to_) {
             return entry_.place < to_;
         }
         entry_.kind = kind;
-        entry_.problem = std::move(problem);
         edge_ = entry_.place;
         ++edge_.index;
         return sink_(entry_);
@@ -442,7 +565,9 @@ private:
     BatchFilter filter_;
     ListedPartition::Stop stop_;
     BatchDecoder decoder_;
-    std::optional<UnverifiedRecords> unverified_; // of the current segment
+    std::optional<UnverifiedRecords> unverified_;   // of the current segment
+    const LatestOfPartition::Part* part_ = nullptr; // likewise
+    std::span<const LatestRecord> latest_;          // those of it that are still to come
 };
 
 /// Calls `step` with ever earlier places, from `to` to the start of its partition, until it returns false.
@@ -473,7 +598,22 @@ bool stepBack(const PartitionDir& partition, const ListPlace& to, const RunConte
     return true;
 }
 
+PartitionDir withOnlySegments(PartitionDir partition, std::vector<Segment> segments)
+{
+    partition.segments = std::move(segments);
+    return partition;
+}
+
 } // namespace
+
+ListedPartition::ListedPartition(const PartitionDir& partition, std::vector<Segment> segments,
+                                 InternalDecoder itsDecoder, std::size_t transactions)
+    : path(partition.dir)
+    , dir(withOnlySegments(partition, std::move(segments)))
+    , outcomes(partition, transactions)
+    , decoder(std::move(itsDecoder))
+{
+}
 
 BatchFilter ListedPartition::adapted(BatchFilter filter) const
 {
@@ -510,6 +650,8 @@ ListedPartition::Stop ListedPartition::consumerStop(const RunContext& context) c
     };
     std::ignore = walkPartition(dir, dir.segments, context, walkBlock,
                                 [&](const Segment&, const Result<WalkSummary>&) { return stop.why.empty(); });
+
+    stop.reader = std::make_shared<const CommittedReader>(std::move(reader));
 
     // A walk that was cancelled may have missed the stop, so its result is not kept.
     if (!context.stopRequested()) {
@@ -551,11 +693,12 @@ Result<ListEdge> RecordList::read(const ListQuery& query, const ListPlace& from,
     if (context.stopRequested()) {
         return kListStopped;
     }
-    return ListEdge{scan.edge(), goOn && to == end(), scan.unsearched()};
+    return ListEdge{scan.edge(), goOn && to == end(), scan.unsearched(), goOn};
 }
 
 Result<ListEdge> RecordList::findBack(const ListQuery& query, const ListPlace& to, std::size_t entries,
-                                      const RunContext& context, std::uint64_t maxBytes) const
+                                      const RunContext& context, std::uint64_t maxBytes,
+                                      std::size_t firstPartition) const
 {
     ListPlace edge = to;
     std::uint64_t spent = 0;
@@ -579,7 +722,10 @@ Result<ListEdge> RecordList::findBack(const ListQuery& query, const ListPlace& t
 
     // The last step in a partition goes to its very start, where the row of an unreadable partition is.
     bool goOn = true;
-    for (std::size_t number = std::min(to.partition + 1, names_.size()); goOn && number-- > 0;) {
+    for (std::size_t number = std::min(to.partition + 1, names_.size()); goOn && number-- > firstPartition;) {
+        if (to == ListPlace{number}) { // nothing of it lies before `to`
+            continue;
+        }
         const Result<Shared> opened = open(number, context);
         const ListPlace endOfPartition{
             .partition = number, .segment = {std::numeric_limits<std::int64_t>::max()}, .pos = UINT64_MAX};

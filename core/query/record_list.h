@@ -16,6 +16,9 @@
 
 namespace core {
 
+class CommittedReader;
+struct LatestRecords;
+
 /// Where a row is in the list, which is ordered by partition, segment, position and record. The default is its start.
 struct ListPlace {
     static constexpr std::int64_t kWholeBatch = -1;
@@ -47,6 +50,9 @@ public:
         , decoder(std::move(itsDecoder))
     {
     }
+    /// Lists only `segments`. The others still decide the outcome of transactions, of which it remembers so many.
+    ListedPartition(const PartitionDir& partition, std::vector<Segment> segments, InternalDecoder itsDecoder,
+                    std::size_t transactions);
 
     /// `filter`, ready for the records of this partition.
     BatchFilter adapted(BatchFilter filter) const;
@@ -56,6 +62,7 @@ public:
         Offset segment = {std::numeric_limits<std::int64_t>::max()};
         std::uint64_t pos = 0;
         Text why = {};
+        std::shared_ptr<const CommittedReader> reader = {}; // as it has ended; valid as long as the partition
     };
     /// The first call reads the log up to there.
     Stop consumerStop(const RunContext& context) const;
@@ -74,6 +81,8 @@ struct ListQuery {
     enum class Rows : std::uint8_t { Records, ReadCommitted, Batches };
     BatchFilter filter = {};
     Rows rows = Rows::Records;
+    std::shared_ptr<const LatestRecords> latest = {}; // if set, the filter chooses among these records only
+    bool listsAllDamage = false;                      // also where the filter's conditions on batches exclude it
 };
 
 /// The pointers are valid until the sink returns.
@@ -94,7 +103,10 @@ struct ListEntry {
     BatchRow batch = {};
     const Record* record = nullptr;
     const DamagedRange* damage = nullptr;
-    Text problem = {}; // a sentence; empty for a record or an intact batch
+    Text problem = {};                       // a sentence; empty for a record or an intact batch
+    const DecodeOutcome* decoding = nullptr; // of Undecodable
+    const Error* error = nullptr;            // of Unreadable
+    bool failsOwnCrc = false;                // a message inside an intact wrapper of magic 0 or 1
 };
 
 /// How far a read has come. Reading on from `place` in the same direction skips and repeats nothing.
@@ -102,6 +114,7 @@ struct ListEdge {
     ListPlace place = {};
     bool last = false;           // the list ends here
     std::int64_t unsearched = 0; // records on the way whose fields the filter could not read; only of read()
+    bool endsPartition = false;  // read() has passed the end of the last partition that it was asked for
 };
 
 /// Thread-safe. Whatever takes a RunContext reads files. The only error of a read is Cancelled.
@@ -126,9 +139,10 @@ public:
     /// What is corrupt and could hide a match of the filter is listed too.
     Result<ListEdge> read(const ListQuery& query, const ListPlace& from, const ListPlace& to, const RunContext& context,
                           const Sink& sink, std::uint64_t maxBytes = UINT64_MAX) const;
-    /// Where to start so that at most `entries` lie before `to`.
+    /// Where to start so that at most `entries` lie before `to`. It goes no further back than `firstPartition`.
     Result<ListEdge> findBack(const ListQuery& query, const ListPlace& to, std::size_t entries,
-                              const RunContext& context, std::uint64_t maxBytes = UINT64_MAX) const;
+                              const RunContext& context, std::uint64_t maxBytes = UINT64_MAX,
+                              std::size_t firstPartition = 0) const;
 
     /// `place` with its `pos` moved to the start of the batch or corrupt range that holds it.
     ListPlace aligned(ListPlace place, const RunContext& context) const;

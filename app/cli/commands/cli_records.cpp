@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "app/cli/commands/cli_commands.h"
+#include "app/cli/commands/cli_records_of_topic.h"
 #include "app/cli/commands/cli_search.h"
 #include "app/cli/commands/record_selection.h"
 #include "app/cli/frame/cli_account.h"
@@ -124,7 +125,7 @@ public:
             return false;
         }
         noteOffsetHabits(session_);
-        const core::BatchFilter times = timeFilterOf(session_);
+        times_ = timeBoundsOf(session_);
         if (session_.failed()) {
             return false;
         }
@@ -137,7 +138,8 @@ public:
             return false;
         }
         // Only a search hands over single records, which a count and CSV need.
-        if (!times.empty() || (!wanted_ && !printsTable())) {
+        const core::BatchFilter times = times_.filter();
+        if (!listsAsTopic(arguments) && (!times.empty() || (!wanted_ && !printsTable()))) {
             wanted_ = searchAsFilter().narrowedBy(times);
         }
         return true;
@@ -170,8 +172,7 @@ public:
             countsReplicas_ = !counted_.emplace(name.topic, name.partition).second || countsReplicas_;
         }
         const bool needsTopicNames = session_.document().isText() || wanted_;
-        decoder_ = needsTopicNames ? rowDecoderOf(session_, case_, target)
-                                   : core::InternalDecoder(topicOf(target), {}, case_.schemasOf(target.partition));
+        decoder_ = rowDecoderOf(session_, case_, target, needsTopicNames);
         if (printsTable()) {
             beginTable(target);
         } else if (session_.arguments().csv && !hasRows_) {
@@ -204,6 +205,16 @@ public:
         return goOn();
     }
 
+    void listTogether(std::vector<Target> targets)
+    {
+        const ListedRecords listed = listAsTopic(session_, case_, std::move(targets),
+                                                 {.look = look_, .search = searchAsFilter(), .times = times_, .start = since_});
+        matches_ = listed.records;
+        controlRecords_ = listed.controlRecords;
+        marked_ = listed.hasUnverified;
+        std::ranges::for_each(listed.notes, [this](const core::Text& note) { addNote(note); });
+    }
+
     void warnOfMarks()
     {
         if (marked_) {
@@ -221,11 +232,6 @@ public:
 
 private:
     static constexpr std::uint64_t kNoLimit = ~std::uint64_t{0};
-
-    static std::optional<std::string_view> topicOf(const Target& target)
-    {
-        return target.partition.name ? std::optional<std::string_view>(target.partition.name->topic) : std::nullopt;
-    }
 
     bool goOn() const { return left_ > 0 && !session_.mustEnd(); }
 
@@ -265,8 +271,8 @@ private:
     /// The offsets that --from, --to, --offset and --timestamp leave. False if no record is that late.
     bool chooseRange(const Target& target)
     {
-        const Arguments& arguments = session_.arguments();
-        from_ = std::max(arguments.from, arguments.offset);
+        const core::OffsetRange asked = askedOffsetsOf(session_.arguments());
+        from_ = asked.from;
         if (since_) {
             const core::Result<core::LookupResult> found =
                 core::findTimestamp(target.partition, *since_, session_.context());
@@ -287,8 +293,7 @@ private:
             }
             from_ = std::max(from_, std::optional(unverified ? unverified->value : intact->offset.value));
         }
-        range_ = {from_,
-                  arguments.offset ? std::min(*arguments.offset, arguments.to.value_or(INT64_MAX)) : arguments.to};
+        range_ = {from_, asked.to};
         return true;
     }
 
@@ -373,7 +378,8 @@ private:
         ++matches_;
         controlRecords_ += hit.place.batch.isControl() ? 1 : 0;
         if (printsTable()) {
-            writer.append(out, hit.place.batch, hit.crcValid, hit.place.transaction, *hit.record);
+            writer.append(out.text(), hit.place.batch, hit.crcValid, hit.place.transaction, *hit.record);
+            out.lineEnd();
         } else if (session_.arguments().csv) {
             out.text() += core::exportRecord(core::ExportFormat::Csv, hit, decoder_, target.heading());
             out.lineEnd();
@@ -561,6 +567,7 @@ private:
     core::RowFormat format_;
     std::optional<core::SearchTarget> wanted_;
     std::optional<core::TimestampMs> since_;
+    TimeBounds times_;
     std::optional<std::int64_t> from_; // as asked for; a consumer can start later
     core::OffsetRange range_;
     std::optional<core::TailStart> tail_; // with --last, unless the log has no more records than that
@@ -594,10 +601,21 @@ void runRecords(Session& session)
     if (wantsRows && records.prepare()) {
         PartitionSelection selection(session.arguments());
         bool wantsMore = true;
+        std::vector<Target> together;
         forEachTarget(session, true, [&](const Target& target) {
-            wantsMore = !selection.takes(target) || records.list(target);
+            if (!selection.takes(target)) {
+                return true;
+            }
+            if (listsAsTopic(session.arguments())) {
+                together.push_back(target);
+            } else {
+                wantsMore = records.list(target);
+            }
             return wantsMore;
         });
+        if (!together.empty()) {
+            records.listTogether(std::move(together));
+        }
         if (session.failed()) {
             noteMisreadOperand(session);
         } else if (wantsMore && !session.mustEnd()) {

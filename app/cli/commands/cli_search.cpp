@@ -159,15 +159,28 @@ std::optional<core::SearchTarget> searchTargetOf(Session& session, LazyCase& sub
     return wanted;
 }
 
-core::InternalDecoder rowDecoderOf(Session& session, LazyCase& subject, const Target& target)
+core::InternalDecoder rowDecoderOf(Session& session, LazyCase& subject, const Target& target, bool namesTopics)
 {
     const core::PartitionDir& partition = target.partition;
     const auto topic = partition.name ? std::optional<std::string_view>(partition.name->topic) : std::nullopt;
-    if (!topic || !core::internalTopicOf(*topic)) {
+    if (!namesTopics || !topic || !core::internalTopicOf(*topic)) {
         return core::InternalDecoder(topic, {}, subject.schemasOf(partition));
     }
     return core::InternalDecoder(
         topic, core::topicNamesFor(partition, subject.brokerOf(partition).cluster, session.context()));
+}
+
+core::Text unsearchableFieldsNote(Session& session, const core::PartitionDir& partition,
+                                  const core::BatchFilter& filter, const core::InternalDecoder& decoder)
+{
+    return filter.needsSchemas() ? missingSchemaNote(session, partition, decoder.schemas()) : core::Text();
+}
+
+core::Text unsearchedCorruptionNote(const core::PartitionDir& partition)
+{
+    return core::sentence(
+        CORE_TEXT("core", "Some corrupt data in %1 could not be searched. Run seglens check for details."),
+        {core::arg::path(partition.dir)});
 }
 
 std::vector<core::Text> searchIn(Session& session, const Target& target, core::SearchTarget wanted,
@@ -179,9 +192,7 @@ std::vector<core::Text> searchIn(Session& session, const Target& target, core::S
 
     if (auto* const filter = std::get_if<core::BatchFilter>(&wanted)) {
         filter->setDecoder(decoder);
-        if (core::Text note =
-                filter->needsSchemas() ? missingSchemaNote(session, partition, decoder.schemas()) : core::Text();
-            !note.empty()) {
+        if (core::Text note = unsearchableFieldsNote(session, partition, *filter, decoder); !note.empty()) {
             notes.push_back(std::move(note));
         }
     }
@@ -205,9 +216,7 @@ std::vector<core::Text> searchIn(Session& session, const Target& target, core::S
     if (!gaps || gaps.value().unreadable) {
         session.fail(gaps ? *gaps.value().unreadable : gaps.error());
     } else if (gaps.value().undecodable > 0) {
-        notes.push_back(core::sentence(
-            CORE_TEXT("core", "Some corrupt data in %1 could not be searched. Run seglens check for details."),
-            {core::arg::path(partition.dir)}));
+        notes.push_back(unsearchedCorruptionNote(partition));
     }
     return notes;
 }

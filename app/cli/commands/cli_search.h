@@ -11,7 +11,12 @@ namespace app {
 std::optional<core::SearchTarget> searchTargetOf(Session& session, LazyCase& subject);
 
 /// What decodes the rows of the target for people. For an internal topic it reads the metadata log, to name topics.
-core::InternalDecoder rowDecoderOf(Session& session, LazyCase& subject, const Target& target);
+core::InternalDecoder rowDecoderOf(Session& session, LazyCase& subject, const Target& target, bool namesTopics = true);
+
+/// Why the fields that the filter asks for cannot be searched in this partition. Empty if they can.
+core::Text unsearchableFieldsNote(Session& session, const core::PartitionDir& partition,
+                                  const core::BatchFilter& filter, const core::InternalDecoder& decoder);
+core::Text unsearchedCorruptionNote(const core::PartitionDir& partition);
 
 /// Searches the segments of the target. Failures are told; the result has notes on what could not be searched.
 std::vector<core::Text> searchIn(Session& session, const Target& target, core::SearchTarget wanted,

@@ -131,7 +131,15 @@ void PartitionSelection::reportUnmatched(Session& session) const
                        core::arg::name("seglens info -v " + core::shellPath(session.arguments().paths.front()))});
 }
 
-core::BatchFilter timeFilterOf(Session& session)
+core::BatchFilter TimeBounds::filter() const
+{
+    // A record without a timestamp has -1, and lies in no range.
+    return since || until ? core::BatchFilter::ofTimes(since.value_or(core::TimestampMs{0}),
+                                                       until.value_or(core::TimestampMs{INT64_MAX}))
+                          : core::BatchFilter();
+}
+
+TimeBounds timeBoundsOf(Session& session)
 {
     std::optional<core::TimestampMs> now;
     if (!readNow(session, now)) {
@@ -140,16 +148,18 @@ core::BatchFilter timeFilterOf(Session& session)
     const std::int64_t nowMs = now.value_or(session.context().clock()).value;
     const std::optional<std::int64_t> since = readTimeBound(session, "--since", session.arguments().since, nowMs);
     const std::optional<std::int64_t> until = readTimeBound(session, "--until", session.arguments().until, nowMs);
-    if (!since && !until) {
-        return {};
-    }
     if (since && until && *since > *until) {
         session.failUsage(CORE_TEXT("core", "--since is later than --until"));
         return {};
     }
+    return {since ? std::optional(core::TimestampMs{*since}) : std::nullopt,
+            until ? std::optional(core::TimestampMs{*until}) : std::nullopt};
+}
 
-    // A record without a timestamp has -1, and lies in no range.
-    return core::BatchFilter::ofTimes({since.value_or(0)}, {until.value_or(INT64_MAX)});
+core::OffsetRange askedOffsetsOf(const Arguments& arguments)
+{
+    return {std::max(arguments.from, arguments.offset),
+            arguments.offset ? std::min(*arguments.offset, arguments.to.value_or(INT64_MAX)) : arguments.to};
 }
 
 } // namespace app

@@ -24,8 +24,19 @@ private:
     std::set<std::string> unmatchedPartitions_;
 };
 
-/// --since and --until as a filter on each record's timestamp. Empty without them, or after a failure that has been
-/// told.
-core::BatchFilter timeFilterOf(Session& session);
+/// --since and --until.
+struct TimeBounds {
+    std::optional<core::TimestampMs> since = {};
+    std::optional<core::TimestampMs> until = {};
+
+    /// On each record's timestamp. Empty if there is no bound.
+    core::BatchFilter filter() const;
+};
+
+/// No bounds after a failure, which has been told.
+TimeBounds timeBoundsOf(Session& session);
+
+/// What --from, --to and --offset leave.
+core::OffsetRange askedOffsetsOf(const Arguments& arguments);
 
 } // namespace app

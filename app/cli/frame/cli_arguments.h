@@ -42,6 +42,8 @@ struct Arguments {
     std::optional<std::int64_t> producer = {};
     bool explain = false;
     bool readCommitted = false;
+    std::string order = {};
+    bool latestPerKey = false;
 
     // kafka-dump-log.
     std::vector<std::string> files = {};

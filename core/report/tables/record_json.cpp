@@ -273,8 +273,15 @@ RecordJson::RecordJson(const RowOrigin& origin, const InternalDecoder& decoder, 
 
 void RecordJson::beginBatch(const BatchHeader& batch, TxnOutcome outcome, bool crcValid)
 {
+    // Searches and merges call this for each record.
+    const bool hasSameStart = start_.size() > originBytes_ && batch.pos == batch_.pos && crcValid == crcValid_;
     batch_ = batch;
     outcome_ = outcome;
+    crcValid_ = crcValid;
+    if (hasSameStart) {
+        return;
+    }
+
     start_.resize(originBytes_);
     appendNumber(start_, batch.pos.value);
     start_ += crcValid ? R"(,"offset":)" : R"(,"crcValid":false,"offset":)";
@@ -283,8 +290,9 @@ void RecordJson::beginBatch(const BatchHeader& batch, TxnOutcome outcome, bool c
 void RecordJson::append(std::string& out, const Record& record, std::string_view ending)
 {
     Lines lines(*this, out);
-    lines.flush(lines.record<false>(lines.begin(), record));
-    out += ending;
+    char* const end =
+        isPlain() ? lines.record<true>(lines.begin(), record) : lines.record<false>(lines.begin(), record);
+    lines.flush(std::ranges::copy(ending, end).out);
 }
 
 DecodeOutcome RecordJson::appendAll(TextOut& out, BatchDecoder& decoder, Bytes log, const OffsetRange& range,
@@ -317,13 +325,16 @@ DecodeOutcome RecordJson::appendAll(TextOut& out, BatchDecoder& decoder, Bytes l
         };
     };
 
-    // Of the payload forms, only Decoded comes after Base64.
-    const bool plain = !batch_.isControl() && decoder_.neverDecodes() && payload_ <= PayloadForm::Base64;
-    DecodeOutcome outcome = plain ? decoder.decodeInline(log, batch_, sink(std::true_type()))
-                                  : decoder.decode(log, batch_, sink(std::false_type()));
+    DecodeOutcome outcome = isPlain() ? decoder.decodeInline(log, batch_, sink(std::true_type()))
+                                      : decoder.decode(log, batch_, sink(std::false_type()));
     lines.flush(end);
     out.lineEnd();
     return outcome;
+}
+
+bool RecordJson::isPlain() const
+{
+    return !batch_.isControl() && decoder_.neverDecodes() && payload_ != PayloadForm::Decoded;
 }
 
 bool RecordJson::appendDecoded(std::string& out, const Record& record) const

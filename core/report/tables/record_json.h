@@ -21,7 +21,7 @@ public:
 
     /// The records of a batch that fails its CRC get `"crcValid":false`.
     void beginBatch(const BatchHeader& batch, TxnOutcome outcome, bool crcValid = true);
-    /// A record of that batch, followed by `ending`: the closing brace, and whatever else the caller needs.
+    /// A record of that batch, followed by `ending`: the closing brace, and a few more bytes that the caller needs.
     void append(std::string& out, const Record& record, std::string_view ending);
     /// All its records that lie in `range`, as lines or as further elements of an array. `left` counts them down, and
     /// stops `out` at 0.
@@ -38,6 +38,8 @@ private:
         std::size_t length = 1;
     };
 
+    /// Nothing of the current batch is decoded.
+    bool isPlain() const;
     /// False if there is nothing to decode.
     bool appendDecoded(std::string& out, const Record& record) const;
 
@@ -45,6 +47,7 @@ private:
     PayloadForm payload_;
     BatchHeader batch_;
     TxnOutcome outcome_ = TxnOutcome::None;
+    bool crcValid_ = true;
     std::string start_;       // the members that all records of the batch share
     std::size_t originBytes_; // of start_
     RunningNumber offset_;

@@ -17,7 +17,7 @@ namespace {
 
 constexpr Column kRecordColumns[] = {
     {"path", ""},
-    {"dir", ""},
+    {"dir", CORE_TEXT("core", "PARTITION"), Align::Left, /*whenUsed=*/true},
     {"segment", ""},
     {"pos", CORE_TEXT("core", "BATCH AT")},
     {"size", ""},
@@ -154,11 +154,17 @@ void fillRecordRow(Row& row, const RowOrigin& origin, const BatchHeader& batch, 
     const bool asBytes = payload != PayloadForm::Hidden && payload != PayloadForm::Decoded;
     if (const auto internal = asBytes ? std::nullopt : decoder.read(record.key, record.value)) {
         fillSentence(row, *internal);
-    } else if (payload == PayloadForm::Decoded) {
+        return;
+    }
+
+    if (payload == PayloadForm::Decoded) {
         fillDecodedCells(row, record, decoder.schemas(), look.showsGuesses);
     } else {
         fillPayloadCell(row, record.key, RecordPart::Key, look);
         fillPayloadCell(row, record.value, RecordPart::Value, look);
+    }
+    if (look.marksTombstones && !record.value) {
+        row.shown(row.say(CORE_TEXT("core", "deleted"))).tone(Tone::Dim);
     }
 }
 
@@ -256,7 +262,7 @@ bool RecordRowWriter::append(TextOut& out, const BatchHeader& batch, TxnOutcome 
     }
     const auto appendText = [&](const Record& record) {
         if (range_.holds(record.offset.value)) {
-            appendLine(out, batch, /*crcValid=*/true, transaction, record);
+            appendLine(out.text(), batch, /*crcValid=*/true, transaction, record);
             countRow(out, left);
         }
         return !out.stopped();
@@ -277,10 +283,8 @@ bool RecordRowWriter::appendInnerMessages(TextOut& out, const BatchHeader& wrapp
         if (range_.holds(record.offset.value)) {
             const bool crcValid = !failsInnerCrc(wrapper, decoder_.stream(), record);
             hasUnverified = hasUnverified || !crcValid;
-            append(out, wrapper, crcValid, TxnOutcome::None, record);
-            if (--left == 0) {
-                out.stop();
-            }
+            append(out.text(), wrapper, crcValid, TxnOutcome::None, record);
+            countRow(out, left);
         }
         return !out.stopped();
     });
@@ -326,10 +330,8 @@ bool RecordRowWriter::appendIfInRange(TextOut& out, const UnverifiedRecord& foun
     if (!range_.holds(found.record.offset.value)) {
         return false;
     }
-    append(out, found.batch, /*crcValid=*/false, transaction, found.record);
-    if (--left == 0) {
-        out.stop();
-    }
+    append(out.text(), found.batch, /*crcValid=*/false, transaction, found.record);
+    countRow(out, left);
     return true;
 }
 
@@ -350,7 +352,7 @@ void RecordRowWriter::append(TextOut& out, const DamagedRange& range, std::uint6
     }
 }
 
-void RecordRowWriter::append(TextOut& out, const BatchHeader& batch, bool crcValid, TxnOutcome transaction,
+void RecordRowWriter::append(std::string& out, const BatchHeader& batch, bool crcValid, TxnOutcome transaction,
                              const Record& record)
 {
     if (format_.format() == OutputFormat::Text) {
@@ -358,19 +360,18 @@ void RecordRowWriter::append(TextOut& out, const BatchHeader& batch, bool crcVal
     } else {
         const bool lines = format_.format() == OutputFormat::Jsonl;
         json_.beginBatch(batch, transaction, crcValid);
-        json_.append(out.text() += lines ? "" : ",\n", record, lines ? "}\n" : "}");
+        json_.append(lines ? out : out += ",\n", record, lines ? "}\n" : "}");
     }
-    out.lineEnd();
 }
 
-void RecordRowWriter::appendLine(TextOut& out, const BatchHeader& batch, bool crcValid, TxnOutcome transaction,
+void RecordRowWriter::appendLine(std::string& out, const BatchHeader& batch, bool crcValid, TxnOutcome transaction,
                                  const Record& record)
 {
     fillRecordRow(row_, origin_, batch, transaction, record, internal_, look_);
-    format_.append(out.text(), row_);
+    format_.append(out, row_);
 
     // After the last column, so that the others keep their places.
-    const auto note = [&out](const std::string& text) { out.text().insert(out.text().size() - 1, "  [" + text + ']'); };
+    const auto note = [&out](const std::string& text) { out.insert(out.size() - 1, "  [" + text + ']'); };
     if (look_.isNarrow && look_.payload != PayloadForm::Hidden && !record.headers.empty()) {
         note(row_.cells()[kHeadersColumn].text);
     }

@@ -17,8 +17,10 @@ struct RecordLook {
     bool showsGuesses = false; // of serde_guess.h
     /// The key and the value follow the timestamp. Headers and an uncommitted state are noted behind them.
     bool isNarrow = false;
+    bool marksTombstones = false; // a null value shows as "deleted"
 };
 
+/// PARTITION, which has RowOrigin::dir, is shown only if it is given a width.
 std::span<const Column> recordColumns(const RecordLook& look);
 void fillUndecodableRow(Row& row, const RowOrigin& origin, const BatchHeader& batch, const DecodeOutcome& outcome);
 void fillMissingRecordsRow(Row& row, const RowOrigin& origin, const DamagedRange& range);
@@ -46,7 +48,7 @@ public:
     /// The row of a corrupt range.
     void append(TextOut& out, const DamagedRange& range, std::uint64_t& left);
     /// One record that a search has found.
-    void append(TextOut& out, const BatchHeader& batch, bool crcValid, TxnOutcome transaction, const Record& record);
+    void append(std::string& out, const BatchHeader& batch, bool crcValid, TxnOutcome transaction, const Record& record);
 
 private:
     bool appendInnerMessages(TextOut& out, const BatchHeader& wrapper, std::uint64_t& left);
@@ -54,7 +56,7 @@ private:
     void appendUnreadRest(TextOut& out, const BatchHeader& batch, const DecodeOutcome& outcome, std::uint64_t& left);
     bool meetsRange(const BatchHeader& batch) const;
     void appendRow(TextOut& out, std::uint64_t& left);
-    void appendLine(TextOut& out, const BatchHeader& batch, bool crcValid, TxnOutcome transaction,
+    void appendLine(std::string& out, const BatchHeader& batch, bool crcValid, TxnOutcome transaction,
                     const Record& record);
 
     Bytes log_;

@@ -1,0 +1,31 @@
+#pragma once
+// `records --order time` and `records --latest-per-key`. Both show what a topic holds rather than what its files do, so
+// they read one directory of each partition, and print one table.
+
+#include "app/cli/commands/record_selection.h"
+#include "app/cli/frame/cli_start_options.h"
+#include "core/report/tables/record_rows.h"
+
+namespace app {
+
+struct TopicListing {
+    core::RecordLook look = {};
+    core::BatchFilter search = {}; // of --key, --bytes or --filter
+    TimeBounds times = {};
+    std::optional<core::TimestampMs> start = {}; // of --timestamp
+};
+
+struct ListedRecords {
+    std::int64_t records = 0;
+    std::int64_t controlRecords = 0; // among them
+    bool hasUnverified = false;
+    std::vector<core::Text> notes = {};
+};
+
+bool listsAsTopic(const Arguments& arguments);
+
+/// Prints the rows of one or more targets, unless they are only to be counted. Failures are told.
+ListedRecords listAsTopic(Session& session, LazyCase& subject, std::vector<Target> targets,
+                          const TopicListing& listing);
+
+} // namespace app

@@ -1,0 +1,196 @@
+// The time of a row is the latest timestamp among the partition's rows up to it. Forwards, that is a running maximum.
+// Backwards it depends on rows that were not read, but only those can matter that are later than the first row that
+// was, and TimeMarks tells where they begin.
+//
+// With a rare filter, every page of a table would search the same stretch for the partition's next row. So the last
+// stretch without rows is remembered.
+
+#include "core/query/timed_partition.h"
+
+#include <algorithm>
+
+namespace core {
+
+namespace {
+
+constexpr std::int64_t kClockErrorMs = kMsPerDay;      // covers local time that was written as UTC
+constexpr std::int64_t kLatestRowTime = INT64_MAX - 2; // leaves room for the end of a partition and of the list
+constexpr std::uint64_t kFirstSeekBytes = std::uint64_t{16} << 10;
+constexpr std::uint64_t kLargestSeekBytes = std::uint64_t{8} << 20;
+
+} // namespace
+
+TimedPartition::TimedPartition(const RecordList& list, const ListQuery& query, std::size_t number,
+                               const PartitionDir* files, std::optional<TimestampMs> since, const RunContext& context)
+    : list_(list)
+    , query_(query)
+    , number_(number)
+    , files_(files)
+    , future_(context.clock().value + kClockErrorMs)
+{
+    if (files != nullptr) {
+        marks_.emplace(*files, [this](std::int64_t time, const RunContext& run) { return isStray(time, run); });
+    }
+    // A stray timestamp matches the filter too, so here none is ignored.
+    if (files != nullptr && since) {
+        start_ = TimeMarks(*files, [](std::int64_t, const RunContext&) { return false; }).before(since->value, context);
+    }
+    start_.partition = number;
+}
+
+/// One timestamp in microseconds, or from a wrong clock, would hold back the rest of its partition until all others
+/// have ended. So it does not count, unless the partition ends in the future too, as when all its timestamps are such.
+bool TimedPartition::isStray(std::int64_t time, const RunContext& context)
+{
+    if (time <= future_) {
+        return false;
+    }
+    if (!endsInFuture_) {
+        bool isInFuture = false;
+        const auto take = [&](const ListEntry& entry) {
+            isInFuture = entry.record != nullptr ? entry.record->timestamp.value > future_ : isInFuture;
+            return true;
+        };
+        const Result<ListEdge> last = list_.findBack(ListQuery(), end(), 1, context, UINT64_MAX, number_);
+        if (!last || !list_.read(ListQuery(), last.value().place, end(), context, take)) {
+            return true;
+        }
+        endsInFuture_ = isInFuture;
+    }
+    return !*endsInFuture_;
+}
+
+inline std::int64_t TimedPartition::timeOf(const ListEntry& entry, const RunContext& context)
+{
+    if (!entry.batch.crcValid || (entry.record == nullptr && entry.kind != ListEntry::Kind::Batch)) {
+        return -1;
+    }
+    const std::int64_t time =
+        (entry.record != nullptr ? entry.record->timestamp : entry.batch.header.maxTimestamp).value;
+    return time > future_ && isStray(time, context) ? -1 : std::clamp<std::int64_t>(time, -1, kLatestRowTime);
+}
+
+ListPlace TimedPartition::placeBefore(std::int64_t time, const RunContext& context)
+{
+    ListPlace place = marks_ && time >= 0 ? marks_->before(time, context) : ListPlace();
+    place.partition = number_;
+    return std::max(place, start_);
+}
+
+TimedPartition::Cursor TimedPartition::seek(const TimePlace& from, const RunContext& context)
+{
+    if (from.time > kLatestRowTime) {
+        return {.next = end(), .hasEnded = true};
+    }
+    const bool isAtOwnRow = from.place.partition == number_ && from.place > ListPlace{number_};
+    if (isAtOwnRow) {
+        return {.next = std::max(from.place, start_), .time = std::max<std::int64_t>(from.time, -1)};
+    }
+
+    // Among rows of the same time, those of a lower partition come first.
+    const std::int64_t time = from.time + (number_ < from.place.partition ? 1 : 0);
+    return {.next = placeBefore(time, context), .skipBelow = time};
+}
+
+void TimedPartition::read(Cursor& cursor, std::uint64_t bytes, const RunContext& context, const Sink& sink)
+{
+    if (cursor.next >= gapFrom_ && cursor.next < gapTo_) {
+        cursor.next = gapTo_;
+    }
+
+    bool hasRow = false;
+    const auto take = [&](const ListEntry& entry) {
+        hasRow = true;
+        cursor.time = std::max(cursor.time, timeOf(entry, context));
+        return cursor.time < cursor.skipBelow || sink(entry, cursor.time);
+    };
+    const Result<ListEdge> edge = list_.read(query_, cursor.next, end(), context, take, bytes);
+    if (!edge) {
+        cursor.hasEnded = true;
+        return;
+    }
+
+    cursor.hasEnded = edge.value().endsPartition || cursor.next == end();
+    const ListPlace next = cursor.hasEnded ? end() : edge.value().place;
+    if (!hasRow) {
+        rememberGap(cursor.next, next);
+    }
+    cursor.next = next;
+    cursor.unsearched += edge.value().unsearched;
+}
+
+void TimedPartition::rememberGap(const ListPlace& from, const ListPlace& to)
+{
+    const bool touchesKnownGap = from <= gapTo_ && gapFrom_ <= to && gapFrom_ < gapTo_;
+    gapFrom_ = touchesKnownGap ? std::min(gapFrom_, from) : from;
+    gapTo_ = touchesKnownGap ? std::max(gapTo_, to) : to;
+}
+
+ListPlace TimedPartition::firstAt(const TimePlace& from, const RunContext& context)
+{
+    std::optional<ListPlace> first;
+    Cursor cursor = seek(from, context);
+    for (std::uint64_t bytes = kFirstSeekBytes; !first && !cursor.hasEnded;
+         bytes *= bytes < kLargestSeekBytes ? 2 : 1) {
+        read(cursor, bytes, context, [&first](const ListEntry& entry, std::int64_t) {
+            first = entry.place;
+            return false;
+        });
+    }
+    return first.value_or(end());
+}
+
+std::vector<TimedPartition::Row> TimedPartition::rowsBefore(const ListPlace& to, std::size_t count,
+                                                            const RunContext& context)
+{
+    const ListPlace last = to > gapFrom_ && to <= gapTo_ ? gapFrom_ : to;
+    std::vector<Row> rows;
+    const auto takeRow = [&](const ListEntry& entry) {
+        rows.push_back({{timeOf(entry, context), entry.place}, entry.kind == ListEntry::Kind::Record});
+        return true;
+    };
+    if (last > start_) {
+        const Result<ListEdge> edge = list_.findBack(query_, last, count, context, UINT64_MAX, number_);
+        if (!edge || !list_.read(query_, std::max(edge.value().place, start_), last, context, takeRow)) {
+            return {};
+        }
+    }
+    if (rows.empty()) {
+        rememberGap(start_, to);
+        return rows;
+    }
+
+    // Leading rows without a timestamp are left to the next call, which has the rows that give them their time.
+    const auto firstTimed = std::ranges::find_if(rows, [](const Row& row) { return row.place.time >= 0; });
+    if (firstTimed != rows.end()) {
+        rows.erase(rows.begin(), firstTimed);
+    }
+
+    std::int64_t time = rows.front().place.time;
+    const auto takeEarlier = [&](const ListEntry& entry) {
+        time = std::max(time, timeOf(entry, context));
+        return true;
+    };
+    if (const ListPlace from = placeBefore(time + 1, context); from < rows.front().place.place) {
+        std::ignore = list_.read(query_, from, rows.front().place.place, context, takeEarlier);
+    }
+    for (Row& row : rows) {
+        time = std::max(time, row.place.time);
+        row.place.time = time;
+    }
+    return rows;
+}
+
+std::uint64_t TimedPartition::bytesBefore(const ListPlace& place) const
+{
+    if (files_ == nullptr || place >= end()) {
+        return bytes();
+    }
+    std::uint64_t before = place.pos;
+    for (const Segment& segment : files_->segments) {
+        before += segment.base < place.segment ? segment.log.size : 0;
+    }
+    return before;
+}
+
+} // namespace core
