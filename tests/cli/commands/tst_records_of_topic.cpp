@@ -1,0 +1,221 @@
+// `records --order time` and `records --latest-per-key`.
+
+#include <QTemporaryDir>
+#include <QTest>
+
+#include <filesystem>
+#include <fstream>
+#include <sstream>
+
+#include "tests/cli/cli_run.h"
+#include "tests/support/damage.h"
+#include "tests/support/fixtures.h"
+#include "tests/support/partition_builder.h"
+
+namespace {
+
+using test::Json;
+using Rows = std::vector<Json>;
+
+std::string consumedLogDir()
+{
+    return test::fixture("known/latest-per-key") + "/data";
+}
+
+test::CliRun runRecordsOf(const std::string& line)
+{
+    std::istringstream words("records " + line);
+    return test::runCli({std::istream_iterator<std::string>(words), {}});
+}
+
+Rows topicRowsOf(const std::string& line)
+{
+    return runRecordsOf(line + " --json --payload text").json().at("rows");
+}
+
+/// "a=1 b=deleted "
+std::string stateOf(const std::string& line)
+{
+    std::string state;
+    for (const Json& row : topicRowsOf(line + " --latest-per-key")) {
+        const Json& value = row.at("value");
+        state +=
+            row.at("key").get<std::string>() + '=' + (value.is_null() ? "deleted" : value.get<std::string>()) + ' ';
+    }
+    return state;
+}
+
+/// Takes the earliest of the partitions' next rows, again and again.
+Rows mergedByTime(const Rows& listing)
+{
+    std::map<std::string, std::deque<Json>> partitions;
+    for (const Json& row : listing) {
+        partitions[row.at("dir")].push_back(row);
+    }
+    Rows merged;
+    while (!partitions.empty()) {
+        const auto earliest = std::ranges::min_element(
+            partitions, {}, [](const auto& each) { return each.second.front().at("timestamp"); });
+        merged.push_back(earliest->second.front());
+        earliest->second.pop_front();
+        if (earliest->second.empty()) {
+            partitions.erase(earliest);
+        }
+    }
+    return merged;
+}
+
+/// One batch for each record, with the timestamps 1000000000000, 1000000000001 and so on.
+test::PartitionBuilder logOf(std::vector<test::BuiltRecord> records, std::int32_t partition = 0)
+{
+    test::PartitionBuilder builder("t", partition);
+    test::SegmentBuilder& segment = builder.rootFiles(false).segment();
+    for (test::BuiltRecord& record : records) {
+        record.timestamp = 1'000'000'000'000 + segment.nextOffset();
+        segment.batch({.records = {record}});
+    }
+    return builder;
+}
+
+} // namespace
+
+class TestRecordsOfTopic : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void theLatestAreWhatARealConsumerEndsWith()
+    {
+        const Json about = Json::parse(std::ifstream(consumedLogDir() + "/../about.json"));
+        const std::map<std::string, Json> answers = {{"", about.at("atEnd")},
+                                                     {" --read-committed --threads 1", about.at("atEnd")},
+                                                     {" --until " + about.at("until").dump(), about.at("atUntil")}};
+        for (const auto& [options, consumed] : answers) {
+            const Rows rows = topicRowsOf(consumedLogDir() + " --latest-per-key" + options);
+            QCOMPARE(rows.size(), consumed.size());
+            for (std::size_t i = 0; i < rows.size(); ++i) {
+                for (const char* const member : {"dir", "offset", "value"}) {
+                    QCOMPARE(rows[i].at(member), consumed[i].at(member));
+                }
+            }
+
+            const test::CliRun count = runRecordsOf(consumedLogDir() + " --latest-per-key --count" + options);
+            const auto deleted =
+                std::ranges::count_if(consumed, [](const Json& row) { return row["value"].is_null(); });
+            QCOMPARE(count.out, std::to_string(consumed.size()) + '\n');
+            QVERIFY(count.err.ends_with(" keys, " + std::to_string(deleted) + " of them deleted.\n"));
+            QVERIFY(count.err.find("accounts-2: read_committed consumers stop at offset 421") != std::string::npos);
+        }
+    }
+
+    void timeOrderOnlyMergesThePlainListing_data()
+    {
+        QTest::addColumn<std::string>("options");
+        for (const char* const options :
+             {"", " --read-committed", " --since 1741001379327", " --until 1741001379327", " --to 350", " --producer 1",
+              " --key user-7", " --filter aborted", " --bytes 7478", " --topic profiles", " --latest-per-key",
+              " --latest-per-key --filter tombstone"}) {
+            QTest::addRow("records%s", options) << consumedLogDir() + options;
+        }
+    }
+
+    void timeOrderOnlyMergesThePlainListing()
+    {
+        QFETCH(std::string, options);
+        const Rows expected = mergedByTime(topicRowsOf(options));
+        QVERIFY(expected.size() > 5);
+        options += " --order time";
+        QVERIFY(topicRowsOf(options) == expected);
+        QVERIFY(topicRowsOf(options + " --limit 5") == Rows(expected.begin(), expected.begin() + 5));
+        QVERIFY(topicRowsOf(options + " --last 5") == Rows(expected.end() - 5, expected.end()));
+        QCOMPARE(runRecordsOf(options + " --count").out, std::to_string(expected.size()) + '\n');
+        QCOMPARE(std::ranges::count(runRecordsOf(options + " --csv").out, '\r'), std::ssize(expected) + 1);
+    }
+
+    void corruptDataIsListedAsInThePlainListing()
+    {
+        test::FileMap files = logOf({{"a", "1"}, {"b", "2"}, {"c", "3"}, {"d", "4"}, {"e", "5"}}).files();
+        test::ByteVector& log = files.at("t-0/" + test::segmentName(0, ".log"));
+        test::flipBit(log, log.size() / 5 * 2 - 2);
+        test::zeroRange(log, log.size() / 5 * 3, 30);
+        const QTemporaryDir home;
+        test::writeFiles(home.path().toStdString(), files);
+
+        for (const char* const options : {"", " --filter corrupt", " --key a", " --since 1000000000001", " --to 1"}) {
+            const std::string line = home.path().toStdString() + "/t-0 --json --payload text" + options;
+            QCOMPARE(runRecordsOf(line + " --order time").json().at("rows"), runRecordsOf(line).json().at("rows"));
+        }
+        QVERIFY(runRecordsOf(home.path().toStdString() + " --order time --key a").err.find("could not be searched") !=
+                std::string::npos);
+    }
+
+    void aFilterBringsNoOlderRecordBack()
+    {
+        const QTemporaryDir home;
+        const std::string dir = home.path().toStdString();
+        test::writeFiles(
+            dir, logOf({{"a", "old"}, {"b", "old"}, {"", "old"}, {{}, "old"}, {"a", "new"}, {"b", {}}}).files());
+
+        QCOMPARE(stateOf(dir), "=old a=new b=deleted ");
+        QCOMPARE(stateOf(dir + " --filter value=old"), "=old ");
+        QCOMPARE(stateOf(dir + " --offset 0"), "");
+        QCOMPARE(stateOf(dir + " --since 1000000000003"), "a=new b=deleted ");
+        QCOMPARE(stateOf(dir + " --last 1"), "b=deleted ");
+        QCOMPARE(stateOf(dir + " --until 1000000000004"), "b=old =old a=new ");
+        QCOMPARE(stateOf(dir + " --to 1"), "a=old b=old ");
+
+        const test::CliRun table = runRecordsOf(dir + " --latest-per-key --payload text");
+        QVERIFY(table.out.ends_with(" deleted\n"));
+        QVERIFY(table.err.find("1 record has no key") != std::string::npos);
+    }
+
+    void corruptDataLeavesEarlierKeysInDoubt()
+    {
+        test::FileMap files = logOf({{"a", "1"}, {"b", "1"}, {"a", "2"}, {"b", "2"}}).files();
+        test::ByteVector& log = files.at("t-0/" + test::segmentName(0, ".log"));
+        test::flipBit(log, log.size() / 4 * 3 - 2);
+        const QTemporaryDir home;
+        const std::string dir = home.path().toStdString();
+        test::writeFiles(dir, files);
+
+        QCOMPARE(stateOf(dir), "a=1 b=2 ");
+        const std::string warning = runRecordsOf(dir + " --latest-per-key").err;
+        QVERIFY(warning.find("at offset 2") != std::string::npos && warning.find("(1 of 2)") != std::string::npos);
+        QCOMPARE(stateOf(dir + " --read-committed"), "a=1 b=1 ");
+    }
+
+    void oldFormatsHaveLatestRecordsToo()
+    {
+        test::PartitionBuilder builder("t");
+        test::SegmentBuilder& segment = builder.segment();
+        segment.batch({.magic = 0, .codec = core::CodecId::Gzip, .records = {{"a", "0"}, {"b", "0"}, {"c", "0"}}});
+        segment.batch(
+            {.magic = 1, .codec = core::CodecId::Gzip, .records = {{"b", "1", 5}, {"c", "1", 1'000'000'000'001}}});
+        const QTemporaryDir home;
+        test::writeFiles(home.path().toStdString(), builder.files());
+
+        QCOMPARE(stateOf(home.path().toStdString()), "a=0 b=1 c=1 ");
+        QCOMPARE(stateOf(home.path().toStdString() + " --until 1000000000000"), "a=0 c=0 b=1 ");
+    }
+
+    void eachPartitionIsReadOnce()
+    {
+        const QTemporaryDir home;
+        const std::string dir = home.path().toStdString();
+        const std::string deleted = dir + "/two/t-1." + std::string(32, 'a') + "-delete";
+        test::writeFiles(dir + "/two", logOf({{"a", "deleted topic"}}, 1).files());
+        std::filesystem::rename(dir + "/two/t-1", deleted);
+        test::writeFiles(dir + "/one", logOf({{"a", "behind"}}).files());
+        test::writeFiles(dir + "/two", logOf({{"a", "behind"}, {"a", "ahead"}}).files());
+        test::writeFiles(dir + "/one", logOf({{"a", "other"}}, 1).files());
+
+        const std::string both = dir + "/one " + dir + "/two";
+        QCOMPARE(stateOf(both), "a=ahead a=other ");
+        QCOMPARE(stateOf(deleted), "a=deleted topic ");
+        const test::CliRun run = runRecordsOf(both + " --order time --count");
+        QCOMPARE(run.out, "3\n");
+        QVERIFY(run.err.find("/two/t-0") != std::string::npos && run.err.find(deleted) != std::string::npos);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestRecordsOfTopic)
+#include "tst_records_of_topic.moc"

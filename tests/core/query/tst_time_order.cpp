@@ -1,0 +1,313 @@
+// From whichever place and side it is read, a TimeOrder gives the rows of a plain merge of the partitions.
+
+#include <QTemporaryDir>
+#include <QTest>
+
+#include <fmt/format.h>
+#include <random>
+
+#include "core/base/hash.h"
+#include "core/io/read_counter.h"
+#include "core/query/latest_records.h"
+#include "core/query/time_order.h"
+#include "core/segment/open.h"
+#include "tests/support/damage.h"
+#include "tests/support/partition_builder.h"
+
+namespace {
+
+constexpr std::int64_t kFirstTime = 1'700'000'000'000;
+constexpr std::int64_t kYear2100 = 4'102'444'800'000;
+
+using Places = std::vector<core::TimePlace>;
+
+core::RunContext contextIn2025(unsigned threads = 1)
+{
+    return {.threads = threads, .clock = [] { return core::TimestampMs{1'750'000'000'000}; }};
+}
+
+std::shared_ptr<const core::RecordList> topicIn(const std::shared_ptr<const core::Directory>& directory,
+                                                std::size_t partitions)
+{
+    const auto open = [directory](std::size_t number,
+                                  const core::RunContext&) -> core::Result<core::RecordList::Shared> {
+        const std::string dir = fmt::format("t-{}", number);
+        const auto partition = core::glancePartition(directory, dir, core::readRoot(*directory).value());
+        if (!partition) {
+            return partition.error();
+        }
+        return std::make_shared<const core::ListedPartition>(dir, partition.value(), core::InternalDecoder("t"));
+    };
+    return std::make_shared<const core::RecordList>(std::vector<std::string>(partitions), open);
+}
+
+/// Partitions of four segments in all formats. With `goesBack`, some timestamps are too early, too late or absent.
+test::FileMap randomTopic(unsigned seed, std::int32_t partitions, bool goesBack)
+{
+    std::mt19937 random(seed);
+    const auto below = [&random](unsigned end) { return static_cast<std::int64_t>(random() % end); };
+    const auto errorOf = [&](std::int64_t time) {
+        const std::array<std::int64_t, 4> wrong = {time - 3000, time - 10, time + 400, -1};
+        return goesBack && below(12) == 0 ? wrong.at(random() % wrong.size()) : time;
+    };
+
+    test::FileMap files;
+    for (std::int32_t partition = 0; partition < partitions; ++partition) {
+        test::PartitionBuilder builder("t", partition);
+        builder.rootFiles(false).indexOptions({.interval = 300, .deepTimeOffsets = partition == 1});
+        std::int64_t time = kFirstTime + below(500);
+        for (int segment = 0; segment < 4; ++segment) {
+            test::SegmentBuilder& log = builder.segment();
+            for (std::int64_t batches = 5 + below(25); batches > 0; --batches) {
+                test::BuiltBatch batch{.magic = static_cast<std::int8_t>(partition == 2 ? std::min(segment, 2) : 2),
+                                       .codec = below(3) == 0 ? core::CodecId::Gzip : core::CodecId::None};
+                for (std::int64_t records = 1 + below(6); records > 0; --records) {
+                    time += below(3) * 10; // many are equal
+                    batch.records.push_back({fmt::format("k{}", below(60)), std::string(80, 'v'), errorOf(time)});
+                }
+                batch.appendTime = partition == 3 ? std::optional(time) : std::nullopt;
+                log.batch(batch);
+            }
+        }
+        files.merge(builder.files());
+    }
+    return files;
+}
+
+/// Takes the earliest of the partitions' next rows, again and again.
+Places plainMerge(const core::RecordList& list, const core::ListQuery& query)
+{
+    std::vector<std::deque<core::TimePlace>> partitions(list.names().size());
+    std::ignore = list.read(query, {}, list.end(), {}, [&](const core::ListEntry& entry) {
+        const bool hasTime = entry.record != nullptr && entry.batch.crcValid;
+        partitions[entry.place.partition].push_back({hasTime ? entry.record->timestamp.value : -1, entry.place});
+        return true;
+    });
+
+    Places merged;
+    for (std::erase(partitions, std::deque<core::TimePlace>()); !partitions.empty();
+         std::erase(partitions, std::deque<core::TimePlace>())) {
+        auto& earliest = *std::ranges::min_element(partitions, {}, [](const auto& rows) { return rows.front().time; });
+        merged.push_back(earliest.front());
+        merged.back().time = std::max(merged.back().time, merged.size() > 1 ? merged[merged.size() - 2].time : -1);
+        earliest.pop_front();
+    }
+    return merged;
+}
+
+void compareWithPlainMerge(const std::shared_ptr<const core::RecordList>& list, const core::ListQuery& query)
+{
+    const core::RunContext context = contextIn2025();
+    const Places expected = plainMerge(*list, query);
+    QVERIFY(expected.size() > 3);
+    QVERIFY(core::TimeOrder(list, query).after({}, SIZE_MAX, contextIn2025(3)).value() == expected);
+
+    // Jumps come first, while nothing is known about the segments.
+    const core::TimeOrder order(list, query);
+    for (std::size_t row = 0; row < expected.size(); row += 1 + expected.size() / 12) {
+        for (const core::TimePlace& place : {core::TimePlace::at(expected[row].time), expected[row]}) {
+            const auto at = std::ranges::lower_bound(expected, place);
+            QVERIFY(order.after(place, 9, context).value() == Places(at, at + std::min(9L, expected.end() - at)));
+            QVERIFY(order.before(place, 9, context).value() == Places(at - std::min(9L, at - expected.begin()), at));
+        }
+        QVERIFY(order.placeOf(expected[row].place, context).value() == expected[row]);
+    }
+
+    Places forwards;
+    Places backwards;
+    for (std::size_t page = 0; page <= expected.size() / 170 + 1; ++page) {
+        const Places next = order.after(page == 0 ? core::TimePlace() : forwards.back().next(), 170, context).value();
+        forwards.insert(forwards.end(), next.begin(), next.end());
+        const Places before =
+            order.before(page == 0 ? core::TimePlace::end() : backwards.front(), 170, context).value();
+        backwards.insert(backwards.begin(), before.begin(), before.end());
+    }
+    QVERIFY(forwards == expected);
+    QVERIFY(backwards == expected);
+
+    Places read(expected.size());
+    QVERIFY(order.read(expected, context, [&](std::size_t row, const core::ListEntry& entry) {
+        read[row] = {expected[row].time, entry.place};
+    }));
+    QVERIFY(read == expected);
+}
+
+std::string partitionsInOrder(const std::vector<std::vector<std::int64_t>>& times)
+{
+    test::FileMap files;
+    for (std::size_t partition = 0; partition < times.size(); ++partition) {
+        test::PartitionBuilder builder("t", static_cast<std::int32_t>(partition));
+        for (const std::int64_t time : times[partition]) {
+            builder.segment().batch({.records = {{.timestamp = time}}});
+        }
+        files.merge(builder.rootFiles(false).files());
+    }
+
+    const core::TimeOrder order(topicIn(core::memoryDirectory(files), times.size()), {});
+    const Places rows = order.after({}, SIZE_MAX, contextIn2025()).value();
+    std::string text = order.before(core::TimePlace::end(), SIZE_MAX, contextIn2025()).value() == rows ? "" : "differ ";
+    for (const core::TimePlace& row : rows) {
+        text += std::to_string(row.place.partition);
+    }
+    return text;
+}
+
+} // namespace
+
+class TestTimeOrder : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void equalsAPlainMerge()
+    {
+        for (unsigned seed = 0; seed < 3; ++seed) {
+            // The last partition cannot be opened.
+            const auto list = topicIn(core::memoryDirectory(randomTopic(seed, 4, /*goesBack=*/true)), 5);
+            compareWithPlainMerge(list, {});
+            compareWithPlainMerge(list, {core::parseBatchFilter("key = k7").filter});
+            compareWithPlainMerge(list, {.latest = core::findLatestRecords(*list, {}, {}).value()});
+        }
+    }
+
+    void corruptDataKeepsItsTurn()
+    {
+        test::FileMap files = randomTopic(3, 2, /*goesBack=*/true);
+        for (auto& [name, bytes] : files) {
+            if (name.ends_with(".log")) {
+                test::zeroRange(bytes, bytes.size() / 3, 150);
+                test::flipBit(bytes, bytes.size() * 2 / 3);
+                test::cutTo(bytes, bytes.size() - 7);
+            }
+        }
+        compareWithPlainMerge(topicIn(core::memoryDirectory(files), 2), {});
+    }
+
+    void wrongIndexesHideNoRecord_data()
+    {
+        QTest::addColumn<std::string>("suffix");
+        QTest::addColumn<std::string>("fault");
+        for (const char* const suffix : {".timeindex", ".index"}) {
+            for (const char* const fault : {"empty", "cut", "garbage", "padded", "of the first segment"}) {
+                QTest::addRow("%s %s", suffix, fault) << std::string(suffix) << std::string(fault);
+            }
+        }
+    }
+
+    void wrongIndexesHideNoRecord()
+    {
+        QFETCH(std::string, suffix);
+        QFETCH(std::string, fault);
+        test::FileMap files = randomTopic(4, 2, /*goesBack=*/false);
+        const test::ByteVector first = files.at("t-0/" + test::segmentName(0, suffix));
+        for (auto& [name, bytes] : files) {
+            test::ByteVector padded = bytes;
+            test::appendZeros(padded, 2400);
+            const std::map<std::string, test::ByteVector> wrong = {
+                {"empty", {}},
+                {"cut", {bytes.begin(), bytes.begin() + std::min(24L, std::ssize(bytes))}},
+                {"garbage", test::garbage(240)},
+                {"padded", padded},
+                {"of the first segment", first}};
+            bytes = name.ends_with(suffix) ? wrong.at(fault) : bytes;
+        }
+        compareWithPlainMerge(topicIn(core::memoryDirectory(files), 2), {});
+    }
+
+    void oneTimestampInTheFutureHoldsNothingBack()
+    {
+        QCOMPARE(partitionsInOrder({{10, kYear2100, 30, 50}, {20, 40, 60}}), "0010101");
+        QCOMPARE(partitionsInOrder({{10, INT64_MAX, 30}, {20, 40}}), "00101");
+        // Where timestamps rise, they all count.
+        QCOMPARE(partitionsInOrder({{10, kYear2100, kYear2100 + 2}, {20, kYear2100 + 1, INT64_MAX}}), "010101");
+    }
+
+    void aJumpReadsOnlyTheSegmentsAroundItsTime()
+    {
+        const QTemporaryDir home;
+        for (std::int32_t partition = 0; partition < 3; ++partition) {
+            test::PartitionBuilder builder("t", partition);
+            for (std::int64_t segment = 0; segment < 10; ++segment) {
+                test::SegmentBuilder& log = builder.segment().timestamps(kFirstTime + 1000 * segment, 1);
+                for (int batch = 0; batch < 100; ++batch) {
+                    log.records(10, 100);
+                }
+            }
+            test::writeFiles(home.path().toStdString(), builder.rootFiles(false).files());
+        }
+        const core::TimeOrder order(topicIn(core::openPath(home.path().toStdString()).value().directory, 3), {});
+
+        core::ReadCounter counter;
+        const auto logsRead = [&counter] {
+            std::set<std::string> names;
+            for (const auto& [path, bytes] : counter.take()) {
+                if (path.ends_with(".log") && bytes > 0) {
+                    names.insert(path.substr(path.rfind('/') + 1));
+                }
+            }
+            return names;
+        };
+        QCOMPARE(order.after({}, 50, contextIn2025()).value().size(), 50U);
+        QVERIFY(logsRead() == std::set{test::segmentName(0, ".log")});
+
+        const auto time = core::TimePlace::at(kFirstTime + 6500);
+        QCOMPARE(order.after(time, 50, contextIn2025()).value().front().time, time.time);
+        QCOMPARE(order.before(time, 50, contextIn2025()).value().back().time, time.time - 1);
+        QVERIFY(logsRead() == std::set{test::segmentName(6000, ".log")});
+        QVERIFY(std::abs(order.shareOf(time, contextIn2025()).value() - 0.65) < 0.01);
+        QVERIFY(std::abs(order.placeAt(0.65, contextIn2025()).value().time - time.time) <= 10);
+    }
+
+    void aStopEndsTheMerge()
+    {
+        const core::TimeOrder order(topicIn(core::memoryDirectory(randomTopic(5, 4, /*goesBack=*/false)), 4), {});
+        const std::size_t all = order.after({}, SIZE_MAX, contextIn2025()).value().size();
+        const std::stop_source stop;
+        std::size_t taken = 0;
+        const auto merged = order.merge(
+            {}, {.stop = stop.get_token()}, [](const core::ListEntry&, std::string& out) { out += 'r'; },
+            [&](const core::MergedRow&) {
+                std::stop_source(stop).request_stop();
+                return ++taken > 0;
+            });
+        QVERIFY(!merged && merged.error().code == core::Errc::Cancelled && taken < all / 2);
+        QCOMPARE(order.after({}, SIZE_MAX, contextIn2025()).value().size(), all);
+    }
+
+    void theKeyTableKeepsTheLastRecordOfEachKey()
+    {
+        // Keys of every length up to three words, which differ in one byte or only in their length.
+        core::KeyTable table;
+        std::vector<core::KeyedRecord> records;
+        std::map<std::string, core::LatestRecord> expected;
+        for (std::uint64_t place = 0; place < 40'000; ++place) {
+            const std::uint64_t dice = core::mixed(place);
+            std::string key(dice % 25, '\0');
+            if (!key.empty()) {
+                key[(dice >> 8U) % key.size()] = static_cast<char>((dice >> 16U) % 64);
+            }
+            records.push_back(table.hashed(std::as_bytes(std::span(key)), place, place % 3 == 0));
+            expected[key] = {place, expected.contains(key) ? expected[key].earlier + 1 : 0, place % 3 == 0};
+        }
+        QVERIFY(!core::KeyTable().add(records, expected.size() - 1));
+        QVERIFY(table.add(records, expected.size()));
+
+        const std::vector<core::LatestRecord> latest = std::move(table).takeLatest();
+        QCOMPARE(latest.size(), expected.size());
+        for (const auto& [key, record] : expected) {
+            const auto found = std::ranges::lower_bound(latest, record.place, {}, &core::LatestRecord::place);
+            QVERIFY(found != latest.end() && found->place == record.place);
+            QVERIFY(found->earlier == record.earlier && found->isTombstone == record.isTombstone);
+        }
+    }
+
+    void theLimitOnKeysCountsAllPartitions()
+    {
+        const auto list = topicIn(core::memoryDirectory(randomTopic(6, 2, /*goesBack=*/false)), 2);
+        const auto keys = static_cast<std::size_t>(core::findLatestRecords(*list, {}, {}).value()->keys());
+        QVERIFY(core::findLatestRecords(*list, {.mostKeys = keys}, {}));
+        QCOMPARE(core::findLatestRecords(*list, {.mostKeys = keys - 1}, {}).error().code, core::Errc::Refused);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestTimeOrder)
+#include "tst_time_order.moc"
