@@ -49,7 +49,7 @@ struct WideText {
     }
 };
 
-/// Without a byte order mark, the zeros beside ASCII characters show it. Shorter values may be binary numbers.
+/// Without a byte order mark, the zeros beside ASCII characters show it. Short values may be binary numbers.
 std::optional<WideText> guessWideText(Bytes bytes)
 {
     constexpr std::size_t kFewestUnmarkedUnits = 5;
@@ -58,7 +58,8 @@ std::optional<WideText> guessWideText(Bytes bytes)
     }
     const auto start = loadBe<std::uint16_t>(bytes.data());
     if (start == 0xfeff || start == 0xfffe) {
-        return WideText{.units = bytes.subspan(2), .isBigEndian = start == 0xfeff};
+        const WideText marked{.units = bytes.subspan(2), .isBigEndian = start == 0xfeff};
+        return bytes.size() > sizeof(std::int64_t) || marked.beginsWithAscii(1) ? std::optional(marked) : std::nullopt;
     }
     const WideText text{.units = bytes, .isBigEndian = bytes[0] == std::byte{0}};
     const bool hasZero = text.isBigEndian || bytes[1] == std::byte{0};

@@ -9,6 +9,7 @@
 #include "core/report/text/append.h"
 #include "core/report/text/control_text.h"
 #include "core/report/text/schema_text.h"
+#include "core/schema/known_headers.h"
 #include "core/schema/value_format.h"
 
 namespace core {
@@ -74,7 +75,11 @@ void appendHeadersText(std::string& out, const Record& record, PayloadForm paylo
             }
             appendPayloadText(out, header.key, payload);
             out += '=';
-            appendPayloadText(out, header.value, payload);
+            if (const auto known = payload == PayloadForm::Decoded ? readKnownHeader(header) : std::nullopt) {
+                out += known->text();
+            } else {
+                appendPayloadText(out, header.value, payload);
+            }
         }
     }
 }
