@@ -115,7 +115,8 @@ the CRC\-32C (Castagnoli) of the bytes, as eight hexadecimal digits. Equal bytes
 else about them, but short or guessable content can be guessed from it.
 .PP
 With \fB\-\-payload=text\fR bytes that are UTF\-8 are JSON strings; other bytes are {"base64": "..."}. The other forms are
-{"hex": "..."} and {"base64": "..."}, and without the option {"hash": "..."}.
+{"hex": "..."} and {"base64": "..."}, and without the option {"hash": "..."}. \fB\-\-payload=decoded\fR adds the member
+"decoded", and \fBrecords \-\-payload=raw\fR writes only the value of one record, as it is stored.
 .PP
 Records of internal topics (__consumer_offsets, __transaction_state, __share_group_state, __cluster_metadata and
 __remote_log_metadata) are decoded and shown without the option too. Credentials and what clients put into their commits

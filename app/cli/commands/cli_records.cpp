@@ -99,6 +99,9 @@ public:
         , format_(session.rowFormat(core::recordColumns(look_)))
         , left_(session.arguments().limit.value_or(kNoLimit))
     {
+        if (session.arguments().payload == "raw") {
+            raw_.emplace(session);
+        }
     }
 
     /// False after a failure, which has been told.
@@ -124,6 +127,11 @@ public:
             session_.failUsage(CORE_TEXT("core", "--csv cannot be combined with --count, --json or --jsonl"));
             return false;
         }
+        if (raw_ && (arguments.count || arguments.csv || !session_.document().isText())) {
+            session_.failUsage(
+                CORE_TEXT("core", "--payload raw cannot be combined with --count, --csv, --json or --jsonl"));
+            return false;
+        }
         noteOffsetHabits(session_);
         times_ = timeBoundsOf(session_);
         if (session_.failed()) {
@@ -137,7 +145,7 @@ public:
         if (searches > 0 ? !wanted_ : !case_.readSchemaFiles()) {
             return false;
         }
-        // Only a search hands over single records, which a count and CSV need.
+        // Only a search hands over single records, which a count, CSV and a raw value need.
         const core::BatchFilter times = times_.filter();
         if (!listsAsTopic(arguments) && (!times.empty() || (!wanted_ && !printsTable()))) {
             wanted_ = searchAsFilter().narrowedBy(times);
@@ -145,7 +153,14 @@ public:
         return true;
     }
 
-    bool printsTable() const { return !session_.arguments().count && !session_.arguments().csv; }
+    bool printsTable() const { return !session_.arguments().count && !session_.arguments().csv && !raw_; }
+
+    void writeRawValue()
+    {
+        if (raw_) {
+            raw_->write();
+        }
+    }
 
     void printCount()
     {
@@ -208,7 +223,7 @@ public:
     void listTogether(std::vector<Target> targets)
     {
         const ListedRecords listed = listAsTopic(session_, case_, std::move(targets),
-                                                 {.look = look_, .search = searchAsFilter(), .times = times_, .start = since_});
+                                                 {.look = look_, .search = searchAsFilter(), .times = times_, .start = since_, .raw = raw_ ? &*raw_ : nullptr});
         matches_ = listed.records;
         controlRecords_ = listed.controlRecords;
         marked_ = listed.hasUnverified;
@@ -217,7 +232,7 @@ public:
 
     void warnOfMarks()
     {
-        if (marked_) {
+        if (marked_ && !raw_) { // a raw value has its own warning
             addNote(printsTable() ? core::unverifiedRecordsWarning()
                                   : core::sentence(CORE_TEXT("core", "Some of these records are in corrupt data, and "
                                                                      "may be wrong. Run seglens check for details.")));
@@ -233,7 +248,7 @@ public:
 private:
     static constexpr std::uint64_t kNoLimit = ~std::uint64_t{0};
 
-    bool goOn() const { return left_ > 0 && !session_.mustEnd(); }
+    bool goOn() const { return left_ > 0 && !session_.mustEnd() && !(raw_ && raw_->hasSeveral()); }
 
     core::BatchFilter searchAsFilter() const
     {
@@ -383,6 +398,8 @@ private:
         } else if (session_.arguments().csv) {
             out.text() += core::exportRecord(core::ExportFormat::Csv, hit, decoder_, target.heading());
             out.lineEnd();
+        } else if (raw_) {
+            raw_->take(RawValue::rowOf(hit));
         }
     }
 
@@ -573,6 +590,7 @@ private:
     std::optional<core::TailStart> tail_; // with --last, unless the log has no more records than that
     core::InternalDecoder decoder_{std::string_view()};
     std::uint64_t left_;
+    std::optional<RawValue> raw_;
     std::optional<core::TxnOutcomes> outcomes_;
     std::optional<core::CommittedReader> consumer_; // with --read-committed
     std::string waitingTitle_;                      // of the current table, until it has a row
@@ -626,6 +644,10 @@ void runRecords(Session& session)
     // The count of a part would pass for the whole.
     if (session.arguments().count && !session.failed() && !session.mustEnd()) {
         records.printCount();
+    }
+    // What could not be read may have a second record.
+    if (!session.failed() && !session.mustEnd()) {
+        records.writeRawValue();
     }
     records.warnOfMarks();
     if (records.isBlank() && session.document().isText() && !session.failed() && !session.mustEnd()) {

@@ -132,7 +132,7 @@ struct TopicLook {
     core::RecordLook records;
     core::RowFormat format;
 
-    bool isTable() const { return !arguments.count && !arguments.csv; }
+    bool isTable() const { return !arguments.count && !arguments.csv && listing.raw == nullptr; }
 };
 
 class PartitionRenderer {
@@ -179,12 +179,14 @@ private:
         }
         if (look_.isTable()) {
             writer_->append(out, batch, isVerified, entry.batch.transaction, *entry.record);
-        } else if (look_.arguments.csv) {
+        } else if (!look_.arguments.count) {
             core::SearchHit hit{.place = core::placeOf(*entry.segment, entry.log, batch, *entry.record),
                                 .record = entry.record,
                                 .crcValid = isVerified};
             hit.place.transaction = entry.batch.transaction;
-            out += core::exportRecord(core::ExportFormat::Csv, hit, entry.partition->decoder, target_.heading());
+            out += look_.listing.raw != nullptr
+                       ? RawValue::rowOf(hit)
+                       : core::exportRecord(core::ExportFormat::Csv, hit, entry.partition->decoder, target_.heading());
         }
     }
 
@@ -438,6 +440,11 @@ private:
         if (kind == RowKind::UnlistedCorruption) {
             corruptPartitions_.insert(row.partition);
             return true;
+        }
+        if (RawValue* const raw = look_.listing.raw) {
+            raw->take(row.text.substr(1));
+            left_ = raw->hasSeveral() ? 0 : left_ - 1;
+            return left_ > 0;
         }
 
         text_ += row.text.substr(1);

@@ -2,6 +2,7 @@
 // `records --order time` and `records --latest-per-key`. Both show what a topic holds rather than what its files do, so
 // they read one directory of each partition, and print one table.
 
+#include "app/cli/commands/raw_value.h"
 #include "app/cli/commands/record_selection.h"
 #include "app/cli/frame/cli_start_options.h"
 #include "core/report/tables/record_rows.h"
@@ -13,6 +14,7 @@ struct TopicListing {
     core::BatchFilter search = {}; // of --key, --bytes or --filter
     TimeBounds times = {};
     std::optional<core::TimestampMs> start = {}; // of --timestamp
+    RawValue* raw = nullptr;                     // takes the records instead of the table
 };
 
 struct ListedRecords {

@@ -90,11 +90,15 @@ CommandSpec recordsSpec()
          .target = &Arguments::csv,
          .help = CORE_TEXT("core", "Print CSV, including keys, values and headers")},
     };
+    Options payloads = decodedPayload();
+    payloads.front().choices.push_back("raw");
+    payloads.front().help = CORE_TEXT("core", "Show keys, values and headers as text, hex, base64 or decoded (default: "
+                                              "sizes and a hash); raw writes only the value of one record, as stored");
     return {.name = "records",
             .help = CORE_TEXT("core", "List records: all, or by offset, time, key, content or producer"),
             .positionalHelp = kPathHelp,
             .options = joined({range(), own, searching(), limit(CORE_TEXT("core", "Print at most N rows")),
-                               decodedPayload(), output(), threads()})};
+                               payloads, output(), threads()})};
 }
 
 CommandSpec indexSpec()

@@ -133,7 +133,7 @@ constexpr OptionHabit kOptionHabits[] = {
     {"", "--format --encoding", "hex", "--payload hex"},
     {"", "--base64", "", "--payload base64"},
     {"", "--no-color --no-colour", "", "--color never"},
-    {"records find", "--payload", "json avro protobuf string utf8 raw", "--payload decoded"},
+    {"records find", "--payload", "json avro protobuf msgpack cbor bson string utf8 raw", "--payload decoded"},
     {"records", "-f --format", "<format>", "",
      CORE_TEXT("core", "%1 There is no format string: to choose fields, add --csv, or --jsonl and use jq.")},
     {"records",
