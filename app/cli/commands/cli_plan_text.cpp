@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 
+#include "core/base/paragraph.h"
 #include "core/health/replicas/replica_phrases.h"
 #include "core/io/path.h"
 #include "core/offsets/account_text.h"
@@ -16,6 +17,7 @@
 #include "core/report/plan/plan_actions.h"
 #include "core/report/plan/plan_advice.h"
 #include "core/report/plan/startup_loss.h"
+#include "core/report/sheets/sheet.h"
 #include "core/report/text/readable.h"
 
 namespace app {
@@ -47,7 +49,7 @@ void printUnlisted(Session& session, const std::string& indent, const core::Text
 {
     if (!unlisted.empty()) {
         const core::Text hint = core::sentence(CORE_TEXT("core", "Add --verbose for the full list."));
-        printPlanLine(session, indent, core::joinedParagraph({unlisted, hint}));
+        printPlanLine(session, indent, core::followedBy(unlisted, hint));
     }
 }
 
@@ -118,9 +120,7 @@ core::Text sumInPlanPhrase(const core::Account& account, const core::AffectedPar
 {
     core::Text sum;
     for (const core::SumPart& part : core::sumParts(account)) {
-        const core::Text words = core::partInPlanPhrase(account, part);
-        sum = sum.empty() ? words
-                          : core::sentence(CORE_TEXT("core", "%1, %2"), {core::arg::text(sum), core::arg::text(words)});
+        sum = core::cell::list({sum, core::partInPlanPhrase(account, part)});
     }
 
     // The sum calls these records readable, so without them the log would look sound.
@@ -228,7 +228,7 @@ void printStartupLoss(Session& session, const core::PlanSummary& summary)
     // With --output, the plan repairs a copy, and the broker's own files stay in danger.
     const bool repairsInPlace = session.arguments().outputDir.empty();
     const core::Text outcome = repairsInPlace ? core::startupLossOutcomeSentence(summary) : core::Text();
-    printPlanLine(session, "", core::joinedParagraph({danger, outcome}), core::Tone::Bad);
+    printPlanLine(session, "", core::followedBy(danger, outcome), core::Tone::Bad);
     session.document().line();
 }
 

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 #include <numeric>
 
+#include "core/base/paragraph.h"
 #include "core/fetch/effect_text.h"
 
 namespace core {
@@ -235,27 +236,22 @@ std::optional<std::size_t> dueEntriesOfWorstFile(const SegmentIndexHealth& segme
     return lacksEntries && which != IndexFile::TxnIndex ? profile.of(which).expectedEntries : std::nullopt;
 }
 
-Text followedBySentence(const Text& first, const Text& second)
-{
-    return sentence(CORE_TEXT("core", "%1 %2"), {arg::text(first), arg::text(second)});
-}
-
 } // namespace
 
 Text DensityVerdict::paragraph() const
 {
-    return std::accumulate(details.begin(), details.end(), headline, followedBySentence);
+    return std::accumulate(details.begin(), details.end(), headline, followedBy);
 }
 
 Text StallNote::paragraph() const
 {
-    return followedBySentence(cause, effect);
+    return followedBy(cause, effect);
 }
 
 Text DensityVerdicts::paragraphOf(IndexFile file) const
 {
     const bool hasStall = file == IndexFile::TimeIndex && !stalls.empty();
-    return hasStall ? followedBySentence(of(file).paragraph(), stalls.front().paragraph()) : of(file).paragraph();
+    return hasStall ? followedBy(of(file).paragraph(), stalls.front().paragraph()) : of(file).paragraph();
 }
 
 DensityVerdicts judgeDensity(const IndexHealth& health, const ProfileOfRow& profileOf, TimestampMs earlierTime)

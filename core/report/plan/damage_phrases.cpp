@@ -10,6 +10,7 @@
 #include <array>
 #include <cstring>
 
+#include "core/health/model/loss_words.h"
 #include "core/health/replicas/replica_phrases.h"
 
 namespace core {
@@ -79,10 +80,7 @@ RecordCount countOf(std::span<const DamagedRecords> ranges)
 
 Text recordsPhrase(RecordCount count)
 {
-    if (count.onlyRecords) {
-        return Text{{CORE_TEXT_N("core", "%n records"), "%n record"}, {}, count.offsets};
-    }
-    return Text{{CORE_TEXT_N("core", "up to %n records"), "up to %n record"}, {}, count.offsets};
+    return recordCountPhrase(count.offsets, /*isUpperBound=*/!count.onlyRecords);
 }
 
 Text recordsOrOffsetsPhrase(RecordCount count)

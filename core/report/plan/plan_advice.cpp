@@ -9,6 +9,7 @@
 
 #include <algorithm>
 
+#include "core/base/paragraph.h"
 #include "core/health/replicas/replica_phrases.h"
 #include "core/report/plan/damage_phrases.h"
 
@@ -190,7 +191,7 @@ private:
         if (std::string fetch = remainder_.fetchCommand(first); !fetch.empty()) {
             commands.push_back(std::move(fetch));
         }
-        addHowToUseASource(joinedParagraph({situation, action}), std::move(commands), "COPY");
+        addHowToUseASource(followedBy(situation, action), std::move(commands), "COPY");
     }
 
     void addHowToUseABackup()
@@ -204,7 +205,7 @@ private:
             sentence(fromBackup_.planAcceptsLoss
                          ? CORE_TEXT("core", "Before you run this plan, look for one, and try it with --replica.")
                          : CORE_TEXT("core", "If you have one, pass it with --replica."));
-        addHowToUseASource(joinedParagraph({situation, action}), /*commands=*/{}, "BACKUP");
+        addHowToUseASource(followedBy(situation, action), /*commands=*/{}, "BACKUP");
     }
 
     /// `placeholder` stands for the path of the source in a command.
@@ -217,7 +218,7 @@ private:
         } else if (!commands.empty()) {
             introduction = sentence(CORE_TEXT("core", "For example:"));
         }
-        advice_.push_back({.text = joinedParagraph({text, introduction}), .commands = std::move(commands)});
+        advice_.push_back({.text = followedBy(text, introduction), .commands = std::move(commands)});
     }
 
     /// This is the alternative to the replica or backup that the last paragraph has asked for.
@@ -241,7 +242,7 @@ private:
 
         PlanAdvice& last = advice_.back();
         if (last.commands.empty()) {
-            last.text = joinedParagraph({last.text, alternative});
+            last.text = followedBy(last.text, alternative);
         } else {
             advice_.push_back({.text = alternative});
         }

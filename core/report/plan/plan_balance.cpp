@@ -10,6 +10,7 @@
 
 #include <algorithm>
 
+#include "core/base/paragraph.h"
 #include "core/fetch/fetch_effect.h"
 #include "core/health/affected/finding_offsets.h"
 #include "core/health/replicas/replica_phrases.h"
@@ -17,6 +18,7 @@
 #include "core/report/plan/damage_phrases.h"
 #include "core/report/plan/listed_in_plan.h"
 #include "core/report/plan/plan_remainder.h"
+#include "core/server_log/quote_text.h"
 
 namespace core {
 
@@ -252,16 +254,14 @@ private:
         for (const CopiedBatches& copy : summary_.copies) {
             lines.push_back(lines_.copyLine(copy, /*namesTarget=*/!hasCopies_));
             proven.push_back(
-                joinedParagraph({lines.back(), sentence(CORE_TEXT("core", "Every CRC is valid.")), copy.proof}));
+                sentencesAsOneText({lines.back(), sentence(CORE_TEXT("core", "Every CRC is valid.")), copy.proof}));
         }
 
         constexpr std::size_t kMostInText = 2;
         const std::size_t inText = listedRowsOf(lines.size(), kMostInText);
-        for (const Text& line : std::span(lines).first(inText)) {
-            balance_.restored.text = joinedParagraph({balance_.restored.text, line});
-        }
-        balance_.restored.text =
-            joinedParagraph({balance_.restored.text, unlistedRangesSentence(lines.size() - inText)});
+        const Text unlisted = unlistedRangesSentence(lines.size() - inText);
+        lines.resize(inText);
+        balance_.restored.text = followedBy(sentencesAsOneText(lines), unlisted);
         proven.resize(std::min(proven.size(), kMostBalanceDetails));
     }
 
@@ -361,7 +361,7 @@ private:
                                               {arg::text(recordsPhrase(countOf(remainder_.elsewhere)))});
         balance_.doubt = remainder_.unprovenSentence();
         balance_.remaining.text =
-            joinedParagraph({lackSentence(), balance_.doubt, elsewhere, stillMisindexedSentence()});
+            sentencesAsOneText({lackSentence(), balance_.doubt, elsewhere, stillMisindexedSentence()});
         balance_.canAcceptLoss =
             !remainder_.acceptableAmong(remainder_.withoutCopy).empty() || !summary_.stillRepeating.empty();
     }

@@ -93,8 +93,7 @@ Text damagedShareOfCopy(const CopiedBatches& copy, const PlanSummary::Replica* t
     if (!target->hadRecordsIn(copy.offsets)) {
         return share;
     }
-    return joinedParagraph(
-        {share, sentence(CORE_TEXT("core", "The readable records in this range are replaced too."))});
+    return followedBy(share, sentence(CORE_TEXT("core", "The readable records in this range are replaced too.")));
 }
 
 Text describeOtherLoss(const LostRange& lost)
@@ -163,15 +162,6 @@ Text unlistedRangesSentence(std::size_t ranges)
             static_cast<std::int64_t>(ranges)};
 }
 
-Text joinedParagraph(std::initializer_list<Text> sentences)
-{
-    Text paragraph;
-    for (const Text& next : sentences) {
-        paragraph = followedBy(paragraph, next);
-    }
-    return paragraph;
-}
-
 PlanLines::PlanLines(const PlanSummary& summary)
     : summary_(summary)
     , namesPartitions_(coversSeveralPartitions(summary))
@@ -205,11 +195,6 @@ Text PlanLines::subjectOf(const DamagedRecords& range) const
         namesPartitions_ ? CORE_TEXT("core", "Offsets %1 to %2 of %3") : CORE_TEXT("core", "Offsets %1 to %2"), args);
 }
 
-Text PlanLines::statementAbout(const DamagedRecords& range, const Text& statement) const
-{
-    return sentence(CORE_TEXT("core", "%1: %2"), {arg::text(subjectOf(range)), arg::text(statement)});
-}
-
 Text PlanLines::damageLine(const DamagedRecords& range) const
 {
     // "Lost" does not say which state the records are in now, so their count does.
@@ -224,7 +209,8 @@ Text PlanLines::damageLine(const DamagedRecords& range) const
 Text PlanLines::correctionLine(const PlanSummary::Correction& correction) const
 {
     if (!correction.how.empty()) {
-        return statementAbout(correction.range, correction.how);
+        return sentence(CORE_TEXT("core", "%1: %2"),
+                        {arg::text(subjectOf(correction.range)), arg::text(correction.how)});
     }
     return sentence(correction.range.offsets.size() == 1 ? CORE_TEXT("core", "%1 becomes readable.")
                                                          : CORE_TEXT("core", "%1 become readable."),
@@ -239,7 +225,7 @@ Text PlanLines::copyLine(const CopiedBatches& copy, bool namesTarget) const
         {arg::text(offsetsOf(copy.partition, copy.offsets)), arg::text(amountOfCopy(copy, target)),
          arg::text(brokerInSentence(copy.sourceNode, copy.source)),
          arg::text(brokerInSentence(copy.targetNode, copy.target))});
-    return joinedParagraph({action, damagedShareOfCopy(copy, target)});
+    return followedBy(action, damagedShareOfCopy(copy, target));
 }
 
 std::vector<Text> PlanLines::exportLines() const

@@ -13,9 +13,6 @@ std::size_t listedRowsOf(std::size_t rows, std::size_t mostRows);
 /// Returns "5 more ranges are not listed.", or an empty text for 0.
 Text unlistedRangesSentence(std::size_t ranges);
 
-/// Puts the sentences one after the other. Any of them may be empty.
-Text joinedParagraph(std::initializer_list<Text> sentences);
-
 /// Words the ranges of one summary.
 class PlanLines {
 public:
@@ -25,8 +22,6 @@ public:
     /// Whether the summary is about several partitions, so that each line must name its own.
     bool namesPartitions() const { return namesPartitions_; }
 
-    /// Returns "Offsets 5 to 9: STATEMENT".
-    Text statementAbout(const DamagedRecords& range, const Text& statement) const;
     /// Returns "Offsets 5 to 9 are corrupt: 5 records written ...", or that they are missing or lost.
     Text damageLine(const DamagedRecords& range) const;
     Text correctionLine(const PlanSummary::Correction& correction) const;

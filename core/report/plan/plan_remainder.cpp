@@ -18,12 +18,11 @@ namespace core {
 PlanRemainder::PlanRemainder(const PlanSummary& summary)
     : correctable(withProspect(summary.remaining, DamagedRecords::Prospect::Correctable))
     , elsewhere(withProspect(summary.remaining, DamagedRecords::Prospect::Elsewhere))
-    , suspected(summary.suspected)
     , withoutCopy(withProspect(summary.remaining, DamagedRecords::Prospect::NoCopy))
     , summary_(summary)
     , lines_(summary)
 {
-    withoutCopy.insert(withoutCopy.end(), suspected.begin(), suspected.end());
+    withoutCopy.insert(withoutCopy.end(), summary.suspected.begin(), summary.suspected.end());
 }
 
 std::vector<DamagedRecords> PlanRemainder::needingAnotherReplica() const
@@ -44,12 +43,6 @@ std::vector<DamagedRecords> PlanRemainder::acceptableAmong(std::vector<DamagedRe
     }
     std::erase_if(ranges, [&vanished](const DamagedRecords& range) { return vanished.contains(range.partition); });
     return ranges;
-}
-
-const DamagedRecords* PlanRemainder::firstCorruption() const
-{
-    const auto range = std::ranges::find(summary_.remaining, OffsetState::Corrupt, &DamagedRecords::state);
-    return range != summary_.remaining.end() ? &*range : nullptr;
 }
 
 bool PlanRemainder::caseHasAllReplicasOf(const std::string& partition) const
@@ -98,8 +91,8 @@ Text PlanRemainder::stillCorruptSentence() const
 {
     // Consumers pass a gap, but corrupt bytes stop or mislead them. If an intact copy exists, only this replica is
     // affected.
-    const DamagedRecords* const corrupt = firstCorruption();
-    if (corrupt == nullptr || corrupt->prospect == DamagedRecords::Prospect::Elsewhere) {
+    const auto corrupt = std::ranges::find(summary_.remaining, OffsetState::Corrupt, &DamagedRecords::state);
+    if (corrupt == summary_.remaining.end() || corrupt->prospect == DamagedRecords::Prospect::Elsewhere) {
         return {};
     }
     const char* const format = lines_.namesPartitions()
@@ -110,7 +103,7 @@ Text PlanRemainder::stillCorruptSentence() const
 
 Text PlanRemainder::unprovenSentence() const
 {
-    const std::vector<DamagedRecords> unproven = acceptableAmong(suspected);
+    const std::vector<DamagedRecords> unproven = acceptableAmong(summary_.suspected);
     if (unproven.empty()) {
         return {};
     }

@@ -26,8 +26,7 @@ public:
 
     std::vector<DamagedRecords> correctable; // a correction would make them readable
     std::vector<DamagedRecords> elsewhere;   // a known replica or tiered storage has them
-    std::vector<DamagedRecords> suspected;   // they only seem to be missing
-    std::vector<DamagedRecords> withoutCopy; // no given file has them; includes `suspected`
+    std::vector<DamagedRecords> withoutCopy; // no given file has them; includes PlanSummary::suspected
 
     /// Returns the damage that has no copy at hand, whether it remains or the plan accepts its loss. Intact records
     /// that the plan discards need no copy.
@@ -35,8 +34,6 @@ public:
     /// Returns those of `ranges` whose loss a repair can accept. A partition that has vanished from all brokers has no
     /// files to repair.
     std::vector<DamagedRecords> acceptableAmong(std::vector<DamagedRecords> ranges) const;
-    /// Returns the first corrupt range that remains, or null.
-    const DamagedRecords* firstCorruption() const;
 
     /// Whether it is known that no broker outside the case has this partition.
     bool caseHasAllReplicasOf(const std::string& partition) const;

@@ -777,9 +777,7 @@ private:
     {
         const std::optional<TextArg> count = cause.facts.find(kPluralFact);
         if (count && cause.has(Trait::Replicas) && cause.severity == Severity::Loss) {
-            const Sentence exact{CORE_TEXT_N("core", "%n records"), "%n record"};
-            const Sentence atMost{CORE_TEXT_N("core", "up to %n records"), "up to %n record"};
-            return say({countsAtMost(cause) ? atMost : exact, {}, count->number});
+            return say(recordCountPhrase(count->number, countsAtMost(cause)));
         }
         std::optional<TextArg> first = cause.evidence.find("firstMissing");
         if (!first && !cause.places.empty() && cause.places.front().offset) {

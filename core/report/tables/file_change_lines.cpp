@@ -14,6 +14,7 @@
 #include <map>
 #include <set>
 
+#include "core/base/paragraph.h"
 #include "core/change/plan_words.h"
 #include "core/format/file_name.h"
 #include "core/format/index_size.h"
@@ -257,11 +258,6 @@ Text removedBytesSentenceOf(const PlanSteps& steps)
 
 // Lines
 
-Text withReasonAppended(const Text& action, const Text& reason)
-{
-    return sentence(CORE_TEXT("core", "%1 %2"), {arg::text(action), arg::text(reason)});
-}
-
 /// Returns "FILES: What is done. Why."
 Text stepSentenceFor(const Text& files, const PlanStep& step)
 {
@@ -391,13 +387,13 @@ private:
                 {sourceArgOf(steps), arg::path(first.file)},
                 std::ssize(steps)};
         case GroupAction::DeleteReplacedSegments:
-            return withReasonAppended(sentence(CORE_TEXT("core", "Delete %1."), {arg::text(deletedLogsPhrase(steps))}),
-                                      first.why);
+            return followedBy(sentence(CORE_TEXT("core", "Delete %1."), {arg::text(deletedLogsPhrase(steps))}),
+                              first.why);
         case GroupAction::DeleteDerivedFiles:
-            return withReasonAppended(sentence(CORE_TEXT("core", "Delete %1."), {arg::text(derivedFilesPhrase(steps))}),
-                                      first.why);
+            return followedBy(sentence(CORE_TEXT("core", "Delete %1."), {arg::text(derivedFilesPhrase(steps))}),
+                              first.why);
         case GroupAction::Rebuild:
-            return withReasonAppended(
+            return followedBy(
                 sentence(CORE_TEXT("core", "Rebuild %1 from the log."), {arg::text(derivedFilesPhrase(steps))}),
                 whyAllAreRebuilt(steps));
         case GroupAction::RemoveLogData: // never shares a line
@@ -426,7 +422,7 @@ private:
 
         const Text& proof = steps.front()->why;
         const auto hasSameProof = [&proof](const PlanStep* step) { return step->why == proof; };
-        return std::ranges::all_of(steps, hasSameProof) ? withReasonAppended(action, proof) : action;
+        return std::ranges::all_of(steps, hasSameProof) ? followedBy(action, proof) : action;
     }
 
     /// Returns "BASE.log (1,024 bytes) and BASE.log (512 bytes)".

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/paragraph.h"
 #include "core/case/case.h"
 #include "core/format/file_name.h"
 #include "core/health/replicas/replica_phrases.h"
@@ -138,8 +139,7 @@ std::vector<Text> OmissionList::sentences(bool verbose) const
 
             const bool isShortened = places.size() > kMostNamedPlaces + 1; // listPhrase() never says "and 1 more"
             if (isShortened) {
-                const Text hint = sentence(CORE_TEXT("core", "Add --verbose for the full list."));
-                all.back() = sentence(CORE_TEXT("core", "%1 %2"), {arg::text(all.back()), arg::text(hint)});
+                all.back() = followedBy(all.back(), sentence(CORE_TEXT("core", "Add --verbose for the full list.")));
             }
         }
     }
