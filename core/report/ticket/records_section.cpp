@@ -38,8 +38,7 @@ Text offsetsCell(const AffectedEntry& records)
     const std::span<const OffsetSpan> spans = records.offsets.spans();
     Text list;
     for (const OffsetSpan& span : spans.first(std::min(spans.size(), kMostListedRanges))) {
-        list = list.empty() ? spanCell(span)
-                            : sentence(CORE_TEXT("core", "%1, %2"), {arg::text(list), arg::text(spanCell(span))});
+        list = cell::list({list, spanCell(span)});
     }
     if (list.empty()) {
         return sentence(CORE_TEXT("core", "unknown"));

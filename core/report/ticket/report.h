@@ -71,7 +71,6 @@ struct ReportIncident {
 
 struct ReportDensity {
     Offset segment = {};
-    std::uint64_t logBytes = 0;
     IndexDensity index = {};
 };
 

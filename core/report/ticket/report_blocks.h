@@ -48,7 +48,7 @@ struct ReportBlock {
     Kind kind = Kind::Paragraph;
     std::string text = {};
     std::vector<std::vector<std::string>> rows = {};
-    std::string style = {}; // a CSS class: a severity, "none" for what is well, or a kind of table
+    std::string style = {}; // a CSS class: a severity, "none" for what is well, or kFiguresStyle
     int level = 0;
     std::string badge = {}; // in front of the text
     std::string id = {};    // a heading with one is in the contents, and its section can be folded

@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <array>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <nettle/sha2.h>
 #include <nettle/version.h>
 #include <set>
@@ -43,11 +44,7 @@ std::string sha256Of(const FileContent& content, const RunContext& context)
     sha256_digest(&state, digest.data());
 #endif
 
-    std::string hex;
-    for (const std::uint8_t byte : digest) {
-        hex += fmt::format("{:02x}", byte);
-    }
-    return hex;
+    return fmt::format("{:02x}", fmt::join(digest, ""));
 }
 
 struct FileToHash {

@@ -346,7 +346,7 @@ void paintAccount(TimelineRow& row, const Account& account)
 }
 
 std::vector<TimelineRow> timelineRows(const Report& report, const std::string& localDir,
-                                      std::vector<RowAccount>* accounts)
+                                      std::vector<RowAccount>& accounts)
 {
     std::vector<const Finding*> findings;
     for (const Finding& finding : report.assessment->findings) {
@@ -357,10 +357,10 @@ std::vector<TimelineRow> timelineRows(const Report& report, const std::string& l
 
     std::vector<std::size_t> logDirs;
     std::vector<TimelineRow> rows = paintedRows(report, localDir, findings, logDirs);
-    for (std::size_t i = 0; accounts != nullptr && i < rows.size(); ++i) {
+    for (std::size_t i = 0; i < rows.size(); ++i) {
         const Account* const own = accountAt(report.assessment->accounts, logDirs[i], localDir);
-        accounts->push_back({own != nullptr ? *own : Account()});
-        paintAccount(rows[i], accounts->back().account);
+        accounts.push_back({own != nullptr ? *own : Account()});
+        paintAccount(rows[i], accounts.back().account);
     }
     return rows;
 }

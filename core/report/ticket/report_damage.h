@@ -6,10 +6,10 @@
 
 namespace core {
 
-/// A row per replica of the partition with this directory name. If `accounts` is given, it gets the account of each
-/// row, and the rows are painted with them.
+/// A row per replica of the partition with this directory name. `accounts` gets the account of each row, with which
+/// the row is painted.
 std::vector<TimelineRow> timelineRows(const Report& report, const std::string& localDir,
-                                      std::vector<RowAccount>* accounts = nullptr);
+                                      std::vector<RowAccount>& accounts);
 /// Replaces what the row says about corrupt and missing offsets, unless the account has none.
 void paintAccount(TimelineRow& row, const Account& account);
 

@@ -32,7 +32,6 @@ struct FrontPage {
     // The header and the footers.
     std::string subject = {};
     std::vector<Text> origin = {}; // the hosts and the Kafka version
-    std::string onlyHost = {};     // of a case with one broker, if it is known; not escaped
     Text scope = {};               // what was read
     std::int64_t madeMs = 0;
     std::string ticket = {};

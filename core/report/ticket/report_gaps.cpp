@@ -48,7 +48,7 @@ std::string gapBarsSvg(const GapHistogram& histogram, Extent plot, const ReportL
         if (binsDone % binsPerTick == 0) {
             const std::int64_t size = static_cast<std::int64_t>(binsDone) * histogram.binWidth;
             shapes += svgBox({right - 1, right}, kGapBarsBottom, kGapTextRow, kQuietInk.light);
-            shapes += label(right - 4, kGapBarsBottom + kGapTextRow - 1, gapSizeArg(histogram, size));
+            shapes += label(right - 4, kGapBarsBottom + kGapTextRow - 1, arg::size(size));
         }
     }
     return shapes;
@@ -56,15 +56,15 @@ std::string gapBarsSvg(const GapHistogram& histogram, Extent plot, const ReportL
 
 std::string gapHistogramSvg(const GapHistogram& histogram, IndexFile file, Extent plot, const ReportLanguage& language)
 {
-    const Text heading = sentence(CORE_TEXT("core", "%1: median %2"),
-                                  {arg::text(nameOfIndex(file)), gapSizeArg(histogram, histogram.median)});
+    const Text heading =
+        sentence(CORE_TEXT("core", "%1: median %2"), {arg::text(nameOfIndex(file)), arg::size(histogram.median)});
     std::string shapes = svgText(plot.left, kGapBarsTop - 8, language.text(heading), kInk.light);
     shapes += gapBarsSvg(histogram, plot, language);
 
     if (histogram.outliers > 0) {
         const Text outliers =
             cell::counted({CORE_TEXT_N("core", "Not drawn: %n gaps of up to %1"), "Not drawn: %n gap of %1"},
-                          histogram.outliers, {gapSizeArg(histogram, histogram.largestOutlier)});
+                          histogram.outliers, {arg::size(histogram.largestOutlier)});
         const ThemedColour ink = histogram.problem ? coloursOf(*histogram.problem).foreground : kQuietInk;
         shapes += svgText(plot.left, kGapBarsBottom + 2 * kGapTextRow, language.text(outliers), ink.light);
     }
@@ -93,14 +93,6 @@ ReportGaps readReportGaps(const PartitionDir& partition, const IndexHealth& heal
         }
     }
     return gaps;
-}
-
-TextArg gapSizeArg(const GapHistogram& histogram, std::int64_t size)
-{
-    if (histogram.unit == GapUnit::LogBytes) {
-        return arg::size(size);
-    }
-    return arg::text(cell::counted({CORE_TEXT_N("core", "%n offsets"), "%n offset"}, static_cast<std::uint64_t>(size)));
 }
 
 std::string gapChartSvg(const ReportGaps& gaps, const ReportLanguage& language)

@@ -15,7 +15,6 @@ struct ReportGaps {
 /// Reads one segment whose offset index has entries: the largest with a faulty index, or else the largest.
 ReportGaps readReportGaps(const PartitionDir& partition, const IndexHealth& health, std::int64_t interval,
                           const RunContext& context);
-TextArg gapSizeArg(const GapHistogram& histogram, std::int64_t size);
 /// Empty if there is no gap to draw.
 std::string gapChartSvg(const ReportGaps& gaps, const ReportLanguage& language);
 

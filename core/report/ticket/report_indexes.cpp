@@ -25,6 +25,14 @@ constexpr double kChartBottom = kChartTop + 2 * kChartLane + kChartLaneGap;
 constexpr double kChartPinRow = 20;
 constexpr double kChartFontSize = 11;
 
+double chartPixelOf(const IndexHealth& health, std::int64_t offset)
+{
+    const std::int64_t from = health.segments.front().base.value;
+    const std::int64_t to = health.segments.back().end.value;
+    return kChartLeft +
+           static_cast<double>(offset - from) / static_cast<double>(to - from) * (kPictureWidth - kChartLeft);
+}
+
 /// Draws an IndexPicture as SVG. Offsets run from left to right. The offset index and the time index have a lane each,
 /// and the transaction index has a row below them if it has a pin.
 ///
@@ -90,15 +98,11 @@ private:
         out_ += svgText(0, baseline, language_.text(sentence(CORE_TEXT("core", "Segment"))), kQuietInk.light);
 
         // A segment gets a line and its base offset if the label has room.
-        const double from = static_cast<double>(indexes_.shown.from.value);
-        const double span = static_cast<double>(indexes_.shown.to.value) - from;
         double freeFrom = 0;
         for (const SegmentIndexHealth& segment : indexes_.health.segments) {
-            const double x = kChartLeft + std::max(0.0, static_cast<double>(segment.base.value) - from) / span *
-                                              (kPictureWidth - kChartLeft);
+            const double x = chartPixelOf(indexes_.health, segment.base.value);
             const std::string base = translated(arg::number(segment.base.value));
-            const bool isBefore = segment.base < indexes_.shown.from && segment.end <= indexes_.shown.from;
-            if (!isBefore && x >= freeFrom && x + textWidth(base, kChartFontSize) + 3 <= kPictureWidth) {
+            if (x >= freeFrom && x + textWidth(base, kChartFontSize) + 3 <= kPictureWidth) {
                 out_ += fmt::format(R"(<path d="M{:.1f} {}V{}" stroke="#{:06X}"/>)", x, kChartTop - 24, kChartBottom,
                                     kIntact.light);
                 out_ += svgText(x + 3, baseline, base, kQuietInk.light);
@@ -202,6 +206,7 @@ private:
 void readIndexPicture(ReportIndexes& indexes, const PartitionDir& partition, const Settings& settings, bool isChecked,
                       std::uint64_t limitBytes, const RunContext& context)
 {
+    constexpr std::size_t kMostPins = 100;
     constexpr std::size_t kBuckets = 2000; // shared among the segments
     constexpr std::uint64_t kLogBytesWithoutSummary = std::uint64_t{256} << 20;
 
@@ -224,22 +229,14 @@ void readIndexPicture(ReportIndexes& indexes, const PartitionDir& partition, con
     const auto profileOf = [&profiles](std::size_t row) { return profiles[row] ? &*profiles[row] : nullptr; };
     indexes.interval = settings.indexIntervalBytes;
     indexes.verdicts = judgeDensity(indexes.health, profileOf);
-    shapeIndexPicture(indexes, {segments.front().base, segments.back().end}, profileOf);
-}
 
-void shapeIndexPicture(ReportIndexes& indexes, OffsetSpan shown, const ProfileOfRow& profileOf)
-{
-    constexpr std::size_t kMostPins = 100;
-    indexes.shown = shown;
-    const std::int64_t from = shown.from.value;
-    const std::int64_t to = shown.to.value;
-    const auto pixelOf = [from, to](std::int64_t offset) {
-        return kChartLeft +
-               static_cast<double>(offset - from) / static_cast<double>(to - from) * (kPictureWidth - kChartLeft);
-    };
-    indexes.picture = indexPicture(
-        indexes.health, profileOf, indexes.verdicts.stalls, indexes.interval,
-        {.from = from, .to = to, .left = kChartLeft, .right = kPictureWidth, .pixelOf = pixelOf, .labelWidth = 56});
+    const IndexAxis axis{.from = segments.front().base.value,
+                         .to = segments.back().end.value,
+                         .left = kChartLeft,
+                         .right = kPictureWidth,
+                         .pixelOf = [&indexes](std::int64_t offset) { return chartPixelOf(indexes.health, offset); },
+                         .labelWidth = 56};
+    indexes.picture = indexPicture(indexes.health, profileOf, indexes.verdicts.stalls, indexes.interval, axis);
     // The pins are sorted worst first.
     indexes.picture.pins.resize(std::min(indexes.picture.pins.size(), kMostPins));
 }

@@ -14,11 +14,7 @@ struct ReportIndexes {
     DensityVerdicts verdicts = {};
     std::int64_t interval = 0; // index.interval.bytes
     ReportGaps gaps = {};
-    OffsetSpan shown = {}; // by the picture
 };
-
-/// Fills the picture from profiles that are read already. `indexes` has its verdicts and its interval.
-void shapeIndexPicture(ReportIndexes& indexes, OffsetSpan shown, const ProfileOfRow& profileOf);
 
 /// Fills the picture, the verdicts and the interval. `indexes.health` must have segments with offsets. Beyond
 /// `limitBytes` of index files, only those with a problem are read. `isChecked`: a check has walked the logs, so the

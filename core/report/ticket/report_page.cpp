@@ -8,6 +8,7 @@
 #include "core/report/ticket/report_page.h"
 
 #include <algorithm>
+#include <fmt/ranges.h>
 
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
@@ -95,7 +96,7 @@ private:
     {
         heading(2, title);
         blocks_.back().id = "section-" + std::to_string(blocks_.size());
-        blocks_.back().folded = fold == Fold::Closed && !short_;
+        blocks_.back().folded = fold == Fold::Closed;
     }
     void subsection(const char* title) { heading(3, sentence(title)); }
     void code(const std::string& text) { add(Kind::Code, cell::asText(arg::words(text))); }
@@ -124,7 +125,7 @@ private:
             return;
         }
         content.rows.resize(listed(count));
-        add(Kind::Table, content.caption.empty() ? sentence(content.title) : content.caption).style = content.id;
+        add(Kind::Table, content.caption.empty() ? sentence(content.title) : content.caption);
         std::vector<Text> cells(content.columns.size());
         std::ranges::transform(content.columns, cells.begin(), [](const char* title) { return sentence(title); });
         row(cells);
@@ -146,22 +147,15 @@ private:
         }
     }
 
-    std::string joinedPlace(const std::vector<Text>& parts) const
-    {
-        std::string text;
-        for (const Text& part : parts) {
-            text += (text.empty() ? "" : " · ") + translated(part);
-        }
-        return text;
-    }
-
     std::string location(const Finding& finding) const
     {
         std::vector<Text> parts = placeOf(finding);
         if (!finding.dir.empty() && report_.partitions.size() > 1) {
             parts.insert(parts.begin(), cell::asText(arg::path(finding.dir)));
         }
-        return joinedPlace(parts);
+        std::vector<std::string> words;
+        std::ranges::transform(parts, std::back_inserter(words), language_.text);
+        return fmt::format("{}", fmt::join(words, " · "));
     }
 
     /// Findings with the same sentence share one item, which names all their locations.
@@ -184,12 +178,9 @@ private:
         noteUnlisted(findings.size());
     }
 
-    void addSentences(const char* title, const std::vector<Text>& sentences)
+    void sentenceList(const std::vector<Text>& sentences)
     {
-        if (!sentences.empty()) {
-            subsection(title);
-            add(Kind::List);
-        }
+        add(Kind::List);
         for (const Text& text : sentences) {
             row({text});
         }
@@ -199,10 +190,7 @@ private:
     {
         if (!report_.omitted.empty()) {
             section(CORE_TEXT("core", "Omitted from this report"));
-            add(Kind::List);
-        }
-        for (const Text& text : report_.omitted) {
-            row({text});
+            sentenceList(report_.omitted);
         }
     }
 
@@ -223,7 +211,10 @@ private:
         section(CORE_TEXT("core", "About this report"));
         pairs(identityLines(report_));
         pairs(makingOf(report_));
-        addSentences(CORE_TEXT("core", "What was not checked"), report_.verdict.notChecked);
+        if (!report_.verdict.notChecked.empty()) {
+            subsection(CORE_TEXT("core", "What was not checked"));
+            sentenceList(report_.verdict.notChecked);
+        }
     }
 
     void addSettings()
@@ -415,7 +406,7 @@ private:
                 section(cell::asText(arg::path(partition.dir)), Fold::Closed);
                 if (const std::string name = escapeName(partition.localDir); pictured.insert(name).second) {
                     std::vector<RowAccount> accounts;
-                    const std::vector<TimelineRow> rows = timelineRows(report_, partition.localDir, &accounts);
+                    const std::vector<TimelineRow> rows = timelineRows(report_, partition.localDir, accounts);
                     picture(timelineSvg(name, rows, partition.groups, language_, accounts));
                 }
                 addPartition(partition);

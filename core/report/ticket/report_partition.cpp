@@ -73,7 +73,7 @@ std::vector<ReportDensity> densitiesOf(const ReportPartition& partition, const S
         }
         // An unreadable index is skipped here, because the check reports it.
         if (auto index = indexDensity(files, *segment, settings, /*columns=*/1, context)) {
-            densities.push_back({base, segment->log.size, std::move(index).value()});
+            densities.push_back({base, std::move(index).value()});
         }
     }
     return densities;

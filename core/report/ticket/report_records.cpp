@@ -72,7 +72,7 @@ std::vector<PartitionRecords> recordsOfReport(const Report& report, const Case& 
 
 } // namespace
 
-std::shared_ptr<const ReportSummary> readSummary(Report& report, const ReportInput& input)
+std::shared_ptr<const ReportSummary> readSummary(const Report& report, const ReportInput& input)
 {
     std::set<std::string> hosts;
     for (const ReportLogDir& logDir : report.logDirs) {

@@ -12,7 +12,7 @@ struct ReportSummary {
     std::vector<std::string> hosts = {};           // as far as they are known; not escaped
 };
 
-/// `report` has its assessment and predictions, and no details yet. It is unchanged afterwards.
-std::shared_ptr<const ReportSummary> readSummary(Report& report, const ReportInput& input);
+/// `report` has its assessment and predictions, and no details yet.
+std::shared_ptr<const ReportSummary> readSummary(const Report& report, const ReportInput& input);
 
 } // namespace core

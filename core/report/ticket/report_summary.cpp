@@ -54,7 +54,6 @@ void addOrigin(FrontPage& page, const Report& report)
         std::ranges::transform(hosts, names.begin(),
                                [](const std::string& host) { return cell::asText(arg::path(host)); });
         page.origin.push_back(listPhrase(names, kMostHosts));
-        page.onlyHost = report.brokers == 1 ? hosts.front() : "";
     }
 
     // During an upgrade no version is true of all brokers.
