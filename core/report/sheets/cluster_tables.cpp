@@ -3,6 +3,7 @@
 // The values come from ClusterState, which does not know which record set them. So the log is read a second time, to
 // note the last record about each row's subject, to which the row then leads, and to list the events.
 
+#include <fmt/ranges.h>
 #include <map>
 
 #include "core/payload/internal_record.h"
@@ -16,11 +17,7 @@ namespace {
 
 TextArg nodeList(const std::vector<std::int32_t>& nodes)
 {
-    std::string list;
-    for (const std::int32_t node : nodes) {
-        list += (list.empty() ? "" : ", ") + std::to_string(node);
-    }
-    return cell::text(list);
+    return cell::text(fmt::format("{}", fmt::join(nodes, ", ")));
 }
 
 class ClusterTables {

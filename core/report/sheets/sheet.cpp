@@ -146,11 +146,6 @@ Text record(const InternalRecord& decoded)
     return sentence(english(summary).empty() ? "%1" : "%1 (%2)", {arg::name(decoded.kind->name), arg::text(summary)});
 }
 
-Text offsets(const BatchHeader& batch)
-{
-    return sentence("%1–%2", {offset(batch.baseOffset), offset(batch.lastOffset)});
-}
-
 Text counted(Sentence forms, std::uint64_t number, TextArgs args)
 {
     // `number` replaces %n, and chooses between the singular and the plural in `forms`.

@@ -141,7 +141,6 @@ Text list(const std::vector<Text>& items);
 SheetFact fact(const char* label, const SheetCell& value);
 /// The type of an internal topic's record, and what it says.
 Text record(const InternalRecord& decoded);
-Text offsets(const BatchHeader& batch);
 Text counted(Sentence forms, std::uint64_t number, TextArgs args = {});
 SheetPlace placeOf(const Segment& segment);
 SheetPlace placeOf(const Segment& segment, const BatchHeader& batch);
