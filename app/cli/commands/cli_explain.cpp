@@ -257,7 +257,7 @@ private:
     {
         document_.beginRows("settings");
         for (const core::EffectiveSetting& each : settings_) {
-            document_.line(session_.say(core::sentenceOf(each)));
+            session_.print(core::sentenceOf(each));
             document_.object([&](core::JsonWriter& json) {
                 json.member("topic", core::escapeName(each.topic));
                 json.member("name", each.name);
@@ -390,19 +390,17 @@ private:
         if (!logs_.logs.empty()) {
             std::int64_t lines = 0;
             std::ranges::for_each(logs_.logs, [&](const core::LogDigest& log) { lines += log.end.line; });
-            document_.line(
-                session_.say(core::sentence(CORE_TEXT("core", "This server log contains no known messages (lines read: "
-                                                              "%1). That does not mean that the broker is healthy."),
-                                            {core::arg::count(lines)})));
+            session_.print(CORE_TEXT("core", "This server log contains no known messages (lines read: "
+                                             "%1). That does not mean that the broker is healthy."),
+                           {core::arg::count(lines)});
             return;
         }
 
-        document_.line(session_.say(core::sentence(CORE_TEXT(
-            "core", "This text is not recognised as a known message, a log file or an entry of the manual."))));
+        session_.print(
+            CORE_TEXT("core", "This text is not recognised as a known message, a log file or an entry of the manual."));
         const std::vector<core::ManualEntry> hits = manual_.search(what_);
         if (!hits.empty()) {
-            document_.line(session_.say(
-                core::sentence(CORE_TEXT("core", "These sections of the manual contain the same words:"))));
+            session_.print(CORE_TEXT("core", "These sections of the manual contain the same words:"));
         }
         for (std::size_t i = 0; i < std::min(hits.size(), kMaxHits); ++i) {
             document_.line("  " + session_.withLanguage("seglens explain " + hits[i].link));

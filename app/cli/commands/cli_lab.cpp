@@ -83,20 +83,15 @@ public:
         document_.endRows();
 
         if (!output.empty() && !session_.failed() && succeeded(lab_.save(output))) {
-            document_.line(say(CORE_TEXT("core", "Wrote %1. The topic settings of each log directory are in its %2, "
-                                                 "which you can pass to --config-file."),
-                               {core::arg::path(output), core::arg::name(core::kLabTopicsFile)}));
+            session_.print(CORE_TEXT("core", "Wrote %1. The topic settings of each log directory are in its %2, "
+                                             "which you can pass to --config-file."),
+                           {core::arg::path(output), core::arg::name(core::kLabTopicsFile)});
         }
     }
 
 private:
     /// What is printed of a command: nothing, its replies, or also the command itself.
     enum class Echo : std::uint8_t { Nothing, Replies, All };
-
-    std::string say(const char* english, core::TextArgs args = {}) const
-    {
-        return session_.say(core::sentence(english, std::move(args)));
-    }
 
     /// Null if the arguments are usable.
     const char* wrongUsage() const
@@ -125,7 +120,7 @@ private:
         return nullptr;
     }
 
-    /// The command line for a lesson ("3") or an exercise ("exercise:3"). say() adds the language to it.
+    /// The command line for a lesson ("3") or an exercise ("exercise:3"). The session adds the language to it.
     static core::TextArgs commandFor(const std::string& name, const char* options = "")
     {
         const std::string number = name.substr(name.find(':') + 1);
@@ -172,9 +167,9 @@ private:
         const std::string presenter = fmt::format("seglens-gui --lesson {} --presenter{}", core::kTalkLesson,
                                                   session_.speaksChinese() ? " --lang zh_CN" : "");
         document_.line();
-        document_.line(say(CORE_TEXT("core", "To give the talk: %1"), {core::arg::name(presenter)}));
-        document_.line(say(CORE_TEXT("core", "To read a lesson: %1"), commandFor("1")));
-        document_.line(say(CORE_TEXT("core", "To get an exercise: %1"), commandFor("exercise:1")));
+        session_.print(CORE_TEXT("core", "To give the talk: %1"), {core::arg::name(presenter)});
+        session_.print(CORE_TEXT("core", "To read a lesson: %1"), commandFor("1"));
+        session_.print(CORE_TEXT("core", "To get an exercise: %1"), commandFor("exercise:1"));
     }
 
     void runExercise(const core::Lesson& exercise)
@@ -206,7 +201,7 @@ private:
         print(exercise.title, core::Tone::Strong);
         print(exercise.steps.front().introduction);
         std::ranges::for_each(exercise.steps, [this](const core::LessonStep& step) { ask(step); });
-        document_.line(say(CORE_TEXT("core", "To see the answer: %1"), commandFor(exercise.file, " --answer")));
+        session_.print(CORE_TEXT("core", "To see the answer: %1"), commandFor(exercise.file, " --answer"));
     }
 
     core::HandoutAnswers handoutAnswers() const
@@ -224,7 +219,7 @@ private:
         if (!succeeded(page) || !succeeded(core::writeUserFile(arguments_.handout, page.value()))) {
             return false;
         }
-        document_.line(say(CORE_TEXT("core", "Wrote the handout %1."), {core::arg::path(arguments_.handout)}));
+        session_.print(CORE_TEXT("core", "Wrote the handout %1."), {core::arg::path(arguments_.handout)});
         return true;
     }
 
@@ -285,7 +280,8 @@ private:
 
     void converse()
     {
-        session_.streams().err(say(CORE_TEXT("core", "Type 'help' for the commands. Ctrl-D ends the lab.")) + "\n");
+        session_.streams().err(session_.say(CORE_TEXT("core", "Type 'help' for the commands. Ctrl-D ends the lab.")) +
+                               "\n");
         for (int number = 1; !session_.mustEnd(); ++number) {
             session_.streams().err("lab> ");
             const std::optional<std::string> line = session_.streams().readLine();
@@ -353,8 +349,8 @@ private:
     void printFile(const core::DiagramFile& file, const std::string& title, const std::string& lead,
                    const core::Text& state = {})
     {
-        const std::string size =
-            file.size ? say("%1", {core::arg::fileSize(*file.size)}) : say(CORE_TEXT("core", "removed"));
+        const std::string size = file.size ? session_.say("%1", {core::arg::fileSize(*file.size)})
+                                           : session_.say(CORE_TEXT("core", "removed"));
         document_.line(fmt::format("{}{}  {}{}{}", lead, core::escapeName(title), size, state.empty() ? "" : "  ",
                                    session_.say(state)));
     }
@@ -438,7 +434,7 @@ private:
             }
         }
         if (!lesson.next.empty()) {
-            document_.line(say(CORE_TEXT("core", "Next: %1"), commandFor(lesson.next)));
+            session_.print(CORE_TEXT("core", "Next: %1"), commandFor(lesson.next));
         }
     }
 
@@ -469,7 +465,7 @@ private:
     void printAnswer(const core::LessonStep& step)
     {
         if (step.answer) {
-            print(say(CORE_TEXT("core", "Answer: %1"), {core::arg::words(lettered(step, *step.answer))}));
+            print(session_.say(CORE_TEXT("core", "Answer: %1"), {core::arg::words(lettered(step, *step.answer))}));
         }
         for (std::size_t choice = 0; choice < step.objections.size(); ++choice) {
             if (choice != step.answer) {
@@ -478,7 +474,7 @@ private:
         }
         print(step.explanation);
         if (!step.kafka.empty()) {
-            print(say(CORE_TEXT("core", "With real Kafka:")) + "\n```\n" + step.kafka + "\n```");
+            print(session_.say(CORE_TEXT("core", "With real Kafka:")) + "\n```\n" + step.kafka + "\n```");
         }
     }
 
@@ -550,11 +546,7 @@ private:
             json.member("line", command.line);
             json.member("text", core::escapeName(command.text));
             json.member("outcome", outcomeName(reply.outcome));
-            json.key("messages").beginArray();
-            for (const core::Text& line : reply.lines) {
-                json.value(core::english(line));
-            }
-            json.endArray();
+            core::writeSentences(json, "messages", reply.lines);
         });
         return core::Done{};
     }

@@ -38,10 +38,6 @@ std::optional<core::RebuildRequest> requestOf(Session& session)
             request.kinds.insert(core::IndexKind::TxnIndex);
         } else if (kind == "snapshot") {
             request.kinds.insert(core::IndexKind::Snapshot);
-        } else {
-            session.failUsage(CORE_TEXT("core", "--only expects index, timeindex, txnindex and snapshot, not %1"),
-                              {core::arg::path(kind)});
-            return std::nullopt;
         }
     }
     return request;

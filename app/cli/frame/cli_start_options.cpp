@@ -192,13 +192,13 @@ bool hasOnlyCopiesOfOwnCluster(Session& session, const core::Case& subject)
     return true;
 }
 
-std::optional<core::Case> openCase(Session& session, const core::OpenChoices& choices)
+std::optional<core::Case> openCase(Session& session)
 {
     std::optional<core::StartOptions> given = startOptionsOf(session);
     if (!given) {
         return std::nullopt;
     }
-    core::SortedPaths sorted = sortPaths(session, session.arguments().paths, choices);
+    core::SortedPaths sorted = sortPaths(session, session.arguments().paths);
     if ((sorted.inputs.empty() && sorted.evidence.empty()) || !addLogDirs(session, *given)) {
         return std::nullopt;
     }

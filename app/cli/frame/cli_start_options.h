@@ -35,7 +35,7 @@ bool hasOnlyCopiesOfOwnCluster(Session& session, const core::Case& subject);
 
 /// The case of the command's paths and options. Nothing if an option is wrong or no path could be used, which has been
 /// told. If only some could not, the session has failed and they are in Case::unread().
-std::optional<core::Case> openCase(Session& session, const core::OpenChoices& choices = {});
+std::optional<core::Case> openCase(Session& session);
 
 void noteUnreadMetadata(Session& session, const core::Case& subject);
 /// The case of paths that the command has sorted or opened itself. Also notes the unread metadata.

@@ -18,25 +18,20 @@ Options joined(std::initializer_list<Options> parts)
     return all;
 }
 
-Options json()
+Options output()
 {
-    return {
+    const Options formats = {
         {.name = "json", .target = &Arguments::json, .help = CORE_TEXT("core", "Print one JSON document")},
         {.name = "jsonl",
          .target = &Arguments::jsonl,
          .help = CORE_TEXT("core", "Stream the results as JSON, one object per line")},
+        {.name = "color",
+         .value = "WHEN",
+         .target = &Arguments::color,
+         .help = CORE_TEXT("core", "Use colours: auto (on a terminal), always or never"),
+         .choices = {"auto", "always", "never"}},
     };
-}
-
-Options output()
-{
-    return joined({language(),
-                   json(),
-                   {{.name = "color",
-                     .value = "WHEN",
-                     .target = &Arguments::color,
-                     .help = CORE_TEXT("core", "Use colours: auto (on a terminal), always or never"),
-                     .choices = {"auto", "always", "never"}}}});
+    return joined({language(), formats});
 }
 
 Options language()

@@ -16,7 +16,6 @@ constexpr const char* kPathHelp =
 constexpr const char* kDirHelp = CORE_TEXT("core", "A log directory or a partition directory");
 
 Options joined(std::initializer_list<Options> parts);
-Options json();
 /// --lang, --json, --jsonl and --color.
 Options output();
 Options language();
