@@ -19,7 +19,7 @@ install(DIRECTORY ${PROJECT_SOURCE_DIR}/resources/demo ${PROJECT_SOURCE_DIR}/res
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/resources/demo-cluster DESTINATION ${CMAKE_INSTALL_DATADIR}/seglens COMPONENT gui)
 install(FILES ${PROJECT_SOURCE_DIR}/resources/output.schema.json check-cluster.yml
   DESTINATION ${CMAKE_INSTALL_DATADIR}/seglens COMPONENT cli)
-install(PROGRAMS seglens-collect DESTINATION ${CMAKE_INSTALL_DATADIR}/seglens COMPONENT cli)
+install(PROGRAMS seglens-collect seglens-replay DESTINATION ${CMAKE_INSTALL_DATADIR}/seglens COMPONENT cli)
 
 if(TARGET seglens-gui)
   install(TARGETS seglens-gui RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT gui)
@@ -58,6 +58,7 @@ set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_SECTION utils)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_CLI_PACKAGE_NAME seglens)
+set(CPACK_DEBIAN_CLI_PACKAGE_SUGGESTS python3-confluent-kafka) # for seglens-replay
 set(CPACK_COMPONENT_CLI_DESCRIPTION "Inspect, check and repair Apache Kafka partition files
  Reads the files directly, without a broker or JVM. Supports Kafka 0.8 to 4.x.")
 set(CPACK_DEBIAN_GUI_PACKAGE_NAME seglens-gui)

@@ -65,6 +65,9 @@ include(suites.cmake)
 seglens_suites(core)
 seglens_suites(cli seglens_cli)
 add_dependencies(cli_tests seglens)
+if(NOT SEGLENS_SANITIZE)
+  seglens_add_test(replay.offline ${CMAKE_CURRENT_SOURCE_DIR}/system/replay_offline.py $<TARGET_FILE:seglens>)
+endif()
 # The usual seeds take a minute, and would take several times as long under sanitizers.
 if(SEGLENS_SANITIZE AND TEST ${SEGLENS_TEST_PREFIX}cli.random_repairs)
   set_property(TEST ${SEGLENS_TEST_PREFIX}cli.random_repairs APPEND PROPERTY ENVIRONMENT

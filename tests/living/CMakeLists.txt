@@ -50,7 +50,7 @@ else()
   set_target_properties(seglens_living_busy PROPERTIES EXCLUDE_FROM_ALL ON)
 endif()
 
-# Three nodes, with the first release that the test can run.
+# Three nodes, and seglens-replay, with the first release that these tests can run.
 foreach(release IN LISTS SEGLENS_LIVING_RELEASES)
   if(release VERSION_GREATER_EQUAL 3.9)
     if(TARGET seglens_simulator)
@@ -59,6 +59,7 @@ foreach(release IN LISTS SEGLENS_LIVING_RELEASES)
     math(EXPR seconds "900 + 300 * ${SEGLENS_LIVING_ROUNDS}")
     seglens_living_test(cluster ${seconds} ${CMAKE_CURRENT_SOURCE_DIR}/cluster/run
       $<TARGET_FILE:seglens> --release ${release} --rounds ${SEGLENS_LIVING_ROUNDS} ${simulator})
+    seglens_living_test(replay 900 ${CMAKE_CURRENT_SOURCE_DIR}/replay_online.py $<TARGET_FILE:seglens> ${release})
     break()
   endif()
 endforeach()

@@ -155,9 +155,9 @@ def check_downloads(page: Page) -> None:
         index = archive.extractfile(f"{made.name}/{FAULTY_INDEX}")
         assert index is not None and index.read() == (DEMO / FAULTY_INDEX).read_bytes()
 
-    assert page.texts("#tool-list a") == ["seglens", "seglens-collect"]
+    assert page.texts("#tool-list a") == ["seglens", "seglens-collect", "seglens-replay"]
     assert f"Linux on {os.uname().machine} " in page.texts("#tool-list p")[0]
-    page.click("#tool-list li:last-child a")
+    page.click("#tool-list li:nth-child(2) a")
     collector = page.downloads / COLLECTOR.name
     until("the collector is here", lambda: collector.exists() and collector.read_bytes() == COLLECTOR.read_bytes())
     page.click("#show-offers")
@@ -385,6 +385,7 @@ def install(programs: Path, novnc: Path, prefix: Path) -> list[str | Path]:
     (prefix / "bin").mkdir()
     shutil.copy(programs / "seglens-gui", prefix / "bin")
     shutil.copy(COLLECTOR, prefix)
+    shutil.copy(SOURCE / "packaging/seglens-replay", prefix)
     shutil.copy("/bin/true", prefix / "seglens")  # of the static program, the launcher reads only the processor
     subprocess.run(["chmod", "-R", "a+rX", prefix.parent], check=True)
     return [prefix / "web/seglens-web", "--port=0", f"--program={prefix}/bin/seglens-gui", f"--novnc={prefix}/novnc",

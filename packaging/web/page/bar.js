@@ -29,7 +29,7 @@ async function listHostTools() {
     const tools = await (await fetch('tools')).json();
     const items = tools.map(({ name, processor }) => element('li', {},
         element('a', { href: `tools/${name}`, download: '' }, name),
-        element('p', {}, processor === null ? words.collector : words.staticProgram(processor))));
+        element('p', {}, processor === null ? words[name] : words.staticProgram(processor))));
     if (!tools.some(tool => tool.name === 'seglens')) {
         items.push(element('li', {}, element('p', {}, words.noStaticProgram)));
     }

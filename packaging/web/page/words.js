@@ -15,7 +15,8 @@ const ENGLISH = {
     tools: "For the broker's host",
     staticProgram: processor => `the static program, for Linux on ${processor} (see uname -m)`,
     noStaticProgram: 'For the static program, run packaging/dev static, and start this session again.',
-    collector: 'the collector, a shell script for any host',
+    'seglens-collect': 'the collector, a shell script for any host',
+    'seglens-replay': 'a Python script that produces exported records to a topic',
     needsArchive: name => `${name} was not uploaded. This browser leaves hidden files out of a folder, so a stopped ` +
         'broker would look crashed. Upload an archive of the folder instead: in the Finder, choose File > Compress.',
     listing: 'Listing the files…',
@@ -60,7 +61,8 @@ const CHINESE = {
     tools: '用于 broker 所在的主机',
     staticProgram: processor => `静态程序，适用于 ${processor} 上的 Linux（见 uname -m）`,
     noStaticProgram: '如需静态程序，请运行 packaging/dev static，再重新启动此会话。',
-    collector: '收集脚本，适用于任何主机的 shell 脚本',
+    'seglens-collect': '收集脚本，适用于任何主机的 shell 脚本',
+    'seglens-replay': '把导出的消息写入主题的 Python 脚本',
     needsArchive: name => `${name} 未上传：此浏览器会漏掉文件夹中的隐藏文件，正常关闭的 broker 会因此看起来像是崩溃了。` +
         '请改为上传该文件夹的归档：在访达中选择“文件 > 压缩”。',
     listing: '正在列出文件…',

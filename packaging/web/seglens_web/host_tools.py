@@ -1,5 +1,5 @@
 """What a report asks the customer to run on the broker's host: the static program, or else the collector. The page
-offers both, so that they can go into the same mail."""
+offers both, so that they can go into the same mail, and the script that produces exported records again."""
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -25,6 +25,7 @@ def host_tools(static_program: Path, collector: Path) -> dict[str, HostTool]:
     tools = {}
     if static_program.is_file():
         tools["seglens"] = HostTool(static_program, processor_of(static_program))
-    if collector.is_file():
-        tools["seglens-collect"] = HostTool(collector)
+    for name, script in ("seglens-collect", collector), ("seglens-replay", collector.with_name("seglens-replay")):
+        if script.is_file():
+            tools[name] = HostTool(script)
     return tools

@@ -34,7 +34,7 @@ def parse_options() -> argparse.Namespace:
     parser.add_argument("--static", default="/usr/lib/seglens-static/seglens", type=Path,
                         help="the static program that the page offers (default: %(default)s)")
     parser.add_argument("--collector", default="/usr/share/seglens/seglens-collect", type=Path,
-                        help="the collector that the page offers (default: %(default)s)")
+                        help="the collector that the page offers, with seglens-replay beside it (default: %(default)s)")
     parser.add_argument("--container", action="store_true",
                         help=f"for the image only: listen on all addresses, open {CONTAINER_DATA} if it exists, and "
                              f"keep backups in {CONTAINER_BACKUP}")
