@@ -150,6 +150,24 @@ void readLesson(const QCommandLineParser& parser, Options& options)
     options.paths.clear();
 }
 
+void readSelection(const QString& typed, Options& options)
+{
+    const QString what = typed.section(u'=', 0, 0);
+    const QString where = typed.section(u'=', 1);
+    const std::int64_t number = core::parseTypedNumber(where.toStdString()).value_or(-1);
+    const ui::GoTarget target = ui::parseGo(where, /*localZone=*/false);
+
+    if (what == u"offset" && number >= 0) {
+        options.screenshot.offset = number;
+    } else if (what == u"pos" && number >= 0) {
+        options.screenshot.pos = number;
+    } else if (what == u"time" && target.kind == ui::GoTarget::Kind::Time) {
+        options.screenshot.time = target.number;
+    } else {
+        options.failure = QStringLiteral("--select expects offset=O, pos=P or time=YYYY-MM-DDTHH:MM");
+    }
+}
+
 Options readOptions(const QCommandLineParser& parser)
 {
     Options options;
@@ -172,13 +190,7 @@ Options readOptions(const QCommandLineParser& parser)
         options.screenshot.size = QSize(size.captured(1).toInt(), size.captured(2).toInt());
     }
     if (parser.isSet(QStringLiteral("select"))) {
-        static const QRegularExpression form(QStringLiteral("^(offset|pos)=(.+)$"));
-        const QRegularExpressionMatch select = form.match(parser.value(QStringLiteral("select")));
-        const std::int64_t number = core::parseTypedNumber(select.captured(2).toStdString()).value_or(-1);
-        if (number < 0) {
-            options.failure = QStringLiteral("--select expects offset=O or pos=P");
-        }
-        (select.captured(1) == QLatin1String("offset") ? options.screenshot.offset : options.screenshot.pos) = number;
+        readSelection(parser.value(QStringLiteral("select")), options);
     }
     options.screenshot.zoom = parser.value(QStringLiteral("zoom")).toInt();
     if (parser.isSet(QStringLiteral("zoom")) && (options.screenshot.zoom < 1 || options.screenshot.zoom > 4)) {
@@ -205,7 +217,7 @@ QString pageIds()
         }
     }
     ids.removeAll(QString());
-    ids << QStringLiteral("bytes") << QStringLiteral("lesson") << QStringLiteral("help");
+    ids << QStringLiteral("bytes") << QStringLiteral("latest") << QStringLiteral("lesson") << QStringLiteral("help");
     return ids.join(QStringLiteral(", "));
 }
 
@@ -273,7 +285,7 @@ int main(int argc, char** argv)
          QStringLiteral("FILE")},
         {QStringLiteral("view"), QStringLiteral("The view to show: %1.").arg(pageIds()), QStringLiteral("ID")},
         {QStringLiteral("size"), QStringLiteral("Window size, such as 1440x900."), QStringLiteral("WxH")},
-        {QStringLiteral("select"), QStringLiteral("What to select: offset=O, or pos=P (a file position)."),
+        {QStringLiteral("select"), QStringLiteral("What to select: offset=O, pos=P (a file position), or time=T (in UTC)."),
          QStringLiteral("WHAT")},
         {QStringLiteral("zoom"),
          QStringLiteral("The timeline's level in a screenshot: 1 (partition) to 4 (one batch)."),

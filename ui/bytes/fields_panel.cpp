@@ -56,6 +56,7 @@ FieldsPanel::FieldsPanel(const ViewContext& context, QWidget* parent)
     , subtitle_(new ElidedLabel(header_))
     , bytesLink_(new LinkButton(header_))
     , tree_(new QTreeView(this))
+    , keyLink_(new LinkButton(tree_->viewport()))
     , model_(new FieldTreeModel(this))
     , note_(new FieldNote(this))
 {
@@ -65,6 +66,9 @@ FieldsPanel::FieldsPanel(const ViewContext& context, QWidget* parent)
     header_->add(bytesLink_);
     bytesLink_->setObjectName(QStringLiteral("fields.showBytes"));
     bytesLink_->hide();
+    keyLink_->setObjectName(QStringLiteral("fields.earlier"));
+    keyLink_->hide();
+    setGround(keyLink_, Tint::Base); // a long key goes on below it
     tree_->setModel(model_);
     tree_->setItemDelegate(new FieldDelegate(tree_));
     tree_->setObjectName(QStringLiteral("fieldTree"));
@@ -102,6 +106,9 @@ FieldsPanel::FieldsPanel(const ViewContext& context, QWidget* parent)
     connect(tree_, &QTreeView::clicked, this, &FieldsPanel::choose); // a row can be current without being selected
     connect(tree_, &QTreeView::expanded, this, [this](const QModelIndex& index) { rememberExpansion(index, true); });
     connect(tree_, &QTreeView::collapsed, this, [this](const QModelIndex& index) { rememberExpansion(index, false); });
+    connect(tree_, &QTreeView::expanded, this, &FieldsPanel::placeKeyLink, Qt::QueuedConnection);
+    connect(tree_, &QTreeView::collapsed, this, &FieldsPanel::placeKeyLink, Qt::QueuedConnection);
+    connect(tree_->verticalScrollBar(), &QScrollBar::valueChanged, this, &FieldsPanel::placeKeyLink);
     connect(ItemMenu::of(tree_), &ItemMenu::aboutToShow, this, &FieldsPanel::fillMenu);
     connect(tree_, &QTreeView::entered, this, &FieldsPanel::hover);
     connect(tree_, &QTreeView::viewportEntered, this, [this] { hover({}); });
@@ -125,7 +132,30 @@ void FieldsPanel::follow()
     showTree();
     showTitle();
     showCurrent();
+    placeKeyLink();
     emit loadedChanged();
+}
+
+void FieldsPanel::setKeyLinkText(const QString& text)
+{
+    keyLink_->setText(text);
+    placeKeyLink();
+}
+
+void FieldsPanel::placeKeyLink()
+{
+    QRect keyRow;
+    for (int number = 0; !keyLink_->text().isEmpty() && number < model_->rowCount(); ++number) {
+        const QModelIndex index = model_->index(number, FieldTreeModel::Value);
+        const PayloadContent* const payload = model_->rowAt(index)->payload;
+        if (payload != nullptr && payload->part == core::RecordField::Part::Key) {
+            keyRow = tree_->visualRect(index);
+        }
+    }
+
+    const int width = keyLink_->sizeHint().width();
+    keyLink_->setGeometry(tree_->viewport()->width() - width, keyRow.top(), width, keyRow.height());
+    keyLink_->setVisible(keyRow.isValid());
 }
 
 void FieldsPanel::showTree()
@@ -384,6 +414,7 @@ bool FieldsPanel::eventFilter(QObject* watched, QEvent* event)
     case QEvent::Resize:
         if (watched == tree_->viewport()) {
             resizeColumns();
+            placeKeyLink();
         }
         break;
     case QEvent::Leave:

@@ -33,6 +33,9 @@ public:
     FieldTreeModel& model() const { return *model_; }
     /// Hidden until whoever has the Records page beside this panel shows and connects it.
     LinkButton* bytesLink() const { return bytesLink_; }
+    /// At the end of the key's row, while it has a text.
+    LinkButton* keyLink() const { return keyLink_; }
+    void setKeyLinkText(const QString& text);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -42,6 +45,7 @@ private:
     void showTree();
     void showTitle();
     void showMatches();
+    void placeKeyLink();
     void readOutcome();
     QString keyOfRow(const QModelIndex& index) const;
     void restoreExpansion(const QModelIndex& parent);
@@ -62,6 +66,7 @@ private:
     ElidedLabel* subtitle_;
     LinkButton* bytesLink_;
     QTreeView* tree_;
+    LinkButton* keyLink_;
     FieldTreeModel* model_;
     FieldNote* note_;
     core::MatchFinder finder_;

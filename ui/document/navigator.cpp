@@ -10,6 +10,7 @@
 #include "ui/document/names.h"
 #include "ui/document/selection.h"
 #include "ui/document/shown_account.h"
+#include "ui/document/shown_topic.h"
 #include "ui/look/words.h"
 
 namespace ui {
@@ -46,6 +47,13 @@ Selection unverifiedRecordAt(const core::PartitionDir& partition, core::Offset o
     const core::BatchFilter filter = core::parseBatchFilter("offset = " + std::to_string(offset.value)).filter;
     std::ignore = core::searchRecords(partition, filter, context, take, {.segment = segment->base});
     return found;
+}
+
+/// Offsets and positions belong to one partition, but a whole topic has a place for each time.
+bool canReach(const GoTarget& target, const Document& document)
+{
+    const bool isTime = target.kind == GoTarget::Kind::Time || target.kind == GoTarget::Kind::TimeBack;
+    return document.partition() != nullptr || (isTime && isWholeTopicInView(document));
 }
 
 } // namespace
@@ -135,6 +143,10 @@ std::uint64_t Navigator::fileSize(const QString& file) const
 
 std::optional<std::int64_t> Navigator::newestTime() const
 {
+    if (const std::optional<TimeSpan> ofTopic = ShownTopic::of(document_).log()->times) {
+        return ofTopic->last;
+    }
+
     std::optional<std::int64_t> newest;
     for (const core::SegmentGlance& segment : document_.glance().segments) {
         for (const auto& time : {segment.firstTimestamp, segment.lastTimestamp}) {
@@ -148,7 +160,7 @@ std::optional<std::int64_t> Navigator::newestTime() const
 
 std::optional<core::TimestampMs> Navigator::timeInView() const
 {
-    if (selection_.current().time || document_.partition() == nullptr) {
+    if (selection_.current().time || !document_.hasGlance()) {
         return selection_.current().time;
     }
     const std::optional<std::int64_t> newest = newestTime();
@@ -185,7 +197,7 @@ GoTarget Navigator::meant(const GoTarget& typed) const
 QString Navigator::describe(const GoTarget& typed) const
 {
     const GoTarget target = meant(typed);
-    if (document_.partition() == nullptr) {
+    if (!canReach(target, document_)) {
         return {};
     }
     switch (target.kind) {
@@ -225,7 +237,7 @@ void Navigator::goAndShow(const GoTarget& typed)
 void Navigator::go(const GoTarget& typed)
 {
     const GoTarget target = meant(typed);
-    if (document_.partition() == nullptr && target.kind != GoTarget::Kind::Range) {
+    if (!canReach(target, document_) && target.kind != GoTarget::Kind::Range) {
         return;
     }
     switch (target.kind) {
@@ -334,6 +346,12 @@ void Navigator::goToOffset(core::Offset offset)
 
 void Navigator::goToTime(core::TimestampMs time)
 {
+    if (isWholeTopicInView(document_)) {
+        emit recordReached(); // the page must exist to hear the request
+        emit ShownTopic::of(document_).timeRequested(time.value, std::nullopt);
+        emit arrived();
+        return;
+    }
     lookUp([partition = document_.sharedPartition(),
             time](const core::RunContext& context) { return core::findTimestamp(*partition, time, context); },
            tr("There is no record at %1 %2 or later.").arg(formatTime(time.value), zoneName()));

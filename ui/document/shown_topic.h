@@ -71,6 +71,8 @@ public:
 
 signals:
     void changed();
+    /// Asks the record list for its first row from this time on, and if it can, for one of this partition.
+    void timeRequested(std::int64_t time, std::optional<std::size_t> partition);
 
 private:
     enum class State : std::uint8_t { Outdated, Reading, Read };

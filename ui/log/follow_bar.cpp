@@ -257,7 +257,7 @@ void FollowBar::showHistory()
 QString FollowBar::stateSentence() const
 {
     if (topicWatch_) {
-        return paused_ ? tr("Following is paused. The list has only the records that were newest then.")
+        return paused_ ? tr("Following is paused. Records that were written since are not listed.")
                        : tr("Following the newest records of all partitions. The findings cover only the data present "
                             "at the last check.");
     }

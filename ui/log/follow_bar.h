@@ -27,7 +27,7 @@ public:
 
     void setFollowing(bool on);
     /// While paused, new records are listed, but the list and the selection stay where they are. The list of a topic
-    /// stands still, because new records would push its rows out.
+    /// stands still, because new records can come between its rows.
     void setPaused(bool paused);
     bool keepsNewestInView() const { return isOn() && !paused_; }
     bool followsTopic() const { return topicWatch_.has_value(); }

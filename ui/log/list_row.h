@@ -43,6 +43,7 @@ struct ListRow {
     core::Text meaning = {}; // of a record of an internal topic, or why a value is not decoded
     /// The row stands for offsets without bytes. Its place is that of the row after it.
     std::optional<AbsentRange> absent = {};
+    std::int64_t mergeTime = INT64_MIN; // in a merged list, the time of its core::TimePlace
 
     bool isCorrupt() const
     {

@@ -12,6 +12,7 @@
 #include <set>
 
 #include "core/segment/unverified_records.h"
+#include "ui/log/latest_per_key.h"
 #include "ui/log/log_view.h"
 #include "ui/log/record_actions.h"
 #include "ui/log/record_saving.h"
@@ -113,6 +114,12 @@ void LogView::fillRowMenu(QMenu* menu, const QModelIndex& index)
     if (const QString filter = filterOfCell(row, index.column()); !filter.isEmpty()) {
         menu->addAction(tr("Filter by “%1”").arg(filter), this, [this, filter] { context_.pages.filterLog(filter); });
     }
+    if (row.selection.time && latestButton_->isEnabled()) {
+        menu->addAction(tr("Latest per Key at This Time"), this, [this, time = row.selection.time] {
+            latest_->setUntil(time);
+            showLatestPerKey();
+        });
+    }
     if (context_.document.isLogDir() && !row.selection.file.isEmpty()) {
         menu->addAction(tr("Open This Partition"), this, [this, place = row.selection] {
             context_.selection.visit(place.dir, {.offset = place.offset}, objectName());
@@ -185,9 +192,11 @@ void LogView::showExportMenu()
     QMenu* const menu = newPopupMenu(this);
     const core::ListQuery& query = model_->listing().query;
     const bool committed = query.rows == core::ListQuery::Rows::ReadCommitted;
-    menu->setActiveAction(recordActions_->addExport(
-        *menu, query.filter.empty() && !committed ? tr("Export All Records…") : tr("Export All Listed Records…"),
-        {.filter = query.filter, .readCommitted = committed}));
+    QAction* const listed = recordActions_->addExport(
+        *menu, hidesRecords() ? tr("Export All Listed Records…") : tr("Export All Records…"),
+        {.filter = query.filter, .readCommitted = committed, .isMerged = model_->isMerged(), .latest = query.latest});
+    listed->setEnabled(latest_->obstacle().isEmpty());
+    menu->setActiveAction(listed);
     addSelectionExport(*menu);
     if (hasUnverifiedRecords(*model_)) {
         recordActions_->addExport(*menu, tr("Export All Unverified Records…"),

@@ -24,6 +24,8 @@
 #include "ui/log/field_columns.h"
 #include "ui/log/field_names.h"
 #include "ui/log/follow_bar.h"
+#include "ui/log/latest_per_key.h"
+#include "ui/log/merge_footer.h"
 #include "ui/log/record_actions.h"
 #include "ui/log/record_delegate.h"
 #include "ui/log/record_table.h"
@@ -51,7 +53,8 @@ constexpr int kBatchesMode = 1;
 constexpr int kBytesMode = 2;
 constexpr int kTypingPauseMs = 250;
 constexpr int kMostReadingLines = 2;
-constexpr int kWidthForOneRow = 840; // of the filter and all buttons
+constexpr int kWidthForOneRow = 1000; // of the filter and all buttons
+constexpr int kWidthForFullNames = 780; // of the switches
 
 core::ShownZone zoneOfRows()
 {
@@ -87,6 +90,7 @@ LogView::LogView(const ViewContext& context, QWidget* parent)
     , model_(new RecordListModel(context.document, this))
     , list_(new QWidget(this))
     , table_(new RecordTable(*model_, list_))
+    , footer_(new MergeFooter(list_))
     , bytes_(new ByteRowsPage(context, this))
     , filterBar_(new QWidget(this))
     , bar_(new QWidget(this))
@@ -100,6 +104,9 @@ LogView::LogView(const ViewContext& context, QWidget* parent)
                     [this] { useSearch(QString::fromStdString(otherReading_.value_or(core::OtherReading()).search)); }))
     , timeLinks_(new TimeLinks(bar_))
     , rows_(new ChoiceButtons(kBytesMode + 1, filterBar_))
+    , latest_(new LatestPerKey(context, bar_))
+    , latestButton_(newButton(filterBar_, "log.latest",
+                              [this] { latestButton_->isChecked() ? showLatestPerKey() : applyListing(true); }))
     , committedButton_(newButton(filterBar_, "log.readCommitted",
                                  [this] {
                                      rows_->setChosen(kRecordsMode);
@@ -142,6 +149,10 @@ LogView::LogView(const ViewContext& context, QWidget* parent)
     connect(&matches_, &ShownMatches::changed, this, &LogView::takeCount);
     connect(timeLinks_, &TimeLinks::searchChosen, this, &LogView::useSearch);
     connect(&ShownTopic::of(context.document), &ShownTopic::changed, this, &LogView::noteDaysInView);
+    connect(&ShownTopic::of(context.document), &ShownTopic::timeRequested, this, &LogView::goToTime);
+    connect(latest_, &LatestPerKey::changed, this, [this] { applyListing(true); });
+    connect(latest_, &LatestPerKey::failed, this, &LogView::showState);
+    connect(recordActions_, &RecordActions::aboutToFollowKey, this, [this] { latestButton_->setChecked(false); });
     // Queued, because the window takes over the time zone by the same signal.
     connect(
         &context.preferences, &Preferences::changed, this,
@@ -201,8 +212,9 @@ void LogView::layOut()
     filter_->setObjectName(QStringLiteral("filter"));
     filter_->addAction(icon(QStringLiteral("find"), Tint::Text2), QLineEdit::LeadingPosition);
     setHelpTopic(filter_, QStringLiteral("filters"));
-    committedButton_->setCheckable(true);
-    followButton_->setCheckable(true);
+    for (QPushButton* const button : {latestButton_, committedButton_, followButton_}) {
+        button->setCheckable(true);
+    }
     readingLabel_->setWrapping(kMostReadingLines);
     adviceLabel_->setWrapping(kMostReadingLines);
     for (ElidedLabel* const label : {count_, readingLabel_, adviceLabel_}) {
@@ -210,20 +222,21 @@ void LogView::layOut()
     }
 
     filterRow_ =
-        layRow(filterBar_, {rows_, {filter_, 1}, committedButton_, followButton_, exportButton_}, {16, 5, 16, 5}, 10);
+        layRow(filterBar_, {rows_, {filter_, 1}, latestButton_, committedButton_, followButton_, exportButton_}, {16, 5, 16, 5}, 10);
     filterBar_->setObjectName(QStringLiteral("log.filterBar"));
     filterBar_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     setGround(filterBar_, Tint::Window, Qt::BottomEdge);
-    countRow_ = layRow(bar_, {count_, readingLabel_, boxStretch(0), timeLinks_}, {12, 0, 10, 0}, 8);
+    countRow_ = layRow(bar_, {count_, readingLabel_, boxStretch(0), timeLinks_, latest_->untilField()}, {12, 0, 10, 0}, 8);
     layRow(advice_, {boxStretch(0), adviceLabel_, otherReadingButton_, boxStretch(0)}, {12, 6, 10, 6}, 8);
     setGround(advice_, Tint::AccentBackground, Qt::TopEdge);
     setGround(bar_, Tint::Base, Qt::BottomEdge);
-    layRow(list_, {{table_, 1}, table_->listScrollBar()});
+    layColumn(list_, {{layRow(nullptr, {{table_, 1}, table_->listScrollBar()}), 1}, footer_});
     layColumn(this, {filterBar_, bar_, correction_, followBar_, {list_, 1}, {bytes_, 1}, advice_, consumerWarning_});
     bytes_->hide();
     correction_->setObjectName(QStringLiteral("log.correction"));
     rows_->setObjectName(QStringLiteral("log.mode"));
-    setTabOrder(exportButton_, otherReadingButton_);
+    setTabOrder(exportButton_, latest_->untilField());
+    setTabOrder(latest_->untilField(), otherReadingButton_);
     setTabOrder(otherReadingButton_, table_);
     setFocusProxy(table_);
 }
@@ -240,6 +253,7 @@ void LogView::chooseMode(int mode)
         }
         return;
     }
+    latestButton_->setChecked(false);
     committedButton_->setChecked(false);
     applyListing(true);
 }
@@ -253,6 +267,12 @@ ListRows LogView::chosenRows() const
                                                                             : ListRows::Records;
 }
 
+bool LogView::hidesRecords() const
+{
+    const core::ListQuery& query = model_->listing().query;
+    return !query.filter.empty() || query.rows == ListRows::ReadCommitted || latestButton_->isChecked();
+}
+
 /// They are about the list. Follow stays beside the bytes while it is on, so that it can be turned off.
 void LogView::showSwitches()
 {
@@ -261,9 +281,55 @@ void LogView::showSwitches()
     followButton_->setVisible(isFollowing || (context_.document.canFollow() && !showsBytes_));
     committedButton_->setChecked(chosenRows() == ListRows::ReadCommitted);
     committedButton_->setVisible(!showsBytes_);
-    for (QPushButton* const button : {committedButton_, followButton_}) {
+    latestButton_->setVisible(!showsBytes_);
+
+    // The latest records are found by reading the whole log, which cannot be repeated for each new batch.
+    const bool hasOneTopic = !context_.document.isLogDir() || !topic_.value_or(std::string()).empty();
+    latestButton_->setEnabled(hasOneTopic && !isFollowing);
+    latestButton_->setChecked(latestButton_->isChecked() && latestButton_->isEnabled());
+    followButton_->setEnabled(!latestButton_->isChecked());
+    nameSwitches();
+
+    for (QPushButton* const button : {latestButton_, committedButton_, followButton_}) {
         button->setIconSize(QSize(scaled(28), scaled(14)));
         button->setIcon(switchIcon(button->isChecked(), button->iconSize(), devicePixelRatioF()));
+    }
+}
+
+/// The tool tip of a disabled switch gives the reason.
+void LogView::nameSwitches()
+{
+    const bool isShort = filterBar_->width() < scaled(kWidthForFullNames);
+    //: short for "Latest per key"
+    latestButton_->setText(isShort ? tr("Latest") : tr("Latest per key"));
+    latestButton_->setAccessibleName(tr("Latest per key"));
+    //: short for "As read_committed"
+    committedButton_->setText(isShort ? tr("Committed") : tr("As read_committed"));
+    committedButton_->setAccessibleName(tr("As read_committed"));
+    followButton_->setText(tr("Follow"));
+
+    const QString whyNoLatest = context_.document.isFollowing() ? tr("Turn off Follow first. This reads the whole log.")
+                                                                : tr("Choose a topic first.");
+    latestButton_->setToolTip(latestButton_->isEnabled() ? tr("Only the latest committed record of each key")
+                                                         : whyNoLatest);
+    committedButton_->setToolTip(tr("Only what a read_committed consumer receives"));
+    followButton_->setToolTip(followButton_->isEnabled() ? tr("Show new records as the broker writes them")
+                                                         : tr("Turn off Latest per key first. It reads the whole log."));
+}
+
+void LogView::showLatestPerKey()
+{
+    rows_->setChosen(kRecordsMode);
+    latestButton_->setChecked(true);
+    applyListing(true);
+}
+
+void LogView::showEarlierRecords()
+{
+    const Unit& unit = unit_.unit();
+    if (const std::optional<core::ListPlace> place = selectedPlace(); place && unit.batch) {
+        setFocus(); // the link is about to vanish
+        recordActions_->followKey({place->segment, *unit.batch, *place, unit.place.dir});
     }
 }
 
@@ -296,6 +362,7 @@ void LogView::showMode()
 /// Bytes hides no record either, so it can stay.
 void LogView::showAllRecords()
 {
+    latestButton_->setChecked(false);
     committedButton_->setChecked(false);
     if (!showsBytes_) {
         rows_->setChosen(kRecordsMode);
@@ -305,6 +372,7 @@ void LogView::showAllRecords()
 /// In a narrow window, the modes move to the second line and leave their room to the filter.
 void LogView::fitToWidth()
 {
+    nameSwitches();
     const bool isNarrow = filterBar_->width() < scaled(kWidthForOneRow);
     if (isNarrow == bar_->isAncestorOf(rows_)) {
         return;
@@ -387,22 +455,27 @@ void LogView::connectFollowing()
     });
 }
 
-/// The new records of a topic lie at the ends of all its partitions, so following it needs another listing.
+/// The new records of a topic are the last ones in time order, so following it ends any other order.
 void LogView::takeFollowing()
 {
+    latest_->forget();
     if (std::exchange(followsTopic_, followBar_->followsTopic()) != followBar_->followsTopic()) {
         sortsForFilter_ = true;
+        applyListing(true);
+    } else if (latestButton_->isChecked()) {
         applyListing(true);
     }
     retranslate();
     later_.start();
 }
 
-/// Waits for a running read. On a busy topic, each would otherwise be stopped by the next.
+/// New records can come before the last row, so the end is read anew. That waits for a running read: on a busy topic,
+/// each would otherwise be stopped by the next.
 void LogView::renewTopicRows()
 {
     if (followBar_->keepsNewestInView() && !model_->isReading() && std::exchange(hasOldTopicRows_, false)) {
-        model_->readAgain(0);
+        arrival_ = Arrival::Scroll;
+        model_->seekEnd();
     }
 }
 
@@ -452,7 +525,7 @@ void LogView::showChosen(const QString& filter, qint64 firstOffset, bool correct
     correctedSearch_ = corrected ? filter.toStdString() : std::string();
     filter_->setText(filter);
     rows_->setChosen(kRecordsMode);
-    committedButton_->setChecked(false);
+    showAllRecords();
 
     // The list then starts at that place, and need not search the log up to it. The byte that a repair corrects stays
     // selected, because nothing else marks its record in the corrected list.
@@ -467,7 +540,8 @@ void LogView::showChosen(const QString& filter, qint64 firstOffset, bool correct
 
 void LogView::applyCorrection()
 {
-    if (search_ != correctedSearch_ || rows_->chosen() != kRecordsMode || committedButton_->isChecked()) {
+    const bool hasSwitchOn = latestButton_->isChecked() || committedButton_->isChecked();
+    if (search_ != correctedSearch_ || rows_->chosen() != kRecordsMode || hasSwitchOn) {
         correctedSearch_.clear();
     }
     const bool isCorrected = !correctedSearch_.empty();
@@ -504,7 +578,7 @@ bool LogView::isLoaded() const
 {
     return context_.document.hasGlance() && !unit_.isLoading() && !selectionMoved_ && !typing_.isActive() &&
            !later_.isActive() && matches_.state() != ShownMatches::State::Counting && !seeksOtherReading_ &&
-           !keeping_ && (showsBytes_ ? bytes_->isLoaded() && !model_->isReading() : table_->isLoaded());
+           !keeping_ && !latest_->isSearching() && (showsBytes_ ? bytes_->isLoaded() && !model_->isReading() : table_->isLoaded());
 }
 
 QString LogView::countText() const
@@ -522,7 +596,11 @@ void LogView::restart()
 {
     if (const std::string topic = topicInView(context_.document); std::exchange(topic_, topic) != topic) {
         setFields(storedFieldColumns(topic));
+        latestButton_->setChecked(false);
+        latest_->setUntil(std::nullopt);
     }
+    latest_->forget();
+    wantedTime_.reset();
     dropFilterOfOtherTopic();
     correctedSearch_.clear();
     if (context_.document.isLogDir() && rows_->chosen() == kBytesMode) {
@@ -598,7 +676,7 @@ void LogView::applyListing(bool keepSelection)
         searchTopic_ = topic_.value_or(std::string());
     }
     if (isNewSearch || sortsForFilter_) {
-        sortByTimeIfAsked(followsTopic_ || !askedTime.isEmpty());
+        sortByTimeIfAsked(!askedTime.isEmpty());
     }
     reading_ = parsed.reading;
     fault_ = parsed.fault.value_or(core::Text());
@@ -610,33 +688,34 @@ void LogView::applyListing(bool keepSelection)
     bytes_->setFilter(parsed.filter);
     showMode();
     showSwitches();
+    latest_->setWanted(latestButton_->isChecked(), committedButton_->isChecked());
 
     const bool hasOtherFields = model_->listing().fields != fields_;
-    model_->reset({.query = {.filter = parsed.filter, .rows = chosenRows()},
+    model_->reset({.query = {.filter = parsed.filter, .rows = chosenRows(), .latest = latest_->records()},
                    .form = form_,
                    .sortColumn = table_->sortColumn(),
                    .descending = table_->isDescending(),
                    .fields = fields_,
                    .markedTime = askedTime,
-                   .onlyNewest = followsTopic_ && sortsForFilter_});
+                   .onlyNewest = followsTopic_ && !parsed.filter.empty()});
     if (hasOtherFields) {
         table_->arrangeFieldColumns();
     }
     selectionMoved_ = keepSelection;
     mustShow_ = choosesFirst_ = false;
-    choosesMatch_ = !parsed.filter.empty();
-    matches_.countRows(model_->listing().query);
+    choosesMatch_ = !parsed.filter.empty() || latestButton_->isChecked();
+    matches_.countRows(latest_->obstacle().isEmpty() ? model_->listing().query : core::ListQuery());
     later_.start(); // after a move, the workspace has yet to set the selection
 }
 
-/// The list goes through the partitions one by one, but who asks what happened at a time wants it in order. An order
-/// that the user has chosen stays.
+/// Several topics can have too many partitions to merge, but who asks what happened at a time wants it in order. An
+/// order that the user has chosen stays.
 void LogView::sortByTimeIfAsked(bool isAsked)
 {
     if (table_->sortColumn() >= 0 && !sortsForFilter_) {
         return;
     }
-    sortsForFilter_ = isAsked && context_.document.isLogDir();
+    sortsForFilter_ = isAsked && context_.document.isLogDir() && !isWholeTopicInView(context_.document);
     const QSignalBlocker quiet(table_); // the caller applies the listing
     table_->horizontalHeader()->setSortIndicator(sortsForFilter_ ? RecordListModel::Time : -1, Qt::AscendingOrder);
 }
@@ -677,7 +756,7 @@ void LogView::takeCount()
 {
     const bool foundNothing = matches_.state() == ShownMatches::State::Counted && matches_.count().rows == 0;
     const bool isAboutTime = model_->listing().query.filter.onlyTime() != nullptr || core::timeFilterToOffer(search_);
-    lookForOtherReading(foundNothing && !reading_.empty() && !isAboutTime);
+    lookForOtherReading(foundNothing && !reading_.empty() && !isAboutTime && !latestButton_->isChecked());
     showState();
 }
 
@@ -712,9 +791,10 @@ void LogView::useSearch(const QString& search)
 
 const core::TimeCondition* LogView::countedTime() const
 {
+    const bool listsAllMatches = model_->isMerged() || std::cmp_less(matches_.count().rows, RecordListModel::kMaxRows);
     const bool isWholeCount = matches_.state() == ShownMatches::State::Counted && !matches_.count().hasGaps &&
-                              !model_->isStopped() && std::cmp_less(matches_.count().rows, RecordListModel::kMaxRows);
-    const bool listsAllRecords = model_->listing().query.rows == ListRows::Records;
+                              !model_->isStopped() && listsAllMatches;
+    const bool listsAllRecords = model_->listing().query.rows == ListRows::Records && !latestButton_->isChecked();
     return isWholeCount && listsAllRecords ? model_->listing().query.filter.onlyTime() : nullptr;
 }
 
@@ -728,7 +808,11 @@ void LogView::showReading()
     const QString unsearched =
         count.unsearched > 0 ? localized(core::unsearchedValuesNote(count.unsearched)) : QString();
     const QString unread = ScanWords::notSearched(context_.document);
-    readingLabel_->setText(paragraphOf({unsearched, unread.isEmpty() ? reading : unread}));
+    QStringList sentences = {unsearched, unread.isEmpty() ? reading : unread};
+    if (const auto latest = latest_->records()) {
+        sentences << (search_.empty() ? QString() : localized(latest->summary())) << latest_->explanation();
+    }
+    readingLabel_->setText(paragraphOf(sentences));
     timeLinks_->setSearch(search_, model_->listing().query.filter, count.times);
 
     adviceLabel_->setText(otherReading_ ? localized(otherReading_->advice) : QString());
@@ -748,6 +832,9 @@ QString LogView::countSentence() const
     if (!fault_.empty()) {
         return localized(fault_);
     }
+    if (!latest_->obstacle().isEmpty()) {
+        return {};
+    }
     if (matches_.state() == State::Stopped && number > 0 && matches_.isFiltered()) {
         return tr("%1 found, then stopped").arg(formatCount(count.rows));
     }
@@ -756,6 +843,9 @@ QString LogView::countSentence() const
     }
     if (listing.sortColumn >= 0 && std::cmp_equal(model_->rowCount(), RecordListModel::kMaxRows)) {
         return tr("First %1 in this sort order").arg(formatCount(model_->rowCount()));
+    }
+    if (listing.query.latest != nullptr && !matches_.isFiltered()) {
+        return localized(listing.query.latest->summary());
     }
 
     // While following, the last count stands until the next, or the line would flicker with each new batch.
@@ -779,6 +869,9 @@ QString LogView::countSentence() const
 
 QString LogView::placeholderText() const
 {
+    if (!latest_->obstacle().isEmpty()) {
+        return latest_->obstacle();
+    }
     if (model_->isStopped()) {
         return tr("Stopped before all records were read. Press Enter in the filter to start again.");
     }
@@ -789,20 +882,41 @@ QString LogView::placeholderText() const
         return {};
     }
     if (model_->listing().query.filter.empty()) {
-        return tr("There are no records.");
+        return latestButton_->isChecked() ? tr("No key has a committed record.") : tr("There are no records.");
     }
     return followsTopic_ ? tr("None of the newest records matches the filter.") : tr("No record matches the filter.");
+}
+
+void LogView::showPosition()
+{
+    std::optional<std::int64_t> total;
+    if (matches_.state() == ShownMatches::State::Counted && !matches_.count().hasGaps) {
+        total = matches_.count().rows;
+    } else if (const auto latest = latest_->records(); latest != nullptr && !matches_.isFiltered()) {
+        total = latest->keys();
+    }
+    footer_->describe(*model_, table_->firstInView(), table_->rowsInView(), total);
+}
+
+void LogView::offerEarlierRecords()
+{
+    const std::shared_ptr<const core::LatestRecords> latest = latest_->records();
+    const std::optional<core::ListPlace> place = latest != nullptr ? selectedPlace() : std::nullopt;
+    const int earlier = place ? pluralCount(latest->earlierRecordsOf(*place).value_or(0)) : 0;
+    emit earlierRecordsOffered(earlier > 0 ? tr("%Ln earlier record(s)", nullptr, earlier) : QString());
 }
 
 void LogView::showState()
 {
     showReading();
+    showPosition();
+    offerEarlierRecords();
     setInk(count_, fault_.empty() ? Tints::current().color(Tint::Text) : Tints::current().foreground(Look::Loss));
     count_->setText(countSentence());
     for (QWidget* const label : {count_, readingLabel_}) { // Bytes needs the line only for a filter
         label->setVisible(!showsBytes_ || !search_.empty());
     }
-    count_->setMinimumWidth(reading_.empty() ? 0 : std::min(count_->sizeHint().width(), width() / 3));
+    count_->setMinimumWidth(readingLabel_->text().isEmpty() ? 0 : std::min(count_->sizeHint().width(), width() / 3));
     bar_->setVisible(!showsBytes_ || !search_.empty() || bar_->isAncestorOf(rows_));
     consumerWarning_->setApplies(!showsBytes_ && model_->listing().query.rows == ListRows::ReadCommitted);
     table_->setPlaceholder(placeholderText());
@@ -851,6 +965,16 @@ void LogView::followSelection()
 {
     if (unit_.isLoading() || !context_.document.hasGlance()) {
         return;
+    }
+    if (!latest_->obstacle().isEmpty()) {
+        selectionMoved_ = false;
+        showState();
+        return;
+    }
+    if (const std::optional<std::int64_t> time = std::exchange(wantedTime_, std::nullopt)) {
+        selectionMoved_ = choosesMatch_ = false;
+        arrival_ = Arrival::ChooseAtTime;
+        model_->seekTime(*time);
     }
     if (keepsNewestInView()) {
         selectionMoved_ = false;
@@ -906,7 +1030,7 @@ void LogView::chooseMatch()
 
 bool LogView::keepsNewestInView() const
 {
-    return followBar_->keepsNewestInView() && (model_->listing().sortColumn < 0 || model_->listing().onlyNewest);
+    return followBar_->keepsNewestInView() && model_->listing().sortColumn < 0;
 }
 
 /// The newest record may not match the filter, so the list goes to its own end instead of to the selection.
@@ -927,9 +1051,7 @@ void LogView::showSelection()
 {
     const std::optional<core::ListPlace> place = selectedPlace();
     const int row = selectedRow();
-    const RecordListModel::Listing& listing = model_->listing();
-    const bool narrowed = !listing.query.filter.empty() || listing.query.rows == ListRows::ReadCommitted;
-    if (std::exchange(mustShow_, false) && place && row < 0 && (narrowed || listing.sortColumn >= 0)) {
+    if (std::exchange(mustShow_, false) && place && row < 0 && (hidesRecords() || model_->listing().sortColumn >= 0)) {
         if (followsTopic_) {
             followBar_->setFollowing(false);
         }
@@ -985,8 +1107,7 @@ bool LogView::showIntactCopy(int row)
 void LogView::step(int direction, bool batches)
 {
     // The next batch can be further away than the rows that are held.
-    const RecordListModel::Listing& listing = model_->listing();
-    if (batches && listing.query.filter.empty() && listing.query.rows == ListRows::Records && listing.sortColumn < 0 &&
+    if (batches && !hidesRecords() && chosenRows() == ListRows::Records && model_->listing().sortColumn < 0 &&
         steps_->canStepBatch(direction)) {
         steps_->stepBatch(direction);
     } else {
@@ -1005,13 +1126,52 @@ void LogView::arrive(int row)
             !model_->listing().query.filter.empty()) {
             model_->hasStart() ? table_->scrollToRow(0) : model_->seek(core::ListPlace());
         }
+    } else if (arrival == Arrival::ChooseAtTime) {
+        chooseAtTime(row);
     } else if (arrival != Arrival::Scroll) {
         goToEnd(arrival == Arrival::ChooseFirst ? -1 : 1);
     }
 }
 
+/// The filter and the switches stay. Only a list of the whole topic in time order has a place for each time.
+void LogView::goToTime(std::int64_t time, std::optional<std::size_t> partition)
+{
+    if (model_->listing().onlyNewest) {
+        followBar_->setFollowing(false);
+    }
+    followBar_->setPaused(true);
+    table_->horizontalHeader()->setSortIndicator(-1, Qt::AscendingOrder);
+
+    wantedTime_ = time;
+    wantedPartition_ = partition;
+    followSelection();
+}
+
+/// `firstRow` is the first at or after the time. It stands in if the wanted partition has no row near it.
+void LogView::chooseAtTime(int firstRow)
+{
+    const int rows = model_->rowCount();
+    if (firstRow == rows && !wantedPartition_) {
+        emit context_.pages.notified(tr("The list has no record at that time or later."));
+    }
+
+    int row = firstRow;
+    while (row < rows && wantedPartition_ && model_->at(row).place.partition != *wantedPartition_) {
+        ++row;
+    }
+    row = row < rows ? row : std::min(firstRow, rows - 1);
+    if (row >= 0) {
+        table_->scrollToRow(row - table_->rowsInView() / 3);
+        table_->markRow(row);
+        choose(table_->currentIndex());
+    }
+}
+
 void LogView::goToEnd(int direction)
 {
+    if (!latest_->obstacle().isEmpty()) {
+        return;
+    }
     followBar_->setPaused(true); // choosing the last row resumes
     const bool there = direction < 0 ? model_->hasStart() : model_->hasEnd();
     if (!there) {
@@ -1031,12 +1191,9 @@ void LogView::retranslate()
     rows_->setTexts({tr("Records"), tr("Batches"), tr("Bytes")},
                     {tr("Everything in the log"), tr("One row for each batch"),
                      tr("The bytes of the log beside their decoded fields")});
-    committedButton_->setText(tr("As read_committed"));
-    committedButton_->setToolTip(tr("Only what a read_committed consumer receives"));
-    followButton_->setText(tr("Follow"));
-    followButton_->setToolTip(tr("Show new records as the broker writes them"));
+    latest_->retranslate();
     showSwitches();
-    for (QWidget* const button : {committedButton_, followButton_, exportButton_, otherReadingButton_}) {
+    for (QWidget* const button : {latestButton_, committedButton_, followButton_, exportButton_, otherReadingButton_}) {
         button->setFixedHeight(scaled(24));
     }
     // As high as the header of Fields, which leaves room for a second line about the filter.

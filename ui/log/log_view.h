@@ -24,7 +24,9 @@ class ConsumerWarning;
 class ElidedLabel;
 class FilterField;
 class FollowBar;
+class LatestPerKey;
 class LogSteps;
+class MergeFooter;
 class RecordActions;
 class RecordTable;
 class ShownMatches;
@@ -66,22 +68,29 @@ public:
     bool showsBytes() const { return showsBytes_; }
     /// Above the partitions, this opens the partition of the selected record.
     void showBytes();
+    void showLatestPerKey();
+    /// Lists all records with the key of the selected one.
+    void showEarlierRecords();
 
 signals:
     void modeChanged();
+    /// "3 earlier records" while the selected record is listed as the latest of its key. Otherwise empty.
+    void earlierRecordsOffered(const QString& offer);
 
 protected:
     void hideEvent(QHideEvent* event) override;
 
 private:
     /// What is done once the rows of a jump have arrived.
-    enum class Arrival : std::uint8_t { Scroll, ShowSelection, ShowSelectionOrStart, ChooseFirst, ChooseLast };
+    enum class Arrival : std::uint8_t { Scroll, ShowSelection, ShowSelectionOrStart, ChooseFirst, ChooseLast, ChooseAtTime };
 
     void layOut();
     void chooseMode(int mode);
     void showMode();
     core::ListQuery::Rows chosenRows() const;
+    bool hidesRecords() const;
     void showSwitches();
+    void nameSwitches();
     void showAllRecords();
     void fitToWidth();
     void connectList();
@@ -112,6 +121,8 @@ private:
     /// The time that the filter asks for, once the records of that time are counted. Otherwise null.
     const core::TimeCondition* countedTime() const;
     void showReading();
+    void showPosition();
+    void offerEarlierRecords();
     std::optional<core::ListPlace> selectedPlace() const;
     std::optional<core::Offset> selectedAbsent() const;
     int selectedRow();
@@ -125,6 +136,8 @@ private:
     bool showIntactCopy(int row);
     void step(int direction, bool batches);
     void arrive(int row);
+    void goToTime(std::int64_t time, std::optional<std::size_t> partition);
+    void chooseAtTime(int firstRow);
     void goToEnd(int direction);
     void retranslate();
 
@@ -140,8 +153,9 @@ private:
     ShownMatches& matches_;
     LogSteps* steps_;
     RecordListModel* model_;
-    QWidget* list_; // the table with its scroll bar
+    QWidget* list_; // the table with its scroll bar and its footer
     RecordTable* table_;
+    MergeFooter* footer_;
     ByteRowsPage* bytes_;
     QWidget* filterBar_;
     QWidget* bar_; // the count, and how the filter was understood
@@ -155,6 +169,8 @@ private:
     QPushButton* otherReadingButton_;
     TimeLinks* timeLinks_;
     ChoiceButtons* rows_;
+    LatestPerKey* latest_;
+    QPushButton* latestButton_;
     QPushButton* committedButton_;
     QPushButton* followButton_;
     QPushButton* exportButton_;
@@ -183,6 +199,8 @@ private:
     bool choosesMatch_ = false; // unless the selected record is one
     bool keeping_ = false;      // the selected record is being looked up in another replica
     Arrival arrival_ = Arrival::Scroll;
+    std::optional<std::int64_t> wantedTime_;     // to which the list has yet to jump
+    std::optional<std::size_t> wantedPartition_; // whose row is chosen after that jump
     bool selectedElsewhere_ = true; // while another page was shown
     bool selectionMoved_ = true;    // by someone else, and the list has not followed yet
     bool mustShow_ = false;         // the user went to this record, so no filter may hide it

@@ -14,8 +14,11 @@
 #include <QMenu>
 #include <QSaveFile>
 
+#include <mutex>
+
 #include "core/base/escape.h"
 #include "core/query/find_query.h"
+#include "core/query/time_order.h"
 #include "core/report/tables/record_export.h"
 #include "core/report/ticket/report_file.h"
 #include "core/segment/record_scan.h"
@@ -64,6 +67,13 @@ auto exportedAs(core::ExportFormat format, const Document& document)
     };
 }
 
+core::SearchHit hitOfListedRecord(const core::ListEntry& entry)
+{
+    core::RecordPlace place = core::placeOf(*entry.segment, entry.log, entry.batch.header, *entry.record);
+    place.transaction = entry.batch.transaction;
+    return {place, entry.record, entry.place.index, entry.batch.crcValid && !entry.failsOwnCrc};
+}
+
 template <class Format>
 core::Result<QString> formatRecord(const core::RecordList& list, const RecordAddress& address, const Format& format,
                                    const core::RunContext& context)
@@ -74,9 +84,7 @@ core::Result<QString> formatRecord(const core::RecordList& list, const RecordAdd
             return core::makeError(core::Errc::Refused, CORE_TEXT("core", "it is larger than %1; export it instead"),
                                    {core::arg::fileSize(kMaxCopiedRecord)});
         }
-        core::RecordPlace place = core::placeOf(*entry.segment, entry.log, entry.batch.header, *entry.record);
-        place.transaction = entry.batch.transaction;
-        text = format({place, entry.record, entry.place.index, entry.batch.crcValid}, *entry.partition);
+        text = format(hitOfListedRecord(entry), *entry.partition);
         return core::Done{};
     });
     if (!read) {
@@ -187,26 +195,14 @@ core::RunContext forOneOf(std::size_t partitions, std::size_t number, const core
     return own;
 }
 
-core::Result<Exported> writeRecords(const Glance& glance, const core::RecordList& list, const ExportScope& scope,
-                                    std::span<const core::RecordField> columns, const QString& path,
-                                    const core::RunContext& context)
+struct ExportOutput {
+    std::function<std::string(const core::SearchHit&, const core::ListedPartition&)> line;
+    std::function<bool(std::string_view)> write; // false: it has failed
+};
+
+core::Result<Exported> writeByPartition(const core::RecordList& list, const ExportScope& scope,
+                                        const ExportOutput& output, const core::RunContext& context)
 {
-    if (core::liesIn(QFile::encodeName(path).toStdString(), glance.opened)) {
-        return core::makeError(core::Errc::Refused, CORE_TEXT("core", "it is inside the opened directory"), {});
-    }
-
-    const bool csv = path.endsWith(u".csv", Qt::CaseInsensitive);
-    const auto json = scope.exactlyFrom != nullptr ? core::ExportFormat::ExactJsonLines : core::ExportFormat::JsonLines;
-    const auto format = csv ? core::ExportFormat::Csv : json;
-    const bool named = glance.partition == nullptr; // each record names its partition
-    QSaveFile file(path);
-    const auto write = [&file](const std::string& text) { return file.write(text.data(), std::ssize(text)) >= 0; };
-    // Without a byte order mark, Excel does not read CSV as UTF-8.
-    if (!file.open(QIODevice::WriteOnly) ||
-        (csv && !write("\xEF\xBB\xBF" + core::exportHeading(format, named, columns)))) {
-        return core::Error{core::Errc::Io, file.errorString().toStdString()};
-    }
-
     Exported done;
     for (std::size_t number = 0; number < list.names().size(); ++number) {
         const std::optional<core::SearchScope> searched = searchScopeOf(scope, number);
@@ -221,8 +217,7 @@ core::Result<Exported> writeRecords(const Glance& glance, const core::RecordList
             }
             ++done.records;
             done.unverified += hit.crcValid ? 0 : 1;
-            return write(
-                core::exportRecord(format, hit, opened.value()->decoder, named ? opened.value()->path : "", columns));
+            return output.write(output.line(hit, *opened.value()));
         };
         const auto search = [&](const core::SearchScope& where) {
             return core::searchRecords(opened.value()->dir, opened.value()->adapted(scope.filter),
@@ -234,7 +229,6 @@ core::Result<Exported> writeRecords(const Glance& glance, const core::RecordList
         if (opened && gaps && scope.choice && done.records == 0) { // their segment may have a wrong name
             gaps = search(*searched);
         }
-        // Without commit(), QSaveFile discards what was written.
         if (!gaps || context.stopRequested()) {
             return gaps ? core::Error{core::Errc::Cancelled, {}} : gaps.error();
         }
@@ -250,7 +244,69 @@ core::Result<Exported> writeRecords(const Glance& glance, const core::RecordList
     if (scope.choice && done.records >= scope.choice->offsets.size()) {
         done.gaps = {}; // they lie elsewhere
     }
-    if (!file.commit()) {
+    return done;
+}
+
+core::Result<Exported> writeMerged(const std::shared_ptr<const core::RecordList>& list, const ExportScope& scope,
+                                   const ExportOutput& output, const core::RunContext& context)
+{
+    using Kind = core::ListEntry::Kind;
+    using Rows = core::ListQuery::Rows;
+    Exported done;
+    std::mutex counting; // several partitions are rendered at once
+    const auto render = [&](const core::ListEntry& entry, std::string& out) {
+        const auto hit = entry.kind == Kind::Record ? std::optional(hitOfListedRecord(entry)) : std::nullopt;
+        if (hit) {
+            out += output.line(*hit, *entry.partition);
+        }
+
+        const std::lock_guard lock(counting);
+        done.records += hit ? 1 : 0;
+        done.unverified += hit && !hit->crcValid ? 1 : 0;
+        done.gaps.undecodable += entry.kind == Kind::Damage || entry.kind == Kind::Undecodable ? 1 : 0;
+        if (entry.kind == Kind::Unreadable && !done.gaps.unreadable) {
+            done.gaps.unreadable = *entry.error;
+        }
+    };
+
+    const core::TimeOrder order(list, {.filter = scope.filter,
+                                       .rows = scope.readCommitted ? Rows::ReadCommitted : Rows::Records,
+                                       .latest = scope.latest});
+    const auto merged = order.merge({}, context, render, [&](const auto& row) { return output.write(row.text); });
+    if (!merged) {
+        return merged.error();
+    }
+    return done;
+}
+
+core::Result<Exported> writeRecords(const Glance& glance, const std::shared_ptr<const core::RecordList>& list,
+                                    const ExportScope& scope, std::span<const core::RecordField> columns,
+                                    const QString& path, const core::RunContext& context)
+{
+    if (core::liesIn(QFile::encodeName(path).toStdString(), glance.opened)) {
+        return core::makeError(core::Errc::Refused, CORE_TEXT("core", "it is inside the opened directory"), {});
+    }
+
+    const bool csv = path.endsWith(u".csv", Qt::CaseInsensitive);
+    const auto json = scope.exactlyFrom != nullptr ? core::ExportFormat::ExactJsonLines : core::ExportFormat::JsonLines;
+    const auto format = csv ? core::ExportFormat::Csv : json;
+    const bool named = glance.partition == nullptr; // each record names its partition
+    QSaveFile file(path);
+    const auto write = [&file](std::string_view text) { return file.write(text.data(), std::ssize(text)) >= 0; };
+    // Without a byte order mark, Excel does not read CSV as UTF-8.
+    if (!file.open(QIODevice::WriteOnly) ||
+        (csv && !write("\xEF\xBB\xBF" + core::exportHeading(format, named, columns)))) {
+        return core::Error{core::Errc::Io, file.errorString().toStdString()};
+    }
+
+    const auto line = [&](const core::SearchHit& hit, const core::ListedPartition& partition) {
+        return core::exportRecord(format, hit, partition.decoder, named ? partition.path : "", columns);
+    };
+    core::Result<Exported> done = scope.isMerged || scope.latest != nullptr
+                                      ? writeMerged(list, scope, {line, write}, context)
+                                      : writeByPartition(*list, scope, {line, write}, context);
+    // Without commit(), QSaveFile discards what was written.
+    if (done && !file.commit()) {
         return core::Error{core::Errc::Io, file.errorString().toStdString()};
     }
     return done;
@@ -284,10 +340,7 @@ void RecordActions::fillMenu(QMenu& menu, const RecordAddress& record)
     addSaveEntries(menu, context_, owner_, record, true);
 
     menu.addSeparator();
-    menu.addAction(tr("Follow This &Key"), this,
-                   [this, record] {
-                       read(record, keyFilter, [this](const QString& filter) { context_.pages.filterLog(filter); });
-                   })
+    menu.addAction(tr("Follow This &Key"), this, [this, record] { followKey(record); })
         ->setEnabled(!record.batch.isControl());
     menu.addAction(
             tr("Follow This &Producer"), this,
@@ -298,6 +351,14 @@ void RecordActions::fillMenu(QMenu& menu, const RecordAddress& record)
 
     menu.addSeparator();
     context_.actions.addTo(menu, {"view.record", "edit.pin"});
+}
+
+void RecordActions::followKey(const RecordAddress& record)
+{
+    read(record, keyFilter, [this](const QString& filter) {
+        emit aboutToFollowKey();
+        context_.pages.filterLog(filter);
+    });
 }
 
 void RecordActions::followTransaction(const RecordAddress& record)
@@ -429,7 +490,7 @@ void RecordActions::exportTo(const QString& file, const ExportScope& scope)
     document.run<Exported>(
         &context_.pages, {QStringLiteral("export %1").arg(qHash(file)), JobSlot::Exporting}, tr("Exporting records"),
         [glance = document.sharedGlance(), list, scope, columns = storedFieldColumns(topicInView(document)),
-         file](const core::RunContext& context) { return writeRecords(*glance, *list, scope, columns, file, context); },
+         file](const core::RunContext& context) { return writeRecords(*glance, list, scope, columns, file, context); },
         [pages = &context_.pages, file](const core::Result<Exported>& result) {
             pages->tellWritten(file, result ? core::Status(core::Done{}) : result.error());
             if (!result) {
@@ -443,9 +504,9 @@ void RecordActions::exportTo(const QString& file, const ExportScope& scope)
             }
             caveats << describeGaps(done.gaps);
             if (const QString said = paragraphOf(caveats); !said.isEmpty()) {
-                const int records = pluralCount(static_cast<std::uint64_t>(done.records));
+                const int written = pluralCount(static_cast<std::uint64_t>(done.records));
                 emit pages->notified(paragraphOf(
-                    {tr("%Ln record(s) were written to %1.", nullptr, records).arg(shownName(file)), said}));
+                    {tr("%Ln record(s) were written to %1.", nullptr, written).arg(shownName(file)), said}));
             }
         });
 }

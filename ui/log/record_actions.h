@@ -32,6 +32,8 @@ struct ExportScope {
     std::shared_ptr<const std::set<core::ListPlace>> places = {}; // only these records or whole batches
     std::optional<RecordChoice> choice = {};                      // only these, whatever the Records page shows
     std::shared_ptr<const core::RecordList> exactlyFrom = {};     // byte for byte from here, instead of what is shown
+    bool isMerged = false;                                        // in time order; not for chosen records
+    std::shared_ptr<const core::LatestRecords> latest = {};       // only these
 };
 
 class RecordActions : public QObject {
@@ -41,6 +43,8 @@ public:
 
     void fillMenu(QMenu& menu, const RecordAddress& record);
     void copyAsJson(const RecordAddress& record);
+    /// Filters the Records page by the key of this record.
+    void followKey(const RecordAddress& record);
     /// Adds an entry that asks for a file and writes the records to it.
     QAction* addExport(QMenu& menu, const QString& title, const ExportScope& scope);
     /// Asks for a file, and writes the readable records of a corrupt batch or range to it.
@@ -49,6 +53,9 @@ public:
     void exportChoice(const RecordChoice& choice);
     /// Asks for a file, and does what the command of a step would do.
     void exportForStep(const StepExport& wanted);
+
+signals:
+    void aboutToFollowKey();
 
 private:
     /// Empty if everything was read.

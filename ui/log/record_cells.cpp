@@ -274,9 +274,27 @@ QString RecordListModel::replicaName(const ListRow& row) const
                                        : document_.caseMap().nameOf(encodedName(row.selection.dir));
 }
 
+QString RecordListModel::olderMark(int number) const
+{
+    const std::optional<core::TimestampMs> own = at(number).selection.time;
+    const auto above = isMerged() && number > 0 ? at(number - 1).selection.time : std::nullopt;
+    return own && above && *own < *above ? u'−' + formatDuration(above->value - own->value) : QString();
+}
+
+QString RecordListModel::olderLegend()
+{
+    return tr("Older than the row above: each partition keeps its offset order.");
+}
+
+bool RecordListModel::isDeleted(int number) const
+{
+    const ListRow& row = at(number);
+    return listing_.query.latest != nullptr && row.hasRecord && row.valueBytes < 0;
+}
+
 bool RecordListModel::endsDay(int number) const
 {
-    if (listing_.sortColumn != Time || number + 1 >= rowCount()) {
+    if ((listing_.sortColumn != Time && !isMerged()) || number + 1 >= rowCount()) {
         return false;
     }
     const std::optional<core::TimestampMs> own = at(number).selection.time;
@@ -380,7 +398,7 @@ QString RecordListModel::text(int number, int column) const
         }
         return row.hasRecord && !row.batch.header.isControl() ? QStringLiteral("null") : QString();
     case Value:
-        return valueText(row);
+        return isDeleted(number) ? tr("deleted") : valueText(row);
     case Headers:
         return row.headers.text;
     case ValueSize:
@@ -465,12 +483,17 @@ QVariant RecordListModel::data(const QModelIndex& index, int role) const
     case Qt::ForegroundRole:
         return inkOfCell(row, column);
     case Qt::BackgroundRole:
-        return background(row);
+        return isDeleted(index.row()) ? Tints::current().color(Tint::Window) : background(row);
     case Qt::TextAlignmentRole:
         return {(isNumber ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter};
     case Qt::DecorationRole:
         return decoration(row, column);
+    case Qt::AccessibleDescriptionRole:
+        return column == Time && !olderMark(index.row()).isEmpty() ? olderLegend() : QVariant();
     case Qt::ToolTipRole:
+        if (column == Time && !olderMark(index.row()).isEmpty()) {
+            return literalToolTip(text(index.row(), column) + u'\n' + olderLegend());
+        }
         if (column == Partition) {
             return literalToolTip(replicaName(row));
         }

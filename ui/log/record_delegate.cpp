@@ -13,7 +13,8 @@
 #include "ui/log/record_list_model.h"
 #include "ui/look/fonts.h"
 #include "ui/look/harm_paint.h"
-#include "ui/look/tints.h"
+#include "ui/look/style_paint.h"
+#include "ui/look/words.h"
 
 namespace ui {
 
@@ -21,6 +22,7 @@ namespace {
 
 constexpr int kTextMargin = 4;
 constexpr int kSignWidth = 18;
+constexpr int kChipPadding = 6;
 
 void paintBracket(QPainter& painter, const QRect& cell, bool opens, bool closes)
 {
@@ -83,6 +85,23 @@ MarkedText timeCell(const QString& time, const QString& marked, const QFontMetri
 
 } // namespace
 
+int chipWidth(const QString& words)
+{
+    return QFontMetrics(bold(smallFont())).horizontalAdvance(words) + 3 * kChipPadding;
+}
+
+QRect paintChip(QPainter& painter, QRect area, const QString& words)
+{
+    const Tints tints = Tints::current();
+    const int height = QFontMetrics(smallFont()).height() + 2;
+    const QRect chip(area.left(), area.center().y() + 1 - height / 2,
+                     std::min(chipWidth(words) - kChipPadding, area.width()), height);
+    drawRounded(&painter, chip, Qt::NoPen, tints.color(Tint::Line), 3);
+    drawElided(&painter, chip, words, bold(smallFont()), tints.color(Tint::Text), Qt::AlignHCenter);
+    area.setLeft(area.left() + chipWidth(words));
+    return area;
+}
+
 QRect RecordDelegate::linkRect(const QModelIndex& index, QRect cell) const
 {
     const QString offer = index.column() == RecordListModel::Value ? model_.intactOffer(index.row()) : QString();
@@ -115,7 +134,9 @@ void RecordDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option
     // The style draws the sign of a pin and the key after it.
     const MarkedText* const content = cell.icon.isNull() ? model_.contentAt(index.row(), index.column()) : nullptr;
     const bool isTime = index.column() == RecordListModel::Time;
-    const QString text = outcome || isTime || content != nullptr ? std::exchange(cell.text, {}) : QString();
+    const bool isDeleted = index.column() == RecordListModel::Value && model_.isDeleted(index.row());
+    const QString text =
+        outcome || isTime || isDeleted || content != nullptr ? std::exchange(cell.text, {}) : QString();
     const auto* const table = qobject_cast<const QTableView*>(cell.widget);
     const bool saysUnverified = index.column() == RecordListModel::Value && row.kind == ListRow::Kind::Record &&
                                 row.isCorrupt() && table != nullptr && table->isColumnHidden(RecordListModel::Batch);
@@ -140,10 +161,18 @@ void RecordDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option
     if (saysUnverified) {
         area = paintRemark(*painter, area, index.siblingAtColumn(RecordListModel::Batch).data().toString());
     }
-    if (content != nullptr) {
+    if (isDeleted) {
+        const QString rest = row.meaning.empty() ? tr("tombstone") : localized(row.meaning);
+        drawElided(painter, paintChip(*painter, area, text), rest, cell.font, ink);
+    } else if (content != nullptr) {
         content->paint(*painter, area, ink);
     } else if (isTime) {
-        timeCell(text, model_.listing().markedTime, painter->fontMetrics(), area.width()).paint(*painter, area, ink);
+        const QFontMetrics metrics = painter->fontMetrics();
+        const MarkedText time = timeCell(text, model_.listing().markedTime, metrics, area.width());
+        time.paint(*painter, area, ink);
+        if (const QString mark = model_.olderMark(index.row()); !mark.isEmpty()) {
+            paintChip(*painter, area.adjusted(metrics.horizontalAdvance(time.text) + kChipPadding, 0, 0, 0), mark);
+        }
     } else if (outcome) {
         MarkedText{text}.paint(*painter, area.adjusted(scaled(kSignWidth), 0, 0, 0), ink);
         paintOutcome(*painter, cell.rect, row.batch, ink);

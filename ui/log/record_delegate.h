@@ -8,6 +8,11 @@ namespace ui {
 
 class RecordListModel;
 
+/// A few words on a rounded ground at the start of `area`. Returns the rest of it.
+QRect paintChip(QPainter& painter, QRect area, const QString& words);
+/// With the gap after it.
+int chipWidth(const QString& words);
+
 class RecordDelegate : public QStyledItemDelegate {
     Q_OBJECT
 public:

@@ -1,6 +1,7 @@
 // Which rows the model holds. What they show is in record_cells.cpp.
 //
-// The rows are a window [front_, back_) on a core::RecordList. One job at a time reads, for one of these reasons:
+// The rows are a window [front_, back_) on a core::RecordList, or for a whole topic on its core::TimeOrder. One job at
+// a time reads, for one of these reasons:
 //  - seek() replaces the window with the rows around a place;
 //  - keepAround() adds a page at the end that the view comes near, or drops the rows above kMaxRows at the far end;
 //  - readAgain() and extend() overwrite the rows from some row on, when the decoding changes or the log grows.
@@ -28,7 +29,8 @@ constexpr std::size_t kRecordsPerPage = 400;
 constexpr int kRowsAhead = 200;
 constexpr std::uint64_t kBytesPerRead = std::uint64_t{8} << 20; // few enough to show rare matches at once
 constexpr std::size_t kSortedBytes = 100;                       // of a key or value
-constexpr std::size_t kNewestRows = 200;                        // of a topic that is followed
+constexpr std::uint64_t kNewestRecords = 100'000;               // of a followed topic, which a filter searches again
+constexpr std::size_t kMergedMatchesPerPage = 100;              // a merge goes on until its page is full
 
 using RecordSortKey = std::pair<std::int64_t, std::string>; // the text decides between equal numbers
 
@@ -102,9 +104,20 @@ RecordSortKey sortKeyOf(const core::ListEntry& entry, int column)
 }
 
 /// Returns `offset` if the list ends at `edge`. Otherwise unread rows lie beyond it, and their offsets are unknown.
-std::optional<std::int64_t> ifListEnds(const core::ListEdge& edge, std::int64_t offset)
+std::optional<std::int64_t> ifListEnds(const auto& edge, std::int64_t offset)
 {
     return edge.last ? std::optional(offset) : std::nullopt;
+}
+
+/// The filter matches no record before this time. Nothing unless it asks for a time with a date.
+std::optional<core::TimestampMs> earliestMatchOf(const core::BatchFilter& filter)
+{
+    constexpr std::int64_t kFarthestZoneMs = std::int64_t{14} * 3'600'000;
+    const core::TimeCondition* const time = filter.onlyTime();
+    if (time == nullptr || time->everyDay || time->from < kFarthestZoneMs) {
+        return std::nullopt;
+    }
+    return core::TimestampMs{time->from - time->zoneOffsetMs.value_or(kFarthestZoneMs)};
 }
 
 } // namespace
@@ -112,7 +125,8 @@ std::optional<std::int64_t> ifListEnds(const core::ListEdge& edge, std::int64_t 
 /// Collects rows in `found`, in a job. A read fails only when it is stopped, and then the result is not used.
 class RecordListModel::Reader {
 public:
-    const core::RecordList& list;
+    const std::shared_ptr<const core::RecordList>& list;
+    const core::TimeOrder* order; // null unless the list is merged
     const Listing& listing;
     const core::RunContext& context;
     const RowContent& content;
@@ -120,68 +134,116 @@ public:
     std::optional<core::ListPlace> searched = {}; // the last corrupt batch that was searched for a flipped bit
     std::optional<core::BitFlip> flip = {};       // what that search found
 
-    void between(const core::ListPlace& from, const core::ListPlace& to) { read(from, to, kMaxRows, UINT64_MAX); }
-
-    void before(const core::ListPlace& to, std::size_t rows, std::uint64_t bytes)
+    core::TimePlace placeOf(const core::ListPlace& place) const
     {
-        if (const auto edge = list.findBack(listing.query, to, rows, context, bytes)) {
-            found.front = edge.value();
-            between(found.front.place, to);
+        if (order == nullptr || place == core::ListPlace()) {
+            return {.place = place};
+        }
+        return place == list->end() ? core::TimePlace::end() : orDefault(order->placeOf(place, context));
+    }
+
+    core::TimePlace placeAt(double share) const
+    {
+        return order != nullptr ? orDefault(order->placeAt(share, context)) : placeOf(list->placeAt(share, context));
+    }
+
+    void before(const core::TimePlace& to, std::size_t rows, std::uint64_t bytes)
+    {
+        if (order != nullptr) {
+            rows = std::min(rows, mergedPage());
+            const std::vector<core::TimePlace> places = orDefault(order->before(to, rows, context));
+            found.front = {.place = places.empty() ? to : places.front(), .last = places.size() < rows};
+            readMerged(*order, places);
+        } else if (const auto edge = list->findBack(listing.query, to.place, rows, context, bytes)) {
+            found.front = {.place = placeOf(edge.value().place), .last = edge.value().last};
+            read(edge.value().place, to.place, kMaxRows, UINT64_MAX);
         }
     }
 
-    void after(const core::ListPlace& from) { read(from, list.end(), kRecordsPerPage, kBytesPerRead); }
-
-    /// Reads the whole list, and keeps the kMaxRows rows that sort first.
-    void sorted() { keepFirst({Part{.to = list.end()}}, kMaxRows, listing.descending); }
-
-    /// Merges the ends of all partitions, with the newest row last. Its time does not depend on the size of the logs.
-    void newest()
+    /// One page from `from` on, after the `held` rows up to `known` that the model has.
+    void after(const core::TimePlace& from, const core::TimePlace& known, std::size_t held)
     {
-        std::vector<Part> ends;
-        for (std::size_t partition = 0; partition < list.names().size(); ++partition) {
-            // A list of its own keeps the search from going on into the partitions before this one.
-            const core::RecordList alone({list.names()[partition]}, [&](std::size_t, const core::RunContext& run) {
-                return list.open(partition, run);
-            });
-            if (const auto edge = alone.findBack(listing.query, alone.end(), kNewestRows, context, kBytesPerRead)) {
-                ends.push_back({.from = edge.value().place, .to = {.partition = partition + 1}});
-                ends.back().from.partition = partition;
-            }
+        if (order != nullptr) {
+            const std::size_t rows = held + mergedPage();
+            const std::vector<core::TimePlace> places = orDefault(order->after(from, rows, context));
+            found.back = {.place = places.empty() ? from : places.back().next(), .last = places.size() < rows};
+            readMerged(*order, places);
+            return;
         }
 
-        keepFirst(ends, kNewestRows, /*descending=*/true);
-        std::ranges::reverse(found.rows);
+        found.back = {.place = from};
+        if (from < known) {
+            read(from.place, known.place, kMaxRows, UINT64_MAX);
+        }
+        read(found.back.place.place, list->end(), kRecordsPerPage, kBytesPerRead);
+    }
+
+    /// Reads the whole list, and keeps the kMaxRows rows that sort first.
+    void sorted()
+    {
+        const auto precedes = [this](const auto& a, const auto& b) { return listing.descending ? b < a : a < b; };
+        std::map<std::pair<RecordSortKey, core::ListPlace>, ListRow, decltype(precedes)> first(precedes);
+        std::ignore = list->read(listing.query, {}, list->end(), context, [&](const core::ListEntry& entry) {
+            const std::pair key(sortKey(entry), entry.place);
+            if (first.size() < kMaxRows || precedes(key, first.rbegin()->first)) {
+                first.emplace(key, rowOf(entry));
+            }
+            if (first.size() > kMaxRows) {
+                first.erase(std::prev(first.end()));
+            }
+            return true;
+        });
+
+        found = {.front = {.last = true}, .back = {.place = placeOf(list->end()), .last = true}};
+        for (auto& [key, row] : first) {
+            found.rows.push_back(std::move(row));
+        }
+    }
+
+    /// The last matches among the newest records. Its time does not depend on the size of the logs, however rare the
+    /// matches are.
+    void newest()
+    {
+        const core::TimePlace start = orDefault(core::TimeOrder(list, {}).startOfLast(kNewestRecords, context));
+        const auto since = start.time > 0 ? std::optional(core::TimestampMs{start.time}) : std::nullopt;
+        core::ListQuery query = listing.query;
+        if (since) {
+            query.filter = query.filter.narrowedBy(core::BatchFilter::ofTimes(*since, {INT64_MAX}));
+        }
+
+        const core::TimeOrder ofNewest(list, query, since);
+        found = {.front = {.last = true}, .back = {.place = core::TimePlace::end(), .last = true}};
+        readMerged(ofNewest, orDefault(ofNewest.before(core::TimePlace::end(), kRecordsPerPage, context)));
         found.anchor = static_cast<int>(found.rows.size());
     }
 
 private:
-    struct Part {
-        core::ListPlace from = {};
-        core::ListPlace to = {};
-    };
-
-    void keepFirst(const std::vector<Part>& parts, std::size_t rows, bool descending)
+    template <class T>
+    static T orDefault(const core::Result<T>& result)
     {
-        const auto precedes = [descending](const auto& a, const auto& b) { return descending ? b < a : a < b; };
-        std::map<std::pair<RecordSortKey, core::ListPlace>, ListRow, decltype(precedes)> first(precedes);
-        const auto take = [&](const core::ListEntry& entry) {
-            const std::pair key(sortKey(entry), entry.place);
-            if (first.size() < rows || precedes(key, first.rbegin()->first)) {
-                first.emplace(key, rowOf(entry));
-            }
-            if (first.size() > rows) {
-                first.erase(std::prev(first.end()));
-            }
-            return true;
-        };
-        for (const Part& part : parts) {
-            std::ignore = list.read(listing.query, part.from, part.to, context, take);
-        }
+        return result ? result.value() : T();
+    }
 
-        found = {.front = {.last = true}, .back = {.place = list.end(), .last = true}};
-        for (auto& [key, row] : first) {
-            found.rows.push_back(std::move(row));
+    std::size_t mergedPage() const { return listing.query.filter.empty() ? kRecordsPerPage : kMergedMatchesPerPage; }
+
+    /// Only the shares of the first and the last row are looked up. The other rows lie evenly between them.
+    void readMerged(const core::TimeOrder& merged, const std::vector<core::TimePlace>& places)
+    {
+        if (places.empty()) {
+            return;
+        }
+        std::vector<std::optional<ListRow>> rows(places.size()); // a file that has changed may lack some
+        std::ignore = merged.read(places, context,
+                                  [&](std::size_t row, const core::ListEntry& entry) { rows[row] = rowOf(entry); });
+
+        const double start = orDefault(merged.shareOf(places.front(), context));
+        const double length = orDefault(merged.shareOf(places.back(), context)) - start;
+        for (std::size_t number = 0; number < rows.size(); ++number) {
+            if (std::optional<ListRow>& row = rows[number]) {
+                row->mergeTime = places[number].time;
+                row->share = start + length * static_cast<double>(number) / static_cast<double>(rows.size());
+                found.rows.push_back(std::move(*row));
+            }
         }
     }
 
@@ -204,19 +266,19 @@ private:
             flip = core::findBitFlip(
                 {header, core::computeBatchCrc(entry.log.subspan(entry.place.pos, header.size), header.magic)});
         }
-        return listRow(list, entry, content, corrupt ? flip : std::nullopt);
+        return listRow(*list, entry, content, corrupt ? flip : std::nullopt);
     }
 
-    void read(const core::ListPlace& from, const core::ListPlace& to, std::size_t rows, std::uint64_t bytes)
+    void read(core::ListPlace from, const core::ListPlace& to, std::size_t rows, std::uint64_t bytes)
     {
         const auto take = [&](const core::ListEntry& entry) {
             found.rows.push_back(rowOf(entry));
             return --rows > 0;
         };
-        if (const auto edge = list.read(listing.query, from, to, context, take, bytes)) {
+        if (const auto edge = list->read(listing.query, from, to, context, take, bytes)) {
             // A read that ends before the end of the list has no byte limit, so with rows to spare it has reached `to`.
-            const bool reachedTo = rows > 0 && to != list.end();
-            found.back = {.place = reachedTo ? to : edge.value().place, .last = edge.value().last};
+            const bool reachedTo = rows > 0 && to != list->end();
+            found.back = {.place = placeOf(reachedTo ? to : edge.value().place), .last = edge.value().last};
         }
     }
 };
@@ -235,9 +297,9 @@ RecordListModel::RecordListModel(Document& document, QObject* parent)
 void RecordListModel::reset(Listing listing)
 {
     beginResetModel();
-    list_ = ScopeRecords::of(document_).shownList();
     listing_ = std::move(listing);
     topic_ = topicInView(document_);
+    renewList();
     rows_.clear();
     front_ = back_ = {};
     target_ = nullptr;
@@ -246,17 +308,29 @@ void RecordListModel::reset(Listing listing)
     endResetModel();
 }
 
+void RecordListModel::renewList()
+{
+    list_ = ScopeRecords::of(document_).shownList();
+    const bool merges = document_.isLogDir() && !topic_.empty() && listing_.sortColumn < 0;
+    order_ =
+        merges ? std::make_shared<const core::TimeOrder>(list_, listing_.query, earliestMatchOf(listing_.query.filter))
+               : nullptr;
+}
+
 void RecordListModel::run(const QString& title, const std::function<void(Reader&)>& work,
                           const std::function<void(const ReadRows&)>& use)
 {
     reading_ = true;
-    list_ = ScopeRecords::of(document_).shownList();
+    if (list_ != ScopeRecords::of(document_).shownList()) {
+        renewList();
+    }
     document_.run<ReadRows>(
         this, QStringLiteral("rows"), title,
-        [list = list_, listing = listing_, work](const core::RunContext& context) -> core::Result<ReadRows> {
+        [list = list_, order = order_, listing = listing_,
+         work](const core::RunContext& context) -> core::Result<ReadRows> {
             const RowContent content{
                 .form = listing.form, .finder = core::MatchFinder(listing.query.filter), .fields = listing.fields};
-            Reader reader{*list, listing, context, content};
+            Reader reader{list, order.get(), listing, context, content};
             work(reader);
             return context.stopRequested() ? core::Result<ReadRows>(core::Error{core::Errc::Cancelled, {}})
                                            : std::move(reader.found);
@@ -297,20 +371,20 @@ std::optional<std::int64_t> RecordListModel::lowestOffsetAfter(const ListRow& ro
 }
 
 /// The place from which reading yields this row. `row` may be the one after the last.
-core::ListPlace RecordListModel::placeOfRow(std::size_t row) const
+core::TimePlace RecordListModel::placeOfRow(std::size_t row) const
 {
     if (row == 0) {
         return front_.place;
     }
-    return row < rows_.size() ? rows_[row].place : back_.place;
+    return row < rows_.size() ? core::TimePlace{rows_[row].mergeTime, rows_[row].place} : back_.place;
 }
 
 std::vector<ListRow> RecordListModel::withAbsent(const ReadRows& found, std::optional<std::int64_t> from,
                                                  std::optional<std::int64_t> to) const
 {
     const std::vector<AbsentRange>& absent = account_.absent();
-    const bool isWholeLogInOrder =
-        document_.partition() != nullptr && listing_.query.filter.empty() && listing_.sortColumn < 0;
+    const bool isWholeLogInOrder = document_.partition() != nullptr && listing_.query.filter.empty() &&
+                                   listing_.query.latest == nullptr && listing_.sortColumn < 0;
     if (absent.empty() || !isWholeLogInOrder) {
         return found.rows;
     }
@@ -342,24 +416,39 @@ std::vector<ListRow> RecordListModel::withAbsent(const ReadRows& found, std::opt
     // A read_committed consumer may stop long before the end.
     const bool stops = !all.empty() && all.back().kind == ListRow::Kind::ConsumerStop;
     const double lastShare = all.empty() ? 1 : all.back().share;
-    addUpTo(stops ? std::nullopt : to, found.back.place, lastShare);
+    addUpTo(stops ? std::nullopt : to, found.back.place.place, lastShare);
     return all;
 }
 
 void RecordListModel::seek(const core::ListPlace& place)
 {
-    seek([place](const core::RecordList&, const core::RunContext&) { return place; });
+    readAround([place](const Reader& reader) { return reader.placeOf(place); });
 }
 
 void RecordListModel::seek(const Target& target)
 {
+    readAround([target](const Reader& reader) { return reader.placeOf(target(*reader.list, reader.context)); });
+}
+
+void RecordListModel::seekShare(double share)
+{
+    readAround([share](const Reader& reader) { return share > 0 ? reader.placeAt(share) : core::TimePlace(); });
+}
+
+void RecordListModel::seekTime(std::int64_t time)
+{
+    readAround([time](const Reader&) { return core::TimePlace::at(time); });
+}
+
+void RecordListModel::readAround(const Destination& destination)
+{
     positioned_ = true;
     stopped_ = false;
-    target_ = target;
+    target_ = destination;
     const bool sorted = listing_.sortColumn >= 0;
     run(
-        sorted && !listing_.onlyNewest ? tr("Sorting records") : QString(),
-        [target, sorted](Reader& reader) {
+        sorted ? tr("Sorting records") : QString(),
+        [destination, sorted](Reader& reader) {
             if (reader.listing.onlyNewest) {
                 reader.newest();
                 return;
@@ -368,11 +457,11 @@ void RecordListModel::seek(const Target& target)
                 reader.sorted();
                 return;
             }
-            const core::ListPlace place = target(reader.list, reader.context);
+            const core::TimePlace place = destination(reader);
             // Only a little is read before the target, so that it appears soon. keepAround() adds the rest.
             reader.before(place, kRowsAhead / 2, kBytesPerRead / 8);
             reader.found.anchor = static_cast<int>(reader.found.rows.size());
-            reader.after(place);
+            reader.after(place, place, 0);
         },
         [this](const ReadRows& found) {
             const std::vector<ListRow> all =
@@ -403,14 +492,14 @@ void RecordListModel::keepAround(int first, int last)
     const int rowsBelow = rowCount() - last;
     if (rows_.size() > kMaxRows && rowsAbove > rowsBelow) {
         const std::size_t excess = rows_.size() - kMaxRows;
-        front_ = {rows_[excess].place};
+        front_ = {placeOfRow(excess)};
         drop(0, excess);
         emit shifted(-static_cast<int>(excess));
     } else if (rows_.size() > kMaxRows) {
-        back_ = {rows_[kMaxRows].place};
+        back_ = {placeOfRow(kMaxRows)};
         drop(kMaxRows, rows_.size());
     } else if (!back_.last && rowsBelow < kRowsAhead) {
-        readForward(rows_.size(), back_.place);
+        readForward(rows_.size());
     } else if (!front_.last && rowsAbove < kRowsAhead) {
         readBackward();
     }
@@ -421,12 +510,12 @@ void RecordListModel::readAgain(std::size_t first)
     // The new job replaces a running one, so it has to do that one's work too.
     first = std::min(first, stale_.value_or(first));
     if (isSeeking()) {
-        seek(Target(target_));
-    } else if (positioned_ && listing_.sortColumn >= 0) {
+        readAround(Destination(target_));
+    } else if (positioned_ && (listing_.sortColumn >= 0 || listing_.onlyNewest)) {
         seek(core::ListPlace());
     } else if (positioned_) {
         stale_ = first;
-        readForward(first, placeOfRow(first));
+        readForward(first);
     }
 }
 
@@ -435,7 +524,8 @@ void RecordListModel::extend()
     // An open transaction may have ended, and an incomplete batch may be whole now.
     auto first =
         std::ranges::find(rows_, core::TxnOutcome::Open, [](const ListRow& row) { return row.batch.transaction; });
-    if (first == rows_.end() && !rows_.empty() && (!rows_.back().problem.empty() || back_.place == list_->end())) {
+    if (first == rows_.end() && !rows_.empty() &&
+        (!rows_.back().problem.empty() || back_.place.place == list_->end())) {
         --first;
     }
     // A window that ends before the end of the list gets the new rows when the view scrolls there. A running read still
@@ -446,16 +536,12 @@ void RecordListModel::extend()
 }
 
 /// The rows that are there from `first` on are overwritten, so that the view keeps its position and its selection.
-void RecordListModel::readForward(std::size_t first, const core::ListPlace& from)
+void RecordListModel::readForward(std::size_t first)
 {
     run(
         {},
-        [from, known = back_.place](Reader& reader) {
-            // The rows that the model has are read again, and one more page follows.
-            if (from < known) {
-                reader.between(from, known);
-            }
-            reader.after(from < known ? core::ListPlace(reader.found.back.place) : from);
+        [from = placeOfRow(first), known = back_.place, held = rows_.size() - first](Reader& reader) {
+            reader.after(from, known, held);
         },
         [this, first](ReadRows found) {
             const auto lowestAbsent = first > 0 ? lowestOffsetAfter(rows_[first - 1]) : ifListEnds(front_, 0);
@@ -531,9 +617,12 @@ int RecordListModel::askAbout(core::Offset offset)
 
 bool RecordListModel::covers(const core::ListPlace& place) const
 {
-    const bool isAfterFront = front_.last || front_.place <= place;
+    if (isMerged()) { // only a job can tell where a place without a row would be
+        return (hasStart() && hasEnd()) || rowOf(place) >= 0;
+    }
+    const bool isAfterFront = front_.last || front_.place.place <= place;
     // While rows are read again (`stale_`), the list may have grown beyond its known end.
-    const bool isBeforeBack = (back_.last && !stale_) || place < back_.place;
+    const bool isBeforeBack = (back_.last && !stale_) || place < back_.place.place;
     return positioned_ && isAfterFront && isBeforeBack;
 }
 

@@ -1,9 +1,11 @@
 #pragma once
 // The record list as a table. It holds a few thousand rows around those in view, reads on as they scroll, and starts
 // anew after a jump. A row's number is therefore only valid until the next change; its place is what identifies it.
+// The partitions of one topic are merged by time. Those of several topics follow each other.
 
 #include <deque>
 
+#include "core/query/time_order.h"
 #include "ui/document/document.h"
 #include "ui/log/list_row.h"
 #include "ui/look/table_model.h"
@@ -44,7 +46,7 @@ public:
         bool descending = false;
         std::vector<core::RecordField> fields = {};
         QString markedTime = {}; // the part of each row's time that the filter asks for, such as "14:32"
-        bool onlyNewest = false; // of a list that is sorted by time: read only the end of each partition
+        bool onlyNewest = false; // of a merged list: search only the end of the topic
     };
     /// Finds a place in a job.
     using Target = std::function<core::ListPlace(const core::RecordList&, const core::RunContext&)>;
@@ -54,10 +56,13 @@ public:
     /// Without rows until the next seek().
     void reset(Listing listing);
     const Listing& listing() const { return listing_; }
-    /// Replaces the rows with those around the target; arrived() follows.
+    bool isMerged() const { return order_ != nullptr; }
+    /// These replace the rows with those around a target; arrived() follows.
     void seek(const Target& target);
     void seek(const core::ListPlace& place);
     void seekEnd() { seek(list_->end()); }
+    void seekShare(double share);
+    void seekTime(std::int64_t time); // only in a merged list
     /// These rows are in view.
     void keepAround(int first, int last);
     /// The rows from this one on may have changed, and there may be more after them.
@@ -86,7 +91,12 @@ public:
     bool isSeeking() const { return target_ != nullptr; }
     bool hasStart() const { return front_.last; }
     bool hasEnd() const { return back_.last; }
-    /// In a list that is sorted by time, the next row is of another day.
+    /// "−33 s" for a row of a merged list that is so much older than the row above. Otherwise empty.
+    QString olderMark(int row) const;
+    static QString olderLegend();
+    /// The row is the latest of its key, and a tombstone.
+    bool isDeleted(int row) const;
+    /// In a list that is merged or sorted by time, the next row is of another day.
     bool endsDay(int row) const;
     /// The row before or after this one belongs to the same batch.
     bool continues(int row, int direction) const;
@@ -104,18 +114,29 @@ private:
     int columns() const override { return ColumnCount + static_cast<int>(listing_.fields.size()); }
     Head head(int column) const override;
 
+    /// All places are TimePlaces. In a list that is not merged they keep the default time, which leaves their order to
+    /// the ListPlace.
+    struct Edge {
+        core::TimePlace place = {};
+        bool last = false; // the list ends here
+    };
     /// What one job has read: the rows in [front, back).
     struct ReadRows {
-        core::ListEdge front = {};
-        core::ListEdge back = {};
+        Edge front = {};
+        Edge back = {};
         std::vector<ListRow> rows = {};
         int anchor = 0; // of a seek: how many of the rows lie before the target
     };
     class Reader;
+    using Destination = std::function<core::TimePlace(const Reader&)>;
+
+    void readAround(const Destination& destination);
+    /// Takes the list that the document has now.
+    void renewList();
     /// Does `work` in a job, and passes what it read to `use` unless the job was stopped.
     void run(const QString& title, const std::function<void(Reader&)>& work,
              const std::function<void(const ReadRows&)>& use);
-    void readForward(std::size_t first, const core::ListPlace& from);
+    void readForward(std::size_t first);
     void readBackward();
     /// The rows with one for each absent range between them. `from` and `to` are the offsets up to which the
     /// neighbouring rows reach; nothing if they are not known yet.
@@ -125,7 +146,7 @@ private:
     std::optional<std::int64_t> firstOffsetOf(const ListRow& row) const;
     /// The lowest offset at which an absent range that follows the row can begin.
     std::optional<std::int64_t> lowestOffsetAfter(const ListRow& row) const;
-    core::ListPlace placeOfRow(std::size_t row) const;
+    core::TimePlace placeOfRow(std::size_t row) const;
     void drop(std::size_t first, std::size_t end);
     QString text(int row, int column) const;
     QString replicaName(const ListRow& row) const;
@@ -143,12 +164,13 @@ private:
     std::vector<core::Finding> wrongHeaders_; // each cell asks, and a partition can have many other findings
     core::Offset asked_ = {-1};               // see askAbout()
     std::shared_ptr<const core::RecordList> list_;
+    std::shared_ptr<const core::TimeOrder> order_; // of list_ and listing_; null unless they are merged
     Listing listing_;
     std::string topic_;        // of all rows; empty if they are of several topics
     std::deque<ListRow> rows_; // those in [front_, back_)
-    core::ListEdge front_;
-    core::ListEdge back_;
-    Target target_;           // while seeking
+    Edge front_;
+    Edge back_;
+    Destination target_;      // while seeking
     bool positioned_ = false; // there was a seek() since the last reset()
     bool reading_ = false;
     bool stopped_ = false;

@@ -34,6 +34,7 @@ constexpr int kDateCharacters = 11; // "2026-12-27 "
 constexpr int kWidthForDates = 900;
 constexpr int kWidthForTimes = 640;
 constexpr int kCellPaddingCharacters = 2;
+constexpr int kMergedLabelIndent = 12;
 constexpr int kRemoveButtonSize = 18;
 constexpr int kRemoveButtonCharacters = 4;
 
@@ -69,6 +70,7 @@ RecordTable::RecordTable(RecordListModel& model, QWidget* parent)
     : RowTable(parent)
     , model_(model)
     , bar_(new QScrollBar(Qt::Vertical, parent))
+    , mergedLabel_(new QLabel(horizontalHeader()->viewport()))
 {
     setObjectName(QStringLiteral("recordTable"));
     setModel(&model);
@@ -77,6 +79,7 @@ RecordTable::RecordTable(RecordListModel& model, QWidget* parent)
     setSelectionMode(ExtendedSelection);
     setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     enableSorting();
+    mergedLabel_->setAttribute(Qt::WA_TransparentForMouseEvents);
     setColumnHidden(RecordListModel::Producer, true);
     for (int column = RecordListModel::Headers; column < RecordListModel::ColumnCount; ++column) {
         setColumnHidden(column, true);
@@ -111,11 +114,18 @@ RecordTable::RecordTable(RecordListModel& model, QWidget* parent)
         }
     });
     connect(&model, &RecordListModel::shifted, this, [this](int rows) { scrollToRow(firstInView() + rows); });
+    connect(&model, &RecordListModel::modelReset, this, [this] {
+        // The rows of a batch are scattered over a merged list, so no bracket could join them.
+        if (mergedLabel_->isHidden() == model_.isMerged()) {
+            setColumnHidden(RecordListModel::Bracket, model_.isMerged());
+            placeTitleWidgets();
+        }
+    });
     connect(bar_, &QScrollBar::actionTriggered, this, &RecordTable::moveBy);
-    connect(horizontalHeader(), &QHeaderView::sectionResized, this, &RecordTable::placeRemoveButtons);
-    connect(horizontalHeader(), &QHeaderView::sectionMoved, this, &RecordTable::placeRemoveButtons);
-    connect(horizontalScrollBar(), &QScrollBar::valueChanged, this, &RecordTable::placeRemoveButtons);
-    onRestyle(this, [this] { placeRemoveButtons(); });
+    connect(horizontalHeader(), &QHeaderView::sectionResized, this, &RecordTable::placeTitleWidgets);
+    connect(horizontalHeader(), &QHeaderView::sectionMoved, this, &RecordTable::placeTitleWidgets);
+    connect(horizontalScrollBar(), &QScrollBar::valueChanged, this, &RecordTable::placeTitleWidgets);
+    onRestyle(this, [this] { placeTitleWidgets(); });
 }
 
 int RecordTable::firstInView() const
@@ -213,9 +223,7 @@ void RecordTable::moveBy(int action)
     } else if (barCountsRows) {
         verticalScrollBar()->setValue(position);
     } else {
-        model_.seek([position](const core::RecordList& list, const core::RunContext& context) {
-            return position == 0 ? core::ListPlace() : list.placeAt(position / double{kScrollSteps}, context);
-        });
+        model_.seekShare(position / double{kScrollSteps});
     }
 }
 
@@ -223,6 +231,7 @@ void RecordTable::restart(bool severalPartitions)
 {
     setColumnHidden(RecordListModel::Partition, !severalPartitions);
     characters_ = initialColumnWidths();
+    markCharacters_ = 0;
     keepsDates_ = false;
     firstDay_ = {};
     if (std::exchange(hasBatchRemarks_, false)) { // the times may have given way to them
@@ -259,10 +268,10 @@ void RecordTable::arrangeFieldColumns()
     }
     applyWidths();
     showFilledColumns();
-    placeRemoveButtons();
+    placeTitleWidgets();
 }
 
-void RecordTable::placeRemoveButtons()
+void RecordTable::placeTitleWidgets()
 {
     const QHeaderView* const header = horizontalHeader();
     const int size = scaled(kRemoveButtonSize);
@@ -276,6 +285,16 @@ void RecordTable::placeRemoveButtons()
         setName(button, tr("Remove this column"));
         ++column;
     }
+
+    //: follows the column title "Time": the partitions are merged by time
+    mergedLabel_->setText(tr("merged"));
+    setQuiet(mergedLabel_, secondaryFont());
+    const QString title = model_.headerData(RecordListModel::Time, Qt::Horizontal, Qt::DisplayRole).toString();
+    const int indent = QFontMetrics(bold(header->font())).horizontalAdvance(title) + scaled(kMergedLabelIndent);
+    mergedLabel_->setGeometry(header->sectionViewportPosition(RecordListModel::Time) + indent, 0,
+                              std::max(0, header->sectionSize(RecordListModel::Time) - indent),
+                              scaled(kHeaderRowHeight));
+    mergedLabel_->setVisible(model_.isMerged());
 }
 
 void RecordTable::keepDates()
@@ -325,6 +344,7 @@ void RecordTable::applyWidths()
     if (!keepsDates_ && !hasRoomForDates()) {
         widths[RecordListModel::Time] -= kDateCharacters;
     }
+    widths[RecordListModel::Time] += markCharacters_;
     if (widths != appliedCharacters_) { // otherwise a column keeps the width that the user gave it
         appliedCharacters_ = widths;
         setWidths(widths);
@@ -386,6 +406,7 @@ void RecordTable::fitColumns()
     followKindOfRows();
     const std::size_t filled = filled_.size();
     const bool hadBatchRemarks = hasBatchRemarks_;
+    const int digitWidth = std::max(1, QFontMetrics(fixedFont()).horizontalAdvance(u'0'));
     const auto widen = [this](int column, qsizetype length) {
         int& characters = characters_.at(static_cast<std::size_t>(column));
         characters = std::max(characters, static_cast<int>(length) + 1);
@@ -408,6 +429,9 @@ void RecordTable::fitColumns()
                 const int most = content->text.endsWith(u"?)") ? kMaxGuessCharacters : kMaxFittedCharacters;
                 widen(column, std::min<qsizetype>(content->text.size(), most - 1));
             }
+        }
+        if (const QString mark = model_.olderMark(number); !mark.isEmpty()) {
+            markCharacters_ = std::max(markCharacters_, chipWidth(mark) / digitWidth + 1);
         }
         // Formatting every row would take longer than a frame.
         if (number % 64 == 0 || number == model_.rowCount() - 1 || !row.problem.empty() || isFirstRemark) {

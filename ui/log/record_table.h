@@ -3,6 +3,7 @@
 // that is shown stands for the whole list.
 
 #include <QDate>
+#include <QLabel>
 #include <QTimer>
 #include <QToolButton>
 
@@ -61,7 +62,7 @@ private:
     bool hasRoomForDates() const;
     void noteDays();
     void applyWidths();
-    void placeRemoveButtons();
+    void placeTitleWidgets();
 
     RecordListModel& model_;
     QScrollBar* bar_;
@@ -70,8 +71,10 @@ private:
     std::vector<int> appliedCharacters_;
     std::set<int> filled_;                    // the columns that are hidden while empty, and have had content
     std::vector<QToolButton*> removeButtons_; // in the titles of the field columns
+    QLabel* mergedLabel_;                     // in the title of the times
     QString placeholder_;
     bool hasBatchRemarks_ = false; // the Batch column tells of corruption
+    int markCharacters_ = 0;       // of the longest mark beside a time
     bool isTiny_ = false;          // even the times give way
     bool listsBatches_ = false;
     bool userScrolled_ = false;

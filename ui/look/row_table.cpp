@@ -166,7 +166,8 @@ void RowTable::showRow(int row)
         clearSelection();
     } else if (currentIndex().row() != row) {
         const int column = std::max(0, currentIndex().column());
-        const QModelIndex index = model()->index(row, isColumnHidden(column) ? 0 : column);
+        const int firstShown = isColumnHidden(0) ? std::max(0, columnAt(0)) : 0; // Qt scrolls to no hidden cell
+        const QModelIndex index = model()->index(row, isColumnHidden(column) ? firstShown : column);
         const bool inSight =
             rowViewportPosition(row) >= 0 && rowViewportPosition(row) + rowHeight(row) <= viewport()->height();
         const int sideways = horizontalScrollBar()->value();

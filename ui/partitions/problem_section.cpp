@@ -12,6 +12,7 @@
 #include "core/health/catalogue/check_row.h"
 #include "core/health/incident_text.h"
 #include "core/health/problem_order.h"
+#include "core/health/replicas/replica_phrases.h"
 #include "core/health/replicas/replica_survey.h"
 #include "core/health/verdict/source_question.h"
 #include "core/io/path.h"

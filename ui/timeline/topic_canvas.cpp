@@ -17,7 +17,7 @@ namespace {
 
 constexpr int kTopicRightMargin = 14;
 constexpr int kTopicBottomMargin = 6;
-constexpr int kLanesToFillTheRoom = 4; // fewer lanes are no higher than so many would be
+constexpr int kLanesToFillTheRoom = 6; // fewer lanes are no higher than so many would be
 constexpr double kShortestSightMs = 100;
 constexpr double kTopicZoomFactor = 2;
 constexpr double kTopicWheelFactor = 1.4;
@@ -185,10 +185,15 @@ std::optional<TopicCanvas::Hit> TopicCanvas::hitAt(const QPointF& point) const
 {
     const TopicScene now = scene();
     const std::optional<std::size_t> lane = now.lanes.laneAt(point.y());
-    if (!lane) {
-        return std::nullopt;
+    Hit hit;
+    if (point.x() >= now.scale.left() && log_->times) {
+        hit.time = now.scale.valueAt(point.x());
     }
-    Hit hit{.partitions = now.lanes.partitionsOf(*lane)};
+    if (!lane) {
+        return hit.time ? std::optional(hit) : std::nullopt;
+    }
+
+    hit.partitions = now.lanes.partitionsOf(*lane);
     const double reach = scaled(TopicPainter::kMarkWidth);
 
     for (const TopicFault& fault : faults_) {
@@ -203,9 +208,6 @@ std::optional<TopicCanvas::Hit> TopicCanvas::hitAt(const QPointF& point) const
         if (point.x() >= mark.left - reach && point.x() <= mark.right + reach) {
             hit.match = mark;
         }
-    }
-    if (point.x() >= now.scale.left() && log_->times) {
-        hit.time = now.scale.valueAt(point.x());
     }
 
     // A long mark has many matches, and the click means the one under the pointer.
@@ -225,6 +227,10 @@ QString TopicCanvas::toolTipAt(const QPointF& point) const
     if (!hit) {
         return {};
     }
+    if (hit->partitions.count == 0) {
+        return formatTime(hit->time.value_or(0));
+    }
+
     QStringList parts = {scene().titleOf(hit->partitions)};
     if (hit->fault) {
         parts << describeFault_(*hit->fault);
@@ -236,7 +242,7 @@ QString TopicCanvas::toolTipAt(const QPointF& point) const
     }
 
     if (hit->partitions.count > 1) {
-        parts << TopicPainter::tr("Click to show a lane for each");
+        parts << TopicPainter::tr("Double-click to show a lane for each");
     } else if (!hit->fault) {
         parts << TopicPainter::tr("Double-click to open the partition");
     }
@@ -247,7 +253,7 @@ void TopicCanvas::enter(PartitionRun partitions)
 {
     if (partitions.count > 1) {
         showPartitions(partitions);
-    } else {
+    } else if (partitions.count == 1) {
         emit partitionEntered(partitions.first);
     }
 }
@@ -299,15 +305,17 @@ void TopicCanvas::mouseReleaseEvent(QMouseEvent* event)
         return;
     }
 
-    clickOpenedLane_ = hit->partitions.count > 1;
+    // A fault or a name does not say which of several partitions is meant.
+    const bool isOfOne = hit->partitions.count == 1;
+    clickOpenedLane_ = hit->partitions.count > 1 && (hit->fault || !hit->time);
     if (clickOpenedLane_) {
         showPartitions(hit->partitions);
     } else if (hit->fault) {
         emit faultChosen(*hit->fault);
     } else if (hit->match) {
-        emit matchChosen(hit->partitions.first, hit->match->earliest.offset);
+        emit matchChosen(hit->match->earliest.partition, hit->match->earliest.offset);
     } else {
-        emit timeChosen(hit->partitions.first, hit->time.value_or(0));
+        emit timeChosen(hit->time.value_or(0), isOfOne ? std::optional(hit->partitions.first) : std::nullopt);
     }
 }
 

@@ -40,7 +40,8 @@ public:
 signals:
     void sightChanged();
     void matchChosen(std::size_t partition, std::int64_t offset);
-    void timeChosen(std::size_t partition, std::int64_t time);
+    /// Without a partition on the ruler, and on a lane that stands for several.
+    void timeChosen(std::int64_t time, std::optional<std::size_t> partition);
     void faultChosen(const ui::TopicFault& fault);
     void partitionEntered(std::size_t partition);
 
@@ -57,7 +58,7 @@ protected:
 private:
     /// What lies under the pointer.
     struct Hit {
-        PartitionRun partitions = {};
+        PartitionRun partitions = {}; // none: on the ruler
         std::optional<TopicFault> fault = {};
         std::optional<MatchMark> match = {};
         std::optional<std::int64_t> time = {}; // nothing: on the name of the lane

@@ -1,5 +1,5 @@
-// The lanes are drawn first, with the marks of matches, of the selection and of faults on top. The ruler comes last,
-// because its labels give way to those of the matches.
+// The lanes are drawn first, with the marks of matches, the cursor and the faults on top. The ruler comes last,
+// because its labels give way to those of the cursor and the matches.
 
 #include "ui/timeline/topic_painter.h"
 
@@ -124,7 +124,7 @@ void TopicPainter::paint()
         lane(number);
     }
     matchMarks();
-    chosenMark();
+    cursor();
     faults();
     if (scene_.focusedLane) {
         const QRectF box = scene_.lanes.boxOf(*scene_.focusedLane, scene_.scale.left(), scene_.scale.right());
@@ -160,7 +160,9 @@ void TopicPainter::laneNames()
             name += u'–';
             name += scene_.log.partitions[partitions.last()].label;
         }
-        drawElided(&painter_, scene_.lanes.boxOf(number, inset, inset + room), name, boldFont_, ink);
+        const bool hasCursor = scene_.chosen && partitions.contains(scene_.chosen->partition);
+        drawElided(&painter_, scene_.lanes.boxOf(number, inset, inset + room), name, boldFont_,
+                   hasCursor ? tints_.color(Tint::Accent) : ink);
     }
 }
 
@@ -287,16 +289,31 @@ void TopicPainter::matchMarks()
     }
 }
 
-void TopicPainter::chosenMark()
+/// A line through all lanes at the time of the selected record, with a dot in the lane of its partition.
+void TopicPainter::cursor()
 {
-    if (!scene_.chosen || !scene_.log.times || !scene_.scale.range().contains(scene_.chosen->time)) {
+    const TimelineScale& scale = scene_.scale;
+    if (!scene_.chosen || !scene_.log.times || !scale.range().contains(scene_.chosen->time)) {
         return;
     }
+    const QColor accent = tints_.color(Tint::Accent);
+    const double pixel = std::round(scale.pixelOf(scene_.chosen->time));
+
+    //: the time of the cursor in QDateTime::toString() form, as in "2 Jan 20:22:47"
+    const QString words = QLocale().toString(shownDateTime(scene_.chosen->time), tr("d MMM HH:mm:ss"));
+    const double width = boldMetrics_.horizontalAdvance(words) + 2 * kSegmentTextInset;
+    const QRectF label(std::max(scale.left() - 1, std::min(pixel - width / 2, scale.right() + 1 - width)), 0, width,
+                       scaled(kRulerHeight - 4));
+    take(label.left(), label.right());
+    painter_.fillRect(QRectF(pixel - 1, label.center().y(), 2, scene_.lanes.bottom() - label.center().y()), accent);
+    drawRounded(&painter_, label, Qt::NoPen, accent, 3);
+    drawElided(&painter_, label, words, boldFont_, tints_.color(Tint::OnAccent), Qt::AlignHCenter);
+
     if (const std::optional<std::size_t> number = scene_.lanes.laneOf(scene_.chosen->partition)) {
-        const double pixel = std::round(scene_.scale.pixelOf(scene_.chosen->time));
-        const double half = scaled(kMarkWidth) / 2.0;
-        drawRounded(&painter_, scene_.lanes.boxOf(*number, pixel - half, pixel + half),
-                    QPen(tints_.color(Tint::Accent), 2), Qt::NoBrush, 2);
+        const double radius = scaled(9) / 2.0;
+        const double middle = scene_.lanes.boxOf(*number, pixel, pixel).center().y();
+        drawRounded(&painter_, QRectF(pixel - radius, middle - radius, 2 * radius, 2 * radius),
+                    QPen(tints_.color(Tint::Base), 1.5), accent, radius);
     }
 }
 

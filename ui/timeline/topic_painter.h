@@ -53,7 +53,7 @@ private:
     void separateSegments(std::size_t number, const TopicPartition& partition);
     void segmentLabel(std::size_t number, const TopicSegment& segment, QRectF box);
     void matchMarks();
-    void chosenMark();
+    void cursor();
     void faults();
     void matchLabels();
     void ruler();

@@ -90,19 +90,8 @@ void TopicTimeline::connectCanvas()
     connect(canvas_, &TopicCanvas::sightChanged, this, &TopicTimeline::refreshHeader);
     connect(canvas_, &TopicCanvas::faultChosen, this, &TopicTimeline::openFault);
     connect(canvas_, &TopicCanvas::partitionEntered, this, &TopicTimeline::openPartition);
-    connect(canvas_, &TopicCanvas::matchChosen, this, [this](std::size_t partition, std::int64_t offset) {
-        selectRecord(partition, [offset](const core::PartitionDir& files, const core::RunContext& context) {
-            return core::findOffset(files, core::Offset{offset}, context);
-        });
-    });
-    connect(canvas_, &TopicCanvas::timeChosen, this, [this](std::size_t partition, std::int64_t time) {
-        // A click behind the last segment means its end.
-        const std::vector<TopicSegment>& segments = canvas_->log().partitions[partition].segments;
-        const core::TimestampMs wanted{segments.empty() ? time : std::min(time, segments.back().times.last)};
-        selectRecord(partition, [wanted](const core::PartitionDir& files, const core::RunContext& context) {
-            return core::findTimestamp(files, wanted, context);
-        });
-    });
+    connect(canvas_, &TopicCanvas::matchChosen, this, &TopicTimeline::selectRecord);
+    connect(canvas_, &TopicCanvas::timeChosen, &topic_, &ShownTopic::timeRequested);
 }
 
 void TopicTimeline::takeLog()
@@ -152,15 +141,16 @@ void TopicTimeline::followSelection()
                                           .time = selection.time->value});
 }
 
-void TopicTimeline::selectRecord(std::size_t partition, const Lookup& lookUp)
+void TopicTimeline::selectRecord(std::size_t partition, std::int64_t offset)
 {
     isLookingUp_ = true;
     context_.document.run<Selection>(
         this, QStringLiteral("record"), QString(),
         [list = ScopeRecords::of(context_.document).list(), partition,
-         lookUp](const core::RunContext& context) -> core::Result<Selection> {
+         offset](const core::RunContext& context) -> core::Result<Selection> {
             const auto opened = list->open(partition, context);
-            const auto found = opened ? lookUp(opened.value()->dir, context) : opened.error();
+            const auto found =
+                opened ? core::findOffset(opened.value()->dir, core::Offset{offset}, context) : opened.error();
             const auto place = found ? found.value().truth : std::nullopt;
             return place ? selectionOf(*place, opened.value()->dir, opened.value()->path) : Selection();
         },

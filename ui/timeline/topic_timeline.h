@@ -7,11 +7,6 @@
 
 class QPushButton;
 
-namespace core {
-struct LookupResult;
-struct PartitionDir;
-} // namespace core
-
 namespace ui {
 
 class ElidedLabel;
@@ -30,14 +25,12 @@ signals:
     void heightChanged();
 
 private:
-    using Lookup = std::function<core::Result<core::LookupResult>(const core::PartitionDir&, const core::RunContext&)>;
-
     void connectCanvas();
     void takeLog();
     void takeMatches();
     void takeFaults();
     void followSelection();
-    void selectRecord(std::size_t partition, const Lookup& lookUp);
+    void selectRecord(std::size_t partition, std::int64_t offset);
     void openFault(const TopicFault& fault);
     void openPartition(std::size_t partition);
     QString summary() const;

@@ -167,7 +167,7 @@ void GoField::refresh()
             // A time such as -2h counts from the moment of the choice.
             addRow(reading, [this] { goTo(parseGo(text(), localZone_)); });
             listTimes(target);
-            if (core::parseFindQuery(text().trimmed().toStdString())) { // a number or time in quotes
+            if (ofCase_ || core::parseFindQuery(text().trimmed().toStdString())) { // a number or time in quotes
                 listSearch();
             }
             if (target.kind == GoTarget::Kind::Time && text().simplified().count(QLatin1Char(' ')) > 3) { // a log line
@@ -263,8 +263,8 @@ QListWidgetItem* GoField::addRow(const QString& label, std::function<void()> run
     return new QListWidgetItem(label, list_);
 }
 
-/// A time as rows show it lists its records. A single partition also has a first record at that time to go to, which
-/// several partitions do not have.
+/// A time as rows show it lists its records. A partition or a topic also has a first record at that time to go to,
+/// which several topics do not have.
 void GoField::listTimes(const GoTarget& target)
 {
     if (navigator_ == nullptr || !actions_.action(QStringLiteral("edit.filter"))->isEnabled()) {
@@ -290,9 +290,11 @@ void GoField::listTimes(const GoTarget& target)
 
     const std::optional<core::TimeCondition> time = core::parseShownTime(typed, zone);
     const std::optional<core::TimestampMs> day = navigator_->timeInView();
-    if (!ofCase_ && time && time->everyDay && day) {
+    if (time && time->everyDay && day) {
         const GoTarget onThatDay{.kind = GoTarget::Kind::Time, .number = time->startOnDayOf(*day).value};
-        addRow(navigator_->describe(onThatDay), [this, onThatDay] { goTo(onThatDay); });
+        if (const QString reading = navigator_->describe(onThatDay); !reading.isEmpty()) {
+            addRow(reading, [this, onThatDay] { goTo(onThatDay); });
+        }
     }
 }
 

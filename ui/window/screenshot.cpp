@@ -28,6 +28,9 @@ std::optional<GoTarget> targetToSelect(const ScreenshotRequest& request)
     if (request.pos) {
         return GoTarget{GoTarget::Kind::Byte, *request.pos, {}};
     }
+    if (request.time) {
+        return GoTarget{GoTarget::Kind::Time, *request.time, {}};
+    }
     return std::nullopt;
 }
 

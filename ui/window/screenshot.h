@@ -19,10 +19,11 @@ struct ScreenshotRequest {
     QSize size = {1440, 900};
     std::optional<std::int64_t> offset = {}; // --select offset=O
     std::optional<std::int64_t> pos = {};    // --select pos=P
+    std::optional<std::int64_t> time = {};   // --select time=T
     int zoom = 0;                            // the timeline's level at the selection, from 1; 0: as it opens
 };
 
-/// `--select` in a window that stays open: goes to the request's offset or position once the window has loaded.
+/// `--select` in a window that stays open: goes to the request's offset, position or time once the window has loaded.
 void selectWhenLoaded(const ScreenshotRequest& request, MainWindow& window);
 
 class Screenshot : public QObject {

@@ -85,7 +85,7 @@ std::vector<ViewSpec> makeViews()
                      .make = make<HealthView>});
     views.push_back({.id = "log",
                      .formerId = "find",
-                     .aliases = {"bytes"}, // its fourth mode
+                     .aliases = {"bytes", "latest"}, // one of its modes, and one of its switches
                      .title = QT_TRANSLATE_NOOP("ui::View", "Records"),
                      .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&Records"),
                      .shortcut = "Ctrl+2",

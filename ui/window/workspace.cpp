@@ -329,6 +329,8 @@ void Workspace::showPage(const QString& wanted)
     }
     if (auto* const records = qobject_cast<LogView*>(view); records != nullptr && leadsToBytesMode(wanted)) {
         records->showBytes();
+    } else if (records != nullptr && wanted == u"latest") {
+        records->showLatestPerKey();
     }
     if (tabs_->currentIndex() != tabOf(id)) {
         const QSignalBlocker quiet(tabs_);
@@ -358,14 +360,18 @@ View* Workspace::makeView(const ViewSpec& spec)
     return view;
 }
 
-/// The filter bar spans the list and the pane beside it, and Fields leads to the mode Bytes.
+/// The filter bar spans the list and the pane beside it, and Fields leads to a key's records and to the mode Bytes.
 void Workspace::adoptRecordsPage(LogView& records)
 {
     auto* const column = static_cast<QBoxLayout*>(layout());
     column->insertWidget(column->indexOf(paneArea_), records.filterBar());
     records.filterBar()->hide(); // the page shows it along with itself
 
-    LinkButton* const link = static_cast<FieldsPanel*>(paneArea_->panel(QStringLiteral("fields")))->bytesLink();
+    auto* const fields = static_cast<FieldsPanel*>(paneArea_->panel(QStringLiteral("fields")));
+    connect(&records, &LogView::earlierRecordsOffered, fields, &FieldsPanel::setKeyLinkText);
+    connect(fields->keyLink(), &LinkButton::clicked, &records, &LogView::showEarlierRecords);
+
+    LinkButton* const link = fields->bytesLink();
     connect(link, &LinkButton::clicked, &records, &LogView::showBytes);
     connect(this, &Workspace::pageChanged, &records,
             [this, link] { link->setVisible(page_ == u"log" && !showsBytesMode()); });

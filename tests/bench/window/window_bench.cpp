@@ -389,6 +389,18 @@ private:
                    fmt::format("{} partitions, {} segments in lanes", log.partitions.size(), log.segments),
                    seconds * 1000);
 
+        std::vector<double> jumps;
+        for (int i = 1; i <= options_.repeats; ++i) {
+            const ui::TimeSpan times = log.times.value_or(ui::TimeSpan());
+            const core::TimestampMs time{times.last - (times.last - times.first) * i / (options_.repeats + 1)};
+            jumps.push_back(secondsOf([&] {
+                window_->workspace()->navigator().goToTime(time);
+                waitUntil([&] { return child<ui::RecordTable>().isLoaded(); });
+                paint();
+            }));
+        }
+        printTimes("  jump to a time", 300, jumps);
+
         const auto zoom = [&canvas](int frame) { frame % 5 == 4 ? canvas.fit() : canvas.zoomIn(); };
         timeFrames("  frame, zooming the topic", *window_->workspace()->timeline(), zoom);
         window_->workspace()->pages().filterLog(u"key = a"_s);

@@ -1,5 +1,8 @@
 // The Records page of a whole topic: its lanes, its rows, and times as people type them.
 
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QScrollBar>
 #include <QtTest>
 
 #include "tests/ui/explore/explorer.h"
@@ -69,6 +72,35 @@ public:
         const ui::TopicScene scene = canvas().scene();
         return {qRound(scene.scale.pixelOf(time)), qRound(scene.lanes.boxOf(lane, 0, 1).center().y())};
     }
+    QPushButton& latest() { return *child<QPushButton>(u"log.latest"_s); }
+    /// "PARTITION:OFFSET"
+    QString nameOfRow(int row)
+    {
+        const auto cell = [&](int column) { return view().model().index(row, column).data().toString(); };
+        return cell(Records::Partition) + u':' + cell(Records::LogOffset);
+    }
+    QString currentRow() { return nameOfRow(records()->currentIndex().row()); }
+    QString rows()
+    {
+        QStringList names;
+        for (int row = 0; row < view().model().rowCount(); ++row) {
+            names << nameOfRow(row);
+        }
+        return names.join(u' ');
+    }
+    /// Named as rows are.
+    QString exportedRows()
+    {
+        records()->setFocus();
+        QFile::remove(demo() + u".jsonl"_s);
+        QStringList names;
+        for (const QByteArray& line : exported(u"Export All"_s, demo() + u".jsonl"_s).trimmed().split('\n')) {
+            const QJsonObject record = QJsonDocument::fromJson(line).object();
+            names << record[u"dir"].toString().right(1) + u':' + QString::number(record[u"offset"].toInt());
+        }
+        return names.join(u' ');
+    }
+    QString footer() { return child<QWidget>(u"log.footer"_s)->accessibleName(); }
     QStringList links()
     {
         QStringList titles;
@@ -84,6 +116,33 @@ public:
         click(child<QWidget>(u"log.timeLinks"_s)->findChildren<ui::LinkButton*>().at(number));
     }
 };
+
+void addPartitions(test::FileMap& files, const std::vector<test::PartitionBuilder>& partitions)
+{
+    for (test::PartitionBuilder partition : partitions) {
+        files.merge(partition.rootFiles(false).files());
+    }
+}
+
+/// Its key, its value and the second after kMonday of each record. Each has a batch of its own.
+test::PartitionBuilder partitionOf(int number, const std::vector<test::BuiltRecord>& records)
+{
+    test::PartitionBuilder builder("orders", number);
+    test::SegmentBuilder& segment = builder.segment();
+    for (test::BuiltRecord record : records) {
+        record.timestamp = kMonday + 1000 * record.timestamp;
+        segment.batch({.records = {record}});
+    }
+    return builder;
+}
+
+/// In time order: 0:0 1:0 0:1 1:1 0:2 0:3 1:2 0:4. Record 0:3 is late, and 1:2 deletes its key.
+void writeKeyHistory(test::FileMap& files)
+{
+    addPartitions(
+        files, {partitionOf(0, {{"a", "a1", 10}, {"b", "b1", 30}, {"a", "a2", 50}, {"b", "b2", 17}, {"a", "a3", 70}}),
+                partitionOf(1, {{"c", "c1", 20}, {"d", "d1", 40}, {"c", std::nullopt, 60}})});
+}
 
 } // namespace
 
@@ -113,6 +172,160 @@ private Q_SLOTS:
 
         page.showTopic({});
         QVERIFY(!page.workspace().timeline()->isVisible());
+    }
+
+    void mergesByTimeAndMarksALateRecord()
+    {
+        TopicPage page(0, writeKeyHistory);
+        QCOMPARE(page.rows(), u"0:0 1:0 0:1 1:1 0:2 0:3 1:2 0:4"_s);
+        QCOMPARE(page.exportedRows(), page.rows());
+        for (int row = 0; row < 8; ++row) {
+            QCOMPARE(page.view().model().olderMark(row), row == 5 ? u"−33 s"_s : QString());
+        }
+        QVERIFY2(page.footer().startsWith(u"Rows 1 to 8 of 8. Older than the row above"), qPrintable(page.footer()));
+
+        page.click(&page.canvas(), {page.pointOf(0, kMonday + 35'000).x(), 5}); // on the ruler
+        QCOMPARE(page.currentRow(), u"1:1"_s);
+        QCOMPARE(page.canvas().scene().chosen.value().time, kMonday + 40'000);
+        page.click(&page.canvas(), page.pointOf(0, kMonday + 35'000));
+        QCOMPARE(page.currentRow(), u"0:2"_s);
+        page.press(Qt::Key_Left, Qt::AltModifier);
+        QCOMPARE(page.currentRow(), u"1:1"_s);
+
+        page.sortBy(page.records(), Records::Time);
+        QCOMPARE(page.rows(), u"0:0 0:3 1:0 0:1 1:1 0:2 1:2 0:4"_s);
+        page.enter(Qt::Key_G, u"2025-03-03 00:00:55"_s);
+        QCOMPARE(page.records()->currentIndex().row(), 6);
+        QVERIFY(page.view().model().isMerged());
+    }
+
+    void pagesThroughMoreRowsThanItHolds()
+    {
+        constexpr int kPartitions = 4;
+        constexpr int kRecords = 4400; // record n has the second n, and lies in partition n % 4
+        TopicPage page(0, [](test::FileMap& files) {
+            for (int partition = 0; partition < kPartitions; ++partition) {
+                std::vector<test::BuiltRecord> records;
+                for (int number = partition; number < kRecords; number += kPartitions) {
+                    records.push_back({"k", "v", number});
+                }
+                addPartitions(files, {partitionOf(partition, records)});
+            }
+        });
+        Records& model = page.view().model();
+        const auto secondOf = [&](int row) { return (model.at(row).selection.time.value().value - kMonday) / 1000; };
+        const auto scrollTo = [&](bool isEnd) {
+            while (isEnd ? !model.hasEnd() : !model.hasStart()) {
+                page.records()->scrollToRow(isEnd ? model.rowCount() : 0);
+                page.idle();
+                for (int row = 0; row < model.rowCount(); ++row) {
+                    QCOMPARE(secondOf(row), secondOf(0) + row);
+                }
+            }
+        };
+
+        scrollTo(true);
+        QCOMPARE(secondOf(model.rowCount() - 1), kRecords - 1);
+        QVERIFY(!model.hasStart());
+        scrollTo(false);
+        QCOMPARE(secondOf(0), 0);
+
+        QScrollBar* const bar = page.records()->listScrollBar();
+        bar->setSliderPosition(bar->maximum() / 10 * 9);
+        page.idle();
+        QVERIFY(std::abs(secondOf(page.records()->firstInView()) - kRecords / 10 * 9) < 20);
+        QCOMPARE(page.footer(), u"At 90 % of the topic"_s);
+
+        page.enter(Qt::Key_G, u"2025-03-03 00:01:41"_s);
+        QCOMPARE(page.currentRow(), u"1:25"_s);
+        page.enter(Qt::Key_G, u"2025-03-04 00:00"_s);
+        QCOMPARE(page.currentRow(), u"3:1,099"_s);
+        page.press(Qt::Key_Left, Qt::AltModifier);
+        QCOMPARE(page.currentRow(), u"1:25"_s);
+    }
+
+    void listsTheLatestRecordOfEachKey()
+    {
+        TopicPage page(0, writeKeyHistory);
+        page.window().resize(1366, 768);
+        page.click(&page.latest());
+        QCOMPARE(page.rows(), u"0:3 1:1 1:2 0:4"_s);
+        QCOMPARE(cells(page.records(), Records::Value), u"b2 d1 deleted a3"_s);
+        QCOMPARE(page.countText(), u"4 keys, 1 of them deleted."_s);
+        QCOMPARE(page.exportedRows(), page.rows());
+        QVERIFY(!page.child<QWidget>(u"log.follow"_s)->isEnabled());
+
+        page.enter(Qt::Key_F, u"value = a2 or value = d1"_s); // an overwritten value is not found
+        QCOMPARE(page.rows(), u"1:1"_s);
+        page.view().filterField()->clear();
+
+        page.records()->setFocus();
+        page.press(Qt::Key_End);
+        ui::LinkButton* const earlier = page.child<ui::FieldsPanel>()->keyLink();
+        QVERIFY(earlier->isVisible() && earlier->text().startsWith(u"2 earlier record"));
+        page.click(earlier);
+        QCOMPARE(page.rows(), u"0:0 0:2 0:4"_s);
+        QVERIFY(!page.latest().isChecked() && !earlier->isVisible());
+
+        page.view().filterField()->clear();
+        page.document().openPartition(u"orders-1"_s);
+        page.idle();
+        page.click(&page.latest());
+        QCOMPARE(cells(page.records(), Records::Value), u"d1 deleted"_s);
+        page.enter(Qt::Key_G, u"0"_s); // a record that the switch hides
+        QVERIFY(!page.latest().isChecked());
+
+        page.showTopic({});
+        QVERIFY(!page.latest().isEnabled());
+    }
+
+    void showsTheStateAtATime()
+    {
+        TopicPage page(0, writeKeyHistory);
+        page.rightClick(page.records(), 3, Records::Key, u"Latest per Key at This Time"_s);
+        QCOMPARE(cells(page.records(), Records::Value), u"a1 b2 c1 d1"_s);
+
+        auto* const until = page.child<QLineEdit>(u"log.until"_s);
+        const auto type = [&](const QString& time) {
+            until->setFocus();
+            until->selectAll();
+            QTest::keyClicks(until, time);
+            page.press(Qt::Key_Return);
+        };
+        type(u"00:00:10"_s);
+        QCOMPARE(until->text(), u"2025-03-03 00:00:10.000"_s);
+        QCOMPARE(cells(page.records(), Records::Value), u"a1"_s);
+        type(u"noon"_s);
+        page.records()->setFocus();
+        page.press(Qt::Key_End);
+        QCOMPARE(page.rows(), QString());
+        QVERIFY(page.records()->accessibleDescription().startsWith(u"That is not a time."));
+    }
+
+    void aCorruptBatchKeepsItsTurnAndCastsDoubtOnTheLatest()
+    {
+        TopicPage page(0, [](test::FileMap& files) {
+            writeKeyHistory(files);
+            test::ByteVector& log = files.at("orders-0/00000000000000000000.log");
+            log.at(log.size() / 5 * 3 - 2) ^= std::byte{0x11}; // in the value of offset 2
+        });
+        QVERIFY2(page.rows().contains(u"0:2 0:2"), qPrintable(page.rows())); // the batch, and its unverified record
+        QVERIFY2(page.rows().endsWith(u"1:2 0:4"), qPrintable(page.rows()));
+
+        page.click(&page.latest());
+        QCOMPARE(cells(page.records(), Records::Value), u"b2 d1 deleted a3"_s);
+        QVERIFY2(page.view().readingText().startsWith(u"orders-0: Corrupt"), qPrintable(page.view().readingText()));
+        page.click(page.child<QWidget>(u"log.readCommitted"_s)); // a consumer stops there
+        QCOMPARE(cells(page.records(), Records::Value), u"a1 b1 d1 deleted"_s);
+    }
+
+    void anEmptyTopicSaysSo()
+    {
+        TopicPage page(0, [](test::FileMap& files) { addPartitions(files, {partitionOf(0, {}), partitionOf(1, {})}); });
+        QCOMPARE(page.records()->accessibleDescription(), u"There are no records."_s);
+        page.enter(Qt::Key_G, u"2025-03-04 00:00"_s);
+        page.click(&page.latest());
+        QCOMPARE(page.records()->accessibleDescription(), u"No key has a committed record."_s);
     }
 
     void followListsTheNewestRecordsOfAllPartitions()
@@ -145,7 +358,14 @@ private Q_SLOTS:
         QVERIFY(page.child<QPushButton>(u"log.resume"_s)->isVisible());
         page.click(page.child<QPushButton>(u"log.resume"_s));
         QTRY_COMPARE(page.offset(), 308);
-        QCOMPARE(page.view().model().rowCount(), 200);
+        page.records()->setFocus();
+        page.press(Qt::Key_Home);
+        QCOMPARE(page.offset(), 0);
+        QVERIFY(page.document().isFollowing() && !page.latest().isEnabled());
+
+        page.enter(Qt::Key_F, u"offset = 8..9"_s);
+        page.click(page.child<QPushButton>(u"log.resume"_s));
+        QCOMPARE(partitions(), u"0 1 2 1 0 2"_s);
 
         page.showTopic("refunds");
         QVERIFY(!page.document().isFollowing());
@@ -208,7 +428,9 @@ private Q_SLOTS:
         QVERIFY(fault.time >= kMonday + kDayMs && fault.time < kMonday + 2 * kDayMs);
 
         const int height = page.canvas().height();
-        page.click(&page.canvas(), page.pointOf(3, kMonday + 12 * kHourMs));
+        page.click(&page.canvas(), page.pointOf(3, kMonday + kAt1432));
+        QCOMPARE(page.workspace().selection().current().dir, u"orders-7"_s); // the earlier match of that lane
+        QTest::mouseDClick(&page.canvas(), Qt::LeftButton, {}, page.pointOf(3, kMonday + 12 * kHourMs));
         QCOMPARE(page.canvas().shownPartitions(), (ui::PartitionRun{.first = 6, .count = 2}));
         QCOMPARE(page.canvas().height(), height);
         page.click(page.child<QWidget>(u"timeline.topic.all"_s));
@@ -256,9 +478,12 @@ private Q_SLOTS:
     {
         TopicPage page(3);
         page.enter(Qt::Key_G, u"2025-03-04 14:32"_s);
-        QCOMPARE(cells(page.records(), Records::Partition), u"2 1 0"_s);
+        QCOMPARE(page.currentRow(), u"2:4"_s);
+        QCOMPARE(page.view().model().rowCount(), 27);
         page.enter(Qt::Key_G, u"14:32:49.900"_s);
         QCOMPARE(cells(page.records(), Records::Partition), u"1 1 1"_s);
+        page.enter(Qt::Key_G, u"2025-03-04 15:00"_s); // the filter stays
+        QCOMPARE(page.currentRow(), u"1:7"_s);
 
         // In one partition, the second entry goes to that time on the day of the selected record.
         page.document().openPartition(u"orders-0"_s);
