@@ -18,8 +18,8 @@ namespace {
 
 /// Makes the file at `path` equal to `source` from position `from` on. It writes only the blocks that differ, so that
 /// what was saved earlier is never at risk. A page that the disk fails to read keeps its earlier copy, or becomes
-/// zeros.
-void updateCopyOfSegment(const OpenFile& source, const std::string& path, std::uint64_t from, const RunContext& context)
+/// zeros. Returns whether any has become zeros.
+bool updateCopyOfSegment(const OpenFile& source, const std::string& path, std::uint64_t from, const RunContext& context)
 {
     constexpr std::uint64_t kBlockBytes = std::uint64_t{1} << 20;
     const FileContent content = orThrow(mapOpenFile(source.fd(), pathOfOpenFile(source)));
@@ -30,6 +30,7 @@ void updateCopyOfSegment(const OpenFile& source, const std::string& path, std::u
         throw ioError("create", path, errno);
     }
 
+    bool hasZeros = false;
     content.expectScan();
     for (std::uint64_t pos = from; pos < content.size(); pos += kBlockBytes) {
         if (context.stopRequested()) {
@@ -42,7 +43,9 @@ void updateCopyOfSegment(const OpenFile& source, const std::string& path, std::u
         std::vector<std::byte> saved(block.size());
         const bool isSaved = sys::readAt(earlier.fd(), saved, pos) == std::ssize(block);
         for (const ByteSpan bad : content.unreadableIn({pos, pos + block.size()})) {
-            std::ranges::copy(std::span(saved).subspan(bad.from - pos, bad.size()), &block[bad.from - pos]);
+            const std::span<const std::byte> kept = std::span(saved).subspan(bad.from - pos, bad.size());
+            std::ranges::copy(kept, &block[bad.from - pos]);
+            hasZeros = hasZeros || std::ranges::count(kept, std::byte{0}) == std::ssize(kept);
         }
         if (!isSaved || textOf(saved) != textOf(block)) {
             orThrow(sys::seek(target.fd(), pos) ? writeAll(target.fd(), block, path) : ioError("write", path, errno));
@@ -58,6 +61,7 @@ void updateCopyOfSegment(const OpenFile& source, const std::string& path, std::u
         throw ioError("write", path, errno);
     }
     orThrow(syncDirectory(parentPath(path)));
+    return hasZeros;
 }
 
 } // namespace
@@ -168,7 +172,9 @@ void KeptSegments::copy(const RescueFolder& folder, const RunContext& context)
 
         // A preallocated segment gains records without growing.
         const std::uint64_t from = now.size > segment.copied.size ? segment.copied.size : 0;
-        updateCopyOfSegment(segment.file, folder.pathOf(segment.copy), from, context);
+        if (updateCopyOfSegment(segment.file, folder.pathOf(segment.copy), from, context)) {
+            incomplete_.insert(segment.copy);
+        }
         segment.hasChanged = segment.copied.exists;
         segment.copied = now;
 
@@ -184,8 +190,8 @@ void KeptSegments::copyFinally(const RescueFolder& folder, const RunContext& con
 {
     copy(folder, context);
     for (const auto& [inode, segment] : deleted_) {
-        if (segment.hasChanged) {
-            updateCopyOfSegment(segment.file, folder.pathOf(segment.copy), /*from=*/0, context);
+        if (segment.hasChanged && updateCopyOfSegment(segment.file, folder.pathOf(segment.copy), /*from=*/0, context)) {
+            incomplete_.insert(segment.copy);
         }
     }
 }

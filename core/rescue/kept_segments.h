@@ -25,6 +25,8 @@ public:
 
     std::size_t deletedCount() const { return deleted_.size(); }
     std::uint64_t deletedBytes() const;
+    /// The copies that have zeros in the place of pages which the disk failed to read.
+    const std::set<std::string>& incomplete() const { return incomplete_; }
 
     /// Refused if the copies would fill the folder's disk, which the broker may be using too.
     void requireRoom(const RescueFolder& folder) const;
@@ -54,6 +56,7 @@ private:
     std::size_t mostOpen_;
     std::map<Inode, OpenFile> named_;
     std::map<Inode, Deleted> deleted_;
+    std::set<std::string> incomplete_;
     std::set<std::string> copies_;                 // the names that deleted segments have taken
     std::map<std::string, SmallFiles> smallFiles_; // by partition dir; they can be deleted at any time too
 };

@@ -136,6 +136,7 @@ private:
         if (!isProcessRunning(broker_.identity)) {
             segments_.look();
             segments_.copyFinally(folder_, context);
+            tellOfUnreadPages();
             folder_.write(RescueFolder::kComplete, "");
             return true;
         }
@@ -145,6 +146,7 @@ private:
         }
         const std::size_t copied = segments_.deletedCount();
         segments_.copy(folder_, context);
+        tellOfUnreadPages();
         segments_.look();
         if (segments_.deletedCount() == copied && announced_ != copied) {
             announce();
@@ -152,6 +154,17 @@ private:
             hasFailed_ = false;
         }
         return false;
+    }
+
+    void tellOfUnreadPages()
+    {
+        for (const std::string& copy : segments_.incomplete()) {
+            if (toldIncomplete_.insert(copy).second) {
+                say_(sentence(CORE_TEXT("core", "The disk could not read all of %1, so its copy has zeros there. The "
+                                                "check after --put-back names the records that this costs."),
+                              {arg::path(copy)}));
+            }
+        }
     }
 
     void announce() const
@@ -175,6 +188,7 @@ private:
     const std::string earlierProcess_; // empty in a new folder
     const OtherProcess broker_;
     KeptSegments segments_;
+    std::set<std::string> toldIncomplete_;
     std::size_t announced_ = 0; // the segments of which the user knows that they are saved
     bool hasFailed_ = false;    // and the user knows that
 };

@@ -588,4 +588,16 @@ void PlanRun::recordLossInCopy()
     }
 }
 
+void runPlans(Session& session, const std::string& logDir, std::vector<core::RepairPlan> plans)
+{
+    const OpenedPath path{core::escapeName(logDir), {}};
+    PlanRun run(session, path);
+    if (run.begin()) {
+        for (core::RepairPlan& plan : plans) {
+            run.add(std::move(plan));
+        }
+        run.end();
+    }
+}
+
 } // namespace app

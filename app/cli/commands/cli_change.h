@@ -118,4 +118,7 @@ private:
     bool hasShortenedList_ = false; // some line stands for several files
 };
 
+/// Shows plans that need no case, asks, and carries them out. `logDir` is as the user has typed it.
+void runPlans(Session& session, const std::string& logDir, std::vector<core::RepairPlan> plans);
+
 } // namespace app

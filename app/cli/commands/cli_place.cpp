@@ -47,12 +47,7 @@ void placeMoved(Session& session)
         session.fail(plan.error());
         return;
     }
-    const OpenedPath target{core::escapeName(arguments.paths.front()), {}};
-    PlanRun run(session, target);
-    if (run.begin()) {
-        run.add(std::move(plan).value());
-        run.end();
-    }
+    runPlans(session, arguments.paths.front(), {std::move(plan).value()});
 }
 
 } // namespace

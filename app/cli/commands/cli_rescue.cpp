@@ -20,14 +20,7 @@ void putRescuedBack(Session& session, const core::RescueRequest& request,
         return;
     }
 
-    const OpenedPath first{core::escapeName(request.logDirs.front()), {}};
-    PlanRun run(session, first);
-    if (run.begin()) {
-        for (core::RepairPlan& plan : plans.value()) {
-            run.add(std::move(plan));
-        }
-        run.end();
-    }
+    runPlans(session, request.logDirs.front(), std::move(plans).value());
     if (!session.failed() && !session.arguments().dryRun) {
         session.print(CORE_TEXT("core", "Run seglens check before you start the broker. Keep %1 until consumers can "
                                         "read the rescued records."),
