@@ -18,6 +18,7 @@ CORE_TABLE std::initializer_list<FactSpec> kLoggedFacts = {
     {"occurrences", FactKind::Count, CORE_TEXT("core", "Times logged")},
     {"confirmedBy", FactKind::Name, CORE_TEXT("core", "Confirmed by")},
     {"confirmedIn", FactKind::Name, CORE_TEXT("core", "Confirmed in")},
+    {"lostOffsets", FactKind::Count, CORE_TEXT("core", "Missing offsets (at least)")},
     {"damage", FactKind::Words},
     {"broker", FactKind::Words},
     {"where", FactKind::Words},
@@ -113,39 +114,47 @@ CORE_TABLE CheckRow kEvidenceRows[] = {
               .fix = {RepairVerb::None, false, kLoggedFix},
               .traits = Trait::Topic,
               .consequence = {CORE_TEXT("core", "{problem}.")}},
-     .variants =
-         {kNoLongerShown,
-          // No variant fits the message's impact, and the log is one of several or is a container's.
-          {.variant = "of-broker", .consequence = {CORE_TEXT("core", "{problem}. {broker} logged this.")}},
-          // From here to "compaction", the Impact of the logged message selects the variant.
-          {.variant = "loss", .consequence = {CORE_TEXT("core", "Records of {where} may be lost. {problem}.")}},
-          {.variant = "unavailable", .consequence = {CORE_TEXT("core", "Clients cannot use {where}. {problem}.")}},
-          {.variant = "writes", .consequence = {CORE_TEXT("core", "Writes to {where} are rejected. {problem}.")}},
-          // Impact::Writes in __consumer_offsets.
-          {.variant = "group-writes",
-           .consequence = {CORE_TEXT("core", "Consumer groups cannot join or commit, because writes to {where} "
-                                             "are rejected. {problem}.")}},
-          {.variant = "reads", .consequence = {CORE_TEXT("core", "Reads from {where} fail. {problem}.")}},
-          {.variant = "replication",
-           .consequence = {CORE_TEXT("core", "Replication of {where} is impaired. {problem}.")}},
-          {.variant = "compaction",
-           .consequence = {CORE_TEXT("core", "Log compaction has stopped, so the disk will fill up. {problem}.")}},
-          // A note beside the files, for a current message that is neither routine nor transient.
-          {.variant = "symptom", .traits = Trait::Symptom},
-          // The message is from the past, or the files show that it is out of date.
-          {.variant = "past",
-           .message = {CORE_TEXT("core", "Earlier in the server log: {problem}. {proof}")},
-           .consequence = {CORE_TEXT("core", "Earlier in the server log: {problem}.")}},
-          {.variant = "unended-read",
-           .message = {CORE_TEXT("core", "The files show no fault, but the broker failed to read them in its last run, "
+     .variants = {kNoLongerShown,
+                  // No variant fits the message's impact, and the log is one of several or is a container's.
+                  {.variant = "of-broker", .consequence = {CORE_TEXT("core", "{problem}. {broker} logged this.")}},
+                  // From here to "compaction", the Impact of the logged message selects the variant.
+                  {.variant = "loss", .consequence = {CORE_TEXT("core", "Records of {where} may be lost. {problem}.")}},
+                  {.variant = "loss-of-logs",
+                   .consequence = {CORE_TEXT(
+                       "core", "Records of {where} may be lost, about {lostOffsets} by the server log. {problem}.")}},
+                  {.variant = "unavailable",
+                   .consequence = {CORE_TEXT("core", "Clients cannot use {where}. {problem}.")}},
+                  {.variant = "writes",
+                   .consequence = {CORE_TEXT("core", "Writes to {where} are rejected. {problem}.")}},
+                  // Impact::Writes in __consumer_offsets.
+                  {.variant = "group-writes",
+                   .consequence = {CORE_TEXT("core", "Consumer groups cannot join or commit, because writes to {where} "
+                                                     "are rejected. {problem}.")}},
+                  {.variant = "reads", .consequence = {CORE_TEXT("core", "Reads from {where} fail. {problem}.")}},
+                  {.variant = "replication",
+                   .consequence = {CORE_TEXT("core", "Replication of {where} is impaired. {problem}.")}},
+                  {.variant = "compaction",
+                   .consequence = {CORE_TEXT("core",
+                                             "Log compaction has stopped, so the disk will fill up. {problem}.")}},
+                  // A note beside the files, for a current message that is neither routine nor transient.
+                  {.variant = "symptom", .traits = Trait::Symptom},
+                  // The message is from the past, or the files show that it is out of date.
+                  {.variant = "past",
+                   .message = {CORE_TEXT("core", "Earlier in the server log: {problem}. {proof}")},
+                   .consequence = {CORE_TEXT("core", "Earlier in the server log: {problem}.")}},
+                  {.variant = "unended-read",
+                   .message = {CORE_TEXT("core",
+                                         "The files show no fault, but the broker failed to read them in its last run, "
                                          "and nothing shows that this has ended. {proof}")},
-           .fix = {.how = CORE_TEXT("core", "Look for disk errors with dmesg. After the broker's next startup, check "
+                   .fix = {.how = CORE_TEXT("core",
+                                            "Look for disk errors with dmesg. After the broker's next startup, check "
                                             "again with its new server log.")},
-           .traits = Trait::Unsettled},
-          // A note beside the files, for a message that points to no finding, or a past one that names no cause.
-          {.variant = "routine", .traits = Trait::Routine},
-          // Any message that is only a note. "symptom", "past" or "routine" can follow.
-          {.variant = "note", .message = {kLoggedWithTitle}}}},
+                   .traits = Trait::Unsettled},
+                  // A note beside the files, for a message that points to no finding, or a past one that names no
+                  // cause.
+                  {.variant = "routine", .traits = Trait::Routine},
+                  // Any message that is only a note. "symptom", "past" or "routine" can follow.
+                  {.variant = "note", .message = {kLoggedWithTitle}}}},
     {.info = {"logged-index-write-failed", Depth::Glance, CORE_TEXT("core", "Failed index write"),
               CORE_TEXT("core", "The broker appends a batch to the log before it writes the index. If that write "
                                 "fails, the producer gets an error, and each retry is stored with the same offsets."),

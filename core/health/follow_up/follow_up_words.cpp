@@ -194,6 +194,14 @@ Text permanentLossSentence(AffectedTotal total)
     return {total.bound == CountBound::UpTo ? kAtMost : kCounted, {}, total.count};
 }
 
+Text beyondTotalSentence(std::span<const FollowUp> followUps)
+{
+    const auto hasOpenEnd = [](const FollowUp& each) { return each.records.openEnd.has_value(); };
+    const auto hasCount = [](const FollowUp& each) { return !each.records.entries.empty(); };
+    const bool isOpen = std::ranges::any_of(followUps, hasOpenEnd) && std::ranges::any_of(followUps, hasCount);
+    return sentence(isOpen ? CORE_TEXT("core", "Later records may be lost too.") : "");
+}
+
 Text followUpTotal(std::span<const FollowUp> followUps)
 {
     AffectedTotal total;
@@ -289,7 +297,8 @@ std::vector<Text> followUpLines(std::span<const FollowUp> followUps)
 
     const auto hasLoss = [](const auto& event) { return AftermathSum(event.second, Aftermath::Lost).total.count > 0; };
     if (std::ranges::count_if(byEvent, hasLoss) > 1) {
-        lines.insert(lines.begin(), permanentLossSentence(AftermathSum(all, Aftermath::Lost).total));
+        lines.insert(lines.begin(), followedBy(permanentLossSentence(AftermathSum(all, Aftermath::Lost).total),
+                                               beyondTotalSentence(all)));
     }
     return lines;
 }

@@ -566,6 +566,16 @@ private:
         return sentence(CORE_TEXT("core", "The broker"));
     }
 
+    /// How far the partitions had come that were recreated empty. 0 if the match does not have them all.
+    static std::int64_t offsetsOfLostLogs(const LogMatch& match)
+    {
+        std::int64_t total = 0;
+        for (const LogQuote& quote : match.byPartition) {
+            total += std::min(quote.values.lostLog ? quote.values.lostLog->endOffset.value : 0, INT64_MAX - total);
+        }
+        return match.morePlaces ? 0 : total;
+    }
+
     FindingDraft draftOf(const char* id, LoggedKind kind, const LogStory& story, const LogMatch& match,
                          const LogQuote& quote, const Text& otherFix = {}) const
     {
@@ -590,6 +600,11 @@ private:
             .phrase("problem", sentence(message.title))
             .phrase("meaning", sentence(message.meaning))
             .phrase("fix", otherFix.empty() ? sentence(message.fix) : otherFix);
+
+        const bool isLoss = kind.variant != nullptr && kind.variant == std::string_view("loss");
+        if (const std::int64_t lost = isLoss ? offsetsOfLostLogs(match) : 0; lost > 0) {
+            finding.variant("loss-of-logs").fact("lostOffsets", lost);
+        }
         return finding;
     }
 

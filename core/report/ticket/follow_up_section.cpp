@@ -191,13 +191,8 @@ void addFollowUps(FrontPage& page, const Assessment& assessment)
     }
 
     if (page.incidents.empty()) {
-        const bool hasOpenEnd =
-            std::ranges::any_of(all, [](const FollowUp& each) { return each.records.openEnd.has_value(); });
-        const bool hasCount =
-            std::ranges::any_of(all, [](const FollowUp& each) { return !each.records.entries.empty(); });
         addLossesToTable(page, all);
-        page.loss = followedBy(
-            page.loss, sentence(hasOpenEnd && hasCount ? CORE_TEXT("core", "Later records may be lost too.") : ""));
+        page.loss = followedBy(page.loss, beyondTotalSentence(all));
         if (page.style != severityName(Severity::Loss)) {
             page.style = severityName(std::ranges::any_of(all, mayHaveLostRecords) ? Severity::Loss : Severity::Wrong);
         }
