@@ -278,7 +278,8 @@ private:
         // batches do not share an epoch with old ones.
         const AdoptedPartition* const furthestAhead =
             std::ranges::max(ahead, {}, [](const AdoptedPartition* each) { return epochsAheadOf(*each); });
-        preparation_["raiseEpochs"] = Command::script(raiseEpochsCommand(ahead, epochsAheadOf(*furthestAhead) + 1));
+        preparation_["raiseEpochs"] = Command::script(raiseEpochsCommand(ahead));
+        elections_ = epochsAheadOf(*furthestAhead) + 1;
     }
 
     /// A single replica has no follower to get stuck, and no other replica to elect. So its low epoch is no obstacle,
@@ -310,6 +311,9 @@ private:
         } else {
             preparation_["check"] = paths_.checkCommand(adoption_.oldInputs);
             addSteps(obstacles_, kPrepareForAdoption, preparation_);
+            for (FindingDraft& finding : obstacles_) {
+                finding.fact("elections", elections_);
+            }
         }
     }
 
@@ -360,6 +364,7 @@ private:
     std::vector<FindingDraft> readyToPlace_; // empty if there are obstacles
     std::vector<FindingDraft> warnings_;
     StepCommands preparation_; // a step of kPrepareForAdoption whose command is not here is left out
+    std::int64_t elections_ = 0;
 };
 
 } // namespace

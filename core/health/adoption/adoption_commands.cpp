@@ -13,7 +13,6 @@ namespace core {
 
 namespace {
 
-constexpr const char* kBootstrapPlaceholder = "--bootstrap-server HOST:PORT";
 // A line that calls several tools sets a variable first, so that the user fills in the placeholder only once.
 constexpr const char* kSetServerVariable = "server=HOST:PORT; ";
 constexpr const char* kBootstrapVariable = "--bootstrap-server $server";
@@ -30,20 +29,6 @@ std::set<std::string> topicsOf(const AdoptedPartitions& partitions)
         topics.insert(partition->key.topic);
     }
     return topics;
-}
-
-/// Runs `command`, which ends with the option that takes the topic, once for each topic.
-std::string forEachTopic(const std::set<std::string>& topics, const std::string& command)
-{
-    if (topics.size() == 1) {
-        return command + ' ' + shellWord(*topics.begin());
-    }
-
-    std::string words;
-    for (const std::string& topic : topics) {
-        words += ' ' + shellWord(topic);
-    }
-    return fmt::format("for topic in{}; do {} \"$topic\"; done", words, command);
 }
 
 /// What the new cluster needs of one topic, as far as the old files tell.
@@ -110,33 +95,29 @@ std::size_t replicaCountOf(const AdoptedPartition& partition, const Adoption& ad
 
 std::string createTopicsCommand(const AdoptedPartitions& missing, const Adoption& adoption)
 {
-    // Topics with the same options share a loop, which keeps the line short.
-    std::map<std::string, std::set<std::string>> topicsByOptions;
-    for (const auto& [name, topic] : neededTopicsOf(missing, adoption)) {
-        topicsByOptions[topicsToolOptionsFor(topic)].insert(name);
-    }
-
     std::vector<std::string> commands;
-    commands.reserve(topicsByOptions.size());
-    for (const auto& [options, topics] : topicsByOptions) {
-        commands.push_back(
-            forEachTopic(topics, fmt::format("kafka-topics.sh {} {} --topic", kBootstrapVariable, options)));
+    for (const auto& [name, topic] : neededTopicsOf(missing, adoption)) {
+        commands.push_back(fmt::format("kafka-topics.sh {} {} --topic {}", kBootstrapVariable,
+                                       topicsToolOptionsFor(topic), shellWord(name)));
     }
     return fmt::format("{}{}", kSetServerVariable, fmt::join(commands, " && "));
 }
 
 std::string keepRecordsCommand(const AdoptedPartitions& partitions)
 {
-    return forEachTopic(topicsOf(partitions),
-                        fmt::format("kafka-configs.sh {} --alter --add-config retention.ms=-1,retention.bytes=-1 "
-                                    "--entity-type topics --entity-name",
-                                    kBootstrapPlaceholder));
+    std::vector<std::string> commands;
+    for (const std::string& topic : topicsOf(partitions)) {
+        commands.push_back(fmt::format("kafka-configs.sh {} --alter --add-config retention.ms=-1,retention.bytes=-1 "
+                                       "--entity-type topics --entity-name {}",
+                                       kBootstrapVariable, shellWord(topic)));
+    }
+    return fmt::format("{}{}", kSetServerVariable, fmt::join(commands, " && "));
 }
 
-std::string raiseEpochsCommand(const AdoptedPartitions& partitions, std::int64_t elections)
+std::string raiseEpochsCommand(const AdoptedPartitions& partitions)
 {
     // Each election raises the leader epoch, but a preferred election happens only if the first replica is not the
-    // leader. So each round reads the assignment, moves the first replica to the end, and elects the new first one.
+    // leader. So each run reads the assignment, moves the first replica to the end, and elects the new first one.
     // The assignment is read when the command runs, because the topics may not exist yet.
     //
     // This filter turns each line "Topic: t  Partition: 0 ... Replicas: 1,2,3  Isr: ..." of --describe into
@@ -153,13 +134,11 @@ std::string raiseEpochsCommand(const AdoptedPartitions& partitions, std::int64_t
     }
 
     return kSetServerVariable +
-           fmt::format("for i in $(seq {elections}); do "
-                       "kafka-topics.sh {server} --describe{topics} | {rotate} >rotated.json && "
+           fmt::format("kafka-topics.sh {server} --describe{topics} | {rotate} >rotated.json && "
                        "kafka-reassign-partitions.sh {server} --execute --reassignment-json-file rotated.json && "
-                       "kafka-leader-election.sh {server} --election-type preferred --path-to-json-file rotated.json; "
-                       "done",
-                       fmt::arg("elections", elections), fmt::arg("server", kBootstrapVariable),
-                       fmt::arg("topics", topicOption), fmt::arg("rotate", kRotateReplicas));
+                       "kafka-leader-election.sh {server} --election-type preferred --path-to-json-file rotated.json",
+                       fmt::arg("server", kBootstrapVariable), fmt::arg("topics", topicOption),
+                       fmt::arg("rotate", kRotateReplicas));
 }
 
 std::string skipProducerIdsCommand(std::int64_t highestOldId)

@@ -17,9 +17,9 @@ std::size_t replicaCountOf(const AdoptedPartition& partition, const Adoption& ad
 std::string createTopicsCommand(const AdoptedPartitions& missing, const Adoption& adoption);
 /// Turns off the retention of these partitions' topics, which would otherwise delete the old records.
 std::string keepRecordsCommand(const AdoptedPartitions& partitions);
-/// Raises the leader epochs of these partitions' topics by running this many elections. The caller passes only
+/// Raises the leader epochs of these partitions' topics by one, with an election. The caller passes only
 /// partitions with two replicas or more; the command skips any other.
-std::string raiseEpochsCommand(const AdoptedPartitions& partitions, std::int64_t elections);
+std::string raiseEpochsCommand(const AdoptedPartitions& partitions);
 /// Makes the cluster give out producer IDs until it is past `highestOldId`, so that no new producer gets an old one.
 std::string skipProducerIdsCommand(std::int64_t highestOldId);
 /// Commits the current offsets of these groups again, which replaces the old topic IDs in their commits.

@@ -142,19 +142,20 @@ Command renameBackCommand(const Case& kafkaCase, const Broker& broker, const Rep
             commands.andThen(Command("mv %1 %2", {word::paths(created), aside}));
         }
 
-        // A shell pattern that matches nothing would make the loop below fail.
-        const auto keepsStray = [&](const auto& entry) {
-            const auto& [key, dirs] = entry;
-            return directoryToKeep(dirs, isOld).name->state == PartitionDirState::Stray;
-        };
-        if (std::ranges::any_of(replicas, keepsStray)) {
+        Command renames;
+        for (const auto& [key, dirs] : replicas) {
+            const PartitionDir& kept = directoryToKeep(dirs, isOld);
+            if (kept.name->state == PartitionDirState::Stray) {
+                const std::string name = kept.name->topic + '-' + std::to_string(kept.name->partition);
+                renames.andThen(Command("mv -T %1 %2", {word::path(pathOf(kept.dir)), word::path(pathOf(name))}));
+            }
+        }
+        if (!renames.empty()) {
             // A broker trims the preallocated index files of its logs when it shuts down, but not those of -stray
             // directories. With the clean shutdown file, the next start would trust these indexes. Without it, log
             // recovery rebuilds them.
             commands.andThen(Command("rm -f %1", {word::path(pathOf(kCleanShutdownFile))}));
-            // ${dir%.*} turns TOPIC-N.UUID-stray back into TOPIC-N.
-            commands.andThen(
-                Command(R"(for dir in %1/*-stray; do mv -T "$dir" "${dir%.*}"; done)", {word::path(pathOf(""))}));
+            commands.andThen(std::move(renames));
         }
     }
     return commands;

@@ -26,6 +26,7 @@ CORE_TABLE std::initializer_list<FactSpec> kAdoptionFacts = {
     {"keptFrom", FactKind::LogOffset},
     {"source", FactKind::Name},
     {"reason", FactKind::Words},
+    {"elections", FactKind::Count},
     // The commands of the steps:
     {"move", FactKind::Name},
     {"create", FactKind::Name},
@@ -249,17 +250,20 @@ const FindingText kMoveAdoptedOut{
               kCheckAdoption}};
 
 const FindingText kPrepareForAdoption{
-    .steps = {{.text = CORE_TEXT("core",
-                                 "Start the new cluster. Do not let clients connect until the old records are in it."),
-               .kind = StepSpec::Start},
-              {CORE_TEXT("core",
-                         "Create the old topics again. Their partition counts come from the files that you provided."),
-               "{create}"},
-              {CORE_TEXT("core", "Turn off retention."), "{keep}"},
-              {CORE_TEXT("core", "Raise the leader epochs above the old ones by running repeated elections."),
-               "{raiseEpochs}"},
-              {CORE_TEXT("core", "Use up the old producer IDs. This needs a PLAINTEXT listener."), "{skipIds}"},
-              kCheckAdoption}};
+    .steps = {
+        {.text =
+             CORE_TEXT("core", "Start the new cluster. Do not let clients connect until the old records are in it."),
+         .kind = StepSpec::Start},
+        {CORE_TEXT("core",
+                   "Create the old topics again. Their partition counts come from the files that you provided."),
+         "{create}"},
+        {CORE_TEXT("core", "Turn off retention."), "{keep}"},
+        {CORE_TEXT(
+             "core",
+             "Raise the leader epochs above the old ones. Each run holds one election, so run this {elections} times."),
+         "{raiseEpochs}"},
+        {CORE_TEXT("core", "Use up the old producer IDs. This needs a PLAINTEXT listener."), "{skipIds}"},
+        kCheckAdoption}};
 
 const FindingText kPlaceAdopted{
     .steps = {

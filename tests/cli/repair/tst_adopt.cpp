@@ -148,13 +148,14 @@ private Q_SLOTS:
         QVERIFY(mentions(create, "--partitions 2 --replication-factor 3 --config retention.ms=-1 "
                                  "--config retention.bytes=-1 --topic orders"));
         QVERIFY(mentions(create, "--config cleanup.policy=compact --topic profiles"));
-        QVERIFY(mentions(create, "__consumer_offsets __transaction_state"));
+        QVERIFY(mentions(create, "--topic __consumer_offsets && ") && mentions(create, "--topic __transaction_state"));
 
         const Json created = checked({stage("created"), "--adopt", stage("old")});
         QCOMPARE(problemsIn(created, ""), (Names{"adopt-producer-id", "adopt-leader-epoch"}));
         QCOMPARE(commandWith(created, "--create"), "");
         QCOMPARE(evidenceOf(created, "adopt-leader-epoch").at("epoch").get<int>(), 3); // after three elections
         QVERIFY(!commandWith(created, "--election-type preferred").empty());
+        QVERIFY(mentions(created.dump(), "so run this 2 times") && !mentions(created.dump() + create, "; do "));
         QVERIFY(!commandWith(created, "python3").empty());
 
         const Json prepared = checked({stage("prepared"), "--adopt", stage("old")});

@@ -53,7 +53,10 @@ final class Adoption {
         if (command.startsWith("seglens check")) {
             check = command;
         } else if (!command.isEmpty()) {
-            operator.type(command.replace("HOST:PORT", cluster.broker(1)));
+            int runs = text.contains("run this ") ? Integer.parseInt(text.replaceAll(".*run this (\\d+) times.*", "$1")) : 1;
+            for (int run = 0; run < runs; run++) {
+                operator.type(command.replace("HOST:PORT", cluster.broker(1)));
+            }
         }
     }
 }
