@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cctype>
 #include <fmt/format.h>
+#include <set>
 
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
@@ -334,16 +335,29 @@ Origin originOf(const Case& subject, const Broker& broker)
     return origin;
 }
 
+std::string bootstrapServersOf(std::span<const Origin> origins)
+{
+    std::set<std::string> addresses;
+    std::ranges::transform(origins, std::inserter(addresses, addresses.end()), &Origin::address);
+    addresses.erase("");
+
+    constexpr std::ptrdiff_t kMostAddresses = 3;
+    const auto end = std::next(addresses.begin(), std::min(std::ssize(addresses), kMostAddresses));
+    return fmt::format("{}", fmt::join(addresses.begin(), end, ","));
+}
+
 ClusterAccess clusterAccessOf(const Case& subject)
 {
     // During an upgrade, the commands for the oldest version work on all hosts.
     ClusterAccess access;
+    std::vector<Origin> origins;
     for (const Broker& broker : subject.brokers()) {
-        const ClusterAccess own = originOfNode(subject, broker.nodeId).access;
+        const ClusterAccess own = origins.emplace_back(originOfNode(subject, broker.nodeId)).access;
         access.release = std::min(access.release, broker.settings.release);
         access.isSecured = access.isSecured || own.isSecured;
         access.zooKeeper = std::max(access.zooKeeper, own.zooKeeper); // any that is known, in any order of the paths
     }
+    access.servers = bootstrapServersOf(origins);
     return access;
 }
 

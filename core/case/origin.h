@@ -45,6 +45,9 @@ std::string settingOfNode(const Case& subject, std::optional<std::int32_t> nodeI
 /// does not tell the broker from the others. Empty for the only broker if its host is unknown.
 std::string hostLabelOf(std::span<const Origin> origins, std::size_t broker);
 
+/// Names several, because any one broker may be stopped when the command runs.
+std::string bootstrapServersOf(std::span<const Origin> origins);
+
 /// Returns what Kafka's tools need for the cluster of this case.
 ClusterAccess clusterAccessOf(const Case& subject);
 

@@ -66,7 +66,11 @@ CommandWords wordsWithAccess(const Command& link, const ClusterAccess& access)
                                        {CommandWord::Kind::Placeholder, kZooKeeperPlaceholder, access.zooKeeper}});
             continue;
         }
-        words.insert(words.end(), {each, blank, link.words[i]});
+        CommandWord address = link.words[i];
+        if (address.kind == CommandWord::Kind::Placeholder && address.filledWith.empty()) {
+            address.filledWith = access.servers;
+        }
+        words.insert(words.end(), {each, blank, address});
         if (access.isSecured && !link.has(tool.clientSettings)) {
             words.insert(words.end(), {blank,
                                        {CommandWord::Kind::Literal, std::string(tool.clientSettings)},

@@ -17,6 +17,7 @@ struct ClusterAccess {
     Release release = kNewestRelease; // of the brokers, and so of the tools that are installed with them
     bool isSecured = false;           // the listener uses SASL or TLS
     std::string zooKeeper = {};       // zookeeper.connect; empty if unknown
+    std::string servers = {};         // for a command that names no broker yet; empty if unknown
 };
 
 /// Leaves alone what connects to no broker, or has been fitted before.

@@ -68,7 +68,7 @@ Actions stepsForEmptyHost(const Finding& cause, const HostedLogDir& folder, cons
     // The usual condition of a start needs the very output that this start is for.
     for (Action& step : steps) {
         if (step.kind == StepSpec::Start) {
-            step.caveats.emplace_back(caveat::StartIsForAssignments);
+            step.caveats.emplace_back(caveat::kStartIsForAssignments);
             step.role = StepRole::OwnDecision;
         }
     }

@@ -96,24 +96,28 @@ Actions stepsFromCatalogue(const Finding& fix)
     return steps;
 }
 
-/// Whether the files have shown the host something that these general steps leave out.
-bool knowsHostMore(const WorkOfHost& work, const Finding& fix, const Actions& steps)
+/// Whether the host has given a kind of step that these general ones lack.
+bool hasHostMoreSteps(const WorkOfHost& work, const Actions& steps)
 {
     const auto hasCommand = [](const Action& each) { return !each.command.empty(); };
+    // After work on the files, commands after the start reset groups, which the merge does by itself.
+    const WorkOfHost::Advice& advice = work.beforeStart.exists ? work.beforeStart : work.afterStart;
+
     const bool lacksHold = work.holds && std::ranges::count(steps, StepSpec::Hold, &Action::kind) == 0;
     const bool lacksStart = work.starts && std::ranges::none_of(steps, &Action::startsBroker);
+    const bool lacksCommand = advice.hasCommand && std::ranges::none_of(steps, hasCommand);
+    return lacksHold || lacksStart || lacksCommand || work.hasWarnings;
+}
 
-    // After work on the files, such commands reset groups, which the merge does by itself.
-    const bool hasCommands = work.hasCommands || (work.hasCommandsAfterStart && !work.advisesBeforeStart);
-    const bool lacksCommand = hasCommands && std::ranges::none_of(steps, hasCommand);
-
+/// Whether only the host's files tell what the general fix costs, or why it does not apply.
+bool dependsOnFilesOfHost(const WorkOfHost& work, const Finding& fix)
+{
     // The merge has its own way to give up an absent replica. For other records, only the host has one.
-    const bool mayCostRecords = isAtLeast(fix.severity, Severity::Loss) && work.worksBeforeStart &&
+    const bool mayCostRecords = isAtLeast(fix.severity, Severity::Loss) && work.need != HostIncident::Need::Nothing &&
                                 !fix.has(Trait::Logged) && !kAbsentReplica.contains(fix.id);
     const FixSpec& spec = textWithFixOf(fix)->fix;
-    const bool withholdsRepair = spec.automatic && work.advisesBeforeStart;
-    return lacksHold || lacksStart || lacksCommand || mayCostRecords || withholdsRepair || work.hasWarnings ||
-           spec.removesRecords;
+    const bool withholdsRepair = spec.automatic && work.beforeStart.exists;
+    return mayCostRecords || withholdsRepair || spec.removesRecords;
 }
 
 Actions checksInPlaceOfAdvice(const Finding& cause, const WorkOfHost& work)
@@ -221,8 +225,11 @@ std::optional<WorkOfHost> workOfHost(const JsonNode& steps)
 
         // A repair that serves several incidents is listed once. The others have a reference, which serves none.
         const bool refersToRepair = step["incidents"].is_array() && !untrusted::isPresent(step["incidents"].at(0));
-        work.repairs |= kind == "repair" || kind == "fetch" || refersToRepair;
-        work.worksBeforeStart |= kind != "advice" && !isAfterStart;
+        if (kind == "repair" || kind == "fetch" || refersToRepair) {
+            work.need = HostIncident::Need::Repair;
+        } else if (kind != "advice" && !isAfterStart && work.need == HostIncident::Need::Nothing) {
+            work.need = HostIncident::Need::ByHand;
+        }
         work.stops |= kind == "stop";
         if (kind == "stop" || kind == "check" || kind == "start" || untrusted::isTrue(step["rehearsed"])) {
             continue;
@@ -231,8 +238,9 @@ std::optional<WorkOfHost> workOfHost(const JsonNode& steps)
         work.holds |= kind == "hold";
         work.starts |= untrusted::isTrue(step["startsBroker"]);
         work.hasWarnings |= !untrusted::textOf(step["note"]).empty();
-        (isAfterStart ? work.advisesAfterStart : work.advisesBeforeStart) = true;
-        (isAfterStart ? work.hasCommandsAfterStart : work.hasCommands) |= step["command"].is_string();
+        WorkOfHost::Advice& advice = isAfterStart ? work.afterStart : work.beforeStart;
+        advice.exists = true;
+        advice.hasCommand |= step["command"].is_string();
     }
     return work;
 }
@@ -246,18 +254,18 @@ Action checkForAdviceOn(const Finding& cause)
 Actions adviceOfResult(const Finding& cause, const std::optional<Finding>& fix, const WorkOfHost& work)
 {
     // The merge chooses its own repair, beside which only the advice for a server log stays.
-    if (work.repairs) {
+    if (work.need == HostIncident::Need::Repair) {
         return cause.has(Trait::Logged) ? adviceOfResult(cause, fix, {}) : Actions();
     }
 
     Actions steps = fix ? stepsFromCatalogue(*fix) : Actions();
-    if (steps.empty() || knowsHostMore(work, *fix, steps)) {
+    if (steps.empty() || hasHostMoreSteps(work, steps) || dependsOnFilesOfHost(work, *fix)) {
         steps = checksInPlaceOfAdvice(cause, work);
     } else if (work.stops && std::ranges::count(steps, StepSpec::Stop, &Action::kind) == 0) {
         steps.insert(steps.begin(), {.kind = StepSpec::Stop});
     }
 
-    const bool isAllAfterStart = work.advisesAfterStart && !work.advisesBeforeStart && !work.stops;
+    const bool isAllAfterStart = work.afterStart.exists && !work.beforeStart.exists && !work.stops;
     for (Action& step : steps) {
         step.needsCluster = step.needsCluster || isAllAfterStart;
     }

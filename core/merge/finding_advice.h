@@ -4,6 +4,7 @@
 // enough, the step is a new check on that host, which prints the advice itself.
 
 #include "core/health/model/step.h"
+#include "core/merge/host_result.h"
 #include "core/merge/untrusted_json.h"
 #include "core/report/text/json_writer.h"
 #include "core/steps/case_fixes.h"
@@ -19,16 +20,19 @@ std::optional<Finding> withOwnAdvice(Finding finding, const JsonNode& json);
 
 /// Which kinds of steps a host has given for an incident. It has seen the files, which can rule out general advice.
 struct WorkOfHost {
-    bool repairs = false;
-    bool worksBeforeStart = false; // with more than advice
-    bool stops = false;
+    /// Its advice, apart from the stop, the checks, the start and the simulated repairs.
+    struct Advice {
+        bool exists = false;
+        bool hasCommand = false;
+    };
+    Advice beforeStart = {};
+    Advice afterStart = {};
     bool holds = false;
-    bool starts = false;      // as a part of some advice
-    bool hasCommands = false; // of advice before the start
-    bool hasCommandsAfterStart = false;
+    bool starts = false;
     bool hasWarnings = false;
-    bool advisesBeforeStart = false;
-    bool advisesAfterStart = false;
+
+    HostIncident::Need need = HostIncident::Need::Nothing;
+    bool stops = false;
 };
 
 /// Nothing without steps, and for those of Seglens 0.2, which have no kinds.

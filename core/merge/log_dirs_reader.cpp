@@ -344,12 +344,12 @@ LogDirInfo readLogDirInfo(const JsonNode& json)
     return info;
 }
 
-/// The name of a partition goes into the paths of printed commands, so a replica whose name has a slash is dropped. No
-/// genuine result has one. The names ".." and "" are not caught here.
+/// The name of a partition goes into the paths of commands and into the words of steps. So a replica is dropped if its
+/// name has a slash or could read as an instruction. Kafka allows no such name.
 bool hasPlainDirName(const JsonNode& replica)
 {
-    std::string_view dir;
-    return replica["dir"].get(dir) == simdjson::SUCCESS && dir.find('/') == std::string_view::npos;
+    const std::string dir = textOf(replica["dir"]);
+    return isPlainStoredName(dir) && dir.find('/') == std::string::npos;
 }
 
 } // namespace

@@ -233,7 +233,7 @@ public:
         addRescues(procedure, rescues_.rescues(logDirs_, findings));
         setSteps(report_.assessment, procedure, occasion.addressee);
         withholdAdviceOfHosts(report_);
-        askForSource(report_.assessment, [this](const auto& findings) { return brokersOnHostsOf(findings, report_); });
+        askForSource(report_.assessment, [this](const auto& asked) { return brokersOnHostsOf(asked, report_); });
         return std::move(report_);
     }
 

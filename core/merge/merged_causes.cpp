@@ -35,7 +35,7 @@ constexpr std::size_t kMostProceduresWithReminders = 2 * kMostProcedures;
 /// the reminder is a hold, so that no broker starts before them. Otherwise it is an ordinary step.
 Actions mergeAgainProcedure(Severity severity)
 {
-    const Action reminder{.what = act::MergeForRemainingSteps,
+    const Action reminder{.what = act::kMergeForRemainingSteps,
                           .kind = isAtLeast(severity, Severity::Loss) ? StepSpec::Hold : StepSpec::Own};
     return {reminder, Action{.kind = StepSpec::Check}};
 }

@@ -37,7 +37,7 @@ struct AdviceLists {
 
 Ending endingOfMerge(Ending::Kind kind, std::vector<std::size_t> incidentOfList)
 {
-    return {.check = {.what = act::MergeAgain}, .kind = kind, .incidentOfList = std::move(incidentOfList)};
+    return {.check = {.what = act::kMergeAgain}, .kind = kind, .incidentOfList = std::move(incidentOfList)};
 }
 
 /// A joint stop stays, because without it the running replicas delete what the restore needs.
@@ -167,14 +167,14 @@ public:
         Procedure procedure{.places = placesOfHosts(hosts_, logDirs_, /*stopped=*/{}, permission), .isForOrigin = true};
         Action start{.kind = StepSpec::Start, .startsBroker = true};
         if (hasFinalLoss) {
-            procedure.holds = {{.what = act::LookForLostPartitions,
+            procedure.holds = {{.what = act::kLookForLostPartitions,
                                 .kind = StepSpec::Hold,
                                 .leads = true,
                                 .role = StepRole::OwnDecision}};
-            start.what = act::StartWithoutLostPartitions;
+            start.what = act::kStartWithoutLostPartitions;
         }
         if (const std::set<std::string> older = partitionsWithOlderFiles(assessment_); !older.empty()) {
-            procedure.confirmations.push_back({.what = act::LookForNewerCopy{older}});
+            procedure.confirmations.push_back({.what = act::kLookForNewerCopy.with({act::logsOfCluster(older)})});
         }
         addProvenStart(procedure, withAdviceOnNewDisks(std::move(start), hosts_));
         if (hasOrigins()) {

@@ -80,7 +80,9 @@ Actions requestForUndecided(const MergedWork& work, const ClusterHosts& hosts, c
     const Text missing = ownersOfMissingResults(hosts, logDirs);
     Actions requests;
     if (!missing.empty()) {
-        requests.push_back({.what = act::AskForMissingResults{missing}, .kind = StepSpec::Hold});
+        requests.push_back({.what = act::kAskForMissingResults.with({arg::text(missing)}),
+                            .caveats = {act::kMergeAgain},
+                            .kind = StepSpec::Hold});
     }
 
     for (const ClusterHost& host : hosts.all) {
@@ -97,9 +99,10 @@ Actions requestForUndecided(const MergedWork& work, const ClusterHosts& hosts, c
             }
         }
         if (isConcerned) {
-            Action ask = host.action(StepSpec::Hold, act::AskForFiles{.isLastResort = !missing.empty()},
-                                     collectorCommand(host.origin, /*manifest=*/nullptr, call));
-            ask.caveats.emplace_back(caveat::AboutRequest::NeedsNewCollector);
+            Action ask =
+                host.action(StepSpec::Hold, missing.empty() ? act::kAskForFiles : act::kAskForFilesAsLastResort,
+                            collectorCommand(host.origin, /*manifest=*/nullptr, call));
+            ask.caveats = {caveat::kArchivesAreNeeded, caveat::kNeedsNewCollector};
             addForHost(requests, std::move(ask));
         }
     }

@@ -8,6 +8,7 @@
 #include "core/io/path.h"
 #include "core/steps/command_lines/case_commands.h"
 #include "core/steps/command_lines/fetch_copies.h"
+#include "core/steps/command_lines/unverified_export.h"
 #include "core/steps/procedure/cluster_words.h"
 #include "core/steps/procedure/loss_words.h"
 #include "core/steps/rehearsal/loss_text.h"
@@ -94,22 +95,19 @@ private:
     /// A power cut can hit hundreds of partitions, so there is one export for each log dir.
     void addExports()
     {
-        std::map<std::size_t, act::ExportFromHost> byLogDir;
+        std::map<std::size_t, std::set<std::string>> byLogDir;
         for (const RepairsOfHost* const group : {&lossless_, &losing_}) {
             for (const auto& [dir, repair] : *group) {
                 if (repair.isExported) {
-                    byLogDir[repair.logDir].partitions.insert(dir);
+                    byLogDir[repair.logDir].insert(dir);
                 }
             }
         }
-        for (const auto& [logDir, what] : byLogDir) {
-            const std::string path = logDirs_.all[logDir].commandPath();
-            const std::string& first = *what.partitions.begin();
-            Command records("seglens records %1 --filter corrupt --payload base64 --jsonl",
-                            {word::path(what.partitions.size() == 1 ? joinPath(path, first) : path)});
-            records.outputFile =
-                fmt::format("unverified-{}-{}.jsonl", host_.origin.nodeId.value_or(0), lastName(first));
-            actions_.push_back(host_.action(StepSpec::Export, what, std::move(records)));
+        for (const auto& [logDir, partitions] : byLogDir) {
+            actions_.push_back(host_.action(StepSpec::Export,
+                                            act::kExportFromHost.with({act::logsOfCluster(partitions)}),
+                                            unverifiedExportCommand(logDirs_.all[logDir].commandPath(), partitions,
+                                                                    host_.origin.nodeId.value_or(0))));
         }
     }
 
@@ -129,7 +127,7 @@ private:
         const bool mayBeRefused = request.acceptLoss || !what.isRestoredExact || !copies_.empty();
         Action& action = actions_.emplace_back(host_.action(StepSpec::Repair, std::move(what), std::move(command)));
         if (mayBeRefused) {
-            action.caveats.emplace_back(caveat::IfRefusedAgain);
+            action.caveats.emplace_back(caveat::kIfRefusedAgain);
         }
         action.repair = std::make_shared<const RepairRequest>(request);
         return action;
@@ -142,7 +140,8 @@ private:
         RepairRequest ofRoot{.verb = RepairRequest::Verb::Findings};
         RepairRequest named = ofRoot;
         RepairRequest automatic{.verb = RepairRequest::Verb::Findings, .lossless = true};
-        caveat::DestroyedEnds ends;
+        std::set<std::string> destroyedEnds;
+        Offset destroyedFrom;
         Text loses;
         for (const auto& [dir, repair] : lossless_) {
             if (repair.own.changesOwner && returnsOwnership_ && !repair.changesLog() && repair.own.ids.size() == 1) {
@@ -160,8 +159,8 @@ private:
                 what.repaired.insert(dir);
             }
             if (repair.destroyedFrom) {
-                ends.partitions.insert(dir);
-                ends.from = *repair.destroyedFrom;
+                destroyedEnds.insert(dir);
+                destroyedFrom = *repair.destroyedFrom;
             }
             if (repair.own.mustBeNamed && !repair.changesLog() && !repair.restoresBits && repair.donors.empty()) {
                 named.partitions.insert(dir);
@@ -184,10 +183,12 @@ private:
         }
         Action& action = addRepair(std::move(what), automatic, std::move(command));
         // What a replaced file costs comes with the promise that all records are kept.
-        if (ends.partitions.empty()) {
+        if (destroyedEnds.empty()) {
             action.loses = loses;
         } else {
-            action.caveats.emplace_back(std::move(ends));
+            const Saying words = destroyedEnds.size() == 1 ? caveat::kDestroyedEnd : caveat::kDestroyedEnds;
+            action.caveats.emplace_back(
+                words.with({act::logsOfCluster(destroyedEnds), arg::offset(destroyedFrom.value)}));
         }
     }
 

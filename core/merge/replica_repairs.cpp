@@ -42,7 +42,7 @@ SeenByHosts seenByHosts(const std::string& partition, std::size_t replica,
             seen.missesBeginning = seen.missesBeginning || kMissingBeginning.contains(finding.id);
             seen.missesEpochs = seen.missesEpochs || kLostLeaderEpochs.contains(finding.id);
             seen.hasFalseAborts = seen.hasFalseAborts || showsFalseAborts(finding);
-            seen.lostMarkers += finding.has(Trait::LostMarker) ? 1 : 0;
+            seen.lostMarkers += finding.has(Trait::LostMarker) ? 1U : 0U;
         }
         const AffectedPartition* const affected = incident->affected->find(rawName(partition));
         if (affected == nullptr) {

@@ -21,6 +21,7 @@
 #include "core/health/incident.h"
 #include "core/health/log_answers/same_event.h"
 #include "core/io/path.h"
+#include "core/merge/stored_commands.h"
 #include "core/merge/stored_effects.h"
 #include "core/server_log/messages/match_entry.h"
 
@@ -43,6 +44,13 @@ OwnRepairs ownRepairOf(const Finding& finding, const std::optional<Finding>& adv
     const auto is = [verb = textOf(repair["verb"])](RepairVerb wanted) { return verb == repairVerbName(wanted); };
     const bool isAutomatic = isTrue(repair["auto"]) || is(RepairVerb::PatchHeader);
 
+    // The step of a repair quotes these names.
+    const auto couldInstruct = [](const std::string& name) { return !name.empty() && !isPlainStoredName(name); };
+    const std::string dir = lastName(finding.partition());
+    if (couldInstruct(dir) || (!parsePartitionDirName(dir) && couldInstruct(finding.file))) {
+        return {};
+    }
+
     // A forced log recovery can truncate, and a topic ID declares whose records these are.
     if (!isProblem(finding) || findCheck(finding.id) == nullptr || is(RepairVerb::None) || is(RepairVerb::Propose) ||
         (!isAutomatic && (is(RepairVerb::HandOver) || finding.has(Trait::SkippedByRecovery | Trait::ForeignTopicId)))) {
@@ -58,9 +66,8 @@ OwnRepairs ownRepairOf(const Finding& finding, const std::optional<Finding>& adv
         own.loses =
             knowsLoss ? advised->repair.loses : sentence(CORE_TEXT("core", "What the plan of this repair lists."));
     }
-    if (!parsePartitionDirName(lastName(finding.partition()))) {
-        own.rootFiles.insert(finding.file.empty() && finding.dir.empty() ? finding.id
-                                                                         : joinPath(finding.dir, finding.file));
+    if (!parsePartitionDirName(dir)) {
+        own.rootFiles.insert(finding.file.empty() && finding.dir.empty() ? finding.id : joinPath(dir, finding.file));
     }
     return own;
 }
@@ -93,14 +100,6 @@ TextArgs evidenceForMerge(const Finding& finding, const JsonNode& evidence)
         }
     }
     return kept;
-}
-
-HostIncident::Need needOfWork(const WorkOfHost& work)
-{
-    if (work.repairs) {
-        return HostIncident::Need::Repair;
-    }
-    return work.worksBeforeStart ? HostIncident::Need::ByHand : HostIncident::Need::Nothing;
 }
 
 /// Results of Seglens 0.7 and older can quote the error about one checkpoint file as the proof for another. Such a
@@ -193,7 +192,7 @@ void ResultFindings::add(const JsonNode& json, Severity severity)
         sentenceOnUnseenReplicas_ = textOf(json["sentence"]);
     }
 
-    // Unless the host's steps say otherwise (needOfWork), a repair is assumed to need a stopped broker.
+    // Unless the host's steps say otherwise (workOfHost), a repair is assumed to need a stopped broker.
     const bool hasFix = textOf(json["repair"]["verb"]) != repairVerbName(RepairVerb::None);
     const bool hasRepair = isProblem(finding) && hasFix && !needsNoAction(finding);
     indexAtPosition_[listed_] = findings_.size();
@@ -232,7 +231,7 @@ void ResultFindings::addIncidentTexts(const JsonNode& incident)
     // Earlier versions gave steps to a problem that ends by itself.
     const std::optional<WorkOfHost> work = workOfHost(incident["steps"]);
     if (work && !needsNoAction(findings_[cause])) {
-        described.need = needOfWork(*work);
+        described.need = work->need;
         workOfCause_[cause] = *work;
     }
 
@@ -313,7 +312,7 @@ Actions ResultFindings::adviceOn(const Incident& incident, bool listsCommits) co
     Actions advice = adviceOfResult(cause, advised_[incident.fix], work);
 
     // Without the commits, the merge cannot tell which groups the loss of an end leaves beyond it.
-    if (work.hasCommandsAfterStart && !listsCommits && std::ranges::none_of(advice, &Action::needsCluster)) {
+    if (work.afterStart.hasCommand && !listsCommits && std::ranges::none_of(advice, &Action::needsCluster)) {
         advice.emplace_back(checkForAdviceOn(cause)).needsCluster = true;
     }
     return advice;

@@ -11,8 +11,8 @@ void settleQuestionsFirst(Procedure& procedure, const Assessment& assessment,
         return;
     }
 
-    Action confirmCopy{.what = act::ConfirmCopy};
-    Action answer{.what = act::AnswerQuestion};
+    Action confirmCopy{.what = act::kConfirmCopy};
+    Action answer{.what = act::kAnswerQuestion};
     for (const CaseIncident& incident : assessment.incidents) {
         const Finding& cause = assessment.findings[incident.first.cause];
         if (incident.first.kind != Incident::Kind::Problem) {

@@ -40,10 +40,7 @@ std::vector<RepairCandidate> repairCandidatesOf(const CaseFacts& facts, const st
         for (const Incident* const occurrence : incident.occurrences()) {
             RepairCandidate candidate{.incident = i, .occurrence = occurrence, .hasNoOwnRepair = !hasOwnRepair};
             if (hasOwnRepair) {
-                // `mayLose` permits a repair that loses records. It is withheld if, for example, a replica that
-                // was not read may still have them. `mustLose` says that the records are known to be lost for good, so
-                // that no lossless repair can help. The rehearsal then tries --accept-loss whatever `mayLose` says.
-                // That is safe, because `mustLose` is only set if every replica is in the case and was read.
+                // `mustLose` overrules `mayLose`. That is safe, because it is only set if every replica was read.
                 candidate.mayLose = !facts.factsOf(facts.finding(occurrence->fix)).isLossBarred();
                 candidate.mustLose = unrecoverable.contains(occurrence);
             }
@@ -96,11 +93,7 @@ SlottedActions slotsOfProblems(const ListsOfIncidents& lists, Actions repairs, s
     // exist. So its advice comes before them, and a user who has followed it is sent back to the check.
     const auto first = std::ranges::find(repairs, StepSpec::Repair, &Action::kind);
     if (lists.mayChangeFilesByHand && first != repairs.end()) {
-        const BrokerIndexes turn = first->brokers.empty() ? BrokerIndexes() : BrokerIndexes{first->brokers.front()};
-        repairs.insert(first, {.what = act::CheckIfChanged,
-                               .brokers = turn,
-                               .incidents = first->incidents,
-                               .role = StepRole::AsksForCheck});
+        first->caveats.emplace_back(caveat::kCheckIfChanged);
     }
 
     // The hold of a note goes with the first problem, which is always shown.

@@ -756,11 +756,6 @@ private:
                 undoable_ = false;
                 return runInShell(command).code == 0 && any;
             }
-            if (command.find("; do ") != std::string::npos) { // a loop cannot be split into commands
-                undoable_ = false;
-                typeInShell("a loop", command);
-                return true;
-            }
             for (Words& words : commandsOf(command)) {
                 if (words.back() == "COPY") {
                     words.back() = copyOfAnotherReplica(textOf(step, "text"), command);

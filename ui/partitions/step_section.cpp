@@ -161,9 +161,14 @@ private:
     {
         QStringList sentences;
         for (const core::Step* const step : planned_) {
-            sentences << (step->takesCopy ? tr("If another broker or a backup has %1, add a copy of it to the plan.")
-                                                .arg(escapedName(core::lastName(step->partition)))
-                                          : localized(core::sentenceOf(*step)));
+            if (!step->takesCopy) {
+                sentences << localized(core::sentenceOf(*step));
+            } else if (step->partition.empty()) {
+                sentences << tr("If another broker or a backup has these partitions, add copies of them to the plan.");
+            } else {
+                sentences << tr("If another broker or a backup has %1, add a copy of it to the plan.")
+                                 .arg(escapedName(core::lastName(step->partition)));
+            }
         }
         return sentences;
     }

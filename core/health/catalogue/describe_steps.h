@@ -8,8 +8,8 @@
 namespace core {
 
 inline constexpr StepSpec kHoldEmptyBroker{
-    .text = CORE_TEXT("core", "Do not start {broker} yet. If it is elected while it is empty, it erases the other "
-                              "replicas."),
+    .text = CORE_TEXT("core", "Do not start {broker} yet. If it is elected while it is empty, it serves empty logs, "
+                              "and any other replicas erase theirs."),
     .kind = StepSpec::Hold};
 inline constexpr StepSpec kStartBrokersWithData{
     .text = CORE_TEXT("core", "Keep {broker} stopped, and start only the brokers that still have their data."),

@@ -646,10 +646,9 @@ CORE_TABLE CheckRow kReplicaRows[] = {
               .fix = {RepairVerb::Propose, false,
                       CORE_TEXT("core", "Check the mount. If the data is gone, format the log directory with the "
                                         "cluster ID {clusterId}, and check again before the broker starts.")},
-              .consequence = {CORE_TEXT_N(
-                                  "core",
-                                  "All %n replicas of {broker} are missing, and must be restored before it starts."),
-                              "The only replica of {broker} is missing, and must be restored before it starts."},
+              .consequence = {CORE_TEXT_N("core",
+                                          "The log directory of {broker} is empty, and lacks all its %n replicas."),
+                              "The log directory of {broker} is empty, and lacks its only replica."},
               .confirm = {CORE_TEXT(
                   "core", "Confirm on {broker} itself that the volume is mounted and the log directory is empty.")},
               .steps = {kHoldEmptyBroker,

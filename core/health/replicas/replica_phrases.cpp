@@ -62,9 +62,8 @@ Text nodesPhrase(const std::vector<std::int32_t>& nodes)
                     {arg::text(listPhrase(ids))});
 }
 
-Text ownTopicsFirstPhrase(std::vector<std::string> names, std::size_t most)
+Text namesPhrase(const std::vector<std::string>& names, std::size_t most)
 {
-    std::ranges::stable_sort(names, std::less(), beginsLikeInternalTopic);
 
     std::vector<Text> items;
     items.reserve(names.size());
@@ -72,6 +71,12 @@ Text ownTopicsFirstPhrase(std::vector<std::string> names, std::size_t most)
         items.push_back(sentence("%1", {arg::path(name)}));
     }
     return listPhrase(items, most);
+}
+
+Text ownTopicsFirstPhrase(std::vector<std::string> names, std::size_t most)
+{
+    std::ranges::stable_sort(names, std::less(), beginsLikeInternalTopic);
+    return namesPhrase(names, most);
 }
 
 Text partitionDirsPhrase(const std::set<std::string>& dirs)

@@ -14,6 +14,9 @@ namespace core {
 /// If only one more would be left, that is named too.
 Text listPhrase(const std::vector<Text>& items, std::size_t most = 4);
 
+/// The same for names that are not escaped yet.
+Text namesPhrase(const std::vector<std::string>& names, std::size_t most = 4);
+
 /// Names the ranges as in "offset 7 and offsets 20 to 39".
 /// An empty set gives "bytes that hold no offsets", so pass one only for corrupt bytes that have displaced nothing.
 Text offsetsPhrase(const OffsetSet& offsets);

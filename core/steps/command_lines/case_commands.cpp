@@ -1,7 +1,3 @@
-// Builds the shell commands that the answer of a check tells the user to run. A step is one thing to do, with its
-// command. The case is everything that the user gave: its inputs are the opened paths with Kafka's data, its evidence
-// is the server logs and settings, and given() has the options that the user has stated.
-//
 // The first half fills in templates. The catalogue has a row for each kind of finding, whose steps (StepSpec) contain
 // {placeholders} for paths and for the finding's facts, which are its named values. The second half, CaseCommands,
 // writes `check` and `repair`. Each ...Words() function returns options with a space in front, or nothing.

@@ -84,7 +84,27 @@ Action resultAction(const ClusterHost& host, bool isOfCluster)
                                  ? "node-" + std::to_string(host.origin.nodeId.value_or(0))
                                  : host.origin.host;
     command.add(isOfCluster ? "--jsonl" : "-o -").outputFile = isOfCluster ? lastName(name) + ".jsonl" : "report.md";
-    return host.action(StepSpec::Check, act::CheckWholeHost{}, std::move(command));
+    return host.action(StepSpec::Check, act::kCheckWholeHost, std::move(command));
+}
+
+Command limitedToStartup(Command check, const std::set<std::string>& partitions)
+{
+    check.add("--depth glance");
+    for (const std::string& partition : partitions) {
+        check.add("--also-read %1", {word::value(partition)});
+    }
+    return check;
+}
+
+Action mergeAction(std::span<const ClusterHost> hosts, const std::string& extension)
+{
+    // Little is known of a host that has sent no files.
+    const auto rankOf = [](const ClusterHost& each) { return std::pair(!each.broker, each.label); };
+    const ClusterHost& host = *std::ranges::min_element(hosts, {}, rankOf);
+    Command merge = host.placed(Command("seglens report --from *%1", {word::value(extension)}));
+    merge.user = Command::User::Anyone;
+    merge.place.backupFolder.clear();
+    return withCommand(host.action(StepSpec::Check, act::kMergeResults, {}), std::move(merge));
 }
 
 Action previewAction(const ClusterHost& host)
@@ -99,7 +119,7 @@ Action ownershipAction(const ClusterHost& host)
     // The collector names the owner of most files. Root is denied nothing, so it cannot be this broker's user.
     const std::string user = userOnHost(userOnHost(host.origin) != "root" ? host.origin : Origin());
     return host.action(
-        StepSpec::Repair, act::ReturnOwnership,
+        StepSpec::Repair, act::kReturnOwnership,
         Command("sudo chown -RH -- %1 %2 && chmod -R u+rwX %2", {word::value(user), word::paths(host.origin.logDirs)}));
 }
 
@@ -113,19 +133,6 @@ const ClusterHost* ClusterHosts::ofNode(std::int32_t node) const
 bool ClusterHosts::isAnyRunning() const
 {
     return std::ranges::any_of(all, &ClusterHost::isRunning);
-}
-
-std::string bootstrapServersOf(std::span<const Origin> origins)
-{
-    constexpr std::size_t kMostAddresses = 3;
-    std::string addresses;
-    std::size_t count = 0;
-    for (const Origin& origin : origins) {
-        if (!origin.address.empty() && ++count <= kMostAddresses) {
-            addresses += (addresses.empty() ? "" : ",") + origin.address;
-        }
-    }
-    return addresses;
 }
 
 Command ClusterHosts::connected(Command tool) const

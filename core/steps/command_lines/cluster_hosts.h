@@ -59,11 +59,14 @@ Command onFilesAndLogs(const ClusterHost& host, Command command);
 Action previewAction(const ClusterHost& host);
 /// Asks for what Seglens finds on the host: its report, or for a cluster a result to merge. Neither has records.
 Action resultAction(const ClusterHost& host, bool isOfCluster);
+/// Limits a check to what the startup reads, and to these partitions.
+Command limitedToStartup(Command check, const std::set<std::string>& partitions);
+/// Merges the results with this extension, which lie in the typist's folder. The host with the lowest label does that,
+/// whatever the order of the paths was.
+Action mergeAction(std::span<const ClusterHost> hosts, const std::string& extension);
 /// The broker's user cannot take files back from root.
 Action ownershipAction(const ClusterHost& host);
 
-/// Names several, because any one broker may be stopped when the command runs.
-std::string bootstrapServersOf(std::span<const Origin> origins);
 Command describeTopicsCommand(const ClusterHosts& hosts);
 
 } // namespace core

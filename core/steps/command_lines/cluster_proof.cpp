@@ -9,6 +9,7 @@
 
 #include "core/case/origin_commands.h"
 #include "core/health/model/repair_command.h"
+#include "core/health/replicas/replica_phrases.h"
 #include "core/io/path.h"
 #include "core/steps/command_lines/fetch_copies.h"
 #include "core/steps/procedure/cluster_words.h"
@@ -33,7 +34,7 @@ Action saveLeadersOn(const ClusterHost& host, const ClusterHosts& hosts)
         describe.add("| %1", {word::quoted(render(host.placed(Command("tee %1", {word::path(describe.outputFile)}))))});
         describe.outputFile = "/dev/null";
     }
-    return withCommand(host.action(StepSpec::Check, act::SaveLeaders, {}), std::move(describe));
+    return withCommand(host.action(StepSpec::Check, act::kSaveLeaders, {}), std::move(describe));
 }
 
 /// `actions` has one for each host. Hosts that are set up alike share one, whose result is named by the shell. A merge
@@ -82,15 +83,6 @@ Actions previewBesideLeaders(const ClusterHost& host, const ClusterHosts& hosts,
     return {saveLeadersOn(host, hosts), withCommand(preview, std::move(command))};
 }
 
-/// The results lie in the typist's folder.
-Action mergeOn(const ClusterHost& host)
-{
-    Command merge = host.placed(Command("seglens report --from *%1", {word::value(kExtensionOfStartResult)}));
-    merge.user = Command::User::Anyone;
-    merge.place.backupFolder.clear();
-    return withCommand(host.action(StepSpec::Check, act::MergeResults, {}), std::move(merge));
-}
-
 /// `otherwise` follows the condition. A plain start has that itself, and any other leaves it to the last gate.
 Start startBehindGates(Action start, Actions gates, Meaning otherwise)
 {
@@ -127,7 +119,7 @@ Start startAfterLastTurn(Action start, const Procedure& procedure, ClusterHosts&
             start.host = start.brokers.size() == 1 ? host.label : "";
         }
     }
-    if (start.what.is<act::StartAndAwaitIsr>()) {
+    if (start.what == act::kStartAndAwaitIsr) {
         setCommand(start, hosts.connected(commandOfStep(start)));
     }
 
@@ -161,7 +153,7 @@ void fillForCluster(Procedure& procedure, const SlottedActions& sorted, ClusterH
             procedure.confirmations.push_back(action);
         } else if (slot == Slot::Stop && isWholeClusterDown(procedure.places)) {
             addToSlot(procedure, slot, action);
-            procedure.turns.back().stop->caveats.emplace_back(caveat::NoAutomaticRestart);
+            procedure.turns.back().stop->caveats.emplace_back(caveat::kNoAutomaticRestart);
         } else if (slot == Slot::StartOfTurn) {
             procedure.turns.back().start = startAfterLastTurn(action, procedure, hosts);
         } else if (stop != nullptr && isFirstStart && (!procedure.gate.empty() || action.kind == StepSpec::Start)) {
@@ -179,14 +171,14 @@ void fillForCluster(Procedure& procedure, const SlottedActions& sorted, ClusterH
 
 Action withAdviceOnNewDisks(Action start, const ClusterHosts& hosts)
 {
-    caveat::NewDisksStartLast disks;
+    std::vector<std::int32_t> nodes;
     for (const ClusterHost& host : hosts.all) {
         if (hosts.isKraft && host.hasNewDisk && !host.isRunning && host.origin.nodeId) {
-            disks.nodes.push_back(*host.origin.nodeId);
+            nodes.push_back(*host.origin.nodeId);
         }
     }
-    if (!disks.nodes.empty()) {
-        start.caveats.emplace_back(std::move(disks));
+    if (!nodes.empty()) {
+        start.caveats.emplace_back(caveat::kNewDisksStartLast.with({arg::text(nodesPhrase(nodes))}));
     }
     return start;
 }
@@ -199,7 +191,7 @@ Actions resultsForStart(const ClusterHosts& hosts, const std::set<std::string>& 
 
     Actions all;
     if (usesSavedLeaders) {
-        all.push_back({.what = act::CopyLeadersToHosts});
+        all.push_back({.what = act::kCopyLeadersToHosts});
     }
     Actions results;
     for (const ClusterHost& host : hosts.all) {
@@ -210,11 +202,8 @@ Actions resultsForStart(const ClusterHosts& hosts, const std::set<std::string>& 
         } else if (usesSavedLeaders) {
             check.add("- < topics.txt");
         }
-        check.add("--jsonl --depth glance");
-        for (const std::string& partition : repaired) {
-            check.add("--also-read %1", {word::value(partition)});
-        }
-        results.push_back(host.action(StepSpec::Check, act::WriteResultForStart, std::move(check)));
+        check = limitedToStartup(check.add("--jsonl"), repaired);
+        results.push_back(host.action(StepSpec::Check, act::kWriteResultForStart, std::move(check)));
     }
     std::ranges::move(writingResultFiles(std::move(results), hosts, kExtensionOfStartResult), std::back_inserter(all));
     return all;
@@ -226,12 +215,12 @@ Start startByRepairedFiles(Action start, const ClusterHosts& hosts, const std::s
     const bool isOneStopped = std::ranges::count(hosts.all, false, &ClusterHost::isRunning) == 1;
     if (isOneStopped && stopped->peers != ClusterHost::Peers::MustBeCompared) {
         return startBehindGates(std::move(start), previewBesideLeaders(*stopped, hosts, repaired),
-                                caveat::IfPreviewObjects);
+                                caveat::kIfPreviewObjects);
     }
 
     Actions gates = resultsForStart(hosts, repaired);
-    gates.push_back(mergeOn(*std::ranges::min_element(hosts.all, {}, &ClusterHost::label)));
-    return startBehindGates(std::move(start), std::move(gates), caveat::IfMergeObjects);
+    gates.push_back(mergeAction(hosts.all, kExtensionOfStartResult));
+    return startBehindGates(std::move(start), std::move(gates), caveat::kIfMergeObjects);
 }
 
 Actions closingResults(const ClusterHosts& hosts, const Procedure& procedure)
@@ -244,14 +233,17 @@ Actions closingResults(const ClusterHosts& hosts, const Procedure& procedure)
         Command check = onFilesAndLogs(host, Command("seglens check"));
         Command command = deletesCopies ? Command("rm -rf %1", {word::path(folderOfCopies(host))}) : Command();
         command.andThen(check.add("--jsonl"));
-        const act::CheckHostAtEnd what{.deletesCopies = deletesCopies, .isFollowedByMerge = hosts.endsWithMerge};
-        results.push_back(host.action(StepSpec::Check, what, std::move(command)));
-        results.back().needsCluster = true;
+        const Saying what = deletesCopies ? act::kCleanUpAndCheckHost : act::kCheckHostAtEnd;
+        Action& result = results.emplace_back(host.action(StepSpec::Check, what, std::move(command)));
+        result.needsCluster = true;
+        if (!hosts.endsWithMerge) {
+            result.caveats = {caveat::kResultIsNeeded};
+        }
     }
 
     Actions closing = writingResultFiles(std::move(results), hosts, extensionOfClosingResult(hosts.closingNumber));
     if (hosts.endsWithMerge) {
-        closing.push_back(withCommand({.what = act::MergeAllResults, .kind = StepSpec::Check, .needsCluster = true},
+        closing.push_back(withCommand({.what = act::kMergeAllResults, .kind = StepSpec::Check, .needsCluster = true},
                                       Command("seglens report --from *.jsonl")));
     }
     return closing;

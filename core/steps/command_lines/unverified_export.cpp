@@ -26,6 +26,15 @@ Command unverifiedExportCommand(const std::string& logDir, const std::string& pa
     return command;
 }
 
+Command unverifiedExportCommand(const std::string& logDir, const std::set<std::string>& partitions, std::int64_t number)
+{
+    const std::string& first = *partitions.begin();
+    Command command("seglens records %1 --filter corrupt --payload base64 --jsonl",
+                    {word::path(partitions.size() == 1 ? joinPath(logDir, first) : logDir)});
+    command.outputFile = fmt::format("unverified-{}-{}.jsonl", number, lastName(first));
+    return command;
+}
+
 std::int64_t exportNumberOf(const Case& subject, std::size_t logDir)
 {
     const std::string path = subject.logDirs()[logDir].directory->displayPath("");

@@ -17,8 +17,6 @@ namespace core {
 
 namespace {
 
-using act::OffFailingDisk;
-
 /// A few bad sectors can stay few for years. More suggest a disk that may not survive being read file by file.
 bool hasManyReadErrors(const FailingDisk& disk)
 {
@@ -40,21 +38,19 @@ Action actionOffDisk(const FailingDisk& disk, Meaning what, Command command = {}
 Turn turnOffDisk(const FailingDisk& disk)
 {
     Turn turn;
-    const auto prepare = [&](OffFailingDisk what, Command command) {
+    const auto prepare = [&](Meaning what, Command command) {
         turn.preparations.push_back(actionOffDisk(disk, std::move(what), std::move(command)));
     };
     if (disk.isOfBroker) {
-        turn.stop = actionOffDisk(
-            disk, OffFailingDisk{disk.host.isRunning ? OffFailingDisk::Stop : OffFailingDisk::KeepStopped});
+        turn.stop = actionOffDisk(disk, disk.host.isRunning ? act::kStopOnFailingDisk : act::kKeepStoppedOnFailingDisk);
         turn.stop->kind = StepSpec::Stop;
         turn.stop->caveats = {caveat::OutageOfStop{}};
     }
 
     // An image has zeros where the disk failed. They stay in the copy, where the check finds them.
     if (hasManyReadErrors(disk)) {
-        prepare({OffFailingDisk::MakeImage},
-                Command("sudo umount DEVICE").andThen(Command("ddrescue DEVICE IMAGE IMAGE.map")));
-        prepare({OffFailingDisk::MountImage}, Command("sudo mount -o loop IMAGE MOUNT_POINT"));
+        prepare(act::kMakeImage, Command("sudo umount DEVICE").andThen(Command("ddrescue DEVICE IMAGE IMAGE.map")));
+        prepare(act::kMountImage, Command("sudo mount -o loop IMAGE MOUNT_POINT"));
     }
 
     std::set<std::string> folders;
@@ -62,14 +58,14 @@ Turn turnOffDisk(const FailingDisk& disk)
         // A lone partition keeps its name, and so needs a folder around it.
         const std::string folder = dir.to.substr(0, dir.to.find('/'));
         if (folder != dir.to && folders.insert(folder).second) {
-            prepare({.task = OffFailingDisk::MakeFolder, .to = folder}, Command("mkdir %1", {word::path(folder)}));
+            prepare(act::kMakeFolder.with({arg::path(folder)}), Command("mkdir %1", {word::path(folder)}));
         }
         Command salvage("seglens salvage %1 -o %2 --keep-corrupt --yes", {word::path(dir.from), word::path(dir.to)});
-        prepare({OffFailingDisk::Copy, dir.from, dir.to}, salvage.addOptions(disk.backupWords));
+        prepare(act::CopyOffDisk{dir.to}, salvage.addOptions(disk.backupWords));
         turn.preparations.back().changesLogDir = true;
         if (disk.isOfBroker) {
             turn.manualFixes.push_back(
-                actionOffDisk(disk, OffFailingDisk{OffFailingDisk::PointAtCopy, dir.from, dir.to}));
+                actionOffDisk(disk, act::kPointAtCopy.with({arg::path(dir.from), arg::path(dir.to)})));
         }
     }
     return turn;
@@ -82,7 +78,7 @@ Action resultOfCopiedDisk(const FailingDisk& disk, bool isOfCluster)
         std::erase(host.origin.logDirs, dir.from);
         host.origin.logDirs.push_back(dir.to);
     }
-    return actionOffDisk(disk, act::CheckWholeHost{}, commandOfStep(resultAction(host, isOfCluster)));
+    return actionOffDisk(disk, act::kCheckWholeHost, commandOfStep(resultAction(host, isOfCluster)));
 }
 
 } // namespace
@@ -107,7 +103,7 @@ Procedure leaveFailingDisks(std::span<const FailingDisk> disks, std::vector<Step
                             const std::vector<std::string>& paths, const std::string& options)
 {
     Procedure procedure{.places = std::move(places)};
-    Action start{.caveats = {caveat::OtherLeadersSuffice{}}};
+    Action start{.caveats = {caveat::kOtherLeadersSuffice}};
     for (const FailingDisk& disk : disks) {
         procedure.turns.push_back(turnOffDisk(disk));
         if (disk.isOfBroker) {
@@ -119,7 +115,7 @@ Procedure leaveFailingDisks(std::span<const FailingDisk> disks, std::vector<Step
     const auto onCopies = [&](Meaning what, const char* pattern) {
         return withCommand({.what = std::move(what)}, Command(pattern, {word::paths(paths)}).addOptions(options));
     };
-    procedure.gate = {onCopies(OffFailingDisk{OffFailingDisk::CheckCopy}, "seglens check %1")};
+    procedure.gate = {onCopies(act::kCheckCopy, "seglens check %1")};
     if (!start.brokers.empty()) {
         procedure.starts.emplace_back(start, AwaitedPermission{{onCopies(act::Preview{}, "seglens preview %1")}});
     }
@@ -132,8 +128,7 @@ Procedure leaveFailingDisksOnHosts(std::span<const FailingDisk> disks, std::vect
     for (const FailingDisk& disk : disks) {
         procedure.turns.emplace_back(turnOffDisk(disk)).gate = {resultOfCopiedDisk(disk, isOfCluster)};
     }
-    procedure.closing.push_back(
-        {.what = OffFailingDisk{isOfCluster ? OffFailingDisk::FollowMerge : OffFailingDisk::FollowReport}});
+    procedure.closing.push_back({.what = isOfCluster ? act::kFollowMerge : act::kFollowReport});
     return procedure;
 }
 

@@ -16,17 +16,22 @@
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/model/step_command.h"
 #include "core/health/replicas/empty_log_dir.h"
+#include "core/health/replicas/replica_phrases.h"
 #include "core/steps/command_lines/cluster_proof.h"
 #include "core/steps/command_lines/fetch_copies.h"
 #include "core/steps/procedure/cluster_words.h"
 #include "core/steps/procedure/disk_words.h"
 #include "core/steps/procedure/request_words.h"
+#include "core/steps/procedure/start_words.h"
 
 namespace core {
 
 namespace {
 
-using act::OnNewDisk;
+TextArg namesOfNodes(const std::vector<std::int32_t>& nodes)
+{
+    return arg::text(nodesPhrase(nodes));
+}
 
 /// What a replaced disk lacks, without the partitions that its broker will fetch from a running leader.
 struct DiskNeeds {
@@ -51,8 +56,9 @@ public:
             procedure_.places.push_back({.node = host.origin.nodeId, .running = host.isRunning, .hasPeers = true});
         }
         for (const ReplacedDisk& disk : cluster_.disks) {
-            procedure_.holds.emplace_back(action(disk, OnNewDisk::Hold, {}, StepSpec::Hold)).leads = true;
-            procedure_.confirmations.push_back(action(disk, OnNewDisk::ConfirmMount));
+            const Meaning hold = act::kHoldEmptyBroker.with({namesOfNodes({disk.node})});
+            procedure_.holds.emplace_back(action(disk, hold, {}, StepSpec::Hold)).leads = true;
+            procedure_.confirmations.push_back(action(disk, act::kConfirmMount.with({arg::path(disk.logDir)})));
             addOwnership(disk);
         }
 
@@ -106,7 +112,7 @@ private:
         const auto& voters = cluster_.assignments->quorum.voters;
         std::size_t running = 0;
         for (const auto& [node, directoryId] : voters) {
-            running += mayRun(node) ? 1 : 0;
+            running += mayRun(node) ? 1U : 0U;
         }
         return voters.empty() ? hosts().isAnyRunning() : 2 * running > voters.size();
     }
@@ -152,10 +158,10 @@ private:
         return needs;
     }
 
-    Action action(const ReplacedDisk& disk, OnNewDisk::Task task, Command command = {},
+    Action action(const ReplacedDisk& disk, Meaning what, Command command = {},
                   StepSpec::Kind kind = StepSpec::Own) const
     {
-        return hostOf(disk).action(kind, OnNewDisk{task, {disk.node}, disk.logDir}, std::move(command));
+        return hostOf(disk).action(kind, std::move(what), std::move(command));
     }
 
     /// A new file system belongs to root, so only the other hosts show the broker's user.
@@ -174,7 +180,7 @@ private:
         host.origin.user = model->origin.user;
         host.origin.group = model->origin.group;
         procedure_.confirmations.push_back(action(
-            disk, OnNewDisk::GiveToUser,
+            disk, act::kGiveDiskToUser,
             Command("sudo chown -RH -- %1 %2", {word::value(host.origin.user), word::paths(host.origin.logDirs)})));
     }
 
@@ -187,14 +193,14 @@ private:
                 continue;
             }
             Action preview = previewAction(host);
-            preview.caveats = {caveat::AfterNewDisk::OwnFilesMustLoad};
+            preview.caveats = {caveat::kOwnFilesMustLoad};
             addForHost(procedure_.gate, std::move(preview));
             nodes.push_back(*host.origin.nodeId);
             host.isRunning = true;
         }
 
-        const Action start{.what = OnNewDisk{OnNewDisk::StartForAssignments, nodes},
-                           .caveats = {caveat::StartIsForAssignments},
+        const Action start{.what = act::kStartForAssignments.with({namesOfNodes(nodes)}),
+                           .caveats = {caveat::kStartIsForAssignments},
                            .kind = StepSpec::Start};
         procedure_.starts.emplace_back(start, UsersDecision{});
     }
@@ -204,7 +210,7 @@ private:
         procedure_.closing = resultsForStart(hosts());
         for (Action& each : procedure_.closing) {
             if (commandOfStep(each).isSeglens("check")) {
-                each.caveats = {caveat::AfterNewDisk::ResultIsNeeded};
+                each.caveats = {caveat::kResultIsNeeded};
             }
         }
     }
@@ -229,7 +235,7 @@ private:
         if (hasDynamicQuorum(*cluster_.assignments)) {
             command.add("--no-initial-controllers");
         }
-        turn.preparations.emplace_back(action(disk, OnNewDisk::Format, std::move(command))).changesLogDir = true;
+        turn.preparations.emplace_back(action(disk, act::kFormatNewDisk, std::move(command))).changesLogDir = true;
     }
 
     void startAsFollowers()
@@ -238,12 +244,13 @@ private:
             Turn& turn = procedure_.turns.emplace_back();
             const bool losesPartitions = !needsOf(disk).lost.empty() || disk.unnamedReplicas > 0;
             if (losesPartitions) {
-                turn.preparations.push_back(hostOf(disk).action(StepSpec::Hold, act::LookForLostPartitions, {}));
+                turn.preparations.push_back(hostOf(disk).action(StepSpec::Hold, act::kLookForLostPartitions, {}));
             }
-            turn.preparations.push_back(action(disk, OnNewDisk::ConfirmLeaders, describeTopicsCommand(hosts())));
+            const Meaning confirm = act::kConfirmLeaders.with({namesOfNodes({disk.node})});
+            turn.preparations.push_back(action(disk, confirm, describeTopicsCommand(hosts())));
             if (isVoter(disk.node)) {
                 const Command status("kafka-metadata-quorum.sh --bootstrap-server HOST:PORT describe --status");
-                turn.preparations.push_back(action(disk, OnNewDisk::ConfirmQuorum, hosts().connected(status)));
+                turn.preparations.push_back(action(disk, act::kConfirmQuorum, hosts().connected(status)));
             }
             // A ZooKeeper broker writes its meta.properties itself.
             if (hosts().isKraft) {
@@ -252,10 +259,10 @@ private:
 
             Action start = hostOf(disk).action(StepSpec::Start, {},
                                                describeTopicsCommand(hosts()).add("--under-replicated-partitions"));
-            start.caveats = {caveat::AfterNewDisk::FetchesReplicas};
+            start.caveats = {caveat::kFetchesReplicas};
             start.brokers = {placeOf(disk)};
             if (losesPartitions) {
-                start.what = act::StartWithoutLostPartitions;
+                start.what = act::kStartWithoutLostPartitions;
                 start.startsBroker = true;
                 turn.start.emplace(withAdviceOnNewDisks(std::move(start), hosts()), UsersDecision{});
             } else {
@@ -287,9 +294,12 @@ private:
             addRestore(disk, needs.restored);
             if (!needs.lost.empty() || disk.unnamedReplicas > 0) {
                 losesPartitions = true;
-                const act::CopyFromBackup copy{disk.unnamedReplicas > 0 ? std::set<std::string>() : needs.lost,
-                                               disk.logDir};
-                procedure_.turns.back().manualFixes = {hostOf(disk).action(StepSpec::Own, copy, {})};
+                const Text lost =
+                    disk.unnamedReplicas > 0
+                        ? sentence(CORE_TEXT("core", "the partitions whose only replica was on this disk"))
+                        : partitionDirsPhrase(needs.lost);
+                procedure_.turns.back().manualFixes = {
+                    action(disk, act::kCopyFromBackup.with({arg::text(lost), arg::path(disk.logDir)}))};
             }
             unseenPeers.merge(needs.unseenPeers);
         }
@@ -302,9 +312,9 @@ private:
         askForResults();
         if (!unseenPeers.empty()) {
             procedure_.closing.push_back(
-                {.what = OnNewDisk{OnNewDisk::AskUnseenPeers, {unseenPeers.begin(), unseenPeers.end()}}});
+                {.what = act::kAskUnseenPeers.with({namesOfNodes({unseenPeers.begin(), unseenPeers.end()})})});
         }
-        procedure_.closing.push_back({.what = act::AwaitAnswer, .kind = StepSpec::Hold});
+        procedure_.closing.push_back({.what = act::kAwaitAnswer, .kind = StepSpec::Hold});
     }
 
     /// ssh hands its command to a shell as one argument, which Linux limits to 128 KiB. So many partitions take several
@@ -327,7 +337,7 @@ private:
             for (const std::string& copy : addFetches(turn, host, round)) {
                 repair.add("--replica %1", {word::path(copy)});
             }
-            turn.repairs = {action(disk, OnNewDisk::Restore, repair.addOptions(host.options), StepSpec::Repair)};
+            turn.repairs = {action(disk, act::kRestoreToNewDisk, repair.addOptions(host.options), StepSpec::Repair)};
         }
     }
 

@@ -23,7 +23,6 @@ namespace core {
 
 namespace {
 
-using act::InRescue;
 using RescueCertainty = Rescue::Certainty;
 
 /// Makes the actions for one broker.
@@ -42,20 +41,21 @@ public:
 
     Turn beforeStop() const
     {
-        Action copy = rescueAction(InRescue::Copy, Command("seglens rescue %1", {word::path(rescue_.logDir)}));
+        Action copy = rescueAction(act::kRescue, Command("seglens rescue %1", {word::path(rescue_.logDir)}));
         if (rescue_.certainty != RescueCertainty::Seen) {
-            copy.what = InRescue::CopyInDoubt;
-            copy.caveats.emplace_back(caveat::SkipRescue{std::ssize(actionsOf({.turns = {fromStop()}}))});
+            copy.what = act::kRescueInDoubt;
+            copy.caveats.emplace_back(
+                caveat::Quoted{{caveat::kSkipRescue, {}, std::ssize(actionsOf({.turns = {fromStop()}}))}});
         }
         if (host_.origin.inContainer) {
-            copy.caveats.emplace_back(caveat::RescueOutsideContainer{});
+            copy.caveats.emplace_back(caveat::kRescueOutsideContainer);
         }
         return {.exports = {copy}};
     }
 
     Turn fromStop() const
     {
-        Turn turn{.stop = action(InRescue::Stop, {}, StepSpec::Stop)};
+        Turn turn{.stop = action(act::kStopAfterRescue, {}, StepSpec::Stop)};
         if (leavesDisk_) {
             return turn;
         }
@@ -63,10 +63,10 @@ public:
         Action start = action({});
         const std::size_t place = host_.broker.value_or(places_.size());
         if (place >= places_.size() || !places_[place].proof.hasNoPeers) {
-            start.caveats = {caveat::OtherLeadersSuffice{}};
+            start.caveats = {caveat::kOtherLeadersSuffice};
         }
-        turn.repairs = {putBack(InRescue::PutBack, {rescue_.logDir})};
-        turn.gate = {action(InRescue::Check, rescue_.check, StepSpec::Check)};
+        turn.repairs = {putBack(act::kPutBack, {rescue_.logDir})};
+        turn.gate = {action(act::kCheckAfterRescue, rescue_.check, StepSpec::Check)};
         turn.start.emplace(start, AwaitedPermission{{action(act::Preview{}, rescue_.preview, StepSpec::Check)}});
         return turn;
     }
@@ -78,16 +78,14 @@ public:
         std::vector<std::string> copies;
         for (Turn& turn : moves) {
             for (const Action& each : turn.preparations) {
-                const auto* const move = each.what.as<act::OffFailingDisk>();
-                if (move != nullptr && move->task == act::OffFailingDisk::Copy &&
-                    each.brokers.front() == host_.broker) {
+                const auto* const move = each.what.as<act::CopyOffDisk>();
+                if (move != nullptr && each.brokers.front() == host_.broker) {
                     copies.push_back(move->to);
                     own = &turn;
                 }
             }
         }
-        own->repairs.push_back(
-            putBack(InRescue::PutIntoCopyOfDisk, copies.empty() ? std::vector{rescue_.logDir} : copies));
+        own->repairs.push_back(putBack(act::kPutIntoCopyOfDisk, copies.empty() ? std::vector{rescue_.logDir} : copies));
     }
 
 private:
@@ -101,7 +99,7 @@ private:
     }
 
     /// Completes a call of `seglens rescue`.
-    Action rescueAction(InRescue what, Command command, bool putsBack = false) const
+    Action rescueAction(Saying what, Command command, bool putsBack = false) const
     {
         // Any user can write there, it outlasts a reboot, and it is seldom on the disk that someone wanted to free.
         const std::uint32_t number = crc32c(std::as_bytes(std::span(rescue_.logDir)));
@@ -113,7 +111,7 @@ private:
         return host_.origin.inContainer ? withCommand(placed, command) : placed;
     }
 
-    Action putBack(InRescue what, const std::vector<std::string>& logDirs) const
+    Action putBack(Saying what, const std::vector<std::string>& logDirs) const
     {
         return rescueAction(what, Command("seglens rescue %1", {word::paths(logDirs)}), /*putsBack=*/true);
     }
@@ -238,7 +236,7 @@ void addRescues(Procedure& procedure, std::span<const Rescue> rescues)
     };
     const Actions others = actionsOf(procedure);
     const bool leavesDisk =
-        std::ranges::any_of(others, [](const Action& each) { return each.what.is<act::OffFailingDisk>(); });
+        std::ranges::any_of(others, [](const Action& each) { return each.what.is<act::CopyOffDisk>(); });
     const bool isCertain = has(RescueCertainty::Seen);
     if (isCertain && !leavesDisk) {
         procedure = {.places = procedure.places, .isForOrigin = procedure.isForOrigin};
@@ -249,17 +247,18 @@ void addRescues(Procedure& procedure, std::span<const Rescue> rescues)
         }
     }
 
-    const std::string host = rescues.size() == 1 ? rescues.front().host.label : "";
-    const auto add = [&procedure](const Action& action) { procedure.rescues.push_back({.preparations = {action}}); };
     addTurnsOfRescues(procedure, rescues, leavesDisk);
+    if (has(RescueCertainty::BrokerRuns) && !isCertain && !leavesDisk && !others.empty()) {
+        std::optional<Start>& last = procedure.rescues.back().start;
+        Action start = last->action();
+        start.caveats.emplace_back(caveat::kRestIsWithoutRescue);
+        last = Start(std::move(start), last->basis());
+    }
     // Most such files are those of a crash, so the rescue itself is left to a check on the host.
     if (has(RescueCertainty::BrokerMayRun)) {
-        add(withCommand({.what = InRescue::LookIfBrokerRuns},
-                        Command::script("find /proc/[0-9]*/fd -lname '*/0*.log* (deleted)' -ls -o -lname '*/.nfs*' -ls "
-                                        "2>/dev/null || true")));
-    }
-    if (has(RescueCertainty::BrokerRuns) && !isCertain && !leavesDisk && !others.empty()) {
-        add({.what = InRescue::GoOnWithoutRescue, .host = host});
+        const Command look = Command::script(
+            "find /proc/[0-9]*/fd -lname '*/0*.log* (deleted)' -ls -o -lname '*/.nfs*' -ls 2>/dev/null || true");
+        procedure.rescues.push_back({.preparations = {withCommand({.what = act::kLookIfBrokerRuns}, look)}});
     }
 }
 

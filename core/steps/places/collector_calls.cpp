@@ -35,10 +35,10 @@ std::vector<Step> collectorCallsBelowSteps(const Case& subject, const Assessment
         Action& call = calls.closing.emplace_back(request);
         call.what = act::RunCollector{.isInsteadOfProgram = isInsteadOfProgram, .isFirst = calls.closing.size() == 1};
         if (const std::optional<TextArg> size = request.text.args.find(kRequestedSize)) {
-            call.caveats.emplace_back(caveat::SizeOfRecords{*size});
+            call.caveats.emplace_back(caveat::kSizeOfRecords.with({*size}));
         }
         if (commandOfStep(request).has("-m")) {
-            call.caveats.emplace_back(caveat::AboutRequest::HasCredentials);
+            call.caveats.emplace_back(caveat::kHasCredentials);
         }
         for (const Text& note : notesOnCommand(commandOfStep(request))) {
             if (std::ranges::count(explained, note) == 0) {

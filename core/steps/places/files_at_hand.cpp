@@ -134,8 +134,8 @@ Procedure procedureAtHand(const CaseFacts& ofCase, const AssessOptions& options,
     for (const SlottedAction& each : actions) {
         Action action = each.action;
         if (&each == needsBroker) {
-            action.caveats.emplace_back(
-                caveat::NeedsRunningBroker{ofCase.assessment().startPermission.state() == StartState::Safe});
+            const bool isSafe = ofCase.assessment().startPermission.state() == StartState::Safe;
+            action.caveats.emplace_back(isSafe ? caveat::kStartOneBroker : caveat::kPreviewOneBroker);
         }
 
         if (each.slot == Slot::Repair && action.repair != nullptr) {
@@ -171,7 +171,7 @@ Procedure plainProcedureAtHand(const CaseFacts& ofCase, const SlottedActions& ac
     }
 
     if (!waiting.empty()) {
-        procedure.closing.push_back({.what = act::LeaveStartsToMerge, .incidents = {waiting.begin(), waiting.end()}});
+        procedure.closing.push_back({.what = act::kLeaveStartsToMerge, .incidents = {waiting.begin(), waiting.end()}});
     }
     return procedure;
 }

@@ -21,6 +21,7 @@
 #include "core/steps/places/host_requests.h"
 #include "core/steps/places/unread_files.h"
 #include "core/steps/procedure/frame_words.h"
+#include "core/steps/procedure/loss_words.h"
 #include "core/steps/slots/start_gate.h"
 
 namespace core {
@@ -55,9 +56,10 @@ public:
                 each = caveat::Quoted{paths_.textOnHost(quoted->text)};
             }
         }
-        const bool asksForCheck = action.role == StepRole::AsksForCheck || action.role == StepRole::WithheldAdvice;
+        const bool asksForCheck = action.role == StepRole::AsksForCheck || action.role == StepRole::WithheldAdvice ||
+                                  std::ranges::count(action.caveats, Meaning(caveat::kCheckIfChanged)) > 0;
         if (asksForCheck && !std::exchange(hasExplainedCheck_, true)) {
-            action.caveats.emplace_back(caveat::CheckOnHosts);
+            action.caveats.emplace_back(caveat::kCheckOnHosts);
         }
 
         const Actions moved = movedToHosts(action);
@@ -334,6 +336,8 @@ std::optional<Procedure> procedureOnHosts(const CaseFacts& ofCase, const Slotted
         return endingWithRequest(ofCase, withoutWaitingWork(ofCase, actions, all), work, places);
     }
 
+    // The command that accepts the loss ends this hold on the host, so it needs no answer of ours.
+    std::erase_if(work, [](const Action& each) { return each.what.is<act::LookForCopy>(); });
     if (const std::optional<ClusterHosts> hosts = clusterRepairedBy(work, ofCase, places)) {
         return ProcedureForHosts(ofCase, places).forCluster(actions, *hosts);
     }

@@ -51,7 +51,7 @@ bool leavesLargeBrokerStopped(const Case& subject, const Actions& done)
     return false;
 }
 
-std::vector<std::string> partitionsUnderSuspicion(const Assessment& assessment)
+std::set<std::string> partitionsUnderSuspicion(const Assessment& assessment)
 {
     std::set<std::string> names;
     for (const Finding& finding : assessment.findings) {
@@ -117,35 +117,9 @@ Actions checksOfHosts(const CaseFacts& ofCase, std::span<const StepBroker> place
         checks.emplace_back(resultAction(host, areMerged)).incidents = problems;
     }
     if (!checks.empty() && mayHaveOtherNodes(ofCase, places)) {
-        checks.back().caveats.emplace_back(caveat::AboutRequest::IsForEveryNode);
+        checks.back().caveats.emplace_back(caveat::kIsForEveryNode);
     }
     return checks;
-}
-
-Action limitedToStartup(Action check, std::span<const std::string> suspects)
-{
-    Command command = commandOfStep(check);
-    command.add("--depth glance");
-    for (const std::string& partition : suspects) {
-        command.add("--also-read %1", {word::value(partition)});
-    }
-    check.what = act::CheckStartupOfHost;
-    return withCommand(std::move(check), std::move(command));
-}
-
-/// The results lie in the typist's folder.
-Action mergeBeside(const Action& check)
-{
-    Command merge("seglens report --from *.jsonl -o -");
-    merge.outputFile = "report.md";
-    merge.user = Command::User::Anyone;
-    merge.place = commandOfStep(check).place;
-    merge.place.backupFolder.clear();
-
-    Action action = withCommand(check, std::move(merge));
-    action.what = act::MergeResults;
-    action.caveats.clear();
-    return action;
 }
 
 } // namespace
@@ -157,13 +131,13 @@ SlottedActions withHoldKeptUp(const CaseFacts& ofCase, SlottedActions work, cons
     if (withheld != all.end() && std::ranges::none_of(work, isHold)) {
         work.insert(
             work.begin(),
-            {Slot::Hold, {.what = act::HoldUntilReport, .kind = StepSpec::Hold, .incidents = withheld->incidents}});
+            {Slot::Hold, {.what = act::kHoldUntilReport, .kind = StepSpec::Hold, .incidents = withheld->incidents}});
     }
 
     // The answer can take hours, and a supervisor does not wait for it.
     const auto first = std::ranges::find_if(work, isHold);
     if (first != work.end() && !ofCase.assessment().startPermission.brokers.empty()) {
-        first->action.caveats.emplace_back(caveat::NoAutomaticRestart);
+        first->action.caveats.emplace_back(caveat::kNoAutomaticRestart);
     }
     return work;
 }
@@ -176,16 +150,21 @@ Actions requestBeforeStart(const CaseFacts& ofCase, const Actions& done, std::sp
 
     Actions request = checksOfHosts(ofCase, places, areMerged);
     if (isLimited) {
-        const std::vector<std::string> suspects = partitionsUnderSuspicion(ofCase.assessment());
+        const std::set<std::string> suspects = partitionsUnderSuspicion(ofCase.assessment());
         for (Action& check : request) {
-            check = limitedToStartup(check, suspects);
+            check.what = act::kCheckStartupOfHost;
+            setCommand(check, limitedToStartup(commandOfStep(check), suspects));
         }
     }
     if (areMerged && !request.empty()) {
-        request.push_back(mergeBeside(request.front()));
+        Action merge = mergeAction(hostsToAsk(ofCase), ".jsonl");
+        merge.incidents = request.front().incidents;
+        Command report = commandOfStep(merge);
+        report.add("-o -").outputFile = "report.md";
+        request.push_back(withCommand(std::move(merge), std::move(report)));
     }
 
-    request.push_back({.what = act::FollowNewReport, .caveats = {caveat::StartWithoutProof{}}});
+    request.push_back({.what = act::kFollowNewReport, .caveats = {caveat::kStartWithoutProof}});
 
     for (Action& action : request) {
         action.role = StepRole::Request;

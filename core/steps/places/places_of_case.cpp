@@ -140,7 +140,7 @@ void addStartProofs(std::span<StepBroker> brokers, const CaseFacts& ofCase, cons
         proof.isSafeAlready = assessment.startPermission.state() == StartState::Safe;
         proof.preview = isForOrigin ? previewAction(hostOfCase(ofCase.commands(), i)) : withCommand({}, preview);
         if (!isForOrigin && std::ranges::any_of(assessment.findings, isLoggedFailedRun)) {
-            proof.preview.caveats.emplace_back(caveat::LoggedFailureStays{});
+            proof.preview.caveats.emplace_back(caveat::kLoggedFailureStays);
         }
         proof.previewsAfterRepair = isForOrigin && !reliesOnLeader(ofCase, i);
 

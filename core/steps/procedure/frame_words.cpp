@@ -76,38 +76,6 @@ Text act::wordsOf(const Preview& /*action*/, const Wording& wording)
                : sentence(CORE_TEXT("core", "Preview the startup."));
 }
 
-Text act::wordsOf(AroundWork action, const Wording& /*wording*/)
-{
-    switch (action) {
-    case ConfirmCopy:
-        return sentence(
-            CORE_TEXT("core", "If this is a copy, first confirm that it is complete: files are missing despite a clean "
-                              "shutdown. Compare the names and sizes with the broker's, and copy again what differs."));
-    case AnswerQuestion:
-        return sentence(CORE_TEXT("core",
-                                  "Answer the question first, with the broker's settings or server log. The steps "
-                                  "for that problem hold only if the answer is yes."));
-    case CheckIfChanged:
-        return sentence(CORE_TEXT(
-            "core", "If you have restored or changed any file, repeat this check and follow its steps instead."));
-    case CheckForWithheldAdvice:
-        return sentence(CORE_TEXT("core",
-                                  "Once the brokers run again, repeat the check with their current files to see "
-                                  "whether further steps are needed."));
-    case LeaveStartsToMerge:
-        return sentence(CORE_TEXT("core", "Leave every start to the merge of new results."));
-    }
-    return {};
-}
-
-Text act::wordsOf(const CheckWholeHost& /*action*/, const Wording& wording)
-{
-    return sentence(
-        wording.isForCustomer()
-            ? CORE_TEXT("core", "Check all files. Send us the file that this command writes. It has no records.")
-            : CORE_TEXT("core", "Check all files. The file that this command writes has the result, and no records."));
-}
-
 Text caveat::wordsOf(const OutageOfStop& /*caveat*/, const Wording& wording)
 {
     if (wording.action.what.is<act::StopTogether>()) {
@@ -121,30 +89,6 @@ Text caveat::wordsOf(const OutageOfStop& /*caveat*/, const Wording& wording)
         outage = followedBy(outage, wording.places[broker].warning);
     }
     return outage;
-}
-
-Text caveat::wordsOf(const NeedsRunningBroker& caveat, const Wording& /*wording*/)
-{
-    return sentence(
-        caveat.isStartSafe
-            ? CORE_TEXT("core", "If no broker is running, start one first.")
-            : CORE_TEXT("core", "This needs a running broker. If there is none, preview its startup first."));
-}
-
-Text caveat::wordsOf(AboutWork about, const Wording& wording)
-{
-    switch (about) {
-    case OnlyStoppedBrokers:
-        return sentence(CORE_TEXT("core", "This run is for %1 only, since a repair skips running brokers."),
-                        {wording.names(wording.action.brokers)});
-    case IfProblemRemains:
-        return sentence(CORE_TEXT("core", "This is only for a problem that remains after the startup."));
-    case CheckOnHosts:
-        return sentence(wording.isForCustomer()
-                            ? CORE_TEXT("core", "For a check, send us a new result of Seglens from each host.")
-                            : CORE_TEXT("core", "A check needs a new result of Seglens from each host."));
-    }
-    return {};
 }
 
 } // namespace core

@@ -119,42 +119,6 @@ Text act::wordsOf(const RunRepair& repair, const Wording& wording)
                            : sentence(CORE_TEXT("core", "Repair %1 by %2."), {places, arg::text(methods)});
 }
 
-Text act::wordsOf(const RepairInPassing& repair, const Wording& /*wording*/)
-{
-    return sentence(CORE_TEXT("core", "Make the lossless repairs in %1. This can be undone."),
-                    {arg::text(partitionDirsPhrase(repair.partitions))});
-}
-
-Text caveat::wordsOf(RepairRisk risk, const Wording& /*wording*/)
-{
-    switch (risk) {
-    case RepairRisk::ChangesNoLog:
-        return sentence(CORE_TEXT("core", "No .log file is changed, and this can be undone."));
-    case RepairRisk::NamesItsLoss:
-        return sentence(CORE_TEXT("core", "This can be undone."));
-    case RepairRisk::LeavesDestroyedEnd:
-        return sentence(CORE_TEXT("core", "Any records that the fault has destroyed stay lost. This can be undone."));
-    case RepairRisk::ReliesOnTieredStorage:
-        return sentence(CORE_TEXT(
-            "core",
-            "Nothing is lost if the remote segments are intact, which Seglens cannot check. This can be undone."));
-    case RepairRisk::NoneInThisStep:
-        return sentence(CORE_TEXT("core", "Nothing is lost by this step, and it can be undone."));
-    case RepairRisk::None:
-        return sentence(CORE_TEXT("core", "Nothing is lost, and it can be undone."));
-    }
-    return {};
-}
-
-Text caveat::wordsOf(const NotSimulated& caveat, const Wording& /*wording*/)
-{
-    return sentence(
-        caveat.isLossless
-            ? CORE_TEXT("core", "The repair was not simulated because %1. With --lossless, it refuses to lose records.")
-            : CORE_TEXT("core", "The repair was not simulated because %1, so read its plan before you confirm it."),
-        {arg::text(caveat.reason)});
-}
-
 Text caveat::wordsOf(const RemovesOutdatedLogs& caveat, const Wording& wording)
 {
     constexpr std::size_t kMostPartitions = 20; // the plan lists all
@@ -178,11 +142,6 @@ Text caveat::wordsOf(const RemovesOutdatedLogs& caveat, const Wording& wording)
                       "%1. The other replicas have deleted them, but the files do not show that they have expired."),
             {arg::text(listPhrase(phrases, kMostPartitions))}),
         action.loses.empty() ? Text() : lossSentence(action.loses));
-}
-
-Text caveat::wordsOf(const CoversOnly& caveat, const Wording& /*wording*/)
-{
-    return sentence(CORE_TEXT("core", "This command covers %1."), {arg::text(partitionDirsPhrase(caveat.partitions))});
 }
 
 } // namespace core

@@ -75,13 +75,13 @@ public:
 
     void operator()(const AwaitedOwnStartup& /*basis*/)
     {
-        awaitOwnStartup();
+        putConditionOnGates(caveat::kOwnFilesMustLoad.text);
         addStart();
     }
 
     void operator()(const OthersLead& basis)
     {
-        awaitOwnStartup();
+        putConditionOnGates(caveat::kOwnFilesMustLoad.text);
 
         BrokerIndexes waiting = start_.brokers;
         std::erase_if(waiting, [&basis](std::size_t i) { return std::ranges::count(basis.free, i) > 0; });
@@ -182,12 +182,6 @@ private:
         }
     }
 
-    /// It quotes permission_words.cpp, since a host alone can prove no more than that.
-    void awaitOwnStartup()
-    {
-        putConditionOnGates(CORE_TEXT("core", "Go on only if it allows the start or says \"own files will load\"."));
-    }
-
     /// The next step can stop the broker too, and only then do its partitions get other leaders.
     void addConditionOnLeaders(const BrokerIndexes& waiting, bool mayBeAlone)
     {
@@ -223,7 +217,7 @@ private:
                 CORE_TEXT("core", "Other cases, and any unclean election, need a check of all brokers together."));
         }
         if (areHostsMerged || (isWholeClusterDown(places) && basis.free.empty())) {
-            condition.caveats.emplace_back(caveat::StartWithoutProof{});
+            condition.caveats.emplace_back(caveat::kStartWithoutProof);
         }
     }
 
@@ -253,37 +247,6 @@ Text act::wordsOf(const CheckAndStart& /*start*/, const Wording& wording)
         return sentence(CORE_TEXT("core", "Check again, then start the brokers."));
     }
     return sentence(CORE_TEXT("core", "Check again, then start %1."), {wording.names(wording.action.brokers)});
-}
-
-Text act::wordsOf(const StartAndAwaitIsr& /*start*/, const Wording& wording)
-{
-    return sentence(CORE_TEXT("core", "Start %1, and wait until this command lists no partitions."),
-                    {wording.names(wording.action.brokers)});
-}
-
-Text act::wordsOf(const LeaveStartToUser& /*start*/, const Wording& wording)
-{
-    return sentence(CORE_TEXT("core", "These steps do not make it safe to start %1. If nothing more can be saved, the "
-                                      "start is your decision. Copy the affected partitions elsewhere first."),
-                    {wording.names(wording.action.brokers)});
-}
-
-Text caveat::wordsOf(const StartWithoutProof& /*caveat*/, const Wording& /*wording*/)
-{
-    return sentence(CORE_TEXT("core", "Without that, a start is your decision. It can truncate logs, so it needs a "
-                                      "fresh copy of the log directories first."));
-}
-
-Text caveat::wordsOf(const LoggedFailureStays& /*caveat*/, const Wording& /*wording*/)
-{
-    return sentence(CORE_TEXT("core", "The answer \"Only a start can show that it is over\" also allows the start."));
-}
-
-Text caveat::wordsOf(const SkipOnlyStart& caveat, const Wording& /*wording*/)
-{
-    return sentence(caveat.needsRepairs
-                        ? CORE_TEXT("core", "Without that, or after a failed or declined repair, skip only the start.")
-                        : CORE_TEXT("core", "Otherwise skip only the start."));
 }
 
 } // namespace core

@@ -34,4 +34,21 @@ inline Text wordsOf(const Quoted& quoted, const Wording& /*wording*/)
 
 } // namespace caveat
 
+/// The words of an action or a caveat that has no data for other code to read.
+struct Saying {
+    const char* text;
+    const char* toCustomer = nullptr; // in the place of `text`
+
+    /// Fills in the arguments. Without this, %1 stands for Action::brokers.
+    caveat::Quoted with(TextArgs args) const { return {sentence(text, std::move(args))}; }
+    bool operator==(const Saying& other) const { return std::string_view(text) == other.text; }
+};
+
+inline Text wordsOf(const Saying& saying, const Wording& wording)
+{
+    const char* const text = wording.isForCustomer() && saying.toCustomer != nullptr ? saying.toCustomer : saying.text;
+    const bool namesBrokers = std::string_view(text).find("%1") != std::string_view::npos;
+    return namesBrokers ? sentence(text, {wording.names(wording.action.brokers)}) : sentence(text);
+}
+
 } // namespace core

@@ -352,10 +352,10 @@ private:
         const bool isInPassing = tried_.step.repair->lossless && needs.sources.empty() &&
                                  std::ranges::all_of(tried_.problems, isInOtherCommand);
         if (isInPassing) {
-            step.what = act::RepairInPassing{partitions};
+            step.what = act::kRepairInPassing.with({arg::text(partitionDirsPhrase(partitions))});
             step.caveats.clear();
         } else {
-            step.caveats.emplace_back(caveat::CoversOnly{partitions});
+            step.caveats.emplace_back(caveat::kCoversOnly.with({arg::text(partitionDirsPhrase(partitions))}));
         }
     }
 

@@ -1,9 +1,5 @@
 // The caller plans repair commands in memory (a rehearsal), checks the result, and passes the new findings here to
 // learn what is left. Findings of different checks are matched by their ProblemKey.
-//
-// The assessment is the answer of the original check, and a problem is a finding above the severity info. An incident
-// is a group of findings with one cause. The `cause`, `fix` and `related` of an occurrence are indexes into
-// `assessed_`. A restore is a repair that copies batches from another replica.
 
 #include "core/steps/rehearsal/open_problems.h"
 

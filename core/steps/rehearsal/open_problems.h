@@ -1,8 +1,5 @@
 #pragma once
 // Keeps track of which problems of an assessment remain while one repair command after another is tried.
-//
-// A candidate (RepairCandidate) is one occurrence of an incident, such as the corruption in one partition, for which a
-// repair may be tried. Its problems are its cause and the findings that follow from it.
 
 #include <map>
 #include <set>

@@ -5,15 +5,6 @@
 // candidates does nothing, and a command that achieves nothing gives no step. The rules in step_rules.cpp have already
 // decided which problems are candidates, and which of them may lose records.
 //
-// A candidate is one occurrence of an incident. `mayLose` permits a repair of it that gives up records. `mustLose` says
-// that its corrupt bytes were acknowledged records which no replica has, so that no lossless repair can help.
-// `trials.problems().of(candidate)` are those of its findings that the commands so far have left, and fixOf() is the
-// finding whose fix comes first.
-//
-// In a finding's `repair`, `loses` is the catalogue's sentence on what the repair costs, and is empty if it costs
-// nothing. A repair is automatic if the files prove it and nothing is lost, so that `repair` makes it without
-// --finding.
-//
 // Normally each command is rehearsed, which shows what it really does. There is no rehearsal if a broker runs, if not
 // everything was checked, for a large index rebuild, or after a rehearsal has failed. A command is then taken to work,
 // so it is only offered where the finding itself promises that.

@@ -1,6 +1,3 @@
-// `step.repair` is the request behind the command, with its options such as --lossless. `step.rehearsed` says that the
-// command was planned on an overlay, and `step.loses` is then the sentence on what that plan gives up.
-
 #include "core/steps/rehearsal/repair_effect.h"
 
 #include <algorithm>
@@ -148,30 +145,31 @@ bool skipsSomePartition(const RepairEffect& effect)
 /// Only a rehearsal can promise that nothing is lost.
 Meaning riskOfRepair(const Action& step, const RepairEffect& effect)
 {
-    using Risk = caveat::RepairRisk;
     if (!effect.whyNotRehearsed.empty()) {
-        return caveat::NotSimulated{effect.whyNotRehearsed, step.repair->lossless};
+        const Saying words = step.repair->lossless ? caveat::kNotSimulatedButLossless : caveat::kNotSimulated;
+        return words.with({arg::text(effect.whyNotRehearsed)});
     }
     // Only a command that rebuilds indexes goes without a rehearsal and without a reason.
     if (!step.rehearsed) {
-        return Risk::ChangesNoLog;
+        return caveat::kChangesNoLog;
     }
 
     if (!step.loses.empty() || !effect.removals.empty()) {
-        return Risk::NamesItsLoss;
+        return caveat::kCanBeUndone;
     }
     const auto hasCostValues = [](const HelpedProblem& each) {
         return abortedRecordsCleanedBelow(*each.fix).has_value();
     };
     if (effect.leavesDestroyedEnd || std::ranges::any_of(effect.helped, hasCostValues)) {
-        return Risk::LeavesDestroyedEnd;
+        return caveat::kLeavesDestroyedEnd;
     }
     if (std::ranges::any_of(effect.helped,
                             [](const HelpedProblem& each) { return reliesOnTieredStorage(*each.fix); })) {
-        return Risk::ReliesOnTieredStorage;
+        return caveat::kReliesOnTieredStorage;
     }
     // Beside other problems or losses, the promise could be taken for one about the whole case.
-    return effect.partitionsWithProblems.size() > 1 || effect.hasLossBeside ? Risk::NoneInThisStep : Risk::None;
+    return effect.partitionsWithProblems.size() > 1 || effect.hasLossBeside ? caveat::kNothingIsLostByStep
+                                                                            : caveat::kNothingIsLost;
 }
 
 } // namespace

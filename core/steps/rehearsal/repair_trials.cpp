@@ -9,12 +9,6 @@
 //   3. See which candidates it has helped. If there are none, forget the copy and offer nothing.
 //   4. Otherwise keep the copy as the new state, and make a step with what the plan loses.
 // After the last command, the findings of that state say what the start of the brokers will do.
-//
-// `problems_` (open_problems.h) knows which problems the steps so far have left. For one candidate, it gives:
-//   - of(): its remaining problems that Seglens can repair, which are its cause and the findings that follow from it.
-//   - fixOf(): the finding whose repair comes first, whether that problem remains or not.
-//   - countDecisive(): how many of its remaining problems must go for the incident to be over. These are the fix and
-//     each problem of the batches themselves. A corrupt log is decisive, and the index that points into it is not.
 
 #include "core/steps/rehearsal/repair_trials.h"
 

@@ -8,9 +8,7 @@
 
 namespace core {
 
-/// The candidates that one command is meant for. A candidate is one occurrence of an incident, such as the corruption
-/// in one partition. One without a repair of its own is in no group, but is watched, because the repair of another
-/// problem may end it.
+/// The candidates that one command is meant for. One without a repair of its own is in no group.
 using CandidateGroup = std::vector<RepairCandidate*>;
 
 class RepairTrials {

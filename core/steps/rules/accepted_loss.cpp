@@ -8,6 +8,7 @@
 #include "core/health/copies/checked_account.h"
 #include "core/health/permission/permission_of_case.h"
 #include "core/health/replicas/replica_phrases.h"
+#include "core/health/replicas/stray_records.h"
 #include "core/steps/procedure/loss_words.h"
 #include "core/steps/rehearsal/host_repairs.h"
 #include "core/steps/rehearsal/loss_text.h"
@@ -43,22 +44,6 @@ OpenLosses lossesToAccept(const CaseFacts& ofCase, ChosenRepairs& repairs)
         }
     }
     return losses;
-}
-
-/// Each incident gets its own command, so that a backup of one partition holds up no other. But a command accepts all
-/// that a partition lacks, so incidents that share a partition share the command.
-std::map<std::size_t, OpenLosses> dividedByCommand(const CaseFacts& ofCase, const OpenLosses& losses)
-{
-    std::map<std::size_t, OpenLosses> byIncident;
-    std::map<std::string, std::size_t> incidentOfPartition;
-    for (RepairCandidate* const loss : losses) {
-        const std::string partition = lastName(ofCase.finding(loss->occurrence->fix).partition());
-        if (incidentOfPartition.try_emplace(partition, loss->incident).first->second != loss->incident) {
-            return {{0, losses}};
-        }
-        byIncident[loss->incident].push_back(loss);
-    }
-    return byIncident;
 }
 
 class LossAcceptance {
@@ -127,6 +112,13 @@ private:
         // The command would leave a transaction hanging that a mere start may not, so it is left to a note. A customer
         // gets no such note, and reads that price in the step.
         if (!losses.transactions.empty() && !ofCase_.commands().isForOrigin()) {
+            const auto changesTransaction = [&](const RepairCandidate* each) {
+                return std::ranges::count(losses.transactions, lastName(fixOf(*each).partition()),
+                                          &ChangedTransaction::dir) > 0;
+            };
+            if (std::erase_if(candidates_, changesTransaction) > 0) {
+                add();
+            }
             return;
         }
 
@@ -163,7 +155,7 @@ private:
                     .incidents = {served.begin(), served.end()},
                     .lost = losses.lost};
         if (areWholePartitions() && ofCase_.subject().brokers()[*brokers.begin()].kraft) {
-            step.caveats = {caveat::LeaderMayNeedRestart{}};
+            step.caveats = {caveat::kLeaderMayNeedRestart};
         }
         if (!ofCase_.commands().isForOrigin()) {
             boundRequest(request, losses);
@@ -184,19 +176,55 @@ private:
     OpenLosses candidates_;
 };
 
+/// Returns the fixes of all incidents whose missing records the same command accepts. They share one look for a copy.
+std::vector<const Finding*> fixesOfSameChoice(const IncidentFacts& incident)
+{
+    std::set<std::size_t> incidents{incident.index()};
+    for (const Action* const repair : incident.repairs()) {
+        if (repair->what.is<act::AcceptMissingRecords>()) {
+            incidents.insert(repair->incidents.begin(), repair->incidents.end());
+        }
+    }
+
+    std::vector<const Finding*> fixes;
+    for (const std::size_t each : incidents) {
+        std::ranges::copy(incident.ofCase().findingsOf(each, &Incident::fix), std::back_inserter(fixes));
+    }
+    return fixes;
+}
+
+/// A -future directory is what is left of a move between disks.
+std::vector<std::string> setAsidePathsOf(const CaseFacts& ofCase, std::size_t logDir, const std::string& partition)
+{
+    const Case& subject = ofCase.subject();
+    std::vector<std::string> paths;
+    for (const SetAsideDir& aside : setAsideDirsOf(subject, logDir, partition)) {
+        paths.push_back(joinPath(ofCase.commands().pathOfLogDir(aside.logDir), aside.files.dir));
+    }
+    for (const std::size_t disk : subject.brokerOf(logDir).logDirs) {
+        const Result<std::vector<DirEntry>> entries = subject.logDirs()[disk].directory->names("");
+        for (const DirEntry& entry : entries ? entries.value() : std::span<const DirEntry>()) {
+            if (entry.name.starts_with(partition + '.') && entry.name.ends_with("-future")) {
+                paths.push_back(joinPath(ofCase.commands().pathOfLogDir(disk), entry.name));
+            }
+        }
+    }
+    return paths;
+}
+
 /// A broker reads no remote segment beyond its log end, so those records come back only through a restore.
-std::vector<Meaning> hintsAtUploadedRecords(const IncidentFacts& incident)
+std::vector<Meaning> hintsAtUploadedRecords(const CaseFacts& ofCase, const std::vector<const Finding*>& fixes)
 {
     constexpr std::size_t kMostPartitions = 3;
     const auto isOnlyUploaded = [](const AccountRange& range) { return isDamage(range.state) && range.uploaded; };
     std::map<std::string, OffsetSet> byPartition;
     std::set<ReplicaKey> seen; // a replica can have thousands of findings
-    for (const Finding* const fix : incident.fixes()) {
+    for (const Finding* const fix : fixes) {
         const std::string partition = lastName(fix->partition());
         if (!seen.insert({fix->logDir, partition}).second) {
             continue;
         }
-        const Account* const account = checkedAccountOf(incident.ofCase().assessment(), {fix->logDir, partition});
+        const Account* const account = checkedAccountOf(ofCase.assessment(), {fix->logDir, partition});
         const OffsetSet offsets = account != nullptr ? offsetsWhere(*account, isOnlyUploaded) : OffsetSet();
         if (!offsets.empty() && byPartition.size() < kMostPartitions) {
             byPartition[partition] = offsets;
@@ -218,9 +246,14 @@ std::vector<Meaning> hintsAtUploadedRecords(const IncidentFacts& incident)
 
 void addAcceptanceOfMissingRecords(const CaseFacts& ofCase, ChosenRepairs& repairs)
 {
-    for (auto& [incident, losses] : dividedByCommand(ofCase, lossesToAccept(ofCase, repairs))) {
-        LossAcceptance(ofCase, repairs, std::move(losses)).add();
+    // A directory that is gone is put back by hand and starts empty, so its steps have other words.
+    OpenLosses whole;
+    OpenLosses partial;
+    for (RepairCandidate* const loss : lossesToAccept(ofCase, repairs)) {
+        (ofCase.factsOf(ofCase.finding(loss->occurrence->fix)).lacksWholePartition() ? whole : partial).push_back(loss);
     }
+    LossAcceptance(ofCase, repairs, std::move(whole)).add();
+    LossAcceptance(ofCase, repairs, std::move(partial)).add();
 }
 
 void noteWayToGiveUp(Action& advice, const CaseFacts& ofCase, const Finding& finding)
@@ -248,12 +281,29 @@ void noteWayToGiveUp(Action& advice, const CaseFacts& ofCase, const Finding& fin
                                 {arg::name(escapeName(render(ofCase.commands().repair(request))))})});
 }
 
+void nameSetAsideDirs(Action& advice, const IncidentFacts& incident)
+{
+    constexpr std::size_t kMostPartitions = 10; // each takes a listing of all disks. The next check has the others.
+    const CaseFacts& ofCase = incident.ofCase();
+    const std::vector<const Finding*> fixes = incident.fixes();
+    for (const Finding* const fix : std::span(fixes).first(std::min(fixes.size(), kMostPartitions))) {
+        if (!ofCase.factsOf(*fix).lacksWholePartition()) {
+            continue;
+        }
+        const std::string partition = lastName(fix->partition());
+        for (const std::string& path : setAsidePathsOf(ofCase, fix->logDir, partition)) {
+            advice.caveats.emplace_back(caveat::kRecordsAreSetAside.with({arg::path(path), arg::path(partition)}));
+        }
+    }
+}
+
 Actions give::lookForCopy(const IncidentFacts& incident)
 {
     using Replicas = act::LookForCopy::Replicas;
     const CaseFacts& ofCase = incident.ofCase();
+    const std::vector<const Finding*> fixes = fixesOfSameChoice(incident);
     act::LookForCopy look{.partitions = {}, .replicas = Replicas::OnlyThisOne};
-    for (const Finding* const fix : incident.fixes()) {
+    for (const Finding* const fix : fixes) {
         const FindingFacts facts = ofCase.factsOf(*fix);
         look.partitions.insert(lastName(fix->partition()));
         if (!facts.isOnlyReplica() && look.replicas != Replicas::Unknown) {
@@ -268,25 +318,30 @@ Actions give::lookForCopy(const IncidentFacts& incident)
                           ? logDirOnHost(commands.origins()[ofCase.subject().logDirs()[logDir].broker], logDir)
                           : commands.pathOfLogDir(logDir);
 
-        // A start would create the partitions empty, whichever other problem asks for it. The steps for the hosts prove
-        // the start there, and a hold would make the customer wait for another answer instead.
-        const StepSpec::Kind kind = commands.isForOrigin() ? StepSpec::Own : StepSpec::Hold;
-        return {Action{.what = look, .kind = kind, .role = StepRole::OffersLoss}};
+        // A start would create the partitions empty, whichever other problem asks for it.
+        return {Action{.what = look, .kind = StepSpec::Hold, .role = StepRole::OffersLoss}};
     }
 
-    // A copy is for one partition, and what a customer finds is checked before it is used.
+    Action restore{.what = look, .caveats = hintsAtUploadedRecords(ofCase, fixes), .role = StepRole::OffersLoss};
+
+    // What a customer finds is checked before it is used.
     const bool canRun = !ofCase.isReadOnly() && !incident.isOnlyInLiveCopy() && !incident.waitsForFirstProblem() &&
                         (!incident.repairs().empty() || !incident.lacksRecordsOnRunningBroker());
-    if (ofCase.commands().isForOrigin() || !canRun || look.partitions.size() > 1) {
-        return {Action{.what = look, .caveats = hintsAtUploadedRecords(incident), .role = StepRole::OffersLoss}};
+    const bool isOfOne = look.partitions.size() == 1;
+    if (ofCase.commands().isForOrigin() || !canRun || !(isOfOne || incident.acceptsMissingRecords())) {
+        return {restore};
     }
-    Action restore{
-        .what = look, .caveats = hintsAtUploadedRecords(incident), .takesCopy = true, .role = StepRole::OffersLoss};
-    if (kEmptiedPartition.contains(incident.fix().id)) {
+
+    restore.takesCopy = true;
+    if (std::ranges::any_of(fixes, [](const Finding* each) { return kEmptiedPartition.contains(each->id); })) {
         restore.caveats.emplace_back(caveat::Quoted{
             sentence(CORE_TEXT("core", "If only your copy lacks the .log files, it just needs them too."))});
     }
-    return {withCommand(restore, ofCase.commands().restoreFromCopy(incident.fix()))};
+
+    RepairRequest ofAll = ofCase.commands().request();
+    ofAll.partitions = look.partitions;
+    return {withCommand(restore, isOfOne ? ofCase.commands().restoreFromCopy(*fixes.front())
+                                         : ofCase.commands().repair(ofAll).add("--replica %1", {word::path("COPY")}))};
 }
 
 Actions give::checkToAcceptLoss(const IncidentFacts& incident)

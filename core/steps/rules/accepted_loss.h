@@ -14,6 +14,9 @@ void addAcceptanceOfMissingRecords(const CaseFacts& ofCase, ChosenRepairs& repai
 /// not show to be final, so it is no step: nobody must run it merely for being next in the list.
 void noteWayToGiveUp(Action& advice, const CaseFacts& ofCase, const Finding& finding);
 
+/// Adds a caveat for each -delete or -future directory that has the records of a partition which is absent.
+void nameSetAsideDirs(Action& advice, const IncidentFacts& incident);
+
 namespace give {
 
 /// Look for a backup, or for a replica that the case does not know of.

@@ -18,10 +18,26 @@ struct RemovedOffsets {
 };
 using RemovedByLogDir = std::map<std::size_t, RemovedOffsets>;
 
+/// Where several replicas have the same fault, the order of the paths must not decide which one is exported.
+std::size_t logDirToExport(const CaseFacts& ofCase, const Incident& occurrence)
+{
+    const Finding& cause = ofCase.finding(occurrence.cause);
+    std::vector<std::size_t> logDirs{cause.logDir};
+    for (const std::size_t i : occurrence.related) {
+        const Finding& other = ofCase.finding(i);
+        if (other.id == cause.id && other.segment == cause.segment && lastName(other.dir) == lastName(cause.dir)) {
+            logDirs.push_back(other.logDir);
+        }
+    }
+    return std::ranges::min(logDirs, {},
+                            [&ofCase](std::size_t each) { return exportNumberOf(ofCase.subject(), each); });
+}
+
 /// Adds the destroyed ends of the incident's replicas, and what `lost` says about their partitions.
 void addRemovedOffsets(RemovedByLogDir& removed, const IncidentFacts& incident, std::span<const LostRange> lost)
 {
-    for (const Finding* const cause : incident.causes()) {
+    for (const Incident* const occurrence : incident.occurrences()) {
+        const Finding* const cause = &incident.ofCase().finding(occurrence->cause);
         const std::string dir = lastName(cause->partition());
         OffsetSet offsets;
         const AffectedPartition* const own = incident.ofCase().assessment().verdict.affected().find(dir);
@@ -35,9 +51,9 @@ void addRemovedOffsets(RemovedByLogDir& removed, const IncidentFacts& incident, 
         }
 
         if (!offsets.empty()) {
-            OffsetSet& all = removed[cause->logDir].byPartition[dir];
-            all = all | offsets;
-            removed[cause->logDir].incidents.insert(incident.index());
+            RemovedOffsets& ofLogDir = removed[logDirToExport(incident.ofCase(), *occurrence)];
+            ofLogDir.byPartition[dir] = ofLogDir.byPartition[dir] | offsets;
+            ofLogDir.incidents.insert(incident.index());
         }
     }
 }
@@ -47,13 +63,15 @@ Actions exportsOfRemoved(const CaseFacts& ofCase, const RemovedByLogDir& removed
     const Case& subject = ofCase.subject();
     Actions steps;
     for (const auto& [logDir, ofLogDir] : removed) {
-        std::map<std::string, OffsetSpan> readable;
+        std::set<std::string> readable;
+        OffsetSpan span;
         std::int64_t records = 0;
         for (const auto& [dir, offsets] : ofLogDir.byPartition) {
             const ReadableRecords found = readableRecordsAmong(offsets, subject.logDirs()[logDir].directory, dir,
                                                                ofCase.context().withoutProgress());
             if (found.records > 0) {
-                readable[dir] = found.offsets;
+                readable.insert(dir);
+                span = found.offsets;
                 records += found.records;
             }
         }
@@ -62,14 +80,13 @@ Actions exportsOfRemoved(const CaseFacts& ofCase, const RemovedByLogDir& removed
         }
 
         const std::string path = ofCase.commands().pathOfLogDir(logDir);
-        const auto& [name, offsets] = *readable.begin();
-        Command command = unverifiedExportCommand(path, name, offsets);
-        if (readable.size() > 1) {
-            command = Command("seglens records %1 --filter corrupt --payload base64 --jsonl", {word::path(path)});
-        }
-        // The export of one replica must not overwrite that of another.
-        if (readable.size() > 1 || subject.brokers().size() > 1) {
-            command.outputFile = fmt::format("unverified-{}-{}.jsonl", exportNumberOf(subject, logDir), name);
+        Command command = unverifiedExportCommand(path, readable, exportNumberOf(subject, logDir));
+        if (readable.size() == 1) {
+            const Command bounded = unverifiedExportCommand(path, *readable.begin(), span);
+            // The export of one replica must not overwrite that of another.
+            const std::string file = (subject.brokers().size() > 1 ? command : bounded).outputFile;
+            command = bounded;
+            command.outputFile = file;
         }
         steps.push_back(withCommand({.advice = unverifiedExportText(records),
                                      .kind = StepSpec::Export,

@@ -8,6 +8,7 @@
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/copies/checked_account.h"
 #include "core/health/incident_text.h"
+#include "core/health/replicas/replica_phrases.h"
 #include "core/health/topics/group_findings.h"
 #include "core/steps/rehearsal/repair_bounds.h"
 
@@ -119,11 +120,13 @@ Actions resetSteps(std::span<const GroupReset> resets)
     // A share group needs another tool, whose failure must not keep the other groups from their reset.
     Actions steps;
     for (const bool ofShareGroups : {false, true}) {
-        act::ResetGroupsBeyondEnd what;
+        std::set<std::string> groups;
+        std::set<std::string> partitions;
         Command command;
         for (const GroupReset& reset : resets) {
             if ((reset.type == "share") == ofShareGroups) {
-                what.resets.push_back(reset);
+                groups.insert(reset.group);
+                partitions.insert(reset.topic + '-' + std::to_string(reset.partition));
                 command.andThen(resetGroupCommand(reset.group, reset.type, reset.topic, reset.partition,
                                                   "--to-offset " + std::to_string(reset.offset.value)));
             }
@@ -132,9 +135,13 @@ Actions resetSteps(std::span<const GroupReset> resets)
             continue;
         }
 
-        Action step{.what = what, .kind = StepSpec::OnCluster, .needsCluster = true};
+        const Saying words = groups.size() == 1 ? act::kResetGroup : act::kResetGroups;
+        const TextArg names = arg::text(namesPhrase({groups.begin(), groups.end()}));
+        Action step{.what = words.with({names, arg::text(partitionDirsPhrase(partitions))}),
+                    .kind = StepSpec::OnCluster,
+                    .needsCluster = true};
         if (ofShareGroups) {
-            step.caveats.emplace_back(caveat::ShareToolMayLackOffset{});
+            step.caveats.emplace_back(caveat::kShareToolMayLackOffset);
         }
         steps.push_back(withCommand(step, command));
     }

@@ -52,8 +52,9 @@ bool isLeftoverOfNoUse(const CaseFacts& ofCase, const Finding& fix, const Uncomp
 }
 
 /// Renames the .log.deleted files of a replica. Returns null unless there are some, and all lie before its log. Others
-/// were replaced by the cleaner or cut off by a truncation, and must stay deleted.
-std::shared_ptr<Overlay> withDeletedSegmentsBack(const std::shared_ptr<const Directory>& logDir, const std::string& dir)
+/// were replaced by the cleaner or cut off by a truncation, and must stay deleted. `logs` gets the new paths.
+std::shared_ptr<Overlay> withDeletedSegmentsBack(const std::shared_ptr<const Directory>& logDir, const std::string& dir,
+                                                 std::vector<std::string>& logs)
 {
     const Result<PartitionDir> replica = glancePartition(logDir, dir, std::make_shared<const RootState>());
     if (!replica || replica.value().segments.empty()) {
@@ -70,6 +71,7 @@ std::shared_ptr<Overlay> withDeletedSegmentsBack(const std::shared_ptr<const Dir
             !renamed->rename(joinPath(dir, file.entry.name), joinPath(dir, segmentFileName(*file.name.base, ".log")))) {
             return nullptr;
         }
+        logs.push_back(joinPath(dir, segmentFileName(*file.name.base, ".log")));
     }
     return renamed->isChanged(dir) ? renamed : nullptr;
 }
@@ -103,11 +105,14 @@ Command commandToKeepDeletedSegments(const CaseFacts& ofCase, const Finding& fix
     Command command;
     std::map<std::size_t, std::shared_ptr<const Directory>> changed;
     for (const std::size_t peer : subject.brokerOf(fix.logDir).peerLogDirs) {
-        const std::shared_ptr<Overlay> renamed = withDeletedSegmentsBack(subject.logDirs()[peer].directory, dir);
+        std::vector<std::string> logs;
+        const std::shared_ptr<Overlay> renamed = withDeletedSegmentsBack(subject.logDirs()[peer].directory, dir, logs);
         if (renamed != nullptr && !subject.brokerOf(peer).wasRunning()) {
             changed[peer] = std::make_shared<ChangedByHand>(renamed);
-            command.andThen(Command(R"(for f in %1/*.log.deleted; do mv -n "$f" "${f%.deleted}"; done)",
-                                    {word::path(joinPath(ofCase.commands().pathOfLogDir(peer), dir))}));
+            for (const std::string& log : logs) {
+                const std::string path = joinPath(ofCase.commands().pathOfLogDir(peer), log);
+                command.andThen(Command("mv -n %1 %2", {word::path(path + ".deleted"), word::path(path)}));
+            }
         }
     }
     if (changed.empty()) {

@@ -149,16 +149,6 @@ private:
         return withCommand({.advice = text, .caveats = {caveat::Quoted{keep}}}, commands);
     }
 
-    static Text namesOfDirs(const std::vector<std::string>& dirs)
-    {
-        std::vector<Text> names;
-        names.reserve(dirs.size());
-        for (const std::string& dir : dirs) {
-            names.push_back(sentence("%1", {arg::path(dir)}));
-        }
-        return listPhrase(names);
-    }
-
     static CommandWords wordsOfFiles(const RemovableFiles& files)
     {
         return word::quoted(fmt::format("{}", fmt::join(files.words, " ")));
@@ -178,7 +168,7 @@ private:
         const Text text =
             sentence(CORE_TEXT("core", "If you cannot enlarge the volume, remove this broker's whole copy of %1 "
                                        "(%2). Do not start the broker before the next check."),
-                     {arg::text(namesOfDirs(replicas.words)), arg::fileSize(replicas.bytes)});
+                     {arg::text(namesPhrase(replicas.words)), arg::fileSize(replicas.bytes)});
         const Text reason =
             sentence(CORE_TEXT("core", "It cannot become leader, and the in-sync replicas have all its records."));
         Action step{.advice = text, .caveats = {caveat::Quoted{reason}}, .kind = StepSpec::Hold};
@@ -199,7 +189,7 @@ private:
             CORE_TEXT("core",
                       "If you cannot enlarge the volume, move %1 (%2) to another disk and leave a symlink. Do not "
                       "delete segments."),
-            {arg::text(namesOfDirs(replicas.words)), arg::fileSize(replicas.bytes)});
+            {arg::text(namesPhrase(replicas.words)), arg::fileSize(replicas.bytes)});
         const Text place =
             sentence(CORE_TEXT("core", "OTHER_DISK is the absolute path of a folder there, outside log.dirs."));
         return withCommand({.advice = text, .caveats = {caveat::Quoted{place}}}, move);
@@ -263,7 +253,7 @@ private:
                     "core",
                     "If you cannot enlarge the volume, first reassign %1 away from broker %2. For that, start the "
                     "other brokers that are stopped."),
-                {arg::text(namesOfDirs(dirs)), node}),
+                {arg::text(namesPhrase(dirs)), node}),
             .caveats = {caveat::Quoted{later}},
             .kind = StepSpec::Start};
         setCommand(reassign, Command("echo %1 > reassign.json && kafka-reassign-partitions.sh --bootstrap-server "

@@ -1,12 +1,3 @@
-// The facts read these members of other types:
-//
-//   Finding::stepsFrom        the texts of the catalogue that have the finding's steps; null if it has none
-//   Finding::inferred         the finding is likely, but the files do not prove it
-//   Verdict::complete         the check has read all that it had to, and no question is open
-//   ReplicaNeeds              `fills` are the offsets that a replica can get from another, `lost` those that none has
-//   RepairCandidate           one occurrence of an incident, with what the rehearsal found: `resolved` if the offered
-//                             repairs end it
-//
 // The rules that ask for these facts are in step_rules.cpp. A name in quotes below is that of a rule there.
 
 #include "core/steps/rules/step_facts.h"

@@ -274,13 +274,13 @@ Actions give::advice(const IncidentFacts& incident)
 
     const bool lacksRecords = fix.severity == Severity::Loss && fix.has(Trait::Replicas | Trait::MissingRecords);
     if (lacksRecords && step.command.empty()) { // a command is for one partition, and the next check has the others
-        caveat::SameForOthers others;
+        std::set<std::string> others;
         for (const Finding* const each : incident.fixes()) {
-            others.partitions.insert(lastName(each->partition()));
+            others.insert(lastName(each->partition()));
         }
-        others.partitions.erase(lastName(fix.partition()));
-        if (!others.partitions.empty()) {
-            step.caveats.emplace_back(std::move(others));
+        others.erase(lastName(fix.partition()));
+        if (!others.empty()) {
+            step.caveats.emplace_back(caveat::kSameForOthers.with({arg::text(partitionDirsPhrase(others))}));
         }
     }
     return {std::move(step)};

@@ -168,6 +168,9 @@ Actions withAdditions(const IncidentFacts& incident, const Actions& ofRule)
     // No command is offered for such a loss, so a user who has confirmed it would get the same advice for ever.
     const auto asksForCopy = [](const Action& step) { return step.quotesFix || step.what.is<act::LookForCopy>(); };
     const auto advice = std::ranges::find_if(steps, asksForCopy);
+    if (advice != steps.end()) {
+        nameSetAsideDirs(*advice, incident);
+    }
     if (advice != steps.end() && incident.isLossForUserToConfirm()) {
         noteWayToGiveUp(*advice, incident.ofCase(), incident.fix());
     }
@@ -177,7 +180,8 @@ Actions withAdditions(const IncidentFacts& incident, const Actions& ofRule)
     steps = joinedActions({steps, give::stepsForClient(incident)});
     for (Action& step : steps) {
         step.needsCluster = step.needsCluster || needsCluster;
-        if (step.partition.empty()) {
+        const auto* const look = step.what.as<act::LookForCopy>();
+        if (step.partition.empty() && (look == nullptr || look->partitions.size() == 1)) {
             step.partition = incident.fix().partition();
         }
     }

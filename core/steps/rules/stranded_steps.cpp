@@ -9,6 +9,7 @@
 #include "core/health/replicas/stranded_records.h"
 #include "core/health/replicas/unique_records.h"
 #include "core/steps/command_lines/new_log_dirs.h"
+#include "core/steps/procedure/loss_words.h"
 #include "core/steps/procedure/wording.h"
 #include "core/steps/rules/step_parts.h"
 
@@ -129,12 +130,7 @@ private:
     static Action produceAgain()
     {
         const Text later = sentence(CORE_TEXT("core", "Then leave the unused directory out of later checks."));
-        return {.advice = sentence(CORE_TEXT(
-                    "core",
-                    "Unless that was done already, produce the exported records again, except aborted records and "
-                    "transaction markers. They get new offsets, and so replace any newer values of the same keys.")),
-                .caveats = {caveat::Quoted{later}},
-                .needsCluster = true};
+        return {.what = act::kProduceAgain, .caveats = {caveat::Quoted{later}}, .needsCluster = true};
     }
 
     bool mayHavePeers(std::size_t logDir) const

@@ -12,6 +12,7 @@
 #include "core/health/model/step_command.h"
 #include "core/health/replicas/replica_phrases.h"
 #include "core/health/replicas/stray_records.h"
+#include "core/steps/procedure/loss_words.h"
 #include "core/steps/procedure/wording.h"
 #include "core/steps/rules/leftover_steps.h"
 #include "core/steps/rules/step_parts.h"
@@ -144,10 +145,7 @@ Actions give::serveStrayRecords(const IncidentFacts& incident)
 
     steps.push_back({.kind = StepSpec::Check});
     if (hasExports) {
-        const Text text = sentence(CORE_TEXT(
-            "core", "Unless that was done already, produce the exported records again, except aborted records and "
-                    "transaction markers. They get new offsets, and so replace any newer values of the same keys."));
-        steps.push_back({.advice = text, .needsCluster = true});
+        steps.push_back({.what = act::kProduceAgain, .needsCluster = true});
     }
     return steps;
 }

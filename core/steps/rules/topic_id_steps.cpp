@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/kafka_names.h"
 #include "core/base/paragraph.h"
 #include "core/health/log_answers/same_event.h"
 #include "core/health/replicas/replica_phrases.h"
@@ -16,18 +17,14 @@ Actions give::adoptNewTopicId(const IncidentFacts& incident)
     const CaseFacts& ofCase = incident.ofCase();
     const std::vector<Action::Removal> replicas = partitionDirsOf(incident);
     std::set<std::string> topics;
-    std::map<std::size_t, std::vector<std::string>> pathsByLogDir;
+    Command move;
     bool mayHavePeers = false;
     for (const auto& [logDir, dir] : replicas) {
         topics.insert(parsePartitionDirName(dir).value_or(PartitionDirName{.topic = dir}).topic);
-        pathsByLogDir[logDir].push_back(joinPath(ofCase.commands().pathOfLogDir(logDir), dir));
+        const std::string path = joinPath(ofCase.commands().pathOfLogDir(logDir), dir);
+        move.andThen(Command("mv %1 %2", {word::path(joinPath(path, kPartitionMetadataFile)),
+                                          word::path(joinPath(path, kOldTopicIdFile))}));
         mayHavePeers = mayHavePeers || hasOtherReplica(ofCase.subject(), logDir, dir) != Tri::No;
-    }
-
-    Command move;
-    for (const auto& [logDir, paths] : pathsByLogDir) {
-        move.andThen(Command(R"(for d in %1; do mv "$d/partition.metadata" "$d"/%2; done)",
-                             {word::paths(paths), word::value(kOldTopicIdFile)}));
     }
 
     const Text ask =

@@ -180,7 +180,7 @@ private:
 
     Start leftToUser(const BrokerIndexes& held) const
     {
-        const Action decision{.what = act::LeaveStartToUser{},
+        const Action decision{.what = act::kLeaveStartToUser,
                               .caveats = {caveat::Quoted{proofOf(held.front()).afterSteps.reason()}},
                               .kind = StepSpec::Hold,
                               .rehearsed = true,
@@ -221,7 +221,8 @@ private:
             const bool hasRepair =
                 std::ranges::any_of(done_, [](const Action& each) { return each.repair != nullptr; });
             const bool hasPeers = before_.places[broker].hasPeers && !proofOf(broker).hasNoPeers;
-            preview.caveats.emplace_back(caveat::SkipOnlyStart{.needsRepairs = hasRepair && hasPeers});
+            preview.caveats.emplace_back(hasRepair && hasPeers ? caveat::kSkipStartAfterFailedRepair
+                                                               : caveat::kSkipOnlyStart);
         }
         for (const Action& action : done_) {
             if (const Command& place = commandOfStep(action); place.isSeglens("place") && place.has("--adopt")) {

@@ -272,7 +272,7 @@ private:
         }
 
         if (!isLast) {
-            const Action start{.what = act::StartAndAwaitIsr{},
+            const Action start{.what = act::kStartAndAwaitIsr,
                                .kind = StepSpec::Start,
                                .startsBroker = true,
                                .brokers = turn,
@@ -293,7 +293,7 @@ private:
             const auto inAnyTurn = std::ranges::count_if(action.brokers, isInAnyTurn);
             const auto inThisTurn = std::ranges::count_if(action.brokers, isInThisTurn);
             if (slot == Slot::Repair && inThisTurn < inAnyTurn) {
-                action.caveats.insert(action.caveats.begin(), caveat::OnlyStoppedBrokers);
+                action.caveats.insert(action.caveats.begin(), caveat::kOnlyStoppedBrokers);
                 std::erase_if(action.brokers, std::not_fn(isInThisTurn));
             }
             if (inAnyTurn == 0 ? takesUnassigned : inThisTurn > 0) {
@@ -329,7 +329,7 @@ private:
         for (Action& advice : slots_[Slot::Restart]) {
             advice.needsCluster = haveBrokersStarted;
             if (haveBrokersStarted && advice.startsBroker) {
-                advice.caveats.insert(advice.caveats.begin(), caveat::IfProblemRemains);
+                advice.caveats.insert(advice.caveats.begin(), caveat::kIfProblemRemains);
             }
             sorted_.push_back({Slot::Restart, advice});
         }

@@ -41,7 +41,7 @@ void withholdUnsafeAdvice(Actions& steps)
     };
     steps.erase(std::remove_if(firstUnsafe, steps.end(), isAdvice), steps.end());
 
-    steps.push_back({.what = act::CheckForWithheldAdvice, .needsCluster = true, .role = StepRole::WithheldAdvice});
+    steps.push_back({.what = act::kCheckForWithheldAdvice, .needsCluster = true, .role = StepRole::WithheldAdvice});
 }
 
 } // namespace

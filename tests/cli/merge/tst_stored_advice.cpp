@@ -81,6 +81,23 @@ private Q_SLOTS:
         QCOMPARE(forgedStepsOf("case"), "");
     }
 
+    void noForgedNameGetsIntoTheWordsOfARepair()
+    {
+        const StepBench bench;
+        copyTree(sourceDir() + std::string("/resources/demo"), "case");
+        QCOMPARE(
+            std::system("echo x > case/recovery-point-offset-checkpoint && truncate -s 9 case/orders-0/*1178.index"),
+            0);
+        const std::vector<Json> genuine = bench.run("check --jsonl case").jsonLines();
+        for (const char* const key : {"dir", "file", "lineOf"}) {
+            std::vector<Json> result = genuine;
+            std::ranges::for_each(result, [&](Json& line) { forge(line, {key}, /*keepsText=*/false); });
+            for (const Json& step : stepsOfMerge(result)) {
+                QVERIFY2(!mentions(step.at("text").dump() + step.at("note").dump(), "MARK"), step.dump().c_str());
+            }
+        }
+    }
+
     void norIntoTheResetOfAGroup()
     {
         const StepBench bench;

@@ -238,7 +238,7 @@ private Q_SLOTS:
             for (const std::string& command : commandsWith("", stepsOf("case"))) {
                 if (command.starts_with("seglens repair ")) {
                     QVERIFY(succeeds(fmt::format("'{}'/bin/{} --yes", test::buildDir(), command)));
-                } else if (command.starts_with("for ")) {
+                } else if (command.starts_with("mv -n ")) {
                     QVERIFY(succeeds(command));
                 }
             }

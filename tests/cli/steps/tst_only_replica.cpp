@@ -73,9 +73,10 @@ private Q_SLOTS:
         copyTree(sourceDir() + "/resources/demo", "inferred");
         QCOMPARE(std::system("rm inferred/orders-0/*1178.* inferred/prices-0/*.log"), 0);
 
-        // Each partition has its own choice between a backup and the loss.
+        // Both partitions share one choice between a backup and the loss.
         const std::string text = run("check inferred").out;
-        QCOMPARE(QString::fromStdString(text).count(u"b. If there is no copy, accept the loss."), 2);
+        QCOMPARE(QString::fromStdString(text).count(u"b. If there is no copy, accept the loss."), 1);
+        QVERIFY2(mentions(text, "--partition orders-0 --partition prices-0 --replica COPY"), text.c_str());
         QCOMPARE(followRepairs(stepsOf("inferred")), "");
         QVERIFY2(problems("inferred").empty(), stepsOf("inferred").dump().c_str());
     }
@@ -92,6 +93,28 @@ private Q_SLOTS:
         QCOMPARE(run("preview jbod --json").json().at("startPermission").at("state"), "safe");
         const std::string report = run("report jbod -o -").out;
         QVERIFY2(mentions(report, "7,400 records are permanently lost"), report.c_str());
+    }
+
+    void theLookForSuchPartitionsHoldsTheStartOnTheHostsToo()
+    {
+        copyTree(fixture("account/jbod-first-disk-replaced") + "/jbod-first-disk-replaced", "sent");
+        QCOMPARE(std::system("tar -cf sent.tar sent"), 0);
+        const Json steps = stepsOf("sent.tar");
+        const auto isHold = [](const Json& step) {
+            return step.at("kind") == "hold" && mentions(step.at("text").dump(), "solo-0");
+        };
+        QVERIFY2(std::ranges::any_of(steps, isHold) && mentions(steps.dump(), "--accept-loss"), steps.dump(1).c_str());
+    }
+
+    void aDirectoryThatWasSetAsideIsNamed()
+    {
+        for (const std::string ending : {"-delete", "-future"}) {
+            const std::string copy = "aside" + ending;
+            const std::string name = "orders-0.0123456789abcdef0123456789abcdef" + ending;
+            copyTree(sourceDir() + "/resources/demo", copy);
+            std::filesystem::rename(std::filesystem::path(copy) / "orders-0", std::filesystem::path(copy) / name);
+            QVERIFY2(mentions(stepsOf(copy).dump(), name + " has records of orders-0"), stepsOf(copy).dump(1).c_str());
+        }
     }
 
     void theCommandForTheHostReadsTheServerLogThatCountsThem()

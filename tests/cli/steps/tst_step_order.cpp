@@ -197,7 +197,7 @@ private Q_SLOTS:
         const auto steps = [](bool hasProgram, core::Addressee addressee) {
             const core::Origin origin{.user = "kafka", .logDirs = {"/srv/data"}, .hasProgram = hasProgram};
             const core::Action check =
-                core::withCommand({.what = core::act::CheckWholeHost{}},
+                core::withCommand({.what = core::act::kCheckWholeHost},
                                   core::atOrigin(origin, core::Command("seglens report /srv/data")));
             return core::renderSteps({.closing = {check, check}}, addressee);
         };

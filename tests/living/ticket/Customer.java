@@ -9,7 +9,7 @@ import org.apache.kafka.common.TopicPartition;
  * No broker is started unless a sentence says so.
  */
 final class Customer {
-    // As in the first mail of getting-the-files.md.
+    // As in the first mail of ticket.md.
     private static final String COLLECT = Host.AS_BROKER + "sh -s -- /srv/server.properties /srv/logs < seglens-collect";
     private static final String PROGRAM = Host.AS_BROKER + "/srv/seglens/seglens ";
 
@@ -176,9 +176,6 @@ final class Customer {
                 continue;
             }
             Support.say("%s", step.text());
-            if (step.text().startsWith("Go on only if there was nothing to rescue") && secondTerminal != null) {
-                return;
-            }
             Support.require(!step.text().contains("Ask for "), "this step is for the engineer");
             Support.require(!step.text().contains("has no steps"), "silence is taken for the permission to start");
 
@@ -201,6 +198,9 @@ final class Customer {
             }
 
             putAsideFilesOf(step);
+            if (step.text().contains("there was nothing to rescue") && secondTerminal != null) {
+                return;
+            }
             if (step.text().startsWith("Follow the steps of that report")) {
                 followOwnReport();
             }

@@ -516,7 +516,7 @@ private Q_SLOTS:
         QVERIFY(stepsSay(answer, "on purpose") && stepsSay(answer, "only copy"));
         QCOMPARE(problemsOf(answerAbout("data server.log")), "degraded logged-error");
 
-        QCOMPARE(std::system(commandStartingWith(answer, "for ").c_str()), 0);
+        QCOMPARE(std::system(commandStartingWith(answer, "mv ").c_str()), 0);
         QVERIFY(!fs::exists("data/orders-2/partition.metadata") && fs::exists("data/payments-0/partition.metadata"));
         QVERIFY(!mentions(problemsOf(answerAbout(".")), "logged-error"));
     }
