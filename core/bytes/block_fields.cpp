@@ -8,7 +8,7 @@
 #include "core/format/batch_layout.h"
 #include "core/format/field_builder.h"
 #include "core/payload/record_sentence.h"
-#include "core/query/shown_content.h"
+#include "core/query/serde_guess.h"
 #include "core/schema/value_format.h"
 
 namespace core {
@@ -198,7 +198,7 @@ void showAsInRecordList(ByteField& leaf, const DecodableRecord& of)
     const Decoding decoding = of.decoder.schemas().appendJson(json, of.record, partOfField(field));
     std::optional<std::string> shown;
     if (decoding.state == Decoding::State::Plain) {
-        shown = previewWithGuesses(of.origin.subspan(field.pos, field.length), partOfField(field));
+        shown = markedGuess(of.origin.subspan(field.pos, field.length), partOfField(field));
     } else if (decoding.hasValue()) {
         shown = std::move(json);
     }

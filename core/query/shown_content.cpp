@@ -142,11 +142,6 @@ std::optional<std::string> plainPreview(Bytes stored, RecordPart part)
     return number ? std::optional(std::to_string(*number)) : std::nullopt;
 }
 
-std::optional<std::string> previewWithGuesses(Bytes stored, RecordPart part)
-{
-    return markedGuess(stored, part);
-}
-
 bool ShownContent::mayBeInternal(const Record& record) const
 {
     if (decoder_.isInternal() || decoder_.neverDecodes()) {

@@ -12,10 +12,8 @@
 namespace core {
 
 /// What a row shows instead of a key or value that is not decoded: the number which Kafka's LongSerializer or
-/// IntegerSerializer wrote. Nothing for other bytes.
+/// IntegerSerializer wrote. Nothing for other bytes. The window and a terminal get markedGuess() instead.
 std::optional<std::string> plainPreview(Bytes stored, RecordPart part);
-/// The same for the window and a terminal, which get more guesses, each with its mark (serde_guess.h).
-std::optional<std::string> previewWithGuesses(Bytes stored, RecordPart part);
 
 /// Whether the pattern matches the number or the time in a header that readKnownHeader() knows. A pattern with an
 /// equals sign may also match NAME=NUMBER.

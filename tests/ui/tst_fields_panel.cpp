@@ -150,6 +150,7 @@ private Q_SLOTS:
     void formatFieldsStayOpen();
     void jsonIsLinkedToItsBytes();
     void connectsPayloadIsOpenAndItsSchemaClosed();
+    void aConvertedValueHasTheStoredOneAndItsType();
     void aFieldBecomesAFilterOrAColumn();
     void aHugeValueIsShortened();
     void addressesSwitchToHexadecimal();
@@ -315,6 +316,30 @@ void TestFieldsPanel::connectsPayloadIsOpenAndItsSchemaClosed()
     QVERIFY(shown.goTo(2000));
     QTRY_VERIFY(shown.isOpen(u"value/payload"_s));
     QVERIFY(shown.row(u"value/schema"_s).isValid() && !shown.isOpen(u"value/schema"_s));
+}
+
+void TestFieldsPanel::aConvertedValueHasTheStoredOneAndItsType()
+{
+    const std::string value = R"({"schema":{"type":"struct","name":"shop.Order","fields":[{"field":"total",)"
+                              R"("name":"org.apache.kafka.connect.data.Decimal","parameters":{"scale":"2"}}]},)"
+                              R"("payload":{"total":"Kqk="}})";
+    const test::BuiltHeader partition{"kafka_dlt-original-partition", std::string("\0\0\0\3", 4)};
+    test::PartitionBuilder built("orders", 3);
+    built.segment(2000).batch({.records = {{"k", value, 1'700'000'000'000, {}, {partition}}}});
+    Shown shown(built.files());
+    QVERIFY(shown.goTo(2000));
+    QTRY_COMPARE(shown.valueOf(u"value/schema"_s), u"shop.Order"_s);
+
+    const auto cellsOf = [&shown](const QString& path) {
+        const QModelIndex row = shown.row(path);
+        return QStringList{shown.valueOf(path), shown.model().rowAt(row)->stored, shown.text(row, FieldTreeModel::Bytes)};
+    };
+    QCOMPARE(cellsOf(u"value/payload/total"_s).join(u'|'), u"109.21|\"Kqk=\"|Decimal, scale 2"_s);
+    QCOMPARE(cellsOf(u"headers/kafka_dlt-original-partition"_s).join(u'|'), u"3|00 00 00 03|int32"_s);
+
+    QSignalSpy filters(&shown.opened.pages, &ui::Pages::filterRequested);
+    shown.chooseInMenu(u"headers/kafka_dlt-original-partition"_s, u"Use as Filter"_s);
+    QCOMPARE(filters.value(0).value(0).toString(), u"kafka_dlt-original-partition: 3"_s);
 }
 
 void TestFieldsPanel::aFieldBecomesAFilterOrAColumn()

@@ -57,6 +57,15 @@ private Q_SLOTS:
         QCOMPARE(textOf(rowOf("k", envelope, ui::PayloadForm::Json).value), u"id: 7");
         QCOMPARE(textOf(rowOf("k", envelope, ui::PayloadForm::Text).value).toStdString(), envelope);
     }
+
+    void aChangeEventShowsItsOperationAndItsRow()
+    {
+        const std::string key = R"({"schema":{},"payload":{"id":7}})";
+        const std::string event = R"({"schema":{},"payload":{"before":null,"after":{"id":7,"status":"NEW"},"op":"c"}})";
+        const ui::ListRow row = rowOf(key, event, ui::PayloadForm::Json);
+        QCOMPARE(textOf(row.key), u"{\"id\":7}");
+        QCOMPARE(textOf(row.value), u"op: c  status: NEW");
+    }
 };
 
 QTEST_MAIN(TestRowPreviews)

@@ -185,7 +185,9 @@ void FieldsPanel::copy()
 
     // Copy the first of these that is complete: the decoded content, the stored bytes as text, or the text of the cell.
     const bool isDecodedPayload = row->payload != nullptr && row->payload->tree.root;
-    if (const core::ValueField* const decoded = isDecodedPayload ? &*row->payload->tree.root : row->content) {
+    const core::ValueField* const decoded = isDecodedPayload ? &*row->payload->tree.root : row->content;
+    // With converted fields, Connect's envelope would contradict its own schema.
+    if (decoded != nullptr && !(isDecodedPayload && row->payload->tree.isConnectEnvelope)) {
         const std::optional<std::string> whole =
             decoded->isContainer() ? core::jsonOfValueField(*decoded) : contentOfRow(*row);
         if (whole) {

@@ -12,6 +12,37 @@
 
 namespace ui {
 
+namespace {
+
+struct ConvertedTexts {
+    QString shown;
+    QString stored;
+    QString type;
+};
+
+/// Draws the stored value and then the type, as far as the converted value leaves room for them.
+void drawConversion(QPainter& painter, QRect area, const QFont& font, const ConvertedTexts& texts)
+{
+    constexpr int kAlignedCharacters = 10; // of a date, so that most stored values stand in one column
+    constexpr int kFewestCharacters = 5;   // fewer would say nothing
+    const QFontMetrics metrics(font);
+    const int character = metrics.horizontalAdvance(u'0');
+    const QColor ink = Tints::current().color(Tint::Text2);
+    const auto drawAndPass = [&](const QString& text, const QFont& textFont, Qt::Alignment alignment) {
+        if (area.width() >= kFewestCharacters * character) {
+            drawElided(&painter, area, text, textFont, ink, alignment);
+        }
+        area.setLeft(area.left() + QFontMetrics(textFont).horizontalAdvance(text) + character);
+    };
+
+    area.setLeft(area.left() + std::max(metrics.horizontalAdvance(texts.shown), kAlignedCharacters * character) +
+                 2 * character);
+    drawAndPass(texts.stored, font, Qt::AlignLeft);
+    drawAndPass(texts.type, smallFont(), Qt::AlignRight);
+}
+
+} // namespace
+
 void FieldDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const
 {
     const auto* const model = qobject_cast<const FieldTreeModel*>(index.model());
@@ -30,10 +61,11 @@ void FieldDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
 
     const std::optional<MarkedText> flipped = model->flippedValue(index);
     const bool isMatch = model->isMatched(index) && !cell.text.isEmpty();
-    const QString position = index.column() == FieldTreeModel::Value
-                                 ? index.siblingAtColumn(FieldTreeModel::Bytes).data().toString()
-                                 : QString();
-    if (!flipped && !isMatch && position.isEmpty()) {
+    // At the right stands the position of a field of Kafka's format, or the type of a converted one.
+    const QString remark = index.column() == FieldTreeModel::Value
+                               ? index.siblingAtColumn(FieldTreeModel::Bytes).data().toString()
+                               : QString();
+    if (!flipped && !isMatch && remark.isEmpty()) {
         style->drawControl(QStyle::CE_ItemViewItem, &cell, painter, cell.widget);
         return;
     }
@@ -46,9 +78,12 @@ void FieldDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
 
     const QColor ink = cell.palette.color(QPalette::Text);
     painter->save();
-    if (!position.isEmpty()) {
-        drawElided(painter, area, position, smallFont(), Tints::current().color(Tint::Text2), Qt::AlignRight);
-        area.setRight(area.right() - QFontMetrics(smallFont()).horizontalAdvance(position) - margin);
+    const QString& stored = model->rowAt(index)->stored;
+    if (!stored.isEmpty()) {
+        drawConversion(*painter, area, cell.font, {.shown = text, .stored = stored, .type = remark});
+    } else if (!remark.isEmpty()) {
+        drawElided(painter, area, remark, smallFont(), Tints::current().color(Tint::Text2), Qt::AlignRight);
+        area.setRight(area.right() - QFontMetrics(smallFont()).horizontalAdvance(remark) - margin);
     }
     if (isMatch) {
         const int width = std::min(area.width(), QFontMetrics(cell.font).horizontalAdvance(text));

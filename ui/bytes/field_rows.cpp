@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/query/match_finder.h"
+#include "core/schema/known_headers.h"
 #include "ui/document/file_marks.h"
 #include "ui/document/record_content.h"
 #include "ui/document/unit_path.h"
@@ -52,11 +53,54 @@ core::RecordField stepInto(core::RecordField parent, const std::string& name)
     return parent;
 }
 
-/// Kafka Connect's JsonConverter writes {"schema":...,"payload":...}.
-bool isConnectEnvelope(const core::ValueField& root)
+std::optional<core::KnownHeader> knownHeaderOf(const core::Field& header)
 {
-    return root.childCount == 2 && root.children.size() == 2 && root.children.front().name == "schema" &&
-           root.children.back().name == "payload";
+    const std::string* const name = storedBytesOf(childNamed(header, "headerKey"));
+    const std::string* const value = storedBytesOf(childNamed(header, "headerValue"));
+    if (name == nullptr || value == nullptr) {
+        return std::nullopt;
+    }
+    return core::readKnownHeader({core::textAsBytes(*name), core::textAsBytes(*value)});
+}
+
+FieldRow* contentRowNamed(FieldRow& parent, std::string_view name)
+{
+    const auto found = std::ranges::find_if(
+        parent.children, [name](const FieldRow& row) { return row.content != nullptr && row.content->name == name; });
+    return found == parent.children.end() ? nullptr : &*found;
+}
+
+/// The schema is the same in every record, and would hide the payload. So would most of Debezium's change event hide
+/// the row that has changed.
+void foldConnectEnvelope(FieldRow& envelope)
+{
+    if (FieldRow* const schema = contentRowNamed(envelope, "schema")) {
+        schema->isOpenAtFirst = false;
+        if (const FieldRow* const name = contentRowNamed(*schema, "name")) {
+            schema->summary = fieldCellText(name->content->text);
+        }
+    }
+
+    FieldRow* const payload = contentRowNamed(envelope, "payload");
+    if (payload == nullptr) {
+        return;
+    }
+    payload->isOpenAtFirst = true;
+    FieldRow* const before = contentRowNamed(*payload, "before");
+    FieldRow* const after = contentRowNamed(*payload, "after");
+    if (before != nullptr && after != nullptr) {
+        const FieldRow* const changed = after->children.empty() ? before : after;
+        for (FieldRow& member : payload->children) {
+            member.isOpenAtFirst = &member == changed;
+        }
+    }
+
+    // A key has room in one line.
+    if (envelope.payload->part == core::RecordField::Part::Key) {
+        envelope.summary.reset();
+        envelope.content = payload->content;
+        envelope.isOpenAtFirst = false;
+    }
 }
 
 void addContentRows(FieldRow& parent, const core::ValueField& container, int depth)
@@ -66,7 +110,9 @@ void addContentRows(FieldRow& parent, const core::ValueField& container, int dep
                      .content = &child,
                      .span = {child.pos, child.length},
                      .inStream = parent.inStream,
-                     .name = child.name.empty() ? QStringLiteral("\"\"") : fieldCellText(child.name)};
+                     .name = child.name.empty() ? QStringLiteral("\"\"") : fieldCellText(child.name),
+                     .stored = fieldCellText(child.stored),
+                     .storedType = QString::fromStdString(child.storedType)};
         if (parent.named && child.name.size() <= kLongestNameInPath) {
             row.named = stepInto(*parent.named, child.name);
         }
@@ -116,12 +162,13 @@ FieldRow payloadRow(const RecordContent& record, const PayloadContent& payload, 
         row.summary = FieldRowText::tr("%1, %Ln byte(s)", nullptr, pluralCount(field->length))
                           .arg(localized(payload.tree.format));
         addContentRows(row, *root, 0);
-        if (isConnectEnvelope(*root)) { // the schema is the same in every record, and would hide the payload
-            row.children.front().isOpenAtFirst = false;
-            row.children.back().isOpenAtFirst = true;
+        if (payload.tree.isConnectEnvelope) {
+            foldConnectEnvelope(row);
         }
     } else if (root) {
         row.content = &*root;
+        // Without the name of its format, decompressed text would pass for the stored bytes.
+        row.storedType = root->length == 0 ? localized(payload.tree.format) : QString();
     }
     return row;
 }
@@ -141,6 +188,11 @@ FieldRow headersRow(const core::Field& headers, std::uint64_t origin, bool inStr
         header.name = fieldCellText(*name);
         header.summary = value != nullptr ? fieldValueText(*value) : QStringLiteral("null");
         header.named = core::RecordField{.part = core::RecordField::Part::Header, .path = {*name}};
+        if (const std::optional<core::KnownHeader> known = knownHeaderOf(*header.field)) {
+            header.summary = known->time.empty() ? formatOffset(known->number) : QString::fromStdString(known->time);
+            header.stored = payloadText(core::textAsBytes(*storedBytesOf(value)), PayloadForm::Hex);
+            header.storedType = QString::fromStdString(std::string(known->type));
+        }
     }
     return row;
 }
@@ -294,6 +346,22 @@ void addMatchedText(std::vector<ByteSpan>& spans, const core::MatchFinder& finde
     }
 }
 
+void addMatchedHeader(std::vector<ByteSpan>& spans, const core::MatchFinder& finder, const core::Field& header)
+{
+    const std::string* const name = storedBytesOf(childNamed(header, "headerKey"));
+    if (name == nullptr) {
+        return;
+    }
+    const core::RecordField named{.part = core::RecordField::Part::Header, .path = {*name}};
+    const core::Field* const value = childNamed(header, "headerValue");
+    const std::optional<core::KnownHeader> known = knownHeaderOf(header);
+    if (!known) {
+        addMatchedText(spans, finder, named, value);
+    } else if (finder.matchesField(named, known->text()) || !finder.findText(named.part, known->text()).empty()) {
+        spans.push_back({value->pos, value->length});
+    }
+}
+
 void addMatchedFields(std::vector<ByteSpan>& spans, const core::MatchFinder& finder, core::RecordField& named,
                       const core::ValueField& field)
 {
@@ -342,6 +410,9 @@ std::optional<std::string> contentOfRow(const FieldRow& row)
     }
 
     const bool isHeader = row.named && row.named->part == core::RecordField::Part::Header;
+    if (const std::optional<core::KnownHeader> known = isHeader ? knownHeaderOf(*row.field) : std::nullopt) {
+        return known->text();
+    }
     const core::Field* const field = isHeader ? childNamed(*row.field, "headerValue") : row.field;
     const std::string* const bytes = storedBytesOf(field);
     return bytes != nullptr && bytes->size() == field->length ? std::optional(*bytes) : std::nullopt;
@@ -349,7 +420,8 @@ std::optional<std::string> contentOfRow(const FieldRow& row)
 
 QString valueFieldText(const core::ValueField& field)
 {
-    if (field.kind == ValueKind::String) {
+    const bool isConverted = !field.storedType.empty();
+    if (field.kind == ValueKind::String && !isConverted) {
         return u'"' + fieldCellText(field.text) + u'"';
     }
     if (field.kind == ValueKind::Array) {
@@ -393,10 +465,7 @@ std::vector<ByteSpan> matchedSpans(const Unit& unit, const core::MatchFinder& fi
 
     if (const core::Field* const headers = childNamed(record.record, "headers")) {
         for (const core::Field& header : headers->children) {
-            if (const std::string* const name = storedBytesOf(childNamed(header, "headerKey"))) {
-                addMatchedText(spans, finder, {.part = core::RecordField::Part::Header, .path = {*name}},
-                               childNamed(header, "headerValue"));
-            }
+            addMatchedHeader(spans, finder, header);
         }
     }
     return spans;

@@ -44,6 +44,8 @@ struct FieldRow {
     std::uint64_t origin = 0;                    // what the shown position is relative to
     QString name = {};                           // empty: that of `field` or `content`
     std::optional<QString> summary = {};         // in place of the value
+    QString stored = {};                         // beside a value that is converted
+    QString storedType = {};                     // likewise
     std::optional<Look> look = {};               // in place of the colour of its kind
     std::optional<core::RecordField> named = {}; // how filters and columns know it
     bool isOpenAtFirst = false;

@@ -48,7 +48,7 @@ QFont fontOfCell(const FieldRow& row, int column)
 
 QString spanTextOfRow(const FieldRow& row)
 {
-    return row.role == FieldRow::Role::Format ? fieldSpanText(*row.field, row.origin) : QString();
+    return row.role == FieldRow::Role::Format ? fieldSpanText(*row.field, row.origin) : row.storedType;
 }
 
 } // namespace
@@ -224,8 +224,11 @@ std::optional<Look> FieldTreeModel::faultOf(const FieldRow& row) const
 
 QString FieldTreeModel::valueText(const FieldRow& row) const
 {
-    if (row.summary || row.field == nullptr || row.content != nullptr) {
-        return row.content != nullptr ? valueFieldText(*row.content) : row.summary.value_or(QString());
+    if (row.summary) {
+        return *row.summary;
+    }
+    if (row.field == nullptr || row.content != nullptr) {
+        return row.content != nullptr ? valueFieldText(*row.content) : QString();
     }
     // A flipped bit is marked in the stored bytes.
     if (row.payload != nullptr && row.payload->guess && !raw_ && !hasFlip(row)) {
@@ -295,7 +298,7 @@ QVariant FieldTreeModel::valueColour(const FieldRow& row) const
             row.field != nullptr && row.field->spec == &core::partSpec(core::DamagePart::Kind::Unreadable);
         return tints.foreground(lookOf(isUnreadable ? core::Harm::Unreadable : core::Harm::Corrupt));
     }
-    if (row.content != nullptr && row.content->kind == core::ValueField::Kind::String) {
+    if (row.content != nullptr && row.content->kind == core::ValueField::Kind::String && row.stored.isEmpty()) {
         return tints.foreground(Look::Ok);
     }
     if (row.content != nullptr) {
@@ -330,6 +333,10 @@ QVariant FieldTreeModel::data(const QModelIndex& index, int role) const
     case Qt::BackgroundRole:
         return hovered_ == node ? QVariant(Tints::current().color(Tint::Hover)) : QVariant();
     case Qt::ToolTipRole:
+        if (index.column() == Value && !row.stored.isEmpty()) {
+            //: a converted value, what is stored, and its type
+            return literalToolTip(tr("%1, stored as %2 (%3)").arg(valueText(row), row.stored, row.storedType));
+        }
         if (index.column() == Value) {
             const QString note = row.role == FieldRow::Role::Format ? localized(row.field->note) : QString();
             return literalToolTip(note.isEmpty() ? valueText(row) : note);

@@ -14,7 +14,9 @@
 #include <array>
 
 #include "core/payload/record_sentence.h"
-#include "core/query/shown_content.h"
+#include "core/query/serde_guess.h"
+#include "core/schema/connect_json.h"
+#include "core/schema/known_headers.h"
 #include "core/segment/record_scan.h"
 
 namespace ui {
@@ -32,13 +34,15 @@ QString shortPreview(core::Bytes bytes, PayloadForm form)
 }
 
 /// A header matches by a condition on its value, or by searched text in its name, its value or "name=value".
-bool matchesHeader(const core::MatchFinder& finder, const core::RecordHeader& header)
+bool matchesHeader(const core::MatchFinder& finder, const core::RecordHeader& header,
+                   const std::optional<core::KnownHeader>& known)
 {
     if (!finder.looksIn(FieldPart::Header)) {
         return false;
     }
     const std::string name(core::textOf(header.key));
-    const std::string content(header.value ? core::textOf(*header.value) : "null");
+    const std::string stored(header.value ? core::textOf(*header.value) : "null");
+    const std::string content = known ? known->text() : stored;
     return finder.matchesField({.part = FieldPart::Header, .path = {name}}, content) ||
            std::ranges::any_of(std::array{name, content, name + '=' + content}, [&finder](const std::string& text) {
                return !finder.findText(FieldPart::Header, text).empty();
@@ -49,7 +53,8 @@ MarkedText headersPreview(const core::Record& record, const RowContent& content)
 {
     MarkedText shown;
     for (const core::RecordHeader& header : record.headers) {
-        const bool isMatch = matchesHeader(content.finder, header);
+        const auto known = content.form == PayloadForm::Json ? core::readKnownHeader(header) : std::nullopt;
+        const bool isMatch = matchesHeader(content.finder, header, known);
         // A full preview takes only one more header: the first that matches the filter.
         if (shown.text.size() > kHeadersPreviewLength && (!isMatch || !shown.matches.empty())) {
             shown.text += shown.text.endsWith(u", …") ? u"" : u", …";
@@ -60,7 +65,11 @@ MarkedText headersPreview(const core::Record& record, const RowContent& content)
         const qsizetype start = shown.text.size();
         shown.text += shortPreview(header.key, PayloadForm::Text) + QStringLiteral(": ");
         shown.names.emplace_back(start, shown.text.size());
-        shown.text += header.value ? shortPreview(*header.value, content.form) : QStringLiteral("null");
+        if (known) {
+            shown.text += QString::fromStdString(known->text());
+        } else {
+            shown.text += header.value ? shortPreview(*header.value, content.form) : QStringLiteral("null");
+        }
         if (isMatch) {
             shown.matches.emplace_back(start, shown.text.size());
         }
@@ -82,6 +91,18 @@ MarkedText fieldPreview(const core::RecordField& field, const core::Record& reco
         markSearchedText(shown, finder, field.part);
     }
     return shown;
+}
+
+/// A change event of Debezium is summed up, unless that would hide what the filter has matched.
+MarkedText previewOfConnectValue(core::Bytes payload, core::Bytes key, const RowContent& content)
+{
+    MarkedText whole = previewOfValue(payload, content.form, content.finder);
+    const std::optional<std::string> summary = core::summaryOfChangeEvent(core::textOf(payload), core::textOf(key));
+    if (!summary) {
+        return whole;
+    }
+    MarkedText brief = previewOfValue(core::textAsBytes(*summary), content.form, content.finder);
+    return brief.matches.empty() && !whole.matches.empty() ? std::move(whole) : std::move(brief);
 }
 
 void addContent(ListRow& row, const core::Record& record, const core::InternalDecoder& decoder,
@@ -108,28 +129,34 @@ void addContent(ListRow& row, const core::Record& record, const core::InternalDe
         return;
     }
 
-    std::string json; // of the part that was decoded last
-    const auto shownBytes = [&](core::RecordPart part, core::Bytes stored) -> core::Bytes {
-        json.clear();
+    bool isConnect = false; // the part that was decoded last
+    const auto shownBytes = [&](core::RecordPart part, core::Bytes stored, std::string& json) -> core::Bytes {
         const core::Decoding decoding = decodes ? decoder.schemas().appendJson(json, record, part) : core::Decoding();
+        isConnect = decoding.hasValue() && decoding.format == core::SchemaFormat::Connect;
         // `why` tells what went wrong with the schema. Only a Mismatch means that a deserializer would fail.
         if (!decoding.why.empty()) {
             row.meaning = decoding.why;
             row.mismatch = decoding.state == core::Decoding::State::Mismatch;
         }
         const bool isPlain = decodes && decoding.state == core::Decoding::State::Plain;
-        if (auto preview = isPlain ? core::previewWithGuesses(stored, part) : std::nullopt) {
+        if (auto preview = isPlain ? core::markedGuess(stored, part) : std::nullopt) {
             json = std::move(*preview);
             return std::as_bytes(std::span(json));
         }
         return decoding.hasValue() ? std::as_bytes(std::span(json)) : stored;
     };
+
+    std::string keyJson;
+    const core::Bytes key = record.key ? shownBytes(core::RecordPart::Key, *record.key, keyJson) : core::Bytes();
     if (record.key) {
-        row.key = MarkedText{.text = shortPreview(shownBytes(core::RecordPart::Key, *record.key), content.form)};
+        row.key = MarkedText{.text = shortPreview(key, content.form)};
         markSearchedText(*row.key, content.finder, FieldPart::Key);
     }
     if (record.value) {
-        row.value = previewOfValue(shownBytes(core::RecordPart::Value, *record.value), content.form, content.finder);
+        std::string valueJson;
+        const core::Bytes value = shownBytes(core::RecordPart::Value, *record.value, valueJson);
+        row.value = isConnect ? previewOfConnectValue(value, key, content)
+                              : previewOfValue(value, content.form, content.finder);
     }
 }
 

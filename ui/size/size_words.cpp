@@ -7,7 +7,7 @@
 #include <span>
 
 #include "core/base/escape.h"
-#include "core/query/shown_content.h"
+#include "core/query/serde_guess.h"
 #include "ui/look/payload_text.h"
 #include "ui/look/words.h"
 
@@ -65,7 +65,11 @@ QString keyText(const std::optional<core::KeptKey>& key)
     }
 
     const core::Bytes stored = std::as_bytes(std::span(key->bytes));
-    if (const auto preview = key->isCut ? std::nullopt : core::previewWithGuesses(stored, core::RecordPart::Key)) {
+    std::string json;
+    if (!key->isCut && core::SchemaDecoder().appendJson(json, {.key = stored}, core::RecordPart::Key).hasValue()) {
+        return payloadText(core::textAsBytes(json), PayloadForm::Text);
+    }
+    if (const auto preview = key->isCut ? std::nullopt : core::markedGuess(stored, core::RecordPart::Key)) {
         return payloadText(std::as_bytes(std::span(*preview)), PayloadForm::Text, false);
     }
 

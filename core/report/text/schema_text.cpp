@@ -9,6 +9,7 @@
 
 #include <array>
 
+#include "core/query/serde_guess.h"
 #include "core/query/shown_content.h"
 #include "core/report/text/append.h"
 #include "core/report/text/json_writer.h"
@@ -126,7 +127,9 @@ bool appendSchemaJson(std::string& out, const Record& record, const SchemaDecode
 
 void fillDecodedCells(Row& row, const Record& record, const SchemaDecoder& schemas, bool showsGuesses)
 {
-    const auto previewOf = showsGuesses ? previewWithGuesses : plainPreview;
+    const auto previewOf = [showsGuesses](Bytes stored, RecordPart part) {
+        return showsGuesses ? markedGuess(stored, part) : plainPreview(stored, part);
+    };
     for (const RecordPart part : {RecordPart::Key, RecordPart::Value}) {
         std::string& out = row.value();
         const Decoding decoding = schemas.appendJson(out, record, part);
