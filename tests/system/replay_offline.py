@@ -148,8 +148,9 @@ class Choice(WithFiles):
 
     def test_no_offset_is_sent_twice(self) -> None:
         replicas = lines(row(0, dir="one/a-0"), row(1, dir="one/a-0"), row(1, dir="two/a-0"))
-        self.assertIn("Choose one replica or segment with --only", self.refusal(replicas))
-        self.assertIn("gets 1 from a-0, offsets 1 to 1", self.replay(replicas, "--only", "two/a-0"))
+        self.assertIn("Choose one with --only LOGDIR/TOPIC", self.refusal(replicas))
+        for name in "two", "two/a", "two/a-0/":
+            self.assertIn("gets 1 from a-0, offsets 1 to 1", self.replay(replicas, "--only", name))
 
         overlap = lines(row(7), row(8), row(8, segment=8), row(9, segment=8))
         self.assertIn("from 00000000000000000008.log, after offset 8", self.refusal(overlap))

@@ -21,7 +21,9 @@ inline constexpr FindingText kOwnTailAdvice{
         {.text = CORE_TEXT(
              "core", "Start the stopped brokers. Until they have run, a check still reports the exported records."),
          .kind = StepSpec::Start},
-        {.text = CORE_TEXT("core", "Produce the exported records again if you still need them. They get new offsets."),
+        {.text = CORE_TEXT(
+             "core",
+             "Produce the exported records again with seglens-replay if you still need them. They get new offsets."),
          .kind = StepSpec::OnCluster}}};
 
 inline bool needsOnlyExport(const Finding& finding)

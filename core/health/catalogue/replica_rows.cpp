@@ -132,9 +132,10 @@ constexpr StepSpec kExportTail{
     .command = "seglens records {dirPath} --from {offset} --jsonl --payload base64 > {dir}-from-{offset}.jsonl",
     .kind = StepSpec::Export};
 constexpr StepSpec kProduceAgain{
-    .text = CORE_TEXT("core",
-                      "Once you have started the brokers, produce the exported records again if you still need them. "
-                      "They get new offsets. Until the brokers have run, a check still reports this problem."),
+    .text = CORE_TEXT(
+        "core",
+        "Once you have started the brokers, produce the exported records again with seglens-replay if you still need "
+        "them. They get new offsets. Until the brokers have run, a check still reports this problem."),
     .kind = StepSpec::OnCluster};
 
 constexpr const char* kWrittenWithAcksOne = CORE_TEXT(
@@ -149,7 +150,8 @@ constexpr StepSpec kTruncateExportedTail{
     .command = "seglens truncate {dirPath} --to-offset {offset}",
     .loses = CORE_TEXT("core", "The records that only {broker} has, starting at offset {offset}.")};
 constexpr StepSpec kProduceExported{
-    .text = CORE_TEXT("core", "Produce the exported records again if you still need them. They get new offsets."),
+    .text = CORE_TEXT(
+        "core", "Produce the exported records again with seglens-replay if you still need them. They get new offsets."),
     .kind = StepSpec::OnCluster};
 
 constexpr StepSpec kExportOverlap{
@@ -158,8 +160,8 @@ constexpr StepSpec kExportOverlap{
     .command = "seglens records {dirPath} --from {offset} --jsonl --payload base64 > {dir}-from-{offset}.jsonl",
     .kind = StepSpec::Export};
 constexpr StepSpec kProduceIntoCompactedTopic{
-    .text = CORE_TEXT("core", "If you still need the exported records, produce them again. They get new offsets, and "
-                              "so replace any newer values of the same keys."),
+    .text = CORE_TEXT("core", "If you still need the exported records, produce them again with seglens-replay. They "
+                              "get new offsets, and so replace any newer values of the same keys."),
     .kind = StepSpec::OnCluster};
 
 constexpr StepSpec kCorrectClock{

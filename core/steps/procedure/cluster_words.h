@@ -38,8 +38,9 @@ Text wordsOf(const CheckForAdvice& check, const Wording& wording);
 TextArg logsOfCluster(const std::set<std::string>& partitions);
 
 inline constexpr Saying kReturnOwnership{CORE_TEXT("core", "Give the files back to the broker's user.")};
-inline constexpr Saying kExportFromHost{CORE_TEXT(
-    "core", "Export the records of %1 that are readable, but unverified. A warning about corrupt data is expected.")};
+inline constexpr Saying kExportFromHost{
+    CORE_TEXT("core", "Export the records of %1 that are readable, but unverified, so that seglens-replay can produce "
+                      "them again. A warning about corrupt data is expected.")};
 inline constexpr Saying kSaveLeaders{CORE_TEXT("core", "Save the current leaders of all partitions.")};
 inline constexpr Saying kCopyLeadersToHosts{
     CORE_TEXT("core", "Copy the saved description of the topics to each host, as topics.txt.")};

@@ -36,8 +36,9 @@ struct AcceptMissingRecords {
 Text wordsOf(const AcceptMissingRecords& accept, const Wording& wording);
 
 inline constexpr Saying kProduceAgain{
-    CORE_TEXT("core", "Unless that was done already, produce the exported records again, except aborted records and "
-                      "transaction markers. They get new offsets, and so replace any newer values of the same keys.")};
+    CORE_TEXT("core", "Unless that was done already, produce the exported records again with seglens-replay, which "
+                      "leaves out aborted records and transaction markers. They get new offsets, and so replace any "
+                      "newer values of the same keys.")};
 
 // These groups have committed offsets that an accepted loss leaves beyond the log end.
 inline constexpr Saying kResetGroup{CORE_TEXT("core", "If the records stay lost, stop and reset group %1. It stands "

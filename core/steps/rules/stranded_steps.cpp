@@ -167,8 +167,9 @@ private:
             steps.insert(steps.end(), {change, start});
         } else {
             Action save = exportOf(current, written);
-            save.caveats = {caveat::Quoted{sentence(CORE_TEXT(
-                "core", "After the start, produce them again, except aborted records and transaction markers."))}};
+            save.caveats = {caveat::Quoted{
+                sentence(CORE_TEXT("core", "After the start, produce them again with seglens-replay, which leaves out "
+                                           "aborted records and transaction markers."))}};
             steps.insert(steps.end(), {save, change, start});
         }
         return steps;

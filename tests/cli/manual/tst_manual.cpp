@@ -107,7 +107,8 @@ ConsoleRun runInShell(QString line)
 {
     const QString sources = QString::fromStdString(test::sourceDir());
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-    environment.insert(u"PATH"_s, QString::fromStdString(test::buildDir() + "/bin:") + environment.value(u"PATH"_s));
+    const QString programs = QString::fromStdString(test::buildDir() + "/bin:" + test::sourceDir() + "/packaging:");
+    environment.insert(u"PATH"_s, programs + environment.value(u"PATH"_s));
     environment.insert(u"CASES"_s, sources + u"/resources/cases"_s);
     environment.insert(u"TAR_OPTIONS"_s, u"--warning=no-timestamp"_s);
 
