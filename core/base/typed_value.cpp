@@ -103,11 +103,12 @@ std::optional<std::chrono::sys_days> readTypedDate(TypedReader& reader)
     return std::chrono::sys_days(date);
 }
 
-/// Reads HH, H:MM, H:MM:SS or that with a fraction, which server.log writes after a comma.
+/// Reads HH, H:MM, H:MM:SS or that with a fraction, which server.log writes after a comma. AM or PM may follow minutes.
 std::chrono::milliseconds readTypedClock(TypedReader& reader)
 {
     const bool twoDigits = reader.digitsAhead() == 2;
-    std::chrono::milliseconds time = std::chrono::hours(reader.number(1, 2, 23));
+    const int hour = reader.number(1, 2, 23);
+    std::chrono::milliseconds time = std::chrono::hours(hour);
     if (!reader.take({":"})) {
         reader.require(twoDigits);
         return time;
@@ -121,6 +122,12 @@ std::chrono::milliseconds readTypedClock(TypedReader& reader)
             time += std::chrono::milliseconds(numberInBase<int>(fraction, 10).value_or(0));
         }
     }
+
+    const bool isAfternoon = reader.take({" pm", " PM", "pm", "PM"});
+    if (isAfternoon || reader.take({" am", " AM", "am", "AM"})) {
+        reader.require(hour >= 1 && hour <= 12);
+        time += std::chrono::hours(hour % 12 + (isAfternoon ? 12 : 0) - hour);
+    }
     return time;
 }
 
@@ -129,16 +136,30 @@ std::chrono::milliseconds readTypedClock(TypedReader& reader)
 std::optional<std::chrono::minutes> readTypedZone(TypedReader& reader)
 {
     reader.skip(" ");
-    const bool utc = reader.take({"Z", "z", "UTC", "GMT"});
+    const bool utc = reader.take({"Z", "z", "UTC", "utc", "GMT", "gmt"});
     const bool west = reader.take({"-"});
     if (!west && !reader.take({"+"})) {
         return utc ? std::optional(std::chrono::minutes(0)) : std::nullopt;
     }
-    std::chrono::minutes offset = std::chrono::hours(reader.number(utc ? 1 : 2, 2, 18));
+    std::chrono::minutes offset = std::chrono::hours(reader.number(1, 2, 14));
     if (reader.take({":"}) || reader.digitsAhead() > 0) {
         offset += std::chrono::minutes(reader.number(2, 2, 59));
     }
     return west ? -offset : offset;
+}
+
+/// Reads 20250304, which hours, minutes, seconds and milliseconds may follow, as UTC.
+std::optional<TimestampMs> timeOfCompactDate(std::int64_t number)
+{
+    constexpr std::string_view kLayout = "####-##-##T##:##:##.###";
+    const std::string digits = std::to_string(number);
+    std::string spelled;
+    for (std::size_t taken = 0; taken < digits.size() && spelled.size() < kLayout.size();) {
+        spelled += kLayout[spelled.size()] == '#' ? digits[taken++] : kLayout[spelled.size()];
+    }
+    const bool hasWholeDate = digits.size() >= std::string_view("20250304").size();
+    const bool fitsLayout = std::ssize(digits) <= std::ranges::count(kLayout, '#');
+    return hasWholeDate && fitsLayout ? parseTypedTime(spelled).time : std::nullopt;
 }
 
 /// The Kafka version in a Confluent Platform version: 4.x has 1.x, 5.x has 2.0 to 2.5, 6.x has 2.6 to 2.8, 7.x has 3.x,
@@ -217,8 +238,14 @@ TypedTime parseTypedTime(std::string_view text)
     const auto date = readTypedDate(reader);
     // Digits directly after the date are a mistake in it, and must not be read as the hour.
     reader.require(reader.digitsAhead() == 0);
+    const std::string_view afterDate = reader.rest();
     reader.skip(" Tt");
     const auto clock = reader.digitsAhead() > 0 ? readTypedClock(reader) : std::chrono::milliseconds(0);
+
+    // The minus in 2025-03-04-16 and 2025-03-04 09:00-10:00 leads to an hour or to the end of a range, not to a zone.
+    const std::string_view typedClock = afterDate.substr(0, afterDate.size() - reader.rest().size());
+    const bool isAsProgramsWrite = typedClock.starts_with('T') || std::ranges::count(typedClock, ':') == 2;
+    reader.require(isAsProgramsWrite || typedClock.ends_with(' ') || !reader.rest().starts_with('-'));
     const auto zone = readTypedZone(reader);
 
     if (!reader.succeeded()) {
@@ -229,6 +256,30 @@ TypedTime parseTypedTime(std::string_view text)
     }
     const auto time = date->time_since_epoch() + clock - zone.value_or(std::chrono::minutes(0));
     return {zone ? Form::Exact : Form::NoZone, TimestampMs{time.count()}};
+}
+
+std::optional<UnlikelyTime> unlikelyTimeIn(std::string_view text)
+{
+    constexpr std::int64_t kYear2000 = 946'684'800'000;
+    constexpr std::int64_t kYear2300 = 10'413'792'000'000;
+    const auto isOfThisAge = [](std::int64_t ms) { return ms >= kYear2000 && ms < kYear2300; };
+
+    // 0 and 1 stand for the beginning, and Kafka gives negative times a meaning.
+    const TypedTime typed = parseTypedTime(text);
+    const bool isNumber = typed.form == TypedTime::Form::Milliseconds || text.find("Time:") != std::string_view::npos;
+    const std::int64_t number = isNumber ? valueOf(typed.time).value_or(0) : 0;
+    if (number <= 1 || isOfThisAge(number)) {
+        return std::nullopt;
+    }
+
+    const std::int64_t asDate = valueOf(timeOfCompactDate(number)).value_or(0);
+    const std::int64_t asSeconds = number < kYear2000 ? number * 1000 : 0;
+    for (const std::int64_t ms : {asDate, asSeconds, number / 1000, number / 1'000'000}) {
+        if (isOfThisAge(ms)) {
+            return UnlikelyTime{.read = {number}, .meant = TimestampMs{ms}};
+        }
+    }
+    return UnlikelyTime{.read = {number}};
 }
 
 std::optional<TypedRelease> parseTypedRelease(std::string_view text)

@@ -1,10 +1,7 @@
 #pragma once
-// The filter of a table of batches: a line of text such as
-//     kind = txn and records > 100        codec = lz4 or codec = zstd        offset = 1000..2000        4017
-// The fields are listed in resources/docs/search.md.
-// Operators: = != < <= > >=; a value of = and != may be a range a..b. Offsets and bytes match a batch that holds one of
-// them. A number alone is an offset, a word alone a kind, a state or a codec. not, and, or, parentheses; terms that
-// stand side by side must all hold. !, && and || are the same as not, and, or.
+// A filter of batches and records, which filter_parser.h reads from a line of text such as
+//     kind = txn and records > 100        state in (paid, refunded)        offset = 1000..2000        4017
+// resources/docs/search.md describes the language. Offsets and positions match a batch that holds one of them.
 
 #include <cstdint>
 #include <memory>
@@ -121,17 +118,35 @@ private:
     ShownContent shown_;
 };
 
-/// A filter guesses that a word which it does not know comes from the records. It can also be a typing error.
+inline constexpr int kDeepestFilter = 64; // levels of parentheses and nots
+
+/// The bit of a kind or a state, such as "txn" and "crc-mismatch".
+std::optional<std::uint32_t> batchFlagNamed(const std::string& word);
+
+/// A part of a filter that is valid, but may have been meant otherwise.
 struct FilterGuess {
-    BatchFilter evidence; // the guess is right if any record matches this
-    Text fault;           // if none does
+    enum class Kind : std::uint8_t {
+        Name,   // a word that the language does not have is taken to come from the records; or it is a typing error
+        Path,   // the same for key.PATH and value.PATH, which are valid whether or not a record has them
+        Value,  // signs that mean something elsewhere are taken literally, or a field is compared as text
+        Warning // the records cannot tell, so the user always hears of it
+    };
+    Kind kind = Kind::Name;
+    BatchFilter evidence = {}; // the guess is right if any record matches this
+    Text fault = {};           // if none does
+    std::string typed = {};    // the condition that it is about
+    std::string meant = {};    // the whole filter as it was probably meant; may be empty
+    std::string_view example = {}; // a valid filter like it, to show if there is none
 };
 
 struct ParsedBatchFilter {
-    BatchFilter filter;
+    BatchFilter filter = {};
     std::optional<Text> fault = {}; // what could not be read; the filter is then empty
     std::size_t faultAt = 0;        // byte of the text
+    std::string meant = {};         // the filter to type instead of a faulty one; may be empty
+    std::string_view example = {};  // a valid filter like it, to show if there is none
     Text reading = {};              // a sentence that says how it was understood
+    std::string expression = {};    // the same search for parseRecordFilter()
     std::vector<FilterGuess> guesses = {};
 };
 
@@ -140,7 +155,5 @@ std::vector<std::string_view> filterFieldNames();
 ParsedBatchFilter parseBatchFilter(std::string_view text, ShownZone zone = ShownZone::Utc);
 /// Also takes any other name, in a comparison or as `name: content`, for a field of the value, key or headers.
 ParsedBatchFilter parseRecordFilter(std::string_view text, ShownZone zone = ShownZone::Utc);
-/// All of `text` as one `name: content`, whatever words and signs these have. Nothing unless it has that form.
-std::optional<ParsedBatchFilter> parseNamedContent(std::string_view text);
 
 } // namespace core

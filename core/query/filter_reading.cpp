@@ -30,18 +30,17 @@ const char* wordingOfTerm(FilterReading::Term term)
     return CORE_TEXT("core", "the text “%1” (ignoring case)");
 }
 
-/// Backslashes stay single, because a regular expression must read as it was typed.
-std::string shownAsTyped(std::string_view typed)
+} // namespace
+
+TextArg asTyped(std::string_view typed)
 {
     std::string shown;
     for (std::size_t backslash = typed.find('\\'); backslash != std::string_view::npos; backslash = typed.find('\\')) {
         shown.append(escapeName(typed.substr(0, backslash))).append("\\");
         typed.remove_prefix(backslash + 1);
     }
-    return shown + escapeName(typed);
+    return arg::words(shown + escapeName(typed));
 }
-
-} // namespace
 
 bool FilterReading::isTooLong() const
 {
@@ -52,7 +51,7 @@ void FilterReading::add(Term term, std::string_view typed)
 {
     ++terms_;
     if (!isTooLong()) {
-        phrases_.push_back(sentence(wordingOfTerm(term), {arg::words(shownAsTyped(typed))}));
+        phrases_.push_back(sentence(wordingOfTerm(term), {asTyped(typed)}));
     }
 }
 

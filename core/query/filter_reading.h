@@ -10,6 +10,9 @@
 
 namespace core {
 
+/// Text of the user's for a sentence. Backslashes stay single, because a regular expression must read as it was typed.
+TextArg asTyped(std::string_view typed);
+
 class FilterReading {
 public:
     enum class Term : std::uint8_t { Batch, Record, DecodedField, AnyField, AnyFieldOrText, Text, Regex };

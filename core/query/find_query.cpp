@@ -1,18 +1,22 @@
-// Turns what was typed into a filter. parseSearch() takes the first of these readings that applies:
+// Turns what was typed into a filter. readSearch() takes the first of these readings that applies:
 //   1. a prefix such as `re:`, or text in quotes,
 //   2. an expression such as `size > 100 and tier = gold`,
 //   3. one `name: content` (named content), which looks for a field or header of that name,
 //   4. plain text, unless it has an operator. Then it is taken for an expression with a mistake.
-// A parsed filter has a `fault` if the text could not be read. parseBatchFilter() knows only the names of the filter
-// language, while parseRecordFilter() takes any other name for a field of the records.
+// withAdvice() then ends each fault and warning with the filter that was probably meant, which it has seen to be valid.
 
 #include "core/query/find_query.h"
 
 #include <algorithm>
 #include <array>
 #include <fmt/format.h>
+#include <re2/re2.h>
 
 #include "core/base/escape.h"
+#include "core/base/paragraph.h"
+#include "core/base/pieces.h"
+#include "core/query/filter_habits.h"
+#include "core/query/filter_parser.h"
 
 namespace core {
 
@@ -21,12 +25,6 @@ namespace {
 bool containsAnyOf(std::string_view text, std::initializer_list<std::string_view> parts)
 {
     return std::ranges::any_of(parts, [text](std::string_view part) { return text.find(part) != text.npos; });
-}
-
-std::string_view withoutSpacesAround(std::string_view text)
-{
-    text.remove_prefix(std::min(text.find_first_not_of(' '), text.size()));
-    return text.substr(0, text.find_last_not_of(' ') + 1);
 }
 
 bool hasFilterOperator(std::string_view text)
@@ -53,6 +51,12 @@ std::string hexLiteral(std::string_view bytes)
     return literal;
 }
 
+/// In quotes, wildcards would be literal.
+std::string operandOfTyped(std::string_view text)
+{
+    return isWildcardWord(text) && !text.starts_with("x:") ? std::string(text) : quotedLiteral(text);
+}
+
 /// Nothing for invalid hexadecimal digits.
 std::optional<std::string> expressionOfQuery(const FindQuery& query)
 {
@@ -62,9 +66,9 @@ std::optional<std::string> expressionOfQuery(const FindQuery& query)
     case FindQuery::Mode::Regex:
         return "text matches " + quotedLiteral(query.text);
     case FindQuery::Mode::Key:
-        return "key = " + quotedLiteral(query.text);
+        return "key = " + operandOfTyped(query.text);
     case FindQuery::Mode::Header:
-        return "header = " + quotedLiteral(query.text);
+        return "header = " + operandOfTyped(query.text);
     case FindQuery::Mode::Hex:
         if (const auto bytes = parseHexBytes(query.text)) {
             return "text contains " + hexLiteral(*bytes);
@@ -76,21 +80,175 @@ std::optional<std::string> expressionOfQuery(const FindQuery& query)
     return query.text;
 }
 
-/// Tries the readings in the same order as parseSearch(). The search must have no fault.
-std::string expressionOfSearch(std::string_view typed)
+/// Whether `"a" or "b"` and `"a" = "b"` are conditions. A piece of JSON such as `"a":"b"` is one text.
+bool hasSeveralQuotedTexts(std::string_view typed)
+{
+    const std::size_t end = filterTokenAt(typed, 0, WordEnds::Usual).end();
+    return end < typed.size() && containsAnyOf(typed.substr(end, 1), {" ", "=", "!"}) &&
+           !parseRecordFilter(typed).fault;
+}
+
+/// `customer is null` could be an expression, but exceptions in dead letters say just that.
+bool isSentenceAboutNull(std::string_view typed)
+{
+    static const re2::RE2 kSentence(R"((\w+) is (?:not )?null)");
+    std::string name;
+    return re2::RE2::FullMatch(std::string(typed), kSentence, &name) && name != "key" && name != "value";
+}
+
+/// All of `text` as one `name: content`, whatever words and signs these have. Nothing unless it has that form.
+std::optional<ParsedBatchFilter> readNamedContent(std::string_view text)
+{
+    constexpr std::string_view kFullWidthColon = "：";
+    text = withoutBlanks(text);
+    const std::optional<std::size_t> narrowColon = colonAfterName(text);
+    const std::size_t colon = narrowColon.value_or(text.find(kFullWidthColon));
+    if (colon == std::string_view::npos || !mayBeNamedContent(text)) {
+        return std::nullopt;
+    }
+    const std::string_view name = withoutBlanks(text.substr(0, colon));
+    const std::string_view content = withoutBlanks(text.substr(colon + (narrowColon ? 1 : kFullWidthColon.size())));
+    if (name.empty() || content.empty() || (!narrowColon && hasFilterOperator(name))) {
+        return std::nullopt;
+    }
+
+    ParsedBatchFilter parsed = BatchFilterParser(text, {.anyNames = true}).parseAsNamedContent(name, content);
+    parsed.expression = quotedLiteral(pathOfTypedName(name)) + ": " + operandOfTyped(content);
+    return parsed;
+}
+
+/// A prefix takes all that follows it, which is not what `key:A-1 and offset > 5` and `key:"A-1"` mean.
+ParsedBatchFilter readPrefixed(std::string_view typed, const FindQuery& query, ShownZone zone)
+{
+    using Mode = FindQuery::Mode;
+    ParsedBatchFilter parsed = compileQuery(query, zone);
+    const bool isExact = query.mode == Mode::Key || query.mode == Mode::Header;
+    const bool mayHaveConditions =
+        query.mode == Mode::Regex && containsAnyOf(inLowerCase(typed), {" and ", " or ", "&&"});
+    const bool namesHeaderByColon = query.mode == Mode::Header && colonAfterName(query.text);
+    if (!parsed.fault && ((isExact && mayBeForeignSyntax(query.text)) || namesHeaderByColon || mayHaveConditions)) {
+        parsed.guesses = {{.kind = FilterGuess::Kind::Value,
+                           .evidence = parsed.filter,
+                           .fault = literalWithoutMatch(query.text),
+                           .typed = std::string(typed)}};
+    }
+    return parsed;
+}
+
+ParsedBatchFilter readSearch(std::string_view typed, ShownZone zone)
 {
     if (const std::optional<FindQuery> query = parseFindQuery(typed)) {
-        return expressionOfQuery(*query).value_or(std::string());
+        return readPrefixed(typed, *query, zone);
     }
-    if (!parseRecordFilter(typed).fault) {
-        return std::string(typed);
+    ParsedBatchFilter parsed = parseRecordFilter(typed, zone);
+    if (!parsed.fault && !isSentenceAboutNull(typed)) {
+        return parsed;
     }
-    if (mayBeNamedContent(typed) && parseNamedContent(typed)) {
-        const std::size_t colon = typed.find(':');
-        return quotedLiteral(withoutSpacesAround(typed.substr(0, colon))) + ": " +
-               quotedLiteral(withoutSpacesAround(typed.substr(colon + 1)));
+    if (std::optional<ParsedBatchFilter> named = readNamedContent(typed)) {
+        return std::move(*named);
     }
-    return "text contains " + quotedLiteral(typed);
+    if (hasFilterOperator(typed)) {
+        return parsed;
+    }
+
+    // Plain words can also be a mistyped keyword, a time, or the syntax of another tool.
+    ParsedBatchFilter asText = compileQuery({.text = std::string(typed)});
+    asText.guesses = {{.evidence = asText.filter,
+                       .fault = sentence(CORE_TEXT("core", "No record contains the text “%1”, and it is not a filter."),
+                                         {asTyped(typed)})}};
+    return asText;
+}
+
+/// Puts the word at `at` in quotes if it is a whole operand of and, or or not, as both are in `refund or paid`.
+bool quoteLoneWord(std::string& text, std::size_t at)
+{
+    static const re2::RE2 kBefore(R"((?i)(?:^|[(!]|&&|\|\||\b(?:and|or|not))\s*$)");
+    static const re2::RE2 kWordAndAfter(
+        R"((?i)^([^[:punct:]\s][\w\x{80}-\x{10ffff}@-]*)(?:\s*(?:$|\)|&&|\|\|)|\s+(?:and|or|offset|time|key|value)\b))");
+    std::string word;
+    if (!re2::RE2::PartialMatch(text.substr(0, at), kBefore) ||
+        !re2::RE2::PartialMatch(text.substr(at), kWordAndAfter, &word) || word == text) {
+        return false;
+    }
+    text.replace(at, word.size(), quotedLiteral(word));
+    return true;
+}
+
+/// `candidate` as a search that is valid, and has no doubtful value that `typed` does not have. Empty if it is none.
+std::string checkedSuggestion(std::string candidate, std::string_view typed, ShownZone zone)
+{
+    if (candidate.starts_with("re:")) {
+        return candidate == typed || readSearch(candidate, zone).fault ? std::string() : candidate;
+    }
+
+    // The parser may find more to correct: a word that needs quotes, or a time in seconds.
+    constexpr int kMostCorrections = 16;
+    ParsedBatchFilter parsed = parseRecordFilter(candidate, zone);
+    for (int count = 0; count < kMostCorrections; ++count) {
+        const auto corrected =
+            std::ranges::find_if(parsed.guesses, [](const auto& guess) { return !guess.meant.empty(); });
+        if (corrected != parsed.guesses.end() && candidate != typed) {
+            candidate = corrected->meant;
+        } else if (!parsed.fault || !quoteLoneWord(candidate, parsed.faultAt)) {
+            break;
+        }
+        parsed = parseRecordFilter(candidate, zone);
+    }
+
+    const auto isNewDoubt = [typed](const FilterGuess& guess) {
+        return guess.kind == FilterGuess::Kind::Value && typed.find(guess.typed) == std::string_view::npos;
+    };
+    if (parsed.fault || parsed.filter.empty() || candidate == typed ||
+        std::ranges::any_of(parsed.guesses, isNewDoubt)) {
+        return {};
+    }
+
+    const std::optional<FindQuery> prefixed = parseFindQuery(candidate);
+    const bool isOneText = filterTokenAt(candidate, 0, WordEnds::Usual).text == candidate;
+    return prefixed && !isOneText ? "filter:" + candidate : candidate;
+}
+
+std::string_view withoutFilterPrefix(std::string_view search)
+{
+    return withoutBlanks(search.substr(search.starts_with("filter:") ? search.find(':') + 1 : 0));
+}
+
+std::string translationOfSearch(std::string_view search, ShownZone zone)
+{
+    const std::string_view typed = withoutFilterPrefix(search);
+    const std::optional<std::string> byTime = timeFilterToOffer(withoutTimeHabits(typed));
+    return checkedSuggestion(byTime ? *byTime : withoutFilterHabits(typed), typed, zone);
+}
+
+Text withFilterToType(const Text& fault, const std::string& meant, std::string_view example)
+{
+    if (!meant.empty()) {
+        return sentence(CORE_TEXT("core", "%1; did you mean “%2”?"), {arg::clause(fault), asTyped(meant)});
+    }
+    if (!example.empty()) {
+        return sentence(CORE_TEXT("core", "%1; a valid filter is, for example, “%2”."),
+                        {arg::clause(fault), asTyped(example)});
+    }
+    return fault;
+}
+
+/// The other guesses are nearly always right, so they get their advice only after the records have refuted them.
+ParsedBatchFilter withAdvice(ParsedBatchFilter parsed, std::string_view search, ShownZone zone)
+{
+    if (parsed.fault) {
+        parsed.meant = translationOfSearch(search, zone);
+        parsed.fault = withFilterToType(*parsed.fault, parsed.meant, parsed.example);
+    }
+
+    constexpr int kMostAdvised = 4; // each takes another parse
+    int warnings = 0;
+    for (FilterGuess& guess : parsed.guesses) {
+        if (guess.kind == FilterGuess::Kind::Warning && ++warnings <= kMostAdvised) {
+            guess = advisedGuess(std::move(guess), search, zone);
+            parsed.reading = followedBy(parsed.reading, guess.fault);
+        }
+    }
+    return parsed;
 }
 
 } // namespace
@@ -114,7 +272,7 @@ std::optional<FindQuery> parseFindQuery(std::string_view typed)
     if (typed.starts_with(kProducerPrefix)) {
         return FindQuery{Mode::Filter, "producer = " + std::string(typed.substr(kProducerPrefix.size()))};
     }
-    if (typed.size() > 2 && typed.front() == '"' && typed.back() == '"') {
+    if (typed.size() > 2 && typed.front() == '"' && typed.back() == '"' && !hasSeveralQuotedTexts(typed)) {
         return FindQuery{Mode::Substring, std::string(typed.substr(1, typed.size() - 2))};
     }
     return std::nullopt;
@@ -131,30 +289,27 @@ ParsedBatchFilter compileQuery(const FindQuery& query, ShownZone zone)
 
 ParsedBatchFilter parseSearch(std::string_view typed, ShownZone zone)
 {
-    if (const std::optional<FindQuery> query = parseFindQuery(typed)) {
-        return compileQuery(*query, zone);
+    // Dates, and times with a T, are common in values, and so remain text.
+    const bool isTimeOfRow = typed.find(':') != std::string_view::npos && timeAsInRows(typed) == withoutBlanks(typed);
+    if (isTimeOfRow) {
+        return parseBatchFilter("time = " + std::string(withoutBlanks(typed)), zone);
     }
-    ParsedBatchFilter parsed = parseRecordFilter(typed, zone);
-    if (!parsed.fault) {
-        return parsed;
-    }
+    return withAdvice(readSearch(typed, zone), typed, zone);
+}
 
-    if (std::optional<ParsedBatchFilter> named = mayBeNamedContent(typed) ? parseNamedContent(typed) : std::nullopt) {
-        return std::move(*named);
+FilterGuess advisedGuess(FilterGuess guess, std::string_view search, ShownZone zone)
+{
+    if (guess.meant.empty()) {
+        // The translation is of no help for a condition that it leaves as it is.
+        const std::string meant = translationOfSearch(search, zone);
+        const bool isUnchanged =
+            !guess.typed.empty() && containsAnyOf(meant + ' ', {guess.typed + ' ', guess.typed + ')'});
+        guess.meant = isUnchanged ? std::string() : meant;
+    } else {
+        guess.meant = checkedSuggestion(guess.meant, withoutFilterPrefix(search), zone);
     }
-    if (hasFilterOperator(typed)) {
-        return parsed;
-    }
-
-    // Plain words can also be a mistyped keyword. The command line reports that fault if no record contains them.
-    ParsedBatchFilter asText = compileQuery({.text = std::string(typed)});
-    Text fault = *parsed.fault;
-    if (const std::optional<std::string> byTime = timeFilterToOffer(typed)) {
-        fault = sentence(CORE_TEXT("core", "No record contains this text. To search by time, use “%1”."),
-                         {arg::words(*byTime)});
-    }
-    asText.guesses.push_back({.evidence = asText.filter, .fault = fault});
-    return asText;
+    guess.fault = withFilterToType(guess.fault, guess.meant, guess.example);
+    return guess;
 }
 
 ParsedBatchFilter parseSearchOfLog(std::string_view typed, ShownZone zone)
@@ -175,17 +330,19 @@ ParsedBatchFilter parseSearchOfLog(std::string_view typed, ShownZone zone)
 
 ParsedBatchFilter parseFilterOption(std::string_view typed)
 {
-    return typed.starts_with('"') ? parseRecordFilter(typed) : parseSearch(typed);
+    const ShownZone zone = ShownZone::Utc;
+    return withAdvice(typed.starts_with('"') ? parseRecordFilter(typed) : readSearch(typed, zone), typed, zone);
 }
 
 std::string searchAsOperandOfAnd(std::string_view typed)
 {
-    if (parseSearch(typed).filter.empty()) {
+    const ParsedBatchFilter parsed = parseSearch(typed);
+    if (parsed.filter.empty()) {
         return {};
     }
     // "and" binds more tightly than "or", so an expression with "or" needs parentheses.
     static const Pattern kAlternative(Pattern::Kind::Regex, R"((?i)\bor\b|\|\|)");
-    const std::string expression(withoutSpacesAround(expressionOfSearch(typed)));
+    const std::string expression(withoutBlanks(parsed.expression));
     return kAlternative.matches(std::as_bytes(std::span(expression))) ? '(' + expression + ')' : expression;
 }
 

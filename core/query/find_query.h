@@ -19,12 +19,15 @@ struct FindQuery {
 /// Recognises "text" in quotes and the prefixes re:, x:, key:, header:, pid: and filter:.
 std::optional<FindQuery> parseFindQuery(std::string_view typed);
 ParsedBatchFilter compileQuery(const FindQuery& query, ShownZone zone = ShownZone::Utc);
-/// Such a query, a filter, one `name: content`, or else plain words without an operator, which are searched for as
-/// text. `zone` is that of the times which are typed as rows show them.
+/// Such a query, a time as rows show it, a filter, one `name: content`, or else plain words without an operator, which
+/// are searched for as text. `zone` is that of such times. Faults and warnings end with the filter to type instead.
 ParsedBatchFilter parseSearch(std::string_view typed, ShownZone zone = ShownZone::Utc);
-/// The same where the bytes of the log are on view: x: also finds those of batch headers, framing and compressed data.
+/// A guess of `search` that no record has confirmed, with the filter that was probably meant.
+FilterGuess advisedGuess(FilterGuess guess, std::string_view search, ShownZone zone = ShownZone::Utc);
+/// As parseSearch(), where the bytes of the log are on view: x: also finds those of batch headers, framing and
+/// compressed data.
 ParsedBatchFilter parseSearchOfLog(std::string_view typed, ShownZone zone);
-/// As parseSearch(), for --filter, where `"a" or "b"` is an expression and not one text in quotes.
+/// As parseSearch(), for --filter. There, whatever begins with a quote is an expression, and a bare time is text.
 ParsedBatchFilter parseFilterOption(std::string_view typed);
 /// The search as an expression that "and" can follow without changing its meaning. Empty if it has a fault.
 std::string searchAsOperandOfAnd(std::string_view typed);

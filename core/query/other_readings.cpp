@@ -1,6 +1,7 @@
 // When a search finds nothing, the window suggests a similar one that does. A reading is one way to understand the
 // typed text. otherReadings() rewrites the text into candidates in the search syntax (find_query.h), and
-// nearestReadingWithMatch() runs them in that order over the list of records.
+// nearestReadingWithMatch() runs them in that order over the list of records. It first checks the guesses of the search
+// (FilterGuess), since a wrong one can also make a search match too much.
 //
 // The `reading` of a parsed search is a sentence that says how it was understood, so equal sentences mean equal
 // searches. The Go field is the window's input for jumping to a place or searching.
@@ -27,8 +28,6 @@ constexpr const char* kAsFilterText =
     CORE_TEXT("core", "There are matches if the query is read as several conditions.");
 constexpr const char* kWithoutQuotesText = CORE_TEXT("core", "There are matches without the quotes.");
 constexpr const char* kAsLiteralText = CORE_TEXT("core", "There are matches if the query is read as literal text.");
-constexpr const char* kAsWholeTimeText =
-    CORE_TEXT("core", "There are matches if the time is read as that whole day, minute or second.");
 constexpr const char* kElsewhereText = CORE_TEXT("core", "The content occurs elsewhere in the records.");
 
 bool hasRegexSyntax(std::string_view text)
@@ -44,11 +43,6 @@ void addReadingsOfField(std::vector<OtherReading>& readings, const std::string& 
     }
     const std::string literal = quotedLiteral(content);
 
-    // `time = 2026-12-28` and `time = 2026-12-28T14:32` ask for one millisecond.
-    if (const std::optional<std::string> byTime = name == "time" ? timeFilterToOffer(content) : std::nullopt) {
-        readings.push_back({*byTime, sentence(kAsWholeTimeText)});
-    }
-
     // The language's own names, such as size, state and key, hide the fields that are called the same.
     readings.push_back({"value." + name + " = " + literal, sentence(kAsFieldText)});
     if (hasRegexSyntax(content)) {
@@ -56,6 +50,42 @@ void addReadingsOfField(std::vector<OtherReading>& readings, const std::string& 
     }
     readings.push_back({name + " contains " + literal, sentence(kAsPartText)});
     readings.push_back({literal, sentence(kElsewhereText)});
+}
+
+/// Nothing if the read fails or is cancelled, or gives up before the end of the list.
+std::optional<bool> listHasMatch(const RecordList& list, const ListQuery& query, const RunContext& context)
+{
+    bool found = false;
+    const auto stopAtRecord = [&found](const ListEntry& entry) {
+        found = entry.record != nullptr; // corrupt parts are listed for any filter
+        return !found;
+    };
+    const Result<ListEdge> edge = list.read(query, {}, list.end(), context, stopAtRecord, kBytesSearchedPerReading);
+    const bool sawAll = edge && edge.value().last && edge.value().unsearched == 0;
+    return found || sawAll ? std::optional(found) : std::nullopt;
+}
+
+/// The first guess that no record confirms, or else the first warning with a correction.
+std::optional<OtherReading> doubtAboutSearch(std::string_view typed, ShownZone zone, const RecordList& list,
+                                             const RunContext& context)
+{
+    std::optional<OtherReading> correction;
+    for (const FilterGuess& guess : parseSearch(typed, zone).guesses) {
+        if (guess.kind == FilterGuess::Kind::Warning) {
+            if (!correction && !guess.meant.empty()) {
+                correction = {.search = guess.meant, .advice = {}}; // the reading of the search has its sentence
+            }
+            continue;
+        }
+
+        // Of plain text, "0 matches" says all, unless there is a filter to suggest.
+        const FilterGuess advised = advisedGuess(guess, typed, zone);
+        const bool isWorthTelling = !guess.typed.empty() || !advised.meant.empty();
+        if (isWorthTelling && listHasMatch(list, {.filter = guess.evidence}, context) == false) {
+            return OtherReading{advised.meant, advised.fault};
+        }
+    }
+    return correction;
 }
 
 } // namespace
@@ -97,24 +127,20 @@ std::vector<OtherReading> otherReadings(std::string_view typed)
 }
 
 std::optional<OtherReading> nearestReadingWithMatch(std::string_view typed, const RecordList& list,
-                                                    ListQuery::Rows rows, const RunContext& context, ShownZone zone)
+                                                    ListQuery::Rows rows, const RunContext& context, ShownZone zone,
+                                                    bool hasMatches)
 {
-    for (const OtherReading& reading : otherReadings(typed)) {
-        bool found = false;
-        const auto stopAtRecord = [&found](const ListEntry& entry) {
-            found = entry.record != nullptr; // corrupt parts are listed for any filter
-            return !found;
-        };
-        const ListQuery query{.filter = parseSearch(reading.search, zone).filter, .rows = rows};
-        // A read that fails or is cancelled ends the attempt.
-        if (!list.read(query, {}, list.end(), context, stopAtRecord, kBytesSearchedPerReading)) {
-            break;
-        }
-        if (found) {
+    std::optional<OtherReading> doubt = doubtAboutSearch(typed, zone, list, context);
+    const std::vector<OtherReading> readings = hasMatches ? std::vector<OtherReading>() : otherReadings(typed);
+    if (doubt && !doubt->search.empty() && std::ranges::count(readings, doubt->search, &OtherReading::search) == 0) {
+        return doubt;
+    }
+    for (const OtherReading& reading : readings) {
+        if (listHasMatch(list, {.filter = parseSearch(reading.search, zone).filter, .rows = rows}, context) == true) {
             return reading;
         }
     }
-    return std::nullopt;
+    return doubt;
 }
 
 } // namespace core

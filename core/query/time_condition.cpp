@@ -26,7 +26,6 @@ struct TypedMoment {
     std::int64_t clock = 0;                    // milliseconds since midnight
     std::int64_t lasts = kMsInDay;             // the unit of its last digit
     std::optional<std::int64_t> zoneOffsetMs = {};
-    bool isAsInRows = false;
 };
 
 std::optional<std::int64_t> msOfTypedTime(const std::string& text)
@@ -53,8 +52,8 @@ std::int64_t unitOfLastDigit(std::string_view clock)
 std::optional<TypedMoment> takeMoment(re2::StringPiece& rest)
 {
     static const re2::RE2 kDate(R"((\d{1,4}[-/.]\d{1,2}[-/.]\d{1,4}))");
-    static const re2::RE2 kClock(R"(( +|[Tt])?(\d{1,2}:\d\d(?::\d\d(?:[.,]\d{1,9})?)?))");
-    static const re2::RE2 kZone(R"( ?((?:UTC|GMT)(?:[-+]\d{1,2}(?::?\d\d)?)?|Z|[-+]\d\d(?::?\d\d)?)\b)");
+    static const re2::RE2 kClock(R"(( +|[Tt])?(\d{1,2}:\d\d(?::\d\d(?:[.,]\d{1,9})?)?)( ?[AaPp][Mm]\b)?)");
+    static const re2::RE2 kZone(R"(( ?(?i:(?:UTC|GMT)(?:[-+]\d{1,2}(?::?\d\d)?)?|Z|[-+]\d\d?(?::?\d\d)?))\b)");
 
     TypedMoment moment;
     if (std::string date; re2::RE2::Consume(&rest, kDate, &date)) {
@@ -66,23 +65,24 @@ std::optional<TypedMoment> takeMoment(re2::StringPiece& rest)
 
     std::string separator;
     std::string clock;
-    if (!re2::RE2::Consume(&rest, kClock, &separator, &clock)) {
+    std::string halfOfDay;
+    if (!re2::RE2::Consume(&rest, kClock, &separator, &clock, &halfOfDay)) {
         return moment.midnight ? std::optional(moment) : std::nullopt;
     }
-    const std::optional<std::int64_t> sinceMidnight = msOfTypedTime("1970-01-01 " + clock);
+    const std::string onFirstDay = "1970-01-01" + (separator.empty() ? " " : separator) + clock + halfOfDay;
+    const std::optional<std::int64_t> sinceMidnight = msOfTypedTime(onFirstDay);
     if (!sinceMidnight || separator.empty() == moment.midnight.has_value()) {
         return std::nullopt;
     }
     moment.clock = *sinceMidnight;
     moment.lasts = unitOfLastDigit(clock);
-    moment.isAsInRows = separator.empty() || separator.front() == ' ';
 
     if (std::string zone; re2::RE2::Consume(&rest, kZone, &zone)) {
-        const std::optional<std::int64_t> midnightInUtc = msOfTypedTime("1970-01-01 00:00 " + zone);
-        if (!midnightInUtc) {
+        const std::optional<std::int64_t> inUtc = msOfTypedTime(onFirstDay + zone);
+        if (!inUtc) {
             return std::nullopt;
         }
-        moment.zoneOffsetMs = -*midnightInUtc;
+        moment.zoneOffsetMs = *sinceMidnight - *inUtc;
     }
     return moment;
 }
@@ -223,10 +223,7 @@ std::optional<TimeInText> readTimeAtStart(std::string_view text, ShownZone zone)
     if (!condition) {
         return std::nullopt;
     }
-    return TimeInText{.condition = *condition,
-                      .length = text.size() - rest.size(),
-                      .isRange = isRange,
-                      .isAsInRows = first->isAsInRows || last->isAsInRows};
+    return TimeInText{.condition = *condition, .length = text.size() - rest.size()};
 }
 
 std::optional<TimeCondition> parseShownTime(std::string_view typed, ShownZone zone)
@@ -236,7 +233,7 @@ std::optional<TimeCondition> parseShownTime(std::string_view typed, ShownZone zo
     return time && time->length == typed.size() ? std::optional(time->condition) : std::nullopt;
 }
 
-std::optional<std::string> timeFilterToOffer(std::string_view typed)
+std::optional<std::string> timeAsInRows(std::string_view typed)
 {
     if (!parseShownTime(typed, ShownZone::Utc)) {
         return std::nullopt;
@@ -249,7 +246,13 @@ std::optional<std::string> timeFilterToOffer(std::string_view typed)
     if (time.find(':') == std::string::npos) {
         time += time.find("..") == std::string::npos ? " 00:00..23:59" : " 23:59";
     }
-    return "time = " + time;
+    return time;
+}
+
+std::optional<std::string> timeFilterToOffer(std::string_view typed)
+{
+    const std::optional<std::string> time = timeAsInRows(typed);
+    return time ? std::optional("time = " + *time) : std::nullopt;
 }
 
 } // namespace core

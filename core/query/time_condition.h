@@ -38,10 +38,6 @@ struct TimeCondition {
 struct TimeInText {
     TimeCondition condition = {};
     std::size_t length = 0; // of the text that was read
-    bool isRange = false;
-    /// It has a time of day that stands alone, or after a date and a space. A filter reads the other forms, such as
-    /// 2026-12-28T14:32, as one millisecond in UTC.
-    bool isAsInRows = false;
 };
 
 /// The time or range with which `text` begins. A time that names no zone is in `zone`.
@@ -50,7 +46,9 @@ std::optional<TimeInText> readTimeAtStart(std::string_view text, ShownZone zone)
 /// All of `typed` as a date, a time of day, both, or a range of them.
 std::optional<TimeCondition> parseShownTime(std::string_view typed, ShownZone zone);
 
-/// The filter to offer for a search that is only a time, which searches for it as text: `time = 14:32` for `14:32`.
+/// The same time in a spelling that a filter reads as that whole day, minute or second.
+std::optional<std::string> timeAsInRows(std::string_view typed);
+/// The filter for a search that is only a time: `time = 2026-12-28 00:00..23:59` for `2026-12-28`.
 std::optional<std::string> timeFilterToOffer(std::string_view typed);
 
 } // namespace core

@@ -19,7 +19,14 @@ int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
     std::ranges::copy(value, log.begin() + core::kMinBatchBytesV2);
     const core::BatchRow batch{{.size = log.size(), .count = 1}};
 
-    const core::BatchFilter filter = core::parseSearch(text).filter;
+    const core::ParsedBatchFilter parsed = core::parseSearch(text);
+    fuzz::require(parsed.meant.empty() || !core::parseSearch(parsed.meant).fault, "a suggested filter is valid");
+    for (const core::FilterGuess& guess : parsed.guesses) {
+        const std::string meant = core::advisedGuess(guess, text).meant;
+        fuzz::require(meant.empty() || !core::parseSearch(meant).fault, "a suggested filter is valid");
+    }
+
+    const core::BatchFilter& filter = parsed.filter;
     fuzz::require(!filter.matches(batch, record) || filter.mayMatch(log, batch), "no batch with a match is skipped");
     const core::MatchFinder finder(filter);
     for (const core::MatchedRange& match : finder.findText(core::RecordField::Part::Value, core::textOf(value))) {

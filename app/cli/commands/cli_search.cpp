@@ -3,11 +3,12 @@
 // search that could not look everywhere from passing for "not found".
 //
 // LazyCase opens the log dirs around the given paths when they are first needed, here to find the schemas. The
-// `evidence` of a guess is a filter that matches the records which have the guessed name. The `gaps` that
+// `evidence` of a guess is a filter that matches the records which confirm it. The `gaps` that
 // searchRecords() returns are what it could not search, and have nothing to do with offsets.
 
 #include "app/cli/commands/cli_search.h"
 
+#include "app/cli/commands/record_selection.h"
 #include "core/insight/record_range.h"
 #include "core/payload/internal_record.h"
 #include "core/payload/topic_names.h"
@@ -99,36 +100,62 @@ bool mayConfirm(Session& session, const core::PartitionDir& partition, const cor
     return gaps.value().unsearched > 0 && missingSchemaNote(session, partition, decoder.schemas()).empty();
 }
 
-/// A guess is a word that the filter does not know, and takes for a name in the records. If it is mistyped, a script
-/// must not get "not found", or under "not" a match of everything. So each guess is looked for before the first row is
-/// printed; usually the first record has it. False if no record has one of them.
+/// If a name is mistyped or a value misread, a script must not just get "not found", or under "not" a match of
+/// everything. So each guess is looked for before the first row is printed; usually the first record has it. One that
+/// no record confirms gets a warning, or for an unknown name a failure. False after that.
 bool confirmGuesses(Session& session, LazyCase& subject, std::vector<core::FilterGuess> guesses)
 {
+    using Kind = core::FilterGuess::Kind;
+    const auto adviceOn = [&session](const core::FilterGuess& guess) {
+        return core::arg::text(core::advisedGuess(guess, *session.arguments().filter).fault);
+    };
+    for (const core::FilterGuess& guess : guesses) {
+        if (guess.kind == Kind::Warning) {
+            session.note("--filter: %1", {core::arg::text(guess.fault)});
+        }
+    }
+    std::erase_if(guesses, [](const core::FilterGuess& guess) { return guess.kind == Kind::Warning; });
     if (guesses.empty()) {
         return true;
     }
+
     core::Text missingSchema;
+    PartitionSelection selection(session.arguments());
     forEachTarget(session, true, [&](const Target& target) {
+        // A name that only another topic has is still no typing error. For a warning, that topic is not worth reading.
+        const bool isSelected = selection.takes(target);
+        if (!isSelected && std::ranges::count(guesses, Kind::Name, &core::FilterGuess::kind) == 0) {
+            return true;
+        }
         const core::InternalDecoder decoder = rowDecoderOf(session, subject, target);
         std::erase_if(guesses, [&](const core::FilterGuess& guess) {
             return mayConfirm(session, target.partition, decoder, guess.evidence);
         });
-        // Only the first unconfirmed guess is reported below, and a missing schema may be the reason for it.
+        // A missing schema may be the reason why a guess is not confirmed.
         if (!guesses.empty() && guesses.front().evidence.needsSchemas() && missingSchema.empty()) {
             missingSchema = missingSchemaNote(session, target.partition, decoder.schemas());
         }
         return !guesses.empty();
     });
     // An input that could not be read may have the name. That failure already sets the exit code.
-    if (guesses.empty() || session.failed() || session.mustEnd()) {
+    if (session.failed() || session.mustEnd()) {
         return true;
     }
 
-    session.failUsage("--filter: %1", {core::arg::text(guesses.front().fault)});
-    if (!missingSchema.empty()) {
-        session.note(missingSchema);
+    if (const auto name = std::ranges::find(guesses, Kind::Name, &core::FilterGuess::kind); name != guesses.end()) {
+        session.failUsage("--filter: %1", {adviceOn(*name)});
+        if (!missingSchema.empty()) {
+            session.note(missingSchema);
+        }
+        return false;
     }
-    return false;
+    if (missingSchema.empty()) { // otherwise the search says so itself
+        const auto repeated = std::ranges::unique(guesses, {}, &core::FilterGuess::typed);
+        for (const core::FilterGuess& guess : std::span(guesses.begin(), repeated.begin())) {
+            session.note("--filter: %1", {adviceOn(guess)});
+        }
+    }
+    return true;
 }
 
 std::optional<core::SearchTarget> filterAskedFor(Session& session, LazyCase& subject)

@@ -7,6 +7,7 @@
 #include "core/base/pieces.h"
 #include "core/base/shell_word.h"
 #include "core/base/typed_value.h"
+#include "core/query/filter_habits.h"
 
 namespace app {
 
@@ -58,7 +59,7 @@ std::optional<std::int64_t> parseTimeBefore(std::int64_t nowMs, std::string_view
     if (text == "today" || text == "yesterday") {
         return nowMs - nowMs % kMsOfDay - (text == "today" ? 0 : kMsOfDay);
     }
-    const std::optional<std::int64_t> age = parseAgeMs(text);
+    const std::optional<std::int64_t> age = parseAgeMs(text.substr(text.starts_with("now-") ? text.find('-') : 0));
     return age ? std::optional(std::max(nowMs, *age) - *age) : std::nullopt;
 }
 
@@ -76,12 +77,20 @@ std::optional<std::int64_t> readTimeBound(Session& session, const char* option, 
         return time;
     }
 
-    const core::TypedTime typed = core::parseTypedTime(*text);
+    // A time of day, or a range, is something that only a filter takes.
+    const std::string respelled = core::parseTypedTime(*text).time ? *text : core::withoutTimeHabits(*text);
+    const core::TypedTime typed = core::parseTypedTime(respelled);
+    if (const std::optional<std::string> time = typed.time ? std::nullopt : core::timeAsInRows(respelled)) {
+        const char* const ofOneTime = std::string_view(option) == "--since" ? "time >= " : "time <= ";
+        const std::string filter = (time->find("..") == std::string::npos ? ofOneTime : "time = ") + *time;
+        session.failUsage(CORE_TEXT("core", "%1 takes one time with its date; did you mean --filter %2?"),
+                          {core::arg::name(option), core::arg::name(core::shellWord(filter))});
+        return std::nullopt;
+    }
     if (typed.form == core::TypedTime::Form::Invalid || (typed.time && typed.time->value < 0)) {
-        session.failUsage(CORE_TEXT("core",
-                                    "%1 takes an age such as -2h, a time such as 2025-03-04T14:30Z, or ms since "
-                                    "1970. For a time of day, use --filter 'time = 14:30..14:35'"),
-                          {core::arg::name(option)});
+        session.failUsage(
+            CORE_TEXT("core", "%1 takes an age such as -2h, a time such as 2025-03-04T14:30+08:00, or ms since 1970"),
+            {core::arg::name(option)});
         return std::nullopt;
     }
     return core::valueOf(readTimeOption(session, option, *text));

@@ -291,6 +291,10 @@ core::Text unknownCommandText(const std::string& word)
         names = {"--version"};
     } else if (word == "gui" || word == "ui" || word == "open") {
         names = {"seglens-gui"};
+    } else if (word == "replay" || word == "import") {
+        names = {"seglens-replay"};
+    } else if (word == "collect") {
+        names = {"seglens-collect"};
     } else if (word.starts_with("completion")) {
         names = {"seglens explain install"};
     } else if (names.empty() && core::statusOf(word)) { // a path without a command
@@ -311,10 +315,13 @@ core::Text unknownOptionText(const CommandSpec& command, const std::string& word
         return core::sentence(kDidYouMean, {core::arg::text(text), eitherOf(names, "--")});
     }
 
-    // The option may belong to other commands. Naming them helps only if they are few.
+    // The option may belong to other commands. Naming them helps only if they are few. Whoever typed a command that
+    // only reads is not sent to one that writes, and --format is too common a word to mean that of `monitor`.
+    const auto writes = [](const CommandSpec& each) { return optionNamed(each, "--dry-run") != nullptr; };
     std::vector<std::string_view> owners;
     for (const CommandSpec& other : commandSpecs()) {
-        if (&other != &command && std::ranges::count(other.options, std::string_view(name), &OptionSpec::name) > 0) {
+        const bool mayBeMeant = &other != &command && (writes(command) || !writes(other)) && name != "format";
+        if (mayBeMeant && std::ranges::count(other.options, std::string_view(name), &OptionSpec::name) > 0) {
             owners.emplace_back(other.name);
         }
     }

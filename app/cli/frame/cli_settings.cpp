@@ -4,10 +4,12 @@
 
 #include "core/base/escape.h"
 #include "core/base/pieces.h"
+#include "core/base/shell_word.h"
 #include "core/base/typed_value.h"
 #include "core/case/given_settings.h"
 #include "core/format/java_text.h"
 #include "core/io/saved_text.h"
+#include "core/query/filter_habits.h"
 #include "core/report/ticket/report_language.h"
 #include "core/settings/broker_settings.h"
 
@@ -118,7 +120,11 @@ std::optional<core::TimestampMs> readTimeOption(Session& session, const std::str
 {
     using Form = core::TypedTime::Form;
     const auto [form, time] = core::parseTypedTime(text);
-    if (form == Form::Ambiguous) {
+    const std::string respelled = time ? text : core::withoutTimeHabits(text);
+    if (!time && core::parseTypedTime(respelled).time) {
+        session.failUsage(CORE_TEXT("core", "%1: %2 is not understood; did you mean %1 %3?"),
+                          {core::arg::name(option), core::arg::path(text), core::arg::name(core::shellWord(respelled))});
+    } else if (form == Form::Ambiguous) {
         session.failUsage(CORE_TEXT("core", "%1: day and month are ambiguous in %2; use YYYY-MM-DD"),
                           {core::arg::name(option), core::arg::path(text)});
     } else if (!time) {
@@ -128,11 +134,14 @@ std::optional<core::TimestampMs> readTimeOption(Session& session, const std::str
         session.note(
             CORE_TEXT("core", "%1: no time zone given, assuming %2; for local time, append an offset such as +08:00"),
             {core::arg::name(option), core::arg::time(time->value)});
-    } else if (form == Form::Milliseconds && time->value >= 100'000'000 && time->value < 10'000'000'000) {
-        session.note(
-            CORE_TEXT("core", "%1: the value looks like seconds, but is read as milliseconds (%2); for %3, use %4"),
-            {core::arg::name(option), core::arg::time(time->value), core::arg::time(time->value * 1000),
-             core::arg::number(time->value * 1000)});
+    } else if (const auto unlikely = core::unlikelyTimeIn(text); unlikely && unlikely->meant) {
+        session.note(CORE_TEXT("core", "%1: the value is read as milliseconds since 1970 (%2); for %3, use %4"),
+                     {core::arg::name(option), core::arg::time(time->value), core::arg::time(unlikely->meant->value),
+                      core::arg::number(unlikely->meant->value)});
+    } else if (unlikely) {
+        session.note(CORE_TEXT("core", "%1: the value is read as milliseconds since 1970 (%2); for a date, use the form "
+                                       "2025-03-04T14:30Z"),
+                     {core::arg::name(option), core::arg::time(time->value)});
     }
     return time;
 }

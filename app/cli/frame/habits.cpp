@@ -17,27 +17,39 @@ constexpr CommandHabit kCommandHabits[] = {
     {"count wc", "records", "--count", "--topic"},
     {"grep egrep rg search filter", "records", "", "--filter"},
     {"export extract csv", "records", "--csv", "--topic"},
+    {"json jsonl", "records", "--jsonl", "--topic"},
+    {"tombstones", "records", "--filter tombstone", "--topic"},
+    {"aborted", "records", "--filter aborted", "--topic"},
+    {"timeline", "records", "--order time", "--topic"},
+    {"table dedup uniq distinct", "records", "--latest-per-key", "--topic"},
+    {"schemas", "records", "--topic _schemas"},
     {"metadata metadata-shell", "records", "--topic __cluster_metadata"},
     {"dump-log dumplog dump-log-segments DumpLogSegments", "dump"},
     {"hexdump hex xxd od", "fields"},
     {"lookup locate seek", "find"},
     {"watch", "follow", "", "--topic"},
-    {"indexes timeindex snapshot checkpoint epochs leader-epochs", "index"},
+    {"indexes indices offset-index", "index", "", "", ".index"},
+    {"timeindex time-index", "index", "", "", ".timeindex"},
+    {"txnindex txn-index", "index", "", "", ".txnindex"},
+    {"snapshots", "index", "", "", ".snapshot"},
+    {"epochs leader-epochs leader-epoch-checkpoint checkpoints", "index", "", "", "leader-epoch-checkpoint"},
 
     {"ls list describe inspect tree summary topics topic partitions partition segments segment", "info", "", "--topic"},
     {"du df size sizes usage disk-usage log-dirs logdirs top storage brokers cluster", "info"},
-    {"offsets offset get-offsets GetOffsetShell watermarks", "info", "--verbose", "--topic"},
+    {"offsets offset get-offsets GetOffsetShell watermarks hw hwm", "info", "--verbose", "--topic"},
     {"consumer-groups consumer-group consumer-offsets consumers group lag share-groups", "groups", "", "--group"},
     {"transactions transaction find-hanging", "txns"},
     {"describe-producers", "producers"},
     {"configs config settings compaction", "retention", "", "--topic"},
-    {"analyze analyse histogram", "stats"},
+    {"analyze analyse histogram largest biggest rates throughput", "stats"},
     {"metrics prometheus exporter", "monitor"},
     {"reassign-partitions reassign rebalance balance", "move"},
 
     {"fsck diagnose doctor verify validate scan health status lint test crc gaps verify-index check-index "
-     "metadata-quorum quorum replica-verification",
+     "corrupt corruption errors problems metadata-quorum quorum replica-verification",
      "check"},
+    {"html pdf", "report"},
+    {"simulate predict", "preview"},
     {"diff cmp", "compare"},
     {"fix restore heal", "repair"},
     {"rebuild-index rebuild-indexes rebuild-indices reindex fix-index repair-index", "rebuild"},
@@ -48,6 +60,8 @@ constexpr CommandHabit kCommandHabits[] = {
 
     {"produce console-producer delete-records compact acls leader-election", kNeedsCluster},
 };
+
+constexpr const char* kPrintReport = CORE_TEXT("core", "%1 For a PDF, print the HTML report from a browser.");
 
 constexpr OptionHabit kOptionHabits[] = {
     // Unix. "-5" arrives as "-n 5".
@@ -64,7 +78,16 @@ constexpr OptionHabit kOptionHabits[] = {
     {"hexdump", "-C", "", ""},
     {"fields", "-s --position --pos", "<n>", "--at {}"},
     {"compare", "-u -r -q", "", ""},
-    {"info stats", "--sort --sort-by", "size", ""},
+    {"info stats", "--sort --sort-by --order-by", "size", ""},
+
+    // A report's format is the end of its file's name.
+    {"report", "-f --format", "html", "--output report.html"},
+    {"report", "-f --format", "json", "--output report.json"},
+    {"report", "-f --format", "md markdown text txt", "--output -"},
+    {"report", "-f --format", "pdf doc docx", "--output report.html", kPrintReport},
+    {"report", "--pdf", "", "--output report.html", kPrintReport},
+    {"report", "--html", "", "--output report.html"},
+    {"report", "--md --markdown", "", "--output -"},
 
     // The connection, and what is the default here.
     {"", "-b --bootstrap-server --bootstrap-controller --broker-list --brokers --zookeeper", "<any>", ""},
@@ -100,6 +123,9 @@ constexpr OptionHabit kOptionHabits[] = {
     {"", "--after --start-time --from-time --from-timestamp --from-datetime", "<any>", "--since {}"},
     {"", "--before --end-time --to-time --to-timestamp --to-datetime", "<any>", "--until {}"},
     {"info", "--time", "-1 -2 latest earliest", ""},
+    {"records", "--time --at --at-time --ts", "<clock>", "--filter time = {}"},
+    {"records", "--date --day --on", "<date>", "--filter time = {} 00:00..23:59"},
+    {"records", "--offset --offsets --range", "<range>", "--filter offset = {}"},
     {"", "--time --at-time --ts", "<any>", "--timestamp {}"},
     {"", "-c -m --max-messages --max-records --max-count --max --num --head --first --lines --top", "<n>",
      "--limit {}"},
@@ -112,6 +138,13 @@ constexpr OptionHabit kOptionHabits[] = {
     {"", "--grep --search --contains --match --where --query --text --value --value-contains", "<any>", "--filter {}"},
     {"", "--regex --regexp --pattern", "<any>", "--filter re:{}"},
     {"", "-H --header", "<any>", "--filter header:{}"},
+    {"", "--key-regex --key-pattern", "<any>", "--filter key matches \"{}\""},
+    {"", "--key-prefix", "<any>", "--filter key = {}*"},
+    {"records", "--epoch --leader-epoch", "<n>", "--filter epoch = {}"},
+    {"records", "--corrupt --damaged", "", "--filter corrupt"},
+    {"", "--unique --distinct --dedup --compact --compacted --latest-by-key --last-per-key", "", "--latest-per-key"},
+    {"records", "--sort --sort-by --order --order-by", "time timestamp ts date", "--order time"},
+    {"", "--by-time --merge --chronological", "", "--order time"},
     {"", "--tombstones", "", "--filter value-size = -1"},
     {"", "--aborted", "", "--filter aborted"},
     {"", "--producer-id --pid", "<n>", "--producer {}"},
@@ -131,6 +164,8 @@ constexpr OptionHabit kOptionHabits[] = {
     {"", "-o --output --out --output-file", "<file>", "> {}"},
     {"", "--hex -x", "", "--payload hex"},
     {"", "--format --encoding", "hex", "--payload hex"},
+    {"", "--format", "yaml xml tsv", "--json"},
+    {"", "--utc", "", ""},
     {"", "--base64", "", "--payload base64"},
     {"", "--no-color --no-colour", "", "--color never"},
     {"records find", "--payload", "json avro protobuf msgpack cbor bson string utf8 raw", "--payload decoded"},
@@ -154,7 +189,8 @@ constexpr OptionHabit kOptionHabits[] = {
     {"info", "-L --topics --partitions --segments --offsets --size --sizes --human", "", ""},
     {"groups", "-g -G", "<any>", "--group {}"},
     {"groups", "--offsets --members --state --lag --verbose", "", ""},
-    {"stats", "--keys --top-keys --by-key --compression --histogram", "", ""},
+    {"stats", "--largest --biggest", "<n>", "--limit {}"},
+    {"stats", "--largest --biggest --keys --top-keys --by-key --compression --histogram", "", ""},
     {"txns", "--open --hanging", "", ""},
     {"check", "--deep --deep-iteration --full", "", "--depth decode"},
     {"check", "--quick --fast", "", "--depth glance"},
@@ -166,9 +202,11 @@ constexpr OptionHabit kOptionHabits[] = {
     {"repair rebuild", "-f --force --all", "", ""},
     {"rebuild", "--index --indexes", "", ""},
     {"truncate", "--offset --to", "<n>", "--to-offset {}"},
-    {"report", "--format", "html", "--output report.html"},
-    {"report", "--format", "md markdown", "--output -"},
-    {"report", "--html", "", "--output report.html"},
+    {"repair rebuild recover clean truncate", "--simulate --preview --plan", "", "--dry-run"},
+    {"", "--add-config --override --set --setting", "<any>", "--config {}"},
+    {"", "--retention", "<n>", "--config retention.ms={}"},
+    {"", "--kafka-version --broker-version --kafka", "<any>", "--release {}"},
+    {"check report", "--server-log --log --logs", "<any>", "{}"},
 };
 
 } // namespace

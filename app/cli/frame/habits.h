@@ -15,13 +15,15 @@ struct CommandHabit {
     std::string_view command;
     std::string_view implied = {};    // an option with its value, unless the user gives that option
     std::string_view nameOption = {}; // takes an operand that is no path
+    std::string_view file = {};       // how the name of the file ends that it means in a partition directory
 };
 
 struct OptionHabit {
     /// Our commands, or rows of commandHabits(). Empty: any command that only reads, and has no option of this name.
     std::string_view scope;
     std::string_view names;
-    /// Empty for a flag. Otherwise the values, each of which can end in <any>, <n>, <time>, <format> or <file>.
+    /// Empty for a flag. Otherwise the values, each of which can end in <any>, <n>, <range>, <time>, <clock>, <date>,
+    /// <format> or <file>.
     std::string_view values;
     /// Our option and its value, in which {} is what matched its brackets. Just {} is a path, and
     /// "> {}" a redirection. Empty: it is not needed.

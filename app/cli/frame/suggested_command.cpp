@@ -11,7 +11,10 @@
 #include "core/base/pieces.h"
 #include "core/base/shell_word.h"
 #include "core/base/typed_value.h"
+#include "core/io/directory.h"
 #include "core/io/path_status.h"
+#include "core/query/time_condition.h"
+#include "core/segment/settings.h"
 
 namespace app {
 
@@ -40,13 +43,22 @@ std::string_view neighboursOf(std::string_view command)
     if (command == "fields") { // it takes a position, which `find` gives for an offset
         return "find";
     }
-    return command == "check" ? "repair" : "";
+    return command == "check" ? "repair report" : "";
 }
 
 bool fitsPlaceholder(std::string_view placeholder, std::string_view text)
 {
     if (placeholder == "<n>") {
         return isOnlyDigits(text);
+    }
+    if (placeholder == "<range>") {
+        const std::size_t sign = text.find_first_of("-.");
+        return sign != std::string_view::npos && isOnlyDigits(text.substr(0, sign)) &&
+               isOnlyDigits(text.substr(text.find_last_of("-.") + 1));
+    }
+    if (placeholder == "<clock>" || placeholder == "<date>") {
+        const std::optional<core::TimeCondition> time = core::parseShownTime(text, core::ShownZone::Utc);
+        return time && (placeholder == "<clock>" ? time->everyDay : text.find(':') == std::string_view::npos);
     }
     if (placeholder == "<format>") {
         return text.find('%') != std::string_view::npos;
@@ -70,10 +82,36 @@ std::optional<std::string> matchHabitValue(const OptionHabit& habit, std::string
     for (const std::string_view form : core::piecesOf(habit.values, " ")) {
         const std::string_view fixed = form.substr(0, form.find('<'));
         if (value.starts_with(fixed) && fitsPlaceholder(form.substr(fixed.size()), value.substr(fixed.size()))) {
-            return std::string(value.substr(fixed.size()));
+            std::string matched(value.substr(fixed.size()));
+            const std::size_t dash = form == "<range>" ? matched.find('-') : std::string::npos;
+            return dash == std::string::npos ? matched : matched.replace(dash, 1, "..");
         }
     }
     return std::nullopt;
+}
+
+/// retention.ms for --retention-ms, and log.retention.hours for --retention-hours. Empty if it names no setting.
+std::string settingNamedByOption(std::string_view option)
+{
+    std::string name(option.substr(std::min(option.find_first_not_of('-'), option.size())));
+    std::ranges::replace_if(
+        name, [](char c) { return c == '-' || c == '_'; }, '.');
+    if (core::isSettingName(name)) {
+        return name;
+    }
+    return core::isSettingName("log." + name) ? "log." + name : std::string();
+}
+
+/// The newest file in `dir` whose name ends so. Without one, `dir` itself.
+std::string newestFileIn(const std::string& dir, std::string_view ending)
+{
+    std::string newest;
+    if (const auto entries = core::diskDirectory(dir, false)->names("")) {
+        for (const core::DirEntry& entry : entries.value()) {
+            newest = entry.name.ends_with(ending) ? std::max(newest, entry.name) : newest;
+        }
+    }
+    return newest.empty() ? dir : core::joinPath(dir, newest);
 }
 
 /// An option as it was typed. It is not yet known whether `value` belongs to it.
@@ -155,7 +193,7 @@ public:
                 append(dir + valueOf("--topic") + '-' + valueOf("--partition"));
                 result.line += has("--partition") ? std::string_view() : kAnyPartitionGlob;
             } else {
-                append(path);
+                append(tool_.file.empty() ? path : newestFileIn(path, tool_.file));
             }
         }
 
@@ -222,6 +260,7 @@ private:
             }
             if (habit.values.empty() && add(habit.ours)) {
                 noteReplaced(typed.name);
+                remark_ = habit.remark != nullptr ? habit.remark : remark_;
                 return Taken::Name;
             }
             const std::optional<std::string> matched = matchHabitValue(habit, typed.value.value_or(""));
@@ -234,6 +273,12 @@ private:
             }
         }
 
+        if (const std::string setting = settingNamedByOption(typed.name); own == nullptr && !setting.empty()) {
+            const bool hasValue = typed.value && !typed.value->starts_with("--") && !core::statusOf(*typed.value);
+            if (add("--config {}", setting + '=' + (hasValue ? *typed.value : "VALUE"))) {
+                return hasValue ? Taken::NameAndValue : Taken::Name;
+            }
+        }
         if (own == nullptr || (!own->isFlag() && !typed.value)) {
             return Taken::Nothing;
         }
@@ -286,6 +331,10 @@ private:
         }
         if (std::string_view(command_.name) == "follow" && has("--topic") && !has("--partition")) {
             add("--partition 0"); // it takes only one
+        }
+
+        if (std::string_view(command_.name) == "report" && !has("--output") && !has("--from")) {
+            add("--output report.html");
         }
 
         const std::string_view implied = tool_.implied.substr(0, tool_.implied.find(' '));
@@ -384,9 +433,13 @@ const CommandHabit* commandHabitOf(std::string_view word)
     for (const std::string_view prefix : {"kafka-", "kafka.tools.", "list-"}) {
         word.remove_prefix(word.starts_with(prefix) ? prefix.size() : 0);
     }
-    const auto habit = std::ranges::find_if(commandHabits(),
-                                            [word](const CommandHabit& each) { return listHasWord(each.words, word); });
-    return habit == commandHabits().end() ? nullptr : &*habit;
+    for (const std::string& form : {std::string(word), std::string(word) + 's'}) {
+        const auto namesIt = [&form](const CommandHabit& each) { return listHasWord(each.words, form); };
+        if (const auto habit = std::ranges::find_if(commandHabits(), namesIt); habit != commandHabits().end()) {
+            return &*habit;
+        }
+    }
+    return nullptr;
 }
 
 std::optional<SuggestedCommand> suggestedCommand(std::vector<std::string> args)

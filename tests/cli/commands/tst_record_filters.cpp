@@ -114,6 +114,11 @@ private Q_SLOTS:
             {"stats @ --topic orders --partition 0", "stats @/orders-0"},
             {"hexdump @/orders-0/00000000000000000000.log --offset 100",
              "find @/orders-0/00000000000000000000.log --offset 100"},
+            {"epochs @/orders-0", "index @/orders-0/leader-epoch-checkpoint"},
+            {"snapshot @/orders-0", "index @/orders-0/00000000000000003369.snapshot"},
+            {"records @/orders-0 --largest", "stats @/orders-0"},
+            {"retention @/orders-0 --retention-ms 1000", "retention @/orders-0 --config retention.ms=1000"},
+            {"retention --retention-hours=1 @/orders-0", "retention @/orders-0 --config log.retention.hours=1"},
             {"index @/orders-0", "index @/orders-0/00000000000000000000.index"},
         };
         const auto run = [](const char* line) {
@@ -133,6 +138,7 @@ private Q_SLOTS:
             QVERIFY2(run(right).exitCode == 0, right);
         }
 
+        QVERIFY(run("report @ --format pdf").err.ends_with(" --output report.html\n"));
         QCOMPARE(run("-V").out, run("--version").out);
         for (const char* const unanswerable :
              {"tail @ --frobnicate", "check @ --yes", "records @ -o 0.log", "rebuild @ --topic orders",
@@ -173,6 +179,24 @@ private Q_SLOTS:
             }
         }
         QCOMPARE(test::runCli({"records", demoPath("/orders-0"), "--filter", "state: absent"}).exitCode, 0);
+    }
+
+    void warnsOfWhatMayBeMisread()
+    {
+        const auto count = [](const char* filter) {
+            return test::runCli({"records", demoPath("/orders-0"), "--count", "--filter", filter});
+        };
+        QCOMPARE(count("value.total > 99,50").out, count("value.total > 99.50").out);
+        QCOMPARE(count("value.total > 99.50").err, "");
+
+        const std::pair<const char*, const char*> cases[] = {{"value.total > 1,000", "the number 1000"},
+                                                             {"value.stat = paid", "the field “value.stat”"},
+                                                             {"state = paid,refunded", "“state in (paid,refunded)”"},
+                                                             {"value.total > abc", "only numbers"}};
+        for (const auto& [filter, said] : cases) {
+            const test::CliRun run = count(filter);
+            QVERIFY2(run.exitCode == 0 && run.out == "0\n" && run.err.find(said) != std::string::npos, filter);
+        }
     }
 
     void listsMatchesBesideAnUnreadableInput()

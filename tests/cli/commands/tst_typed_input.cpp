@@ -51,9 +51,10 @@ void TestTypedInput::numbers()
 void TestTypedInput::times()
 {
     constexpr core::TimestampMs kTen{1741082400000}; // date -u -d 2025-03-04T10:00 +%s
-    for (const char* text : {"2025-03-04T18:00:00+08:00", "2025-03-04 04:30 -0530", "2025/03/04 10:00",
-                             "2025-3-4 18:00 GMT+8", "2025-03-04 10:00:00.000 UTC", "2025-03-04T10:00:00.000000Z",
-                             "CreateTime: 1741082400000", "1,741,082,400,000"}) {
+    for (const char* text :
+         {"2025-03-04T18:00:00+08:00", "2025-03-04 04:30 -0530", "2025/03/04 10:00", "2025-3-4 18:00 GMT+8",
+          "2025-03-04 10:00:00.000 UTC", "2025-03-04T10:00:00.000000Z", "CreateTime: 1741082400000",
+          "2025-03-04 10:00 am", "2025-03-04 6:00 PM +8", "2025-03-05 12:00 AM +14", "1,741,082,400,000"}) {
         QVERIFY2(core::parseTypedTime(text).time == kTen, text);
     }
     for (const char* text : {"2025-03-04 10:00:00,123", "[2025-03-04 10:00:00,123] INFO [Log partition=a-0]"}) {
@@ -62,7 +63,8 @@ void TestTypedInput::times()
     for (const char* text : {"14.03.2025 10:00", "03/14/2025 10:00"}) {
         QVERIFY2(core::parseTypedTime(text).time == kTen + 864000000, text);
     }
-    for (const char* text : {"[", "2025-03-04 10:00 CST", "2025-03-04 10:00 PM", "2025-03-0410", "13/13/2025"}) {
+    for (const char* text : {"[", "2025-03-04 10:00 CST", "2025-03-04 13:00 PM", "2025-03-04-16",
+                             "2025-03-04 09:00-10:00", "2025-03-0410", "13/13/2025"}) {
         QVERIFY2(!core::parseTypedTime(text).time, text);
     }
 }
@@ -73,7 +75,13 @@ void TestTypedInput::assumptionsAreReported()
     QCOMPARE(find("2026-12-25T03:17:46+08:00").err, "");
     QCOMPARE(find("2026-12-25T03:17:46+08:00").json().at("offset"), 28);
     QVERIFY(mentions(find("2025/03/04 10:00").err, "assuming 2025-03-04 10:00:00.000 UTC"));
-    QVERIFY(mentions(find("1741082400").err, "use 1741082400000"));
+    for (const char* text :
+         {"1741082400", "1741082400000000", "1741082400000000000", "202503041000", "20250304100000"}) {
+        QVERIFY2(mentions(find(text).err, "use 1741082400000"), text);
+    }
+    QVERIFY(mentions(find("20250304").err, "use 1741046400000"));
+    QVERIFY(mentions(find("2025").err, "1970-01-01"));
+    QVERIFY(mentions(find("Tue Mar  4 10:00:00 UTC 2025").err, "--timestamp '2025-03-04 10:00:00 UTC'"));
     QCOMPARE(find("1741082400").json().at("offset"), 0);
     QVERIFY(mentions(find("03/04/2025").err, "ambiguous"));
     QCOMPARE(find("03/04/2025").exitCode, 2);

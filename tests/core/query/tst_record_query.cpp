@@ -189,12 +189,21 @@ private Q_SLOTS:
         const std::pair<const char*, const char*> cases[] = {
             {"A-1[0-9]", "re:A-1[0-9]"},        {"city: osl", R"(city contains "osl")"},
             {"key:A-", R"(key contains "A-")"}, {"state = corrupt", R"(value.state = "corrupt")"},
-            {"town = Oslo", R"("Oslo")"},       {"key:A-1 && data", "filter:key:A-1 && data"},
-            {R"("tier: gold")", "tier: gold"},  {"absent", ""}};
+            {"town = Oslo", R"("Oslo")"},       {"key:A-1 && data", "key = A-1 && data"},
+            {R"("tier: gold")", "tier: gold"},  {"absent", ""},
+            {"offset: 1", "offset = 1"}};
         for (const auto& [typed, expected] : cases) {
             const auto other = core::nearestReadingWithMatch(typed, list, core::ListQuery::Rows::Records, {});
             QCOMPARE(other ? other->search.c_str() : "", expected);
         }
+
+        const auto adviceDespiteMatches = [&list](const char* typed) {
+            const auto other = core::nearestReadingWithMatch(typed, list, core::ListQuery::Rows::Records, {},
+                                                             core::ShownZone::Utc, true);
+            return other ? core::english(other->advice) : std::string();
+        };
+        QCOMPARE(adviceDespiteMatches("stat != paid").c_str(), "No record has the field “stat”.");
+        QCOMPARE(adviceDespiteMatches("state != paid").c_str(), "");
     }
 
     void findsOffsetsInsideLegacyWrappers()

@@ -101,6 +101,9 @@ void TestBatchFilter::fields_data()
     row("byte=0x1000", true);
     row("size > 299", true);
     row("size > 300", false);
+    row("size = 300..", true);
+    row("size < 0.3k", false);
+    row("size < 0.3 KiB", true);
     row("records = 10", true);
     row("records = 11..20", false);
     row("records!=10", false);
@@ -223,24 +226,23 @@ void TestBatchFilter::faults_data()
     const auto row = [](const char* text, int at, const char* says) {
         QTest::newRow(text) << QByteArray(text) << at << QByteArray(says);
     };
-    row("kind =", 6, "A value is missing.");
-    row("kind = blue", 7, "“blue” is not a valid value for this field.");
+    row("kind =", 6, "Something is missing at the end of “kind =”.");
     row("colour = blue", 0, "Unknown field “colour”.");
-    row("blue", 0, "“blue” is not a keyword. Put text in quotes.");
+    row("blue", 0, "“blue” is not understood.");
     row("size = ten", 7, "“ten” is not a valid value for this field.");
     row("size = 99999999999999999999", 7, "“99999999999999999999” is not a valid value for this field.");
-    row("size = 5..", 7, "“5..” is not a valid value for this field.");
+    row("size = 1,5", 7, "“1,5” is not a valid value for this field.");
     row("size < 5..6", 7, "“5..6” is not a valid value for this field.");
-    row("kind < data", 5, "“<” cannot be used with this field.");
-    row("size ! 5", 5, "“!” cannot be used with this field.");
+    row("key < a", 4, "“<” cannot be used with “key”.");
+    row("size ! 5", 0, "“size ! 5” is not understood.");
     row("(lz4", 4, "A closing parenthesis is missing.");
     row("lz4)", 3, "Unexpected “)”.");
-    row("lz4 or", 6, "The expression is incomplete.");
-    row("not", 3, "The expression is incomplete.");
+    row("lz4 or", 6, "Something is missing at the end of “lz4 or”.");
+    row("not", 3, "Something is missing at the end of “not”.");
     row("= 5", 0, "Unexpected “=”.");
     row("time = 2025-13-01", 7, "“2025-13-01” is not a valid value for this field.");
     row("time = 2025-11-28T9", 7, "“2025-11-28T9” is not a valid value for this field.");
-    row("a\x01\xFF", 0, "“a\\x01\\xff” is not a keyword. Put text in quotes.");
+    row("a\x01\xFF", 0, "“a\\x01\\xff” is not understood.");
 }
 
 void TestBatchFilter::faults()

@@ -1,0 +1,665 @@
+// Turns one comparison into tests. What it means depends on the kind of its field:
+//   - A field of the language holds a whole number, a time, a word such as lz4, or the bytes of a key, value or header.
+//   - A field of the records can hold anything, so the operand decides: a number, a range, a pattern or text.
+// An operand that could have been meant otherwise keeps its plain meaning, and gets a guess. Where the records can
+// tell, as for `state = a,b`, the guess has a test for that. Otherwise it is a warning, as for `total > 1,000`.
+
+#include <algorithm>
+#include <cmath>
+#include <limits>
+#include <re2/re2.h>
+
+#include "core/base/escape.h"
+#include "core/base/typed_value.h"
+#include "core/query/filter_parser.h"
+#include "core/schema/json_value.h"
+#include "core/segment/txn_outcomes.h"
+
+namespace core {
+
+namespace {
+
+constexpr std::int64_t kLowest = std::numeric_limits<std::int64_t>::min();
+constexpr std::int64_t kHighest = std::numeric_limits<std::int64_t>::max();
+
+/// All of ASCII that ids, dates, paths and wildcards do without, and the blocks of Unicode that hold punctuation.
+constexpr const char* kForeignSigns =
+    R"([^\w@/:=+.*?\x{c0}-\x{1fff}\x{2c00}-\x{2fff}\x{3040}-\x{feff}\x{ff66}-\x{10ffff}-])";
+
+bool occursIn(const re2::RE2& regex, std::string_view text)
+{
+    return re2::RE2::PartialMatch({text.data(), text.size()}, regex);
+}
+
+/// The ends of LOW..HIGH, of which one can be empty. Without the dots, both are the whole text.
+struct TypedRange {
+    explicit TypedRange(std::string_view text)
+        : isRange(text.find("..") != std::string_view::npos)
+        , low(text.substr(0, text.find("..")))
+        , high(isRange ? text.substr(low.size() + 2) : text)
+    {
+    }
+
+    bool isRange;
+    std::string low;
+    std::string high;
+};
+
+struct Wildcards {
+    char any;
+    char one;
+};
+constexpr Wildcards kShellWildcards{'*', '?'};
+constexpr Wildcards kSqlWildcards{'%', '_'};
+
+/// A backslash makes the next character literal.
+std::string regexOfWildcards(std::string_view text, Wildcards wildcards)
+{
+    std::string regex = "^";
+    for (std::size_t at = 0; at < text.size(); ++at) {
+        if (text[at] == wildcards.any) {
+            regex += "(?s:.*)";
+        } else if (text[at] == wildcards.one) {
+            regex += "(?s:.)";
+        } else {
+            at += text[at] == '\\' && at + 1 < text.size() ? 1U : 0U;
+            regex += re2::RE2::QuoteMeta({&text[at], 1});
+        }
+    }
+    return regex + '$';
+}
+
+/// "1000.50" for 1,000.50, 1.000,50 and +1 000,50, in the spelling of JSON. A single point is a decimal point, and a
+/// single comma is one unless three digits follow it.
+std::optional<std::string> plainNumber(std::string_view text)
+{
+    const auto isNumber = [](std::string_view each) { return compareDecimals(each, "0").has_value(); };
+    if (isNumber(text)) {
+        return std::string(text);
+    }
+    // 1.000.000 is a number, but 192.168.100.200 is none. Nor is 5" one, whose quote plainDecimal() would drop.
+    const bool isDottedId = std::ranges::count(text, '.') > 1 && text.find(',') == text.npos && !text.ends_with("000");
+    if (isDottedId || trimTyped(text) != text) {
+        return std::nullopt;
+    }
+    if (std::string whole = plainDecimal(text); isNumber(whole)) {
+        return whole;
+    }
+
+    const std::size_t point = text.find_last_of(".,");
+    if (point == std::string_view::npos || text.find(text[point]) != point || text.size() == 1) {
+        return std::nullopt;
+    }
+    const std::string_view whole = text.substr(0, point);
+    const std::string_view fraction = text.substr(point + 1);
+    std::string number = whole.empty() || whole == "-" ? std::string(whole) + '0' : plainDecimal(whole);
+    number.append(fraction.empty() ? "" : ".").append(fraction);
+    return isNumber(number) ? std::optional(number) : std::nullopt;
+}
+
+/// As in 1k, $100, 50% and 1,2,3. Dates, versions and ids with leading zeros are compared as text.
+bool isNumberWithExtras(std::string_view text)
+{
+    static const re2::RE2 kNumberAndMore(R"(^[-+]?\p{Sc}?[\d０-９][\d０-９.,_' ]*\D*$)");
+    return occursIn(kNumberAndMore, text) && text.find_first_not_of("0123456789.") != std::string_view::npos;
+}
+
+/// 16k is 16,000, and 16KB and 16KiB are 16,384, as in Kafka's documentation.
+std::optional<std::int64_t> numberWithUnit(std::string_view text)
+{
+    static const re2::RE2 kNumberAndUnit(R"((?i)([\d.]+(?:e\d+)?) ?([kmg]?)(i?b|bytes|))");
+    double number = 0;
+    std::string prefix;
+    std::string unit;
+    if (!re2::RE2::FullMatch({text.data(), text.size()}, kNumberAndUnit, &number, &prefix, &unit)) {
+        return std::nullopt;
+    }
+    const std::size_t power = prefix.empty() ? 0 : 1 + std::string_view("kmg").find(inLowerCase(prefix));
+    number *= std::pow(unit.empty() ? 1000.0 : 1024.0, static_cast<double>(power));
+
+    constexpr double kLargestExact = 9e15;
+    const bool isWhole = !prefix.empty() || number == std::floor(number);
+    return isWhole && number < kLargestExact ? std::optional(std::llround(number)) : std::nullopt;
+}
+
+Text readAsNumber(std::string_view typed, const std::string& number)
+{
+    return sentence(CORE_TEXT("core", "“%1” is read as the number %2."), {asTyped(typed), arg::words(number)});
+}
+
+Text emptyRange(std::string_view typed)
+{
+    return sentence(CORE_TEXT("core", "The range “%1” ends before it begins."), {asTyped(typed)});
+}
+
+} // namespace
+
+bool isWildcardWord(std::string_view text)
+{
+    static const re2::RE2 kOtherSign(std::string(kForeignSigns) + "|=");
+    return text.find_first_of("*?") != std::string_view::npos && isUtf8(text) && !occursIn(kOtherSign, text);
+}
+
+bool mayBeForeignSyntax(std::string_view text)
+{
+    static const re2::RE2 kSyntax(std::string(kForeignSigns) +
+                                  R"(|[*?]|\.\.|^\d+-\d+$|^/.+/i?$|^(?i:null|nil|undefined|not)$|^None$)");
+    // Among wildcards, only .* is in doubt: it may come from a regular expression.
+    return isWildcardWord(text) ? text.find(".*") != std::string_view::npos : occursIn(kSyntax, text);
+}
+
+std::string pathOfTypedName(std::string_view name)
+{
+    std::string path(name);
+    if (path.find_first_of("\"'`*?$@") == std::string::npos && path.find("..") == std::string::npos) {
+        return path;
+    }
+
+    // A step cannot have a dot in it, but a name without a path can.
+    static const re2::RE2 kDottedMember(R"(\[["']([^"']*\.[^"']*)["']\]$)");
+    if (std::string member; re2::RE2::PartialMatch(path, kDottedMember, &member)) {
+        return member;
+    }
+
+    static const re2::RE2 kQuotedStep(R"re(\.?\[["']([^"']*)["']\]|\."([^"]*)")re");
+    static const re2::RE2 kWithoutEffect(R"(`|\[\*\]|\.\*\B|\?(\.))");
+    static const re2::RE2 kAnyDepth(R"(^(?:\$|value)\.\.)");
+    static const re2::RE2 kRoot(R"(^[$@]([.\[]))");
+    re2::RE2::GlobalReplace(&path, kQuotedStep, R"(.\1\2)");
+    re2::RE2::GlobalReplace(&path, kWithoutEffect, R"(\1)");
+    re2::RE2::Replace(&path, kAnyDepth, "");
+    re2::RE2::Replace(&path, kRoot, R"(value\1)");
+    return path;
+}
+
+std::span<const BatchFilterParser::FieldWord> BatchFilterParser::fieldWords()
+{
+    static constexpr FieldWord kWords[] = {
+        {"offset", Field::LogOffset, "offset = 1000..2000"},
+        {"position", Field::Byte, "position >= 4096"},
+        {"byte", Field::Byte, "byte >= 4096"},
+        {"size", Field::Size, "size > 16KiB"},
+        {"records", Field::Records, "records > 100"},
+        {"producer", Field::Producer, "producer = 4017"},
+        {"producer-epoch", Field::ProducerEpoch, "producer-epoch = 3"},
+        {"epoch", Field::Epoch, "epoch = 3"},
+        {"sequence", Field::Sequence, "sequence = 0"},
+        {"magic", Field::Magic, "magic < 2"},
+        {"crc", Field::Crc, "crc = 9C1F04A2"},
+        {"time", Field::Time, "time >= 2025-03-04 14:32 +08:00"},
+        {"codec", Field::Codec, "codec = lz4"},
+        {"transaction", Field::Transaction, "transaction = aborted"},
+        {"kind", Field::Flag, "kind = control"},
+        {"state", Field::Flag, "state = corrupt"},
+        {"key-size", Field::KeySize, "key-size > 100"},
+        {"value-size", Field::ValueSize, "value-size > 16KiB"},
+        {"record-size", Field::RecordSize, "record-size > 16KiB"},
+        {"key", Field::Key, "key = A-17*"},
+        {"value", Field::Value, "value contains refund"},
+        {"header", Field::Header, "header = \"source=web\""},
+        {"text", Field::AnyText, "text contains refund"},
+        {"stored-bytes", Field::StoredBytes, "stored-bytes contains x:00ff"},
+    };
+    return kWords;
+}
+
+std::vector<std::string_view> BatchFilterParser::fieldNames()
+{
+    std::vector<std::string_view> names;
+    std::ranges::transform(fieldWords(), std::back_inserter(names), &FieldWord::word);
+    return names;
+}
+
+const BatchFilterParser::FieldWord* BatchFilterParser::fieldNamed(const FilterToken& name)
+{
+    const auto found = std::ranges::find(fieldWords(), inLowerCase(name.text), &FieldWord::word);
+    return found == fieldWords().end() ? nullptr : &*found;
+}
+
+std::optional<BatchFilter::Step> BatchFilterParser::testOfWord(Field field, std::string_view typed)
+{
+    const std::string word = inLowerCase(typed);
+    const auto testFor = [field](auto value) {
+        return Step{.field = field, .low = static_cast<std::int64_t>(value), .high = static_cast<std::int64_t>(value)};
+    };
+
+    if (const std::optional<std::uint32_t> flag = field == Field::Flag ? batchFlagNamed(word) : std::nullopt) {
+        return testFor(*flag);
+    }
+    for (const CodecId codec :
+         {CodecId::None, CodecId::Gzip, CodecId::Snappy, CodecId::Lz4, CodecId::Zstd, CodecId::Unknown}) {
+        if (field == Field::Codec && word == codecName(codec)) {
+            return testFor(codec);
+        }
+    }
+    for (const TxnOutcome outcome :
+         {TxnOutcome::None, TxnOutcome::Committed, TxnOutcome::Aborted, TxnOutcome::Open, TxnOutcome::Unknown}) {
+        if (field == Field::Transaction && word == (outcome == TxnOutcome::None ? "none" : outcomeName(outcome))) {
+            return testFor(outcome);
+        }
+    }
+    return std::nullopt;
+}
+
+std::optional<std::int64_t> BatchFilterParser::wholeNumberOf(Field field, std::string_view text)
+{
+    if (field == Field::Time) {
+        return valueOf(parseTypedTime(text).time);
+    }
+    if (field == Field::Crc) {
+        return parseTypedNumber((inLowerCase(text).starts_with("0x") ? "" : "0x") + std::string(text));
+    }
+    const std::optional<std::int64_t> number = parseTypedNumber(text);
+    return number ? number : numberWithUnit(text);
+}
+
+void BatchFilterParser::compare(const Comparison& asked)
+{
+    const FieldWord* const known = fieldNamed(asked.name);
+    const bool isEquality = asked.relation.kind == Relation::Kind::Equal || asked.relation.kind == Relation::Kind::In;
+    if (known != nullptr && !takesWords(known->field)) {
+        compareBuiltIn(asked, known->field);
+        return;
+    }
+
+    // `state = corrupt` is about batches, but no batch can have `state = refund`.
+    if (known != nullptr && isEquality && !asked.operand.quoted) {
+        if (const std::optional<Step> step = testOfWord(known->field, asked.operand.text)) {
+            steps_.push_back(*step);
+            return;
+        }
+    }
+
+    const bool quoted = asked.name.kind == FilterToken::Kind::Quoted;
+    const std::string path = quoted ? asked.name.content : pathOfTypedName(asked.name.text);
+    if (!quoted && std::ranges::count(path, '[') != std::ranges::count(path, ']')) {
+        failAtCondition(asked.name);
+    } else if (FieldTest::namesPart(path)) {
+        guessName(path, FilterGuess::Kind::Path);
+    } else if (syntax_.anyNames) {
+        guessName(path, FilterGuess::Kind::Name);
+    } else {
+        fail(sentence(CORE_TEXT("core", "Unknown field “%1”."), {asTyped(path)}), asked.name.at);
+    }
+    compareField(asked, path);
+}
+
+void BatchFilterParser::compareBuiltIn(const Comparison& asked, Field field)
+{
+    using Kind = Relation::Kind;
+    const Kind kind = asked.relation.kind;
+    if (kind == Kind::IsNull && (field == Field::Key || field == Field::Value)) {
+        steps_.push_back({.field = field == Field::Key ? Field::KeySize : Field::ValueSize, .low = -1, .high = -1});
+        return;
+    }
+
+    const bool holdsBytes = field >= Field::Key;
+    const bool suitsNumbers = kind == Kind::Equal || kind == Kind::In || kind == Kind::Order || kind == Kind::Between;
+    const bool suitsBytes = kind != Kind::Order && kind != Kind::Between && kind != Kind::IsNull;
+    const bool suitsField = holdsBytes ? suitsBytes : suitsNumbers;
+    if (!suitsField || (field == Field::StoredBytes && kind != Kind::Contains)) {
+        parsed_.example = fieldNamed(asked.name)->example;
+        fail(sentence(CORE_TEXT("core", "“%1” cannot be used with “%2”."),
+                      {asTyped(typedBetween(asked.relation.at, asked.relation.end)), asTyped(asked.name.text)}),
+             asked.relation.at);
+        return;
+    }
+    if (holdsBytes) {
+        addPattern(field, kind, asked.operand);
+        return;
+    }
+
+    // A time as rows show it stands for its whole minute or second. The other forms, and a date with a time in quotes,
+    // stand for one millisecond in UTC.
+    const TypedRange range(asked.operand.text);
+    const std::optional<std::int64_t> low = range.low.empty() ? kLowest : wholeNumberOf(field, range.low);
+    const std::optional<std::int64_t> high = range.high.empty() ? kHighest : wholeNumberOf(field, range.high);
+    const bool hasNumbers = low && high && !(range.low.empty() && range.high.empty());
+    const bool isAsInRows = !asked.operand.quoted && asked.operand.text.find(' ') != std::string::npos;
+    const std::optional<TimeCondition> shown = field == Field::Time && (isAsInRows || !hasNumbers)
+                                                   ? parseShownTime(asked.operand.text, syntax_.zone)
+                                                   : std::nullopt;
+
+    if ((!shown && !hasNumbers) || (kind == Kind::Order && range.isRange)) {
+        failAtOperand(asked);
+    } else if (shown) {
+        const TimeCondition time = kind == Kind::Order ? shown->onSide(asked.relation.sign) : *shown;
+        steps_.push_back({.field = Field::Time, .time = std::make_shared<const TimeCondition>(time)});
+    } else {
+        addRange(asked, field, low.value_or(0), high.value_or(0));
+    }
+}
+
+void BatchFilterParser::addRange(const Comparison& asked, Field field, std::int64_t low, std::int64_t high)
+{
+    const TypedRange typed(asked.operand.text);
+    if (low > high) {
+        warn(emptyRange(asked.operand.text), withOperand(asked, typed.high + ".." + typed.low));
+    } else if (field == Field::Time) {
+        doubtInstants(asked);
+    } else if (!typed.isRange && typed.low.find(' ') != std::string::npos) { // or a number and then an offset
+        warn(readAsNumber(typed.low, std::to_string(low)));
+    }
+
+    Step step{.field = field, .low = low, .high = high};
+    const std::string_view sign = asked.relation.sign;
+    if ((sign == "<" && low == kLowest) || (sign == ">" && high == kHighest)) {
+        step = {.field = field, .low = 1, .high = 0}; // nothing is below the lowest number or above the highest
+    } else if (sign.starts_with('<')) {
+        step = {.field = field, .low = kLowest, .high = sign == "<" ? low - 1 : low};
+    } else if (sign.starts_with('>')) {
+        step = {.field = field, .low = sign == ">" ? high + 1 : high, .high = kHighest};
+    }
+    steps_.push_back(step);
+}
+
+/// For a time, or a range of times, that is read as single milliseconds.
+void BatchFilterParser::doubtInstants(const Comparison& asked)
+{
+    const TypedRange typed(asked.operand.text);
+    const auto asMeant = [](const std::string& end) {
+        const std::optional<TimestampMs> meant = unlikelyTimeIn(end).value_or(UnlikelyTime()).meant;
+        if (!meant) {
+            return end;
+        }
+        const bool isDate = end.size() == std::string_view("20250304").size();
+        return isDate ? englishTime(meant->value).substr(0, std::string_view("2025-03-04").size())
+                      : std::to_string(meant->value);
+    };
+    for (const std::string& end : {typed.low, typed.high}) {
+        if (const std::optional<UnlikelyTime> time = unlikelyTimeIn(end)) {
+            const std::string meant = typed.isRange ? asMeant(typed.low) + ".." + asMeant(typed.high) : asMeant(end);
+            warn(sentence(CORE_TEXT("core", "“%1” is read as milliseconds since 1970 (%2)."),
+                          {asTyped(end), arg::time(time->read.value)}),
+                 time->meant ? withOperand(asked, meant) : std::string());
+            parsed_.guesses.back().example = fieldNamed(asked.name)->example;
+            return;
+        }
+    }
+
+    // Who asks for a day, or for the time up to a day, does not mean its first millisecond.
+    static const re2::RE2 kHasMilliseconds(R"(:\d\d[.,]\d)");
+    const bool isDate = typed.high.find(':') == std::string::npos;
+    const bool asksForOneTime = asked.relation.kind != Relation::Kind::Order && !typed.isRange;
+    const bool endsWithDate = isDate && (typed.isRange || asked.relation.sign == "<=");
+    const bool isNumber = typed.high.empty() || parseTypedTime(typed.high).form == TypedTime::Form::Milliseconds;
+    if ((asksForOneTime || endsWithDate) && !isNumber && !occursIn(kHasMilliseconds, typed.high)) {
+        const std::optional<std::string> whole =
+            asked.relation.sign == "<=" ? typed.high + " 23:59" : timeAsInRows(asked.operand.text);
+        warn(sentence(CORE_TEXT("core", "“%1” is read as only its first millisecond."), {asTyped(typed.high)}),
+             whole ? withOperand(asked, *whole) : std::string());
+    }
+}
+
+void BatchFilterParser::compareField(const Comparison& asked, const std::string& path)
+{
+    using Kind = Relation::Kind;
+    const Operand& operand = asked.operand;
+    const std::size_t firstStep = steps_.size();
+
+    switch (asked.relation.kind) {
+    case Kind::IsNull: // as in SQL on JSON, a field that is absent is null too
+        addFieldTest(path, FieldCondition());
+        add(Step::Kind::Not);
+        addFieldTest(path, FieldCondition("=", "null", false));
+        add(Step::Kind::Or);
+        break;
+    case Kind::Order:
+    case Kind::Between:
+        orderField(asked, path);
+        break;
+    case Kind::Equal:
+    case Kind::In:
+        if (!operand.quoted && TypedRange(operand.text).isRange && operand.text.find("...") == std::string::npos) {
+            orderField(asked, path);
+        } else {
+            addEquality(path, operand, nullptr);
+        }
+        break;
+    default:
+        addFieldTest(path, FieldCondition(patternOf(asked.relation.kind, operand)));
+        guessLiteral(asked.relation.kind, operand, firstStep);
+    }
+}
+
+/// One end of what orderField() compares with, as FieldCondition reads it.
+std::string BatchFilterParser::boundOf(const Comparison& asked, const std::string& end)
+{
+    // In 1.000 and 2.500, the zero at the end suggests that the point separates thousands.
+    static const re2::RE2 kMayBeThousands(R"(^-?[1-9]\d{0,2}\.\d\d0$)");
+    const std::optional<std::string> number = plainNumber(end);
+
+    if (!number && (isNumberWithExtras(end) || FieldTest::namesPart(end))) {
+        failAtOperand(asked);
+    } else if (number && end.find_first_of(", ") != std::string::npos) {
+        warn(readAsNumber(end, *number));
+    } else if (occursIn(kMayBeThousands, end)) {
+        warn(sentence(CORE_TEXT("core", "The point in “%1” is read as a decimal point."), {asTyped(end)}),
+             end == asked.operand.text ? withOperand(asked, plainDecimal(end)) : std::string());
+    }
+    return number.value_or(end);
+}
+
+/// For <, <=, > and >=, and for a range.
+void BatchFilterParser::orderField(const Comparison& asked, const std::string& path)
+{
+    const Operand& operand = asked.operand;
+    const TypedRange typed(operand.text);
+    const std::string_view sign = asked.relation.sign;
+
+    if (operand.quoted) {
+        addFieldTest(path, FieldCondition(sign, operand.text, true));
+        if (const std::optional<std::string> number = plainNumber(operand.text)) {
+            warn(sentence(CORE_TEXT("core", "“%1” is in quotes, so it is compared as text."), {asTyped(operand.text)}),
+                 withOperand(asked, *number));
+        }
+    } else if (!typed.isRange) {
+        addFieldTest(path, FieldCondition(sign, boundOf(asked, operand.text), false));
+    } else if (asked.relation.kind == Relation::Kind::Order) {
+        failAtOperand(asked);
+    } else {
+        const std::string low = boundOf(asked, typed.low);
+        const std::string high = boundOf(asked, typed.high);
+        addFieldTest(path, FieldCondition("=", low + ".." + high, false));
+        if (compareDecimals(low, high) > 0) {
+            warn(emptyRange(operand.text), withOperand(asked, high + ".." + low));
+        }
+    }
+
+    const auto isText = [](const std::string& end) {
+        return !end.empty() && !plainNumber(end) && !end.ends_with("Infinity");
+    };
+    // As text, 9 comes after 100. So the field has to hold something other than numbers, such as dates or ids.
+    if (isText(typed.low) || isText(typed.high)) {
+        static const auto kNoNumber =
+            std::make_shared<const Pattern>(Pattern::Kind::Regex, R"([^-+.\deEnul]|^0\d|\d-|\..*\.)");
+        guess(FilterGuess::Kind::Value, {fieldStep(path, FieldCondition(kNoNumber), nullptr)},
+              sentence(CORE_TEXT("core", "“%1” is compared as text, but “%2” holds only numbers."),
+                       {asTyped(operand.text), asTyped(path)}));
+    }
+}
+
+/// `literal` is a text that passes too, anywhere in the record.
+void BatchFilterParser::addEquality(const std::string& path, const Operand& operand,
+                                    const std::shared_ptr<const Pattern>& literal)
+{
+    const std::size_t firstStep = steps_.size();
+    const std::optional<std::string> number = operand.quoted ? std::nullopt : plainNumber(operand.text);
+
+    if (!operand.quoted && isWildcardWord(operand.text)) {
+        const bool takesAnything = operand.text == "*";
+        addFieldTest(path, takesAnything ? FieldCondition() : FieldCondition(patternOf(Relation::Kind::Equal, operand)),
+                     literal);
+    } else {
+        const bool isText = operand.quoted || TypedRange(operand.text).isRange;
+        addFieldTest(path, FieldCondition("=", operand.text, isText), literal);
+    }
+
+    // The records may spell 75,70 just so, or as a number.
+    if (number && number != operand.text) {
+        addFieldTest(path, FieldCondition("=", *number, false));
+        add(Step::Kind::Or);
+        if (operand.text.find_first_of(", ") != std::string::npos) {
+            warn(readAsNumber(operand.text, *number));
+        }
+    } else {
+        guessLiteral(Relation::Kind::Equal, operand, firstStep);
+    }
+}
+
+/// An object or array is compared without its spaces.
+void BatchFilterParser::addNamedContent(const std::string& path, const Operand& content, const std::string& typed)
+{
+    const std::shared_ptr<const Pattern> literal = checkedPattern(Pattern::Kind::ContainsText, typed);
+    guessName(path, FilterGuess::Kind::Name, literal);
+
+    Operand compared = content;
+    if (!content.quoted && (content.text.starts_with('{') || content.text.starts_with('['))) {
+        if (const Result<JsonDocument> document = readJsonDocument(content.text)) {
+            compared.text = document.value().json;
+        }
+    }
+    addEquality(path, compared, literal);
+
+    // `state: corrupt` is about a field of the records, unlike `state = corrupt`.
+    if (path == "state" && testOfWord(Field::Flag, content.text)) {
+        guess(FilterGuess::Kind::Value, {steps_.back()}, literalWithoutMatch(content.text));
+    }
+}
+
+BatchFilter::Step BatchFilterParser::fieldStep(const std::string& path, FieldCondition condition,
+                                               std::shared_ptr<const Pattern> literal)
+{
+    return {.field = Field::Decoded,
+            .pattern = std::move(literal),
+            .decoded = std::make_shared<const FieldTest>(path, std::move(condition))};
+}
+
+void BatchFilterParser::addFieldTest(const std::string& path, FieldCondition condition,
+                                     std::shared_ptr<const Pattern> literal)
+{
+    steps_.push_back(fieldStep(path, std::move(condition), std::move(literal)));
+}
+
+void BatchFilterParser::addPattern(Field field, Relation::Kind kind, const Operand& operand)
+{
+    steps_.push_back({.field = field, .pattern = patternOf(kind, operand)});
+    guessLiteral(kind, operand, steps_.size() - 1);
+}
+
+std::shared_ptr<const Pattern> BatchFilterParser::patternOf(Relation::Kind kind, const Operand& operand)
+{
+    using Kind = Relation::Kind;
+    if (kind == Kind::Matches) {
+        return checkedPattern(Pattern::Kind::Regex, operand.text);
+    }
+    if (kind == Kind::Like || kind == Kind::LikeInAnyCase) {
+        const std::string flags = kind == Kind::Like ? "" : "(?i)";
+        return checkedPattern(Pattern::Kind::Regex, flags + regexOfWildcards(operand.text, kSqlWildcards));
+    }
+
+    const bool isPart = kind == Kind::Contains;
+    if (!operand.quoted && operand.text.starts_with("x:")) {
+        const std::optional<std::string> bytes = parseHexBytes(operand.text.substr(2));
+        if (!bytes) {
+            fail(sentence(CORE_TEXT("core", "“%1” is not a valid value for this field."), {asTyped(operand.text)}),
+                 operand.at);
+        }
+        return checkedPattern(isPart ? Pattern::Kind::ContainsBytes : Pattern::Kind::Equals, bytes.value_or(""));
+    }
+    if (!operand.quoted && !isPart && isWildcardWord(operand.text)) {
+        return checkedPattern(Pattern::Kind::Regex, regexOfWildcards(operand.text, kShellWildcards));
+    }
+    return checkedPattern(isPart ? Pattern::Kind::ContainsText : Pattern::Kind::Equals, operand.text);
+}
+
+std::shared_ptr<const Pattern> BatchFilterParser::checkedPattern(Pattern::Kind kind, std::string text)
+{
+    auto pattern = std::make_shared<const Pattern>(kind, std::move(text));
+    if (!pattern->fault().empty()) {
+        fail(pattern->fault(), consumedTo_);
+    }
+    return pattern;
+}
+
+void BatchFilterParser::failAtOperand(const Comparison& asked)
+{
+    const FieldWord* const known = fieldNamed(asked.name);
+    const bool isBuiltIn = known != nullptr && !takesWords(known->field);
+    const char* what = isBuiltIn ? CORE_TEXT("core", "“%1” is not a valid value for this field.")
+                                 : CORE_TEXT("core", "“%1” is not a plain number.");
+    if (parseTypedTime(asked.operand.text).form == TypedTime::Form::Ambiguous) {
+        what = CORE_TEXT("core", "Day and month are ambiguous in “%1”.");
+    }
+    parsed_.example = isBuiltIn ? known->example : "total > 99.50 and id > \"12ab\"";
+    fail(sentence(what, {asTyped(asked.operand.text)}), asked.operand.at);
+}
+
+void BatchFilterParser::guess(FilterGuess::Kind kind, std::vector<Step> evidence, Text fault)
+{
+    parsed_.guesses.push_back({.kind = kind, .fault = std::move(fault)});
+    parsed_.guesses.back().evidence.steps_ = std::move(evidence);
+}
+
+void BatchFilterParser::warn(Text what, std::string meant)
+{
+    parsed_.guesses.push_back(
+        {.kind = FilterGuess::Kind::Warning, .fault = std::move(what), .meant = std::move(meant)});
+}
+
+void BatchFilterParser::guessName(const std::string& path, FilterGuess::Kind kind,
+                                  std::shared_ptr<const Pattern> literal)
+{
+    if (std::exchange(hasGuessedName_, true)) {
+        return;
+    }
+    const bool namesPlace = path == "partition" || path == "topic";
+    guess(kind, {fieldStep(path, FieldCondition(), std::move(literal))},
+          sentence(namesPlace
+                       ? CORE_TEXT("core", "No record has the field “%1”; open the one that you want, or use --%1.")
+                       : CORE_TEXT("core", "No record has the field “%1”."),
+                   {asTyped(path)}));
+    if (const FieldWord* const known = fieldNamed({.text = path})) {
+        parsed_.guesses.back().example = known->example;
+    }
+}
+
+/// For an operand with signs that are read as they stand. The steps from `firstStep` on test it.
+void BatchFilterParser::guessLiteral(Relation::Kind kind, const Operand& operand, std::size_t firstStep)
+{
+    static const re2::RE2 kForeignInRegex(R"(^/.+/i?$|%)");
+    static const re2::RE2 kWildcardAtAnEnd(R"(^[*%]|[*%]$)");
+    const bool namesHeaderByColon = steps_.back().field == Field::Header && colonAfterName(operand.text);
+
+    bool isInDoubt = false;
+    if (kind == Relation::Kind::Matches) {
+        isInDoubt = occursIn(kForeignInRegex, operand.text);
+    } else if (kind == Relation::Kind::Like || kind == Relation::Kind::LikeInAnyCase) {
+        isInDoubt = operand.text.find('*') != std::string::npos;
+    } else if (operand.quoted || (kind == Relation::Kind::Contains && isWildcardWord(operand.text))) {
+        isInDoubt = occursIn(kWildcardAtAnEnd, operand.text);
+    } else {
+        isInDoubt = mayBeForeignSyntax(operand.text) || (namesHeaderByColon && !operand.text.starts_with("x:"));
+    }
+    if (isInDoubt) {
+        guess(FilterGuess::Kind::Value, {steps_.begin() + static_cast<std::ptrdiff_t>(firstStep), steps_.end()},
+              literalWithoutMatch(operand.text));
+    }
+}
+
+/// The whole filter with another operand in this comparison.
+std::string BatchFilterParser::withOperand(const Comparison& asked, std::string_view operand) const
+{
+    std::string text(text_.substr(0, asked.operand.at));
+    if (asked.relation.kind == Relation::Kind::Between) {
+        text.replace(asked.relation.at, std::string::npos, std::string(asked.relation.sign) + ' ');
+    }
+    return text.append(operand).append(text_.substr(asked.operand.end));
+}
+
+Text literalWithoutMatch(std::string_view text)
+{
+    return sentence(CORE_TEXT("core", "“%1” is read as one literal value, which no record matches."), {asTyped(text)});
+}
+
+} // namespace core
