@@ -9,11 +9,14 @@ import json
 import os
 import random
 import re
+import select
 import signal
 import socket
+import socketserver
 import subprocess
 import sys
 import tempfile
+import threading
 import time
 import unittest
 from collections.abc import Iterator
@@ -51,21 +54,45 @@ def free_address() -> str:
         return f"127.0.0.1:{probe.getsockname()[1]}"
 
 
+class Relay(socketserver.ThreadingTCPServer):
+    """Passes connections on to the broker. At first, it loses the answers to the large requests that have records."""
+    daemon_threads = True
+
+    def __init__(self, target: str) -> None:
+        super().__init__(("127.0.0.1", 0), socketserver.BaseRequestHandler)
+        self.target = "127.0.0.1", int(target.partition(":")[2])
+        self.loses_answers = True
+        threading.Thread(target=self.serve_forever, daemon=True).start()
+
+    def finish_request(self, client: Any, _: Any) -> None:
+        requested_bytes = 0
+        with contextlib.suppress(OSError), socket.create_connection(self.target) as broker:
+            while data := (source := select.select([client, broker], [], [])[0][0]).recv(1 << 16):
+                if source is client:
+                    requested_bytes += len(data)
+                    broker.sendall(data)
+                elif requested_bytes < 10_000 or not self.loses_answers:
+                    client.sendall(data)
+
+
 class Broker:
     """It creates the topics that clients ask for, as Kafka does by default."""
 
     def __init__(self, home: Path) -> None:
         self.home = home
-        self.address, self.sasl_address, controller = free_address(), free_address(), free_address()
+        self.address, self.sasl_address, relayed, controller = (free_address() for _ in range(4))
+        self.relay = Relay(relayed)
+        self.relay_address = f"127.0.0.1:{self.relay.server_address[1]}"
         self.settings: dict[str, Any] = {"bootstrap.servers": self.address, "log_level": 0}
         listeners = f"PLAINTEXT://{self.address},SASL_PLAINTEXT://{self.sasl_address}"
         (home / "server.properties").write_text(f"""
             process.roles=broker,controller
             node.id=1
             log.dirs={home}/logs
-            listeners={listeners},CONTROLLER://{controller}
-            advertised.listeners={listeners}
-            listener.security.protocol.map=PLAINTEXT:PLAINTEXT,SASL_PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT
+            listeners={listeners},RELAYED://{relayed},CONTROLLER://{controller}
+            advertised.listeners={listeners},RELAYED://{self.relay_address}
+            listener.security.protocol.map=PLAINTEXT:PLAINTEXT,SASL_PLAINTEXT:SASL_PLAINTEXT,\\
+                RELAYED:PLAINTEXT,CONTROLLER:PLAINTEXT
             controller.listener.names=CONTROLLER
             controller.quorum.voters=1@{controller}
             sasl.enabled.mechanisms=PLAIN
@@ -147,6 +174,8 @@ class Replay(unittest.TestCase):
         cls.broker = Broker(cls.work)
         cls.broker.start()
         cls.addClassCleanup(cls.broker.kill)
+        cls.addClassCleanup(cls.broker.relay.server_close)
+        cls.addClassCleanup(cls.broker.relay.shutdown)
 
     def export(self, path: str, *options: str) -> None:
         with (self.work / "export.jsonl").open("wb") as file:
@@ -187,11 +216,14 @@ class Replay(unittest.TestCase):
                 self.assertEqual(each, other)
             self.assertEqual(len(got), len(expected))
 
-    @contextlib.contextmanager
-    def halted_halfway(self, process: "subprocess.Popen[str]", topic: str) -> Iterator[None]:
-        log = self.work / f"logs/{topic}-0/{0:020}.log"
+    def await_first_batch(self, process: "subprocess.Popen[str]", partition: str) -> None:
+        log = self.work / f"logs/{partition}/{0:020}.log"
         while process.poll() is None and not (log.exists() and log.stat().st_size > 0):
             time.sleep(0.01)
+
+    @contextlib.contextmanager
+    def halted_halfway(self, process: "subprocess.Popen[str]", topic: str) -> Iterator[None]:
+        self.await_first_batch(process, f"{topic}-0")
         process.send_signal(signal.SIGSTOP)
         yield
         process.send_signal(signal.SIGCONT)
@@ -308,18 +340,20 @@ class Replay(unittest.TestCase):
             self.assertIn(int(at_most) - len(arrived), (0, int(count.replace(",", ""))))
             self.assertTrue(arrived == partitions[int(partition)][:len(arrived)])
 
-    def test_retries_keep_the_order(self) -> None:
-        partitions = self.write_long_export()
-        process = self.start(self.broker.create("retried", 2), "--yes", "--timeout", str(PATIENCE))
-        with self.halted_halfway(process, "retried"):
-            self.broker.kill()
-            self.broker.start()
-        repeated = re.search(r"in partition 0 twice: at offset (\d+)", self.finish(process))
-        if repeated:  # the restart has dropped the producer's state, because of the old timestamps
-            old, offset = partitions[0], int(repeated[1])
-            extra = len(self.broker.read("retried")) - len(old)
-            partitions[0] = old[:offset] + old[offset - extra:]
-        self.assert_holds("retried", *partitions)
+    def test_a_crash_before_the_answer_keeps_the_order(self) -> None:
+        old, current = self.write_long_export()
+        process = self.start(self.broker.create("retried", 2), "--yes", "--timeout", str(PATIENCE),
+                             "--bootstrap-server", self.broker.relay_address)
+        self.await_first_batch(process, "retried-0")
+        self.await_first_batch(process, "retried-1")
+        self.broker.kill()
+        self.broker.relay.loses_answers = False
+        self.broker.start()
+
+        # The restart forgets the producer only where its timestamps are old.
+        [(partition, offset)] = re.findall(r"in partition (\d) twice: at offset (\d+)", self.finish(process))
+        self.assertEqual(partition, "0")
+        self.assert_holds("retried", old[:int(offset)] + old, current)
 
     def test_javas_login_works_and_stays_secret(self) -> None:
         self.write_export([Record(b"k", b"v")])
