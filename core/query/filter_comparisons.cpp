@@ -122,11 +122,6 @@ std::optional<std::int64_t> numberWithUnit(std::string_view text)
     return isWhole && number < kLargestExact ? std::optional(std::llround(number)) : std::nullopt;
 }
 
-Text readAsNumber(std::string_view typed, const std::string& number)
-{
-    return sentence(CORE_TEXT("core", "“%1” is read as the number %2."), {asTyped(typed), arg::words(number)});
-}
-
 Text emptyRange(std::string_view typed)
 {
     return sentence(CORE_TEXT("core", "The range “%1” ends before it begins."), {asTyped(typed)});
@@ -143,7 +138,7 @@ bool isWildcardWord(std::string_view text)
 bool mayBeForeignSyntax(std::string_view text)
 {
     static const re2::RE2 kSyntax(std::string(kForeignSigns) +
-                                  R"(|[*?]|\.\.|^\d+-\d+$|^/.+/i?$|^(?i:null|nil|undefined|not)$|^None$)");
+                                  R"(|[*?]|\.\.|^:|^\d+-\d+$|^/.+/i?$|^(?i:null|nil|undefined|not)$|^None$)");
     // Among wildcards, only .* is in doubt: it may come from a regular expression.
     return isWildcardWord(text) ? text.find(".*") != std::string_view::npos : occursIn(kSyntax, text);
 }
@@ -162,11 +157,11 @@ std::string pathOfTypedName(std::string_view name)
     }
 
     static const re2::RE2 kQuotedStep(R"re(\.?\[["']([^"']*)["']\]|\."([^"]*)")re");
-    static const re2::RE2 kWithoutEffect(R"(`|\[\*\]|\.\*\B|\?(\.))");
+    static const re2::RE2 kWithoutEffect(R"(`([^`]*)`|\[\*\]|\.\*\B|\?(\.))");
     static const re2::RE2 kAnyDepth(R"(^(?:\$|value)\.\.)");
     static const re2::RE2 kRoot(R"(^[$@]([.\[]))");
     re2::RE2::GlobalReplace(&path, kQuotedStep, R"(.\1\2)");
-    re2::RE2::GlobalReplace(&path, kWithoutEffect, R"(\1)");
+    re2::RE2::GlobalReplace(&path, kWithoutEffect, R"(\1\2)");
     re2::RE2::Replace(&path, kAnyDepth, "");
     re2::RE2::Replace(&path, kRoot, R"(value\1)");
     return path;
@@ -338,7 +333,7 @@ void BatchFilterParser::addRange(const Comparison& asked, Field field, std::int6
     } else if (field == Field::Time) {
         doubtInstants(asked);
     } else if (!typed.isRange && typed.low.find(' ') != std::string::npos) { // or a number and then an offset
-        warn(readAsNumber(typed.low, std::to_string(low)));
+        warnOfNumber(typed.low, std::to_string(low));
     }
 
     Step step{.field = field, .low = low, .high = high};
@@ -371,8 +366,7 @@ void BatchFilterParser::doubtInstants(const Comparison& asked)
             const std::string meant = typed.isRange ? asMeant(typed.low) + ".." + asMeant(typed.high) : asMeant(end);
             warn(sentence(CORE_TEXT("core", "“%1” is read as milliseconds since 1970 (%2)."),
                           {asTyped(end), arg::time(time->read.value)}),
-                 time->meant ? withOperand(asked, meant) : std::string());
-            parsed_.guesses.back().example = fieldNamed(asked.name)->example;
+                 time->meant ? withOperand(asked, meant) : std::string(), fieldNamed(asked.name)->example);
             return;
         }
     }
@@ -432,7 +426,7 @@ std::string BatchFilterParser::boundOf(const Comparison& asked, const std::strin
     if (!number && (isNumberWithExtras(end) || FieldTest::namesPart(end))) {
         failAtOperand(asked);
     } else if (number && end.find_first_of(", ") != std::string::npos) {
-        warn(readAsNumber(end, *number));
+        warnOfNumber(end, *number);
     } else if (occursIn(kMayBeThousands, end)) {
         warn(sentence(CORE_TEXT("core", "The point in “%1” is read as a decimal point."), {asTyped(end)}),
              end == asked.operand.text ? withOperand(asked, plainDecimal(end)) : std::string());
@@ -500,7 +494,7 @@ void BatchFilterParser::addEquality(const std::string& path, const Operand& oper
         addFieldTest(path, FieldCondition("=", *number, false));
         add(Step::Kind::Or);
         if (operand.text.find_first_of(", ") != std::string::npos) {
-            warn(readAsNumber(operand.text, *number));
+            warnOfNumber(operand.text, *number);
         }
     } else {
         guessLiteral(Relation::Kind::Equal, operand, firstStep);
@@ -595,16 +589,37 @@ void BatchFilterParser::failAtOperand(const Comparison& asked)
     fail(sentence(what, {asTyped(asked.operand.text)}), asked.operand.at);
 }
 
-void BatchFilterParser::guess(FilterGuess::Kind kind, std::vector<Step> evidence, Text fault)
+/// A pasted list can have thousands of doubtful values. Each would take a search, and the first few say it all.
+bool BatchFilterParser::hasEnoughGuesses() const
 {
-    parsed_.guesses.push_back({.kind = kind, .fault = std::move(fault)});
-    parsed_.guesses.back().evidence.steps_ = std::move(evidence);
+    constexpr std::size_t kEnough = 32;
+    return parsed_.guesses.size() >= kEnough;
 }
 
-void BatchFilterParser::warn(Text what, std::string meant)
+void BatchFilterParser::guess(FilterGuess::Kind kind, std::vector<Step> evidence, Text fault)
 {
-    parsed_.guesses.push_back(
-        {.kind = FilterGuess::Kind::Warning, .fault = std::move(what), .meant = std::move(meant)});
+    if (kind != FilterGuess::Kind::Value || !hasEnoughGuesses()) {
+        parsed_.guesses.push_back({.kind = kind, .fault = std::move(fault)});
+        parsed_.guesses.back().evidence.steps_ = std::move(evidence);
+    }
+}
+
+void BatchFilterParser::warn(Text what, std::string meant, std::string_view example)
+{
+    if (!hasEnoughGuesses()) {
+        parsed_.guesses.push_back({.kind = FilterGuess::Kind::Warning,
+                                   .fault = std::move(what),
+                                   .meant = std::move(meant),
+                                   .example = example});
+    }
+}
+
+/// For a number that has just been read, and has commas or blanks in it.
+void BatchFilterParser::warnOfNumber(const std::string& typed, const std::string& number)
+{
+    const std::size_t at = text_.substr(0, consumedTo_).rfind(typed);
+    warn(sentence(CORE_TEXT("core", "“%1” is read as the number %2."), {asTyped(typed), arg::words(number)}),
+         at == std::string_view::npos ? std::string() : std::string(text_).replace(at, typed.size(), number));
 }
 
 void BatchFilterParser::guessName(const std::string& path, FilterGuess::Kind kind,
@@ -627,7 +642,7 @@ void BatchFilterParser::guessName(const std::string& path, FilterGuess::Kind kin
 /// For an operand with signs that are read as they stand. The steps from `firstStep` on test it.
 void BatchFilterParser::guessLiteral(Relation::Kind kind, const Operand& operand, std::size_t firstStep)
 {
-    static const re2::RE2 kForeignInRegex(R"(^/.+/i?$|%)");
+    static const re2::RE2 kForeignInRegex(R"(^/.+/i?$|%|\\\\[dswb.])");
     static const re2::RE2 kWildcardAtAnEnd(R"(^[*%]|[*%]$)");
     const bool namesHeaderByColon = steps_.back().field == Field::Header && colonAfterName(operand.text);
 
@@ -636,8 +651,10 @@ void BatchFilterParser::guessLiteral(Relation::Kind kind, const Operand& operand
         isInDoubt = occursIn(kForeignInRegex, operand.text);
     } else if (kind == Relation::Kind::Like || kind == Relation::Kind::LikeInAnyCase) {
         isInDoubt = operand.text.find('*') != std::string::npos;
-    } else if (operand.quoted || (kind == Relation::Kind::Contains && isWildcardWord(operand.text))) {
+    } else if (operand.quoted) {
         isInDoubt = occursIn(kWildcardAtAnEnd, operand.text);
+    } else if (kind == Relation::Kind::Contains && isWildcardWord(operand.text)) {
+        isInDoubt = true;
     } else {
         isInDoubt = mayBeForeignSyntax(operand.text) || (namesHeaderByColon && !operand.text.starts_with("x:"));
     }

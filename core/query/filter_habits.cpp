@@ -47,15 +47,19 @@ constexpr FilterHabit kFilterHabits[] = {
     {R"(START\\"([^"\\]*)\\")", R"(\1"\2")"},
     {R"(\\")", R"("")", FilterHabit::Reach::AlsoInQuotes},
     {R"(、)", ", "},
+    {R"(\\\\([dswb.]))", R"(\\\1)", FilterHabit::Reach::AlsoInQuotes},
     {R"(\s*[;,。]\s*$)", ""},
     {R"(\s(?:且|并且|和|&)\s|\s*;\s*)", " and "},
     {R"(,\s*((?:QUOTED|NAME)\s*[:=<>!]))", R"( and \1)"},
+    {R"((\w)&(NAME=))", R"(\1 and \2)"},
+    {R"((\w)\\-)", R"(\1-)"},
     {R"((QUOTED)\s+:)", R"(\1:)"},
 
     // What surrounds a filter in other tools.
     {R"(^\s*(?:(?:select\s.*?\s)?where|return)\s+)", ""},
     {R"(\s+(?:limit\s+\d+|order\s+by\s.*|emit\s+changes.*)$)", ""},
     {R"(^(?:[.\w]*\s*\|\s*)*select\((.*)\)$)", R"(\1)"},
+    {R"(^(NAME)\s*\|\s*select\((\.\w+\s*[<>=!]+\s*VALUE)\)$)", R"(\1\2)"},
     {R"(^\$\.([\w.]+)\[\?\(@\.([^@]*)\)\]$)", R"(value.\1.\2)"},
     {R"(^\$\.*\[\?\((.*)\)\]$|^\{(.*)\}$)", R"(\1\2)"},
     {R"(^(?:grep\s+)?(?:-[iF]\s+)*-v\s+["']?(WORD)["']?$|^(?:not\s+|[-!])([a-zOTHERS][\w-]*)$)", R"(not "\1\2")"},
@@ -64,7 +68,6 @@ constexpr FilterHabit kFilterHabits[] = {
     {R"(^/(.+)/i$)", R"(re:(?i)\1)"},
     {R"(^/(.+)/$|^(?:grep\s+)?-E\s+["']?(.*?)["']?$|^([^\s:=<>"]*(?:\.\*|[|^$\\\[])[^\s:=<>"]*)$)", R"(re:\1\2\3)"},
     {R"(^re:(\S+)(\s+(?:and|or|&&|\|\|)\s))", R"(text matches "\1"\2)"},
-    {R"(\s(?:或|或者|\|)\s)", " or "},
 
     // Names.
     {R"(START(?:record|message|msg|kafka)\.(key|value|offset|header|timestamp|partition))", R"(\1\2)"},
@@ -88,7 +91,7 @@ constexpr FilterHabit kFilterHabits[] = {
     {R"(\s*(?:=<|<\s+=|≤|\s-?(?:le|lte)\s)\s*)", " <= "},
     {R"(\s+(?:-?gt|(?:is\s+)?greater\s+than)\s+)", " > "},
     {R"(\s+(?:-?lt|(?:is\s+)?less\s+than)\s+)", " < "},
-    {R"(\s*(?:≠|\s(?:-?ne|neq|is\s+not|not\s+equals?)\s|=\s*not\s)\s*)", " != "},
+    {R"(\s*(?:≠|=!|\snot\s*=|\s(?:-?ne|neq|is\s+not|not\s+equals?)\s|=\s*not\s)\s*)", " != "},
     {R"(\s+(?:-?eq|equals|is)\s+)", " = "},
     {R"(\s*:\s*([<>]=?)\s*)", R"( \1 )"},
     {R"(START(NUMBER)\s*<(=?)\s*(NAME)\s*(<=?)\s*(NUMBER))", R"(\1(\4 >\3 \2 and \4 \5 \6))"},
@@ -107,10 +110,12 @@ constexpr FilterHabit kFilterHabits[] = {
     {R"(\.equals\((QUOTED)\))", R"( = \1)"},
     {R"(\s+(?:does\s+not\s+contain|!contains)\s)", " not contains "},
     {R"((NAME)\s+(?:includes|has|like)\s+(WORD)END)", R"(\1 contains \2\3)"},
-    {R"(\b(?:has|exists)\((NAME)\)|_exists_:\s*(NAME)|(NAME)\s+exists\b|^(value\.NAME)$)", R"(\1\2\3\4 != null)"},
-    {R"(^(?:not\s+|!)(value\.NAME)$)", R"(\1 = null)"},
+    {R"(\b(?:has|exists)\((NAME)\)|_exists_:\s*(NAME)|(NAME)\s+exists\b)", R"(\1\2\3 != null)"},
+    {R"((?:\bnot\s+|!)(value\.NAME)END)", R"(\1 = null\2)"},
+    {R"((^|&&\s*|\sand\s+)(value\.NAME)END)", R"(\1\2 != null\3)"},
     {R"(\s*(?:!==?|<>)\s*(?:null|nil|undefined|(?-i:None))END)", R"( IS NOT NULL\1)"},
     {R"(EQUALS(?:null|nil|undefined|(?-i:None))END)", R"( IS NULL\1)"},
+    {R"(\s(?:或|或者|\|)\s)", " or "}, // jq's pipes are gone by now
 
     // Numbers and ranges.
     {R"(([<>=:]\s*)\p{Sc}\s*(\d))", R"(\1\2)"},
@@ -119,8 +124,9 @@ constexpr FilterHabit kFilterHabits[] = {
     {R"(([<>=:]\s*NUMBER)万END)", R"(\1e4\2)"},
     {R"(([<>=:]\s*NUMBER)(?-i:M)END)", R"(\1e6\2)"},
     {R"(START(offset|producer|epoch)EQUALS(\d+(?:,\d\d?)+)END)", R"(\1\2 in (\3)\4)"},
-    {R"(([<>=]\s*|:\s+|[a-z]:)([1-9]\d?\d?),(\d{3})END)", R"(\1\2\3\4)"},
-    {R"(([<>=]\s*|:\s+|[a-z]:)(\d+),(\d\d?)END)", R"(\1\2.\3\4)"},
+    {R"(([<>=]\s*|:\s+|[a-z]:|\.\.)([1-9]\d?\d?),(\d{3})(?:END|(\.\.)))", R"(\1\2\3\4\5)",
+     FilterHabit::Reach::AlsoItsResult},
+    {R"(([<>=]\s*|:\s+|[a-z]:|\.\.)(\d+),(\d\d?)(?:END|(\.\.)))", R"(\1\2.\3\4\5)", FilterHabit::Reach::AlsoItsResult},
     {R"(EQUALS\[([^\]]+) to \*[\]}])", R"( >= \1)"},
     {R"(EQUALS[\[{]\* to ([^\]]+)\])", R"( <= \1)"},
     {R"(EQUALS\[([^\]]+) to ([^\]]+)\])", R"( = \1..\2)"},
@@ -135,6 +141,7 @@ constexpr FilterHabit kFilterHabits[] = {
     {R"((?:EQUALS|\s+matches\s+)/(.+?)/iEND)", R"( matches "(?i)\1"\2)"},
     {R"((?:EQUALS|\s+matches\s+)/(.+?)/END)", R"( matches "\1"\2)"},
     {R"(START(NAME)\s*=\s*([\w-]*\.\*[\w.*-]*)END)", R"(\1\2 matches "^\3$"\4)"},
+    {R"(\s+contains\s+([\w-]+(?:(?:\||\.\*)[\w-]+)+)END)", R"( matches "(?i)\1"\2)"},
     {R"(\s+contains\s+["']?[*%]?(WORD)[*%]["']?END)", R"( contains \1\2)"},
     {R"((?:EQUALS|\s+matches\s+)["']?([\wOTHERS.@-]*%[\wOTHERS.@%-]*)["']?END)", R"( like "\1"\2)"},
     {R"((?:EQUALS|\s+like\s+)["']([\wOTHERS.@-]*\*[\wOTHERS.@*-]*)["'])", R"( = \1)"},
@@ -144,12 +151,14 @@ constexpr FilterHabit kFilterHabits[] = {
     {R"((?:EQUALS|\s+in\s*)[(\[{](VALUE(?:[\s,|]+VALUE)*)[)\]}])", R"( in (\1))"},
     {R"(START(NAME)\s*(?:!=|<>)\s*(VALUE(?:(?:\s*[,|]\s*|\s+or\s+)VALUE)+)END)", R"(\1\2 not in (\3)\4)"},
     {R"(START(NAME)EQUALS(VALUE(?:(?:\s*[,|]\s*|\s+or\s+)VALUE)+)END)", R"(\1\2 in (\3)\4)"},
+    {R"(\s+in\s+(VALUE(?:,\s*VALUE)+|NUMBER\.\.NUMBER)END)", R"( in (\1)\2)"},
     {R"(( in \(VALUE(?:, VALUE)*)(?:\s+or\s+|\s*\|\s*))", R"(\1, )", FilterHabit::Reach::AlsoItsResult},
 
     // After a colon, the names of the language are fields of the records, and a prefix takes all that follows.
     {R"(START(key|header|offset|time|position|producer|epoch|codec|kind|transaction|\w+-size)\s*:\s*)", R"(\1\2 = )"},
     {R"(STARTstate\s*:\s*(corrupt|damaged|crc-mismatch|no-batch|good)END)", R"(\1state = \2\3)"},
     {R"(START(value|text)\s*:\s*)", R"(\1\2 contains )"},
+    {R"((=\s*|\scontains\s+)([a-z]+ [a-z]+)END)", R"(\1"\2"\3)"},
     {R"(^(key|offset|time|producer)\s+(VALUE|CLOCK)$)", R"(\1 = \2)"},
     {R"(^([a-zOTHERS]+) ([a-zOTHERS]+)$)", R"("\1" and "\2")"},
     {R"(START(tombstone|committed|aborted|txn|transactional|control|corrupt)EQUALStrue\b)", R"(\1\2)"},
@@ -159,6 +168,8 @@ constexpr FilterHabit kFilterHabits[] = {
 constexpr FilterHabit kTimeHabits[] = {
     {R"((\d{4})年(\d\d?)月(\d\d?)[日号]\s*)", R"(\1-\2-\3 )"},
     {R"((\d\d?)[时点](\d\d)分?)", R"(\1:\2)"},
+    {R"(下午\s*(CLOCK))", R"(\1 pm)"},
+    {R"(\btimestamp(?:\s+(QUOTED)|\((QUOTED)\)))", R"(\1\2)"},
     {R"(\b(\d{4})(\d\d)(\d\d)[T_ -](\d\d):?(\d\d):?(\d\d))", R"(\1-\2-\3 \4:\5:\6)"},
     {R"(\b(\d{4})(\d\d)(\d\d)[T_ -](\d\d):?(\d\d))", R"(\1-\2-\3 \4:\5)"},
     {R"(\b(\d\d?)\.(\d\d?)\.(\d{4})\b)", R"(\3-\2-\1)"}, // no country that writes dots puts the month first

@@ -76,6 +76,7 @@ ParsedBatchFilter BatchFilterParser::parse()
 
 ParsedBatchFilter BatchFilterParser::parseAsNamedContent(std::string_view name, std::string_view content)
 {
+    continueAt(text_.size());
     addNamedContent(pathOfTypedName(name), {.text = std::string(content)}, std::string(text_));
     reading_.add(FilterReading::Term::AnyFieldOrText, text_);
     for (FilterGuess& guess : parsed_.guesses) {
@@ -158,6 +159,7 @@ void BatchFilterParser::one(int depth)
         add(Step::Kind::Not);
         reading_.negate();
     } else if (token_.kind == FilterToken::Kind::Open) {
+        previous_.reset();
         next();
         anyOf(depth + 1);
         if (token_.kind != FilterToken::Kind::Close) {
@@ -212,7 +214,11 @@ void BatchFilterParser::condition()
     for (FilterGuess& guess : std::span(parsed_.guesses).subspan(firstGuess)) {
         guess.typed = isComparison || !previous_ ? typed : typedBetween(previous_->at, consumedTo_);
     }
-    previous_ = isComparison ? std::optional(Previous{steps_[firstStep].field, first.at}) : std::nullopt;
+    previous_.reset();
+    if (isComparison) {
+        const bool endsWithQuote = typed.ends_with('"') || typed.ends_with('\'');
+        previous_ = {.field = steps_[firstStep].field, .at = first.at, .endsWithQuote = endsWithQuote};
+    }
 }
 
 void BatchFilterParser::describe(std::size_t firstStep, std::string_view typed, bool negated)
@@ -244,10 +250,17 @@ void BatchFilterParser::describe(std::size_t firstStep, std::string_view typed, 
 /// Quoted text, an offset, or a keyword such as `lz4`.
 void BatchFilterParser::bareWord()
 {
+    const auto followsOrAfter = [this](Field field) {
+        return previous_ && previous_->field == field && previous_->isBeforeOr;
+    };
     const FilterToken word = token_;
     next();
     if (word.kind == FilterToken::Kind::Quoted) {
         addPattern(Field::AnyText, Relation::Kind::Contains, {.text = word.content, .quoted = true});
+        // As in `id = "1" or "2"`.
+        if ((followsOrAfter(Field::Decoded) || followsOrAfter(Field::Key)) && previous_->endsWithQuote) {
+            warn(sentence(CORE_TEXT("core", "“%1” is searched for anywhere in the record."), {asTyped(word.content)}));
+        }
         return;
     }
 
@@ -256,7 +269,7 @@ void BatchFilterParser::bareWord()
     if (const std::optional<std::int64_t> offset = parseTypedNumber(digits)) {
         steps_.push_back({.field = Field::LogOffset, .low = *offset, .high = *offset});
         // As in `total = 10 or 20` and `time > 2025-03-04 16`.
-        if (previous_ && !(previous_->field == Field::LogOffset && previous_->isBeforeOr)) {
+        if (previous_ && !followsOrAfter(Field::LogOffset)) {
             warn(sentence(CORE_TEXT("core", "“%1” is read as an offset."), {asTyped(word.text)}));
         }
         return;
@@ -270,7 +283,7 @@ void BatchFilterParser::bareWord()
         if (const std::optional<Step> step = testOfWord(field, word.text)) {
             steps_.push_back(*step);
             // As in `status = closed or open`.
-            if (previous_ && previous_->field == Field::Decoded && previous_->isBeforeOr && !word.is("corrupt")) {
+            if (followsOrAfter(Field::Decoded) && !word.is("corrupt")) {
                 warn(sentence(CORE_TEXT("core", "“%1” is read as a property of the batch."), {asTyped(word.text)}));
             }
             return;

@@ -115,7 +115,9 @@ private:
     void guess(FilterGuess::Kind kind, std::vector<Step> evidence, Text fault);
     void guessName(const std::string& path, FilterGuess::Kind kind, std::shared_ptr<const Pattern> literal = {});
     void guessLiteral(Relation::Kind kind, const Operand& operand, std::size_t firstStep);
-    void warn(Text what, std::string meant = {});
+    bool hasEnoughGuesses() const;
+    void warn(Text what, std::string meant = {}, std::string_view example = {});
+    void warnOfNumber(const std::string& typed, const std::string& number);
     std::string withOperand(const Comparison& asked, std::string_view operand) const;
 
     std::string_view text_;
@@ -127,6 +129,7 @@ private:
     struct Previous {
         Field field;
         std::size_t at;
+        bool endsWithQuote;
         bool isBeforeOr = false;
     };
     std::optional<Previous> previous_;

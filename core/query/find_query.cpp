@@ -196,7 +196,8 @@ std::string checkedSuggestion(std::string candidate, std::string_view typed, Sho
     }
 
     const auto isNewDoubt = [typed](const FilterGuess& guess) {
-        return guess.kind == FilterGuess::Kind::Value && typed.find(guess.typed) == std::string_view::npos;
+        const bool isAboutValue = guess.kind == FilterGuess::Kind::Value || guess.kind == FilterGuess::Kind::Warning;
+        return isAboutValue && typed.find(guess.typed) == std::string_view::npos;
     };
     if (parsed.fault || parsed.filter.empty() || candidate == typed ||
         std::ranges::any_of(parsed.guesses, isNewDoubt)) {
