@@ -34,7 +34,7 @@ public:
     KeyTable();
 
     /// Thread-safe. Inline, since it runs for each record.
-    KeyedRecord hashed(Bytes key, std::uint64_t place, bool isTombstone) const
+    [[gnu::always_inline]] KeyedRecord hashed(Bytes key, std::uint64_t place, bool isTombstone) const
     {
         std::uint64_t high = mixed(seeds_[0] + key.size());
         std::uint64_t low = high ^ seeds_[1];

@@ -92,6 +92,7 @@ private:
             return;
         }
         found_.parts.push_back(part_);
+        noteMissingSegmentBefore(segment);
 
         RunContext inSegment = context_;
         inSegment.progress = [this, total = partition_.dir.logBytes()](std::uint64_t done, std::uint64_t) {
@@ -106,12 +107,27 @@ private:
         });
     }
 
+    /// Compaction leaves gaps too, but only below the cleaner checkpoint. Without one, the log must show its work.
+    void noteMissingSegmentBefore(const Segment& segment)
+    {
+        const std::optional<Offset>& cleanedTo = partition_.dir.cleanerPoint;
+        const bool mayBeCompacted = cleanedTo ? segment.base <= *cleanedTo : hasSeenCompaction_;
+        if (nextOffset_ && *nextOffset_ < segment.base && consumer_.start() < segment.base && !mayBeCompacted) {
+            hidden_ = hiddenAt(FilePos{0}, *nextOffset_);
+        }
+        hasSeenCompaction_ = hasSeenCompaction_ || (!nextOffset_ && segment.log.size == 0); // it keeps the first name
+        nextOffset_ = segment.base;
+    }
+
     bool takeBatch(const Segment& segment, const WalkedBatch& batch)
     {
         const BatchHeader& header = batch.header;
         if (batch.crcValid()) {
             doubts_.take(partition_.dir, segment, header);
+            hasSeenCompaction_ = hasSeenCompaction_ || header.baseOffset != nextOffset_ || header.hasDeleteHorizon() ||
+                                 header.count <= header.lastOffsetDelta;
         }
+        nextOffset_ = header.nextOffset();
         if (!isWrapper(header) && isPastEnd(header.baseOffset)) {
             return true;
         }
@@ -185,19 +201,22 @@ private:
         BatchDecoder decoder;
         for (const BatchHeader* const header : batches) {
             const std::uint64_t firstPlace = part_.placeOf(static_cast<std::uint64_t>(header->pos.value), 0);
+            const bool isWrapped = isWrapper(*header);
             std::uint64_t index = 0;
-            const DecodeOutcome outcome = decoder.decodeInline(log, *header, [&](const Record& record) {
-                const bool counts = record.offset >= from && record.offset <= upTo && record.timestamp <= until;
-                if (counts && failsInnerCrc(*header, decoder.stream(), record)) {
-                    piece.hidden = hiddenAt(header->pos, record.offset, index);
-                } else if (counts && record.key) {
-                    piece.records.push_back(table_.hashed(*record.key, firstPlace + index, !record.value));
-                    piece.untimed += record.timestamp.value < 0 ? 1 : 0;
-                } else if (counts) {
-                    ++piece.keyless;
-                }
-                return ++index < kMostRecordsInBatch;
-            });
+            const DecodeOutcome outcome = decoder.decodeInline(
+                log, *header, [&](const Record& record) __attribute__((always_inline)) {
+                    const bool counts = record.offset >= from && record.offset <= upTo && record.timestamp <= until;
+                    // The copy lets the compiler keep all other records in registers.
+                    if (counts && isWrapped && failsInnerCrc(*header, decoder.stream(), Record(record))) {
+                        piece.hidden = hiddenAt(header->pos, record.offset, index);
+                    } else if (counts && record.key) {
+                        piece.records.push_back(table_.hashed(*record.key, firstPlace + index, !record.value));
+                        piece.untimed += record.timestamp.value < 0 ? 1 : 0;
+                    } else if (counts) {
+                        ++piece.keyless;
+                    }
+                    return ++index < kMostRecordsInBatch;
+                });
 
             piece.hasHugeBatch = index == kMostRecordsInBatch;
             if (piece.hasHugeBatch || context_.stopRequested()) {
@@ -269,6 +288,8 @@ private:
     LatestOfPartition::Part part_;           // the segment that is being read
     std::vector<const BatchHeader*> picked_; // of the current block
     std::optional<HiddenRecords> hidden_;    // the last ones
+    std::optional<Offset> nextOffset_;       // after the last batch
+    bool hasSeenCompaction_ = false;
     std::int64_t untimed_ = 0;
     std::optional<Error> refusal_;
 };

@@ -453,6 +453,10 @@ private:
         std::int64_t index = 0;
         // A consumer gets nothing below the log start offset. An empty `start` compares below every offset.
         const std::optional<Offset> start = isAsConsumer() ? entry_.partition->dir.logStart() : std::nullopt;
+        const bool isInRange = !entry_.place.isInBatchOf(from_) && entry_.place < to_; // with all its records
+        const auto giveRecord = [&](std::int64_t number) {
+            return isInRange ? giveInRange(Kind::Record, number) : give(Kind::Record, number);
+        };
         const auto takeRecord = [&](const Record& record, std::int64_t number) {
             if (record.offset < start || !matches(record, number)) {
                 return !context_.stopRequested();
@@ -462,7 +466,7 @@ private:
             if (std::exchange(needsBatchRow, false)) {
                 goOn = give(Kind::Batch, ListPlace::kWholeBatch, batchSentence(row));
             }
-            goOn = goOn && (listsBatches || give(Kind::Record, number));
+            goOn = goOn && (listsBatches || giveRecord(number));
             entry_.record = nullptr;
             entry_.failsOwnCrc = false;
             return goOn && !listsBatches && !context_.stopRequested();
@@ -470,7 +474,7 @@ private:
 
         const std::int64_t firstIndex = entry_.place.isInBatchOf(from_) ? from_.index : 0;
         const bool listsLatest = query_.latest != nullptr;
-        const DecodeOutcome outcome = decodeBatch([&](const Record& record) {
+        const DecodeOutcome outcome = decodeBatch([&](const Record& record) __attribute__((always_inline)) {
             const std::int64_t number = index++;
             const bool isWanted = (!listsLatest || takeIfLatest(number)) && number >= firstIndex;
             return !isWanted || takeRecord(record, number);
@@ -533,9 +537,15 @@ private:
         if (entry_.place < from_ || entry_.place >= to_) {
             return entry_.place < to_;
         }
-        entry_.kind = kind;
+        return giveInRange(kind, index);
+    }
+
+    bool giveInRange(ListEntry::Kind kind, std::int64_t index)
+    {
         edge_ = entry_.place;
-        ++edge_.index;
+        edge_.index = index + 1;
+        entry_.place.index = index;
+        entry_.kind = kind;
         return sink_(entry_);
     }
 

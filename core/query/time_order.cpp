@@ -48,14 +48,13 @@ public:
     /// The order of times is as good as random, so this is written to need no branches.
     void set(std::size_t lane, std::int64_t time)
     {
-        std::size_t at = leaves_ + lane;
-        for (; at > 1; at /= 2) {
-            nodes_[at] = {time, lane};
-            const Node& rival = nodes_[at ^ 1U];
-            const auto rivalIsFirst = static_cast<std::int64_t>(at & 1U);
-            const std::size_t allIfRivalWins = 0 - static_cast<std::size_t>(rival.time < time + rivalIsFirst);
-            lane ^= (lane ^ rival.lane) & allIfRivalWins;
-            time = std::min(time, rival.time);
+        for (std::size_t node = leaves_ + lane; node > 1; node /= 2) {
+            nodes_[node] = {time, lane};
+            const std::int64_t rivalTime = nodes_[node ^ 1U].time;
+            const bool rivalWinsTies = node % 2 == 1;
+            const bool rivalWins = rivalTime < time + static_cast<std::int64_t>(rivalWinsTies);
+            lane = nodes_[node ^ static_cast<std::size_t>(rivalWins)].lane;
+            time = std::min(time, rivalTime);
         }
         nodes_[1] = {time, lane};
     }
@@ -108,6 +107,11 @@ public:
     {
         rows_.erase(rows_.begin(), rows_.begin() + static_cast<std::ptrdiff_t>(std::exchange(taken_, 0)));
         text_.erase(0, std::exchange(takenBytes_, 0));
+
+        // Pages count only once they are written, whereas growing step by step would write each of them twice.
+        if (bytesToRead_ > 4 * kFirstLaneBytes) {
+            text_.reserve(std::min<std::uint64_t>(mostText_, 4 * kLargestLaneBytes));
+        }
 
         partition_->read(cursor_, bytesToRead_, context, [&](const ListEntry& entry, std::int64_t time) {
             const std::size_t start = text_.size();

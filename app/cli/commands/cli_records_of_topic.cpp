@@ -21,6 +21,7 @@
 #include "core/query/latest_records.h"
 #include "core/query/time_order.h"
 #include "core/query/unsearched_values.h"
+#include "core/report/tables/info_rows.h"
 #include "core/report/tables/record_export.h"
 #include "core/segment/offset_doubts.h"
 #include "core/segment/record_scan.h"
@@ -49,12 +50,6 @@ void dropMarkedDirectories(std::vector<Target>& targets, std::vector<core::Text>
     std::erase_if(targets, isMarkedDirectory);
 }
 
-std::string topicIdOf(const Target& target)
-{
-    const std::optional<core::PartitionMetadata>& metadata = target.partition.metadata;
-    return metadata && !metadata->fault ? metadata->topicId : std::string();
-}
-
 /// Keeps the replica that reaches furthest, and among equals the largest. They come back by topic and partition.
 std::vector<Target> oneReplicaOfEach(std::vector<Target> targets, std::vector<core::Text>& notes)
 {
@@ -64,7 +59,9 @@ std::vector<Target> oneReplicaOfEach(std::vector<Target> targets, std::vector<co
     };
     const auto areReplicas = [&](const Target& a, const Target& b) {
         const bool areDirectories = a.partition.name && a.file.empty() && b.file.empty();
-        const bool mayBeOneTopic = topicIdOf(a).empty() || topicIdOf(b).empty() || topicIdOf(a) == topicIdOf(b);
+        const std::optional<std::string> idOfA = core::topicIdOf(a.partition);
+        const std::optional<std::string> idOfB = core::topicIdOf(b.partition);
+        const bool mayBeOneTopic = !idOfA || !idOfB || idOfA == idOfB;
         return areDirectories && nameOf(a) == nameOf(b) && mayBeOneTopic;
     };
     const auto reachOf = [](const Target& target) {

@@ -183,6 +183,23 @@ private Q_SLOTS:
         QCOMPARE(stateOf(dir + " --read-committed"), "a=1 b=1 ");
     }
 
+    void aMissingSegmentDoesTooButCompactionDoesNot()
+    {
+        const QTemporaryDir home;
+        const std::string copy = home.path().toStdString();
+        const auto warns = [](const std::string& dir) {
+            return runRecordsOf(dir + " --latest-per-key --count").err.find("missing data") != std::string::npos;
+        };
+        test::copyTree(consumedLogDir() + "/profiles-0", copy + "/profiles-0");
+        QVERIFY(!warns(consumedLogDir()) && !warns(copy));
+
+        test::PartitionBuilder builder("t");
+        builder.rootFiles(false).segment().records(3);
+        builder.segment(6).records(1);
+        test::writeFiles(copy, builder.files());
+        QVERIFY(warns(copy + "/t-0"));
+    }
+
     void oldFormatsHaveLatestRecordsToo()
     {
         test::PartitionBuilder builder("t");
