@@ -44,6 +44,8 @@ void run(const bench::Options& options, const std::string& parent, const std::se
         }
     };
     section("memory", bench::measureMemory, workloads); // first, while this process is small: see runChild()
+    section("latest", bench::measureLatestPerKey, dir.path());
+    section("order", bench::measureTimeOrder, dir.path());
     section("scale", bench::measureScale, dir.path());
     section("damage", bench::measureDamage, dir.path());
     section("production", bench::measureProduction, dir.path());
@@ -90,7 +92,7 @@ int main(int argc, char** argv)
     app.add_option("--only", only, "Sections to run")
         ->check(CLI::IsMember({"memory", "scale", "logs", "lessons", "merge", "restore", "static", "walk", "decode",
                                "check", "recovery", "kafka", "commands", "rehearsal", "filter", "builds", "production",
-                               "bad-page", "damage"}));
+                               "bad-page", "damage", "latest", "order"}));
     CLI11_PARSE(app, argc, argv);
     options.bytes = size << 20U;
     options.kafkaBytes = kafkaSize << 20U;

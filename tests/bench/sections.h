@@ -54,6 +54,10 @@ void measureProduction(const Options& options, const std::string& root);
 void measureLogs(const Options& options, const std::string& root);
 /// Whole commands on a copy of JSON records, and on an archive of it.
 void measureCommands(const Options& options, const std::string& root);
+/// `records --order time` against the plain listing, and what its first rows and a jump read.
+void measureTimeOrder(const Options& options, const std::string& root);
+/// `records --latest-per-key` against `stats`, and its memory for each key.
+void measureLatestPerKey(const Options& options, const std::string& root);
 /// `check` of a segment of twice the size with one unreadable page, against the same without.
 void measureBadPage(const Options& options, const std::string& root);
 /// A filter on a JSON field against decoding and a look-up by simdjson.

@@ -12,10 +12,13 @@
 #include <stdexcept>
 
 #include "core/base/checksum.h"
+#include "core/base/hash.h"
 #include "core/base/kafka_names.h"
 #include "core/format/file_name.h"
 #include "core/format/index.h"
+#include "core/format/record.h"
 #include "core/format/text_files.h"
+#include "core/segment/batch_finder.h"
 #include "tests/support/batch_builder.h"
 
 namespace bench {
@@ -49,7 +52,12 @@ struct Shape {
     std::uint64_t indexInterval = kIndexInterval;
     std::int64_t firstOffset = 0;
     bool followsDay = false; // the templates grow from one record to `recordsPerBatch`
+    std::uint64_t partition = 0;
+    std::optional<std::uint64_t> keys = {}; // as for writeChangelog(); otherwise those of the templates
 };
+
+constexpr Shape kOrders{"orders", core::CodecId::None, 40, true, false, true};
+constexpr Shape kEvents{"events", core::CodecId::None, 150, true};
 
 class OutFile {
 public:
@@ -147,12 +155,29 @@ std::int32_t recordsOfTemplate(const test::ByteVector& batch)
     return core::loadBe<std::int32_t>(batch.data() + kRecordCountPos);
 }
 
+/// Overwrites the last eight bytes of each key.
+void drawKeys(test::ByteVector& batch, std::int64_t baseOffset, std::uint64_t keys)
+{
+    constexpr std::size_t kDigits = 8;
+    const core::BatchHeader header = core::wholeEntryAt(batch, 0).value_or(core::BatchHeader());
+    core::RecordReader reader(core::Bytes(batch).subspan(core::kMinBatchBytesV2), header);
+    auto offset = static_cast<std::uint64_t>(baseOffset);
+    for (const core::Record* record = reader.next(); record != nullptr; record = reader.next(), ++offset) {
+        const std::byte* const digits = record->key.value_or(core::Bytes()).last(kDigits).data();
+        const auto number = static_cast<std::uint32_t>(keys == 0 ? offset : core::mixed(offset) % keys);
+        std::memcpy(batch.data() + (digits - batch.data()), fmt::format("{:08x}", number).data(), kDigits);
+    }
+}
+
 /// A template at its place in the log: offset and times of its own, and the checksum that belongs to them.
 void place(test::ByteVector& batch, std::int64_t baseOffset, std::int64_t baseTimestamp, const Shape& shape)
 {
     core::storeBe<std::int64_t>(batch.data(), baseOffset);
     core::storeBe<std::int64_t>(batch.data() + kBaseTimestampPos, baseTimestamp);
     core::storeBe<std::int64_t>(batch.data() + kMaxTimestampPos, baseTimestamp + recordsOfTemplate(batch) - 1);
+    if (shape.keys) {
+        drawKeys(batch, baseOffset, *shape.keys);
+    }
     if (shape.manyProducers) {
         core::storeBe<std::int64_t>(batch.data() + kProducerIdPos, baseOffset);
     } else if (shape.producer) {
@@ -164,13 +189,18 @@ void place(test::ByteVector& batch, std::int64_t baseOffset, std::int64_t baseTi
 class Writer {
 public:
     Writer(const std::string& root, const Shape& shape, std::uint64_t segmentBytes = kMostSegmentBytes)
+        : Writer(root, shape, segmentBytes, templates(shape))
+    {
+    }
+
+    Writer(const std::string& root, const Shape& shape, std::uint64_t segmentBytes, std::vector<test::ByteVector> batches)
         : shape_(shape)
         , segmentBytes_(segmentBytes)
-        , batches_(templates(shape))
+        , batches_(std::move(batches))
     {
         workload_.name = shape.name;
         workload_.codec = shape.codec;
-        workload_.dir = fmt::format("{}/{}-0", root, shape.name);
+        workload_.dir = fmt::format("{}/{}-{}", root, shape.name, shape.partition);
         std::filesystem::create_directories(workload_.dir);
         for (const test::ByteVector& batch : batches_) {
             workload_.largestBatch = std::max<std::uint64_t>(workload_.largestBatch, batch.size());
@@ -225,7 +255,7 @@ private:
         std::int64_t indexedEnd = offset_;
         while (pos < bytes) {
             test::ByteVector batch = awaitBatch();
-            if (workload_.batches == 0 && shape_.codec == core::CodecId::None && !shape_.tiny) {
+            if (workload_.batches == 0 && shape_.codec == core::CodecId::None && !shape_.tiny && !shape_.keys) {
                 std::ranges::copy(std::as_bytes(std::span(kRareText)), batch.begin() + kInFirstValue);
             }
             place(batch, offset_, time_, shape_);
@@ -309,7 +339,7 @@ Workload writeSegment(const std::string& root, const std::string& name, std::uin
 
 Workload writeOrders(const std::string& root, std::uint64_t bytes)
 {
-    return Writer(root, Shape{"orders", core::CodecId::None, 40, true, false, true}, bytes).write(bytes);
+    return Writer(root, kOrders, bytes).write(bytes);
 }
 
 Workload writeOldPartition(const std::string& root, const std::string& name, std::uint64_t segments,
@@ -326,7 +356,27 @@ Workload writeOldPartition(const std::string& root, const std::string& name, std
 
 Workload writeEvents(const std::string& root, std::uint64_t bytes)
 {
-    return Writer(root, Shape{"events", core::CodecId::None, 150, true}, bytes).write(bytes);
+    return Writer(root, kEvents, bytes).write(bytes);
+}
+
+std::vector<Workload> writeTopic(const std::string& root, bool wholeOrders, std::uint64_t partitions,
+                                 std::uint64_t bytes)
+{
+    constexpr std::uint64_t kSegments = 4;
+    Shape shape = wholeOrders ? kOrders : kEvents;
+    const std::vector<test::ByteVector> batches = templates(shape);
+    std::vector<Workload> topic;
+    for (; shape.partition < partitions; ++shape.partition) {
+        topic.push_back(Writer(root, shape, bytes / partitions / kSegments, batches).writeSegments(kSegments));
+    }
+    return topic;
+}
+
+Workload writeChangelog(const std::string& root, bool wholeOrders, std::uint64_t keys, std::uint64_t bytes)
+{
+    Shape shape = wholeOrders ? kOrders : kEvents;
+    shape.keys = keys;
+    return Writer(root, shape).write(bytes);
 }
 
 Workload writeSegments(const std::string& root, const std::string& name, std::uint64_t count, std::uint64_t bytesEach)

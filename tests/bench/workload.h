@@ -39,6 +39,14 @@ Workload writeOrders(const std::string& root, std::uint64_t bytes);
 /// The same with records of about 100 bytes and no header.
 Workload writeEvents(const std::string& root, std::uint64_t bytes);
 
+/// The records of writeOrders() or writeEvents() in the partitions of one topic, which were all written at the same time
+/// and have four segments each.
+std::vector<Workload> writeTopic(const std::string& root, bool wholeOrders, std::uint64_t partitions,
+                                 std::uint64_t bytes);
+
+/// The records of writeOrders() or writeEvents(), with keys that are drawn at random from so many. With 0, all differ.
+Workload writeChangelog(const std::string& root, bool wholeOrders, std::uint64_t keys, std::uint64_t bytes);
+
 inline constexpr core::Offset kOldPartitionStart{4'300'000'000};
 /// The records of writeOrders() in a partition that has been in use for long, so that its offsets have ten digits.
 Workload writeOldPartition(const std::string& root, const std::string& name, std::uint64_t segments,
