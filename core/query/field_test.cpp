@@ -99,6 +99,9 @@ FieldTest::FieldTest(std::string_view name, FieldCondition condition)
         Path& inPayload = pathsInEnvelope_.emplace_back(path);
         inPayload.insert(inPayload.begin(), "payload");
     }
+    if (hasPlainName_ && paths_.size() == 1 && !condition_.mayAcceptContainers()) {
+        scalarName_ = paths_.front().back();
+    }
 
     // The content rules out more records than the name, which usually all of them have.
     if (!condition_.onlyText().empty() && !condition_.mayAcceptContainers()) {
@@ -183,7 +186,7 @@ FieldTest::Result FieldTest::testPart(RecordPart part, const SchemaDecoder& sche
 
     // The decoder knows both forms of the payload. The JSON as it is stored also has the schema, but must not be
     // compared with a range.
-    if (mayAcceptConverted_ && mayHaveConnectConversions(json)) {
+    if (mayAcceptConverted_ && mayHaveConnectConversions(json, scalarName_)) {
         const Result result = testDecoded(part, schemas, record);
         if (result != Result::Fails || condition_.isRange()) {
             return result;

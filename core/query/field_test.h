@@ -43,6 +43,7 @@ private:
     std::vector<Path> pathsInEnvelope_; // of Connect, where a path may leave out "payload"
     bool hasPlainName_ = false;         // JSON needs no escape for it
     bool mayAcceptConverted_ = false;
+    std::string scalarName_; // of the field, if only a scalar of that name can pass
     // JSON without escapes passes only if it contains this text, and a member with this name and accepted content.
     std::string requiredText_;
     std::string requiredMember_; // in quotes

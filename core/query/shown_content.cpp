@@ -105,8 +105,9 @@ bool matchesBinaryNumber(const Pattern& pattern, Bytes stored, RecordPart part)
 
 bool matchesAnyKnownHeader(const Pattern& pattern, const Record& record)
 {
-    return std::ranges::any_of(record.headers,
-                               [&pattern](const RecordHeader& header) { return matchesKnownHeader(pattern, header); });
+    return std::ranges::any_of(record.headers, [&pattern](const RecordHeader& header) {
+        return mayBeKnownHeader(header) && matchesKnownHeader(pattern, header);
+    });
 }
 
 /// Only a converted field differs from what is stored, and it has digits. But the payload alone can equal a pattern.

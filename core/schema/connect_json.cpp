@@ -106,6 +106,16 @@ ConnectType compileConnectType(JsonValue schema)
     return type;
 }
 
+/// What is in an array or a map may have any name.
+bool mayConvertFieldNamed(const ConnectType& type, std::string_view name)
+{
+    if (type.logical != nullptr) {
+        return type.role == name || type.role.empty();
+    }
+    const auto mayConvert = [name](const ConnectType& child) { return mayConvertFieldNamed(child, name); };
+    return type.kind == ConnectType::Kind::Other ? std::ranges::any_of(type.children, mayConvert) : type.converts();
+}
+
 struct ConnectSchema {
     std::string text; // as it is stored
     std::size_t nameAt = 0;
@@ -298,7 +308,7 @@ private:
 
 } // namespace
 
-bool mayBeConnectJson(std::string_view json)
+bool beginsWithEnvelopeMember(std::string_view json)
 {
     EnvelopeCursor cursor(json);
     if (!cursor.take("{")) {
@@ -312,14 +322,14 @@ bool mayBeConnectJson(std::string_view json)
            memmem(json.data(), json.size(), kSchemaMember.data(), kSchemaMember.size()) != nullptr;
 }
 
-bool mayHaveConnectConversions(std::string_view json)
+bool mayHaveConnectConversions(std::string_view json, std::string_view name)
 {
     EnvelopeCursor cursor(json);
     if (!cursor.take("{") || !cursor.takeName(kSchemaMember)) {
         return true;
     }
     const std::shared_ptr<const ConnectSchema> schema = cursor.takeSchema();
-    return schema != nullptr && schema->root.converts();
+    return schema != nullptr && (name.empty() ? schema->root.converts() : mayConvertFieldNamed(schema->root, name));
 }
 
 Decoding readConnectJson(ValueWriter& writer, std::string_view json)

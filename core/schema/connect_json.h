@@ -6,11 +6,22 @@
 
 namespace core {
 
-/// False only if `json` is no such envelope. It is quick enough to ask about every record.
-bool mayBeConnectJson(std::string_view json);
+bool beginsWithEnvelopeMember(std::string_view json);
 
-/// False only if readConnectJson() converts no field. It does not read the payload.
-bool mayHaveConnectConversions(std::string_view json);
+/// False only if `json` is no such envelope. Filters ask this of every key and value, and nearly all of them are ruled
+/// out without a call.
+inline bool mayBeConnectJson(std::string_view json)
+{
+    if (json.size() < 4 || json[0] != '{') {
+        return false;
+    }
+    const bool mayHaveSpace = json[1] != '"';
+    return (mayHaveSpace || json.starts_with(R"({"sc)") || json.starts_with(R"({"pa)")) &&
+           beginsWithEnvelopeMember(json);
+}
+
+/// False only if readConnectJson() converts no field, or with `name` none of that name. It does not read the payload.
+bool mayHaveConnectConversions(std::string_view json, std::string_view name = {});
 
 /// Writes the payload, with its logical types converted. Plain if `json` is no envelope, or is not valid.
 Decoding readConnectJson(ValueWriter& writer, std::string_view json);

@@ -45,13 +45,10 @@ std::string timeOfHeader(std::int64_t ms)
 
 std::optional<KnownHeader> readKnownHeader(const RecordHeader& header)
 {
-    const Bytes value = header.value.value_or(Bytes());
-    // Other clients write these headers as text. None of these numbers is so large that it begins with a character.
-    const bool mayBeNumber = !value.empty() && value.size() <= sizeof(std::int64_t) &&
-                             (value[0] < std::byte{' '} || value[0] == std::byte{0xff});
-    if (!mayBeNumber) {
+    if (!mayBeKnownHeader(header)) {
         return std::nullopt;
     }
+    const Bytes value = header.value.value_or(Bytes());
     const auto* const row = std::ranges::find(kKnownHeaders, textOf(header.key), &KnownHeaderRow::name);
     if (row == kKnownHeaders.end() || (row->size != 0 && row->size != value.size())) {
         return std::nullopt;

@@ -18,6 +18,14 @@ struct KnownHeader {
     std::string text() const { return time.empty() ? std::to_string(number) : time; }
 };
 
+/// Other clients write these headers as text. None of the numbers is so large that it begins with a character.
+inline bool mayBeKnownHeader(const RecordHeader& header)
+{
+    const Bytes value = header.value.value_or(Bytes());
+    return !value.empty() && value.size() <= sizeof(std::int64_t) &&
+           (value[0] < std::byte{' '} || value[0] == std::byte{0xff});
+}
+
 /// Nothing for another name, and for a value that Spring would not have written.
 std::optional<KnownHeader> readKnownHeader(const RecordHeader& header);
 

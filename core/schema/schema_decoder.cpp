@@ -545,7 +545,7 @@ bool SchemaDecoder::mayNeedDecoding(const Record& record, RecordPart part) const
     }
     // MirrorMaker's keys begin with the length of a name.
     const bool mayBeMirrors = mirror_ != nullptr && record.key && textOf(*record.key).starts_with('\0');
-    if (mayBeMirrors || mayBeSelfDescribedBinary(*payload)) {
+    if (mayBeMirrors || (beginsLikeBinary(*payload) && mayBeSelfDescribedBinary(*payload))) {
         return true;
     }
     return schemas_ != nullptr &&

@@ -226,7 +226,7 @@ Decoding readSelfDescribed(ValueWriter& writer, Bytes bytes)
         return readConnectJson(writer, textOf(bytes));
     }
     if (!textOf(bytes).starts_with(kGzipValueMagic)) {
-        return readUncompressedBinary(writer, bytes);
+        return beginsLikeBinary(bytes) ? readUncompressedBinary(writer, bytes) : Decoding();
     }
     Decoding result = readGzippedValue(writer, bytes);
     result.framing = FramingKind::Gzip;

@@ -6,7 +6,19 @@
 
 namespace core {
 
-/// False only if `bytes` are in none of these formats but Connect's, which is JSON. It looks at their first few bytes.
+/// Each of these formats but Connect's has a byte that is no printable ASCII among its first four. Filters ask this of
+/// every key and value, so it takes no call and no loop.
+inline bool beginsLikeBinary(Bytes bytes)
+{
+    if (bytes.size() < sizeof(std::uint32_t)) {
+        return false;
+    }
+    constexpr std::uint32_t kEachByteOfWord = 0x01010101;
+    const auto word = loadBe<std::uint32_t>(bytes.data());
+    return ((word | (word - kEachByteOfWord * ' ')) & (kEachByteOfWord * 0x80)) != 0;
+}
+
+/// False only if `bytes` are in none of those binary formats. It looks at their first few bytes.
 bool mayBeSelfDescribedBinary(Bytes bytes);
 
 /// Plain unless the bytes are in such a format, or clearly begin like one. A fault has no position, because the format
