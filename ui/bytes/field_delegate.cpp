@@ -24,7 +24,7 @@ struct ConvertedTexts {
 void drawConversion(QPainter& painter, QRect area, const QFont& font, const ConvertedTexts& texts)
 {
     constexpr int kAlignedCharacters = 10; // of a date, so that most stored values stand in one column
-    constexpr int kFewestCharacters = 5;   // fewer would say nothing
+    constexpr int kFewestCharacters = 3;   // fewer would say nothing
     const QFontMetrics metrics(font);
     const int character = metrics.horizontalAdvance(u'0');
     const QColor ink = Tints::current().color(Tint::Text2);
@@ -35,8 +35,10 @@ void drawConversion(QPainter& painter, QRect area, const QFont& font, const Conv
         area.setLeft(area.left() + QFontMetrics(textFont).horizontalAdvance(text) + character);
     };
 
-    area.setLeft(area.left() + std::max(metrics.horizontalAdvance(texts.shown), kAlignedCharacters * character) +
-                 2 * character);
+    const int neededBehind = metrics.horizontalAdvance(texts.stored) +
+                             QFontMetrics(smallFont()).horizontalAdvance(texts.type) + 4 * character;
+    const int aligned = std::min(kAlignedCharacters * character, area.width() - neededBehind);
+    area.setLeft(area.left() + std::max(metrics.horizontalAdvance(texts.shown), aligned) + 2 * character);
     drawAndPass(texts.stored, font, Qt::AlignLeft);
     drawAndPass(texts.type, smallFont(), Qt::AlignRight);
 }
@@ -50,6 +52,11 @@ void FieldDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
     initStyleOption(&cell, index);
     QStyle* const style = cell.widget->style();
     cell.palette.setColor(QPalette::HighlightedText, cell.palette.color(QPalette::Text));
+
+    // Names such as those of Spring's headers differ only at their end.
+    if (index.column() == FieldTreeModel::Name) {
+        cell.textElideMode = Qt::ElideMiddle;
+    }
 
     // The preview of an object would repeat the rows below it.
     const core::ValueField* const content = model->rowAt(index)->content;

@@ -87,8 +87,8 @@ QStringList FieldNote::aboutRecord(const Subject& subject)
     return lines;
 }
 
-/// The content of an undecoded key or value, of a decoded field, or of a record's header. Empty if the row's cell has
-/// room for all of it.
+/// The content of an undecoded key or value, of a decoded field with its stored form, or of a record's header. Empty
+/// if the row's cell has room for all of it.
 QString FieldNote::wholeContent(const FieldRow& row, int panelWidth)
 {
     QStringList caption;
@@ -108,6 +108,9 @@ QString FieldNote::wholeContent(const FieldRow& row, int panelWidth)
             content.prepend(payloadText(std::as_bytes(std::span(*guess)), PayloadForm::Text) + u'\n');
         }
         isCut = readable.truncated;
+    } else if (!row.stored.isEmpty()) {
+        caption << row.name << row.storedType;
+        content = QString::fromStdString(contentOfRow(row).value_or(std::string())) + QStringLiteral("  ") + row.stored;
     } else if (row.content != nullptr && !row.content->isContainer()) {
         caption << row.name;
         isCut = row.content->isTextCut;
