@@ -66,8 +66,8 @@ Options decodedPayload()
 {
     Options options = payload();
     options.front().help =
-        CORE_TEXT("core", "Show keys, values and headers as text, hex, base64, or decoded by their Avro, Protobuf or "
-                          "JSON schema (default: sizes and a hash)");
+        CORE_TEXT("core", "Show keys, values and headers as text, hex, base64, or decoded by their schema or format "
+                          "(default: sizes and a hash)");
     options.front().choices.push_back("decoded");
     options.push_back(
         {.name = "schema",

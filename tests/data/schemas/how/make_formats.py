@@ -1,5 +1,6 @@
-"""Writes ../formats.tar.zst. Needs `pip install msgpack cbor2 pymongo`, and in CLASSPATH the jars of connect-json,
-connect-mirror, connect-mirror-client and debezium-core with their dependencies.
+"""Writes ../formats.tar.zst, and the manual's example in resources/cases. Needs `pip install msgpack cbor2 pymongo`,
+and in CLASSPATH the jars of connect-json, connect-mirror, connect-mirror-client and debezium-core with their
+dependencies.
 
 Real serializers encode the records, and expected/TOPIC.json has what they were given, as Seglens should show it.
 """
@@ -116,5 +117,7 @@ for topic, records in topics.items():
     (root / f"logs/{topic}-0").mkdir(parents=True)
     for suffix, content in ((".log", batch(records)), (".index", b""), (".timeindex", b"")):
         (root / f"logs/{topic}-0/{0:020}{suffix}").write_bytes(content)
-subprocess.run(["tar", "--owner=0", "--group=0", "--mtime=2026-01-01", "--sort=name", "-I", "zstd -19", "-C", root,
-                "-cf", here.parent / "formats.tar.zst", "expected", "logs"], check=True)
+tar = ["tar", "--owner=0", "--group=0", "--mtime=2026-01-01", "--sort=name", "-I", "zstd -19", "-C", str(root), "-cf"]
+subprocess.run([*tar, here.parent / "formats.tar.zst", "expected", "logs"], check=True)
+subprocess.run([*tar, here.parents[3] / "resources/cases/value-formats.tar.zst", "--transform=s/^logs/value-formats/",
+                "logs"], check=True)
