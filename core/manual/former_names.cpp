@@ -56,6 +56,9 @@ std::span<const FormerNames> formerNames()
         {"cluster.md#with-ansible",
          "seglens_log_dirs, seglens_logs, seglens_options, seglens_program, seglens_hosts, seglens_results, "
          "seglens_remote_dir"},
+        {"search.md#searching", "Plain text, Field, Exact key, Exact header, Regex, Hex bytes"},
+        {"search.md#filters", "Filter, Record content, Record numbers, Batch numbers, Batch properties, "
+                              "time = 2025-03-04 16:12"},
         {"settings.md", "--config-file"},
         {"offsets.md", "What shows that offsets existed, 什么能证明偏移量存在过"},
         {"repairs.md#repair-commands",
