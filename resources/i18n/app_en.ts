@@ -221,6 +221,13 @@
             <numerusform>%Ln matches so far…</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln earlier record(s)</source>
+        <translation>
+            <numerusform>%Ln earlier record</numerusform>
+            <numerusform>%Ln earlier records</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::MatchLane</name>

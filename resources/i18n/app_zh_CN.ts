@@ -385,10 +385,6 @@
         <source>A closing parenthesis is missing.</source>
         <translation>缺少右括号。</translation>
     </message>
-    <message>
-        <source>A value is missing.</source>
-        <translation>缺少值。</translation>
-    </message>
     <message numerus="yes">
         <source>%n bytes of a batch that ends in zeros</source>
         <translation>
@@ -3680,14 +3676,6 @@
     <message>
         <source>Unexpected “%1”.</source>
         <translation>此处不应出现“%1”。</translation>
-    </message>
-    <message>
-        <source>The expression is incomplete.</source>
-        <translation>表达式不完整。</translation>
-    </message>
-    <message>
-        <source>“%1” cannot be used with this field.</source>
-        <translation>此字段不能用“%1”。</translation>
     </message>
     <message>
         <source>“%1” is not a valid value for this field.</source>
@@ -7228,10 +7216,6 @@
         <translation>仅在原数据中：%3 中的 %1（%2）。</translation>
     </message>
     <message>
-        <source>A closing quote is missing.</source>
-        <translation>缺少右引号。</translation>
-    </message>
-    <message>
         <source>Unknown field “%1”.</source>
         <translation>未知字段“%1”。</translation>
     </message>
@@ -7590,10 +7574,6 @@
     <message>
         <source>the file is in UTF-16; save it as UTF-8</source>
         <translation>文件编码为 UTF-16，请另存为 UTF-8</translation>
-    </message>
-    <message>
-        <source>“%1” is not a keyword. Put text in quotes.</source>
-        <translation>“%1”不是关键字。文本请加英文引号。</translation>
     </message>
     <message>
         <source>%1; the copy is incomplete</source>
@@ -14158,10 +14138,6 @@
         <translation>创建旧主题。分区数取自给定的文件。</translation>
     </message>
     <message>
-        <source>Raise the leader epochs above the old ones by running repeated elections.</source>
-        <translation>通过一次次选举，把 Leader Epoch 提高到旧值之上。</translation>
-    </message>
-    <message>
         <source>Clients cannot read from or write to {partition}, because it has no leader.</source>
         <translation>{partition} 没有 leader，因此既不能读也不能写。</translation>
     </message>
@@ -15154,10 +15130,6 @@
         <translation>%1 是文件；preview 需要分区目录或日志目录</translation>
     </message>
     <message>
-        <source>--only expects index, timeindex, txnindex and snapshot, not %1</source>
-        <translation>--only 只接受 index、timeindex、txnindex 和 snapshot，而不是 %1</translation>
-    </message>
-    <message>
         <source>%1 is not a segment file</source>
         <translation>%1 不是日志段文件</translation>
     </message>
@@ -15988,10 +15960,6 @@
         <translation>%1：未指定时区，按 %2 处理；如需本地时间，请附加 +08:00 这样的时差</translation>
     </message>
     <message>
-        <source>%1: the value looks like seconds, but is read as milliseconds (%2); for %3, use %4</source>
-        <translation>%1：该值看起来是秒数，但会按毫秒处理（%2）；如需 %3，请使用 %4</translation>
-    </message>
-    <message>
         <source>--topic-ids: expected a UTF-8 text file of at most 64 MiB and 1 million lines</source>
         <translation>--topic-ids：需要不超过 64 MiB 和 100 万行的 UTF-8 文本文件</translation>
     </message>
@@ -16154,10 +16122,6 @@
     <message>
         <source>Show keys, values and headers as text, hex or base64 (default: sizes and a hash)</source>
         <translation>以 text、hex 或 base64 显示键、值和消息头（默认：大小和哈希值）</translation>
-    </message>
-    <message>
-        <source>Show keys, values and headers as text, hex, base64, or decoded by their Avro, Protobuf or JSON schema (default: sizes and a hash)</source>
-        <translation>以 text、hex、base64 显示键、值和消息头，或用 decoded 按其 Avro、Protobuf 或 JSON Schema 解码（默认：大小和哈希值）</translation>
     </message>
     <message>
         <source>An .avsc or .proto file, a JSON Schema, a descriptor set or a registry export to use if _schemas is not available. Repeatable; use key=FILE for keys</source>
@@ -19948,10 +19912,6 @@
         <translation>Seglens 未能读取全部集群元数据。请用 Kafka 自带的工具确认，例如 kafka-topics.sh --describe。</translation>
     </message>
     <message>
-        <source>Do not start {broker} yet. If it is elected while it is empty, it erases the other replicas.</source>
-        <translation>暂时不要启动 {broker}。如果它在为空时当选，会清空其他副本。</translation>
-    </message>
-    <message>
         <source>The only replica was on a disk of {broker} that has been replaced or reformatted.</source>
         <translation>唯一的副本位于 {broker} 的一块磁盘上，该磁盘已被更换或重新格式化。</translation>
     </message>
@@ -22668,10 +22628,6 @@
         <translation>请在生产者的日志中查找发送失败的消息并重新发送。为避免再次发生，请在生产者启动前创建主题。</translation>
     </message>
     <message>
-        <source>If you still need the exported records, produce them again. They get new offsets, and so replace any newer values of the same keys.</source>
-        <translation>如果仍需要导出的消息，请重新生产。它们会获得新的偏移量，因此会覆盖相同键的较新值。</translation>
-    </message>
-    <message>
         <source>The metadata log of {broker} has a gap, so the node will not start.</source>
         <translation>{broker} 的元数据日志有缺口，因此该节点无法启动。</translation>
     </message>
@@ -22972,12 +22928,6 @@
     <message>
         <source>The directory is missing on {broker}, and with it the records at {offsets}. {intact}</source>
         <translation>{broker} 上缺少该目录及其中位于{offsets} 的消息。{intact}</translation>
-    </message>
-    <message numerus="yes">
-        <source>All %n replicas of {broker} are missing, and must be restored before it starts.</source>
-        <translation>
-            <numerusform>{broker} 的全部 %n 个副本都已缺失，必须先恢复再启动。</numerusform>
-        </translation>
     </message>
     <message>
         <source>In ZooKeeper mode, an empty log directory does not stop the broker.</source>
@@ -24282,10 +24232,6 @@
         <translation>此日志会被来源副本经过压实的日志替换，因此来源中已被压实清除的消息在这里也会被清除。</translation>
     </message>
     <message>
-        <source>Once you have started the brokers, produce the exported records again if you still need them. They get new offsets. Until the brokers have run, a check still reports this problem.</source>
-        <translation>启动各 broker 之后，如果仍需要导出的消息，请重新生产，它们会获得新的偏移量。启动之前的检查仍会报告此问题，这是正常的。</translation>
-    </message>
-    <message>
         <source>KAFKA_KRAFT_CLUSTER_ID or the Helm chart&apos;s Kubernetes Secret</source>
         <translation>KAFKA_KRAFT_CLUSTER_ID 或 Helm chart 的 Secret</translation>
     </message>
@@ -25018,14 +24964,6 @@
     <message>
         <source>the time %1</source>
         <translation>%1的时间</translation>
-    </message>
-    <message>
-        <source>No record contains this text. To search by time, use “%1”.</source>
-        <translation>没有消息包含此文本。要按时间搜索，请使用“%1”。</translation>
-    </message>
-    <message>
-        <source>There are matches if the time is read as that whole day, minute or second.</source>
-        <translation>如果把该时间理解为那一整天、整分钟或整秒，则有匹配项。</translation>
     </message>
     <message>
         <source>local time</source>
@@ -26110,10 +26048,6 @@
         <translation>使用 -m 时，归档可能包含凭据。</translation>
     </message>
     <message>
-        <source>Run the collector, and send us its archive.</source>
-        <translation>运行收集脚本，并把归档发给我们。</translation>
-    </message>
-    <message>
         <source>Use the seglens-collect of this Seglens version.</source>
         <translation>请使用此版本 Seglens 附带的 seglens-collect。</translation>
     </message>
@@ -26459,12 +26393,6 @@
         <source>The check needs {files}, because that segment has no .index file on the broker, so the next startup runs log recovery on it.</source>
         <translation>检查需要 {files}，因为该日志段在 broker 上没有 .index 文件，下次启动会对它执行日志恢复。</translation>
     </message>
-    <message numerus="yes">
-        <source>Export the %n records that are readable, but unverified. A warning about corrupt data is expected.</source>
-        <translation>
-            <numerusform>导出 %n 条可读但未经校验的消息。出现数据损坏的警告属于正常现象。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>No problem in the data files matches this line.</source>
         <translation>数据文件中没有与这一行对应的问题。</translation>
@@ -26758,10 +26686,6 @@
     <message>
         <source>The directory is missing on {broker}, which can be elected. The file lists show records on {others}.</source>
         <translation>{broker} 上缺少该目录，而它可能当选 leader。文件列表显示 {others} 上有消息。</translation>
-    </message>
-    <message>
-        <source>Do not start %1 yet, and turn off its automatic restart. If it is elected while it is empty, it erases the other replicas.</source>
-        <translation>暂时不要启动 %1，并关闭它的自动重启。如果它在没有数据时当选 leader，会清空其他副本。</translation>
     </message>
     <message>
         <source>Give the new disk to the user that runs the other brokers.</source>
@@ -27462,10 +27386,6 @@
         <translation>正常：日志段 {segment} 的偏移量索引比重建后的更稀疏。查找结果仍然正确。</translation>
     </message>
     <message>
-        <source>Only the last N records of each partition</source>
-        <translation>只列出每个分区的最后 N 条消息</translation>
-    </message>
-    <message>
         <source>--last counts from the end, and cannot be combined with --from, --offset or --timestamp</source>
         <translation>--last 从末尾倒数，不能与 --from、--offset 或 --timestamp 同时使用</translation>
     </message>
@@ -27760,10 +27680,6 @@
         <translation>添加 --verbose 可查看其余 %1 项。</translation>
     </message>
     <message>
-        <source>After the start, produce them again, except aborted records and transaction markers.</source>
-        <translation>启动后请重新生产这些消息，已中止的消息和事务标记除外。</translation>
-    </message>
-    <message>
         <source>Segment {segment} of {dir} has a wrong offset index, with unknown effects on consumers.</source>
         <translation>{dir} 的日志段 {segment} 的偏移量索引有误，对消费者的影响未知。</translation>
     </message>
@@ -27980,10 +27896,6 @@
     <message>
         <source>Truncate {dir} on {broker} to offset {offset}, as its start would. This can be undone.</source>
         <translation>把 {broker} 上的 {dir} 截断到偏移量 {offset}，与它启动后所做的相同。此操作可以撤销。</translation>
-    </message>
-    <message>
-        <source>Produce the exported records again if you still need them. They get new offsets.</source>
-        <translation>如果仍需要导出的消息，请重新生产。它们会得到新的偏移量。</translation>
     </message>
     <message>
         <source>Verify an index against its log without printing its entries</source>
@@ -29204,10 +29116,6 @@
         <translation>如果无法扩容该卷，请先将 %1 从 broker %2 重新分配出去。为此需要启动其他已停止的 broker。</translation>
     </message>
     <message>
-        <source>Unless that was done already, produce the exported records again, except aborted records and transaction markers. They get new offsets, and so replace any newer values of the same keys.</source>
-        <translation>如果尚未这样做，请重新生产导出的消息，已中止的消息和事务标记除外。它们会得到新的偏移量，因此会覆盖相同键的较新值。</translation>
-    </message>
-    <message>
         <source>Only if this is a new node that has never held data, format it as its user. It can then start. CLUSTER_ID is in the other nodes&apos; meta.properties, and SERVER_PROPERTIES is its own server.properties.</source>
         <translation>仅当这是从未保存过数据的新节点时，才以其用户身份格式化。之后它即可启动。CLUSTER_ID 见其他节点的 meta.properties，SERVER_PROPERTIES 是它自己的 server.properties。</translation>
     </message>
@@ -29608,10 +29516,6 @@
         <translation>在挂载了该 broker 的卷的容器中运行第一个 tar，并把它的输出传过来。</translation>
     </message>
     <message>
-        <source>Export the records of %1 that are readable, but unverified. A warning about corrupt data is expected.</source>
-        <translation>导出 %1 中可读但未经校验的消息。出现数据损坏的警告属于正常现象。</translation>
-    </message>
-    <message>
         <source>This can be undone.</source>
         <translation>此操作可以撤销。</translation>
     </message>
@@ -29974,10 +29878,6 @@
         <translation>%1 %2 即 %3</translation>
     </message>
     <message>
-        <source>%1 takes an age such as -2h, a time such as 2025-03-04T14:30Z, or ms since 1970. For a time of day, use --filter &apos;time = 14:30..14:35&apos;</source>
-        <translation>%1 接受相对时间（如 -2h）、时间（如 2025-03-04T14:30Z）或自 1970 年起的毫秒数。如需按一天中的时段筛选，请使用 --filter &apos;time = 14:30..14:35&apos;</translation>
-    </message>
-    <message>
         <source>no partition matches %1 %2. To list the partitions: %3</source>
         <translation>没有与 %1 %2 匹配的分区。列出分区：%3</translation>
     </message>
@@ -30088,12 +29988,6 @@
     <message>
         <source>The files in %1 cannot be read.</source>
         <translation>无法读取 %1 中的文件。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n offsets</source>
-        <translation>
-            <numerusform>%n 个偏移量</numerusform>
-        </translation>
     </message>
     <message>
         <source>%1. Pinned %2.</source>
@@ -30544,14 +30438,6 @@
     <message>
         <source>The results do not show a safe repair.</source>
         <translation>仅凭检查结果无法确定安全的修复方法。</translation>
-    </message>
-    <message>
-        <source>Run the collector, and check the archives of all hosts together.</source>
-        <translation>运行收集脚本，然后一起检查所有主机的归档。</translation>
-    </message>
-    <message>
-        <source>An archive can contain records and credentials.</source>
-        <translation>归档中可能含有消息和凭据。</translation>
     </message>
     <message>
         <source>Read this partition in full, and allow no start while it lacks records; repeatable</source>
@@ -32464,26 +32350,6 @@
         <translation>暂时不要启动任何 broker。</translation>
     </message>
     <message>
-        <source>Check what the startup reads, and any partition under suspicion.</source>
-        <translation>检查启动时要读取的内容，以及有嫌疑的分区。</translation>
-    </message>
-    <message>
-        <source>The full check can wait until the brokers run.</source>
-        <translation>完整检查可以等 broker 运行后再做。</translation>
-    </message>
-    <message>
-        <source>Follow the steps of that report, or wait for our answer.</source>
-        <translation>请按该报告中的步骤操作，或等待我们的答复。</translation>
-    </message>
-    <message>
-        <source>Follow the steps of that report.</source>
-        <translation>按该报告中的步骤操作。</translation>
-    </message>
-    <message>
-        <source>Until then, change no other file, and start or restart no broker.</source>
-        <translation>在此之前，不要更改其他文件，也不要启动或重启任何 broker。</translation>
-    </message>
-    <message>
         <source>Do the same on any other node, even one with an empty disk.</source>
         <translation>如果还有其他节点，请同样执行，磁盘为空的节点也不例外。</translation>
     </message>
@@ -32502,10 +32368,6 @@
     <message>
         <source>Check again. If that finds a problem, follow its steps instead.</source>
         <translation>再次检查。如果发现问题，请改按它给出的步骤操作。</translation>
-    </message>
-    <message>
-        <source>Go on only if there was nothing to rescue.</source>
-        <translation>只有在没有需要抢救的内容时才继续。</translation>
     </message>
     <message numerus="yes">
         <source>If it finds nothing to rescue, skip the next %n steps.</source>
@@ -32576,6 +32438,332 @@
     <message>
         <source>%1 is left of a move between disks, and may have the records. Rename it to %2, and check again.</source>
         <translation>%1 是磁盘间迁移留下的目录，其中可能有这些记录。请将其重命名为 %2，然后重新检查。</translation>
+    </message>
+    <message>
+        <source>Raise the leader epochs above the old ones. Each run holds one election, so run this {elections} times.</source>
+        <translation>将 Leader Epoch 提升到高于旧值。每运行一次进行一次选举，因此请运行 {elections} 次。</translation>
+    </message>
+    <message>
+        <source>Do not start {broker} yet. If it is elected while it is empty, it serves empty logs, and any other replicas erase theirs.</source>
+        <translation>暂时不要启动 {broker}。如果它在日志为空时当选，它会提供空日志，其他副本（如有）也会清空各自的日志。</translation>
+    </message>
+    <message>
+        <source>Records of {where} may be lost, about {lostOffsets} by the server log. {problem}.</source>
+        <translation>{where} 的消息可能已丢失，按服务端日志约为 {lostOffsets} 条。{problem}。</translation>
+    </message>
+    <message>
+        <source>Produce the exported records again with seglens-replay if you still need them. They get new offsets.</source>
+        <translation>如果仍需要导出的消息，请用 seglens-replay 重新生产。它们会得到新的偏移量。</translation>
+    </message>
+    <message>
+        <source>Once you have started the brokers, produce the exported records again with seglens-replay if you still need them. They get new offsets. Until the brokers have run, a check still reports this problem.</source>
+        <translation>启动各 broker 之后，如果仍需要导出的消息，请用 seglens-replay 重新生产，它们会获得新的偏移量。启动之前的检查仍会报告此问题，这是正常的。</translation>
+    </message>
+    <message>
+        <source>If you still need the exported records, produce them again with seglens-replay. They get new offsets, and so replace any newer values of the same keys.</source>
+        <translation>如果仍需要导出的消息，请用 seglens-replay 重新生产。它们会获得新的偏移量，因此会覆盖相同键的较新值。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The log directory of {broker} is empty, and lacks all its %n replicas.</source>
+        <translation>
+            <numerusform>{broker} 的日志目录为空，缺少其全部 %n 个副本。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The range “%1” ends before it begins.</source>
+        <translation>范围“%1”的终点小于起点。</translation>
+    </message>
+    <message>
+        <source>“%1” cannot be used with “%2”.</source>
+        <translation>“%1”不能用于“%2”。</translation>
+    </message>
+    <message>
+        <source>“%1” is read as milliseconds since 1970 (%2).</source>
+        <translation>“%1”被理解为自 1970 年起的毫秒数（%2）。</translation>
+    </message>
+    <message>
+        <source>“%1” is read as only its first millisecond.</source>
+        <translation>“%1”仅被理解为它的第一毫秒。</translation>
+    </message>
+    <message>
+        <source>The point in “%1” is read as a decimal point.</source>
+        <translation>“%1”中的点被理解为小数点。</translation>
+    </message>
+    <message>
+        <source>“%1” is in quotes, so it is compared as text.</source>
+        <translation>“%1”带有引号，因此按文本比较。</translation>
+    </message>
+    <message>
+        <source>“%1” is compared as text, but “%2” holds only numbers.</source>
+        <translation>“%1”按文本比较，但“%2”中只有数字。</translation>
+    </message>
+    <message>
+        <source>“%1” is not a plain number.</source>
+        <translation>“%1”不是纯数字。</translation>
+    </message>
+    <message>
+        <source>Day and month are ambiguous in “%1”.</source>
+        <translation>无法区分“%1”中的日和月。</translation>
+    </message>
+    <message>
+        <source>“%1” is read as the number %2.</source>
+        <translation>“%1”被理解为数字 %2。</translation>
+    </message>
+    <message>
+        <source>No record has the field “%1”; open the one that you want, or use --%1.</source>
+        <translation>没有消息包含字段“%1”；请直接打开所需的主题或分区，或使用 --%1。</translation>
+    </message>
+    <message>
+        <source>No record has the field “%1”.</source>
+        <translation>没有消息包含字段“%1”。</translation>
+    </message>
+    <message>
+        <source>“%1” is read as one literal value, which no record matches.</source>
+        <translation>“%1”被理解为一个字面值，没有消息与之匹配。</translation>
+    </message>
+    <message>
+        <source>Something is missing at the end of “%1”.</source>
+        <translation>“%1”的末尾缺少内容。</translation>
+    </message>
+    <message>
+        <source>The closing quote of “%1” is missing.</source>
+        <translation>“%1”缺少右引号。</translation>
+    </message>
+    <message>
+        <source>“%1” is searched for anywhere in the record.</source>
+        <translation>将在整条消息中搜索“%1”。</translation>
+    </message>
+    <message>
+        <source>“%1” is read as an offset.</source>
+        <translation>“%1”被理解为偏移量。</translation>
+    </message>
+    <message>
+        <source>“%1” is read as a property of the batch.</source>
+        <translation>“%1”被理解为批次的属性。</translation>
+    </message>
+    <message>
+        <source>“%1” is not understood.</source>
+        <translation>无法理解“%1”。</translation>
+    </message>
+    <message>
+        <source>No record contains the text “%1”, and it is not a filter.</source>
+        <translation>没有消息包含文本“%1”，它也不是筛选条件。</translation>
+    </message>
+    <message>
+        <source>%1; did you mean “%2”?</source>
+        <translation>%1；是否想输入“%2”？</translation>
+    </message>
+    <message>
+        <source>%1; a valid filter is, for example, “%2”.</source>
+        <translation>%1；有效的筛选条件例如“%2”。</translation>
+    </message>
+    <message>
+        <source>%1 exceeds the limit of %2 keys in memory. Choose fewer partitions, or search for one key</source>
+        <translation>%1 超出了内存中最多 %2 个键的限制。请选择较少的分区，或只搜索一个键</translation>
+    </message>
+    <message>
+        <source>%1 is too large for the latest record per key: the limits are 4 TiB in a partition and %2 records in a batch</source>
+        <translation>%1 太大，无法列出每个键的最新消息：每个分区最多 4 TiB，每个批次最多 %2 条消息</translation>
+    </message>
+    <message>
+        <source>Corrupt or missing data hides records at offset %1, so keys may be missing. The latest value is unknown for the keys that are listed with a lower offset (%2 of %3). Run seglens check for details.</source>
+        <translation>偏移量 %1 处的数据损坏或缺失，其中的消息无法读取，因此可能缺少一些键。所列偏移量更小的键（%3 个中的 %2 个）的最新值未知。运行 seglens check 查看详情。</translation>
+    </message>
+    <message>
+        <source>Records without a timestamp (%1) count as written before %2.</source>
+        <translation>没有时间戳的消息（%1 条）视为在 %2 之前写入。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n keys, %1 of them deleted.</source>
+        <translation>
+            <numerusform>%n 个键，其中 %1 个已删除。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>deleted</source>
+        <translation>已删除</translation>
+    </message>
+    <message>
+        <source>The disk could not read all of %1, so its copy has zeros there. The check after --put-back names the records that this costs.</source>
+        <translation>磁盘无法读取 %1 的全部内容，因此其副本中相应位置为零。--put-back 之后的检查会指出受影响的消息。</translation>
+    </message>
+    <message>
+        <source>The decimal at position %1 is invalid or too long, and is shown as stored.</source>
+        <translation>位置 %1 处的十进制数无效或过长，因此按存储的原样显示。</translation>
+    </message>
+    <message>
+        <source>This gzip data decompresses to more than the limit of %1.</source>
+        <translation>这段 gzip 数据解压后超过了 %1 的上限。</translation>
+    </message>
+    <message>
+        <source>This gzip data is corrupt or incomplete.</source>
+        <translation>这段 gzip 数据已损坏或不完整。</translation>
+    </message>
+    <message>
+        <source>This gzip data decompresses to %1 in an unknown format.</source>
+        <translation>这段 gzip 数据解压后为 %1，格式未知。</translation>
+    </message>
+    <message>
+        <source>This looks like %1, but it is corrupt, incomplete or uses an unsupported type at position %2.</source>
+        <translation>数据看起来是 %1，但在位置 %2 处已损坏、不完整或使用了不支持的类型。</translation>
+    </message>
+    <message>
+        <source>JSON with schema</source>
+        <translation>带 Schema 的 JSON</translation>
+    </message>
+    <message numerus="yes">
+        <source>Export the %n records that are readable, but unverified, so that seglens-replay can produce them again. A warning about corrupt data is expected.</source>
+        <translation>
+            <numerusform>导出 %n 条可读但未经校验的消息，以便用 seglens-replay 重新生产。出现数据损坏的警告属于正常现象。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Export the records of %1 that are readable, but unverified, so that seglens-replay can produce them again. A warning about corrupt data is expected.</source>
+        <translation>导出 %1 中可读但未经校验的消息，以便用 seglens-replay 重新生产。出现数据损坏的警告属于正常现象。</translation>
+    </message>
+    <message>
+        <source>Run the collector, and check the archives of all hosts together. An archive can contain records and credentials.</source>
+        <translation>运行收集脚本，然后一起检查所有主机的归档。归档中可能含有消息和凭据。</translation>
+    </message>
+    <message>
+        <source>Run the collector, and send us its archive. An archive can contain records and credentials.</source>
+        <translation>运行收集脚本，并把归档发给我们。归档中可能含有消息和凭据。</translation>
+    </message>
+    <message>
+        <source>Do not start %1 yet, and turn off its automatic restart. If it is elected while it is empty, it serves empty logs, and any other replicas erase theirs.</source>
+        <translation>暂时不要启动 %1，并关闭其自动重启。如果它在日志为空时当选，它会提供空日志，其他副本（如有）也会清空各自的日志。</translation>
+    </message>
+    <message>
+        <source>Unless that was done already, produce the exported records again with seglens-replay, which leaves out aborted records and transaction markers. They get new offsets, and so replace any newer values of the same keys.</source>
+        <translation>如果尚未这样做，请用 seglens-replay 重新生产导出的消息，它会略过已中止的消息和事务标记。它们会得到新的偏移量，因此会覆盖相同键的较新值。</translation>
+    </message>
+    <message>
+        <source>%1 has records of %2. To put it back, rename it to %2.</source>
+        <translation>%1 中有 %2 的消息。要放回该目录，请将其重命名为 %2。</translation>
+    </message>
+    <message>
+        <source>Check what the startup reads, and any partition under suspicion. The full check can wait until the brokers run.</source>
+        <translation>检查启动时要读取的内容，以及有嫌疑的分区。完整检查可以等 broker 运行后再做。</translation>
+    </message>
+    <message>
+        <source>Check what the startup reads, and any partition under suspicion. Send us the file that this command writes. It has no records.</source>
+        <translation>检查启动时要读取的内容，以及有嫌疑的分区。请把此命令写出的文件发给我们，其中不含消息。</translation>
+    </message>
+    <message>
+        <source>Follow the steps of that report. Until then, change no other file, and start or restart no broker.</source>
+        <translation>按该报告中的步骤操作。在此之前，不要更改其他文件，也不要启动或重启任何 broker。</translation>
+    </message>
+    <message>
+        <source>Follow the steps of that report, or wait for our answer. Until then, change no other file, and start or restart no broker.</source>
+        <translation>请按该报告中的步骤操作，或等待我们的答复。在此之前，不要更改其他文件，也不要启动或重启任何 broker。</translation>
+    </message>
+    <message>
+        <source>The remaining steps are only for the case that there was nothing to rescue.</source>
+        <translation>其余步骤仅适用于没有可抢救内容的情况。</translation>
+    </message>
+    <message>
+        <source>After the start, produce them again with seglens-replay, which leaves out aborted records and transaction markers.</source>
+        <translation>启动后请用 seglens-replay 重新生产这些消息，它会略过已中止的消息和事务标记。</translation>
+    </message>
+    <message>
+        <source>--payload raw cannot be combined with --count, --csv, --json or --jsonl</source>
+        <translation>--payload raw 不能与 --count、--csv、--json 或 --jsonl 同时使用</translation>
+    </message>
+    <message>
+        <source>-delete, -future and -stray directories such as %1 are left out. To read one, pass only its path.</source>
+        <translation>已略过 -delete、-future 和 -stray 目录，例如 %1。要读取其中一个，请只传入它的路径。</translation>
+    </message>
+    <message>
+        <source>Of several replicas, only the one with the highest log end offset is read, such as %1. To read another one, pass only its path.</source>
+        <translation>有多个副本时，只读取日志末端偏移量最大的那个，例如 %1。要读取其他副本，请只传入它的路径。</translation>
+    </message>
+    <message>
+        <source>%1 older</source>
+        <translation>早 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n records are older than the row above, by up to %1, because each partition keeps its offset order.</source>
+        <translation>
+            <numerusform>有 %n 条消息早于上一行，最多早 %1，因为每个分区都保持其偏移量顺序。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n records have no key, and are left out.</source>
+        <translation>
+            <numerusform>有 %n 条消息没有键，已略过。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>--payload raw writes the value of one record, but several are selected. Choose one with --partition and --offset, --limit 1 or --last 1.</source>
+        <translation>--payload raw 只输出一条消息的值，但选中了多条消息。请用 --partition 和 --offset、--limit 1 或 --last 1 选择其中一条。</translation>
+    </message>
+    <message>
+        <source>Only a control record, such as a transaction marker, is selected. --read-committed leaves those out.</source>
+        <translation>只选中了一条控制消息（如事务标记）。--read-committed 会将其排除。</translation>
+    </message>
+    <message>
+        <source>The record at offset %1 is in corrupt data, so its value may be wrong. Run seglens check for details.</source>
+        <translation>偏移量 %1 处的消息位于损坏的数据中，其值可能有误。运行 seglens check 查看详情。</translation>
+    </message>
+    <message>
+        <source>The record at offset %1 is in a transaction that is not committed.</source>
+        <translation>偏移量 %1 处的消息属于未提交的事务。</translation>
+    </message>
+    <message>
+        <source>The record at offset %1 has a null value (a tombstone).</source>
+        <translation>偏移量 %1 处的消息的值为 null（墓碑消息）。</translation>
+    </message>
+    <message>
+        <source>The value is binary or has control characters, so it is not written to a terminal. Redirect the output, or use --payload decoded.</source>
+        <translation>该值是二进制数据或含有控制字符，因此不会输出到终端。请重定向输出，或使用 --payload decoded。</translation>
+    </message>
+    <message>
+        <source>%1 takes one time with its date; did you mean --filter %2?</source>
+        <translation>%1 只接受一个带日期的时间；是否想输入 --filter %2？</translation>
+    </message>
+    <message>
+        <source>%1 takes an age such as -2h, a time such as 2025-03-04T14:30+08:00, or ms since 1970</source>
+        <translation>%1 接受相对时间（如 -2h）、时间（如 2025-03-04T14:30+08:00）或自 1970 年起的毫秒数</translation>
+    </message>
+    <message>
+        <source>Only the last N records of each partition, or of all with --order time</source>
+        <translation>只列出每个分区的最后 N 条消息；使用 --order time 时为所有分区合并后的最后 N 条</translation>
+    </message>
+    <message>
+        <source>offset (default) lists one partition after the other, and time merges them</source>
+        <translation>offset（默认）逐个列出分区，time 按时间合并各分区</translation>
+    </message>
+    <message>
+        <source>Only the latest committed record of each key; with --until, as of that time</source>
+        <translation>只列出每个键最新的已提交消息；使用 --until 时为截至该时间的状态</translation>
+    </message>
+    <message>
+        <source>Show keys, values and headers as text, hex, base64 or decoded (default: sizes and a hash); raw writes only the value of one record, as stored</source>
+        <translation>以 text、hex、base64 或 decoded（解码）形式显示键、值和消息头（默认：只显示大小和哈希）；raw 只按存储的原样输出一条消息的值</translation>
+    </message>
+    <message>
+        <source>%1: %2 is not understood; did you mean %1 %3?</source>
+        <translation>%1：无法理解 %2；是否想输入 %1 %3？</translation>
+    </message>
+    <message>
+        <source>%1: the value is read as milliseconds since 1970 (%2); for %3, use %4</source>
+        <translation>%1：该值按自 1970 年起的毫秒数处理（%2）；如需 %3，请使用 %4</translation>
+    </message>
+    <message>
+        <source>%1: the value is read as milliseconds since 1970 (%2); for a date, use the form 2025-03-04T14:30Z</source>
+        <translation>%1：该值按自 1970 年起的毫秒数处理（%2）；如需日期，请使用 2025-03-04T14:30Z 的格式</translation>
+    </message>
+    <message>
+        <source>%1 For a PDF, print the HTML report from a browser.</source>
+        <translation>%1如需 PDF，请在浏览器中打印 HTML 报告。</translation>
+    </message>
+    <message>
+        <source>%1 To get one value as it is stored, use seglens records with --payload raw.</source>
+        <translation>%1 要按存储的原样取得一个值，请使用 seglens records 并加上 --payload raw。</translation>
+    </message>
+    <message>
+        <source>Show keys, values and headers as text, hex, base64, or decoded by their schema or format (default: sizes and a hash)</source>
+        <translation>以 text、hex、base64 形式显示键、值和消息头，或按其 Schema 或格式解码（decoded）（默认：只显示大小和哈希）</translation>
     </message>
 </context>
 <context>
@@ -34606,6 +34794,11 @@
         <extracomment>the value of a field, and its right value</extracomment>
         <translation>%1，应为 %2</translation>
     </message>
+    <message>
+        <source>%1, stored as %2 (%3)</source>
+        <extracomment>a converted value, what is stored, and its type</extracomment>
+        <translation>%1，存储为 %2（%3）</translation>
+    </message>
 </context>
 <context>
     <name>ui::FieldsPanel</name>
@@ -34896,12 +35089,12 @@
         <translation>显示最新</translation>
     </message>
     <message>
-        <source>Following is paused. The list has only the records that were newest then.</source>
-        <translation>跟踪已暂停。列表中只有暂停时最新的消息。</translation>
-    </message>
-    <message>
         <source>Following the newest records of all partitions. The findings cover only the data present at the last check.</source>
         <translation>正在跟踪所有分区的最新消息。检查结果仅涵盖上次检查时已有的数据。</translation>
+    </message>
+    <message>
+        <source>Following is paused. Records that were written since are not listed.</source>
+        <translation>跟踪已暂停。此后写入的消息未列出。</translation>
     </message>
 </context>
 <context>
@@ -36110,6 +36303,62 @@
     </message>
 </context>
 <context>
+    <name>ui::LatestPerKey</name>
+    <message>
+        <source>That is not a time. Type it as YYYY-MM-DD HH:MM, or clear the field.</source>
+        <translation>这不是有效的时间。请按 YYYY-MM-DD HH:MM 输入，或清空该输入框。</translation>
+    </message>
+    <message>
+        <source>Finding the latest record of each key…</source>
+        <translation>正在查找每个键的最新消息…</translation>
+    </message>
+    <message>
+        <source>Finding the latest records</source>
+        <translation>正在查找最新消息</translation>
+    </message>
+    <message>
+        <source>Stopped before all keys were read. Press Enter in the filter to start again.</source>
+        <translation>尚未读完所有键就已停止。在筛选框中按 Enter 可重新开始。</translation>
+    </message>
+    <message>
+        <source>Can&apos;t list the latest records: %1.</source>
+        <translation>无法列出最新消息：%1。</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <extracomment>a partition, and a sentence about it</extracomment>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>Further notes: %1.</source>
+        <translation>另有 %1 条说明。</translation>
+    </message>
+    <message>
+        <source>Records without a key are left out (%1).</source>
+        <translation>没有键的消息未列出（%1 条）。</translation>
+    </message>
+    <message>
+        <source>For each key, the highest committed offset up to that time wins.</source>
+        <translation>每个键以截至该时间已提交的最大偏移量为准。</translation>
+    </message>
+    <message>
+        <source>For each key, the highest committed offset in its partition wins.</source>
+        <translation>每个键以其分区中已提交的最大偏移量为准。</translation>
+    </message>
+    <message>
+        <source>At a time, such as 14:32</source>
+        <translation>截至某一时间，如 14:32</translation>
+    </message>
+    <message>
+        <source>Time of the state</source>
+        <translation>状态的截止时间</translation>
+    </message>
+    <message>
+        <source>Shows what each key held at this time. Later records are ignored.</source>
+        <translation>显示每个键在该时间的值。之后的消息会被忽略。</translation>
+    </message>
+</context>
+<context>
     <name>ui::LessonList</name>
     <message>
         <source>How Kafka stores records</source>
@@ -36560,6 +36809,54 @@
         <source>Filter Fields and Examples</source>
         <translation>筛选字段与示例</translation>
     </message>
+    <message>
+        <source>Latest per Key at This Time</source>
+        <translation>截至此时每个键的最新消息</translation>
+    </message>
+    <message>
+        <source>Latest</source>
+        <extracomment>short for &quot;Latest per key&quot;</extracomment>
+        <translation>最新</translation>
+    </message>
+    <message>
+        <source>Latest per key</source>
+        <translation>每键最新</translation>
+    </message>
+    <message>
+        <source>Committed</source>
+        <extracomment>short for &quot;As read_committed&quot;</extracomment>
+        <translation>已提交</translation>
+    </message>
+    <message>
+        <source>Turn off Follow first. This reads the whole log.</source>
+        <translation>请先关闭“跟踪”。此功能需要读取整个日志。</translation>
+    </message>
+    <message>
+        <source>Choose a topic first.</source>
+        <translation>请先选择一个主题。</translation>
+    </message>
+    <message>
+        <source>Only the latest committed record of each key</source>
+        <translation>只显示每个键最新的已提交消息</translation>
+    </message>
+    <message>
+        <source>Turn off Latest per key first. It reads the whole log.</source>
+        <translation>请先关闭“每键最新”。它需要读取整个日志。</translation>
+    </message>
+    <message>
+        <source>No key has a committed record.</source>
+        <translation>没有任何键有已提交的消息。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln earlier record(s)</source>
+        <translation>
+            <numerusform>%Ln 条更早的消息</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The list has no record at that time or later.</source>
+        <translation>列表中没有该时间及之后的消息。</translation>
+    </message>
 </context>
 <context>
     <name>ui::MainWindow</name>
@@ -36867,6 +37164,21 @@ Uses Qt %1.</source>
     </message>
 </context>
 <context>
+    <name>ui::MergeFooter</name>
+    <message>
+        <source>At %1 % of the topic</source>
+        <translation>位于主题的 %1% 处</translation>
+    </message>
+    <message>
+        <source>Rows %1 to %2 of %3</source>
+        <translation>第 %1 至 %2 行，共 %3 行</translation>
+    </message>
+    <message>
+        <source>Rows %1 to %2</source>
+        <translation>第 %1 至 %2 行</translation>
+    </message>
+</context>
+<context>
     <name>ui::MoveView</name>
     <message>
         <source>Balance the log directories</source>
@@ -37101,6 +37413,10 @@ Uses Qt %1.</source>
     <message>
         <source>The plan first offers to export what is still readable.</source>
         <translation>方案会先提供导出仍可读消息的选项。</translation>
+    </message>
+    <message>
+        <source>If another broker or a backup has these partitions, add copies of them to the plan.</source>
+        <translation>如果其他 broker 或备份中有这些分区，请将其副本添加到计划中。</translation>
     </message>
 </context>
 <context>
@@ -38419,6 +38735,13 @@ Uses Qt %1.</source>
     </message>
 </context>
 <context>
+    <name>ui::RecordDelegate</name>
+    <message>
+        <source>tombstone</source>
+        <translation>墓碑</translation>
+    </message>
+</context>
+<context>
     <name>ui::RecordListModel</name>
     <message>
         <source>Partition</source>
@@ -38567,12 +38890,25 @@ Uses Qt %1.</source>
         <source>unknown</source>
         <translation>未知</translation>
     </message>
+    <message>
+        <source>Older than the row above: each partition keeps its offset order.</source>
+        <translation>早于上一行：每个分区保持自己的偏移量顺序。</translation>
+    </message>
+    <message>
+        <source>deleted</source>
+        <translation>已删除</translation>
+    </message>
 </context>
 <context>
     <name>ui::RecordTable</name>
     <message>
         <source>Remove this column</source>
         <translation>移除此列</translation>
+    </message>
+    <message>
+        <source>merged</source>
+        <extracomment>follows the column title &quot;Time&quot;: the partitions are merged by time</extracomment>
+        <translation>已合并</translation>
     </message>
 </context>
 <context>
@@ -40633,10 +40969,6 @@ Uses Qt %1.</source>
         </translation>
     </message>
     <message>
-        <source>Click to show a lane for each</source>
-        <translation>单击可为每个分区显示一条轨道</translation>
-    </message>
-    <message>
         <source>Double-click to open the partition</source>
         <translation>双击可打开该分区</translation>
     </message>
@@ -40723,6 +41055,15 @@ Uses Qt %1.</source>
     <message>
         <source>Larger Lanes</source>
         <translation>放大各行</translation>
+    </message>
+    <message>
+        <source>Double-click to show a lane for each</source>
+        <translation>双击可为每个分区显示一条轨道</translation>
+    </message>
+    <message>
+        <source>d MMM HH:mm:ss</source>
+        <extracomment>the time of the cursor in QDateTime::toString() form, as in &quot;2 Jan 20:22:47&quot;</extracomment>
+        <translation>M月d日 HH:mm:ss</translation>
     </message>
 </context>
 <context>
