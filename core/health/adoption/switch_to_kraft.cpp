@@ -21,6 +21,7 @@
 #include "core/base/escape.h"
 #include "core/case/case_evidence.h"
 #include "core/commands/command_fact.h"
+#include "core/commands/rename_command.h"
 #include "core/health/adoption/adoption_paths.h"
 #include "core/health/adoption/log_dir_names.h"
 #include "core/health/adoption/lost_metadata.h"
@@ -120,8 +121,8 @@ std::vector<std::string> entriesCreatedByKraft(const Directory& logDir, const Re
 }
 
 /// Returns the shell command that makes the broker's log dirs fit for ZooKeeper mode again.
-Command renameBackCommand(const Case& kafkaCase, const Broker& broker, const ReplicaTest& isOld,
-                          const std::string& workingDir)
+Command backToZooKeeperCommand(const Case& kafkaCase, const Broker& broker, const ReplicaTest& isOld,
+                               const std::string& workingDir)
 {
     Command commands;
     for (const std::size_t index : broker.logDirs) {
@@ -142,20 +143,19 @@ Command renameBackCommand(const Case& kafkaCase, const Broker& broker, const Rep
             commands.andThen(Command("mv %1 %2", {word::paths(created), aside}));
         }
 
-        Command renames;
+        std::vector<std::string> strays;
         for (const auto& [key, dirs] : replicas) {
             const PartitionDir& kept = directoryToKeep(dirs, isOld);
             if (kept.name->state == PartitionDirState::Stray) {
-                const std::string name = kept.name->topic + '-' + std::to_string(kept.name->partition);
-                renames.andThen(Command("mv -T %1 %2", {word::path(pathOf(kept.dir)), word::path(pathOf(name))}));
+                strays.push_back(kept.dir);
             }
         }
-        if (!renames.empty()) {
+        if (!strays.empty()) {
             // A broker trims the preallocated index files of its logs when it shuts down, but not those of -stray
             // directories. With the clean shutdown file, the next start would trust these indexes. Without it, log
             // recovery rebuilds them.
             commands.andThen(Command("rm -f %1", {word::path(pathOf(kCleanShutdownFile))}));
-            commands.andThen(std::move(renames));
+            commands.andThen(renameBackCommand("mv -T", pathOf(""), "-stray", strays));
         }
     }
     return commands;
@@ -201,7 +201,7 @@ std::optional<Finding> checkSwitchToKraft(const Case& kafkaCase, const Broker& b
     const std::int64_t renamed = broker.cluster != nullptr ? countPartitionsWith(strays, isOld) : 0;
     if (renamed > 0) {
         FindingDraft finding = draftMetadataReset(kafkaCase, broker, "zookeeper-set-aside", renamed);
-        finding.phrase("move", commandFact(renameBackCommand(kafkaCase, broker, isOld, workingDir)));
+        finding.phrase("move", commandFact(backToZooKeeperCommand(kafkaCase, broker, isOld, workingDir)));
         return std::move(finding).finish();
     }
 

@@ -258,9 +258,8 @@ const FindingText kPrepareForAdoption{
                    "Create the old topics again. Their partition counts come from the files that you provided."),
          "{create}"},
         {CORE_TEXT("core", "Turn off retention."), "{keep}"},
-        {CORE_TEXT(
-             "core",
-             "Raise the leader epochs above the old ones. Each run holds one election, so run this {elections} times."),
+        {CORE_TEXT("core", "Raise the leader epochs above the old ones. Kafka can only raise them by one, so run this "
+                           "{elections} times, by hand or from a script. The next check says how many runs remain."),
          "{raiseEpochs}"},
         {CORE_TEXT("core", "Use up the old producer IDs. This needs a PLAINTEXT listener."), "{skipIds}"},
         kCheckAdoption}};

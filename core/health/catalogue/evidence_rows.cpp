@@ -18,7 +18,7 @@ CORE_TABLE std::initializer_list<FactSpec> kLoggedFacts = {
     {"occurrences", FactKind::Count, CORE_TEXT("core", "Times logged")},
     {"confirmedBy", FactKind::Name, CORE_TEXT("core", "Confirmed by")},
     {"confirmedIn", FactKind::Name, CORE_TEXT("core", "Confirmed in")},
-    {"lostOffsets", FactKind::Count, CORE_TEXT("core", "Missing offsets (at least)")},
+    {"lostOffsets", FactKind::Count, CORE_TEXT("core", "Offsets by the server log")},
     {"damage", FactKind::Words},
     {"broker", FactKind::Words},
     {"where", FactKind::Words},

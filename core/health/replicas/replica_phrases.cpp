@@ -64,7 +64,6 @@ Text nodesPhrase(const std::vector<std::int32_t>& nodes)
 
 Text namesPhrase(const std::vector<std::string>& names, std::size_t most)
 {
-
     std::vector<Text> items;
     items.reserve(names.size());
     for (const std::string& name : names) {

@@ -19,10 +19,13 @@ const char* whereToLookForCopy(LookForCopy::Replicas replicas)
     return CORE_TEXT("core", "Look for a copy of %1 on another broker or in a backup.");
 }
 
-const char* useOfFoundCopy(const Wording& wording)
+const char* useOfFoundCopy(const LookForCopy& look, const Wording& wording)
 {
     if (!wording.action.command.empty()) {
-        return CORE_TEXT("core", "If there is one, pass it as COPY, and accept no loss.");
+        // The alternative gives up all these partitions at once, so it must wait for a copy of any of them.
+        return look.partitions.size() > 1
+                   ? CORE_TEXT("core", "If there is one, pass it as COPY, even for only some of them, and check again.")
+                   : CORE_TEXT("core", "If there is one, pass it as COPY, and accept no loss.");
     }
     return wording.isForCustomer() ? CORE_TEXT("core", "If there is one, tell us, and accept no loss.")
                                    : CORE_TEXT("core", "If there is one, restore from it, and accept no loss.");
@@ -34,7 +37,7 @@ Text wordsOf(const LookForCopy& look, const Wording& wording)
 {
     const Text where = sentence(whereToLookForCopy(look.replicas), {arg::text(partitionDirsPhrase(look.partitions))});
     if (look.logDir.empty()) {
-        return followedBy(where, sentence(useOfFoundCopy(wording)));
+        return followedBy(where, sentence(useOfFoundCopy(look, wording)));
     }
     return followedBy(where, sentence(CORE_TEXT("core", "If you have one, or the old disk, copy those directories into "
                                                         "%1, and check again."),
@@ -51,7 +54,3 @@ Text wordsOf(const AcceptMissingRecords& accept, const Wording& /*wording*/)
 }
 
 } // namespace core::act
-
-namespace core::caveat {
-
-} // namespace core::caveat

@@ -53,7 +53,7 @@ namespace core::caveat {
 /// On the advice for the first of several partitions that lack records. One start can discard them all.
 inline constexpr Saying kSameForOthers{CORE_TEXT("core", "Do the same for %1.")};
 inline constexpr Saying kRecordsAreSetAside{
-    CORE_TEXT("core", "%1 has records of %2. To put it back, rename it to %2.")};
+    CORE_TEXT("core", "%1 has records of %2. To put it back, rename it to %3.")};
 /// The controller knows a replica by the ID of its disk, and learns of the new disk only after the first startup.
 inline constexpr Saying kLeaderMayNeedRestart{
     CORE_TEXT("core", "If they have no leader after the startup, restart the broker once.")};

@@ -111,9 +111,20 @@ private:
         if (command.place.kind == CommandPlace::Kind::Container && command.user == Command::User::Root) {
             addCaveatTo(step, sentence(CORE_TEXT("core", "For this command only, run the helper container as root.")));
         }
-        setCommand(step, withAccess(command, procedure_.access));
+        setCommand(step, withAccess(command, accessFor(action)));
         step.setUp = setUpFor(commandOfStep(step));
         return step;
+    }
+
+    /// Until a broker of the case runs, the user must name another one.
+    ClusterAccess accessFor(const Action& action) const
+    {
+        const bool followsStart = action.needsCluster || action.startsBroker;
+        ClusterAccess access = procedure_.access;
+        if (!followsStart && std::ranges::none_of(procedure_.places, &StepBroker::running)) {
+            access.servers.clear();
+        }
+        return access;
     }
 
     /// Only a repair of all the files proves a start, and no restore from a copy that the user chooses instead.

@@ -39,7 +39,7 @@ struct Saying {
     const char* text;
     const char* toCustomer = nullptr; // in the place of `text`
 
-    /// Fills in the arguments. Without this, %1 stands for Action::brokers.
+    /// Fills in the arguments of `text`, so it does not go with `toCustomer`. Without this, %1 is Action::brokers.
     caveat::Quoted with(TextArgs args) const { return {sentence(text, std::move(args))}; }
     bool operator==(const Saying& other) const { return std::string_view(text) == other.text; }
 };

@@ -179,6 +179,11 @@ private:
 /// Returns the fixes of all incidents whose missing records the same command accepts. They share one look for a copy.
 std::vector<const Finding*> fixesOfSameChoice(const IncidentFacts& incident)
 {
+    // The look for whole partitions says into which log dir they go, and another incident can be of another broker.
+    if (incident.ofCase().factsOf(incident.fix()).lacksWholePartition()) {
+        return incident.fixes();
+    }
+
     std::set<std::size_t> incidents{incident.index()};
     for (const Action* const repair : incident.repairs()) {
         if (repair->what.is<act::AcceptMissingRecords>()) {
@@ -193,6 +198,12 @@ std::vector<const Finding*> fixesOfSameChoice(const IncidentFacts& incident)
     return fixes;
 }
 
+bool setAsideDirHasBatches(const std::shared_ptr<const Directory>& logDir, const std::string& dir)
+{
+    const Result<PartitionDir> files = glancePartition(logDir, dir, nullptr);
+    return files && files.value().logBytes() > 0;
+}
+
 /// A -future directory is what is left of a move between disks.
 std::vector<std::string> setAsidePathsOf(const CaseFacts& ofCase, std::size_t logDir, const std::string& partition)
 {
@@ -202,9 +213,11 @@ std::vector<std::string> setAsidePathsOf(const CaseFacts& ofCase, std::size_t lo
         paths.push_back(joinPath(ofCase.commands().pathOfLogDir(aside.logDir), aside.files.dir));
     }
     for (const std::size_t disk : subject.brokerOf(logDir).logDirs) {
-        const Result<std::vector<DirEntry>> entries = subject.logDirs()[disk].directory->names("");
+        const std::shared_ptr<const Directory>& directory = subject.logDirs()[disk].directory;
+        const Result<std::vector<DirEntry>> entries = directory->names("");
         for (const DirEntry& entry : entries ? entries.value() : std::span<const DirEntry>()) {
-            if (entry.name.starts_with(partition + '.') && entry.name.ends_with("-future")) {
+            const bool isOfMove = entry.name.starts_with(partition + '.') && entry.name.ends_with("-future");
+            if (isOfMove && setAsideDirHasBatches(directory, entry.name)) {
                 paths.push_back(joinPath(ofCase.commands().pathOfLogDir(disk), entry.name));
             }
         }
@@ -292,7 +305,9 @@ void nameSetAsideDirs(Action& advice, const IncidentFacts& incident)
         }
         const std::string partition = lastName(fix->partition());
         for (const std::string& path : setAsidePathsOf(ofCase, fix->logDir, partition)) {
-            advice.caveats.emplace_back(caveat::kRecordsAreSetAside.with({arg::path(path), arg::path(partition)}));
+            const std::string formerPath = path.substr(0, path.rfind('.'));
+            advice.caveats.emplace_back(
+                caveat::kRecordsAreSetAside.with({arg::path(path), arg::path(partition), arg::path(formerPath)}));
         }
     }
 }

@@ -9,6 +9,7 @@
 
 #include <algorithm>
 
+#include "core/commands/rename_command.h"
 #include "core/health/model/move_out.h"
 #include "core/io/overlay.h"
 #include "core/repair/planner/case_repair.h"
@@ -52,9 +53,9 @@ bool isLeftoverOfNoUse(const CaseFacts& ofCase, const Finding& fix, const Uncomp
 }
 
 /// Renames the .log.deleted files of a replica. Returns null unless there are some, and all lie before its log. Others
-/// were replaced by the cleaner or cut off by a truncation, and must stay deleted. `logs` gets the new paths.
+/// were replaced by the cleaner or cut off by a truncation, and must stay deleted. `names` gets their names.
 std::shared_ptr<Overlay> withDeletedSegmentsBack(const std::shared_ptr<const Directory>& logDir, const std::string& dir,
-                                                 std::vector<std::string>& logs)
+                                                 std::vector<std::string>& names)
 {
     const Result<PartitionDir> replica = glancePartition(logDir, dir, std::make_shared<const RootState>());
     if (!replica || replica.value().segments.empty()) {
@@ -71,7 +72,7 @@ std::shared_ptr<Overlay> withDeletedSegmentsBack(const std::shared_ptr<const Dir
             !renamed->rename(joinPath(dir, file.entry.name), joinPath(dir, segmentFileName(*file.name.base, ".log")))) {
             return nullptr;
         }
-        logs.push_back(joinPath(dir, segmentFileName(*file.name.base, ".log")));
+        names.push_back(file.entry.name);
     }
     return renamed->isChanged(dir) ? renamed : nullptr;
 }
@@ -105,14 +106,12 @@ Command commandToKeepDeletedSegments(const CaseFacts& ofCase, const Finding& fix
     Command command;
     std::map<std::size_t, std::shared_ptr<const Directory>> changed;
     for (const std::size_t peer : subject.brokerOf(fix.logDir).peerLogDirs) {
-        std::vector<std::string> logs;
-        const std::shared_ptr<Overlay> renamed = withDeletedSegmentsBack(subject.logDirs()[peer].directory, dir, logs);
+        std::vector<std::string> files;
+        const std::shared_ptr<Overlay> renamed = withDeletedSegmentsBack(subject.logDirs()[peer].directory, dir, files);
         if (renamed != nullptr && !subject.brokerOf(peer).wasRunning()) {
             changed[peer] = std::make_shared<ChangedByHand>(renamed);
-            for (const std::string& log : logs) {
-                const std::string path = joinPath(ofCase.commands().pathOfLogDir(peer), log);
-                command.andThen(Command("mv -n %1 %2", {word::path(path + ".deleted"), word::path(path)}));
-            }
+            const std::string folder = joinPath(ofCase.commands().pathOfLogDir(peer), dir);
+            command.andThen(renameBackCommand("mv -n", folder, ".log.deleted", files));
         }
     }
     if (changed.empty()) {

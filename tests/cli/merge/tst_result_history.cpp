@@ -175,6 +175,17 @@ private Q_SLOTS:
         }
     }
 
+    // No result shows how far single-0 had come after offset 3100.
+    void aTotalThatLeavesOutAnOpenEndSaysSo()
+    {
+        const TicketFolder folder("close-forgets-replaced-disk");
+        for (const std::string command : {"report --from", "report -o - --from"}) {
+            const std::string text = StepBench::run(command + TicketFolder::results({".start.jsonl", ".jsonl"})).out;
+            QVERIFY2(mentions(text, "3,120 records are permanently lost. Later records may be lost too."),
+                     text.c_str());
+        }
+    }
+
     void aPartitionFromABackupIsNotLost()
     {
         const TicketFolder folder("close-forgets-replaced-disk");

@@ -81,6 +81,32 @@ private Q_SLOTS:
         QVERIFY2(problems("inferred").empty(), stepsOf("inferred").dump().c_str());
     }
 
+    void aBackupOfOnlyOneOfThePartitionsIsUsed()
+    {
+        copyTree(sourceDir() + "/resources/demo", "half");
+        std::filesystem::create_directory("backup");
+        copyTree("half/orders-0", "backup/orders-0");
+        QCOMPARE(std::system("rm half/orders-0/*1178.* half/prices-0/*.log"), 0);
+        QVERIFY2(mentions(stepsOf("half").dump(), "even for only some of them"), stepsOf("half").dump(1).c_str());
+
+        run("repair half --partition orders-0 --partition prices-0 --replica backup --yes");
+        const std::string next = stepsOf("half").dump();
+        QVERIFY2(mentions(next, "repair half --partition prices-0 --accept-loss --only-offsets 0-329"), next.c_str());
+    }
+
+    // The gap is confirmed before the start, and the groups are reset after it.
+    void noToolIsSentToABrokerThatIsStopped()
+    {
+        std::filesystem::create_directory("down");
+        copyTree(sourceDir() + "/resources/demo", "down/data");
+        QCOMPARE(std::system("rm down/data/orders-0/*1178.* down/data/orders-0/*2793.*"), 0);
+        writeFile("down/server.properties",
+                  ofText("node.id=1\nprocess.roles=broker,controller\nadvertised.listeners=PLAINTEXT://one:9092\n"));
+        const std::string steps = stepsOf("down").dump();
+        QVERIFY2(mentions(steps, "kafka-configs.sh --bootstrap-server HOST:PORT"), steps.c_str());
+        QVERIFY2(mentions(steps, "kafka-consumer-groups.sh --bootstrap-server one:9092"), steps.c_str());
+    }
+
     // The first disk of broker 1 had the only replicas of solo-0 and solo-1, with 3,700 records each.
     void partitionsThatWentWithADiskStartEmptyAndStayInTheReport()
     {
@@ -113,8 +139,20 @@ private Q_SLOTS:
             const std::string name = "orders-0.0123456789abcdef0123456789abcdef" + ending;
             copyTree(sourceDir() + "/resources/demo", copy);
             std::filesystem::rename(std::filesystem::path(copy) / "orders-0", std::filesystem::path(copy) / name);
-            QVERIFY2(mentions(stepsOf(copy).dump(), name + " has records of orders-0"), stepsOf(copy).dump(1).c_str());
+            const std::string steps = stepsOf(copy).dump();
+            QVERIFY2(mentions(steps, name + " has records of orders-0"), steps.c_str());
+            QVERIFY2(mentions(steps, "rename it to " + copy + "/orders-0."), steps.c_str());
         }
+    }
+
+    void aMoveThatHasCopiedNothingIsNoCopy()
+    {
+        copyTree(sourceDir() + "/resources/demo", "begun");
+        const std::string future = "begun/orders-0.0123456789abcdef0123456789abcdef-future";
+        std::filesystem::rename("begun/orders-0", future);
+        QCOMPARE(std::system(("rm " + future + "/0*").c_str()), 0);
+        const std::string steps = stepsOf("begun").dump();
+        QVERIFY2(mentions(steps, "Put the directory back") && !mentions(steps, "has records of"), steps.c_str());
     }
 
     void theCommandForTheHostReadsTheServerLogThatCountsThem()

@@ -17,6 +17,7 @@
 #include "core/io/lock.h"
 #include "core/io/syscalls.h"
 #include "core/rescue/kept_segments.h"
+#include "core/rescue/rescue.h"
 #include "tests/cli/case_steps.h"
 #include "tests/cli/check_answer.h"
 #include "tests/support/failing_pages.h"
@@ -512,6 +513,27 @@ private Q_SLOTS:
         const test::FailingPages bad(broker.handleOf(kActive), {0});
         segments.copyFinally(folder, {});
         QVERIFY(contentOf("saved/orders-0/00000000000000002793.log") == active + "last");
+    }
+
+    void aPageThatWasNeverReadIsNamedOnce()
+    {
+        const RescueBench bench;
+        BrokerWithOpenFiles broker("data");
+        std::filesystem::remove(kOldest);
+        std::filesystem::remove(kMiddle);
+        const test::FailingPages bad(broker.handleOf(kMiddle), {0});
+
+        QString said;
+        const auto listen = [&](const core::Text& text) {
+            said += QString::fromStdString(core::english(text));
+            if (said.contains(u"Copied 2 deleted segments")) {
+                broker.stop();
+            }
+        };
+        QVERIFY(core::rescueSegments({.logDirs = {"data"}, .folder = "saved"}, {}, listen));
+        QCOMPARE(said.count(u"its copy has zeros"), 1);
+        QVERIFY2(said.startsWith(u"The disk could not read all of orders-0/00000000000000001178.log"),
+                 qPrintable(said));
     }
 
     void twoSegmentsOfOneNameGetTwoCopies()

@@ -1,6 +1,7 @@
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.*;
 import java.util.*;
+import java.util.regex.*;
 import java.util.stream.Stream;
 
 /** Loses the metadata of a stopped cluster, and follows every step until a new cluster has the old partitions. */
@@ -53,7 +54,8 @@ final class Adoption {
         if (command.startsWith("seglens check")) {
             check = command;
         } else if (!command.isEmpty()) {
-            int runs = text.contains("run this ") ? Integer.parseInt(text.replaceAll(".*run this (\\d+) times.*", "$1")) : 1;
+            Matcher repeated = Pattern.compile("run this (\\d+) times").matcher(text);
+            int runs = repeated.find() ? Integer.parseInt(repeated.group(1)) : 1;
             for (int run = 0; run < runs; run++) {
                 operator.type(command.replace("HOST:PORT", cluster.broker(1)));
             }

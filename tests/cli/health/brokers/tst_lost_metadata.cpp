@@ -111,6 +111,26 @@ private Q_SLOTS:
         QVERIFY(!fs::exists("after/started/data/.kafka_cleanshutdown"));
     }
 
+    // On a host, sudo passes the whole line to a shell as one argument, which Linux limits to 128 KiB.
+    void theRenamesOfALargeBrokerFitIntoOneArgument()
+    {
+        take("zookeeper", "large");
+        const fs::path logDir = "large/started/it's $data";
+        fs::rename("large/started/data", logDir);
+        const std::string topic = "dotted." + std::string(190, 't');
+        constexpr int kPartitions = 300;
+        for (int i = 0; i < kPartitions; ++i) {
+            const fs::path stray = logDir / (topic + '-' + std::to_string(i) + '.' + std::string(32, 'a') + "-stray");
+            fs::create_directory(stray);
+            fs::copy("large/switched/data/events-1/00000000000000000000.log", stray);
+        }
+
+        const Json steps = problems("large/started").at(0).at("steps");
+        const auto move = std::ranges::find_if(steps, [](const Json& step) { return step.at("command").is_string(); });
+        QCOMPARE(std::system(move->at("command").get<std::string>().c_str()), 0);
+        QVERIFY(fs::exists(logDir / (topic + "-299/00000000000000000000.log")) && fs::exists(logDir / "events-1"));
+    }
+
     void aNewPartitionMakesWayForAStrayWithAWarning()
     {
         take("zookeeper", "written");

@@ -257,6 +257,26 @@ private Q_SLOTS:
         QCOMPARE(LogAnswer(paths).problems.c_str(), problems.constData());
     }
 
+    void theHeadlineAddsUpThePartitionsThatWereCreatedAnew()
+    {
+        std::string before = startOfNode(1, 0);
+        std::string after = startOfNode(1, 40,
+                                        loggedAt(42, "INFO Completed load of Log(dir=/d/kept-0, "
+                                                     "logStartOffset=0, logEndOffset=7) with 1 segments"));
+        for (const auto& [dir, end] : {std::pair("t-0", 500), std::pair("u-0", 1200)}) {
+            before += loggedAt(20, fmt::format("INFO [ProducerStateManager partition={}] Wrote producer snapshot at "
+                                               "offset {} with 1 producer ids",
+                                               dir, end));
+            after +=
+                loggedAt(51, fmt::format("INFO Created log for partition {0} in /d/{0} with properties {{}}", dir));
+        }
+
+        const std::string log = write("server.log", before + stopOfNode(30) + after);
+        for (const CliRun& run : {runCli({"check", log}), runCli({"report", log, "-o", "-"})}) {
+            QVERIFY2(run.out.find("may be lost, about 1,700 by the server log") != std::string::npos, run.out.c_str());
+        }
+    }
+
     /// Kafka 4.4.0 logs the mark, and then exits because it has no readable meta.properties.
     void aStartThatAnUnfinishedChangeStoppedIsOverAfterTheChange()
     {
