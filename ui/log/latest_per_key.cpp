@@ -4,9 +4,9 @@
 #include "ui/log/latest_per_key.h"
 
 #include "ui/document/document.h"
-#include "ui/document/names.h"
 #include "ui/document/scope_records.h"
 #include "ui/document/selection.h"
+#include "ui/look/banner.h"
 #include "ui/look/filter_field.h"
 #include "ui/look/fonts.h"
 #include "ui/look/words.h"
@@ -15,8 +15,8 @@ namespace ui {
 
 namespace {
 
-constexpr qsizetype kMostLatestNotes = 5;
-constexpr QSize kUntilFieldSize(210, 24);
+constexpr int kMostDoubts = 20;
+constexpr QSize kUntilFieldSize(200, 24);
 
 /// A time of day alone means that of `day`.
 std::optional<core::TimestampMs> typedMoment(const QString& typed, std::optional<core::TimestampMs> day)
@@ -36,7 +36,9 @@ LatestPerKey::LatestPerKey(const ViewContext& context, QWidget* parent)
     : QObject(parent)
     , context_(context)
     , field_(new FilterField(parent))
+    , doubts_(new Banner(parent))
 {
+    doubts_->setObjectName(QStringLiteral("log.latestDoubts"));
     field_->setObjectName(QStringLiteral("log.until"));
     // Queued, because the field also finishes when the page hides or deletes it.
     connect(field_, &QLineEdit::editingFinished, this, &LatestPerKey::readUntil, Qt::QueuedConnection);
@@ -86,6 +88,7 @@ void LatestPerKey::setWanted(bool isWanted, bool stopsAtCorruption)
     } else if (!isWanted && isSearching_) {
         forget();
     }
+    showDoubts();
 }
 
 void LatestPerKey::forget()
@@ -132,28 +135,36 @@ void LatestPerKey::search(const Options& options)
         });
 }
 
-QString LatestPerKey::explanation() const
+void LatestPerKey::showDoubts()
 {
+    doubts_->clear();
+    if (records() == nullptr) {
+        return;
+    }
+
     const std::vector<std::string>& names = ScopeRecords::of(context_.document).list()->names();
     QStringList sentences;
     for (std::size_t number = 0; number < std::min(names.size(), records_->partitions.size()); ++number) {
         for (const core::Text& note : records_->partitions[number].notes) {
-            //: a partition, and a sentence about it
-            sentences << (names.size() > 1 ? tr("%1: %2").arg(escapedName(names[number]), localized(note))
-                                           : localized(note));
+            const core::Text named =
+                core::sentence(CORE_TEXT("core", "%1: %2"), {core::arg::path(names[number]), core::arg::text(note)});
+            sentences << localized(names.size() > 1 ? named : note);
         }
     }
-    if (const qsizetype more = sentences.size() - kMostLatestNotes; more > 0) {
-        sentences.resize(kMostLatestNotes);
-        sentences << tr("Further notes: %1.").arg(formatCount(more));
-    }
-    if (records_->keyless() > 0) {
-        sentences << tr("Records without a key are left out (%1).").arg(formatCount(records_->keyless()));
-    }
 
-    sentences << (until_ ? tr("For each key, the highest committed offset up to that time wins.")
-                         : tr("For each key, the highest committed offset in its partition wins."));
-    return paragraphOf(sentences);
+    // The banner shows the message that it got last, and the others wait behind it.
+    for (qsizetype number = std::min<qsizetype>(sentences.size(), kMostDoubts); number-- > 0;) {
+        doubts_->show({.id = QString::number(number), .text = sentences[number]});
+    }
+}
+
+QString LatestPerKey::explanation() const
+{
+    const QString rule = until_ ? tr("For each key, the highest committed offset up to that time wins.")
+                                : tr("For each key, the highest committed offset in its partition wins.");
+    const std::int64_t keyless = records_->keyless();
+    return paragraphOf(
+        {keyless > 0 ? tr("Records without a key are left out (%1).").arg(formatCount(keyless)) : QString(), rule});
 }
 
 void LatestPerKey::retranslate()

@@ -1,6 +1,6 @@
 #pragma once
 // What lies behind the switch "Latest per key": the job that finds the latest record of each key in view, the field
-// for the time whose state is wanted, and the sentences about the result.
+// for the time whose state is wanted, and what has to be said about the result.
 
 #include <QObject>
 
@@ -9,6 +9,7 @@
 
 namespace ui {
 
+class Banner;
 class FilterField;
 
 class LatestPerKey : public QObject {
@@ -16,8 +17,9 @@ class LatestPerKey : public QObject {
 public:
     LatestPerKey(const ViewContext& context, QWidget* parent);
 
-    /// For the owner to place.
+    /// These two are for the owner to place. The banner tells why a key may have another value, or may be missing.
     FilterField* untilField() const { return field_; }
+    Banner* doubts() const { return doubts_; }
     void setUntil(std::optional<core::TimestampMs> time);
     /// Starts the search, unless it has been made or is running with these options.
     void setWanted(bool isWanted, bool stopsAtCorruption);
@@ -30,7 +32,7 @@ public:
     std::shared_ptr<const core::LatestRecords> records() const { return isWanted_ ? records_ : nullptr; }
     /// Why records that are wanted cannot be listed. Empty if they can.
     QString obstacle() const { return isWanted_ ? obstacle_ : QString(); }
-    /// What may be wrong with records(), and how they were chosen.
+    /// How records() were chosen.
     QString explanation() const;
 
 signals:
@@ -42,9 +44,11 @@ private:
 
     void readUntil();
     void search(const Options& options);
+    void showDoubts();
 
     ViewContext context_;
     FilterField* field_;
+    Banner* doubts_;
     std::optional<core::TimestampMs> until_;
     std::optional<Options> searched_; // those of records_, of the running job, or of a refusal
     std::shared_ptr<const core::LatestRecords> records_;

@@ -53,7 +53,7 @@ constexpr int kBatchesMode = 1;
 constexpr int kBytesMode = 2;
 constexpr int kTypingPauseMs = 250;
 constexpr int kMostReadingLines = 2;
-constexpr int kWidthForOneRow = 1000; // of the filter and all buttons
+constexpr int kWidthForOneRow = 1060; // of the filter and all buttons
 constexpr int kWidthForFullNames = 780; // of the switches
 
 core::ShownZone zoneOfRows()
@@ -101,7 +101,7 @@ LogView::LogView(const ViewContext& context, QWidget* parent)
     , adviceLabel_(new ElidedLabel(advice_))
     , otherReadingButton_(
           newButton(advice_, "log.otherReading",
-                    [this] { useSearch(QString::fromStdString(otherReading_.value_or(core::OtherReading()).search)); }))
+                    [this] { useSearch(QString::fromStdString(offeredSearch())); }))
     , timeLinks_(new TimeLinks(bar_))
     , rows_(new ChoiceButtons(kBytesMode + 1, filterBar_))
     , latest_(new LatestPerKey(context, bar_))
@@ -231,7 +231,7 @@ void LogView::layOut()
     setGround(advice_, Tint::AccentBackground, Qt::TopEdge);
     setGround(bar_, Tint::Base, Qt::BottomEdge);
     layColumn(list_, {{layRow(nullptr, {{table_, 1}, table_->listScrollBar()}), 1}, footer_});
-    layColumn(this, {filterBar_, bar_, correction_, followBar_, {list_, 1}, {bytes_, 1}, advice_, consumerWarning_});
+    layColumn(this, {filterBar_, bar_, correction_, followBar_, {list_, 1}, {bytes_, 1}, advice_, latest_->doubts(), consumerWarning_});
     bytes_->hide();
     correction_->setObjectName(QStringLiteral("log.correction"));
     rows_->setObjectName(QStringLiteral("log.mode"));
@@ -671,7 +671,7 @@ void LogView::applyListing(bool keepSelection)
     const bool isNewSearch = std::exchange(search_, filter_->text().toStdString()) != filter_->text().toStdString();
     zone_ = zoneOfRows();
     const core::ParsedBatchFilter parsed = core::parseSearchOfLog(search_, zone_);
-    const QString askedTime = timeAskedFor(search_, parsed.filter);
+    const QString askedTime = timeAskedFor(parsed.expression, parsed.filter);
     if (isNewSearch) {
         searchTopic_ = topic_.value_or(std::string());
     }
@@ -680,6 +680,8 @@ void LogView::applyListing(bool keepSelection)
     }
     reading_ = parsed.reading;
     fault_ = parsed.fault.value_or(core::Text());
+    meant_ = parsed.meant;
+    hasGuesses_ = !parsed.guesses.empty();
     // A valid filter gets no colour: green would promise matches.
     filter_->setState(parsed.fault ? FilterField::State::Faulty : FilterField::State::Empty);
     context_.pages.setAppliedFilter(parsed.fault ? std::string() : search_);
@@ -754,9 +756,10 @@ void LogView::removeField(std::size_t field)
 
 void LogView::takeCount()
 {
-    const bool foundNothing = matches_.state() == ShownMatches::State::Counted && matches_.count().rows == 0;
+    const bool isCounted = matches_.state() == ShownMatches::State::Counted;
     const bool isAboutTime = model_->listing().query.filter.onlyTime() != nullptr || core::timeFilterToOffer(search_);
-    lookForOtherReading(foundNothing && !reading_.empty() && !isAboutTime && !latestButton_->isChecked());
+    const bool isDoubtful = hasGuesses_ || (matches_.count().rows == 0 && !reading_.empty());
+    lookForOtherReading(isCounted && isDoubtful && !isAboutTime);
     showState();
 }
 
@@ -769,11 +772,13 @@ void LogView::lookForOtherReading(bool wanted)
         return;
     }
     seeksOtherReading_ = true;
+    // Readings are tried on all records. A filter that misses the latest ones may well match others.
+    const bool hasMatches = matches_.count().rows > 0 || latestButton_->isChecked();
     context_.document.run<Found>(
         this, QStringLiteral("otherReading"), QString(),
         [list = ScopeRecords::of(context_.document).list(), search = search_, rows = model_->listing().query.rows,
-         zone = zone_, wanted](const core::RunContext& context) -> core::Result<Found> {
-            return wanted ? core::nearestReadingWithMatch(search, *list, rows, context, zone) : Found();
+         zone = zone_, hasMatches, wanted](const core::RunContext& context) -> core::Result<Found> {
+            return wanted ? core::nearestReadingWithMatch(search, *list, rows, context, zone, hasMatches) : Found();
         },
         [this](const core::Result<Found>& found) {
             seeksOtherReading_ = false;
@@ -811,16 +816,23 @@ void LogView::showReading()
     QStringList sentences = {unsearched, unread.isEmpty() ? reading : unread};
     if (const auto latest = latest_->records()) {
         sentences << (search_.empty() ? QString() : localized(latest->summary())) << latest_->explanation();
+    } else if (model_->isMerged() && search_.empty() && !latestButton_->isChecked()) {
+        sentences << tr("All partitions, merged by time. Click a lane, or type a time into the Go field, to go there.");
     }
     readingLabel_->setText(paragraphOf(sentences));
-    timeLinks_->setSearch(search_, model_->listing().query.filter, count.times);
+    timeLinks_->setSearch(search_, model_->listing().markedTime, model_->listing().query.filter, count.times);
 
-    adviceLabel_->setText(otherReading_ ? localized(otherReading_->advice) : QString());
-    if (otherReading_) {
-        otherReadingButton_->setText(tr("Use that filter"));
-        otherReadingButton_->setToolTip(literalToolTip(QString::fromStdString(otherReading_->search)));
-    }
-    advice_->setVisible(otherReading_.has_value());
+    const QString offered = QString::fromStdString(offeredSearch());
+    const QString advice = otherReading_ ? localized(otherReading_->advice) : QString();
+    adviceLabel_->setText(advice.isEmpty() ? shownName(offered) : advice);
+    offerButton(otherReadingButton_, offered.isEmpty() ? QString() : tr("Use that filter"));
+    otherReadingButton_->setToolTip(literalToolTip(offered));
+    advice_->setVisible(!adviceLabel_->text().isEmpty());
+}
+
+std::string LogView::offeredSearch() const
+{
+    return otherReading_ ? otherReading_->search : meant_;
 }
 
 QString LogView::countSentence() const
@@ -913,12 +925,20 @@ void LogView::showState()
     offerEarlierRecords();
     setInk(count_, fault_.empty() ? Tints::current().color(Tint::Text) : Tints::current().foreground(Look::Loss));
     count_->setText(countSentence());
+    const int room = bar_->width() - countRow_->contentsMargins().left() - countRow_->contentsMargins().right();
+    const bool isLong = count_->fontMetrics().horizontalAdvance(count_->text()) > room; // as a fault can be
+    count_->setWrapping(isLong ? kMostReadingLines : 1);
     for (QWidget* const label : {count_, readingLabel_}) { // Bytes needs the line only for a filter
         label->setVisible(!showsBytes_ || !search_.empty());
     }
     count_->setMinimumWidth(readingLabel_->text().isEmpty() ? 0 : std::min(count_->sizeHint().width(), width() / 3));
+    if (count_->text().isEmpty()) { // it then only gives the line its height
+        count_->setFixedWidth(0);
+    } else {
+        count_->setMaximumWidth(QWIDGETSIZE_MAX);
+    }
     bar_->setVisible(!showsBytes_ || !search_.empty() || bar_->isAncestorOf(rows_));
-    consumerWarning_->setApplies(!showsBytes_ && model_->listing().query.rows == ListRows::ReadCommitted);
+    consumerWarning_->setApplies(chosenRows() == ListRows::ReadCommitted && !latestButton_->isChecked());
     table_->setPlaceholder(placeholderText());
     context_.actions.refresh();
     emit loadedChanged();

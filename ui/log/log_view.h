@@ -121,6 +121,7 @@ private:
     /// The time that the filter asks for, once the records of that time are counted. Otherwise null.
     const core::TimeCondition* countedTime() const;
     void showReading();
+    std::string offeredSearch() const;
     void showPosition();
     void offerEarlierRecords();
     std::optional<core::ListPlace> selectedPlace() const;
@@ -186,11 +187,13 @@ private:
     std::vector<core::RecordField> fields_;
     std::string search_;                             // the text of the filter that the list shows
     core::Text fault_;                               // of the filter
+    std::string meant_;                              // the filter to type instead of a faulty one
     core::Text reading_;                             // how it was understood
     std::optional<core::OtherReading> otherReading_; // one with matches, if the filter has none
     std::string searchTopic_;                        // in view when the filter was typed; empty: several
     core::ShownZone zone_ = core::ShownZone::Utc;    // in which the filter was read
     bool sortsForFilter_ = false;                    // the filter, and not the user, has sorted the list
+    bool hasGuesses_ = false;                        // the filter is valid, but may have been meant otherwise
     bool followsTopic_ = false;
     bool hasOldTopicRows_ = false; // the followed topic has changed since they were read
     bool showsBytes_ = false;

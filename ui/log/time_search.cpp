@@ -39,10 +39,10 @@ std::set<QDate> daysWithMatches(const core::TimeCondition& time, const core::Mat
 
 } // namespace
 
-QString timeAskedFor(const std::string& search, const core::BatchFilter& filter)
+QString timeAskedFor(const std::string& expression, const core::BatchFilter& filter)
 {
     static const QRegularExpression equality(QStringLiteral(R"(^\s*\w+\s*==?\s*(.*\S)\s*$)"));
-    return filter.onlyTime() != nullptr ? equality.match(QString::fromStdString(search)).captured(1) : QString();
+    return filter.onlyTime() != nullptr ? equality.match(QString::fromStdString(expression)).captured(1) : QString();
 }
 
 QString whenWrittenText(const core::TimeCondition& time, const core::MatchTimes& matches, int records)
@@ -74,11 +74,10 @@ TimeLinks::TimeLinks(QWidget* parent)
     hide();
 }
 
-std::vector<TimeLinks::Offer> TimeLinks::offersOfDays(const std::string& search, const core::BatchFilter& filter,
+std::vector<TimeLinks::Offer> TimeLinks::offersOfDays(const QString& asked, const core::BatchFilter& filter,
                                                       const core::MatchTimes& matches)
 {
     // A range over midnight belongs to no single day.
-    const QString asked = timeAskedFor(search, filter);
     const core::TimeCondition* const time = filter.onlyTime();
     if (asked.isEmpty() || !time->everyDay || time->from > time->to) {
         return {};
@@ -101,15 +100,17 @@ std::vector<TimeLinks::Offer> TimeLinks::offersOfDays(const std::string& search,
     return offers;
 }
 
-void TimeLinks::setSearch(const std::string& search, const core::BatchFilter& filter, const core::MatchTimes& matches)
+void TimeLinks::setSearch(const std::string& search, const QString& asked, const core::BatchFilter& filter,
+                          const core::MatchTimes& matches)
 {
-    offers_ = offersOfDays(search, filter, matches);
+    offers_ = offersOfDays(asked, filter, matches);
     //: is followed by links to single days, such as "28 Dec"
     lead_->setText(tr("Only"));
     lead_->setVisible(!offers_.empty());
     setQuiet(lead_, secondaryFont());
 
-    if (const std::optional<std::string> offered = core::timeFilterToOffer(search)) {
+    if (const std::optional<std::string> offered = core::timeFilterToOffer(search);
+        offered && filter.onlyTime() == nullptr) {
         offers_ = {{.title = tr("Filter by this time"), .search = QString::fromStdString(*offered)}};
     }
     for (std::size_t number = 0; number < links_.size(); ++number) {

@@ -16,20 +16,22 @@ namespace ui {
 
 class LinkButton;
 
-/// "14:32" of `time = 14:32`. Empty for a search of any other form.
-QString timeAskedFor(const std::string& search, const core::BatchFilter& filter);
+/// "14:32" of `time = 14:32`. Empty for an expression of any other form.
+QString timeAskedFor(const std::string& expression, const core::BatchFilter& filter);
 
 /// Continues "33 records": "were written from 14:32:00 to 14:32:59 UTC, on 3 days."
 QString whenWrittenText(const core::TimeCondition& time, const core::MatchTimes& matches, int records);
 
-/// Beside a search for the text 14:32, it offers the records of that time. Beside those, it offers each of their days.
+/// Beside a date that is searched as text, it offers the records of that time. Beside those, it offers each of their
+/// days.
 class TimeLinks : public QWidget {
     Q_OBJECT
 public:
     explicit TimeLinks(QWidget* parent);
 
-    /// Hides itself if there is nothing to offer.
-    void setSearch(const std::string& search, const core::BatchFilter& filter, const core::MatchTimes& matches);
+    /// `asked` is from timeAskedFor(). Hides itself if there is nothing to offer.
+    void setSearch(const std::string& search, const QString& asked, const core::BatchFilter& filter,
+                   const core::MatchTimes& matches);
 
 signals:
     void searchChosen(const QString& search);
@@ -40,7 +42,7 @@ private:
         QString search;
     };
 
-    static std::vector<Offer> offersOfDays(const std::string& search, const core::BatchFilter& filter,
+    static std::vector<Offer> offersOfDays(const QString& asked, const core::BatchFilter& filter,
                                            const core::MatchTimes& matches);
 
     QLabel* lead_;

@@ -3,7 +3,9 @@
 #include <QDateTime>
 
 #include <algorithm>
+#include <set>
 
+#include "core/offsets/account.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
 #include "ui/document/navigator.h"
@@ -43,6 +45,30 @@ QString daysOf(const TimeSpan& times)
     }
     //: two dates
     return TopicTimeline::tr("%1 to %2").arg(formatTimeShort(times.first), formatTimeShort(times.last));
+}
+
+/// Empty unless the check has an account of each partition. Markers and compaction leave only offsets to count.
+QString amountOfTopic(const TopicLog& log, const core::Assessment& assessment)
+{
+    std::set<std::string_view> uncounted;
+    for (const TopicPartition& partition : log.partitions) {
+        uncounted.insert(partition.dir);
+    }
+
+    std::int64_t offsets = 0;
+    bool areRecords = true;
+    for (const core::ReplicaAccount& replica : assessment.accounts) {
+        if (uncounted.erase(replica.name) > 0) {
+            offsets += replica.account.count(core::OffsetState::Readable);
+            areRecords = areRecords && replica.account.onlyRecords;
+        }
+    }
+    if (!uncounted.empty() || assessment.error) {
+        return {};
+    }
+    const int records = pluralCount(static_cast<std::uint64_t>(offsets));
+    return areRecords && records == offsets ? TopicTimeline::tr("%Ln record(s)", nullptr, records)
+                                            : TopicTimeline::tr("%1 offsets").arg(formatCount(offsets));
 }
 
 } // namespace
@@ -101,6 +127,7 @@ void TopicTimeline::takeLog()
     }
     canvas_->setLog(topic_.log(), topic_.isReading());
     assessment_.reset();
+    amount_.clear();
     isLookingUp_ = false;
     takeFaults();
     takeMatches();
@@ -122,6 +149,9 @@ void TopicTimeline::takeFaults()
     if (std::exchange(assessment_, checked) == checked) {
         return;
     }
+    // A topic that is followed has grown since the check.
+    amount_ = checked != nullptr && !document.isFollowing() ? amountOfTopic(canvas_->log(), *checked) : QString();
+    refreshHeader();
     canvas_->setFaults(
         checked != nullptr ? faultsOfTopic(canvas_->log(), *checked, document.caseMap(), document.scope())
                            : std::vector<TopicFault>(),
@@ -192,6 +222,9 @@ QString TopicTimeline::summary() const
     QStringList parts = {tr("%Ln partition(s)", nullptr, partitions)};
     if (!topic_.isReading()) {
         parts << tr("%Ln segment(s)", nullptr, segments) << formatBytes(log.bytes);
+    }
+    if (!amount_.isEmpty()) {
+        parts << amount_;
     }
     if (log.times) {
         parts << daysOf(*log.times);

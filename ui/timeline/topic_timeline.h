@@ -46,6 +46,7 @@ private:
     QPushButton* zoom_;
     TopicCanvas* canvas_;
     std::shared_ptr<const core::Assessment> assessment_; // that the faults refer to
+    QString amount_;                                     // "54,200 records", by that assessment
     bool isExpanded_ = false;
     bool isLookingUp_ = false;
 };

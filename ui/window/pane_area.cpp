@@ -27,6 +27,7 @@ constexpr int kMostPaneWidth = 620;
 constexpr int kLeastListWidth = 700;
 constexpr int kLeastListWidthBesideDock = 510; // the inspector and the help page are of no use without the bytes
 constexpr int kFieldsHeightPercent = 51;
+constexpr int kFavouredFieldsHeightPercent = 74;
 constexpr int kLeastHeightToStack = 330; // in a lower pane, the panels stand side by side
 
 // Below the page.
@@ -251,8 +252,8 @@ void PaneArea::dividePane(QSize pane)
 {
     const bool isLowDrawer = isDrawer_ && pane.height() < scaled(kLeastHeightToStack);
     if (arrangement_.isBesidePage && !isLowDrawer) {
-        const int fields =
-            sizes_.fieldsHeight > 0 ? sizes_.fieldsHeight : percentOf(pane.height(), kFieldsHeightPercent);
+        const int percent = arrangement_.favoursFields ? kFavouredFieldsHeightPercent : kFieldsHeightPercent;
+        const int fields = sizes_.fieldsHeight > 0 ? sizes_.fieldsHeight : percentOf(pane.height(), percent);
         panels_->setOrientation(Qt::Vertical);
         panels_->setSizes({fields, std::max(1, pane.height() - panels_->handleWidth() - fields)});
     } else {

@@ -21,7 +21,8 @@ public:
         bool showsFields = false;
         bool showsBytes = false;
         bool isBesidePage = false;
-        bool showsPage = true; // false while a panel is enlarged
+        bool showsPage = true;      // false while a panel is enlarged
+        bool favoursFields = false; // who lists several partitions reads values rather than bytes
         friend bool operator==(const Arrangement&, const Arrangement&) = default;
     };
     /// What the user has dragged the separators to, in pixels. 0: it follows from the window's size.

@@ -313,7 +313,8 @@ void WindowLayout::apply()
         workspace_->paneArea().setArrangement({.showsFields = any && shown.contains(QStringLiteral("fields")),
                                                .showsBytes = any && shown.contains(QStringLiteral("bytes")),
                                                .isBesidePage = page_ == u"log" || page_ == kBytesModePage,
-                                               .showsPage = !paneIsEnlarged});
+                                               .showsPage = !paneIsEnlarged,
+ .favoursFields = workspace_->document().isLogDir()});
     }
     QTimer::singleShot(0, this, &WindowLayout::applySizes);
     emit changed();

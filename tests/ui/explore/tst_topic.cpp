@@ -7,6 +7,7 @@
 
 #include "tests/ui/explore/explorer.h"
 #include "ui/bytes/fields_panel.h"
+#include "ui/look/banner.h"
 #include "ui/look/elided_label.h"
 #include "ui/look/link_button.h"
 #include "ui/look/words.h"
@@ -314,7 +315,8 @@ private Q_SLOTS:
 
         page.click(&page.latest());
         QCOMPARE(cells(page.records(), Records::Value), u"b2 d1 deleted a3"_s);
-        QVERIFY2(page.view().readingText().startsWith(u"orders-0: Corrupt"), qPrintable(page.view().readingText()));
+        const auto* const doubts = page.child<ui::Banner>(u"log.latestDoubts"_s);
+        QVERIFY2(doubts->isVisible() && doubts->text().startsWith(u"orders-0: Corrupt"), qPrintable(doubts->text()));
         page.click(page.child<QWidget>(u"log.readCommitted"_s)); // a consumer stops there
         QCOMPARE(cells(page.records(), Records::Value), u"a1 b1 d1 deleted"_s);
     }
@@ -453,11 +455,6 @@ private Q_SLOTS:
     {
         TopicPage page(3);
         page.enter(Qt::Key_F, u"14:32"_s);
-        QCOMPARE(page.countText(), u"0 matches"_s); // it is still a search for text
-        QCOMPARE(page.links().size(), 1);
-
-        page.clickLink(0);
-        QCOMPARE(page.view().filterField()->text(), u"time = 14:32"_s);
         QCOMPARE(page.countText(), u"9 records"_s);
         QVERIFY(page.view().readingText().endsWith(u"on 3 days."));
         QCOMPARE(cells(page.records(), Records::Partition), u"2 1 0 2 1 0 2 1 0"_s);
@@ -472,6 +469,22 @@ private Q_SLOTS:
         page.view().filterField()->clear();
         page.idle();
         QCOMPARE(page.records()->sortColumn(), -1);
+    }
+
+    void offersTheFilterThatWasMeant()
+    {
+        TopicPage page(1);
+        page.enter(Qt::Key_F, u"amount < 99,50"_s);
+        page.click(page.child<QWidget>(u"log.otherReading"_s));
+        QCOMPARE(page.view().filterField()->text(), u"amount < 99.50"_s);
+
+        page.enter(Qt::Key_F, u"offset => 3"_s);
+        page.click(page.child<QWidget>(u"log.otherReading"_s));
+        QCOMPARE(page.view().model().rowCount(), 6);
+
+        page.enter(Qt::Key_F, u"amont != 5"_s); // every record matches, because none has that field
+        QVERIFY2(page.child<QWidget>(u"log.otherReading"_s)->parentWidget()->isVisible(),
+                 qPrintable(page.view().readingText()));
     }
 
     void theGoFieldTakesATimeAsRowsShowIt()
