@@ -22,7 +22,7 @@ namespace {
 
 constexpr int kTextMargin = 4;
 constexpr int kSignWidth = 18;
-constexpr int kChipPadding = 6;
+constexpr int kRowChipPadding = 6;
 
 void paintBracket(QPainter& painter, const QRect& cell, bool opens, bool closes)
 {
@@ -87,7 +87,7 @@ MarkedText timeCell(const QString& time, const QString& marked, const QFontMetri
 
 int chipWidth(const QString& words)
 {
-    return QFontMetrics(bold(smallFont())).horizontalAdvance(words) + 3 * kChipPadding;
+    return QFontMetrics(bold(smallFont())).horizontalAdvance(words) + 3 * kRowChipPadding;
 }
 
 QRect paintChip(QPainter& painter, QRect area, const QString& words)
@@ -95,7 +95,7 @@ QRect paintChip(QPainter& painter, QRect area, const QString& words)
     const Tints tints = Tints::current();
     const int height = QFontMetrics(smallFont()).height() + 2;
     const QRect chip(area.left(), area.center().y() + 1 - height / 2,
-                     std::min(chipWidth(words) - kChipPadding, area.width()), height);
+                     std::min(chipWidth(words) - kRowChipPadding, area.width()), height);
     drawRounded(&painter, chip, Qt::NoPen, tints.color(Tint::Line), 3);
     drawElided(&painter, chip, words, bold(smallFont()), tints.color(Tint::Text), Qt::AlignHCenter);
     area.setLeft(area.left() + chipWidth(words));
@@ -171,7 +171,7 @@ void RecordDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option
         const MarkedText time = timeCell(text, model_.listing().markedTime, metrics, area.width());
         time.paint(*painter, area, ink);
         if (const QString mark = model_.olderMark(index.row()); !mark.isEmpty()) {
-            paintChip(*painter, area.adjusted(metrics.horizontalAdvance(time.text) + kChipPadding, 0, 0, 0), mark);
+            paintChip(*painter, area.adjusted(metrics.horizontalAdvance(time.text) + kRowChipPadding, 0, 0, 0), mark);
         }
     } else if (outcome) {
         MarkedText{text}.paint(*painter, area.adjusted(scaled(kSignWidth), 0, 0, 0), ink);
