@@ -43,6 +43,8 @@ enum CborTag : std::uint8_t {
 constexpr std::size_t kBsonSizeBytes = 4;
 constexpr std::uint8_t kBsonUuidSubtype = 4;
 enum BsonType : std::uint8_t {
+    kBsonString = 0x02,
+    kBsonBinary = 0x05, // the types from the string to this one begin with their length
     kBsonObjectId = 0x07,
     kBsonDate = 0x09,
     kBsonNull = 0x0a,
@@ -179,6 +181,17 @@ bool mayBeBson(Bytes bytes)
            littleEndian(bytes.first(kBsonSizeBytes)) >= kSmallestSize;
 }
 
+/// Whether the size of the document is right, or its first member has a length that fits into that size.
+bool hasBsonLengths(Bytes bytes)
+{
+    const std::uint64_t size = littleEndian(bytes.first(kBsonSizeBytes));
+    const std::size_t nameEnd = textOf(bytes).find('\0', kBsonSizeBytes);
+    const bool hasLength =
+        hasByteBetween(bytes, kBsonSizeBytes, kBsonString, kBsonBinary) && nameEnd < bytes.size() - kBsonSizeBytes;
+    const std::uint64_t length = hasLength ? littleEndian(bytes.subspan(nameEnd + 1, kBsonSizeBytes)) : 0;
+    return size == bytes.size() || (length > 0 && length < size);
+}
+
 /// IEEE 754's decimal128 has a sign, 14 bits of exponent and 113 of digits.
 void writeDecimal128(ValueWriter& writer, Bytes bytes)
 {
@@ -249,9 +262,12 @@ public:
         const Input other = format_ == SchemaFormat::Cbor ? Input::cbor : Input::msgpack;
         const bool parsed = nlohmann::json::sax_parse(
             Feed{this}, Feed{}, this, format_ == SchemaFormat::Bson ? Input::bson : other, /*strict=*/false);
+
+        // A number, a short string behind its length, and a zero begin like BSON. Avro without a framing has that.
+        const bool mayBeChance = format_ == SchemaFormat::Bson && tellingNames_ < 2 && !hasBsonLengths(bytes_);
         return {.isWhole = parsed && !failed_ && pos_ == bytes_.size(),
                 .stoppedAt = pos_,
-                .hasNames = lettersOfNames_ >= kFewestTellingLetters};
+                .hasNames = lettersOfNames_ >= kFewestTellingLetters && !mayBeChance};
     }
 
     // The parser's events. False stops it.
@@ -271,6 +287,7 @@ public:
         const auto isLetterOrJoint = [](char c) { return isLetterOfName(c) || c == '-' || c == '.'; };
         if (std::ranges::all_of(name, isLetterOrJoint)) {
             lettersOfNames_ += static_cast<std::size_t>(std::ranges::count_if(name, isLetterOfName));
+            tellingNames_ += name.empty() ? 0U : 1U;
         }
         hasName_ = true;
         isBeforeItem_ = format_ != SchemaFormat::Bson; // its type precedes the name
@@ -541,7 +558,8 @@ private:
 
     std::vector<std::size_t> bsonEnds_; // of the open documents
     std::size_t itemsRead_ = 0;
-    std::size_t lettersOfNames_ = 0;
+    std::size_t tellingNames_ = 0;
+    std::size_t lettersOfNames_ = 0; // of those
 };
 
 } // namespace

@@ -106,6 +106,14 @@ ConnectType compileConnectType(JsonValue schema)
     return type;
 }
 
+/// Other envelopes have a member "schema" too, such as {"name":"OrderPlaced","version":3}, which a row must not hide.
+bool mayBeConnectSchema(JsonValue schema)
+{
+    constexpr auto kTypeNames = std::to_array<std::string_view>(
+        {"struct", "array", "map", "string", "bytes", "boolean", "int8", "int16", "int32", "int64", "float", "double"});
+    return std::ranges::count(kTypeNames, withoutQuotes(schema["type"])) > 0 || schema.children().empty();
+}
+
 /// What is in an array or a map may have any name.
 bool mayConvertFieldNamed(const ConnectType& type, std::string_view name)
 {
@@ -121,6 +129,7 @@ struct ConnectSchema {
     std::size_t nameAt = 0;
     std::size_t nameLength = 0;
     ConnectType root = {};
+    bool isForeign = false; // it is kept all the same, so that it is parsed only once
 };
 
 /// Reads the tokens and the two values of an envelope.
@@ -183,7 +192,8 @@ public:
         }
         const auto schema = std::make_shared<ConnectSchema>();
         schema->text = json_.substr(start, pos_ - start);
-        schema->root = compileConnectType(document->root());
+        schema->isForeign = !mayBeConnectSchema(document->root());
+        schema->root = schema->isForeign ? ConnectType() : compileConnectType(document->root());
         if (const JsonValue name = document->root()["name"]; name.isString()) {
             const std::size_t found = schema->text.find(withoutQuotes(name));
             schema->nameAt = found == std::string::npos ? 0 : found;
@@ -201,6 +211,19 @@ private:
     std::size_t pos_ = 0;
     bool isOverLimit_ = false;
 };
+
+/// At any depth.
+bool hasSchemaMember(std::string_view json)
+{
+    while (const void* const found = memmem(json.data(), json.size(), kSchemaMember.data(), kSchemaMember.size())) {
+        EnvelopeCursor cursor(json.substr(static_cast<std::size_t>(static_cast<const char*>(found) - json.data())));
+        if (cursor.takeName(kSchemaMember) && cursor.isAtSchema()) {
+            return true;
+        }
+        json = cursor.rest();
+    }
+    return false;
+}
 
 std::optional<std::vector<std::byte>> bytesOfBase64(JsonValue value)
 {
@@ -318,8 +341,7 @@ bool beginsWithEnvelopeMember(std::string_view json)
         return cursor.isAtSchema();
     }
     // Producers that sort the members write the payload first.
-    return cursor.takeName(kPayloadMember) &&
-           memmem(json.data(), json.size(), kSchemaMember.data(), kSchemaMember.size()) != nullptr;
+    return cursor.takeName(kPayloadMember) && hasSchemaMember(cursor.rest());
 }
 
 bool mayHaveConnectConversions(std::string_view json, std::string_view name)
@@ -342,7 +364,7 @@ Decoding readConnectJson(ValueWriter& writer, std::string_view json)
         if (cursor.takeName(kSchemaMember)) {
             fromSchemaOn = cursor.rest();
             schema = cursor.takeSchema();
-            return schema != nullptr;
+            return schema != nullptr && !schema->isForeign;
         }
         payload = cursor.takeName(kPayloadMember) ? cursor.takeValue() : std::nullopt;
         return payload.has_value();

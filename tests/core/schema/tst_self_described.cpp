@@ -126,7 +126,9 @@ void TestSelfDescribed::otherValuesAreNoFormat()
          {"\xa1hola amigos!"s, "\xa1"s + "felicidades a todos!", "\xbf"s + "donde estas?", "\xab"s + "bonjour\xbb",
           "\xa3"s + "20.50", "\x82\xb1\x82\xf1\x82\xc9\x82\xbf\x82\xcd"s /* Shift JIS */,
           "\xa7\x41\xa6\x6e\xa4\x6a\xae\x61"s /* Big5 */, "\x80"s, "\x92\x01\x02"s /* an array is no object */,
-          R"({"schema":"public","payload":1})"s, R"({"schema":{},"payload":1,"more":2})"s}) {
+          "\x80\x89\x0f\0\nalice\0\x9a\x01"s /* Avro */, "\x68\x10\0\0\x05hello\0\0\0\0"s /* .NET's BinaryWriter */,
+          R"({"schema":{"name":"OrderPlaced","version":3},"payload":1})"s, R"({"schema":"public","payload":1})"s,
+          R"({"schema":{},"payload":1,"more":2})"s}) {
         QVERIFY2(!isTakenForFormat(text), test::toHex(core::textAsBytes(text)).c_str());
     }
 }
@@ -145,6 +147,7 @@ void TestSelfDescribed::aDamagedValueStaysBytes()
     }
     QVERIFY(staysBytesWithNote(bytesOfHex(kGrazInCbor) + 'x', "position 15"));
 
+    QVERIFY(staysBytesWithNote(bytesOfHex("14000000 02 6369747900 05000000 4772"), "BSON"));
     std::string wrongSize = bytesOfHex(kGrazInBson);
     ++wrongSize[0];
     QVERIFY(staysBytesWithNote(wrongSize, "BSON"));
@@ -192,7 +195,7 @@ void TestSelfDescribed::gzipEndsAtTheLimit()
 void TestSelfDescribed::onlyTheSchemaConverts()
 {
     const auto shown = [](const std::string& schema, const std::string& payload) {
-        return shownAs(R"({"schema":{)" + schema + R"(},"payload":)" + payload + '}');
+        return shownAs(R"({"schema":{"type":"bytes",)" + schema + R"(},"payload":)" + payload + '}');
     };
     const std::string decimal = R"("name":"org.apache.kafka.connect.data.Decimal")";
     const std::string withScale = decimal + R"(,"parameters":{"scale":"2"})";
