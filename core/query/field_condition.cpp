@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <chrono>
 
 #include "core/schema/json_value.h"
 
@@ -35,6 +36,96 @@ std::optional<int> compareNumbers(std::string_view a, std::string_view b)
     return signOfInfinity(a) - signOfInfinity(b);
 }
 
+/// A date with a time of day. As text, 08:00:00.000Z would differ from 08:00Z, and from 09:00+01:00.
+struct FieldTime {
+    std::chrono::sys_seconds onClock;
+    std::string_view fraction = {};                // the digits behind the point, without zeros at the end
+    std::optional<std::chrono::minutes> zone = {}; // ahead of UTC
+};
+
+/// Takes the start of `text` if it has this shape, in which 0 stands for any digit.
+std::optional<std::string_view> takeShaped(std::string_view& text, std::string_view shape)
+{
+    const auto fits = [](char c, char wanted) { return wanted == '0' ? c >= '0' && c <= '9' : c == wanted; };
+    const std::string_view start = text.substr(0, shape.size());
+    if (!std::ranges::equal(start, shape, fits)) {
+        return std::nullopt;
+    }
+    text.remove_prefix(start.size());
+    return start;
+}
+
+int twoDigitsAt(std::string_view text, std::size_t pos)
+{
+    return (text[pos] - '0') * 10 + (text[pos + 1] - '0');
+}
+
+/// Z, UTC, +01:00, +0100 or +01.
+std::optional<std::chrono::minutes> zoneOfFieldTime(std::string_view text)
+{
+    if (text == "Z" || text == " UTC") {
+        return std::chrono::minutes(0);
+    }
+    const bool isBehindUtc = takeShaped(text, "-").has_value();
+    const auto hours = isBehindUtc || takeShaped(text, "+") ? takeShaped(text, "00") : std::nullopt;
+    takeShaped(text, ":");
+    const std::string_view minutes = takeShaped(text, "00").value_or("00");
+    if (!hours || !text.empty()) {
+        return std::nullopt;
+    }
+    const std::chrono::minutes distance(twoDigitsAt(*hours, 0) * 60 + twoDigitsAt(minutes, 0));
+    return isBehindUtc ? -distance : distance;
+}
+
+/// 2025-03-04T08:00, also with a space for the T. Seconds, their fraction and a zone may follow.
+std::optional<FieldTime> readFieldTime(std::string_view text)
+{
+    const std::optional<std::string_view> date = takeShaped(text, "0000-00-00");
+    const bool hasClock = date && (takeShaped(text, "T") || takeShaped(text, " "));
+    const std::optional<std::string_view> clock = hasClock ? takeShaped(text, "00:00") : std::nullopt;
+    if (!date || !clock) {
+        return std::nullopt;
+    }
+    const std::chrono::year year(twoDigitsAt(*date, 0) * 100 + twoDigitsAt(*date, 2));
+    const std::chrono::year_month_day day = year / twoDigitsAt(*date, 5) / twoDigitsAt(*date, 8);
+    if (!day.ok()) {
+        return std::nullopt;
+    }
+
+    FieldTime time{.onClock = std::chrono::sys_days(day) + std::chrono::hours(twoDigitsAt(*clock, 0)) +
+                              std::chrono::minutes(twoDigitsAt(*clock, 3))};
+    if (const std::optional<std::string_view> seconds = takeShaped(text, ":00")) {
+        time.onClock += std::chrono::seconds(twoDigitsAt(*seconds, 1));
+    }
+    if (takeShaped(text, ".")) {
+        const std::string_view digits = text.substr(0, text.find_first_not_of("0123456789"));
+        time.fraction = digits.substr(0, digits.find_last_not_of('0') + 1);
+        text.remove_prefix(digits.size());
+    }
+    time.zone = zoneOfFieldTime(text);
+    return time.zone || text.empty() ? std::optional(time) : std::nullopt;
+}
+
+/// Two times are compared as such, and all else as text. A bound without a zone means the clock that the field shows,
+/// and a field without one counts as UTC.
+int compareTextsOrTimes(std::string_view field, std::string_view bound)
+{
+    const std::optional<FieldTime> boundTime = readFieldTime(bound);
+    const std::optional<FieldTime> fieldTime = boundTime ? readFieldTime(field) : std::nullopt;
+    if (!boundTime || !fieldTime) {
+        return field.compare(bound);
+    }
+
+    std::chrono::seconds lead = fieldTime->onClock - boundTime->onClock;
+    if (boundTime->zone) {
+        lead += *boundTime->zone - fieldTime->zone.value_or(std::chrono::minutes(0));
+    }
+    if (lead.count() == 0) {
+        return fieldTime->fraction.compare(boundTime->fraction);
+    }
+    return lead.count() < 0 ? -1 : 1;
+}
+
 } // namespace
 
 FieldCondition::FieldCondition(std::shared_ptr<const Pattern> pattern)
@@ -54,7 +145,8 @@ FieldCondition::FieldCondition(std::string_view sign, const std::string& operand
     const std::size_t dots = quoted ? std::string::npos : operand.find("..");
     low_ = boundOf(operand.substr(0, dots), quoted);
     high_ = dots == std::string::npos ? low_ : boundOf(operand.substr(dots + 2), quoted);
-    isRange_ = low_->text != high_->text;
+    // A time has many spellings, so it is the range from itself to itself.
+    isRange_ = low_->text != high_->text || (!quoted && readFieldTime(operand).has_value());
     if (low_->text.empty() != high_->text.empty()) { // open on that side
         (low_->text.empty() ? low_ : high_).reset();
     }
@@ -92,8 +184,10 @@ bool FieldCondition::accepts(std::string_view text) const
     constexpr int kAbove = 1;
     constexpr int kBelow = -1;
     const auto isOn = [&](int side, const Bound& bound) {
-        const std::optional<int> order =
-            bound.isNumber ? compareNumbers(text, bound.text) : std::clamp(text.compare(bound.text), -1, 1);
+        const auto orderOfOthers = [&] {
+            return std::clamp(isRange_ ? compareTextsOrTimes(text, bound.text) : text.compare(bound.text), -1, 1);
+        };
+        const std::optional<int> order = bound.isNumber ? compareNumbers(text, bound.text) : orderOfOthers();
         return order && (*order * side > 0 || (*order == 0 && !exclusive_));
     };
     return (!low_ || isOn(kAbove, *low_)) && (!high_ || isOn(kBelow, *high_));

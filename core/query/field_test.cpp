@@ -58,6 +58,12 @@ bool leadsTo(std::span<const std::string> wanted, std::span<const std::string> a
     return wanted.empty();
 }
 
+/// Most keys do not, and are spared the search of their bytes.
+bool mayBeginJsonContainer(std::string_view text)
+{
+    return !text.empty() && (text[0] == '{' || text[0] == '[' || static_cast<unsigned char>(text[0]) <= ' ');
+}
+
 /// Unlike plain text or a binary number, which have no fields to miss.
 bool hasUnreadableFields(const SchemaDecoder& schemas, const Record& record, RecordPart part, Bytes payload)
 {
@@ -180,6 +186,9 @@ FieldTest::Result FieldTest::testPart(RecordPart part, const SchemaDecoder& sche
         return testDecoded(part, schemas, record);
     }
     const std::string_view json = textOf(*payload);
+    if (!mayBeginJsonContainer(json)) {
+        return Result::Fails;
+    }
     if (!mayBeConnectJson(json)) {
         return mayPassIn(json) ? testJson(part, schemas, record, paths_) : Result::Fails;
     }
@@ -192,7 +201,11 @@ FieldTest::Result FieldTest::testPart(RecordPart part, const SchemaDecoder& sche
             return result;
         }
     }
-    return mayPassIn(json) ? testJson(part, schemas, record, pathsInEnvelope_) : Result::Fails;
+
+    // Other JSON can begin like an envelope. Only the decoder can tell whether a path may leave out "payload".
+    const Result asStored = mayPassIn(json) ? testJson(part, schemas, record, pathsInEnvelope_) : Result::Fails;
+    const bool mayLeaveOutPayload = pathsInEnvelope_.size() > paths_.size();
+    return asStored == Result::Passes && mayLeaveOutPayload ? testDecoded(part, schemas, record) : asStored;
 }
 
 FieldTest::Result FieldTest::testJson(RecordPart part, const SchemaDecoder& schemas, const Record& record,

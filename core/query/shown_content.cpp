@@ -103,6 +103,13 @@ bool matchesBinaryNumber(const Pattern& pattern, Bytes stored, RecordPart part)
     return digits && matchesShownText(pattern, *digits);
 }
 
+/// A key that is one string equals that string, with or without its quotes.
+bool matchesDecodedJson(const Pattern& pattern, std::string_view json)
+{
+    const bool isString = json.size() >= 2 && json.starts_with('"');
+    return matchesShownText(pattern, json) || (isString && matchesShownText(pattern, json.substr(1, json.size() - 2)));
+}
+
 bool matchesAnyKnownHeader(const Pattern& pattern, const Record& record)
 {
     return std::ranges::any_of(record.headers, [&pattern](const RecordHeader& header) {
@@ -110,16 +117,24 @@ bool matchesAnyKnownHeader(const Pattern& pattern, const Record& record)
     });
 }
 
-/// Only a converted field differs from what is stored, and it has digits. But the payload alone can equal a pattern.
+/// A converted field is a number, a time or a duration in quotes, which a text must lie inside of or reach across.
+bool mayMatchConvertedField(const Pattern& pattern)
+{
+    const std::string& text = pattern.text();
+    const bool hasDigit = std::ranges::any_of(text, [](char c) { return c >= '0' && c <= '9'; });
+    return pattern.kind() == Pattern::Kind::Regex ||
+           (hasDigit && (text.find_first_not_of("0123456789+-.:EPSTZepstz") == std::string::npos ||
+                         text.find('"') != std::string::npos));
+}
+
+/// Only a converted field differs from what is stored. But the payload alone can equal a pattern.
 bool mayMatchOnlyInPayload(const Pattern& pattern, std::string_view envelope)
 {
     if (pattern.kind() == Pattern::Kind::Equals &&
         (pattern.text().find_first_of("{[") == 0 || pattern.mayOccurIn(textAsBytes(envelope)))) {
         return true;
     }
-    const bool mayHaveDigit =
-        pattern.kind() == Pattern::Kind::Regex || pattern.text().find_first_of("0123456789") != std::string::npos;
-    return mayHaveDigit && mayHaveConnectConversions(envelope);
+    return mayMatchConvertedField(pattern) && mayHaveConnectConversions(envelope);
 }
 
 } // namespace
@@ -175,7 +190,7 @@ bool ShownContent::mayMatchDecoded(const Pattern& pattern, const Record& record,
 
 bool ShownContent::matches(const Pattern& pattern, const Record& record, std::optional<RecordPart> part) const
 {
-    if (!mayMatch(pattern, record)) {
+    if (pattern.kind() == Pattern::Kind::ContainsBytes) {
         return false;
     }
     if (mayBeInternal(record)) {
@@ -195,18 +210,12 @@ bool ShownContent::matchesPart(const Pattern& pattern, const Record& record, Rec
         return false;
     }
 
-    std::string json;
-    const Decoding decoding =
-        mayMatchDecoded(pattern, record, part) ? schemas().appendJson(json, record, part) : Decoding();
-    if (decoding.hasValue()) {
-        // A key that is one string equals that string, with or without its quotes.
-        const bool isString = json.size() >= 2 && json.starts_with('"');
-        return matchesShownText(pattern, json) ||
-               (isString && matchesShownText(pattern, std::string_view(json).substr(1, json.size() - 2)));
-    }
-
-    if (decoding.state != Decoding::State::Plain) {
-        return false;
+    if (mayMatchDecoded(pattern, record, part)) {
+        std::string json;
+        const Decoding decoding = schemas().appendJson(json, record, part);
+        if (decoding.state != Decoding::State::Plain) {
+            return decoding.hasValue() && matchesDecodedJson(pattern, json);
+        }
     }
     return (part == RecordPart::Key && matchesWindowedKey(pattern, *stored)) ||
            (pattern.mayMatchNumber() && matchesBinaryNumber(pattern, *stored, part));

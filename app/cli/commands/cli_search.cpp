@@ -54,8 +54,10 @@ core::Text missingSchemaNote(Session& session, const core::PartitionDir& partiti
     bool anyFields = false;
     const auto decodes = [&](const core::BatchHeader& batch, const core::Record& record) {
         for (const core::RecordPart part : {core::RecordPart::Key, core::RecordPart::Value}) {
+            // Connect's JSON lacks no schema, and decoding it here would slow down the search of each partition.
             std::string json;
-            const core::Decoding decoding = schemas.appendJson(json, record, part);
+            const core::Decoding decoding =
+                schemas.mayNeedDecoding(record, part) ? schemas.appendJson(json, record, part) : core::Decoding();
             if (!decoding.hasValue() && !batch.isControl() && why.empty()) {
                 why = decoding.why;
             }

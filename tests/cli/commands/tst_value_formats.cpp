@@ -5,7 +5,9 @@
 #include <filesystem>
 
 #include "core/report/tables/record_export.h"
+#ifndef Q_MOC_RUN // moc miscounts the braces in its raw strings
 #include "core/schema/connect_json.h"
+#endif
 #include "tests/cli/scratch_copy.h"
 #include "tests/support/log_dirs.h"
 
@@ -24,15 +26,20 @@ Json rowsOfFormats(const std::string& topic, const char* payload = "decoded")
 }
 
 /// "0 2", or the error.
-std::string offsetsInFormats(const std::string& topic, const std::string& filter)
+std::string offsetsPassing(const std::string& partition, const std::string& filter)
 {
-    const CliRun run = runCli({"records", formatsPartition(topic), "--filter", filter, "--json"});
+    const CliRun run = runCli({"records", partition, "--filter", filter, "--json"});
     const Json document = run.json();
     std::string offsets;
     for (const Json& row : document.at("rows")) {
         offsets += (offsets.empty() ? "" : " ") + row.at("offset").dump();
     }
     return offsets + run.err;
+}
+
+std::string offsetsInFormats(const std::string& topic, const std::string& filter)
+{
+    return offsetsPassing(formatsPartition(topic), filter);
 }
 
 struct WrittenPartition {
@@ -64,7 +71,9 @@ private Q_SLOTS:
     void rowsShowKeysAndHeaders();
     void filtersMatchBothForms();
     void aRangeComparesLikeWithLike();
+    void timesAreComparedAsTimes();
     void pathsReachIntoTheEnvelope();
+    void otherEnvelopesNeedTheWholePath();
     void searchesReachPackedValues();
     void aDamagedValueIsNotPassedOverInSilence();
     void otherHeartbeatsStayAsTheyAre();
@@ -109,7 +118,7 @@ void TestValueFormats::filtersMatchBothForms()
 {
     for (const char* const filter :
          {"total = 109.21", "total = \"Kqk=\"", "\"109.21\"", "\"Kqk=\"", "order_date: 2027-01-02",
-          "order_date = 20820", "total matches \"^109\"", "key = '{\"id\":25248}'",
+          "order_date = 20820", "total matches \"^109\"", "'total\":\"109.21'", "key = '{\"id\":25248}'",
           "kafka_dlt-original-offset = 535419", "\"535419\"", "header = \"kafka_dlt-original-partition=3\"",
           "header = x:0000000000082b7b", "kafka_dlt-original-timestamp = 1741075200000",
           "kafka_dlt-original-timestamp contains 2025-03-04"}) {
@@ -126,6 +135,33 @@ void TestValueFormats::aRangeComparesLikeWithLike()
     QCOMPARE(offsetsInFormats("changes", "order_date < 20820"), "2");
     QCOMPARE(offsetsInFormats("changes", "kafka_dlt-original-timestamp < 2025-01-01"), "");
     QCOMPARE(offsetsInFormats("changes", "kafka_dlt-original-timestamp > 2025-01-01"), "0");
+}
+
+void TestValueFormats::timesAreComparedAsTimes()
+{
+    const WrittenPartition partition(
+        {{.value = R"({"schema":{"type":"struct","fields":[{"field":"at","type":"int64",)"
+                   R"("name":"org.apache.kafka.connect.data.Timestamp"}]},"payload":{"at":1741075200000}})"},
+         {.value = R"({"at":"2025-03-04T09:00:00+01:00"})"},
+         {.value = R"({"at":"2025-03-04 08:00:00.25"})"},
+         {.value = R"({"at":"2025-03-03T23:30:00-0930"})"}});
+    QCOMPARE(offsetsPassing(partition.path, "at = 2025-03-04T08:00:00Z"), "0 1");
+    QCOMPARE(offsetsPassing(partition.path, "at = 2025-03-04T08:00:00.250"), "2");
+    QCOMPARE(offsetsPassing(partition.path, "at <= 2025-03-04T08:00:00"), "0 3");
+    QCOMPARE(offsetsPassing(partition.path, "at > 2025-03-04T09:00+01:00"), "2 3");
+    QCOMPARE(offsetsPassing(partition.path, R"(at > "2025-03-04 08:30")"), "1");
+    QCOMPARE(offsetsPassing(partition.path, R"(at = "2025-03-04T08:00:00.000Z")"), "0");
+}
+
+void TestValueFormats::otherEnvelopesNeedTheWholePath()
+{
+    const WrittenPartition partition({{.value = R"({"payload":{"id":3},"schema":"v2","id":9})"},
+                                      {.value = R"({"schema":{"type":"struct"},"payload":{"id":3},"id":9})"},
+                                      {.value = R"({"schema":{"version":2},"payload":{"id":3}})"},
+                                      {.value = R"({"payload":{"schema":"a","id":3},"schema":{"type":"struct"}})"}});
+    QCOMPARE(offsetsPassing(partition.path, "value.id = 3"), "3");
+    QCOMPARE(offsetsPassing(partition.path, "value.id = 9"), "0 1");
+    QCOMPARE(offsetsPassing(partition.path, "value.payload.id = 3"), "0 1 2 3");
 }
 
 void TestValueFormats::pathsReachIntoTheEnvelope()
