@@ -24,6 +24,7 @@ namespace {
 constexpr std::uint64_t kMostRecordsInBatch = std::uint64_t{1} << LatestOfPartition::kIndexBits;
 constexpr std::uint64_t kMostPartitionBytes = UINT64_MAX >> LatestOfPartition::kIndexBits;
 constexpr std::uint64_t kHashedPieceBytes = std::uint64_t{256} << 10;
+constexpr std::int64_t kHashedPieceRecords = 32 << 10; // compressed, those bytes can hold millions
 
 /// Where records are that cannot be read, or whose transaction has an unknown outcome.
 struct HiddenRecords {
@@ -174,12 +175,15 @@ private:
         std::vector<std::span<const BatchHeader* const>> pieces;
         std::size_t first = 0;
         std::uint64_t bytes = 0;
+        std::int64_t records = 0;
         for (std::size_t i = 0; i < picked_.size(); ++i) {
             bytes += picked_[i]->size;
-            if (bytes >= kHashedPieceBytes || i + 1 == picked_.size()) {
+            records += std::max(picked_[i]->count, 0);
+            if (bytes >= kHashedPieceBytes || records >= kHashedPieceRecords || i + 1 == picked_.size()) {
                 pieces.push_back(std::span(picked_).subspan(first, i + 1 - first));
                 first = i + 1;
                 bytes = 0;
+                records = 0;
             }
         }
 
