@@ -120,6 +120,11 @@ private:
     std::vector<std::uint64_t> marks_; // starts of batches, at least kMarkSpacing apart
 };
 
+bool segmentEndsBefore(const Segment& segment, std::optional<Offset> offset)
+{
+    return segment.nextBase && *segment.nextBase <= offset;
+}
+
 bool isTailOfZeros(const DamagedRange& range)
 {
     return range.kind == DamageKind::ZeroTail && range.zeroBytes == range.bytes;
@@ -189,6 +194,7 @@ public:
         entry_.partition = &listed;
         filter_ = listed.adapted(query_.filter);
         stop_ = isAsConsumer() ? listed.consumerStop(context_) : ListedPartition::Stop();
+        start_ = isAsConsumer() ? std::max(listed.start, listed.dir.logStart()) : listed.start;
         return pass(listed.dir.segments.empty() ? kCostOfOpening : 0) &&
                std::ranges::all_of(listed.dir.segments, [this](const Segment& one) { return scanSegment(one); });
     }
@@ -202,7 +208,7 @@ private:
         const auto comparedWith = [&](const ListPlace& other) {
             return std::tie(entry_.place.partition, segment.base) <=> std::tie(other.partition, other.segment);
         };
-        if (std::is_lt(comparedWith(from_))) {
+        if (std::is_lt(comparedWith(from_)) || segmentEndsBefore(segment, entry_.partition->start)) {
             return true;
         }
         if (entry_.place >= to_) {
@@ -367,7 +373,7 @@ private:
         }
         return unverified_->read(range, [this](const UnverifiedRecord& found) {
             entry_.batch = unverified_->batchRowOf(found, entry_.partition->outcomes);
-            if (!matches(found.record, found.index)) {
+            if (found.record.offset < start_ || !matches(found.record, found.index)) {
                 return true;
             }
             entry_.record = &found.record;
@@ -416,7 +422,7 @@ private:
     bool mayBeListed()
     {
         BatchRow& row = entry_.batch;
-        if ((isAsConsumer() && row.header.isControl()) ||
+        if (row.header.lastOffset < entry_.partition->start || (isAsConsumer() && row.header.isControl()) ||
             (!filter_.needsOutcome() && !filter_.mayMatch(entry_.log, row))) {
             return false;
         }
@@ -451,14 +457,12 @@ private:
 
         bool goOn = true;
         std::int64_t index = 0;
-        // A consumer gets nothing below the log start offset. An empty `start` compares below every offset.
-        const std::optional<Offset> start = isAsConsumer() ? entry_.partition->dir.logStart() : std::nullopt;
         const bool isInRange = !entry_.place.isInBatchOf(from_) && entry_.place < to_; // with all its records
         const auto giveRecord = [&](std::int64_t number) {
             return isInRange ? giveInRange(Kind::Record, number) : give(Kind::Record, number);
         };
         const auto takeRecord = [&](const Record& record, std::int64_t number) {
-            if (record.offset < start || !matches(record, number)) {
+            if (record.offset < start_ || !matches(record, number)) {
                 return !context_.stopRequested();
             }
             entry_.record = &record;
@@ -574,6 +578,7 @@ private:
     ListEntry entry_;
     BatchFilter filter_;
     ListedPartition::Stop stop_;
+    std::optional<Offset> start_; // if empty, it compares below every offset
     BatchDecoder decoder_;
     std::optional<UnverifiedRecords> unverified_;   // of the current segment
     const LatestOfPartition::Part* part_ = nullptr; // likewise
@@ -617,11 +622,12 @@ PartitionDir withOnlySegments(PartitionDir partition, std::vector<Segment> segme
 } // namespace
 
 ListedPartition::ListedPartition(const PartitionDir& partition, std::vector<Segment> segments,
-                                 InternalDecoder itsDecoder, std::size_t transactions)
+                                 InternalDecoder itsDecoder, std::size_t transactions, std::optional<Offset> itsStart)
     : path(partition.dir)
     , dir(withOnlySegments(partition, std::move(segments)))
     , outcomes(partition, transactions)
     , decoder(std::move(itsDecoder))
+    , start(itsStart)
 {
 }
 
@@ -638,7 +644,7 @@ ListedPartition::Stop ListedPartition::consumerStop(const RunContext& context) c
         return *stop_;
     }
 
-    CommittedReader reader(dir, outcomes, std::nullopt, context);
+    CommittedReader reader(dir, outcomes, start, context);
     Stop stop;
     const auto walkBlock = [&](const Segment& segment, const WalkBlock& block) {
         const auto goOn = [&](FilePos pos) {
@@ -658,7 +664,9 @@ ListedPartition::Stop ListedPartition::consumerStop(const RunContext& context) c
                 return goOn(range.from);
             });
     };
-    std::ignore = walkPartition(dir, dir.segments, context, walkBlock,
+    const auto first =
+        std::ranges::find_if_not(dir.segments, [this](const Segment& each) { return segmentEndsBefore(each, start); });
+    std::ignore = walkPartition(dir, {first, dir.segments.end()}, context, walkBlock,
                                 [&](const Segment&, const Result<WalkSummary>&) { return stop.why.empty(); });
 
     stop.reader = std::make_shared<const CommittedReader>(std::move(reader));

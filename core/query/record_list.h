@@ -52,7 +52,7 @@ public:
     }
     /// Lists only `segments`. The others still decide the outcome of transactions, of which it remembers so many.
     ListedPartition(const PartitionDir& partition, std::vector<Segment> segments, InternalDecoder itsDecoder,
-                    std::size_t transactions);
+                    std::size_t transactions, std::optional<Offset> itsStart);
 
     /// `filter`, ready for the records of this partition.
     BatchFilter adapted(BatchFilter filter) const;
@@ -71,6 +71,7 @@ public:
     const PartitionDir dir;
     const TxnOutcomes outcomes;
     const InternalDecoder decoder;
+    const std::optional<Offset> start = {}; // no record below it is listed, and a consumer begins there
 
 private:
     mutable std::mutex mutex_;

@@ -3,7 +3,8 @@
 //
 // Indexes can be wrong, so reading never starts on their word alone. It starts at a batch that was read and found to be
 // earlier than the time, if need be in a segment further back. In a log whose timestamps rise, no wrong index can
-// therefore hide a record. A segment whose indexes are missing or contradict the log is read once instead.
+// therefore hide a record. A segment whose indexes are missing or contradict the log is read once instead. So is one
+// whose time index has the times of late markers, which tell nothing about its records.
 
 #include "core/query/time_marks.h"
 
@@ -16,52 +17,115 @@ namespace core {
 namespace {
 
 constexpr std::uint64_t kTimeMarkSpacing = std::uint64_t{256} << 10;
+constexpr std::int64_t kMostMarkerLeadMs = 60'000; // records that only waited to be sent are not that far behind
+constexpr int kMostMarkersInRow = 256;
 
-/// The last entry for which `isBefore` holds. The zeros of a preallocated index are no entries.
+template <class Entry>
+struct IndexNeighbours {
+    std::optional<Entry> last;
+    std::optional<Entry> next;
+};
+
+/// The last entry for which `isBefore` holds, and the next one. The zeros of a preallocated index are no entries.
 template <class Entry, class Test>
-std::optional<Entry> lastIndexEntry(const PartitionDir& partition, const Segment& segment,
-                                    const std::optional<DirEntry>& file, Test isBefore)
+IndexNeighbours<Entry> searchIndex(const PartitionDir& partition, const Segment& segment,
+                                   const std::optional<DirEntry>& file, Test isBefore)
 {
     const Result<FileContent> content = file ? openFile(partition, file->name) : FileContent();
     const IndexView<Entry> index(content ? content.value() : FileContent(), segment.base);
-    std::optional<Entry> last;
+    IndexNeighbours<Entry> found;
     for (std::size_t low = 0, high = index.slots(); low < high;) {
         const std::size_t middle = low + (high - low) / 2;
-        if (const Entry entry = index.at(middle); entry != Entry{.offset = segment.base} && isBefore(entry)) {
-            last = entry;
+        const Entry entry = index.at(middle);
+        if (entry == Entry{.offset = segment.base}) {
+            high = middle;
+        } else if (isBefore(entry)) {
+            found.last = entry;
             low = middle + 1;
         } else {
+            found.next = entry;
             high = middle;
         }
     }
-    return last;
+    return found;
 }
 
-/// The position of the batch that the entry names, if that batch is intact and has the entry's timestamp.
-std::optional<std::uint64_t> confirmedPositionOf(const TimeEntry& entry, const PartitionDir& partition,
-                                                 const Segment& segment)
+IndexNeighbours<TimeEntry> timeEntriesAround(std::int64_t time, const PartitionDir& partition, const Segment& segment)
 {
-    const Result<FileContent> log = openFile(partition, segment.log.name);
-    if (!log || !segment.index) {
+    return searchIndex<TimeEntry>(partition, segment, segment.timeIndex,
+                                  [time](const TimeEntry& each) { return each.timestamp.value < time; });
+}
+
+/// Empty if it is unreadable.
+FileContent logContentOf(const PartitionDir& partition, const Segment& segment)
+{
+    const Result<FileContent> opened = openFile(partition, segment.log.name);
+    return opened ? opened.value() : FileContent();
+}
+
+/// The batch that the entry names, if it is intact and has the entry's timestamp.
+std::optional<BatchHeader> confirmedBatchOf(const TimeEntry& entry, const PartitionDir& partition,
+                                            const Segment& segment, Bytes bytes)
+{
+    if (!segment.index) {
         return std::nullopt;
     }
-    const std::optional<OffsetEntry> start = lastIndexEntry<OffsetEntry>(
-        partition, segment, segment.index, [&](const OffsetEntry& each) { return each.offset <= entry.offset; });
+    const auto isBefore = [&](const OffsetEntry& each) { return each.offset <= entry.offset; };
+    const std::optional<OffsetEntry> start = searchIndex<OffsetEntry>(partition, segment, segment.index, isBefore).last;
 
-    const Bytes bytes = log.value().bytes();
     const std::uint64_t from = start && start->position > 0 ? static_cast<std::uint64_t>(start->position) : 0;
     std::optional<BatchHeader> batch = wholeEntryAt(bytes, from);
     while (batch && batch->lastOffset < entry.offset) {
         batch = wholeEntryAt(bytes, batch->end());
     }
     const bool isConfirmed = batch && batch->maxTimestamp == entry.timestamp && checkedBatchRow(bytes, *batch).crcValid;
-    return isConfirmed ? std::optional(static_cast<std::uint64_t>(batch->pos.value)) : std::nullopt;
+    return isConfirmed ? batch : std::nullopt;
+}
+
+bool isIndexedByLateMarker(std::int64_t time, const PartitionDir& partition, const Segment& segment)
+{
+    const std::optional<TimeEntry> entry = timeEntriesAround(time, partition, segment).next;
+    const FileContent log = entry ? logContentOf(partition, segment) : FileContent();
+    const auto batch = entry ? confirmedBatchOf(*entry, partition, segment, log.bytes()) : std::nullopt;
+    return batch && isLateMarker(partition, segment, log.bytes(), *batch);
+}
+
+/// The first batch from `pos` on that is no marker. After a long run of markers, it is the last of those.
+std::optional<BatchHeader> batchBehindMarkers(Bytes log, std::uint64_t pos)
+{
+    std::optional<BatchHeader> batch = wholeEntryAt(log, pos);
+    for (int markers = 0; batch && batch->isControl() && markers < kMostMarkersInRow; ++markers) {
+        batch = wholeEntryAt(log, batch->end());
+    }
+    return batch;
 }
 
 } // namespace
 
-TimeMarks::TimeMarks(const PartitionDir& partition, std::function<bool(std::int64_t, const RunContext&)> isIgnored)
+bool isLateMarker(const PartitionDir& partition, const Segment& segment, Bytes log, const BatchHeader& batch)
+{
+    if (!batch.isControl()) {
+        return false;
+    }
+    std::optional<BatchHeader> next = batchBehindMarkers(log, batch.end());
+    const Segment* const nextSegment = !next && segment.nextBase ? partition.segment(*segment.nextBase) : nullptr;
+    if (nextSegment != nullptr) {
+        next = batchBehindMarkers(logContentOf(partition, *nextSegment).bytes(), 0);
+    }
+
+    // At the end of the log there is nothing to hold back.
+    if (!next) {
+        return false;
+    }
+    // Where compaction has left only markers, the records behind them are unknown, and may be old.
+    const std::int64_t time = std::max<std::int64_t>(batch.maxTimestamp.value, 0);
+    return next->isControl() || next->maxTimestamp.value < time - kMostMarkerLeadMs;
+}
+
+TimeMarks::TimeMarks(const PartitionDir& partition, LateMarkers lateMarkers,
+                     std::function<bool(std::int64_t, const RunContext&)> isIgnored)
     : partition_(partition)
+    , lateMarkers_(lateMarkers)
     , isIgnored_(std::move(isIgnored))
     , known_(partition.segments.size())
 {
@@ -71,7 +135,7 @@ ListPlace TimeMarks::before(std::int64_t time, const RunContext& context)
 {
     // The last segment is the answer if no other is.
     std::size_t number = 0;
-    while (number + 1 < known_.size() && !context.stopRequested() && latestTimeOf(number, context) < time) {
+    while (number < known_.size() && !context.stopRequested() && !reaches(number, time, context)) {
         ++number;
     }
 
@@ -83,6 +147,16 @@ ListPlace TimeMarks::before(std::int64_t time, const RunContext& context)
     return {};
 }
 
+bool TimeMarks::reaches(std::size_t segment, std::int64_t time, const RunContext& context)
+{
+    const bool isOnIndexAlone = latestTimeOf(segment, context) >= time && !known_[segment].marks;
+    if (isOnIndexAlone && lateMarkers_ == LateMarkers::Ignore &&
+        isIndexedByLateMarker(time, partition_, partition_.segments[segment])) {
+        readMarks(segment, context);
+    }
+    return latestTimeOf(segment, context) >= time;
+}
+
 std::int64_t TimeMarks::latestTimeOf(std::size_t segment, const RunContext& context)
 {
     KnownSegment& known = known_[segment];
@@ -92,7 +166,7 @@ std::int64_t TimeMarks::latestTimeOf(std::size_t segment, const RunContext& cont
 
     const Segment& files = partition_.segments[segment];
     const std::optional<TimeEntry> last =
-        lastIndexEntry<TimeEntry>(partition_, files, files.timeIndex, [](const TimeEntry&) { return true; });
+        searchIndex<TimeEntry>(partition_, files, files.timeIndex, [](const TimeEntry&) { return true; }).last;
     const bool isInSegment = last && last->relative >= 0 && (!files.nextBase || last->offset < *files.nextBase);
 
     // An index gets no more entries after a timestamp far in the future.
@@ -110,13 +184,12 @@ std::optional<std::uint64_t> TimeMarks::startIn(std::size_t segment, std::int64_
     const std::optional<std::vector<Mark>>& marks = known_[segment].marks;
     if (!marks) {
         const Segment& files = partition_.segments[segment];
-        const std::optional<TimeEntry> entry = lastIndexEntry<TimeEntry>(
-            partition_, files, files.timeIndex, [time](const TimeEntry& each) { return each.timestamp.value < time; });
+        const std::optional<TimeEntry> entry = timeEntriesAround(time, partition_, files).last;
         if (!entry) {
             return std::nullopt;
         }
-        if (const std::optional<std::uint64_t> pos = confirmedPositionOf(*entry, partition_, files)) {
-            return pos;
+        if (const auto batch = confirmedBatchOf(*entry, partition_, files, logContentOf(partition_, files).bytes())) {
+            return static_cast<std::uint64_t>(batch->pos.value);
         }
         readMarks(segment, context);
     }
@@ -130,8 +203,8 @@ std::optional<std::uint64_t> TimeMarks::startIn(std::size_t segment, std::int64_
 /// An unreadable segment gets no marks. After a stop, the segment stays unknown.
 void TimeMarks::readMarks(std::size_t segment, const RunContext& context)
 {
-    const Result<FileContent> opened = openFile(partition_, partition_.segments[segment].log.name);
-    const FileContent log = opened ? opened.value() : FileContent();
+    const Segment& files = partition_.segments[segment];
+    const FileContent log = logContentOf(partition_, files);
     std::vector<Mark> marks;
     std::int64_t latest = -1;
     BatchDecoder decoder;
@@ -143,7 +216,7 @@ void TimeMarks::readMarks(std::size_t segment, const RunContext& context)
     const auto takeBatch = [&](const BatchHeader& header) {
         if (isIgnored_(header.maxTimestamp.value, context)) {
             decoder.decode(log.bytes(), header, takeRecord);
-        } else {
+        } else if (lateMarkers_ == LateMarkers::Count || !isLateMarker(partition_, files, log.bytes(), header)) {
             latest = std::max(latest, header.maxTimestamp.value);
         }
         const auto pos = static_cast<std::uint64_t>(header.pos.value);

@@ -5,11 +5,18 @@
 
 namespace core {
 
+/// Whether this is a transaction marker that is far later than the records that follow it. Markers have the broker's
+/// time, whereas a stream processor or a backfill keeps the time of the original event.
+bool isLateMarker(const PartitionDir& partition, const Segment& segment, Bytes log, const BatchHeader& batch);
+
 /// It remembers what it has read. Not thread-safe.
 class TimeMarks {
 public:
+    enum class LateMarkers : std::uint8_t { Count, Ignore };
+
     /// Timestamps for which `isIgnored` holds count as absent. `partition` must outlive it.
-    TimeMarks(const PartitionDir& partition, std::function<bool(std::int64_t, const RunContext&)> isIgnored);
+    TimeMarks(const PartitionDir& partition, LateMarkers lateMarkers,
+              std::function<bool(std::int64_t, const RunContext&)> isIgnored);
 
     /// A place shortly before the first intact record with a timestamp of at least `time`. Its `partition` is 0.
     ListPlace before(std::int64_t time, const RunContext& context);
@@ -25,12 +32,14 @@ private:
         std::optional<std::vector<Mark>> marks; // set if the log was read in place of its indexes
     };
 
+    bool reaches(std::size_t segment, std::int64_t time, const RunContext& context);
     std::int64_t latestTimeOf(std::size_t segment, const RunContext& context);
     /// The position of a batch up to which the segment is earlier than `time`. Nothing if none is known.
     std::optional<std::uint64_t> startIn(std::size_t segment, std::int64_t time, const RunContext& context);
     void readMarks(std::size_t segment, const RunContext& context);
 
     const PartitionDir& partition_;
+    LateMarkers lateMarkers_;
     std::function<bool(std::int64_t, const RunContext&)> isIgnored_;
     std::vector<KnownSegment> known_;
 };

@@ -23,6 +23,8 @@ namespace {
 // A lane first reads little, for a quick first screen, and then twice as much each time.
 constexpr std::uint64_t kFirstLaneBytes = std::uint64_t{4} << 10;
 constexpr std::uint64_t kLargestLaneBytes = std::uint64_t{256} << 10;
+// With more text the lanes leave the cache before it is taken, and with less the files are opened too often.
+constexpr std::size_t kEnoughLaneText = std::size_t{128} << 10;
 // A fill ends within a batch only if it must, because the next one has to decompress that batch again.
 constexpr std::size_t kAllLanesBytes = std::size_t{96} << 20;
 constexpr std::size_t kLeastLaneText = std::size_t{16} << 10;
@@ -124,7 +126,7 @@ public:
         });
 
         // Text can be many times the size of the log, above all of a compressed one.
-        const bool hasRoom = text_.size() < std::min<std::uint64_t>(kLargestLaneBytes, mostText_ / 4);
+        const bool hasRoom = text_.size() < std::min(kEnoughLaneText, mostText_ / 4);
         if (hasRoom && (bytesToRead_ < kLargestLaneBytes || rows_.empty())) {
             bytesToRead_ = std::min(2 * bytesToRead_, 16 * kLargestLaneBytes);
         } else if (bytesToRead_ > kLargestLaneBytes) {

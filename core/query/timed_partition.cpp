@@ -1,6 +1,6 @@
 // The time of a row is the latest timestamp among the partition's rows up to it. Forwards, that is a running maximum.
 // Backwards it depends on rows that were not read, but only those can matter that are later than the first row that
-// was, and TimeMarks tells where they begin.
+// was, and TimeMarks tells where they begin. Stray timestamps and those of late markers do not count.
 //
 // With a rare filter, every page of a table would search the same stretch for the partition's next row. So the last
 // stretch without rows is remembered.
@@ -29,11 +29,13 @@ TimedPartition::TimedPartition(const RecordList& list, const ListQuery& query, s
     , future_(context.clock().value + kClockErrorMs)
 {
     if (files != nullptr) {
-        marks_.emplace(*files, [this](std::int64_t time, const RunContext& run) { return isStray(time, run); });
+        marks_.emplace(*files, TimeMarks::LateMarkers::Ignore,
+                       [this](std::int64_t time, const RunContext& run) { return isStray(time, run); });
     }
-    // A stray timestamp matches the filter too, so here none is ignored.
+    // Stray timestamps and late markers match the filter too, so here none is ignored.
     if (files != nullptr && since) {
-        start_ = TimeMarks(*files, [](std::int64_t, const RunContext&) { return false; }).before(since->value, context);
+        const auto isIgnored = [](std::int64_t, const RunContext&) { return false; };
+        start_ = TimeMarks(*files, TimeMarks::LateMarkers::Count, isIgnored).before(since->value, context);
     }
     start_.partition = number;
 }
@@ -63,6 +65,9 @@ bool TimedPartition::isStray(std::int64_t time, const RunContext& context)
 inline std::int64_t TimedPartition::timeOf(const ListEntry& entry, const RunContext& context)
 {
     if (!entry.batch.crcValid || (entry.record == nullptr && entry.kind != ListEntry::Kind::Batch)) {
+        return -1;
+    }
+    if (entry.batch.header.isControl() && isLateMarker(*files_, *entry.segment, entry.log, entry.batch.header)) {
         return -1;
     }
     const std::int64_t time =

@@ -289,24 +289,11 @@ private:
         const core::OffsetRange asked = askedOffsetsOf(session_.arguments());
         from_ = asked.from;
         if (since_) {
-            const core::Result<core::LookupResult> found =
-                core::findTimestamp(target.partition, *since_, session_.context());
-            if (!found) {
-                session_.fail(found.error());
-            }
-            if (!found) {
+            const std::optional<core::Offset> start = timestampStartOf(session_, target.partition, *since_);
+            if (!start) {
                 return false;
             }
-
-            const std::optional<core::RecordPlace>& intact = found.value().truth;
-            const auto isLateEnough = [&](const core::Record& record) {
-                return record.timestamp >= *since_ && (!intact || record.offset < intact->offset);
-            };
-            const auto unverified = unverifiedRecordMissedBy(session_, target.partition, found.value(), isLateEnough);
-            if (!intact && !unverified) {
-                return false;
-            }
-            from_ = std::max(from_, std::optional(unverified ? unverified->value : intact->offset.value));
+            from_ = std::max(from_, core::valueOf(start));
         }
         range_ = {from_, asked.to};
         return true;

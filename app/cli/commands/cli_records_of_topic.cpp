@@ -1,7 +1,7 @@
 // The steps:
 //  1. Choose one directory of each partition, and make a core::RecordList of them, as the window does.
-//  2. Turn the options that select records into one filter. With --latest-per-key, --until and --to instead say which
-//     records exist, and the filter chooses among the latest ones.
+//  2. Turn the options that select records into an offset at which each partition starts, and one filter. With
+//     --latest-per-key, --until and --to instead say which records exist, and the filter chooses among the latest ones.
 //  3. Read the list, in its own order or through a core::TimeOrder. A PartitionRenderer turns each entry into text, and
 //     TopicTable::take() prints that.
 //
@@ -101,9 +101,6 @@ core::BatchFilter filterOfNumbers(const Arguments& arguments)
 {
     const core::OffsetRange offsets = askedOffsetsOf(arguments);
     std::string conditions;
-    if (offsets.from > 0) {
-        conditions += fmt::format("offset >= {} ", *offsets.from);
-    }
     if (offsets.to) {
         conditions += *offsets.to < 0 ? "offset < 0 " : fmt::format("offset <= {} ", *offsets.to);
     }
@@ -203,7 +200,8 @@ private:
     /// As in the plain listing, corrupt data has a row unless records are searched for.
     void renderCorruption(const core::ListEntry& entry, std::string& out)
     {
-        if (entry.damage != nullptr && !askedOffsetsOf(look_.arguments).meets(*entry.damage)) {
+        const core::OffsetRange offsets{core::valueOf(entry.partition->start), askedOffsetsOf(look_.arguments).to};
+        if (entry.damage != nullptr && !offsets.meets(*entry.damage)) {
             return;
         }
         const core::BatchFilter search = look_.listing.search.narrowedBy(look_.listing.times.filter());
@@ -266,24 +264,18 @@ public:
 private:
     void openList(LazyCase& subject)
     {
-        // The latest record and the last stable offset depend on segments that are not listed.
-        const bool needsAllSegments = arguments_.latestPerKey || arguments_.readCommitted;
-        const core::OffsetRange offsets = needsAllSegments ? core::OffsetRange() : askedOffsetsOf(arguments_);
         const std::size_t transactions =
             std::max(core::TxnOutcomes::kMostRemembered / targets_.size(), kLeastTransactions);
         const bool needsTopicNames = session_.document().isText() || !look_.listing.search.empty();
 
         std::vector<std::string> names;
         for (const Target& target : targets_) {
-            std::vector<core::Segment> segments = target.segments;
-            std::erase_if(segments, [&](const core::Segment& each) { return !offsets.meets(each); });
             core::InternalDecoder decoder = rowDecoderOf(session_, subject, target, needsTopicNames);
             if (core::Text note = unsearchableFieldsNote(session_, target.partition, look_.listing.search, decoder);
                 !note.empty()) {
                 listed_.notes.push_back(std::move(note));
             }
-            partitions_.push_back(std::make_shared<const core::ListedPartition>(target.partition, std::move(segments),
-                                                                                std::move(decoder), transactions));
+            partitions_.push_back(openPartition(target, std::move(decoder), transactions));
             names.push_back(core::escapeName(target.partition.dir));
         }
 
@@ -297,6 +289,29 @@ private:
         }
         list_ = std::make_shared<const core::RecordList>(
             std::move(names), [this](std::size_t number, const core::RunContext&) { return partitions_[number]; });
+    }
+
+    core::RecordList::Shared openPartition(const Target& target, core::InternalDecoder decoder,
+                                           std::size_t transactions)
+    {
+        const core::OffsetRange asked = askedOffsetsOf(arguments_);
+        std::optional<core::Offset> start = asked.from ? std::optional(core::Offset{*asked.from}) : std::nullopt;
+        std::vector<core::Segment> segments = target.segments;
+
+        // The latest record and the last stable offset depend on segments that are not listed.
+        if (!arguments_.latestPerKey && !arguments_.readCommitted) {
+            std::erase_if(segments, [&](const core::Segment& each) { return !asked.meets(each); });
+        }
+
+        if (look_.listing.start && !arguments_.latestPerKey) {
+            if (const auto found = timestampStartOf(session_, target.partition, *look_.listing.start)) {
+                start = std::max(start, found);
+            } else {
+                segments.clear();
+            }
+        }
+        return std::make_shared<const core::ListedPartition>(target.partition, std::move(segments), std::move(decoder),
+                                                             transactions, start);
     }
 
     void beginTable()
@@ -371,12 +386,8 @@ private:
 
         const core::RunContext context = session_.context();
         const core::TimeOrder order(list_, query_, look_.listing.times.since);
-        core::Result<core::TimePlace> from = core::TimePlace();
-        if (arguments_.last) {
-            from = order.startOfLast(*arguments_.last, context);
-        } else if (look_.listing.start) {
-            from = core::TimePlace::at(look_.listing.start->value);
-        }
+        const core::Result<core::TimePlace> from =
+            arguments_.last ? order.startOfLast(*arguments_.last, context) : core::TimePlace();
 
         const auto render = [this](const core::ListEntry& entry, std::string& out) {
             renderers_[entry.place.partition].render(entry, out);
@@ -395,7 +406,9 @@ private:
         for (std::size_t number = 0; number < targets_.size() && goesOn() && findLatest(number, 0); ++number) {
             core::LatestOfPartition& latest = latest_->partitions[number];
             text_ += std::exchange(heading_, {});
-            if (arguments_.count && query_.filter.empty() && !arguments_.last && !arguments_.limit) {
+            const bool takesAll =
+                query_.filter.empty() && !partitions_[number]->start && !arguments_.last && !arguments_.limit;
+            if (arguments_.count && takesAll) {
                 listed_.records += latest.keys;
             } else {
                 listPartition(number);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "app/cli/commands/cli_search.h"
 #include "app/cli/frame/cli_settings.h"
 #include "core/base/pieces.h"
 #include "core/base/shell_word.h"
@@ -169,6 +170,25 @@ core::OffsetRange askedOffsetsOf(const Arguments& arguments)
 {
     return {std::max(arguments.from, arguments.offset),
             arguments.offset ? std::min(*arguments.offset, arguments.to.value_or(INT64_MAX)) : arguments.to};
+}
+
+std::optional<core::Offset> timestampStartOf(Session& session, const core::PartitionDir& partition,
+                                             core::TimestampMs time)
+{
+    const core::Result<core::LookupResult> found = core::findTimestamp(partition, time, session.context());
+    if (!found) {
+        session.fail(found.error());
+        return std::nullopt;
+    }
+
+    const std::optional<core::RecordPlace>& intact = found.value().truth;
+    const auto isLateEnough = [&](const core::Record& record) {
+        return record.timestamp >= time && (!intact || record.offset < intact->offset);
+    };
+    if (const auto unverified = unverifiedRecordMissedBy(session, partition, found.value(), isLateEnough)) {
+        return unverified;
+    }
+    return intact ? std::optional(intact->offset) : std::nullopt;
 }
 
 } // namespace app

@@ -1,5 +1,5 @@
 #pragma once
-// The options of `records` that select by partition and by time.
+// The options of `records` that select by partition, by time and by offset.
 
 #include <set>
 
@@ -38,5 +38,9 @@ TimeBounds timeBoundsOf(Session& session);
 
 /// What --from, --to and --offset leave.
 core::OffsetRange askedOffsetsOf(const Arguments& arguments);
+
+/// Where --timestamp begins in a partition. Nothing if no record is that late, or after a failure, which has been told.
+std::optional<core::Offset> timestampStartOf(Session& session, const core::PartitionDir& partition,
+                                             core::TimestampMs time);
 
 } // namespace app

@@ -65,6 +65,12 @@ Rows mergedByTime(const Rows& listing)
     return merged;
 }
 
+Rows withoutMarkers(Rows rows)
+{
+    std::erase_if(rows, [](const Json& row) { return !row.at("control").is_null(); });
+    return rows;
+}
+
 /// One batch for each record, with the timestamps 1000000000000, 1000000000001 and so on.
 test::PartitionBuilder logOf(std::vector<test::BuiltRecord> records, std::int32_t partition = 0)
 {
@@ -113,7 +119,7 @@ private Q_SLOTS:
         for (const char* const options :
              {"", " --read-committed", " --since 1741001379327", " --until 1741001379327", " --to 350", " --producer 1",
               " --key user-7", " --filter aborted", " --bytes 7478", " --topic profiles", " --latest-per-key",
-              " --latest-per-key --filter tombstone"}) {
+              " --latest-per-key --filter tombstone", " --timestamp 1741001379327", " --from 350"}) {
             QTest::addRow("records%s", options) << consumedLogDir() + options;
         }
     }
@@ -121,14 +127,23 @@ private Q_SLOTS:
     void timeOrderOnlyMergesThePlainListing()
     {
         QFETCH(std::string, options);
-        const Rows expected = mergedByTime(topicRowsOf(options));
-        QVERIFY(expected.size() > 5);
+        const Rows plain = topicRowsOf(options);
+        QVERIFY(plain.size() > 5);
         options += " --order time";
-        QVERIFY(topicRowsOf(options) == expected);
-        QVERIFY(topicRowsOf(options + " --limit 5") == Rows(expected.begin(), expected.begin() + 5));
-        QVERIFY(topicRowsOf(options + " --last 5") == Rows(expected.end() - 5, expected.end()));
-        QCOMPARE(runRecordsOf(options + " --count").out, std::to_string(expected.size()) + '\n');
-        QCOMPARE(std::ranges::count(runRecordsOf(options + " --csv").out, '\r'), std::ssize(expected) + 1);
+        const Rows merged = topicRowsOf(options);
+
+        // The producers of this log set old timestamps, so its markers have no say in the order.
+        QVERIFY(withoutMarkers(merged) == mergedByTime(withoutMarkers(plain)));
+        Rows byPartition = merged;
+        std::ranges::stable_sort(byPartition, {}, [](const Json& row) { return row.at("dir"); });
+        QVERIFY(byPartition == plain);
+
+        QVERIFY(topicRowsOf(options + " --limit 5") == Rows(merged.begin(), merged.begin() + 5));
+        if (options.find("--timestamp") == std::string::npos && options.find("--from") == std::string::npos) {
+            QVERIFY(topicRowsOf(options + " --last 5") == Rows(merged.end() - 5, merged.end()));
+        }
+        QCOMPARE(runRecordsOf(options + " --count").out, std::to_string(plain.size()) + '\n');
+        QCOMPARE(std::ranges::count(runRecordsOf(options + " --csv").out, '\r'), std::ssize(plain) + 1);
     }
 
     void corruptDataIsListedAsInThePlainListing()
@@ -148,6 +163,34 @@ private Q_SLOTS:
                 std::string::npos);
     }
 
+    void timeOrderStartsWhereThePlainListingDoes()
+    {
+        // Offset 0 is below the log start offset, 1 is corrupt, and 4 is older than 3.
+        test::PartitionBuilder builder("t");
+        test::SegmentBuilder& segment = builder.logStart(1).segment();
+        for (const auto& [key, ms] : {std::pair{"a", 9}, {"a", 1}, {"a", 2}, {"b", 6}, {"a", 4}, {"a", 7}}) {
+            segment.batch({.records = {{key, "v", 1'000'000'000'000 + ms}}});
+        }
+        test::FileMap files = builder.files();
+        test::flipBit(files.at(builder.path(0, ".log")), segment.batches()[1].end() - 2);
+        const QTemporaryDir home;
+        test::writeFiles(home.path().toStdString(), files);
+
+        const auto offsetsOf = [&](const std::string& options) {
+            std::string offsets;
+            for (const Json& row : topicRowsOf(home.path().toStdString() + options)) {
+                offsets += row.at("offset").dump();
+            }
+            return offsets;
+        };
+        for (const std::string order : {"", " --order time"}) {
+            QCOMPARE(offsetsOf(order + " --timestamp 1000000000005"), "345");
+            QCOMPARE(offsetsOf(order + " --timestamp 1000000000005 --key a"), "45");
+            QCOMPARE(offsetsOf(order + " --timestamp 1000000000008"), "");
+            QCOMPARE(offsetsOf(order + " --read-committed --from 2"), "2345");
+        }
+    }
+
     void aFilterBringsNoOlderRecordBack()
     {
         const QTemporaryDir home;
@@ -160,6 +203,7 @@ private Q_SLOTS:
         QCOMPARE(stateOf(dir + " --offset 0"), "");
         QCOMPARE(stateOf(dir + " --since 1000000000003"), "a=new b=deleted ");
         QCOMPARE(stateOf(dir + " --last 1"), "b=deleted ");
+        QCOMPARE(runRecordsOf(dir + " --latest-per-key --from 4 --count").out, "2\n");
         QCOMPARE(stateOf(dir + " --until 1000000000004"), "b=old =old a=new ");
         QCOMPARE(stateOf(dir + " --to 1"), "a=old b=old ");
 

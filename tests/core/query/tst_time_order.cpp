@@ -221,6 +221,44 @@ private Q_SLOTS:
         QCOMPARE(partitionsInOrder({{10, kYear2100, kYear2100 + 2}, {20, kYear2100 + 1, INT64_MAX}}), "010101");
     }
 
+    void aLateMarkerHoldsNothingBack()
+    {
+        // Transactions of one record, a second apart. Their markers are of a day later, or of a moment later.
+        for (const std::int64_t lead : {core::kMsPerDay, std::int64_t{700}}) {
+            const QTemporaryDir home;
+            for (std::int32_t partition = 0; partition < 2; ++partition) {
+                test::PartitionBuilder builder("t", partition);
+                std::int64_t time = kFirstTime + 500 * std::int64_t{partition};
+                for (int segment = 0; segment < 4; ++segment) {
+                    test::SegmentBuilder& log = builder.segment().producer(7, 0, /*transactional=*/true);
+                    for (int transaction = 0; transaction < 10; ++transaction, time += 1000) {
+                        log.timestamps(time, 0).records(1, 5000).timestamps(time + lead, 0).marker(1, 7, 0);
+                    }
+                }
+                test::writeFiles(home.path().toStdString(), builder.rootFiles(false).files());
+            }
+            const core::TimeOrder order(topicIn(core::openPath(home.path().toStdString()).value().directory, 2), {});
+            const Places rows = order.after({}, SIZE_MAX, contextIn2025()).value();
+
+            std::string partitions;
+            for (const core::TimePlace& row : std::span(rows).first(8)) {
+                partitions += std::to_string(row.place.partition);
+            }
+            QCOMPARE(partitions, lead == core::kMsPerDay ? "00110011" : "01001100");
+            QVERIFY(order.before(core::TimePlace::end(), SIZE_MAX, contextIn2025()).value() == rows);
+
+            // The time indexes have only the late markers, yet a later jump does not read from the start again.
+            core::ReadCounter counter;
+            const auto time = core::TimePlace::at(kFirstTime + 35'000);
+            const auto at = std::ranges::lower_bound(rows, time);
+            QCOMPARE(at->time, time.time);
+            QVERIFY(order.after(time, 4, contextIn2025()).value() == Places(at, at + 4));
+            for (const auto& [path, bytes] : counter.take()) {
+                QVERIFY(bytes == 0 || !path.ends_with(test::segmentName(0, ".log")));
+            }
+        }
+    }
+
     void aJumpReadsOnlyTheSegmentsAroundItsTime()
     {
         const QTemporaryDir home;
