@@ -32440,10 +32440,6 @@
         <translation>%1 是磁盘间迁移留下的目录，其中可能有这些记录。请将其重命名为 %2，然后重新检查。</translation>
     </message>
     <message>
-        <source>Raise the leader epochs above the old ones. Each run holds one election, so run this {elections} times.</source>
-        <translation>将 Leader Epoch 提升到高于旧值。每运行一次进行一次选举，因此请运行 {elections} 次。</translation>
-    </message>
-    <message>
         <source>Do not start {broker} yet. If it is elected while it is empty, it serves empty logs, and any other replicas erase theirs.</source>
         <translation>暂时不要启动 {broker}。如果它在日志为空时当选，它会提供空日志，其他副本（如有）也会清空各自的日志。</translation>
     </message>
@@ -32638,10 +32634,6 @@
         <translation>如果尚未这样做，请用 seglens-replay 重新生产导出的消息，它会略过已中止的消息和事务标记。它们会得到新的偏移量，因此会覆盖相同键的较新值。</translation>
     </message>
     <message>
-        <source>%1 has records of %2. To put it back, rename it to %2.</source>
-        <translation>%1 中有 %2 的消息。要放回该目录，请将其重命名为 %2。</translation>
-    </message>
-    <message>
         <source>Check what the startup reads, and any partition under suspicion. The full check can wait until the brokers run.</source>
         <translation>检查启动时要读取的内容，以及有嫌疑的分区。完整检查可以等 broker 运行后再做。</translation>
     </message>
@@ -32764,6 +32756,22 @@
     <message>
         <source>Show keys, values and headers as text, hex, base64, or decoded by their schema or format (default: sizes and a hash)</source>
         <translation>以 text、hex、base64 形式显示键、值和消息头，或按其 Schema 或格式解码（decoded）（默认：只显示大小和哈希）</translation>
+    </message>
+    <message>
+        <source>Raise the leader epochs above the old ones. Kafka can only raise them by one, so run this {elections} times, by hand or from a script. The next check says how many runs remain.</source>
+        <translation>将 Leader Epoch 提升到高于旧值。Kafka 每次只能将其加一，因此请手动或用脚本运行此命令 {elections} 次。下一次检查会说明还需运行多少次。</translation>
+    </message>
+    <message>
+        <source>Offsets by the server log</source>
+        <translation>服务器日志显示的偏移量数</translation>
+    </message>
+    <message>
+        <source>If there is one, pass it as COPY, even for only some of them, and check again.</source>
+        <translation>如果找到，即使只包含其中部分分区，也请将其作为 COPY 传入，然后重新检查。</translation>
+    </message>
+    <message>
+        <source>%1 has records of %2. To put it back, rename it to %3.</source>
+        <translation>%1 中有 %2 的消息。要放回该目录，请将其重命名为 %3。</translation>
     </message>
 </context>
 <context>
@@ -36325,15 +36333,6 @@
         <translation>无法列出最新消息：%1。</translation>
     </message>
     <message>
-        <source>%1: %2</source>
-        <extracomment>a partition, and a sentence about it</extracomment>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>Further notes: %1.</source>
-        <translation>另有 %1 条说明。</translation>
-    </message>
-    <message>
         <source>Records without a key are left out (%1).</source>
         <translation>没有键的消息未列出（%1 条）。</translation>
     </message>
@@ -36856,6 +36855,10 @@
     <message>
         <source>The list has no record at that time or later.</source>
         <translation>列表中没有该时间及之后的消息。</translation>
+    </message>
+    <message>
+        <source>All partitions, merged by time. Click a lane, or type a time into the Go field, to go there.</source>
+        <translation>所有分区已按时间合并。单击轨道，或在跳转框中输入时间，即可跳转。</translation>
     </message>
 </context>
 <context>
@@ -41064,6 +41067,16 @@ Uses Qt %1.</source>
         <source>d MMM HH:mm:ss</source>
         <extracomment>the time of the cursor in QDateTime::toString() form, as in &quot;2 Jan 20:22:47&quot;</extracomment>
         <translation>M月d日 HH:mm:ss</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln record(s)</source>
+        <translation>
+            <numerusform>%Ln 条消息</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 offsets</source>
+        <translation>%1 个偏移量</translation>
     </message>
 </context>
 <context>
