@@ -37,6 +37,7 @@ struct HashedPiece {
     std::vector<KeyedRecord> records;
     std::int64_t keyless = 0;
     std::int64_t untimed = 0;
+    std::int64_t belowStart = 0;
     std::optional<HiddenRecords> hidden;
     bool hasHugeBatch = false;
 };
@@ -139,10 +140,18 @@ private:
             if (header.lastOffset >= consumer_.start()) {
                 hidden_ = hiddenAt(header.pos, header.baseOffset);
             }
-        } else if (consumer_.delivers(batch, outcome)) {
+        } else if (consumer_.delivers(batch, outcome) || isCommittedBelowStart(batch, outcome)) {
             picked_.push_back(&header);
         }
         return !consumer_.ended();
+    }
+
+    /// The records of such a batch are only counted.
+    bool isCommittedBelowStart(const WalkedBatch& batch, TxnOutcome outcome) const
+    {
+        const bool isCommitted = outcome == TxnOutcome::None || outcome == TxnOutcome::Committed;
+        return batch.header.lastOffset < consumer_.start() && batch.crcValid() && isCommitted &&
+               !batch.header.isControl();
     }
 
     bool takeDamage(const Segment& segment, const DamagedRange& range)
@@ -209,7 +218,8 @@ private:
             std::uint64_t index = 0;
             const DecodeOutcome outcome = decoder.decodeInline(
                 log, *header, [&](const Record& record) __attribute__((always_inline)) {
-                    const bool counts = record.offset >= from && record.offset <= upTo && record.timestamp <= until;
+                    const bool exists = record.offset <= upTo && record.timestamp <= until;
+                    const bool counts = exists && record.offset >= from;
                     // The copy lets the compiler keep all other records in registers.
                     if (counts && isWrapped && failsInnerCrc(*header, decoder.stream(), Record(record))) {
                         piece.hidden = hiddenAt(header->pos, record.offset, index);
@@ -218,6 +228,8 @@ private:
                         piece.untimed += record.timestamp.value < 0 ? 1 : 0;
                     } else if (counts) {
                         ++piece.keyless;
+                    } else if (exists) {
+                        ++piece.belowStart;
                     }
                     return ++index < kMostRecordsInBatch;
                 });
@@ -226,7 +238,7 @@ private:
             if (piece.hasHugeBatch || context_.stopRequested()) {
                 break;
             }
-            if (outcome.state != DecodeOutcome::State::Whole) {
+            if (outcome.state != DecodeOutcome::State::Whole && header->lastOffset >= from) {
                 piece.hidden = hiddenAt(header->pos, header->lastOffset, index);
             }
         }
@@ -237,6 +249,7 @@ private:
     {
         found_.keyless += piece.keyless;
         untimed_ += piece.untimed;
+        belowStart_ += piece.belowStart;
         hidden_ = std::max(hidden_, piece.hidden);
         if (piece.hasHugeBatch) {
             refuseSize();
@@ -280,6 +293,36 @@ private:
         if (options_.stopsAtCorruption) {
             std::ranges::copy(consumer_.differences(context_.withoutProgress()), std::back_inserter(notes));
         }
+        addNotesOnRemovedRecords();
+    }
+
+    /// The present state is right without them, but they were a part of a past one.
+    void addNotesOnRemovedRecords()
+    {
+        std::vector<Text>& notes = found_.notes;
+        const bool isPastState = options_.until || options_.upTo;
+        const TextArgs start = {arg::offset(consumer_.start().value)};
+        if (belowStart_ > 0) {
+            notes.push_back({{CORE_TEXT_N("core", "%n records below the log start offset are left out. In the list of "
+                                                  "all records, the filter “offset < %1” finds them."),
+                              "%n record below the log start offset is left out. In the list of all records, the "
+                              "filter “offset < %1” finds it."},
+                             start,
+                             belowStart_});
+        } else if (isPastState && consumer_.start() > Offset{0}) {
+            notes.push_back(sentence(
+                CORE_TEXT("core",
+                          "The records below the log start offset %1 have been deleted, so keys may be missing."),
+                start));
+        }
+
+        // Without the cleaner checkpoint, gaps show compaction, unless they come from corrupt data.
+        const std::optional<Offset>& cleanedTo = partition_.dir.cleanerPoint;
+        const bool isCompacted = cleanedTo ? *cleanedTo > consumer_.start() : hasSeenCompaction_ && !hidden_;
+        if (isPastState && isCompacted) {
+            notes.push_back(sentence(CORE_TEXT("core", "Log compaction may have removed values of that time, so a key "
+                                                       "can be missing or show an older value.")));
+        }
     }
 
     const ListedPartition& partition_;
@@ -295,6 +338,7 @@ private:
     std::optional<Offset> nextOffset_;       // after the last batch
     bool hasSeenCompaction_ = false;
     std::int64_t untimed_ = 0;
+    std::int64_t belowStart_ = 0; // committed records that are still on disk
     std::optional<Error> refusal_;
 };
 

@@ -74,8 +74,11 @@ public:
         while (!copyOrTellWhyNot()) {
             sys::pause(kPauseMs);
         }
-        say_(sentence(CORE_TEXT("core", "The broker has ended, and the copies in %1 are complete. Before it starts "
-                                        "again, repeat this command with --put-back."),
+        say_(sentence(segments_.incomplete().empty()
+                          ? CORE_TEXT("core", "The broker has ended, and the copies in %1 are complete. Before it "
+                                              "starts again, repeat this command with --put-back.")
+                          : CORE_TEXT("core", "The broker has ended, and the copies in %1 have all that the disk could "
+                                              "read. Before it starts again, repeat this command with --put-back."),
                       {arg::path(folder_.path())}));
     }
 

@@ -130,11 +130,15 @@ Decoding readInnerText(ValueWriter& writer, std::string_view text)
 
 Decoding readWideText(ValueWriter& writer, Bytes bytes, const WideText& text)
 {
+    // Programs in C and on Windows often send the NUL that ends their strings.
+    const bool endsWithNul = text.size() > 1 && text.units.size() % 2 == 0 && text.at(text.size() - 1) == 0;
+    const std::size_t textBytes = text.units.size() - (endsWithNul ? 2 : 0);
+
     Decoding result;
     std::string utf8;
     if (bytes.size() > kMostDecodedBytes) {
         result = overLimitIn(std::nullopt);
-    } else if (const std::size_t read = 2 * appendWideText(utf8, text); read == text.units.size()) {
+    } else if (const std::size_t read = 2 * appendWideText(utf8, text); read == textBytes) {
         result = readInnerText(writer, utf8);
     } else if (text.beginsWithAscii(2)) {
         result = {.state = Decoding::State::Unknown,

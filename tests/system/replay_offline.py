@@ -118,6 +118,13 @@ class Choice(WithFiles):
             options = [f"--include-{kind}" for kind in kinds.split()]
             self.assertTrue(self.replay(text, *options).startswith(f"{count} record"), kinds)
 
+    def test_deleted_records_are_left_out(self) -> None:
+        partition = shutil.copytree(DEMO / "prices-0", self.work / "prices-0")
+        (self.work / "log-start-offset-checkpoint").write_text("0\n1\nprices 0 13\n")
+        text = export(partition, "--to", "19")
+        self.assertRegex(self.replay(text), r"(?s)\A7 records.*Left out: 13 deleted.*add --include-below-log-start")
+        self.assertTrue(self.replay(text, "--include-below-log-start").startswith("20 records"))
+
     def test_records_of_a_zeroed_page_are_unverified(self) -> None:
         partition = Path(shutil.copytree(DEMO / "orders-0", self.work / "orders-0"))
         with (partition / "00000000000000000000.log").open("r+b") as log:

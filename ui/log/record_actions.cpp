@@ -19,7 +19,7 @@
 #include "core/base/escape.h"
 #include "core/query/find_query.h"
 #include "core/query/time_order.h"
-#include "core/report/tables/record_export.h"
+#include "core/report/tables/listed_export.h"
 #include "core/report/ticket/report_file.h"
 #include "core/segment/record_scan.h"
 #include "ui/document/document.h"
@@ -61,9 +61,8 @@ auto exportedAs(core::ExportFormat format, const Document& document)
 {
     return [format, named = document.isLogDir(), columns = storedFieldColumns(topicInView(document))](
                const core::SearchHit& hit, const core::ListedPartition& partition) {
-        return QString::fromStdString(
-            core::exportHeading(format, named, columns) +
-            core::exportRecord(format, hit, partition.decoder, named ? partition.path : "", columns));
+        return QString::fromStdString(core::exportHeading(format, named, columns) +
+                                      core::exportListedRecord(format, hit, partition, named, columns));
     };
 }
 
@@ -300,7 +299,7 @@ core::Result<Exported> writeRecords(const Glance& glance, const std::shared_ptr<
     }
 
     const auto line = [&](const core::SearchHit& hit, const core::ListedPartition& partition) {
-        return core::exportRecord(format, hit, partition.decoder, named ? partition.path : "", columns);
+        return core::exportListedRecord(format, hit, partition, named, columns);
     };
     core::Result<Exported> done = scope.isMerged || scope.latest != nullptr
                                       ? writeMerged(list, scope, {line, write}, context)

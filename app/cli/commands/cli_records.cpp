@@ -188,6 +188,7 @@ public:
         }
         const bool needsTopicNames = session_.document().isText() || wanted_;
         decoder_ = rowDecoderOf(session_, case_, target, needsTopicNames);
+        look_.logStart = target.partition.logStartCheckpoint;
         if (printsTable()) {
             beginTable(target);
         } else if (session_.arguments().csv && !hasRows_) {
@@ -197,7 +198,11 @@ public:
             return goOn();
         }
         if (wanted_) {
+            const std::int64_t earlierMatches = matches_;
             listMatches(target);
+            if (raw_) {
+                raw_->lookForHiddenRecords(target, /*hasRecord=*/matches_ > earlierMatches);
+            }
             warnOfOffsets();
             return goOn();
         }

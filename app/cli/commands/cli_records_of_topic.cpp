@@ -187,8 +187,10 @@ private:
     void enterBatch(const core::ListEntry& entry)
     {
         if (!writer_ || entry.place.segment != batch_.segment) {
+            core::RecordLook records = look_.records;
+            records.logStart = target_.partition.logStartCheckpoint;
             writer_.emplace(core::Bytes(), originOf(entry), look_.format, core::OffsetRange(), entry.partition->decoder,
-                            look_.records);
+                            records);
         }
         // The search for the latest records has seen all batches, and has its own warnings.
         if (entry.batch.crcValid && !look_.arguments.latestPerKey) {
@@ -453,6 +455,7 @@ private:
         }
         if (RawValue* const raw = look_.listing.raw) {
             raw->take(row.text.substr(1));
+            partitionOfRaw_ = row.partition;
             left_ = raw->hasSeveral() ? 0 : left_ - 1;
             return left_ > 0;
         }
@@ -500,6 +503,9 @@ private:
         std::vector<core::Text>& notes = listed_.notes;
         for (std::size_t number = 0; number < targets_.size(); ++number) {
             std::ranges::copy(renderers_[number].doubts.takeWarnings(), std::back_inserter(notes));
+            if (RawValue* const raw = look_.listing.raw) {
+                raw->lookForHiddenRecords(targets_[number], /*hasRecord=*/partitionOfRaw_ == number);
+            }
             if (corruptPartitions_.contains(number)) {
                 notes.push_back(unsearchedCorruptionNote(targets_[number].partition));
             }
@@ -529,6 +535,9 @@ private:
         }
         if (latest_ != nullptr && partitionsRead_ == targets_.size() && !session_.failed()) {
             notes.push_back(latest_->summary());
+            if (latest_->keys() > 0 && listed_.records == 0 && look_.listing.raw == nullptr) {
+                notes.push_back(core::sentence(CORE_TEXT("core", "No key's latest record matches.")));
+            }
         }
     }
 
@@ -553,6 +562,7 @@ private:
     std::size_t partitionsRead_ = 0;
     std::int64_t unsearched_ = 0;
     std::set<std::size_t> corruptPartitions_; // whose corrupt data got no row
+    std::optional<std::size_t> partitionOfRaw_;
     std::int64_t timeAbove_ = -1;
     std::int64_t olderRows_ = 0;
     std::int64_t mostOlderMs_ = 0;

@@ -2,6 +2,7 @@
 
 #include <cstring>
 
+#include "app/cli/commands/record_selection.h"
 #include "core/base/terminal_text.h"
 #include "core/query/pattern.h"
 
@@ -37,6 +38,16 @@ bool isSafeForTerminal(std::string_view value)
     return !core::isBinaryData(value) && !core::hasUnicodeControls(value);
 }
 
+/// Zeros at the end of a segment are preallocated, unless offsets are known to lie in their place.
+bool isUnwrittenTailOfHit(const core::PartitionDir& partition, const core::SearchHit& hit)
+{
+    const core::DamagedRange& range = *hit.damage;
+    const core::Segment* const segment = partition.segment(hit.place.segment);
+    const auto end = segment != nullptr && segment->nextBase ? segment->nextBase : partition.highWatermark;
+    return range.kind == core::DamageKind::ZeroTail && range.zeroBytes == range.bytes &&
+           end <= std::optional(range.expected.value_or(hit.place.segment));
+}
+
 } // namespace
 
 std::string RawValue::rowOf(const core::SearchHit& hit)
@@ -69,12 +80,51 @@ void RawValue::take(std::string_view row)
     hasSeveral_ = hasSeveral_ || !isSameRecord;
 }
 
+void RawValue::lookForHiddenRecords(const Target& target, bool hasRecord)
+{
+    const Arguments& arguments = session_.arguments();
+    if ((!arguments.last && !arguments.latestPerKey) || hasSeveral_ || !hiddenRecordsNote_.empty()) {
+        return;
+    }
+
+    core::OffsetRange later{.to = askedOffsetsOf(arguments).to};
+    if (hasRecord && !row_.empty()) {
+        later.from = std::min(headOfRawRow(row_).offset, INT64_MAX - 1) + 1;
+    }
+    if (later.to && later.from > later.to) {
+        return;
+    }
+    core::PartitionDir searched = target.partition;
+    searched.segments = target.segments;
+    std::erase_if(searched.segments, [&later](const core::Segment& each) { return !later.meets(each); });
+
+    const auto stopAtFirst = [&](const core::SearchHit& hit) {
+        const core::BatchHeader& batch = hit.place.batch;
+        const bool hidesRecords = hit.damage != nullptr
+                                      ? later.meets(*hit.damage) && !isUnwrittenTailOfHit(target.partition, hit)
+                                      : later.meets(batch.baseOffset.value, batch.lastOffset.value);
+        if (hidesRecords) {
+            hiddenRecordsNote_ = core::sentence(
+                CORE_TEXT("core", "Corrupt data in %1 may hide a later record. Run seglens check for details."),
+                {core::arg::path(target.partition.dir)});
+        }
+        return !hidesRecords;
+    };
+    // The search for the record has told of unreadable segments.
+    std::ignore = core::searchRecords(searched, core::parseBatchFilter("corrupt").filter,
+                                      session_.context().withoutProgress(), stopAtFirst);
+}
+
 void RawValue::write()
 {
     if (hasSeveral_) {
         session_.failUsage(CORE_TEXT("core", "--payload raw writes the value of one record, but several are selected. "
                                              "Choose one with --partition and --offset, --limit 1 or --last 1."));
         return;
+    }
+    if (!hiddenRecordsNote_.empty()) {
+        session_.note(hiddenRecordsNote_);
+        session_.setResult(kExitFindings);
     }
     if (row_.empty()) {
         session_.note(hasControlRecord_ ? CORE_TEXT("core", "Only a control record, such as a transaction marker, is "

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "app/cli/frame/cli_session.h"
+#include "app/cli/frame/cli_targets.h"
 #include "core/query/search.h"
 
 namespace app {
@@ -23,6 +24,9 @@ public:
     void take(std::string_view row);
     /// Further records cannot change the answer.
     bool hasSeveral() const { return hasSeveral_; }
+    /// After each target has been searched. With --last or --latest-per-key, the wanted record may be in corrupt data:
+    /// behind the selected record if the target has that, and otherwise anywhere.
+    void lookForHiddenRecords(const Target& target, bool hasRecord);
     /// After the search. Writes the value, or says why it does not.
     void write();
 
@@ -31,6 +35,7 @@ private:
     std::string row_; // empty until a record is selected
     bool hasSeveral_ = false;
     bool hasControlRecord_ = false;
+    core::Text hiddenRecordsNote_;
 };
 
 } // namespace app

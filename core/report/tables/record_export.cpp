@@ -12,6 +12,7 @@
 #include "core/base/escape.h"
 #include "core/base/terminal_text.h"
 #include "core/format/java_text.h"
+#include "core/report/tables/listed_export.h"
 #include "core/report/tables/record_json.h"
 #include "core/report/text/csv.h"
 #include "core/segment/txn_outcomes.h"
@@ -132,6 +133,22 @@ std::string csvRecordLine(const SearchHit& hit, const InternalDecoder& decoder, 
                                  place.batch.pos.value, hit.crcValid, outcomeName(place.transaction), decoded);
 }
 
+std::string jsonRecordLine(ExportFormat format, const SearchHit& hit, const InternalDecoder& decoder,
+                           const std::string& dir, std::optional<Offset> logStart)
+{
+    const RecordPlace& place = hit.place;
+    const Record& record = *hit.record;
+    RecordJson json({.dir = escapeName(dir), .segment = place.segment.value}, decoder,
+                    format == ExportFormat::ExactJsonLines ? PayloadForm::Base64 : PayloadForm::Decoded);
+    json.beginBatch(place.batch, place.transaction);
+
+    const std::string_view mark = logStart && record.offset < *logStart ? kBelowLogStartMember : "";
+    std::string line;
+    // The last argument ends the line: it adds members and closes the object.
+    json.append(line, record, fmt::format("{},\"crcValid\":{}}}\n", mark, hit.crcValid));
+    return line;
+}
+
 } // namespace
 
 std::string exportHeading(ExportFormat format, bool withDir, std::span<const RecordField> fields)
@@ -151,19 +168,17 @@ std::string exportHeading(ExportFormat format, bool withDir, std::span<const Rec
 std::string exportRecord(ExportFormat format, const SearchHit& hit, const InternalDecoder& decoder,
                          const std::string& dir, std::span<const RecordField> fields)
 {
-    if (format == ExportFormat::Csv) {
-        return csvRecordLine(hit, decoder, dir, fields);
-    }
+    return format == ExportFormat::Csv ? csvRecordLine(hit, decoder, dir, fields)
+                                       : jsonRecordLine(format, hit, decoder, dir, /*logStart=*/std::nullopt);
+}
 
-    const RecordPlace& place = hit.place;
-    const Record& record = *hit.record;
-    RecordJson json({.dir = escapeName(dir), .segment = place.segment.value}, decoder,
-                    format == ExportFormat::ExactJsonLines ? PayloadForm::Base64 : PayloadForm::Decoded);
-    json.beginBatch(place.batch, place.transaction);
-    std::string line;
-    // The last argument ends the line: it adds one member and closes the object.
-    json.append(line, record, fmt::format(",\"crcValid\":{}}}\n", hit.crcValid));
-    return line;
+std::string exportListedRecord(ExportFormat format, const SearchHit& hit, const ListedPartition& partition,
+                               bool withDir, std::span<const RecordField> fields)
+{
+    const std::string dir = withDir ? partition.path : "";
+    return format == ExportFormat::Csv
+               ? csvRecordLine(hit, partition.decoder, dir, fields)
+               : jsonRecordLine(format, hit, partition.decoder, dir, partition.dir.logStartCheckpoint);
 }
 
 } // namespace core

@@ -14,6 +14,9 @@
 
 namespace core {
 
+/// Only the records that DeleteRecords has removed get this member. They stay on disk until their segment is deleted.
+inline constexpr std::string_view kBelowLogStartMember = R"(,"belowLogStart":true)";
+
 class RecordJson {
 public:
     /// `decoder` must outlive it.

@@ -265,17 +265,17 @@ bool RecordRowWriter::append(TextOut& out, const BatchHeader& batch, TxnOutcome 
     if (isWrapper(batch)) {
         return appendInnerMessages(out, batch, left);
     }
-    const auto appendText = [&](const Record& record) {
+    const auto appendOne = [&](const Record& record) {
         if (range_.holds(record.offset.value)) {
-            appendLine(out.text(), batch, /*crcValid=*/true, transaction, record);
+            append(out.text(), batch, /*crcValid=*/true, transaction, record);
             countRow(out, left);
         }
         return !out.stopped();
     };
     json_.beginBatch(batch, transaction);
     const DecodeOutcome outcome =
-        format_.format() == OutputFormat::Text
-            ? decoder_.decode(log_, batch, appendText)
+        format_.format() == OutputFormat::Text || isBelowLogStart(batch.baseOffset)
+            ? decoder_.decode(log_, batch, appendOne)
             : json_.appendAll(out, decoder_, log_, range_, format_.format() == OutputFormat::Jsonl, left);
     appendUnreadRest(out, batch, outcome, left);
     return false;
@@ -365,7 +365,13 @@ void RecordRowWriter::append(std::string& out, const BatchHeader& batch, bool cr
     } else {
         const bool lines = format_.format() == OutputFormat::Jsonl;
         json_.beginBatch(batch, transaction, crcValid);
-        json_.append(lines ? out : out += ",\n", record, lines ? "}\n" : "}");
+        std::string& to = lines ? out : out += ",\n";
+        const char* const ending = lines ? "}\n" : "}";
+        if (isBelowLogStart(record.offset)) {
+            json_.append(to, record, std::string(kBelowLogStartMember) + ending);
+        } else {
+            json_.append(to, record, ending);
+        }
     }
 }
 

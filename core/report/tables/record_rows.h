@@ -18,6 +18,7 @@ struct RecordLook {
     /// The key and the value follow the timestamp. Headers and an uncommitted state are noted behind them.
     bool isNarrow = false;
     bool marksTombstones = false; // a null value shows as "deleted"
+    std::optional<Offset> logStart = {}; // of the partition's checkpoint; JSON marks the records below it
 };
 
 /// PARTITION, which has RowOrigin::dir, is shown only if it is given a width.
@@ -55,6 +56,7 @@ private:
     bool appendIfInRange(TextOut& out, const UnverifiedRecord& found, TxnOutcome transaction, std::uint64_t& left);
     void appendUnreadRest(TextOut& out, const BatchHeader& batch, const DecodeOutcome& outcome, std::uint64_t& left);
     bool meetsRange(const BatchHeader& batch) const;
+    bool isBelowLogStart(Offset offset) const { return look_.logStart && offset < *look_.logStart; }
     void appendRow(TextOut& out, std::uint64_t& left);
     void appendLine(std::string& out, const BatchHeader& batch, bool crcValid, TxnOutcome transaction,
                     const Record& record);

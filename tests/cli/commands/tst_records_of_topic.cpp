@@ -244,6 +244,49 @@ private Q_SLOTS:
         QVERIFY(warns(copy + "/t-0"));
     }
 
+    void jsonMarksTheRecordsBelowTheLogStart()
+    {
+        for (const char* const options : {"", " --threads 1", " --order time", " --filter offset>9"}) {
+            for (const Json& row : topicRowsOf(consumedLogDir() + " --topic accounts" + options)) {
+                QCOMPARE(row.contains("belowLogStart"), row.at("dir") == "accounts-0" && row.at("offset") < 301);
+            }
+        }
+    }
+
+    void notesSayWhatAStateLacks()
+    {
+        const auto says = [](const std::string& line, const std::string& words) {
+            return runRecordsOf(consumedLogDir() + line + " --latest-per-key").err.find(words) != std::string::npos;
+        };
+        QVERIFY(says("/accounts-0", "226 records below the log start offset"));
+        QVERIFY(says("/accounts-0 --until 2025-03-03T11:15Z --key user-57", "“offset < 301”"));
+        QVERIFY(!says("/accounts-1 --to 100", "log start offset") && !says("/accounts-1 --to 100", "compaction"));
+        QVERIFY(says("/profiles-0 --to 100", "compaction") && !says("/profiles-0", "compaction"));
+        QVERIFY(says("/profiles-0 --key nobody", "No key's latest") && !says("/profiles-0", "No key's latest"));
+        QVERIFY(says("/accounts-1 --to 0", "1 key, 0 deleted"));
+    }
+
+    void aRawValueFailsIfALaterRecordMayBeHidden()
+    {
+        const auto exitCodeOf = [](const std::string& options, std::optional<std::size_t> zeroedBatch) {
+            test::FileMap files = logOf({{"b", "1"}, {"a", "2"}, {"a", "3"}, {"b", "4"}}).files();
+            test::ByteVector& log = files.at("t-0/" + test::segmentName(0, ".log"));
+            if (zeroedBatch) {
+                test::zeroRange(log, log.size() / 4 * *zeroedBatch, log.size() / 4);
+            }
+            log.resize(log.size() + 4096); // preallocated
+            const QTemporaryDir home;
+            test::writeFiles(home.path().toStdString(), files);
+            return runRecordsOf(home.path().toStdString() + " --payload raw --key a " + options).exitCode;
+        };
+        for (const std::string options : {"--last 1", "--last 1 --order time", "--latest-per-key"}) {
+            QCOMPARE(exitCodeOf(options, std::nullopt), 0);
+            QCOMPARE(exitCodeOf(options, 0), 0);
+            QCOMPARE(exitCodeOf(options, 2), 1);
+            QCOMPARE(exitCodeOf(options + " --to 1", 2), 0);
+        }
+    }
+
     void oldFormatsHaveLatestRecordsToo()
     {
         test::PartitionBuilder builder("t");

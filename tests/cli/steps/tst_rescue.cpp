@@ -532,6 +532,7 @@ private Q_SLOTS:
         };
         QVERIFY(core::rescueSegments({.logDirs = {"data"}, .folder = "saved"}, {}, listen));
         QCOMPARE(said.count(u"its copy has zeros"), 1);
+        QVERIFY(!said.contains(u"are complete"));
         QVERIFY2(said.startsWith(u"The disk could not read all of orders-0/00000000000000001178.log"),
                  qPrintable(said));
     }

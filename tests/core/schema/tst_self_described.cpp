@@ -145,6 +145,7 @@ void TestSelfDescribed::aDamagedValueStaysBytes()
         QCOMPARE(shownAs(whole), json);
         QVERIFY(staysBytesWithNote(whole.substr(0, whole.size() - 1), "incomplete"));
     }
+    QCOMPARE(shownAs(wide + "\0\0"s), json);
     QVERIFY(staysBytesWithNote(bytesOfHex(kGrazInCbor) + 'x', "position 15"));
 
     QVERIFY(staysBytesWithNote(bytesOfHex("14000000 02 6369747900 05000000 4772"), "BSON"));
