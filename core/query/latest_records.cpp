@@ -303,12 +303,13 @@ private:
         const bool isPastState = options_.until || options_.upTo;
         const TextArgs start = {arg::offset(consumer_.start().value)};
         if (belowStart_ > 0) {
-            notes.push_back({{CORE_TEXT_N("core", "%n records below the log start offset are left out. In the list of "
-                                                  "all records, the filter “offset < %1” finds them."),
-                              "%n record below the log start offset is left out. In the list of all records, the "
-                              "filter “offset < %1” finds it."},
-                             start,
-                             belowStart_});
+            notes.push_back(
+                {{CORE_TEXT_N("core", "%n committed records below the log start offset are left out. In the list of "
+                                      "all records, the filter “offset < %1” finds them."),
+                  "%n committed record below the log start offset is left out. In the list of all records, the "
+                  "filter “offset < %1” finds it."},
+                 start,
+                 belowStart_});
         } else if (isPastState && consumer_.start() > Offset{0}) {
             notes.push_back(sentence(
                 CORE_TEXT("core",

@@ -91,7 +91,8 @@ constexpr CommandGuide kGuides[] = {
 
     {"info", kInspect, "/var/lib/kafka/orders-0", kOnlyReads},
     {"records", kInspect,
-     "/var/lib/kafka/orders-0 --from 1700 --limit 10 --payload text\n/var/lib/kafka/orders-0 --key customer-7\n"
+     "/var/lib/kafka/orders-0 --from 1700 --limit 10 --payload text\n"
+     "/var/lib/kafka/orders-0 --key customer-7 --payload text\n"
      "/var/lib/kafka --topic orders --since -2h --count",
      kOnlyReads},
     {"find", kInspect, "/var/lib/kafka/orders-0 --offset 1700 --explain\n/var/lib/kafka/orders-0 --key customer-7",

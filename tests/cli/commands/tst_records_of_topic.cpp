@@ -258,7 +258,7 @@ private Q_SLOTS:
         const auto says = [](const std::string& line, const std::string& words) {
             return runRecordsOf(consumedLogDir() + line + " --latest-per-key").err.find(words) != std::string::npos;
         };
-        QVERIFY(says("/accounts-0", "226 records below the log start offset"));
+        QVERIFY(says("/accounts-0", "226 committed records below the log start offset"));
         QVERIFY(says("/accounts-0 --until 2025-03-03T11:15Z --key user-57", "“offset < 301”"));
         QVERIFY(!says("/accounts-1 --to 100", "log start offset") && !says("/accounts-1 --to 100", "compaction"));
         QVERIFY(says("/profiles-0 --to 100", "compaction") && !says("/profiles-0", "compaction"));
