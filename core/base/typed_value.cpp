@@ -243,10 +243,15 @@ TypedTime parseTypedTime(std::string_view text)
     const auto clock = reader.digitsAhead() > 0 ? readTypedClock(reader) : std::chrono::milliseconds(0);
 
     // The minus in 2025-03-04-16 and 2025-03-04 09:00-10:00 leads to an hour or to the end of a range, not to a zone.
+    // In 11:12-05:00 that range would run backwards, and in 23:50-00:10 there is no such zone.
     const std::string_view typedClock = afterDate.substr(0, afterDate.size() - reader.rest().size());
     const bool isAsProgramsWrite = typedClock.starts_with('T') || std::ranges::count(typedClock, ':') == 2;
-    reader.require(isAsProgramsWrite || typedClock.ends_with(' ') || !reader.rest().starts_with('-'));
+    const bool mayBeRange = !isAsProgramsWrite && !typedClock.ends_with(' ') && reader.rest().starts_with('-');
     const auto zone = readTypedZone(reader);
+    if (mayBeRange && zone) {
+        const bool isZoneInUse = -*zone >= std::chrono::hours(1) && zone->count() % 30 == 0;
+        reader.require(isZoneInUse && -*zone <= clock);
+    }
 
     if (!reader.succeeded()) {
         return {};

@@ -9,8 +9,8 @@ class FieldCondition {
 public:
     FieldCondition() = default; // accepts any content
     explicit FieldCondition(std::shared_ptr<const Pattern> pattern);
-    /// Numbers are compared as numbers and all else as text, which suits dates. Without quotes, the operand of = may be
-    /// a range A..B.
+    /// Numbers are compared as numbers, dates with a time of day as times, and all else as text. Without quotes, the
+    /// operand of = may be a range A..B.
     FieldCondition(std::string_view sign, const std::string& operand, bool quoted);
 
     /// `text` is a scalar, or an object or array as JSON. Strings come without quotes and escapes.

@@ -371,15 +371,15 @@ void BatchFilterParser::doubtInstants(const Comparison& asked)
         }
     }
 
-    // Who asks for a day, or for the time up to a day, does not mean its first millisecond.
+    // Who asks for a day, or for the time up to or after a day, does not mean its first millisecond.
     static const re2::RE2 kHasMilliseconds(R"(:\d\d[.,]\d)");
     const bool isDate = typed.high.find(':') == std::string::npos;
     const bool asksForOneTime = asked.relation.kind != Relation::Kind::Order && !typed.isRange;
-    const bool endsWithDate = isDate && (typed.isRange || asked.relation.sign == "<=");
+    const bool splitsAtEnd = asked.relation.sign == "<=" || asked.relation.sign == ">";
+    const bool endsWithDate = isDate && (typed.isRange || splitsAtEnd);
     const bool isNumber = typed.high.empty() || parseTypedTime(typed.high).form == TypedTime::Form::Milliseconds;
     if ((asksForOneTime || endsWithDate) && !isNumber && !occursIn(kHasMilliseconds, typed.high)) {
-        const std::optional<std::string> whole =
-            asked.relation.sign == "<=" ? typed.high + " 23:59" : timeAsInRows(asked.operand.text);
+        const std::optional<std::string> whole = splitsAtEnd ? typed.high + " 23:59" : timeAsInRows(asked.operand.text);
         warn(sentence(CORE_TEXT("core", "“%1” is read as only its first millisecond."), {asTyped(typed.high)}),
              whole ? withOperand(asked, *whole) : std::string());
     }

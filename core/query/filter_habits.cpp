@@ -11,13 +11,14 @@
 
 #include "core/base/escape.h"
 #include "core/query/filter_tokens.h"
+#include "core/query/time_condition.h"
 
 namespace core {
 
 namespace {
 
 struct FilterHabit {
-    enum class Reach : std::uint8_t { Once, AlsoItsResult, AlsoInQuotes };
+    enum class Reach : std::uint8_t { Once, AlsoItsResult, AlsoInQuotes, UnlessZone };
     const char* theirs;
     const char* ours;
     Reach reach = Reach::Once;
@@ -69,7 +70,20 @@ constexpr FilterHabit kFilterHabits[] = {
     {R"(^/(.+)/$|^(?:grep\s+)?-E\s+["']?(.*?)["']?$|^([^\s:=<>"]*(?:\.\*|[|^$\\\[])[^\s:=<>"]*)$)", R"(re:\1\2\3)"},
     {R"(^re:(\S+)(\s+(?:and|or|&&|\|\|)\s))", R"(text matches "\1"\2)"},
 
-    // Names.
+    // The names of the JSON export, also as jq spells them.
+    {R"(START\.value\s*\|\s*fromjson\s*\|?\s*\.)", R"(\1value.)"},
+    {R"(START\.(key|value|headers|offset|timestamp|transaction|control|sequence|pos|producerId|(?:key|value)Size)\b)",
+     R"(\1\2)"},
+    {R"(START(key|value|record)_?size\b)", R"(\1\2-size)"},
+    {R"(STARTproducer_?id(\s*[:=<>!]))", R"(\1producer\2)"},
+    {R"(STARTpos(\s*[=<>!]))", R"(\1position\2)"},
+    {R"(STARTcontrol\s*!=\s*null\b)", R"(\1control)"},
+    {R"(STARTcontrolEQUALSnull\b)", R"(\1not control)"},
+    {R"(STARTcontrolEQUALS["']?(commit|abort)\b["']?)", R"(\1kind = \2)"},
+    {R"(START(transaction\s*[!=]?=\s*)null\b)", R"(\1\2none)"},
+
+    // Other names.
+    {R"((\w)\.keyword(\s*[:=<>!]))", R"(\1\2)"},
     {R"(START(?:record|message|msg|kafka)\.(key|value|offset|header|timestamp|partition))", R"(\1\2)"},
     {R"(START(?:value(?:AsText|AsJson)?)\b)", R"(\1value)"},
     {R"(START(?:key(?:AsText|AsJson)?)\b)", R"(\1key)"},
@@ -137,6 +151,7 @@ constexpr FilterHabit kFilterHabits[] = {
     // Patterns.
     {R"((\w)(?:~\d?|\^[\d.]+)END)", R"(\1\2)"},
     {R"(\s*!~\s*)", " not matches "},
+    {R"((NAME)\s*~\*?\s*(["']))", R"(\1 matches \2(?i))"}, // Wireshark ignores case
     {R"((NAME)\s*(?:=~|~=?|\s(?:rlike|regexp|regex)\s)\s*)", R"(\1 matches )"},
     {R"((?:EQUALS|\s+matches\s+)/(.+?)/iEND)", R"( matches "(?i)\1"\2)"},
     {R"((?:EQUALS|\s+matches\s+)/(.+?)/END)", R"( matches "\1"\2)"},
@@ -186,9 +201,10 @@ constexpr FilterHabit kTimeHabits[] = {
 
     {R"((\d{4}-\w+-\d\d?)[:_-](CLOCK))", R"(\1 \2)"},
     {R"((DATE)[ _-](\d\d)[.h]?(\d\d)END)", R"(\1 \2:\3\4)"},
+    {R"((\btime\s*[!=]?=\s*DATE)[ T_-](\d\d?)END)", R"(\1 \2:00..\2:59\3)"},
     {R"((DATE)[ _-](\d\d?)END)", R"(\1 \2:00\3)"},
     {R"((^|[\s<>=])(\d\d?)\s*([ap]m)\b)", R"(\1\2:00 \3)"},
-    {R"((CLOCK)\s*(?:[-–~]|\sto\s)\s*(CLOCK|DATE)END)", R"(\1..\2\3)"},
+    {R"((CLOCK)\s*(?:[-–~]|\sto\s)\s*(CLOCK|DATE)END)", R"(\1..\2\3)", FilterHabit::Reach::UnlessZone},
     {R"((CLOCK|DATE)\s*(?:[–~]|\s-\s|\sto\s)\s*(DATE))", R"(\1..\2)"},
     {R"(\s+$)", ""},
 };
@@ -200,6 +216,13 @@ bool isInFilterQuotes(std::string_view text, std::size_t pos)
         token = filterTokenAt(text, token.end(), WordEnds::InList);
     }
     return token.kind == FilterToken::Kind::Quoted && token.at < pos;
+}
+
+/// As in 11:12-05:00.
+bool beginsWithZonedTime(std::string_view text, std::size_t lengthOfClock)
+{
+    const std::optional<TimeInText> time = readTimeAtStart(text, ShownZone::Utc);
+    return time && time->length > lengthOfClock;
 }
 
 class HabitTable {
@@ -235,6 +258,10 @@ private:
         std::size_t from = 0;
         while (from < text.size() && regex.Match(text, from, text.size(), re2::RE2::UNANCHORED, groups.data(), count)) {
             const auto at = static_cast<std::size_t>(groups[0].data() - text.data());
+            if (row.reach == FilterHabit::Reach::UnlessZone && beginsWithZonedTime(text.substr(at), groups[1].size())) {
+                from = at + groups[0].size();
+                continue;
+            }
             if (row.reach != FilterHabit::Reach::AlsoInQuotes && isInFilterQuotes(text, at)) {
                 from = at + 1;
                 continue;

@@ -503,12 +503,36 @@ void BatchFilterParser::namedContent(const FilterToken& name, std::size_t colon)
                 add(Step::Kind::Or);
             }
         }
+    } else if (isAtOrderOfNumber()) {
+        namedOrder(name);
     } else if (token_.isValue()) {
         const Operand content = takeContent();
         addNamedContent(name.content, content, std::string(typedBetween(name.at, consumedTo_)));
+    } else if (token_.kind == FilterToken::Kind::Open) { // the mistake can be anywhere in the list
+        failAtCondition(name);
     } else {
         failAtToken();
     }
+}
+
+bool BatchFilterParser::isAtOrderOfNumber() const
+{
+    const bool isOrder = token_.is("<") || token_.is("<=") || token_.is(">") || token_.is(">=");
+    return isOrder && compareDecimals(tokenAt(token_.end()).text, "0").has_value();
+}
+
+/// Lucene's `total:>50`. A row can show just that too, as in `age: >65`, so that content also passes.
+void BatchFilterParser::namedOrder(const FilterToken& name)
+{
+    const Relation order{.kind = Relation::Kind::Order, .sign = token_.text, .at = token_.at, .end = token_.end()};
+    next();
+    const Operand number{.text = token_.content, .at = token_.at, .end = token_.end()};
+    next();
+
+    const Operand content{.text = std::string(typedBetween(order.at, number.end)), .quoted = true};
+    addNamedContent(name.content, content, std::string(typedBetween(name.at, number.end)));
+    orderField({name, order, number}, name.content);
+    add(Step::Kind::Or);
 }
 
 /// Rows show strings without quotes, so the content is all words up to the next condition.

@@ -83,6 +83,8 @@ private:
     std::optional<Operand> takeBounds(const FilterToken& name);
     std::vector<Operand> takeList();
     void namedContent(const FilterToken& name, std::size_t colon);
+    bool isAtOrderOfNumber() const;
+    void namedOrder(const FilterToken& name);
     Operand takeContent();
     bool startsCondition(const FilterToken& word) const;
     void describe(std::size_t firstStep, std::string_view typed, bool negated);

@@ -301,11 +301,16 @@ ParsedBatchFilter parseSearch(std::string_view typed, ShownZone zone)
 FilterGuess advisedGuess(FilterGuess guess, std::string_view search, ShownZone zone)
 {
     if (guess.meant.empty()) {
-        // The translation is of no help for a condition that it leaves as it is.
+        // The translation is of no help for a condition that it leaves as it is, or if it has the same unknown name.
         const std::string meant = translationOfSearch(search, zone);
         const bool isUnchanged =
             !guess.typed.empty() && containsAnyOf(meant + ' ', {guess.typed + ' ', guess.typed + ')'});
-        guess.meant = isUnchanged ? std::string() : meant;
+        const auto hasSameFault = [&guess](const FilterGuess& each) {
+            return english(each.fault) == english(guess.fault);
+        };
+        const bool keepsName =
+            guess.kind == FilterGuess::Kind::Name && std::ranges::any_of(readSearch(meant, zone).guesses, hasSameFault);
+        guess.meant = isUnchanged || keepsName ? std::string() : meant;
     } else {
         guess.meant = checkedSuggestion(guess.meant, withoutFilterPrefix(search), zone);
     }

@@ -1,4 +1,4 @@
-// When a search finds nothing, the window suggests a similar one that does. A reading is one way to understand the
+// When a search finds nothing, both programs suggest a similar one that does. A reading is one way to understand the
 // typed text. otherReadings() rewrites the text into candidates in the search syntax (find_query.h), and
 // nearestReadingWithMatch() runs them in that order over the list of records. It first checks the guesses of the search
 // (FilterGuess), since a wrong one can also make a search match too much.
@@ -29,6 +29,51 @@ constexpr const char* kAsFilterText =
 constexpr const char* kWithoutQuotesText = CORE_TEXT("core", "There are matches without the quotes.");
 constexpr const char* kAsLiteralText = CORE_TEXT("core", "There are matches if the query is read as literal text.");
 constexpr const char* kElsewhereText = CORE_TEXT("core", "The content occurs elsewhere in the records.");
+constexpr const char* kAnyCaseText = CORE_TEXT("core", "There are matches if case is ignored.");
+constexpr const char* kAsBytesText = CORE_TEXT("core", "There are matches if the digits are read as bytes.");
+
+/// A change to each condition that has this form.
+struct Respelling {
+    re2::RE2 typed;
+    const char* other;
+    const char* advice;
+};
+
+/// The first operand such as `0x477261`, `47:72:61` or `\x47\x72\x61`, also in quotes, becomes x:477261.
+std::string withHexLiteral(std::string text)
+{
+    static const re2::RE2 kHex(
+        R"((?i)(?:^|[\s=(])(["']?(?:0x((?:\w\w)+)|(\w\w(?::\w\w){2,}|(?:\\x\w\w)+))["']?)(?:$|[\s)]))");
+    static const re2::RE2 kSeparator(R"(:|\\x)");
+    re2::StringPiece whole;
+    std::string digits;
+    std::string separated;
+    if (re2::RE2::PartialMatch(text, kHex, &whole, &digits, &separated)) {
+        re2::RE2::GlobalReplace(&separated, kSeparator, "");
+        text.replace(static_cast<std::size_t>(whole.data() - text.data()), whole.size(), "x:" + digits + separated);
+    }
+    return text;
+}
+
+void addRespellings(std::vector<OtherReading>& readings, const std::string& text)
+{
+    static const Respelling kRespellings[] = {
+        {R"(([=:]\s*)["'](-?[\d.]+|x:\w+|[\w-]*\*[\w*-]*)["'])", R"(\1\2)", kWithoutQuotesText},
+        {R"((?i)\blike\b)", "ilike", kAnyCaseText},
+        {R"((\w)\s*(?::|==?)\s*(?:["']([^"']+)["']|([^\s\d"'()=][^\s"'():]*)($|[\s)])))", R"(\1 ilike "\2\3"\4)",
+         kAnyCaseText},
+        {R"((\w)\s*(?::|==?)\s*([\w-]+)\*($|[\s)]))", R"(\1 ilike "\2%"\3)", kAnyCaseText},
+        {R"(^re:|\smatches\s+["'])", R"(\0(?i))", kAnyCaseText},
+        {R"((^|[\s(])(value|header|text)\s*==?\s*)", R"(\1\2 contains )", kAsPartText},
+    };
+
+    readings.push_back({withHexLiteral(text), sentence(kAsBytesText)});
+    for (const Respelling& respelling : kRespellings) {
+        if (std::string other = text; re2::RE2::GlobalReplace(&other, respelling.typed, respelling.other) > 0) {
+            readings.push_back({std::move(other), sentence(respelling.advice)});
+        }
+    }
+}
 
 bool hasRegexSyntax(std::string_view text)
 {
@@ -36,15 +81,18 @@ bool hasRegexSyntax(std::string_view text)
 }
 
 /// For `name: content` and `name = content`.
-void addReadingsOfField(std::vector<OtherReading>& readings, const std::string& name, std::string content)
+void addReadingsOfField(std::vector<OtherReading>& readings, const std::string& name, std::string content,
+                        const std::string& text)
 {
-    if (content.size() > 2 && content.front() == '"' && content.back() == '"') {
+    const bool startsWithQuote = content.starts_with('"') || content.starts_with('\'');
+    if (content.size() > 2 && startsWithQuote && content.back() == content.front()) {
         content = content.substr(1, content.size() - 2);
     }
     const std::string literal = quotedLiteral(content);
 
     // The language's own names, such as size, state and key, hide the fields that are called the same.
     readings.push_back({"value." + name + " = " + literal, sentence(kAsFieldText)});
+    addRespellings(readings, text);
     if (hasRegexSyntax(content)) {
         readings.push_back({name + " matches " + literal, sentence(kAsRegexText)});
     }
@@ -109,7 +157,9 @@ std::vector<OtherReading> otherReadings(std::string_view typed)
     std::string content;
     const bool isRegex = prefixed && prefixed->mode == FindQuery::Mode::Regex;
     if (!isRegex && re2::RE2::FullMatch(text, kOneField, &name, &content)) {
-        addReadingsOfField(readings, name, content);
+        addReadingsOfField(readings, name, content, text);
+    } else {
+        addRespellings(readings, text);
     }
     const std::string searched = prefixed ? prefixed->text : text;
     if (!isRegex && hasRegexSyntax(searched)) {

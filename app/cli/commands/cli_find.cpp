@@ -73,6 +73,9 @@ public:
         forEachTarget(session_, true, [this](const Target& target) { return find(target); });
         document_.endRows();
         writeAnswer();
+        if (!answer_) {
+            suggestOtherReading(session_, case_);
+        }
         if (marked_) {
             session_.note(core::unverifiedRecordsWarning());
         }

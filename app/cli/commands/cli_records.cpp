@@ -244,8 +244,30 @@ public:
         }
     }
 
-    /// Not even a heading was printed.
-    bool isBlank() const { return !hasRows_ && !waitingTitle_.empty(); }
+    /// Says why the listing is empty, or has less than its options may suggest.
+    void explainSelection()
+    {
+        const Arguments& arguments = session_.arguments();
+        const bool selects = wanted_ || since_ || !times_.filter().empty();
+        const bool hasNoMatch = selects && matches_ == 0 && !raw_;
+        const bool isEmptyTable = !hasRows_ && (!waitingTitle_.empty() || (hasNoMatch && printsTable()));
+        if (isEmptyTable && session_.document().isText() && !arguments.latestPerKey) { // which has its own summary
+            session_.note(CORE_TEXT("core", "No records found."));
+        }
+
+        if (arguments.latestPerKey && arguments.filter) {
+            const std::string& filter = *arguments.filter;
+            const bool asksForEarlierTime = filter.find("time <") != filter.npos || filter.find("time<") != filter.npos;
+            if (hasNoMatch || asksForEarlierTime) {
+                session_.note(CORE_TEXT("core", "The filter applies only to the latest record of each key. For the "
+                                                "state at an earlier time, use --until."));
+            }
+        }
+        if (hasNoMatch && wanted_) {
+            suggestOtherReading(session_, case_);
+        }
+        noteCutOffUntil(session_, times_);
+    }
 
     /// Why a consumer gets less than the logs hold, and what could not be searched.
     const std::vector<std::string>& notes() const { return notes_; }
@@ -642,8 +664,8 @@ void runRecords(Session& session)
         records.writeRawValue();
     }
     records.warnOfMarks();
-    if (records.isBlank() && session.document().isText() && !session.failed() && !session.mustEnd()) {
-        session.note(CORE_TEXT("core", "No records found."));
+    if (!session.failed() && !session.mustEnd()) {
+        records.explainSelection();
     }
     // Only for people: a script counts the lines.
     if (session.streams().outIsTerminal && records.printsTable() && session.arguments().payload.empty() &&

@@ -9,10 +9,12 @@
 #include "app/cli/commands/cli_search.h"
 
 #include "app/cli/commands/record_selection.h"
+#include "core/base/shell_word.h"
 #include "core/insight/record_range.h"
 #include "core/payload/internal_record.h"
 #include "core/payload/topic_names.h"
 #include "core/query/find_query.h"
+#include "core/query/other_readings.h"
 #include "core/query/unsearched_values.h"
 #include "core/schema/value_format.h"
 
@@ -26,12 +28,17 @@ std::vector<std::byte> bytesOfText(std::string_view text)
     return {data, data + text.size()};
 }
 
+std::string keyAsFilterText(std::string_view key)
+{
+    return "key = " + core::filterLiteral(key);
+}
+
 /// What --key, --bytes or --producer asks for.
 std::optional<core::SearchTarget> askedFor(Session& session)
 {
     const Arguments& arguments = session.arguments();
     if (arguments.key) { // a filter also finds the key as a row shows it
-        return core::parseBatchFilter("key = " + core::filterLiteral(*arguments.key)).filter;
+        return core::parseBatchFilter(keyAsFilterText(*arguments.key)).filter;
     }
     if (arguments.bytes.empty()) {
         return core::FromProducer{arguments.producer.value_or(-1)};
@@ -174,7 +181,67 @@ std::optional<core::SearchTarget> filterAskedFor(Session& session, LazyCase& sub
     return parsed.filter;
 }
 
+/// The index of the first filter that matches a record at the start of the selected logs, or else their number.
+std::size_t firstFilterWithMatch(Session& session, LazyCase& subject, std::vector<core::BatchFilter> filters)
+{
+    constexpr std::uint64_t kSampleBytes = 4 << 20; // a search without a match must not take several times as long
+    constexpr std::uint64_t kCostOfPartition = 16 << 10;
+    std::uint64_t left = kSampleBytes;
+    const auto dropFromFirstMatch = [&filters](const core::BatchHeader& batch, const core::Record& record) {
+        const auto matches = [&](const core::BatchFilter& filter) {
+            return !filter.needsOutcome() && filter.matches({.header = batch}, record);
+        };
+        filters.erase(std::ranges::find_if(filters, matches), filters.end());
+        return !filters.empty();
+    };
+
+    PartitionSelection selection(session.arguments());
+    forEachTarget(session, true, [&](const Target& target) {
+        if (!selection.takes(target)) {
+            return true;
+        }
+        const core::InternalDecoder decoder = rowDecoderOf(session, subject, target);
+        std::ranges::for_each(filters, [&decoder](core::BatchFilter& filter) { filter.setDecoder(decoder); });
+        core::PartitionDir partition = target.partition;
+        partition.segments = target.segments;
+        core::readRecordRange(partition, {.maxBytes = left}, session.context().withoutProgress(), dropFromFirstMatch);
+        left -= std::min(left, target.logBytes() + kCostOfPartition);
+        return left > 0 && !filters.empty();
+    });
+    return filters.size();
+}
+
 } // namespace
+
+void suggestOtherReading(Session& session, LazyCase& subject)
+{
+    const Arguments& arguments = session.arguments();
+    if ((!arguments.key && !arguments.filter) || session.failed() || session.mustEnd()) {
+        return;
+    }
+    const std::string typed = arguments.key ? keyAsFilterText(*arguments.key) : *arguments.filter;
+    const core::ParsedBatchFilter parsed = core::parseFilterOption(typed);
+    const auto doubtsValue = [](const core::FilterGuess& guess) {
+        return guess.kind == core::FilterGuess::Kind::Value || guess.kind == core::FilterGuess::Kind::Warning;
+    };
+    if (arguments.filter && std::ranges::any_of(parsed.guesses, doubtsValue)) { // confirmGuesses() has advised on it
+        return;
+    }
+
+    // The search itself comes first, because another option may have left out its matches.
+    std::vector<core::OtherReading> readings = core::otherReadings(typed);
+    std::erase_if(readings, [](const auto& each) { return core::parseFilterOption(each.search).fault.has_value(); });
+    std::vector<core::BatchFilter> filters = {parsed.filter};
+    for (const core::OtherReading& reading : readings) {
+        filters.push_back(core::parseFilterOption(reading.search).filter);
+    }
+    const std::size_t first = firstFilterWithMatch(session, subject, std::move(filters));
+    if (first > 0 && first <= readings.size()) {
+        const core::OtherReading& reading = readings[first - 1];
+        session.note(CORE_TEXT("core", "%1; did you mean --filter %2?"),
+                     {core::arg::clause(reading.advice), core::arg::name(core::shellWord(reading.search))});
+    }
+}
 
 std::optional<core::SearchTarget> searchTargetOf(Session& session, LazyCase& subject)
 {

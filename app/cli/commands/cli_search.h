@@ -10,6 +10,9 @@ namespace app {
 /// --schema. Nothing after a failure, which has been told.
 std::optional<core::SearchTarget> searchTargetOf(Session& session, LazyCase& subject);
 
+/// After --key or --filter has matched nothing: names a similar filter that has matches near the start of the logs.
+void suggestOtherReading(Session& session, LazyCase& subject);
+
 /// What decodes the rows of the target for people. For an internal topic it reads the metadata log, to name topics.
 core::InternalDecoder rowDecoderOf(Session& session, LazyCase& subject, const Target& target, bool namesTopics = true);
 

@@ -64,6 +64,39 @@ std::optional<std::int64_t> parseTimeBefore(std::int64_t nowMs, std::string_view
     return age ? std::optional(std::max(nowMs, *age) - *age) : std::nullopt;
 }
 
+/// For a time of day, or a range. `time` is spelled as in rows.
+void refuseTimeWithoutDate(Session& session, const char* option, const std::string& time)
+{
+    // A filter cannot join another search, and does not give the state at a time.
+    const Arguments& arguments = session.arguments();
+    if (arguments.latestPerKey || arguments.key || arguments.filter || !arguments.bytes.empty()) {
+        const std::string dated = "2025-03-04 " + time;
+        const std::string example = core::parseTypedTime(dated).time ? dated : "2025-03-04 14:30";
+        session.failUsage(CORE_TEXT("core", "%1 takes one time with its date, as in %1 %2"),
+                          {core::arg::name(option), core::arg::name(core::shellWord(example))});
+        return;
+    }
+    const char* const ofOneTime = std::string_view(option) == "--since" ? "time >= " : "time <= ";
+    const std::string filter = (time.find("..") == std::string::npos ? ofOneTime : "time = ") + time;
+    session.failUsage(CORE_TEXT("core", "%1 takes one time with its date; did you mean --filter %2?"),
+                      {core::arg::name(option), core::arg::name(core::shellWord(filter))});
+}
+
+bool hasRecordBetween(Session& session, core::TimestampMs from, core::TimestampMs to)
+{
+    bool found = false;
+    PartitionSelection selection(session.arguments());
+    forEachTarget(session, true, [&](const Target& target) {
+        if (selection.takes(target)) { // the indexes are enough for a warning
+            const auto next =
+                core::findTimestamp(target.partition, from, session.context().withoutProgress(), {.withTruth = false});
+            found = next && next.value().broker && next.value().broker->timestamp <= to;
+        }
+        return !found;
+    });
+    return found;
+}
+
 /// Nothing if the option is absent, or after a failure that has been told.
 std::optional<std::int64_t> readTimeBound(Session& session, const char* option, const std::optional<std::string>& text,
                                           std::int64_t nowMs)
@@ -82,10 +115,7 @@ std::optional<std::int64_t> readTimeBound(Session& session, const char* option, 
     const std::string respelled = core::parseTypedTime(*text).time ? *text : core::withoutTimeHabits(*text);
     const core::TypedTime typed = core::parseTypedTime(respelled);
     if (const std::optional<std::string> time = typed.time ? std::nullopt : core::timeAsInRows(respelled)) {
-        const char* const ofOneTime = std::string_view(option) == "--since" ? "time >= " : "time <= ";
-        const std::string filter = (time->find("..") == std::string::npos ? ofOneTime : "time = ") + *time;
-        session.failUsage(CORE_TEXT("core", "%1 takes one time with its date; did you mean --filter %2?"),
-                          {core::arg::name(option), core::arg::name(core::shellWord(filter))});
+        refuseTimeWithoutDate(session, option, *time);
         return std::nullopt;
     }
     if (typed.form == core::TypedTime::Form::Invalid || (typed.time && typed.time->value < 0)) {
@@ -160,10 +190,32 @@ TimeBounds timeBoundsOf(Session& session)
     const std::optional<std::int64_t> until = readTimeBound(session, "--until", session.arguments().until, nowMs);
     if (since && until && *since > *until) {
         session.failUsage(CORE_TEXT("core", "--since is later than --until"));
+        noteCutOffUntil(session, {core::TimestampMs{*since}, core::TimestampMs{*until}});
         return {};
     }
     return {since ? std::optional(core::TimestampMs{*since}) : std::nullopt,
             until ? std::optional(core::TimestampMs{*until}) : std::nullopt};
+}
+
+void noteCutOffUntil(Session& session, const TimeBounds& times)
+{
+    const std::string typed = session.arguments().until.value_or("");
+    const std::optional<core::TimeCondition> shown = core::parseShownTime(typed, core::ShownZone::Utc);
+    if (!times.until || !shown || shown->from == shown->to) {
+        return;
+    }
+    const core::TimestampMs end = *times.until + (shown->to - shown->from);
+
+    // A time with a T is how programs write an instant.
+    const bool isInstant = typed.find('T') < typed.find(':');
+    const bool isEmptyRange = times.since >= times.until;
+    const bool matters =
+        isEmptyRange ? times.since <= end : !isInstant && hasRecordBetween(session, *times.until + 1, end);
+    if (matters) {
+        session.note(
+            CORE_TEXT("core", "--until stops at the first millisecond of %1; to include all of it, use --until %2"),
+            {core::arg::path(typed), core::arg::name(core::shellWord(core::englishTime(end.value)))});
+    }
 }
 
 core::OffsetRange askedOffsetsOf(const Arguments& arguments)

@@ -199,6 +199,44 @@ private Q_SLOTS:
         }
     }
 
+    void namesAnotherReadingThatHasMatches()
+    {
+        const std::pair<const char*, const char*> cases[] = {
+            {"total = \"9\"", "total = 9"},
+            {"value contains 47:72:61:7a", "value contains x:4772617a"},
+            {"value contains 0x4772617a", "value contains x:4772617a"},
+            {"state = 'PAID' and offset > 5", "state ilike \"PAID\" and offset > 5"},
+            {"city:graz", "city ilike \"graz\""},
+            {"key like \"a-110%\"", "key ilike \"a-110%\""},
+            {"value = paid", "value contains paid"},
+            {"header:shop", "header contains \"shop\""}};
+        for (const auto& [typed, meant] : cases) {
+            const test::CliRun run = test::runCli({"records", demoPath("/orders-0"), "--count", "--filter", typed});
+            QVERIFY2(run.out == "0\n" && run.err.ends_with("--filter '" + std::string(meant) + "'?\n"),
+                     run.err.c_str());
+            QVERIFY2(!recordsWith({"--filter", meant, "-n", "1"}).empty(), meant);
+        }
+
+        const std::string ofKey = test::runCli({"find", demoPath("/orders-0"), "--key", "x:412d3131303031"}).err;
+        QVERIFY2(ofKey.ends_with("--filter 'key = x:412d3131303031'?\n"), ofKey.c_str());
+        QCOMPARE(test::runCli({"records", demoPath("/orders-0"), "--key", "A-11001", "--from", "3000"}).err,
+                 "seglens: No records found.\n");
+    }
+
+    void saysWhereATimeOptionMeansSomethingElse()
+    {
+        const auto said = [](std::vector<std::string> args) {
+            args.insert(args.begin(), {"records", demoPath("/prices-0"), "--count"});
+            return QString::fromStdString(test::runCli(args).err);
+        };
+        // The first record is from 2025-03-03 08:02:17.383.
+        QVERIFY(said({"--until", "2025-03-03 08:02"}).contains(u"use --until '2025-03-03 08:02:59.999 UTC'"));
+        QVERIFY(!said({"--until", "2025-03-03 08:01"}).contains(u"first millisecond"));
+        QVERIFY(said({"--since", "2025-03-01", "--until", "2025-03-01"}).contains(u"2025-03-01 23:59:59.999"));
+        QVERIFY(said({"--latest-per-key", "--until", "08:35"}).contains(u"--until '2025-03-04 08:35'"));
+        QVERIFY(said({"--latest-per-key", "--filter", "time <= 2025-03-04 08:35"}).contains(u"use --until"));
+    }
+
     void listsMatchesBesideAnUnreadableInput()
     {
         for (const char* filter : {"value.state = refunded", "state: refunded"}) {

@@ -106,11 +106,26 @@ const std::vector<OrderQuestion>& orderQuestions()
         {[](const ModelOrder& o) { return o.state == "refunded"; },
          {"state = refunded", "state: refunded", "value[\"state\"] === 'refunded'", "$.state == \"refunded\"",
           "state:refund*", "state LIKE 'ref%'", "\"state\" = refunde?"},
-         {"state：refunded", "state＝refunded", "state =~ /^ref/", "state:/ref.*ed/", "state = ref%",
-          "state = `refunded`", "value.state.startsWith(\"ref\")", "state eq refunded", "state is refunded",
-          "value->>'state' = 'refunded'", "record.value.state == 'refunded'", "state = \"ref*\"", "state:refunded~",
-          ".state | test(\"^ref\")", "state = 「refunded」", "lower(state) = 'refunded'", "value: refunded",
-          "(refunded)"}},
+         {"state：refunded",
+          "state＝refunded",
+          "state =~ /^ref/",
+          "state:/ref.*ed/",
+          "state = ref%",
+          "state = `refunded`",
+          "value.state.startsWith(\"ref\")",
+          "state eq refunded",
+          "state is refunded",
+          "value->>'state' = 'refunded'",
+          "record.value.state == 'refunded'",
+          "state = \"ref*\"",
+          "state:refunded~",
+          ".state | test(\"^ref\")",
+          "state = 「refunded」",
+          "lower(state) = 'refunded'",
+          "value: refunded",
+          "(refunded)",
+          "state.keyword:refunded",
+          ".value | fromjson | .state == \"refunded\""}},
         {[](const ModelOrder& o) { return o.state == "paid" || o.state == "open"; },
          {"state IN ( 'paid' , 'open' )", "state:(paid OR open)", "state in [\"paid\",\"open\"]",
           "state not in ( placed , refunded , prefund )"},
@@ -133,10 +148,16 @@ const std::vector<OrderQuestion>& orderQuestions()
          {"method != null", "has(value.method)", "_exists_:method", "method is not null"}},
         {[](const ModelOrder& o) { return o.offset >= 1 && o.offset <= 3; },
          {"offset in ( 1 , 2 , 3 )", "offset between 1 and 3", "offset = 1..3"},
-         {"offset = 1,2,3", "offset = 1-3", "offset:[1 TO 3]", "offset = 1, 2, 3"}},
+         {"offset = 1,2,3", "offset = 1-3", "offset:[1 TO 3]", "offset = 1, 2, 3", ".offset >= 1 and .offset <= 3"}},
         {[](const ModelOrder& o) { return o.key.starts_with("A-11"); },
          {"key = A-11*", "key like 'A-11_'"},
-         {"key.startsWith('A-11')", "key = A-11%", "key ~ ^A-11"}},
+         {"key.startsWith('A-11')", "key = A-11%", "key ~ ^A-11", "key ~ \"^a-11\"", ".key | startswith(\"A-11\")"}},
+        {[](const ModelOrder& o) { return o.hour == 16; },
+         {},
+         {"time = 2025-03-04 11:00-05:00", "time = 2025-03-04 16", "time = 2025-03-04T16",
+          "timestamp = 2025-03-04 11:00-05:00"}},
+        {[](const ModelOrder& o) { return o.hour >= 24; }, {}, {"time > 2025-03-04", ".timestamp >= 1741132800000"}},
+        {[](const ModelOrder& o) { return o.json.size() > 40; }, {}, {"valueSize > 40", ".valueSize > 40"}},
         {[](const ModelOrder& o) { return o.hour >= 16; },
          {"time >= 2025-03-04T16:00Z", "time >= 1741104000000"},
          {"time >= 1741104000", "time >= 1741104000000000", "time >= 1741104000000000000", "time >= 202503041600",
@@ -245,6 +266,22 @@ private Q_SLOTS:
                                   "key:A-1* and state:paid", "\"paid\" or \"absent\""}) {
             QCOMPARE(misreadingOf(typed, paid, 1).c_str(), "");
         }
+    }
+
+    void aColonMayPrecedeAnOrder()
+    {
+        const SearchOutcome outcome = outcomeOfSearch("total:>=1000 and not total:>2000");
+        QCOMPARE(outcome.matches, ordersPassing([](const ModelOrder& o) { return o.total >= 1000 && o.total < 2000; }));
+        QCOMPARE(outcome.messages, "");
+
+        const core::Record record{.value = std::as_bytes(std::span(std::string_view(R"({"age":">65"})")))};
+        QVERIFY(core::parseSearch("age: >65").filter.matches(core::BatchRow(), record));
+    }
+
+    void noSuggestionKeepsAnUnknownName()
+    {
+        QCOMPARE(outcomeOfSearch("colour = red,blue").messages.find("field “colour”; did"), std::string::npos);
+        QCOMPARE(outcomeOfSearch(".control != null").suggestion, "control");
     }
 
     void conditionsKeepTheirMeaningTogether()
