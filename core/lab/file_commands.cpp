@@ -21,6 +21,7 @@
 #include "core/repair/repair_findings.h"
 #include "core/repair/repair_verbs.h"
 #include "core/repair/restore/restore.h"
+#include "core/replicas/compare_replicas.h"
 #include "core/start/start_model.h"
 
 namespace core {

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 
+#include "core/replicas/compare_replicas.h"
 #include "core/replicas/early_deletion.h"
 
 namespace core {

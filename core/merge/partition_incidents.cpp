@@ -20,6 +20,7 @@
 #include "core/health/replicas/replica_findings.h"
 #include "core/health/verdict/loss_if_running.h"
 #include "core/merge/replica_collector.h"
+#include "core/replicas/compare_replicas.h"
 #include "core/replicas/donors.h"
 #include "core/report/ticket/report_damage.h"
 #include "core/steps/slots/slot_rules.h"

@@ -5,6 +5,7 @@
 #include "core/base/escape.h"
 #include "core/health/catalogue/finding_sets.h"
 #include "core/merge/gather_replicas.h"
+#include "core/replicas/compare_replicas.h"
 #include "core/replicas/donors.h"
 #include "core/replicas/find_fills.h"
 #include "core/steps/command_lines/case_commands.h"

@@ -1,11 +1,6 @@
 #pragma once
 // A partition as all its replicas, in offsets and epochs only, so that the files of a case and the results of its hosts
-// give the same answer. compareReplicas()
-//   1. asks the metadata which replicas can be elected (elections.h). No election looks at the logs,
-//   2. takes the log with the highest last leader epoch as the partition's history, unless only another one can win,
-//   3. finds where each other log leaves that history (epoch_history.h),
-//   4. gives each range that a replica lacks to the replica of the same history whose intact batches reach furthest
-//      (find_fills.h).
+// give the same answer. compare_replicas.h makes the comparison.
 
 #include <map>
 
@@ -234,18 +229,9 @@ struct ReplicaComparison {
     std::vector<ReplicaNeeds> needs = {}; // by replica; empty if all are absent
 };
 
-ReplicaComparison compareReplicas(const PartitionReplicas& partition);
-
 /// The offset up to which `replica` is intact from `offset` on; `offset` itself if it lacks that.
 Offset intactUntil(const ReplicaState& replica, Offset offset);
 /// The end of the hole that has `offset`, or the start of the log if that is later. Otherwise `offset` itself.
 Offset intactAgainFrom(const ReplicaState& replica, Offset offset);
-
-/// Whether an undamaged replica has the same history and later batches. `replica` is one of the partition's.
-bool lagsBehind(const PartitionReplicas& partition, const ReplicaComparison& comparison, const ReplicaState& replica);
-
-/// Whether a restore should change this replica, and can: it is damaged or absent, holds keys that the others deleted,
-/// or can be elected and lacks records. False also for a damaged replica that a restore cannot help.
-bool needsRestoring(const PartitionReplicas& partition, const ReplicaComparison& comparison, std::size_t replica);
 
 } // namespace core

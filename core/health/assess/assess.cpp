@@ -61,6 +61,7 @@
 #include "core/input/log_dir_set.h"
 #include "core/input/lone_file.h"
 #include "core/insight/local_replicas.h"
+#include "core/replicas/compare_replicas.h"
 #include "core/segment/file_roles.h"
 
 namespace core {

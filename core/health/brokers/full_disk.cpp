@@ -17,6 +17,7 @@
 #include "core/health/incident.h"
 #include "core/health/replicas/surveyed_partition.h"
 #include "core/inventory/file_system.h"
+#include "core/replicas/compare_replicas.h"
 #include "core/server_log/log_digest.h"
 
 namespace core {

@@ -16,6 +16,7 @@
 #include "core/health/replicas/uncommitted_end.h"
 #include "core/offsets/partial_copy.h"
 #include "core/payload/cluster_settings.h"
+#include "core/replicas/compare_replicas.h"
 #include "core/replicas/elections.h"
 #include "core/segment/setting_value.h"
 

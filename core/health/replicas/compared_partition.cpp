@@ -15,6 +15,7 @@
 
 #include "core/base/escape.h"
 #include "core/health/dirs/root_check.h"
+#include "core/replicas/compare_replicas.h"
 #include "core/replicas/find_fills.h"
 
 namespace core {

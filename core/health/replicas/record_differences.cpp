@@ -14,6 +14,7 @@
 #include <algorithm>
 
 #include "core/health/replicas/record_comparisons.h"
+#include "core/replicas/compare_replicas.h"
 #include "core/segment/scrubbed.h"
 
 namespace core {

@@ -13,6 +13,7 @@
 #include "core/offsets/log_beginning.h"
 #include "core/offsets/make_account.h"
 #include "core/offsets/tally_segments.h"
+#include "core/replicas/compare_replicas.h"
 
 namespace core {
 

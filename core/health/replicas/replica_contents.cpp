@@ -15,6 +15,7 @@
 
 #include "core/health/replicas/replica_accounts.h"
 #include "core/health/replicas/replica_vote.h"
+#include "core/replicas/compare_replicas.h"
 
 namespace core {
 

@@ -2,6 +2,7 @@
 
 #include "core/health/incident_text.h"
 #include "core/health/replicas/diverged_replica.h"
+#include "core/replicas/compare_replicas.h"
 
 namespace core {
 

@@ -16,6 +16,7 @@
 #include "core/repair/planner/copy_refusals.h"
 #include "core/repair/planner/tiered_losses.h"
 #include "core/repair/planner/unproven_loss.h"
+#include "core/replicas/compare_replicas.h"
 
 namespace core {
 

@@ -34,6 +34,7 @@
 #include "core/repair/planner/flipped_bit_refusal.h"
 #include "core/repair/planner/unproven_loss.h"
 #include "core/repair/restore/spread_log_start.h"
+#include "core/replicas/compare_replicas.h"
 
 namespace core {
 

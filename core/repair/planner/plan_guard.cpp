@@ -17,6 +17,7 @@
 #include "core/health/incident.h"
 #include "core/health/replicas/replica_findings.h"
 #include "core/repair/planner/hidden_losses.h"
+#include "core/replicas/compare_replicas.h"
 #include "core/segment/file_roles.h"
 #include "core/start/start_loss.h"
 

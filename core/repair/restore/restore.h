@@ -1,6 +1,6 @@
 #pragma once
 // Restores one replica (the target) with batches of the others (the sources), in the overlay of a repair. The
-// comparison of the replicas (core/replicas/replica_model.h) has said which offsets it lacks, and who has them.
+// comparison of the replicas (core/replicas/compare_replicas.h) has said which offsets it lacks, and who has them.
 //   1. The batches are chosen, and each source is proven to be the same log (restore_pieces.h).
 //   2. The target's own intact batches and the copied ones are laid out in segments (restored_layout.h).
 //   3. The .log files are patched in place or written anew (write_restored_segments.h).

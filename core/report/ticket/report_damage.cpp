@@ -16,6 +16,7 @@
 #include "core/health/replicas/replica_findings.h"
 #include "core/health/replicas/replica_survey.h"
 #include "core/io/path.h"
+#include "core/replicas/compare_replicas.h"
 #include "core/report/plan/damaged_records.h"
 #include "core/report/sheets/sheet.h"
 

@@ -21,6 +21,7 @@
 #include "core/inventory/file_system.h"
 #include "core/io/path.h"
 #include "core/io/path_status.h"
+#include "core/replicas/compare_replicas.h"
 
 namespace core {
 

@@ -6,6 +6,7 @@
 #include "core/change/plan_after.h"
 #include "core/repair/planner/plan_guard.h"
 #include "core/repair/planner/plan_repair.h"
+#include "core/replicas/compare_replicas.h"
 #include "core/replicas/partition_outcome.h"
 #include "tests/support/fixtures.h"
 
