@@ -1,6 +1,11 @@
 cmake_minimum_required(VERSION 3.25)
-# A default in the cache must come before project(), which would fill in CMake's own (-O3).
-set(CMAKE_CXX_FLAGS_RELEASE "-O2 -DNDEBUG" CACHE STRING "Flags of the Release build")
+# A default in the cache must come before project(), which would fill in CMake's own (-O3). These flags follow a
+# packager's on the command line, so they have a level only if the packager names none.
+set(default_level "-O2 ")
+if("$ENV{CXXFLAGS} ${CMAKE_CXX_FLAGS}" MATCHES "(^| )-O")
+  set(default_level "")
+endif()
+set(CMAKE_CXX_FLAGS_RELEASE "${default_level}-DNDEBUG" CACHE STRING "Flags of the Release build")
 project(seglens VERSION 0.9.0 LANGUAGES CXX)
 
 # Without a build type, CMake would not optimize at all.
@@ -8,11 +13,13 @@ if(PROJECT_IS_TOP_LEVEL AND NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYP
   set(CMAKE_BUILD_TYPE Release CACHE STRING "Debug or Release" FORCE)
 endif()
 
+# The defaults are those of a packager. The presets choose what makes a developer's build quick.
 option(SEGLENS_GUI "Build the desktop program (needs Qt 6)" ON)
-option(SEGLENS_TESTS "Build the tests (need Qt 6 Test)" ON)
+option(SEGLENS_TESTS "Build the tests (need Qt 6 Test)" OFF)
 option(SEGLENS_FUZZ "Build the libFuzzer targets (needs clang)" OFF)
 option(SEGLENS_UNITY "Compile several sources as one translation unit" ON)
-option(SEGLENS_OPTIMIZE_ALL "Optimize all code of a Release build, not only its hot parts" OFF)
+option(SEGLENS_OPTIMIZE_ALL "Optimize all code of a Release build, not only its hot parts" ON)
+option(SEGLENS_QUICK_TOOLS "Use ccache and mold if they are installed" OFF)
 option(SEGLENS_WERROR "Treat warnings as errors" OFF)
 set(SEGLENS_SANITIZE "" CACHE STRING "Sanitizers, as for -fsanitize=")
 set(SEGLENS_SAMPLE "" CACHE STRING "A number that selects a sample of the slow checks; empty selects all")
@@ -24,7 +31,7 @@ set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/bin)
 
 find_program(SEGLENS_CCACHE ccache)
-if(SEGLENS_CCACHE)
+if(SEGLENS_QUICK_TOOLS AND SEGLENS_CCACHE)
   # With paths relative to the checkout, all checkouts share the cache.
   set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=1
     CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_ctime,include_file_mtime ${SEGLENS_CCACHE})
@@ -82,7 +89,7 @@ if(SEGLENS_SANITIZE)
   target_link_options(seglens_options INTERFACE -fsanitize=${SEGLENS_SANITIZE})
 endif()
 find_program(SEGLENS_MOLD mold)
-if(SEGLENS_MOLD)
+if(SEGLENS_QUICK_TOOLS AND SEGLENS_MOLD)
   target_link_options(seglens_options INTERFACE -fuse-ld=mold)
 endif()
 

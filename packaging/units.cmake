@@ -1,8 +1,9 @@
 # How the product is divided into translation units, and how far each is optimized.
 #
 # Most of the compile time goes into the same templates in every unit, and into optimizing code that runs once per
-# answer. So a release build has a few large units, and optimizes only what runs for each record, line, file or frame.
-# `packaging/dev bench --against` shows a hot file that is missing here.
+# answer. So the preset `release` has a few large units, and optimizes only what runs for each record, line, file or
+# frame. `packaging/dev bench --against` shows a hot file that is missing here. Other builds have about one unit for each
+# folder, and the same flags for all.
 #
 # Each row has a library, the unit's name, its level, and the beginnings of its sources' paths as regular expressions.
 # A source belongs to the first row that matches. core/merge needs a unit of its own, because its using-declarations
@@ -32,16 +33,46 @@ if(SEGLENS_UNITY AND CMAKE_BUILD_TYPE STREQUAL Release AND NOT SEGLENS_OPTIMIZE_
   set(SEGLENS_LARGE_UNITS ON)
 endif()
 
-# Compiles the sources of each folder as one translation unit, so that an edit is quick to build.
+# With this much source in a unit, GCC stays below 2 GB when it optimizes and writes debug information.
+set(SEGLENS_BYTES_PER_UNIT 200000)
+
+# Divides the sources ARGN of one folder evenly among as few units as their size allows.
+function(seglens_units_of_folder folder)
+  set(total 1)
+  set(starts "")
+  foreach(source IN LISTS ARGN)
+    list(APPEND starts ${total})
+    get_source_file_property(is_generated ${source} GENERATED)
+    if(NOT is_generated)
+      file(SIZE ${source} size)
+      math(EXPR total "${total} + ${size}")
+    endif()
+  endforeach()
+
+  math(EXPR units "${total} / ${SEGLENS_BYTES_PER_UNIT} + 1")
+  foreach(source start IN ZIP_LISTS ARGN starts)
+    math(EXPR unit "(${start} - 1) * ${units} / ${total}")
+    set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${folder}_${unit})
+  endforeach()
+endfunction()
+
+# Compiles the sources of each folder together, so that an edit is quick to build.
 function(seglens_unit_per_folder target)
   set_target_properties(${target} PROPERTIES UNITY_BUILD ${SEGLENS_UNITY} UNITY_BUILD_MODE GROUP)
   get_target_property(sources ${target} SOURCES)
   list(FILTER sources INCLUDE REGEX "\\.cpp$")
+  set(folders "")
   foreach(source IN LISTS sources)
     cmake_path(ABSOLUTE_PATH source)
-    cmake_path(GET source PARENT_PATH folder)
-    cmake_path(GET folder FILENAME group)
-    set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${group})
+    cmake_path(GET source PARENT_PATH path)
+    cmake_path(GET path FILENAME folder)
+    list(APPEND folders ${folder})
+    list(APPEND sources_in_${folder} ${source})
+  endforeach()
+
+  list(REMOVE_DUPLICATES folders)
+  foreach(folder IN LISTS folders)
+    seglens_units_of_folder(${folder} ${sources_in_${folder}})
   endforeach()
 endfunction()
 
@@ -87,6 +118,7 @@ function(seglens_large_unit target name level pattern is_sanitized)
 endfunction()
 
 # seglens_units(LIBRARY HEADER...) divides the sources of seglens_LIBRARY. Small units get the headers precompiled.
+# Single files do not, because that would hide a missing include.
 function(seglens_units library)
   set(target seglens_${library})
   if(SEGLENS_LARGE_UNITS)
@@ -100,7 +132,7 @@ function(seglens_units library)
       seglens_large_unit(${target} ${name} ${level} "${pattern}" "${is_sanitized}")
     endforeach()
     set_target_properties(${target} PROPERTIES SEGLENS_SAMPLES_UNITS ON)
-  else()
+  elseif(SEGLENS_UNITY)
     seglens_unit_per_folder(${target})
     target_precompile_headers(${target} PRIVATE ${SEGLENS_STANDARD_HEADERS} ${ARGN})
   endif()

@@ -20,10 +20,11 @@ bool continuesStretch(const DiffStretch& stretch, const DiffPair& pair)
            (!pair.hasBoth() && !stretch.first.hasBoth() && pair.leadingSide() == stretch.first.leadingSide());
 }
 
-DiffStretch stretchAfter(const std::optional<DiffStretch>& previous, const DiffPair& pair)
+/// `previous` is null for the first stretch.
+DiffStretch stretchAfter(const DiffStretch* previous, const DiffPair& pair)
 {
     DiffStretch stretch{.first = pair, .offsets = pair.offsets};
-    if (previous) {
+    if (previous != nullptr) {
         stretch.number = previous->number + 1;
         stretch.differencesBefore = previous->differencesBefore + (isDifference(previous->first.state) ? 1 : 0);
     }
@@ -159,7 +160,7 @@ Result<std::shared_ptr<const Difference>> Difference::find(DiffInput input, cons
             if (stretch && found->landmarks_.back().pairs > stretch->first.number) {
                 found->kept_.push_back(*stretch);
             }
-            stretch = stretchAfter(stretch, *pair);
+            stretch = stretchAfter(stretch ? &*stretch : nullptr, *pair);
             counter.countStretch(*pair);
         }
         extendStretch(*stretch, *pair, walk.cursor());
@@ -203,8 +204,8 @@ std::vector<DiffStretch> Difference::stretchesFrom(const StretchTest& isReached,
 
     // Only the short stretches between two kept ones are walked again.
     for (auto kept = std::ranges::find_if(kept_, isReached); kept != kept_.end() && wanted.size() < count; ++kept) {
-        const auto previous = kept == kept_.begin() ? std::nullopt : std::optional(*std::prev(kept));
-        DiffWalk walk(input_, previous ? previous->end : DiffCursor(), context);
+        const DiffStretch* previous = kept == kept_.begin() ? nullptr : &*std::prev(kept);
+        DiffWalk walk(input_, previous != nullptr ? previous->end : DiffCursor(), context);
         std::optional<DiffStretch> stretch;
         while (walk.cursor().pairs < kept->first.number && wanted.size() < count) {
             const std::optional<DiffPair> pair = walk.next();
@@ -215,7 +216,7 @@ std::vector<DiffStretch> Difference::stretchesFrom(const StretchTest& isReached,
                 stretch = stretchAfter(previous, *pair);
             } else if (!continuesStretch(*stretch, *pair)) {
                 offer(*stretch);
-                stretch = stretchAfter(stretch, *pair);
+                stretch = stretchAfter(&*stretch, *pair);
             }
             extendStretch(*stretch, *pair, walk.cursor());
         }

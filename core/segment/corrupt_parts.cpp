@@ -238,12 +238,13 @@ private:
     /// Step 3. Of several runs of zeros between two readable records, the first gets the offsets.
     void findLostOffsets(std::optional<Offset> nextOffset)
     {
-        std::optional<Offset> expected = range_.firstOffset;
+        Offset expected = range_.firstOffset;
+        bool knowsExpected = true;
         CorruptPart* zeros = nullptr;
         bool mayHideRecords = false; // one of the parts since the last readable record does
         const auto reach = [&](std::optional<Offset> offset) {
-            if (zeros != nullptr && expected && offset) {
-                zeros->lostFrom = *expected;
+            if (zeros != nullptr && knowsExpected && offset) {
+                zeros->lostFrom = expected;
                 zeros->lostEnd = *offset;
                 // Zeros that have only replaced the padding of a value have left its record as it was.
                 zeros->losesAtMost =
@@ -259,9 +260,10 @@ private:
             } else if (hasReadableRecords(part) && part.baseOffset) {
                 reach(*part.baseOffset + part.run.firstDelta);
                 expected = *part.baseOffset + (std::int64_t{part.run.lastDelta} + 1);
+                knowsExpected = true;
             } else if (hasReadableRecords(part)) {
                 reach(std::nullopt);
-                expected.reset();
+                knowsExpected = false;
             } else if (part.kind != PartKind::Zeros && part.kind != PartKind::Header && !mayHideRecords) {
                 mayHideRecords = mayHoldWholeRecord(log_, part.bytes);
                 result_.mayHideRecords = result_.mayHideRecords || mayHideRecords;

@@ -96,9 +96,9 @@ Status measure(const FileContent& log, StartLoss::Part& part, std::optional<Offs
 
             std::uint64_t records = recordsOf(header);
             if (pos > validEnd) {
-                const Offset first = firstOffsetInBatch(log.bytes(), header);
-                countCorruptUpTo(pos, first);
-                records += offsetsBetween(first, header.baseOffset);
+                const Offset resumesAt = firstOffsetInBatch(log.bytes(), header);
+                countCorruptUpTo(pos, resumesAt);
+                records += offsetsBetween(resumesAt, header.baseOffset);
             } else if (header.isLegacy() && header.count < 0 && header.baseOffset < lostEnd) {
                 // The header of a legacy wrapper has only its last offset, so those before it belong to it.
                 records += offsetsBetween(part.endOffset, header.baseOffset);

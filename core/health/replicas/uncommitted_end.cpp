@@ -130,9 +130,10 @@ bool wasWrittenInOneMoment(const HeadersOfEnd& headers, const Broker& broker)
     const auto isConfirmedBy = [&headers](std::int64_t timeMs) {
         return timeMs > 0 && std::abs(timeMs - headers.latest.value) <= kDeliveryMs;
     };
-    const std::optional<TimestampMs> stoppedAt = broker.cluster ? broker.cluster->lastTime : std::nullopt;
+    const bool isConfirmedByStop =
+        broker.cluster && broker.cluster->lastTime && isConfirmedBy(broker.cluster->lastTime->value);
     return headers.hasCommittedBatch && headers.durationMs() <= kMomentMs &&
-           (isConfirmedBy(headers.appendedMs) || (stoppedAt && isConfirmedBy(stoppedAt->value)));
+           (isConfirmedBy(headers.appendedMs) || isConfirmedByStop);
 }
 
 } // namespace
