@@ -10,6 +10,7 @@
 #include "core/query/serde_guess.h"
 #include "core/schema/connect_json.h"
 #include "core/schema/known_headers.h"
+#include "core/schema/self_described.h"
 
 namespace core {
 
@@ -21,6 +22,13 @@ constexpr std::array<std::string_view, 3> kSubjectFields = {"Name", "TopicName",
 bool hasSizeOfNumber(const std::optional<Bytes>& stored)
 {
     return stored && (stored->size() == sizeof(std::int64_t) || stored->size() == sizeof(std::int32_t));
+}
+
+/// Whether a key or value is null, or begins as no format does that is shown otherwise than it is stored.
+bool beginsLikePlainText(const std::optional<Bytes>& stored)
+{
+    return !stored || (stored->size() >= sizeof(std::uint32_t) && !beginsLikeBinary(*stored) &&
+                       !mayBeConnectJson(textOf(*stored)));
 }
 
 bool matchesShownText(const Pattern& pattern, std::string_view text)
@@ -175,10 +183,16 @@ bool ShownContent::mayMatch(const Pattern& pattern, const Record& record) const
         return false;
     }
     const bool mayShowNumber = hasSizeOfNumber(record.key) || hasSizeOfNumber(record.value);
-    return (mayShowNumber && pattern.mayMatchNumber()) || mayBeInternal(record) ||
-           (record.key && matchesWindowedKey(pattern, *record.key)) ||
-           mayMatchDecoded(pattern, record, RecordPart::Key) || mayMatchDecoded(pattern, record, RecordPart::Value) ||
-           matchesAnyKnownHeader(pattern, record);
+    if ((mayShowNumber && pattern.mayMatchNumber()) || mayBeInternal(record) ||
+        (record.key && matchesWindowedKey(pattern, *record.key)) || matchesAnyKnownHeader(pattern, record)) {
+        return true;
+    }
+
+    // A search asks this of every record, and most are text.
+    const bool isPlainText = beginsLikePlainText(record.key) && beginsLikePlainText(record.value) &&
+                             !schemas().mayNeedDecodingOfText(record);
+    return !isPlainText &&
+           (mayMatchDecoded(pattern, record, RecordPart::Key) || mayMatchDecoded(pattern, record, RecordPart::Value));
 }
 
 bool ShownContent::mayMatchDecoded(const Pattern& pattern, const Record& record, RecordPart part) const

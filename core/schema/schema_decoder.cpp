@@ -553,4 +553,11 @@ bool SchemaDecoder::mayNeedDecoding(const Record& record, RecordPart part) const
             (mayHaveFraming(record, *payload) && framingOf(record, part, *payload).kind != FramingKind::None));
 }
 
+bool SchemaDecoder::mayNeedDecodingOfText(const Record& record) const
+{
+    const auto isGiven = [](const auto& schema) { return schema != nullptr; };
+    return mirror_ != nullptr || (schemas_ != nullptr && (std::ranges::any_of(schemas_->given().byPart, isGiven) ||
+                                                          mayHaveFramingHeader(record)));
+}
+
 } // namespace core

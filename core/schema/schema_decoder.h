@@ -88,6 +88,8 @@ public:
 
     /// False if the key or value has fields only as JSON, which may be Connect's. It decodes nothing.
     bool mayNeedDecoding(const Record& record, RecordPart part) const;
+    /// False only if a key or value that begins with four characters of text needs no decoding in this record.
+    bool mayNeedDecodingOfText(const Record& record) const;
 
 private:
     Decoding decode(ValueWriter& writer, const Record& record, RecordPart part) const;

@@ -247,13 +247,17 @@ Framing framingOf(const Record& record, RecordPart part, Bytes payload)
     return prefixFraming(ofConfluent.value_or(payload), ofConfluent.has_value());
 }
 
-bool mayHaveFraming(const Record& record, Bytes payload)
+bool mayHaveFramingHeader(const Record& record)
 {
     const auto mayNameSchema = [](const RecordHeader& header) {
         return textOf(header.key).starts_with("__") || textOf(header.key).starts_with("apicurio.");
     };
-    return (!payload.empty() && kStartsFraming[static_cast<std::uint8_t>(payload[0])]) ||
-           std::ranges::any_of(record.headers, mayNameSchema);
+    return std::ranges::any_of(record.headers, mayNameSchema);
+}
+
+bool mayHaveFraming(const Record& record, Bytes payload)
+{
+    return (!payload.empty() && kStartsFraming[static_cast<std::uint8_t>(payload[0])]) || mayHaveFramingHeader(record);
 }
 
 Unpacked unpack(const Framing& framing)

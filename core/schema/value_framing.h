@@ -29,6 +29,8 @@ std::string_view framingName(FramingKind kind);
 Framing framingOf(const Record& record, RecordPart part, Bytes payload);
 /// False only if framingOf() finds none. It is much quicker, for filters that ask about every record.
 bool mayHaveFraming(const Record& record, Bytes payload);
+/// The same for the framings that are in the headers. All others have a byte that is no text among their first four.
+bool mayHaveFramingHeader(const Record& record);
 
 struct Unpacked {
     std::vector<std::byte> bytes = {};
