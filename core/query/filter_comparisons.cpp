@@ -320,6 +320,7 @@ void BatchFilterParser::compareBuiltIn(const Comparison& asked, Field field)
     } else if (shown) {
         const TimeCondition time = kind == Kind::Order ? shown->onSide(asked.relation.sign) : *shown;
         steps_.push_back({.field = Field::Time, .time = std::make_shared<const TimeCondition>(time)});
+        doubtWesternZone(asked);
     } else {
         addRange(asked, field, low.value_or(0), high.value_or(0));
     }
@@ -346,6 +347,19 @@ void BatchFilterParser::addRange(const Comparison& asked, Field field, std::int6
         step = {.field = field, .low = sign == ">" ? high + 1 : high, .high = kHighest};
     }
     steps_.push_back(step);
+}
+
+/// 22:00-06:00 is a time in Chicago, but can also mean a night.
+void BatchFilterParser::doubtWesternZone(const Comparison& asked)
+{
+    static const re2::RE2 kClockAndZone(R"((?:^| )\d\d?:\d\d(-\d\d:\d\d)$)");
+    std::string zone;
+    if (asked.relation.kind != Relation::Kind::Order &&
+        re2::RE2::PartialMatch(asked.operand.text, kClockAndZone, &zone)) {
+        warn(
+            sentence(CORE_TEXT("core", "“%1” is read as a time zone, and not as the end of a range."), {asTyped(zone)}),
+            std::string(), "time = 22:00..06:00");
+    }
 }
 
 /// For a time, or a range of times, that is read as single milliseconds.

@@ -97,6 +97,7 @@ private:
     void compareField(const Comparison& asked, const std::string& path);
     void orderField(const Comparison& asked, const std::string& path);
     std::string boundOf(const Comparison& asked, const std::string& end);
+    void doubtWesternZone(const Comparison& asked);
     void doubtInstants(const Comparison& asked);
     void addRange(const Comparison& asked, Field field, std::int64_t low, std::int64_t high);
     void addPattern(Field field, Relation::Kind kind, const Operand& operand);

@@ -278,6 +278,12 @@ private Q_SLOTS:
         QVERIFY(core::parseSearch("age: >65").filter.matches(core::BatchRow(), record));
     }
 
+    void aZoneThatCanEndARangeIsNamed()
+    {
+        QVERIFY(outcomeOfSearch("time = 22:00-06:00").messages.starts_with("“-06:00” is read as a time zone"));
+        QCOMPARE(outcomeOfSearch("time = 22:00 -06:00").messages, "");
+    }
+
     void noSuggestionKeepsAnUnknownName()
     {
         QCOMPARE(outcomeOfSearch("colour = red,blue").messages.find("field “colour”; did"), std::string::npos);
