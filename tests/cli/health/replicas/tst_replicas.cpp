@@ -269,7 +269,7 @@ private Q_SLOTS:
         const CliRun run = runCli({"check", drillOf("i-wiped-disk"), "--depth", "walk"});
         QCOMPARE(run.exitCode, 1);
         QCOMPARE(walked(drillOf("i-wiped-disk")).evidence("replica-log-dir-empty").value("folder", ""), "kafka-3");
-        QVERIFY2(mentions(run.out, "11 replicas of broker 3") &&
+        QVERIFY2(mentions(run.out, "broker 3 is empty, and lacks all its 11 replicas") &&
                      mentions(run.out, "--cluster-id=c2VnbGVucy1kcmlsbHMtMQ"),
                  run.out.c_str());
     }
@@ -677,7 +677,8 @@ private Q_SLOTS:
                 return runCli(args);
             };
             const CliRun run = with(drill + "/kafka-3");
-            QVERIFY2(run.exitCode == (command.size() == 1 ? 1 : 0) && mentions(run.out, "11 replicas of broker 3") &&
+            QVERIFY2(run.exitCode == (command.size() == 1 ? 1 : 0) &&
+                         mentions(run.out, "broker 3 is empty, and lacks all its 11 replicas") &&
                          !mentions(run.out + run.err, "no Kafka data"),
                      (run.out + run.err).c_str());
             const CliRun other = with(unmounted.path().toStdString());
