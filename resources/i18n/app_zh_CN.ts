@@ -32773,6 +32773,60 @@
         <source>%1 has records of %2. To put it back, rename it to %3.</source>
         <translation>%1 中有 %2 的消息。要放回该目录，请将其重命名为 %3。</translation>
     </message>
+    <message>
+        <source>“%1” is read as a time zone, and not as the end of a range.</source>
+        <translation>“%1”被理解为时区，而不是范围的终点。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n committed records below the log start offset are left out. In the list of all records, the filter “offset &lt; %1” finds them.</source>
+        <translation>
+            <numerusform>低于日志起始偏移量的 %n 条已提交消息未计入。在全部消息的列表中，可用筛选条件“offset &lt; %1”找到它们。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The records below the log start offset %1 have been deleted, so keys may be missing.</source>
+        <translation>低于日志起始偏移量 %1 的消息已被删除，因此可能缺少某些键。</translation>
+    </message>
+    <message>
+        <source>Log compaction may have removed values of that time, so a key can be missing or show an older value.</source>
+        <translation>日志压实可能已移除当时的值，因此某个键可能缺失，或显示更早的值。</translation>
+    </message>
+    <message>
+        <source>There are matches if case is ignored.</source>
+        <translation>不区分大小写时有匹配项。</translation>
+    </message>
+    <message>
+        <source>There are matches if the digits are read as bytes.</source>
+        <translation>将这些数字理解为字节时有匹配项。</translation>
+    </message>
+    <message>
+        <source>The broker has ended, and the copies in %1 have all that the disk could read. Before it starts again, repeat this command with --put-back.</source>
+        <translation>broker 已结束，%1 中的拷贝包含磁盘能读出的全部内容。在它再次启动之前，请加上 --put-back 重新运行这条命令。</translation>
+    </message>
+    <message>
+        <source>The filter applies only to the latest record of each key. For the state at an earlier time, use --until.</source>
+        <translation>过滤条件只作用于每个键的最新记录。要查看较早时间的状态，请使用 --until。</translation>
+    </message>
+    <message>
+        <source>No key&apos;s latest record matches.</source>
+        <translation>没有任何键的最新消息与条件匹配。</translation>
+    </message>
+    <message>
+        <source>%1; did you mean --filter %2?</source>
+        <translation>%1；是否想用 --filter %2？</translation>
+    </message>
+    <message>
+        <source>Corrupt data in %1 may hide a later record. Run seglens check for details.</source>
+        <translation>%1 中损坏的数据可能隐藏了更晚的消息。详情请运行 seglens check。</translation>
+    </message>
+    <message>
+        <source>%1 takes one time with its date, as in %1 %2</source>
+        <translation>%1 需要一个带日期的时间，例如 %1 %2</translation>
+    </message>
+    <message>
+        <source>--until stops at the first millisecond of %1; to include all of it, use --until %2</source>
+        <translation>--until 止于 %1 的第一毫秒；要包含整段时间，请使用 --until %2</translation>
+    </message>
 </context>
 <context>
     <name>ui::AbsenceCover</name>
