@@ -175,7 +175,7 @@ private Q_SLOTS:
         take("disk-replaced-named-dirs", "named");
         for (const char* const paths : {"named", "named/kafka-1 named/kafka-2 named/kafka-3"}) {
             QCOMPARE(causes(paths), "degraded replica-log-dir-empty");
-            VERIFY_SAYS(firstTitle(paths), "11 replicas of broker 2");
+            VERIFY_SAYS(firstTitle(paths), "broker 2 is empty, and lacks all its 11 replicas");
         }
         QCOMPARE(run("check named/kafka-1 named/kafka-2/ named/kafka-3").exitCode, 1);
     }
