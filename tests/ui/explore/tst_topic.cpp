@@ -234,7 +234,7 @@ private Q_SLOTS:
         QScrollBar* const bar = page.records()->listScrollBar();
         bar->setSliderPosition(bar->maximum() / 10 * 9);
         page.idle();
-        QVERIFY(std::abs(secondOf(page.records()->firstInView()) - kRecords / 10 * 9) < 20);
+        QVERIFY(std::abs(secondOf(page.records()->firstInView()) - std::int64_t{kRecords} / 10 * 9) < 20);
         QCOMPARE(page.footer(), u"At 90 % of the topic"_s);
 
         page.enter(Qt::Key_G, u"2025-03-03 00:01:41"_s);

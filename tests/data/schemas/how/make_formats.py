@@ -13,32 +13,37 @@ import struct
 import subprocess
 import tempfile
 import uuid
+from collections.abc import Sequence
+from typing import Any
 
 import bson
 import cbor2
 import msgpack
 
+Headers = Sequence[tuple[str, bytes]]
+Record = tuple[bytes, bytes, Headers, Any]  # the key, the value, the headers, and what Seglens should show
+
 here = pathlib.Path(__file__).resolve().parent
 root = pathlib.Path(tempfile.mkdtemp())
-topics = {}
+topics: dict[str, list[Record]] = {}
 
 
-def add(topic, key, value, expected, headers=()):
+def add(topic: str, key: bytes, value: bytes, expected: Any, headers: Headers = ()) -> None:
     topics.setdefault(topic, []).append((key, value, headers, expected))
 
 
-def varint(n):
+def varint(n: int) -> bytes:
     n, out = (n << 1) ^ (n >> 63), b""
     while n > 127:
         n, out = n >> 7, out + bytes([n & 127 | 128])
     return out + bytes([n])
 
 
-def sized(data):
+def sized(data: bytes | None) -> bytes:
     return varint(-1) if data is None else varint(len(data)) + data
 
 
-def batch(records):
+def batch(records: list[Record]) -> bytes:
     body = struct.pack(">hiqqqhii", 0, len(records) - 1, 1767225600000, 1767225600000, -1, -1, -1, len(records))
     for i, (key, value, headers, _) in enumerate(records):
         body += sized(b"\0\0" + varint(i) + sized(key) + sized(value) + varint(len(headers)) +
@@ -107,9 +112,9 @@ for line in lines.splitlines():
     isFirstChange = topic == "changes" and topic not in topics
     add(topic, bytes.fromhex(key), bytes.fromhex(value), json.loads(expected), letter if isFirstChange else ())
 
-key, value, _, expected = topics["changes"][0]
-add("objects", b"connect-gzip", gzip.compress(value, mtime=0), expected)
-add("objects", b"connect-sorted", json.dumps(json.loads(value), sort_keys=True, indent=1).encode(), expected)
+change, expected = topics["changes"][0][1], topics["changes"][0][3]
+add("objects", b"connect-gzip", gzip.compress(change, mtime=0), expected)
+add("objects", b"connect-sorted", json.dumps(json.loads(change), sort_keys=True, indent=1).encode(), expected)
 
 (root / "expected").mkdir()
 for topic, records in topics.items():
