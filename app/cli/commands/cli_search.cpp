@@ -159,8 +159,9 @@ bool confirmGuesses(Session& session, LazyCase& subject, std::vector<core::Filte
         return false;
     }
     if (missingSchema.empty()) { // otherwise the search says so itself
-        const auto repeated = std::ranges::unique(guesses, {}, &core::FilterGuess::typed);
-        for (const core::FilterGuess& guess : std::span(guesses.begin(), repeated.begin())) {
+        const auto areAlike = [](const auto& a, const auto& b) { return a.typed == b.typed; };
+        guesses.erase(std::unique(guesses.begin(), guesses.end(), areAlike), guesses.end());
+        for (const core::FilterGuess& guess : guesses) {
             session.note("--filter: %1", {adviceOn(guess)});
         }
     }
