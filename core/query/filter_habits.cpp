@@ -205,6 +205,7 @@ constexpr FilterHabit kTimeHabits[] = {
     {R"((DATE)[ _-](\d\d?)END)", R"(\1 \2:00\3)"},
     {R"((^|[\s<>=])(\d\d?)\s*([ap]m)\b)", R"(\1\2:00 \3)"},
     {R"((CLOCK)\s*(?:[-–~]|\sto\s)\s*(CLOCK|DATE)END)", R"(\1..\2\3)", FilterHabit::Reach::UnlessZone},
+    {R"(( \d\d?:\d\d)(-\d\d:\d\d)END)", R"(\1 \2\3)"}, // a blank shows that this is a zone
     {R"((CLOCK|DATE)\s*(?:[–~]|\s-\s|\sto\s)\s*(DATE))", R"(\1..\2)"},
     {R"(\s+$)", ""},
 };

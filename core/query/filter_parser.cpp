@@ -183,8 +183,9 @@ void BatchFilterParser::condition()
 
     // A path can have a colon too, as in value.dc:title = Faust.
     const bool quoted = first.kind == FilterToken::Kind::Quoted;
-    const std::optional<std::size_t> colon = quoted ? std::nullopt : colonAfterName(first.text);
-    const bool endsName = colon && (first.text.ends_with(':') || !isFollowedBySign(first));
+    const std::size_t colon = colonAfterName(first.text).value_or(std::string_view::npos);
+    const bool hasColon = !quoted && colon != std::string_view::npos;
+    const bool endsName = hasColon && (first.text.ends_with(':') || !isFollowedBySign(first));
     const std::optional<Relation> relation = relationAfter(first);
     bool negated = false;
     bool isComparison = true;
@@ -192,9 +193,9 @@ void BatchFilterParser::condition()
     if (syntax_.anyNames && quoted && text_.substr(first.end()).starts_with(':')) {
         namedContent(first, first.end());
     } else if (syntax_.anyNames && endsName) {
-        const std::string_view name = first.text.substr(0, *colon);
+        const std::string_view name = first.text.substr(0, colon);
         namedContent({.kind = first.kind, .at = first.at, .text = name, .content = pathOfTypedName(name)},
-                     first.at + *colon);
+                     first.at + colon);
     } else if (relation) {
         comparison(first, *relation);
         negated = relation->negated;
