@@ -1,9 +1,9 @@
 #include "core/compare/compare.h"
 
 #include <algorithm>
-#include <cstring>
 
 #include "core/compare/compare_records.h"
+#include "core/compare/diff_reader.h"
 #include "core/format/batch_layout.h"
 #include "core/segment/cleanup_policy.h"
 #include "core/segment/log_cursor.h"
@@ -19,17 +19,12 @@ constexpr std::size_t kEpochBytes = 4;
 
 using Item = LogCursor::Item;
 
-bool same(Bytes a, Bytes b)
-{
-    return a.size() == b.size() && std::memcmp(a.data(), b.data(), a.size()) == 0;
-}
-
 /// Two batches of magic 2 that differ in the leader epoch alone.
 bool sameButEpoch(Bytes a, Bytes b, const BatchHeader& header)
 {
     constexpr std::size_t after = kEpochAt + kEpochBytes;
     return !header.isLegacy() && a.size() == b.size() && a.size() >= kMinBatchBytesV2 &&
-           same(a.first(kEpochAt), b.first(kEpochAt)) && same(a.subspan(after), b.subspan(after));
+           isEqualBytes(a.first(kEpochAt), b.first(kEpochAt)) && isEqualBytes(a.subspan(after), b.subspan(after));
 }
 
 std::string fieldAt(const BatchHeader& header, std::uint64_t byte)
@@ -105,7 +100,6 @@ public:
                 noteEpoch(header);
             }
         }
-        segment_ = item.segment;
         cursor_.pop();
     }
 
@@ -150,7 +144,6 @@ private:
     ComparedCopy& facts_;
     std::optional<Offset> firstBase_;
     bool compacted_ = cleanupPolicyOf(*input_.partition, {}).everCompacted;
-    std::size_t segment_ = 0;
     bool carriedDamage_ = false; // the batch before has a wrong checksum
 };
 
@@ -204,15 +197,6 @@ public:
     }
 
 private:
-    /// What is said of a range before it is added.
-    struct Found {
-        RangeState state = RangeState::Equal;
-        RangePlace place = RangePlace::Inside;
-        Offset from = {};
-        Offset to = {};
-        std::array<std::uint64_t, 2> batches = {};
-        std::array<std::uint64_t, 2> bytes = {};
-    };
     /// Two overlapping batches, for the difference that may come of them.
     struct Pair {
         std::array<std::optional<LogSpot>, 2> at;
@@ -232,7 +216,8 @@ private:
         if (a != nullptr && b != nullptr) {
             takeCommonHole(std::min(a->from, b->from));
         }
-        if (a != nullptr && b != nullptr && a->sound && same(a_.cursor().bytesOf(*a), b_.cursor().bytesOf(*b))) {
+        if (a != nullptr && b != nullptr && a->sound &&
+            isEqualBytes(a_.cursor().bytesOf(*a), b_.cursor().bytesOf(*b))) {
             takeBoth(RangeState::Equal, *a);
         } else if (b == nullptr || (a != nullptr && a->batch.header.lastOffset < b->from)) {
             takeOne(CopySide::A, *a);
@@ -255,7 +240,7 @@ private:
         if (from >= next) {
             return;
         }
-        const Found hole{RangeState::DamagedInBoth, RangePlace::Inside, from, next + -1};
+        const ComparedRange hole{RangeState::DamagedInBoth, RangePlace::Inside, from, next + -1};
         if (a_.damagedHere() || b_.damagedHere()) {
             noteDifference(hole, {{a_.spotHere(), b_.spotHere()}, {}, {}});
             add(hole);
@@ -284,8 +269,8 @@ private:
         Copy& having = copy(side);
         Copy& without = copy(otherOf(side));
         const BatchHeader header = item.batch.header;
-        Found found{side == CopySide::A ? RangeState::OnlyInA : RangeState::OnlyInB, RangePlace::Inside, item.from,
-                    header.lastOffset};
+        ComparedRange found{side == CopySide::A ? RangeState::OnlyInA : RangeState::OnlyInB, RangePlace::Inside,
+                            item.from, header.lastOffset};
         if (without.firstBase() && header.lastOffset < *without.firstBase()) {
             found.place = RangePlace::BeforeStart;
         } else if (without.front() == nullptr) {
@@ -319,8 +304,8 @@ private:
         const RangeState bad = badA ? RangeState::DamagedInA : RangeState::DamagedInB;
         const bool aligned = a.batch.header.baseOffset == b.batch.header.baseOffset &&
                              a.batch.header.lastOffset == b.batch.header.lastOffset;
-        Found found{badA && badB ? RangeState::DamagedInBoth : bad, RangePlace::Inside, badA ? a.from : b.from,
-                    badA ? a.batch.header.lastOffset : b.batch.header.lastOffset};
+        ComparedRange found{badA && badB ? RangeState::DamagedInBoth : bad, RangePlace::Inside, badA ? a.from : b.from,
+                            badA ? a.batch.header.lastOffset : b.batch.header.lastOffset};
         found.batches = {badA || aligned ? 1U : 0U, badB || aligned ? 1U : 0U};
         found.bytes = {found.batches[0] * a.batch.header.size, found.batches[1] * b.batch.header.size};
         noteDifference(found, pairHere());
@@ -341,7 +326,7 @@ private:
         RecordMerge merge;
         std::array<BatchHeader, 2> last;
         std::array<bool, 2> damaged = {};
-        Found found;
+        ComparedRange found;
         Pair pair = pairHere();
         const auto take = [&](CopySide side) {
             Copy& from = copy(side);
@@ -381,7 +366,8 @@ private:
     }
 
     /// Says what the records up to `found.to` come to.
-    void settle(RecordMerge& merge, Found& found, const Pair& pair, const std::array<bool, 2>& damaged, bool otherEpoch)
+    void settle(RecordMerge& merge, ComparedRange& found, const Pair& pair, const std::array<bool, 2>& damaged,
+                bool otherEpoch)
     {
         const RecordMerge::Step step = merge.step(found.to, [&](CopySide without, const RecordMark& mark) {
             if (!result_.divergence && !damaged[numberOf(without)]) {
@@ -390,7 +376,7 @@ private:
         });
         const bool lacksA = step.missing[0] > 0;
         const bool lacksB = step.missing[1] > 0;
-        Found difference = found;
+        ComparedRange difference = found;
         if (step.conflict) {
             found.state = RangeState::Records;
             difference.from = *step.conflict;
@@ -428,7 +414,7 @@ private:
         return pair;
     }
 
-    void noteDifference(const Found& found, const Pair& pair)
+    void noteDifference(const ComparedRange& found, const Pair& pair)
     {
         if (found.state == RangeState::Equal || found.state == RangeState::SameRecords) {
             return;
@@ -450,7 +436,7 @@ private:
         }
     }
 
-    void add(const Found& found)
+    void add(const ComparedRange& found)
     {
         result_.damagedInBoth = result_.damagedInBoth || found.state == RangeState::DamagedInBoth;
         auto& counts = result_.batches[static_cast<std::size_t>(found.state)];
@@ -463,7 +449,7 @@ private:
                 last_->bytes[side] += found.bytes[side];
             }
         } else {
-            last_ = ComparedRange{found.state, found.place, found.from, found.to, found.batches, found.bytes};
+            last_ = found;
             ++result_.rangeCount;
         }
         if (result_.rangeCount > kMostRanges) {
