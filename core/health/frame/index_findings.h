@@ -2,6 +2,7 @@
 // What findings about the offset, time and transaction indexes share.
 
 #include "core/health/frame/check_context.h"
+#include "core/health/frame/ordered_entries.h"
 
 namespace core {
 
@@ -33,5 +34,22 @@ FindingPlace entryPlace(std::size_t slot, const Entry& entry, std::size_t entryB
 {
     return {slot * entryBytes, entryBytes, entry.offset};
 }
+
+/// The entries of an index that have one kind of fault.
+template <class Entry, std::size_t kBytesOfEntry>
+struct FaultyEntries {
+    PlaceList places;
+    IndexSlot<Entry> slot;     // the first of them
+    std::int64_t expected = 0; // the value that it disagrees with
+
+    void add(const IndexSlot<Entry>& which, std::int64_t value)
+    {
+        if (places.empty()) {
+            slot = which;
+            expected = value;
+        }
+        places.addEntry(entryPlace(which.slot, which.entry, kBytesOfEntry));
+    }
+};
 
 } // namespace core

@@ -14,25 +14,11 @@ namespace core {
 namespace {
 
 using Slot = IndexSlot<OffsetEntry>;
+using EntryFault = FaultyEntries<OffsetEntry, kOffsetEntryBytes>;
 
 constexpr std::uint64_t kSparseIntervals = 64;
 constexpr std::uint64_t kUnindexedIntervals = 2;
 constexpr std::size_t kMostPending = 4096; // entries whose offset no batch has reached yet
-
-/// First place of a finding with what else there is to say about it.
-struct EntryFault {
-    PlaceList places;
-    Slot slot;
-    std::int64_t other = 0; // the value that it disagrees with
-    void add(const Slot& which, std::int64_t value)
-    {
-        if (places.empty()) {
-            slot = which;
-            other = value;
-        }
-        places.addEntry(entryPlace(which.slot, which.entry, kOffsetEntryBytes));
-    }
-};
 
 /// What recovery would write (indexes 7.2), as far as its size goes.
 struct NeededEntries {
@@ -329,12 +315,12 @@ void OffsetIndexCheck::reportEntries(const WalkSummary& summary)
 
     if (!at_.notStart.places.empty()) {
         FindingDraft finding = entryFinding("idx-position-not-batch-start", Severity::Wrong, at_.notStart);
-        finding.fact("batchPosition", at_.notStart.other);
+        finding.fact("batchPosition", at_.notStart.expected);
         reportIndexFault(context_, *at_.segment, std::move(finding));
     }
     if (!at_.skips.places.empty()) {
         FindingDraft finding = entryFinding("idx-entry-skips-data", Severity::Wrong, at_.skips);
-        finding.fact("lastOffsetBefore", at_.skips.other);
+        finding.fact("lastOffsetBefore", at_.skips.expected);
         reportIndexFault(context_, *at_.segment, std::move(finding));
     }
     if (!at_.mismatch.places.empty()) {
@@ -382,7 +368,7 @@ void OffsetIndexCheck::reportDensity()
         const bool isNormal = at_.sparseGaps.areLeftByBroker(context_.rule(&ReleaseRules::indexEntriesPerBatch));
         FindingDraft finding =
             entryFinding("idx-too-sparse", isNormal ? Severity::Info : Severity::Degraded, at_.sparse);
-        finding.fact("stretchBytes", at_.sparse.other);
+        finding.fact("stretchBytes", at_.sparse.expected);
         if (endsInGap) {
             finding.fact("entryBeforeGap", at_.indexed->slot);
         }
@@ -401,7 +387,7 @@ void OffsetIndexCheck::reportDensity()
             static_cast<std::size_t>(std::max(0, context_.settings().segmentIndexBytes)) / kOffsetEntryBytes;
         const bool full = at_.segment->isActive() && at_.faults->entries() >= slots;
         FindingDraft finding = entryFinding("idx-too-dense", full ? Severity::Degraded : Severity::Info, at_.dense);
-        finding.fact("distanceBytes", at_.dense.other);
+        finding.fact("distanceBytes", at_.dense.expected);
         if (full) {
             finding.variant("full");
         }

@@ -19,23 +19,7 @@ namespace core {
 namespace {
 
 using TimeSlot = IndexSlot<TimeEntry>;
-
-enum class Fault : std::uint8_t { None, OffsetDecreasing, NotIncreasing, NotInLog, Mismatch };
-
-/// Places of one kind of fault, and the first one with the values that disagree.
-struct FaultList {
-    PlaceList places;
-    TimeSlot slot;
-    std::int64_t expected = -1;
-    void add(const TimeSlot& which, std::int64_t value)
-    {
-        if (places.empty()) {
-            slot = which;
-            expected = value;
-        }
-        places.addEntry(entryPlace(which.slot, which.entry, kTimeEntryBytes));
-    }
-};
+using FaultList = FaultyEntries<TimeEntry, kTimeEntryBytes>;
 
 class TimeIndexCheck : public BatchCheck<TimeIndexCheck> {
 public:
@@ -76,7 +60,7 @@ private:
         bool replaced = false;         // by an interrupted swap, before anything reads it
         bool lastUncertain = false;    // the last entry stands for such an offset
         bool lastOfFormatV0 = false;   // the last entry names a message without a timestamp
-        Fault lastFault = Fault::None; // of the last entry, which the end of the segment judges
+        FaultList* lastFault = nullptr; // the list with the last entry, which the end of the segment judges
         bool firstIsOdd = false;       // the first entry is the one that is out of order
         FaultList belowBase;
         FaultList decreasing;
@@ -94,9 +78,9 @@ private:
 
     void takeNext() { at_.next = at_.entries ? at_.entries->next() : std::nullopt; }
     bool isLast(const TimeSlot& slot) const { return slot.slot + 1 == at_.count; }
-    void note(Fault fault, FaultList& list, const TimeSlot& slot, std::int64_t expected);
+    void note(FaultList& list, const TimeSlot& slot, std::int64_t expected);
     void odd(const TimeSlot& slot, const TimeEntry& before, const TimeEntry& after);
-    void passUnfound(Offset first);
+    void passUnfound();
     void judgeInside(const WalkedBatch& batch);
     bool leadsPastFirstWithLargest(const TimeEntry& entry);
     bool mustEndWithLargest() const;
@@ -140,38 +124,36 @@ void TimeIndexCheck::startSegment(const Segment& segment)
     takeNext();
 }
 
-void TimeIndexCheck::note(Fault fault, FaultList& list, const TimeSlot& slot, std::int64_t expected)
+void TimeIndexCheck::note(FaultList& list, const TimeSlot& slot, std::int64_t expected)
 {
     if (isLast(slot)) {
-        at_.lastFault = fault;
+        at_.lastFault = &list;
     }
-    at_.firstIsOdd = at_.firstIsOdd || (slot.slot == 0 && fault != Fault::NotInLog && fault != Fault::Mismatch);
     list.add(slot, expected);
 }
 
 void TimeIndexCheck::odd(const TimeSlot& slot, const TimeEntry& before, const TimeEntry& after)
 {
+    at_.firstIsOdd = at_.firstIsOdd || slot.slot == 0;
     if (after.offset < before.offset) {
         if (at_.decreasing.places.empty()) {
             at_.decreasedTo = after.offset;
         }
-        note(Fault::OffsetDecreasing, at_.decreasing, slot, before.offset.value);
+        note(at_.decreasing, slot, before.offset.value);
     } else {
-        note(Fault::NotIncreasing, at_.notIncreasing, slot, before.timestamp.value);
+        note(at_.notIncreasing, slot, before.timestamp.value);
     }
 }
 
-/// Entries for offsets below `first`, the first one of the batch at hand, which no batch before held.
-void TimeIndexCheck::passUnfound(Offset first)
+/// Moves on from an entry whose offset no batch has.
+void TimeIndexCheck::passUnfound()
 {
-    while (at_.next && at_.next->entry.offset < first) {
-        if (!at_.uncertain) {
-            note(Fault::NotInLog, at_.notInLog, *at_.next, -1);
-        } else if (isLast(*at_.next)) {
-            at_.lastUncertain = true;
-        }
-        takeNext();
+    if (!at_.uncertain) {
+        note(at_.notInLog, *at_.next, -1);
+    } else if (isLast(*at_.next)) {
+        at_.lastUncertain = true;
     }
+    takeNext();
 }
 
 void TimeIndexCheck::judgeInside(const WalkedBatch& batch)
@@ -182,14 +164,14 @@ void TimeIndexCheck::judgeInside(const WalkedBatch& batch)
         if (batch.header.magic == 0 && batch.crcValid()) {
             at_.lastOfFormatV0 = isLast(*at_.next);
         } else if (wrong && batch.crcValid()) {
-            note(Fault::Mismatch, at_.mismatch, *at_.next, std::max(batch.header.maxTimestamp, at_.largest).value);
+            note(at_.mismatch, *at_.next, std::max(batch.header.maxTimestamp, at_.largest).value);
         } else if (!batch.crcValid() && isLast(*at_.next)) {
             at_.lastUncertain = true;
         } else if (timestamp == at_.largest && batch.crcValid() && leadsPastFirstWithLargest(at_.next->entry)) {
             if (at_.mismatch.places.empty()) {
                 at_.reachedAt = at_.firstWithLargest->lastOffset;
             }
-            note(Fault::Mismatch, at_.mismatch, *at_.next, timestamp.value);
+            note(at_.mismatch, *at_.next, timestamp.value);
         }
         takeNext();
     }
@@ -236,7 +218,9 @@ void TimeIndexCheck::batch(const WalkedBatch& batch, bool inSequence)
         // The first offset of a compressed wrapper stands in its records only.
         const bool wrapper = header.isLegacy() && header.codec() != CodecId::None;
         const Offset first = wrapper ? at_.lastOffset.value_or(at_.segment->base + -1) + 1 : header.baseOffset;
-        passUnfound(first);
+        while (at_.next && at_.next->entry.offset < first) {
+            passUnfound();
+        }
         judgeInside(batch);
         at_.lastOffset = header.lastOffset;
         at_.uncertain = false;
@@ -310,12 +294,7 @@ void TimeIndexCheck::endSegment(const WalkSummary&)
         reportEmptyTimeIndex(context_, segment, at_.largest);
     }
     while (at_.next) { // no batch reaches these
-        if (!at_.uncertain) {
-            note(Fault::NotInLog, at_.notInLog, *at_.next, -1);
-        } else if (isLast(*at_.next)) {
-            at_.lastUncertain = true;
-        }
-        takeNext();
+        passUnfound();
     }
     const bool lastSlotZero = at_.view.at(at_.view.slots() - 1).timestamp == TimestampMs{0};
     if (!segment.isActive() && lastSlotZero && at_.largest > TimestampMs{0}) {
@@ -360,7 +339,7 @@ bool TimeIndexCheck::reportLast()
     const Severity severity = early ? Severity::Loss : belowFirst || tooLow ? Severity::Wrong : Severity::Degraded;
     FindingDraft finding = entryFinding(id, severity, last);
     // If the log confirms the last entry, the fault is the absence of those that should follow it.
-    const bool isCutOff = tooLow && !belowFirst && at_.lastFault == Fault::None && last.entry.relative >= 0;
+    const bool isCutOff = tooLow && !belowFirst && at_.lastFault == nullptr && last.entry.relative >= 0;
     finding.places = {isCutOff ? FindingPlace{at_.count * kTimeEntryBytes, 0, last.entry.offset}
                                : entryPlace(last.slot, last.entry, kTimeEntryBytes)};
     finding.fact("maxTimestamp", at_.largest);
@@ -400,16 +379,9 @@ void TimeIndexCheck::addLastFault()
     const TimeEntry last = at_.view.at(at_.count - 1);
     const bool isAnotherWrong = !at_.mismatch.places.empty() || at_.count < 2 ||
                                 at_.view.at(at_.count - 2).timestamp != last.timestamp;
-    const bool right = last.timestamp == at_.largest && at_.lastFault == Fault::NotIncreasing && isAnotherWrong;
-    if (!told && !right) {
-        return;
-    }
-    FaultList* list = at_.lastFault == Fault::OffsetDecreasing ? &at_.decreasing
-                      : at_.lastFault == Fault::NotIncreasing  ? &at_.notIncreasing
-                      : at_.lastFault == Fault::NotInLog       ? &at_.notInLog
-                      : at_.lastFault == Fault::Mismatch       ? &at_.mismatch
-                                                               : nullptr;
-    if (list == nullptr) {
+    const bool right = last.timestamp == at_.largest && at_.lastFault == &at_.notIncreasing && isAnotherWrong;
+    FaultList* const list = at_.lastFault;
+    if (list == nullptr || (!told && !right)) {
         return;
     }
     const std::uint64_t at = (at_.count - 1) * kTimeEntryBytes;
