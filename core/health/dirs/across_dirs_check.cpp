@@ -85,10 +85,7 @@ private:
                 (!others && !rulesOf(options_.settings.release).kraftOnly)) {
                 continue;
             }
-            const bool isThere = std::ranges::any_of(logDirs_[i].root->files, [](const NamedFile& file) {
-                return file.name.kind == FileKind::MetaProperties && file.name.state == FileState::Live;
-            });
-            if (isThere) {
+            if (liveRootFile(*logDirs_[i].root, FileKind::MetaProperties) != nullptr) {
                 continue; // it could not be read
             }
             FindingDraft finding = draftOfLogDir("meta-missing", Severity::Fatal, {}, kMetaPropertiesFile);

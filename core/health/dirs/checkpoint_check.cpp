@@ -6,6 +6,7 @@
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
 #include "core/health/dirs/dir_glance.h"
+#include "core/health/dirs/root_check.h"
 #include "core/health/frame/index_findings.h"
 #include "core/health/frame/walk_check.h"
 #include "core/input/frozen_dir.h"
@@ -40,13 +41,6 @@ public:
     void marker();
 
 private:
-    const NamedFile* file(FileKind kind) const
-    {
-        const auto found = std::ranges::find_if(root_.files, [&](const NamedFile& each) {
-            return each.name.kind == kind && each.name.state == FileState::Live;
-        });
-        return found == root_.files.end() ? nullptr : &*found;
-    }
 
     Offset first() const { return partition_.segments.front().base; }
 
@@ -89,7 +83,7 @@ private:
 
 void Checkpoints::recoveryPoint(const std::vector<const Segment*>& damaged)
 {
-    if (file(FileKind::RecoveryPointCheckpoint) == nullptr || root_.recoveryPoints.fault) {
+    if (liveRootFile(root_, FileKind::RecoveryPointCheckpoint) == nullptr || root_.recoveryPoints.fault) {
         return;
     }
     if (!partition_.recoveryPoint) {
@@ -119,8 +113,8 @@ void Checkpoints::recoveryPoint(const std::vector<const Segment*>& damaged)
 
 void Checkpoints::highWatermark()
 {
-    const bool anyCheckpoint = file(FileKind::RecoveryPointCheckpoint) != nullptr;
-    const bool hasFile = file(FileKind::ReplicationCheckpoint) != nullptr;
+    const bool anyCheckpoint = liveRootFile(root_, FileKind::RecoveryPointCheckpoint) != nullptr;
+    const bool hasFile = liveRootFile(root_, FileKind::ReplicationCheckpoint) != nullptr;
     if (root_.highWatermarks.fault || (!hasFile && !anyCheckpoint) || isGraylogJournal(partition_)) {
         return;
     }
@@ -192,7 +186,7 @@ void Checkpoints::cleanerPoint()
 
 void Checkpoints::marker()
 {
-    const NamedFile* const marker = file(FileKind::CleanShutdown);
+    const NamedFile* const marker = liveRootFile(root_, FileKind::CleanShutdown);
     if (marker == nullptr || partition_.name->state != PartitionDirState::Live) {
         return;
     }

@@ -63,18 +63,11 @@ public:
 
 private:
     const Release& release() const { return options_.settings.release; }
-    const NamedFile* file(FileKind kind) const
-    {
-        const auto found = std::ranges::find_if(root_.files, [&](const NamedFile& each) {
-            return each.name.kind == kind && each.name.state == FileState::Live;
-        });
-        return found == root_.files.end() ? nullptr : &*found;
-    }
 
     void checkpoints()
     {
         for (const CheckpointFile& each : kCheckpoints) {
-            const NamedFile* const found = file(each.kind);
+            const NamedFile* const found = liveRootFile(root_, each.kind);
             if (found == nullptr) {
                 continue;
             }
@@ -158,7 +151,7 @@ private:
         if (root_.lock == LockState::Held) {
             sink_(draftOfLogDir("lock-held", Severity::Info, {}, kLockFile));
         }
-        const NamedFile* const found = file(FileKind::Lock);
+        const NamedFile* const found = liveRootFile(root_, FileKind::Lock);
         if (found == nullptr || !facts_.brokerUid ||
             permits(found->entry.uid, found->entry.mode, *facts_.brokerUid, Access::Write)) {
             return;

@@ -63,6 +63,9 @@ Result<LogDirFacts> factsOf(const std::shared_ptr<const Directory>& directory,
 /// Starts a finding about a log dir, or about `dir` or `file` in it.
 FindingDraft draftOfLogDir(const char* id, Severity severity, const std::string& dir, const std::string& file);
 
+/// The file of this kind at the top of the log dir; null if there is none, or only a leftover.
+const NamedFile* liveRootFile(const RootState& root, FileKind kind);
+
 /// What gzip or logrotate has left of .log files that are gone.
 std::vector<std::string> compressedLogsOf(const PartitionDir& partition);
 

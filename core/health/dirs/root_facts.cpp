@@ -134,6 +134,14 @@ FindingDraft draftOfLogDir(const char* id, Severity severity, const std::string&
     return finding;
 }
 
+const NamedFile* liveRootFile(const RootState& root, FileKind kind)
+{
+    const auto found = std::ranges::find_if(root.files, [kind](const NamedFile& each) {
+        return each.name.kind == kind && each.name.state == FileState::Live;
+    });
+    return found == root.files.end() ? nullptr : &*found;
+}
+
 std::string shownTopicPartition(const std::string& topic, std::int32_t partition)
 {
     return escapeName(topic) + "-" + std::to_string(partition);
