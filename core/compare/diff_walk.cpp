@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/compare/diff_align.h"
+#include "core/format/inner_message.h"
 #include "core/format/valid_batch.h"
 
 namespace core {
@@ -216,9 +217,8 @@ void DiffWalk::passPair(DiffPair& pair)
     if (const DiffUnit& unit = *pair.units[believed]; unit.isValidBatch()) {
         // A compressed message of the old formats stores only its last offset.
         const BatchHeader& batch = *unit.batch;
-        const bool isWrapper = batch.isLegacy() && batch.codec() != CodecId::None;
         const Offset expected = std::max(readers_[believed].spot().expected, readers_[believed].fileBase());
-        pair.offsets = {isWrapper ? std::min(expected, batch.lastOffset) : batch.baseOffset, batch.lastOffset};
+        pair.offsets = {isWrapper(batch) ? std::min(expected, batch.lastOffset) : batch.baseOffset, batch.lastOffset};
         const std::int64_t records = batch.isLegacy() ? batch.nextOffset() - pair.offsets->first : batch.count;
         pair.records = std::clamp<std::int64_t>(records, 0, INT32_MAX);
     }

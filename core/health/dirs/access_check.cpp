@@ -1,16 +1,13 @@
 // What the user who runs the broker may not do in a partition dir (health checks 11).
 
+#include <fmt/format.h>
+
 #include "core/health/dirs/dir_glance.h"
 #include "core/io/path_status.h"
 
 namespace core {
 
 namespace {
-
-struct Refused {
-    std::vector<const NamedFile*> files;
-    void add(const NamedFile& file) { files.push_back(&file); }
-};
 
 class AccessGlance {
 public:
@@ -38,41 +35,37 @@ private:
     void look(const NamedFile& file)
     {
         if (!may(file.entry, Access::Read)) {
-            unreadable_.add(file);
+            unreadable_.push_back(&file);
             return; // one state, one id
         }
         if (may(file.entry, Access::Write) || file.name.state != FileState::Live) {
             return;
         }
         if (file.name.kind == FileKind::Log || file.name.kind == FileKind::TxnIndex) {
-            logs_.add(file);
+            logs_.push_back(&file);
         } else if (file.name.kind == FileKind::OffsetIndex || file.name.kind == FileKind::TimeIndex) {
-            indexes_.add(file);
+            indexes_.push_back(&file);
         }
     }
 
-    void report(const char* id, const Refused& refused)
+    void report(const char* id, const std::vector<const NamedFile*>& refused)
     {
-        if (refused.files.empty()) {
+        if (refused.empty()) {
             return;
         }
-        const NamedFile& first = *refused.files.front();
+        const NamedFile& first = *refused.front();
         FindingDraft finding = context_.draft(id, Severity::Offline, nullptr, first.entry.name);
         if (first.name.base && context_.partition().segment(*first.name.base) != nullptr) {
             finding.segment = first.name.base;
         }
-        finding.count = refused.files.size();
+        finding.count = refused.size();
         addOwner(finding, first.entry.uid, first.entry.mode);
         context_.report(std::move(finding));
     }
 
     void addOwner(FindingDraft& finding, std::uint32_t owner, std::uint32_t mode) const
     {
-        std::string digits;
-        for (int shift = 6; shift >= 0; shift -= 3) {
-            digits += static_cast<char>('0' + ((mode >> shift) & 7U));
-        }
-        finding.fact("user", user_).fact("owner", owner).fact("mode", digits);
+        finding.fact("user", user_).fact("owner", owner).fact("mode", fmt::format("{:03o}", mode & 0777U));
     }
 
     void lookAtDir()
@@ -95,9 +88,9 @@ private:
 
     CheckContext& context_;
     std::uint32_t user_;
-    Refused unreadable_;
-    Refused logs_;
-    Refused indexes_;
+    std::vector<const NamedFile*> unreadable_;
+    std::vector<const NamedFile*> logs_;
+    std::vector<const NamedFile*> indexes_;
 };
 
 } // namespace

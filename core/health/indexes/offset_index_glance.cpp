@@ -5,6 +5,7 @@
 #include "core/health/frame/index_findings.h"
 #include "core/segment/entry_confirmation.h"
 #include "core/segment/damage_parts.h"
+#include "core/segment/file_roles.h"
 
 namespace core {
 
@@ -152,14 +153,12 @@ void glanceOrphans(CheckContext& context)
 {
     std::set<Offset> logs;
     for (const NamedFile& file : context.partition().files) {
-        if (file.name.kind == FileKind::Log && file.name.state == FileState::Live && file.name.canonical &&
-            file.name.base) {
+        if (liveBase(file.name, FileKind::Log) && file.name.canonical) {
             logs.insert(*file.name.base);
         }
     }
     for (const NamedFile& file : context.partition().files) {
-        const bool isIndex = file.name.kind == FileKind::OffsetIndex || file.name.kind == FileKind::TimeIndex ||
-                             file.name.kind == FileKind::TxnIndex;
+        const bool isIndex = isIndexKind(file.name.kind);
         if (!isIndex || file.name.state != FileState::Live || !file.name.base || logs.contains(*file.name.base)) {
             continue;
         }

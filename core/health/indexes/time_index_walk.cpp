@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "core/base/clock.h"
+#include "core/format/inner_message.h"
 #include "core/health/frame/index_findings.h"
 #include "core/health/frame/walk_check.h"
 #include "core/health/indexes/time_index_glance.h"
@@ -216,8 +217,8 @@ void TimeIndexCheck::batch(const WalkedBatch& batch, bool inSequence)
     const BatchHeader& header = batch.header;
     if (inSequence) {
         // The first offset of a compressed wrapper stands in its records only.
-        const bool wrapper = header.isLegacy() && header.codec() != CodecId::None;
-        const Offset first = wrapper ? at_.lastOffset.value_or(at_.segment->base + -1) + 1 : header.baseOffset;
+        const Offset first =
+            isWrapper(header) ? at_.lastOffset.value_or(at_.segment->base + -1) + 1 : header.baseOffset;
         while (at_.next && at_.next->entry.offset < first) {
             passUnfound();
         }

@@ -3,15 +3,12 @@
 #include <limits>
 
 #include "core/format/batch_layout.h"
+#include "core/format/valid_batch.h"
 
 namespace core {
 
 namespace {
 
-constexpr auto kBaseOffset = place<std::int64_t>(kBatchV2, "baseOffset");
-constexpr auto kMagic = place<std::int8_t>(kBatchV2, "magic");
-constexpr auto kBatchCrcField = place<std::uint32_t>(kBatchV2, "crc");
-constexpr auto kLastOffsetDelta = place<std::int32_t>(kBatchV2, "lastOffsetDelta");
 constexpr auto kLegacyCrc = place<std::uint32_t>(kMessageV1, "crc");
 
 } // namespace
@@ -41,17 +38,16 @@ std::optional<WholeButLength> wholeButLength(Bytes log, const DamagedRange& rang
         return std::nullopt;
     }
     const Bytes entry = log.subspan(from, range.bytes);
-    const auto magic = load(entry.data(), kMagic);
+    const auto magic = load(entry.data(), v2::kMagic);
     const std::optional<std::uint32_t> stored =
-        magic == 2 && range.bytes >= kMinBatchBytesV2 ? std::optional(load(entry.data(), kBatchCrcField))
+        magic == 2 && range.bytes >= kMinBatchBytesV2 ? std::optional(load(entry.data(), v2::kCrc))
         : magic == 0 || magic == 1                    ? std::optional(load(entry.data(), kLegacyCrc))
                                                       : std::nullopt;
     if (!stored || computeBatchCrc(entry, magic) != *stored) {
         return std::nullopt;
     }
-    const Offset base{load(entry.data(), kBaseOffset)};
-    return WholeButLength{range.sizeField, static_cast<std::int32_t>(range.bytes - kLogOverhead), base,
-                          magic == 2 ? base + load(entry.data(), kLastOffsetDelta) : base};
+    return WholeButLength{.rightLength = static_cast<std::int32_t>(range.bytes - kLogOverhead),
+                          .baseOffset = {load(entry.data(), v2::kBaseOffset)}};
 }
 
 bool isCutOff(Bytes log, const DamagedRange& range)
@@ -61,7 +57,7 @@ bool isCutOff(Bytes log, const DamagedRange& range)
         return false;
     }
     // A compressed message of format 0 or 1 has its last offset here.
-    const Offset base{load(log.data() + range.from.value, kBaseOffset)};
+    const Offset base{load(log.data() + range.from.value, v2::kBaseOffset)};
     return *range.nextGood == *range.expected && base >= *range.expected;
 }
 
@@ -74,7 +70,7 @@ bool hasImpossibleLength(Bytes log, const DamagedRange& range)
     if (range.kind == DamageKind::LengthHuge) {
         return range.sizeField > kLargestUsualLength;
     }
-    const bool isV2 = from + kMagicAt < log.size() && load(log.data() + from, kMagic) == 2;
+    const bool isV2 = from + kMagicAt < log.size() && load(log.data() + from, v2::kMagic) == 2;
     return range.sizeField < (isV2 ? static_cast<std::int32_t>(kMinBatchBytesV2 - kLogOverhead) : kMinSizeField);
 }
 
@@ -85,7 +81,7 @@ bool isV2ButMagic(Bytes log, const BatchHeader& header)
         return false;
     }
     const Bytes entry = log.subspan(pos, header.size);
-    return computeBatchCrc(entry, 2) == load(entry.data(), kBatchCrcField);
+    return computeBatchCrc(entry, 2) == load(entry.data(), v2::kCrc);
 }
 
 std::optional<std::int64_t> onlyFlipBetween(std::int32_t stored, std::int64_t low, std::int64_t high)

@@ -10,10 +10,8 @@ const char* recoveryVariant(const CheckContext& context, const Segment& segment,
 
 /// Bytes that the walk could not read, seen as a batch of which the length field alone is wrong.
 struct WholeButLength {
-    std::int32_t storedLength = 0;
     std::int32_t rightLength = 0;
     Offset baseOffset = {};
-    Offset lastOffset = {};
 };
 std::optional<WholeButLength> wholeButLength(Bytes log, const DamagedRange& range);
 

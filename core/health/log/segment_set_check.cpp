@@ -6,6 +6,7 @@
 #include "core/health/frame/walk_check.h"
 #include "core/offsets/journaled_gaps.h"
 #include "core/offsets/witnesses.h"
+#include "core/segment/file_roles.h"
 
 namespace core {
 
@@ -132,8 +133,7 @@ std::optional<SegmentSetCheck::LaterEnd> SegmentSetCheck::laterEnd()
         return LaterEnd{*partition.recoveryPoint, "recovery-point"};
     }
     for (auto file = partition.files.rbegin(); file != partition.files.rend(); ++file) {
-        const bool snapshot = file->name.kind == FileKind::ProducerSnapshot && file->name.state == FileState::Live;
-        if (snapshot && file->name.base && *file->name.base > end_ && isValidSnapshot(*file)) {
+        if (liveBase(file->name, FileKind::ProducerSnapshot) > end_ && isValidSnapshot(*file)) {
             return LaterEnd{*file->name.base, "snapshot"};
         }
     }

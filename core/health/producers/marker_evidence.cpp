@@ -18,6 +18,7 @@
 #include "core/health/producers/txn_index_glance.h"
 #include "core/offsets/witnesses.h"
 #include "core/segment/batch_finder.h"
+#include "core/segment/file_roles.h"
 #include "core/segment/walk_once.h"
 
 namespace core {
@@ -89,7 +90,7 @@ public:
     {
         readSnapshots();
         for (const NamedFile& file : copy_.files) { // also those whose log is gone
-            if (file.name.kind == FileKind::TxnIndex && file.name.state == FileState::Live && file.name.base) {
+            if (liveBase(file.name, FileKind::TxnIndex)) {
                 readTxnIndex(file);
             }
         }
@@ -201,8 +202,7 @@ private:
     void readSnapshots()
     {
         for (const NamedFile& file : copy_.files) {
-            if (file.name.kind != FileKind::ProducerSnapshot || file.name.state != FileState::Live || !file.name.base ||
-                *file.name.base <= cuts_.holes.front().from) {
+            if (!liveBase(file.name, FileKind::ProducerSnapshot) || *file.name.base <= cuts_.holes.front().from) {
                 continue;
             }
             const Result<FileContent> content = openFile(copy_, file.entry.name);

@@ -2,6 +2,7 @@
 
 #include "core/health/producers/lost_markers.h"
 #include "core/payload/transaction_log.h"
+#include "core/segment/file_roles.h"
 
 namespace core {
 
@@ -40,8 +41,7 @@ bool isKnownBeyond(const PartitionDir& partition, Offset end)
     const TxnIndexView index(file ? file.value() : FileContent(), last.base);
     return partition.highWatermark > end || (index.slots() > 0 && index.at(index.slots() - 1).lastOffset >= end) ||
            std::ranges::any_of(partition.files, [&](const NamedFile& each) {
-               return each.name.kind == FileKind::ProducerSnapshot && each.name.state == FileState::Live &&
-                      each.name.base > end;
+               return liveBase(each.name, FileKind::ProducerSnapshot) > end;
            });
 }
 

@@ -6,20 +6,11 @@
 
 namespace core {
 
-namespace {
-
-bool isTopic(const CheckContext& context, std::string_view topic)
-{
-    return context.partition().name && context.partition().name->topic == topic;
-}
-
-} // namespace
-
 ProducerBatches::ProducerBatches(CheckContext& context, const ProducerReplay& replay)
     : context_(context)
     , replay_(replay)
-    , isMetadata_(isTopic(context, kMetadataTopic))
-    , isOffsets_(isTopic(context, kOffsetsTopic))
+    , isMetadata_(context.isMetadataLog())
+    , isOffsets_(context.partition().name && context.partition().name->topic == kOffsetsTopic)
 {
 }
 

@@ -1,5 +1,6 @@
 // Producers, transactions, transaction indexes and producer snapshots: one replay of producer state feeds all checks.
 
+#include "core/format/inner_message.h"
 #include "core/health/frame/walk_check.h"
 #include "core/health/producers/marker_findings.h"
 #include "core/health/producers/open_transactions.h"
@@ -150,8 +151,7 @@ private:
     /// A compressed wrapper of an old format does not tell where its offsets begin.
     void reach(const BatchHeader& header)
     {
-        const bool hidden = header.isLegacy() && header.codec() != CodecId::None;
-        const Offset next = hidden && expected_ ? *expected_ : header.baseOffset;
+        const Offset next = isWrapper(header) && expected_ ? *expected_ : header.baseOffset;
         cutByGap_ = cutByGap_ || (next > expected_ && hasOpenTransaction());
         if (!expected_ || next > *expected_ || (next == *expected_ && snapshots_.isDue(next))) {
             snapshots_.reach(next, expected_);

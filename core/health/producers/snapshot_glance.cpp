@@ -6,6 +6,7 @@
 #include "core/format/index_layout.h"
 #include "core/health/producers/producer_replay.h"
 #include "core/health/producers/txn_index_glance.h"
+#include "core/segment/file_roles.h"
 #include "core/segment/finished_swaps.h"
 
 namespace core {
@@ -134,7 +135,7 @@ std::vector<SnapshotFile> snapshotsOf(const PartitionDir& partition)
 {
     std::vector<SnapshotFile> files;
     for (const NamedFile& file : partition.files) {
-        if (file.name.kind == FileKind::ProducerSnapshot && file.name.state == FileState::Live && file.name.base) {
+        if (liveBase(file.name, FileKind::ProducerSnapshot)) {
             files.push_back({*file.name.base, file.entry.name, file.entry.mtimeMs, file.entry.size});
         }
     }
