@@ -90,21 +90,21 @@ public:
     }
 
 private:
-    struct WrongLargest {
+    /// Batches that share a finding, and what decoding has shown of the first.
+    template <class Detail>
+    struct Decoded {
         BatchPlaces places;
-        TimestampMs records = {-1}; // of the first place
-        void add(const BatchHeader& header, TimestampMs largest)
+        Detail detail = {};
+
+        void add(const BatchHeader& header, const Detail& shown)
         {
             if (places.empty()) {
-                records = largest;
+                detail = shown;
             }
             places.add(header);
         }
     };
-    struct Inner {
-        BatchPlaces places;
-        InnerOffsets offsets; // of the first place
-    };
+    using Incomplete = Decoded<DecodeOutcome>;
     struct CorruptMessages {
         PlaceList list; // for each, the bytes of its wrapper and its own offset
         InnerCrc crc;   // of the first
@@ -155,7 +155,7 @@ private:
                                                                  : decodeAndVerify(audit, header);
         // Readers do not look for records where the header counts none.
         const bool hidesRecords = !header.isLegacy() && header.count == 0 && header.size > kMinBatchBytesV2;
-        Places* places = hidesRecords ? &mismatched_ : listFor(decoded.state);
+        Incomplete* places = hidesRecords ? &mismatched_ : listFor(decoded.state);
         if (isWrapper(header)) {
             if (judgeWrapper(header, decoded, audit)) {
                 places = nullptr; // what is wrong with it is told
@@ -164,11 +164,7 @@ private:
             judge(header, audit);
         }
         if (places != nullptr) {
-            if (places->list.empty()) {
-                places->first = decoded;
-                places->header = header;
-            }
-            places->list.add({static_cast<std::uint64_t>(header.pos.value), header.size, header.baseOffset});
+            places->add(header, decoded);
         }
         pages_->reached(header.end());
     }
@@ -209,10 +205,7 @@ private:
         }
         const InnerOffsets inner = innerOffsets(decoder_.stream());
         if (inner.count > 0 && !innerOffsetsFit(inner, header, context_.compacted() == Tri::No)) {
-            if (inner_.places.empty()) {
-                inner_.offsets = inner;
-            }
-            inner_.places.add(header);
+            inner_.add(header, inner);
             return true;
         }
         if (!whole) {
@@ -229,13 +222,7 @@ private:
         return false;
     }
 
-    struct Places {
-        PlaceList list;
-        DecodeOutcome first; // of the first place
-        BatchHeader header;
-    };
-
-    Places* listFor(DecodeOutcome::State state)
+    Incomplete* listFor(DecodeOutcome::State state)
     {
         switch (state) {
         case DecodeOutcome::State::Whole:
@@ -250,36 +237,36 @@ private:
         return nullptr;
     }
 
-    FindingDraft draft(std::string_view id, Severity severity, const Places& places)
+    FindingDraft draft(std::string_view id, Severity severity, const Incomplete& batches)
     {
         FindingDraft finding = context_.draft(id, severity, segment_, segment_->log.name);
-        finding.fact("recordsRead", places.first.records)
-            .fact("recordsCount", places.header.count)
-            .fact("position", places.header.pos);
-        addPlaces(finding, places.list);
+        finding.fact("recordsRead", batches.detail.records)
+            .fact("recordsCount", batches.places.first.count)
+            .fact("position", batches.places.first.pos);
+        addPlaces(finding, batches.places.list);
         return finding;
     }
 
     void reportUndecodable()
     {
-        if (undecodable_.list.empty()) {
+        if (undecodable_.places.empty()) {
             return;
         }
         FindingDraft finding = draft("batch-undecodable", Severity::Wrong, undecodable_);
-        finding.fact("codec", std::string(codecName(undecodable_.header.codec())));
+        finding.fact("codec", std::string(codecName(undecodable_.places.first.codec())));
         context_.report(std::move(finding));
     }
 
     void reportMismatched()
     {
-        if (!mismatched_.list.empty()) {
+        if (!mismatched_.places.empty()) {
             context_.report(draft("batch-count-mismatch", Severity::Wrong, mismatched_));
         }
     }
 
     void reportOverLimit()
     {
-        if (overLimit_.list.empty()) {
+        if (overLimit_.places.empty()) {
             return;
         }
         FindingDraft finding = draft("batch-over-read-limit", Severity::Info, overLimit_);
@@ -310,9 +297,9 @@ private:
         const BatchHeader& header = inner_.places.first;
         FindingDraft finding = findingAt("legacy-inner-offsets", Severity::Wrong, inner_.places);
         finding.fact("magic", header.magic)
-            .fact("innerMessages", inner_.offsets.count)
-            .fact("first", inner_.offsets.first)
-            .fact("last", inner_.offsets.last)
+            .fact("innerMessages", inner_.detail.count)
+            .fact("first", inner_.detail.first)
+            .fact("last", inner_.detail.last)
             .fact("wrapper", header.lastOffset);
         context_.report(std::move(finding));
     }
@@ -339,7 +326,7 @@ private:
         }
         const BatchHeader& header = wrongLargest_.places.first;
         FindingDraft finding = findingAt("ts-max-mismatch", Severity::Wrong, wrongLargest_.places);
-        finding.fact("maxTimestamp", header.maxTimestamp).fact("recordsMaxTimestamp", wrongLargest_.records);
+        finding.fact("maxTimestamp", header.maxTimestamp).fact("recordsMaxTimestamp", wrongLargest_.detail);
         context_.report(std::move(finding));
     }
 
@@ -364,13 +351,13 @@ private:
     std::optional<FileContent> log_;
     std::optional<PagesBehind> pages_;
     BatchDecoder decoder_;
-    Places undecodable_;
-    Places mismatched_;
-    Places overLimit_;
+    Incomplete undecodable_;
+    Incomplete mismatched_;
+    Incomplete overLimit_;
     BatchPlaces unordered_;
-    Inner inner_;
+    Decoded<InnerOffsets> inner_;
     CorruptMessages corruptMessages_;
-    WrongLargest wrongLargest_;
+    Decoded<TimestampMs> wrongLargest_; // with the largest timestamp of the records
     Tombstones tombstones_;
 };
 
