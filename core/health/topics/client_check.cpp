@@ -65,13 +65,10 @@ void checkMinIsr(const TopicContext& topic)
         return;
     }
 
-    const ClusterTopic* const known = topic.replicas.metadataOf(topic.key.topic);
     // Without the cluster metadata, only __consumer_offsets has a setting that tells its number of replicas.
     const bool offsets = topic.key.topic == kOffsetsTopic;
-    std::optional<std::int64_t> replicas;
-    if (known != nullptr && known->partitions.contains(topic.key.partition)) {
-        replicas = std::ssize(known->partitions.at(topic.key.partition).replicas);
-    } else if (offsets) {
+    std::optional<std::int64_t> replicas = topic.replicaCount();
+    if (!replicas && offsets) {
         replicas = givenNumber(topic.check.settings(), {"offsets.topic.replication.factor"});
     }
     if (!replicas || *replicas < 1 || *replicas >= minIsr) {
@@ -89,7 +86,7 @@ void checkMinIsr(const TopicContext& topic)
     if (offsets) {
         finding.variant("offsets");
     }
-    if (known == nullptr) {
+    if (topic.replicas.metadataOf(topic.key.topic) == nullptr) {
         finding.variant("by-settings");
     }
     topic.check.report(std::move(finding));
@@ -107,7 +104,7 @@ void checkSeemsEmpty(const TopicContext& topic)
     }
     if (topic.start < *topic.end) {
         // The sink stops at the first data record, so a complete read has met only markers and empty batches.
-        const RangeRead read = topic.sample({}, [](const BatchHeader&, const Record&) { return false; });
+        const RangeRead read = topic.sample([](const BatchHeader&, const Record&) { return false; });
         if (!read.complete || !read.intact) {
             return;
         }
@@ -180,7 +177,7 @@ void checkSkew(const TopicContext& topic)
     std::map<std::uint64_t, std::size_t> byKey;
     std::size_t records = 0;
     std::size_t most = 0;
-    topic.sample({}, [&](const BatchHeader&, const Record& record) {
+    topic.sample([&](const BatchHeader&, const Record& record) {
         if (record.key) {
             most = std::max(most, ++byKey[hashOf(*record.key)]);
         }

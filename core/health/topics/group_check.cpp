@@ -22,9 +22,7 @@ constexpr std::size_t kListedRanges = 12;
 /// No other replica can be ahead, and the files were not copied while the broker wrote them.
 bool isFinalCopy(const TopicContext& topic)
 {
-    const ClusterTopic* const known = topic.replicas.metadataOf(topic.key.topic);
-    return known != nullptr && topic.check.wasClosed() && known->partitions.contains(topic.key.partition) &&
-           known->partitions.at(topic.key.partition).replicas.size() == 1;
+    return topic.replicaCount() == 1 && topic.check.wasClosed();
 }
 
 /// Whether the log has reached `offset` by now. The files of a running broker are `frozen` as they were listed, and its
@@ -57,9 +55,7 @@ std::optional<Offset> startOfLaterLeader(const TopicContext& topic, const GroupO
 void countLostRecords(FindingDraft& finding, const TopicContext& topic, const GroupOffset& at, bool hasReadThem)
 {
     // The comparison of the replicas says what a replicated partition has lost, and an accepted loss is no news.
-    const ClusterTopic* const known = topic.replicas.metadataOf(topic.key.topic);
-    const bool isReplicated = known != nullptr && known->partitions.contains(topic.key.partition) &&
-                              known->partitions.at(topic.key.partition).replicas.size() > 1;
+    const bool isReplicated = topic.replicaCount() > 1;
     const bool wasAccepted = !topic.check.gapCauses().givenUp.offsets.from(*topic.end).empty();
     const std::optional<Offset> laterLeader = startOfLaterLeader(topic, at);
     if (isReplicated || wasAccepted || !(hasReadThem || laterLeader || topic.loggedCut == topic.end)) {

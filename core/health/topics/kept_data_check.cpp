@@ -123,7 +123,7 @@ void checkDeletedKeys(const TopicContext& topic)
     std::optional<Offset> firstEmpty;
     std::uint64_t empty = 0;
     bool hasValues = false;
-    const RangeRead read = topic.sample({}, [&](const BatchHeader&, const Record& record) {
+    const RangeRead read = topic.sample([&](const BatchHeader&, const Record& record) {
         if (!record.value) {
             tombstone = Tombstone{.offset = record.offset, .time = record.timestamp};
         } else if (looksLikeTombstone(*record.value)) {

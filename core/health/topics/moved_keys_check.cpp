@@ -98,7 +98,7 @@ void checkMovedKeys(const TopicContext& topic)
 
     std::uint64_t records = 0;
     const auto allInPlace = [&] { return java.isInPlace() || librdkafka.isInPlace(); };
-    topic.sample({}, [&](const BatchHeader&, const Record& record) {
+    topic.sample([&](const BatchHeader&, const Record& record) {
         if (record.key) {
             java.add(record);
             librdkafka.add(record);

@@ -41,7 +41,7 @@ const TopicOwner* ownerOf(const TopicContext& topic)
     constexpr int kSampledRecords = 4;
     const TopicOwner* found = nullptr;
     int recordsLeft = kSampledRecords;
-    topic.sample({}, [&](const BatchHeader&, const Record& record) {
+    topic.sample([&](const BatchHeader&, const Record& record) {
         const std::string key = matchableText(record.key);
         for (const TopicOwner& owner : topicOwners()) {
             if (matchesAny(owner.keys, key) && matchesAny(owner.values, matchableText(record.value))) {

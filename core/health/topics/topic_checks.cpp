@@ -73,10 +73,19 @@ std::size_t TopicContext::partitionCount() const
     return known != nullptr ? known->partitions.size() : replicas.leastPartitionCount(key.topic);
 }
 
-RangeRead TopicContext::sample(Offset from, const RangeSink& sink) const
+std::optional<std::int64_t> TopicContext::replicaCount() const
+{
+    const ClusterTopic* const known = replicas.metadataOf(key.topic);
+    if (known == nullptr || !known->partitions.contains(key.partition)) {
+        return std::nullopt;
+    }
+    return std::ssize(known->partitions.at(key.partition).replicas);
+}
+
+RangeRead TopicContext::sample(const RangeSink& sink) const
 {
     return readRecordRange(
-        partition, {std::max(from, start), sampleBytes}, run,
+        partition, {std::max(Offset{0}, start), sampleBytes}, run,
         [&sink](const BatchHeader& batch, const Record& record) { return batch.isControl() || sink(batch, record); });
 }
 

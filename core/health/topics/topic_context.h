@@ -29,8 +29,10 @@ struct TopicContext {
     std::optional<TimestampMs> lastRecordTime() const;
     /// The topic's number of partitions by the cluster metadata, or else the least that the local replicas show.
     std::size_t partitionCount() const;
-    /// Reads data records from `from` on, within `sampleBytes`.
-    RangeRead sample(Offset from, const RangeSink& sink) const;
+    /// The number of replicas of this partition; nothing if the cluster metadata does not tell.
+    std::optional<std::int64_t> replicaCount() const;
+    /// Reads the first data records, within `sampleBytes`.
+    RangeRead sample(const RangeSink& sink) const;
     /// `target`: "--to-earliest".
     Command resetCommand(const Group& group, const std::string& target) const;
 };

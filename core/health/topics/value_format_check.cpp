@@ -222,7 +222,7 @@ void checkValueFormats(const TopicContext& topic, const SchemaDecoder& schemas)
 
     // Without a group to confirm it, only Schema Registry topics are strict enough for a finding.
     FormatSample sample{schemas};
-    topic.sample({}, [&sample](const BatchHeader& batch, const Record& record) {
+    topic.sample([&sample](const BatchHeader& batch, const Record& record) {
         return sample.add(batch, record) &&
                (sample.records < kContextRecords || sample.counts.contains(ValueFormat::Registry) ||
                 sample.counts.contains(ValueFormat::Mismatch));
