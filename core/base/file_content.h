@@ -20,6 +20,7 @@ struct ByteSpan {
 
     std::uint64_t size() const { return to - from; }
     bool overlaps(ByteSpan other) const { return from < other.to && other.from < to; }
+    friend bool operator==(const ByteSpan&, const ByteSpan&) = default;
 };
 
 class FileContent {

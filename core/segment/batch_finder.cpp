@@ -143,10 +143,10 @@ FoundBatch BatchFinder::find(std::uint64_t from, std::uint64_t to, const Bounds&
     return {};
 }
 
-ZeroRun zeroRunAround(const FileContent& log, std::uint64_t at, std::uint64_t from, std::uint64_t to,
-                      const RunContext& context)
+ByteSpan zeroRunAround(const FileContent& log, std::uint64_t at, std::uint64_t from, std::uint64_t to,
+                       const RunContext& context)
 {
-    ZeroRun run{at, at};
+    ByteSpan run{at, at};
     const std::byte* const data = log.bytes().data();
     PagesBehind pages(log, at);
     const auto stopped = [&](std::uint64_t pos) { return pos % kAskBytes == 0 && context.stopRequested(); };

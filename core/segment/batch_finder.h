@@ -55,16 +55,9 @@ private:
     const RunContext* context_;
 };
 
-/// A run of zero bytes.
-struct ZeroRun {
-    std::uint64_t from = 0;
-    std::uint64_t to = 0;
-    std::uint64_t bytes() const { return to - from; }
-};
-
 /// The run of zeros around the byte `at`, within [from, to); empty when that byte is no zero. Ends anywhere when
 /// stopped.
-ZeroRun zeroRunAround(const FileContent& log, std::uint64_t at, std::uint64_t from, std::uint64_t to,
-                      const RunContext& context);
+ByteSpan zeroRunAround(const FileContent& log, std::uint64_t at, std::uint64_t from, std::uint64_t to,
+                       const RunContext& context);
 
 } // namespace core

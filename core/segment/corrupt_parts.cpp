@@ -299,8 +299,8 @@ std::shared_ptr<const CorruptParts> CorruptPartsCache::partsOf(Offset segment, c
 {
     std::unique_lock lock(mutex_);
     for (const Entry& entry : entries_) {
-        if (entry.segment == segment && entry.range.bytes.from == range.bytes.from &&
-            entry.range.bytes.to == range.bytes.to && entry.range.isCompacted == range.isCompacted) {
+        if (entry.segment == segment && entry.range.bytes == range.bytes &&
+            entry.range.isCompacted == range.isCompacted) {
             return entry.parts;
         }
     }

@@ -107,16 +107,12 @@ Text skippedWords(std::uint64_t bytes)
 }
 
 /// Pages are lost as a whole; a zero or two at their borders belong to the batches beside them.
-struct ZeroSpan {
-    std::uint64_t from = 0;
-    std::uint64_t end = 0;
-};
-ZeroSpan wholePages(ZeroSpan run)
+ByteSpan wholePages(ByteSpan run)
 {
     constexpr std::uint64_t kMostAside = 64;
     const std::uint64_t first = (run.from + kPage - 1) / kPage * kPage;
-    const std::uint64_t last = run.end / kPage * kPage;
-    if (first >= last || first - run.from > kMostAside || run.end - last > kMostAside) {
+    const std::uint64_t last = run.to / kPage * kPage;
+    if (first >= last || first - run.from > kMostAside || run.to - last > kMostAside) {
         return run;
     }
     return {first, last};
@@ -147,7 +143,7 @@ std::vector<DamagePart> damageParts(const DamagedRange& range)
     const std::uint64_t end = range.end();
     std::vector<DamagePart> parts;
     const bool zeros = range.zeroBytes > 0 && range.zeroFrom >= from && range.zeroFrom < end;
-    ZeroSpan run{end, end};
+    ByteSpan run{end, end};
     if (zeros) {
         run = wholePages({range.zeroFrom, range.zeroFrom + std::min(range.zeroBytes, end - range.zeroFrom)});
     }

@@ -85,9 +85,9 @@ ByteSpan KnownDamage::findZeros(std::uint64_t from, ByteSpan window) const
     // Before a valid batch, the last zeros are padding if the others of that length are.
     const bool mayEndInPadding = shortestZeros_ > kShortestZeroDamage && range_.to < log_.size();
     if (!located_ && !mayEndInPadding && window.to == range_.to && from < window.to) {
-        const ZeroRun last = zeroRunAround(log_, window.to - 1, window.from, window.to, context_);
-        if (last.bytes() >= kShortestZeroEnd) {
-            return {last.from, last.to};
+        const ByteSpan last = zeroRunAround(log_, window.to - 1, window.from, window.to, context_);
+        if (last.size() >= kShortestZeroEnd) {
+            return last;
         }
     }
     return {window.to, window.to};

@@ -271,10 +271,10 @@ std::uint64_t LogScanner::findStart(std::uint64_t from, std::uint64_t to)
     return found.state == FoundBatch::State::Found ? static_cast<std::uint64_t>(found.header.pos.value) : to;
 }
 
-FoundBatch LogScanner::findAfter(std::uint64_t pos, std::uint64_t limit, const ZeroRun& zeros)
+FoundBatch LogScanner::findAfter(std::uint64_t pos, std::uint64_t limit, const ByteSpan& zeros)
 {
     std::uint64_t from = pos + 1;
-    if (zeros.bytes() >= kZeroRunBytes) {
+    if (zeros.size() >= kZeroRunBytes) {
         // No batch starts in the zeros but with its first bytes: its size field is not zero.
         const FoundBatch before = finder_.find(from, zeros.from, bounds());
         if (before.state != FoundBatch::State::None) {
@@ -297,7 +297,7 @@ std::optional<LogScanner::End> LogScanner::takeDamage(std::uint64_t& pos, std::u
     }
     // Zeros explain the break when the size field there is zero; the bytes before it may be zero anyway.
     const Frame fault = frameAt(log, faultPos);
-    ZeroRun zeros;
+    ByteSpan zeros;
     if (fault.state == Frame::State::BadSize && fault.sizeField == 0) {
         zeros = zeroRunAround(log_, faultPos + kLogOverhead - 1, pos, limit, context_);
     }
@@ -317,7 +317,7 @@ std::optional<LogScanner::End> LogScanner::takeDamage(std::uint64_t& pos, std::u
     range.bytes = rangeEnd - pos;
     range.sizeField = frame.sizeField;
     zeros.to = std::min(zeros.to, rangeEnd);
-    const bool explains = zeros.from < zeros.to && zeros.bytes() >= kZeroRunBytes;
+    const bool explains = zeros.from < zeros.to && zeros.size() >= kZeroRunBytes;
     const std::optional<BatchHeader> header = wholeEntryAt(log, pos);
     const bool sizeIsWrong = !header || header->end() > rangeEnd; // too small, or good batches stand where it reaches
     range.kind = kindOf(frame, good, sizeIsWrong, explains, explains && zeros.to == log.size());
@@ -328,7 +328,7 @@ std::optional<LogScanner::End> LogScanner::takeDamage(std::uint64_t& pos, std::u
     }
     if (range.kind == DamageKind::ZeroTail || range.kind == DamageKind::ZeroHole) {
         range.zeroFrom = zeros.from;
-        range.zeroBytes = zeros.bytes();
+        range.zeroBytes = zeros.size();
     }
     range.atEnd = !good;
     if (good) {

@@ -82,7 +82,7 @@ private:
     /// Sound: good batches fill the rest of the entry, so its size field is what is wrong.
     Chain goodBatchesInside(const BatchHeader& header);
     BatchFinder::Bounds bounds() const;
-    FoundBatch findAfter(std::uint64_t pos, std::uint64_t limit, const ZeroRun& zeros);
+    FoundBatch findAfter(std::uint64_t pos, std::uint64_t limit, const ByteSpan& zeros);
 
     const FileContent& log_;
     const Mode mode_;

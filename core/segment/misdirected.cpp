@@ -291,7 +291,8 @@ std::optional<PartitionDir> MisdirectedFinder::sourceFor(const std::string& dir,
 
 /// `own` is a batch of the segment from outside the island. It shows whether the other log is a copy as a whole.
 std::optional<MisdirectedBatches> MisdirectedFinder::proveByOriginal(const Segment& segment, const FileContent& log,
-                                                                     Span island, const std::optional<BatchHeader>& own)
+                                                                     ByteSpan island,
+                                                                     const std::optional<BatchHeader>& own)
 {
     const std::optional<BatchHeader> first = validBatchAt(log.bytes(), island.from);
     if (!first || island.size() > kMostIslandBytes || searchedIslands_++ >= kMostIslands) {
@@ -355,7 +356,7 @@ std::optional<MisdirectedBatches> MisdirectedFinder::proveByOriginal(const Segme
 /// A page that begins with a batch leaves no corrupt bytes between the log's own batches and the foreign ones. Then
 /// only the part of the island from the position `leap` on is foreign.
 std::optional<MisdirectedBatches> MisdirectedFinder::proveByLeap(const Segment& segment, const FileContent& log,
-                                                                 Span island, std::uint64_t leap)
+                                                                 ByteSpan island, std::uint64_t leap)
 {
     if (island.to == log.size() || island.to - leap > kMostIslandBytes) {
         return std::nullopt;
@@ -375,14 +376,15 @@ std::optional<MisdirectedBatches> MisdirectedFinder::proveByLeap(const Segment& 
 }
 
 /// Whether the island reaches the end of the file, with the offset at which the segment must end.
-bool MisdirectedFinder::endsSegmentExactly(const Segment& segment, const FileContent& log, Span island) const
+bool MisdirectedFinder::endsSegmentExactly(const Segment& segment, const FileContent& log, ByteSpan island) const
 {
     return island.to == log.size() && expected_ == segment.nextBase.value_or(knownEnd_);
 }
 
 /// Whether the `last` island leads exactly to where the segment must end, and `island` has offsets that are too high to
 /// stand before it.
-bool MisdirectedFinder::lowerOffsetsFollow(const Segment& segment, const FileContent& log, Span island, Span last) const
+bool MisdirectedFinder::lowerOffsetsFollow(const Segment& segment, const FileContent& log, ByteSpan island,
+                                           ByteSpan last) const
 {
     if (!endsSegmentExactly(segment, log, last) || island == last || island.size() > kMostIslandBytes) {
         return false;
@@ -415,15 +417,14 @@ bool MisdirectedFinder::lowerOffsetsFollow(const Segment& segment, const FileCon
     return batch && batch->lastOffset >= following->baseOffset;
 }
 
-std::vector<MisdirectedFinder::Span> MisdirectedFinder::islandsBetween(std::vector<Span> corrupt,
-                                                                       std::uint64_t logBytes)
+std::vector<ByteSpan> MisdirectedFinder::islandsBetween(std::vector<ByteSpan> corrupt, std::uint64_t logBytes)
 {
-    std::ranges::sort(corrupt, {}, [](const Span& span) { return std::pair(span.from, span.to); });
+    std::ranges::sort(corrupt, {}, [](const ByteSpan& span) { return std::pair(span.from, span.to); });
     corrupt.push_back({logBytes, logBytes}); // ends the last island
 
-    std::vector<Span> islands;
+    std::vector<ByteSpan> islands;
     std::uint64_t from = 0;
-    for (const Span& next : corrupt) {
+    for (const ByteSpan& next : corrupt) {
         if (next.from > from) {
             islands.push_back({from, next.from});
         }
@@ -434,7 +435,7 @@ std::vector<MisdirectedFinder::Span> MisdirectedFinder::islandsBetween(std::vect
 
 std::vector<MisdirectedBatches> MisdirectedFinder::endSegment(const Segment& segment)
 {
-    std::vector<Span> corrupt = std::exchange(corrupt_, {});
+    std::vector<ByteSpan> corrupt = std::exchange(corrupt_, {});
     const std::uint64_t leap = segment.isActive() ? leap_.value_or(UINT64_MAX) : UINT64_MAX;
     leap_.reset();
     validEnd_ = 0;
@@ -449,11 +450,11 @@ std::vector<MisdirectedBatches> MisdirectedFinder::endSegment(const Segment& seg
         return {};
     }
 
-    const std::vector<Span> islands = islandsBetween(std::move(corrupt), log.value().size());
+    const std::vector<ByteSpan> islands = islandsBetween(std::move(corrupt), log.value().size());
     std::vector<MisdirectedBatches> all;
-    for (const Span& island : islands) {
+    for (const ByteSpan& island : islands) {
         // The first batch of another island stands for the segment's own.
-        const Span& another = &island == &islands.front() ? islands.back() : islands.front();
+        const ByteSpan& another = &island == &islands.front() ? islands.back() : islands.front();
         const std::optional<BatchHeader> own =
             islands.size() > 1 ? validBatchAt(log.value().bytes(), another.from) : std::nullopt;
 

@@ -33,31 +33,22 @@ public:
     std::vector<MisdirectedBatches> endSegment(const Segment& segment);
 
 private:
-    /// Positions in a .log file.
-    struct Span {
-        std::uint64_t from = 0;
-        std::uint64_t to = 0; // exclusive
-
-        std::uint64_t size() const { return to - from; }
-        friend bool operator==(const Span&, const Span&) = default;
-    };
-
-    static std::vector<Span> islandsBetween(std::vector<Span> corrupt, std::uint64_t logBytes);
+    static std::vector<ByteSpan> islandsBetween(std::vector<ByteSpan> corrupt, std::uint64_t logBytes);
     void noteCorrupt(std::uint64_t from, std::uint64_t to);
     std::vector<std::string> candidates() const;
     std::optional<PartitionDir> sourceFor(const std::string& dir, const Segment& segment, const BatchHeader& first,
                                           Bytes firstBytes) const;
-    std::optional<MisdirectedBatches> proveByOriginal(const Segment& segment, const FileContent& log, Span island,
+    std::optional<MisdirectedBatches> proveByOriginal(const Segment& segment, const FileContent& log, ByteSpan island,
                                                       const std::optional<BatchHeader>& own);
-    std::optional<MisdirectedBatches> proveByLeap(const Segment& segment, const FileContent& log, Span island,
+    std::optional<MisdirectedBatches> proveByLeap(const Segment& segment, const FileContent& log, ByteSpan island,
                                                   std::uint64_t leap);
-    bool endsSegmentExactly(const Segment& segment, const FileContent& log, Span island) const;
-    bool lowerOffsetsFollow(const Segment& segment, const FileContent& log, Span island, Span last) const;
+    bool endsSegmentExactly(const Segment& segment, const FileContent& log, ByteSpan island) const;
+    bool lowerOffsetsFollow(const Segment& segment, const FileContent& log, ByteSpan island, ByteSpan last) const;
 
     const PartitionDir& partition_;
     Offset knownEnd_;
     RunContext context_;
-    std::vector<Span> corrupt_;
+    std::vector<ByteSpan> corrupt_;
     std::uint64_t validEnd_ = 0; // the position after the last valid batch
     Offset expected_;            // the offset after that batch
     /// The position of the batch whose offsets leap to `knownEnd_` or beyond, if no later batch is below that offset.

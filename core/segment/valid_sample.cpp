@@ -77,9 +77,9 @@ ByteSpan nextZeroRun(const FileContent& log, std::uint64_t from, ByteSpan window
         if (bytes[at] != std::byte{0}) {
             continue;
         }
-        const ZeroRun run = zeroRunAround(log, at, window.from, window.to, context);
-        if (run.bytes() >= shortest) {
-            return {run.from, run.to};
+        const ByteSpan run = zeroRunAround(log, at, window.from, window.to, context);
+        if (run.size() >= shortest) {
+            return run;
         }
     }
     return {window.to, window.to};
