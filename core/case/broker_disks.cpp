@@ -19,12 +19,6 @@ namespace core {
 
 namespace {
 
-bool hasQuorumStateIn(const Directory& logDir)
-{
-    const auto file = logDir.find(joinPath(kClusterMetadataDir, kQuorumStateFile));
-    return file && file.value();
-}
-
 /// Returns how many more log dirs the broker's server.properties lists than were given. Returns nothing unless the file
 /// lists each of the given ones, which a sample file does not.
 std::optional<std::size_t> unseenBySettings(const Case& subject, const Broker& broker)
@@ -85,7 +79,8 @@ BrokerDisks disksOf(const Case& subject, const Broker& broker, const ClusterStat
         }
 
         // A metadata.log.dir has no checkpoints, and the broker does not register it.
-        const bool isForMetadata = !hasRecoveryPointFile && hasQuorumStateIn(logDir);
+        const bool isForMetadata =
+            !hasRecoveryPointFile && entryOrNone(logDir, joinPath(kClusterMetadataDir, kQuorumStateFile));
         const bool isRegistered = idsNotFound.erase(identity.directoryId) > 0;
         if (isRegistered || isForMetadata) {
             continue;

@@ -112,19 +112,14 @@ std::optional<TimestampMs> newestRootFileTime(const Directory& logDir)
     if (!logDir.hasRootFiles()) {
         return std::nullopt;
     }
-    const Result<std::vector<DirEntry>> entries = logDir.names("");
-    if (!entries) {
-        return std::nullopt;
-    }
-
     std::optional<TimestampMs> newest;
-    for (const DirEntry& entry : entries.value()) {
+    for (const DirEntry& entry : namesOrNone(logDir, "")) {
         if (entry.kind != EntryKind::File || !isRootFile(parseFileName(entry.name).kind)) {
             continue;
         }
         // names() leaves out the times, which would cost a system call for every partition.
-        if (const auto found = logDir.find(entry.name); found && found.value()) {
-            newest = std::max(newest, std::optional(TimestampMs{found.value()->mtimeMs}));
+        if (const std::optional<DirEntry> found = entryOrNone(logDir, entry.name)) {
+            newest = std::max(newest, std::optional(TimestampMs{found->mtimeMs}));
         }
     }
     return newest;

@@ -62,8 +62,7 @@ bool isKnownToBeReplicated(const Case& subject, const Broker& broker, const std:
         return described.at(dir).replicas.size() > 1;
     }
     return std::ranges::any_of(broker.peerLogDirs, [&](std::size_t peer) {
-        const auto entry = subject.logDirs()[peer].directory->find(dir);
-        return entry && entry.value();
+        return entryOrNone(*subject.logDirs()[peer].directory, dir).has_value();
     });
 }
 

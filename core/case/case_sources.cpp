@@ -22,11 +22,7 @@ namespace {
 bool hasCleanShutdownFile(const Directory& logDir)
 {
     // Without the root files, as when only a partition dir was copied, nothing is known about the shutdown.
-    if (!logDir.hasRootFiles()) {
-        return false;
-    }
-    const Result<std::optional<DirEntry>> file = logDir.find(kCleanShutdownFile);
-    return file && file.value();
+    return logDir.hasRootFiles() && entryOrNone(logDir, kCleanShutdownFile);
 }
 
 /// Whether the server log ends with the broker's exit, and the files are not from a later run.

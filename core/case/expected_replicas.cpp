@@ -424,8 +424,7 @@ private:
     bool wentWithDisk(const std::string& dir, std::size_t logDir) const
     {
         const auto hasIt = [&](std::size_t peer) {
-            const auto entry = case_.logDirs()[peer].directory->find(dir);
-            return entry && entry.value();
+            return entryOrNone(*case_.logDirs()[peer].directory, dir).has_value();
         };
         return std::ranges::count(disks_.formatted, logDir) > 0 && !hasHighWatermarks(listings_.at(logDir)) &&
                loggedEndOf(case_, broker_, dir) > Offset{0} && std::ranges::none_of(broker_.peerLogDirs, hasIt);

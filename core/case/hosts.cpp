@@ -228,10 +228,9 @@ private:
         if (pathWithoutDigits(name) == name) {
             return false;
         }
-        const Result<std::vector<DirEntry>> entries = top_.names(folderAbove(folder));
-        return entries && std::ranges::any_of(entries.value(), [&name](const DirEntry& entry) {
-                   return entry.name != name && pathWithoutDigits(entry.name) == pathWithoutDigits(name);
-               });
+        return std::ranges::any_of(namesOrNone(top_, folderAbove(folder)), [&name](const DirEntry& entry) {
+            return entry.name != name && pathWithoutDigits(entry.name) == pathWithoutDigits(name);
+        });
     }
 
     std::set<std::int32_t> nodesInLogs(const std::string& folder) const

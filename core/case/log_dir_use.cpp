@@ -25,6 +25,7 @@
 #include "core/case/broker_disks.h"
 #include "core/case/case_evidence.h"
 #include "core/format/java_text.h"
+#include "core/input/brokers.h"
 #include "core/input/frozen_dir.h"
 #include "core/io/log_dir_lock.h"
 #include "core/segment/lookup.h"
@@ -69,12 +70,6 @@ struct FolderAtHand {
     }
 };
 
-std::optional<std::int64_t> modifiedMsOf(const Directory& directory, const std::string& file)
-{
-    const auto found = directory.find(file);
-    return found && found.value() ? std::optional(found.value()->mtimeMs) : std::nullopt;
-}
-
 /// Java heads meta.properties with "#Fri Jan 01 02:20:01 UTC 2027". Unlike the time of the file, that survives a copy
 /// and is in the time zone of the server log.
 std::optional<std::int64_t> timeInMetaProperties(const Directory& logDir)
@@ -97,19 +92,6 @@ std::optional<std::int64_t> timeInMetaProperties(const Directory& logDir)
         }
     }
     return std::nullopt;
-}
-
-std::set<std::string> partitionNamesIn(const Directory& logDir)
-{
-    std::set<std::string> names;
-    if (const auto entries = logDir.names("")) {
-        for (const DirEntry& entry : entries.value()) {
-            if (entry.kind == EntryKind::Directory && parsePartitionDirName(entry.name)) {
-                names.insert(entry.name);
-            }
-        }
-    }
-    return names;
 }
 
 /// Whether `one` has a later last record in this partition than `other`.
@@ -311,11 +293,11 @@ private:
     std::optional<std::int64_t> timeOfStartIn(const FolderAtHand& folder) const
     {
         const auto timeOfLock = [](const Directory& top, const std::string& dir) {
-            const bool isLogDir = modifiedMsOf(top, joinPath(dir, kMetaPropertiesFile)).has_value();
-            const bool isOfKafka = modifiedMsOf(top, joinPath(dir, kRecoveryPointFile)).has_value();
-            const auto lock = top.find(joinPath(dir, kLockFile));
-            const bool wasLockedByBroker = lock && lock.value() && !isLockFileOfChange(lock.value()->mode);
-            return isOfKafka && !isLogDir && wasLockedByBroker ? std::optional(lock.value()->mtimeMs) : std::nullopt;
+            const bool isLogDir = entryOrNone(top, joinPath(dir, kMetaPropertiesFile)).has_value();
+            const bool isOfKafka = entryOrNone(top, joinPath(dir, kRecoveryPointFile)).has_value();
+            const std::optional<DirEntry> lock = entryOrNone(top, joinPath(dir, kLockFile));
+            const bool wasLockedByBroker = lock && !isLockFileOfChange(lock->mode);
+            return isOfKafka && !isLogDir && wasLockedByBroker ? std::optional(lock->mtimeMs) : std::nullopt;
         };
         if (folder.isOnDisk) {
             return timeOfLock(*diskDirectory(folder.path, /*hasRootFiles=*/true), "");
@@ -407,10 +389,9 @@ bool liesBelowRootFiles(const CaseLogDir& logDir, const CaseInput& input)
         return false;
     }
     const std::string given = FolderAtHand::of(*opened.surroundings).path + '/';
-    const auto entries = opened.surroundings->names("");
+    const std::vector<DirEntry> entries = namesOrNone(*opened.surroundings, "");
     const auto isOfLogDir = [](const DirEntry& entry) { return isRootFile(parseFileName(entry.name).kind); };
-    return FolderAtHand::of(*logDir.directory).path.starts_with(given) && entries &&
-           std::ranges::any_of(entries.value(), isOfLogDir);
+    return FolderAtHand::of(*logDir.directory).path.starts_with(given) && std::ranges::any_of(entries, isOfLogDir);
 }
 
 /// A server log or a settings file can be the earlier container's own. But if each container has generated its node ID,

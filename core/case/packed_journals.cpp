@@ -61,8 +61,7 @@ KnownChange changeOfPacked(Journal journal, const std::string& pathOnHost, std::
 
 std::set<std::string> packedDoneMarks(const Directory& top, const std::string& path)
 {
-    const Result<std::optional<DirEntry>> entry = top.find(path);
-    const Result<FileContent> content = entry && entry.value() ? top.open(path) : Error{};
+    const Result<FileContent> content = entryOrNone(top, path) ? top.open(path) : Error{};
     return content ? parseDoneMarks(content.value()) : std::set<std::string>();
 }
 
@@ -74,12 +73,12 @@ PackedJournals readPackedJournals(const CollectorManifest& manifest, const Direc
     PackedJournals packed;
     for (std::size_t i = 0; i < manifest.journals.size(); ++i) {
         const std::string path = joinPath(folder, fmt::format("repair-{}.journal", i + 1));
-        const Result<std::optional<DirEntry>> entry = top.find(path);
-        const Result<FileContent> content = entry && entry.value() ? top.open(path) : Error{};
+        const std::optional<DirEntry> entry = entryOrNone(top, path);
+        const Result<FileContent> content = entry ? top.open(path) : Error{};
         std::optional<Journal> journal = content ? parsePackedJournal(content.value()) : std::nullopt;
 
         if (journal && journal->state != ChangeRecord::State::Undone) {
-            packed.changes.push_back(changeOfPacked(*std::move(journal), manifest.journals[i], entry.value()->mtimeMs));
+            packed.changes.push_back(changeOfPacked(*std::move(journal), manifest.journals[i], entry->mtimeMs));
             packed.changes.back().doneMarks =
                 packedDoneMarks(top, joinPath(folder, fmt::format("repair-{}.done", i + 1)));
         } else if (!journal && packed.unread.size() < kMostNamedJournals) {

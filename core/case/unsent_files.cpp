@@ -27,12 +27,6 @@ constexpr std::array kKindsThatAreMissed{FileKind::OffsetIndex,       FileKind::
                                          FileKind::PartitionMetadata, FileKind::LeaderEpochCheckpoint,
                                          FileKind::MetaProperties,    FileKind::ReplicationCheckpoint};
 
-std::vector<DirEntry> namesOrNone(const Directory& logDir, const std::string& dir)
-{
-    Result<std::vector<DirEntry>> entries = logDir.names(dir);
-    return entries ? std::move(entries).value() : std::vector<DirEntry>();
-}
-
 std::vector<std::string> partitionDirsAtHand(const Directory& logDir)
 {
     Result<LogDirListing> listing = listLogDir(logDir);
@@ -126,8 +120,8 @@ bool lacksEndOfListedLog(const Directory& logDir, const std::string& dir, const 
         return false;
     }
     const auto& [base, listedSize] = *listed.logs.rbegin();
-    const Result<std::optional<DirEntry>> sent = logDir.find(joinPath(dir, segmentFileName(base, ".log")));
-    return !sent || !sent.value() || sent.value()->size < listedSize.value_or(0);
+    const std::optional<DirEntry> sent = entryOrNone(logDir, joinPath(dir, segmentFileName(base, ".log")));
+    return !sent || sent->size < listedSize.value_or(0);
 }
 
 /// Whether the tool that made the copy has failed on a .log file of the partition.

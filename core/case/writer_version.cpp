@@ -36,15 +36,10 @@ struct FilesSeen {
 
     void addLogDir(const std::shared_ptr<const Directory>& logDir)
     {
-        since011 = since011 || logDir->open(kLogStartFile); // true if the file can be opened
-        const Result<std::vector<DirEntry>> entries = logDir->names("");
-        if (!entries) {
-            return;
-        }
-
+        since011 = since011 || logDir->open(kLogStartFile);           // true if the file can be opened
         const auto noRootFiles = std::make_shared<const RootState>(); // the checkpoints need not be read for this
         std::size_t sampled = 0;
-        for (const DirEntry& entry : entries.value()) {
+        for (const DirEntry& entry : namesOrNone(*logDir, "")) {
             // Topic IDs are the newest thing that a partition can show.
             if (topicIds || sampled == kSampledPartitions) {
                 break;

@@ -35,8 +35,8 @@ std::string containerOf(std::string_view path)
 void readHistory(const Directory& logDir, BrokerDirs& broker)
 {
     const auto writtenAt = [&](const char* file) {
-        const auto found = logDir.find(file);
-        return found && found.value() ? found.value()->mtimeMs : 0;
+        const std::optional<DirEntry> found = entryOrNone(logDir, file);
+        return found ? found->mtimeMs : 0;
     };
     broker.container = containerOf(logDir.displayPath(""));
     broker.startedMs = writtenAt(kMetaPropertiesFile);
@@ -55,14 +55,7 @@ void readHistory(const Directory& logDir, BrokerDirs& broker)
 
 BrokerDirs identify(const Directory& logDir, std::size_t index)
 {
-    BrokerDirs broker{.logDirs = {index}, .rootFiles = logDir.hasRootFiles()};
-    if (const auto entries = logDir.names("")) {
-        for (const DirEntry& entry : entries.value()) {
-            if (entry.kind == EntryKind::Directory && parsePartitionDirName(entry.name)) {
-                broker.partitions.insert(broker.partitions.end(), entry.name);
-            }
-        }
-    }
+    BrokerDirs broker{.logDirs = {index}, .partitions = partitionNamesIn(logDir), .rootFiles = logDir.hasRootFiles()};
     readHistory(logDir, broker);
 
     const Result<FileContent> content = logDir.open(kMetaPropertiesFile);
@@ -270,6 +263,17 @@ const char* brokersSentence(const std::vector<BrokerDirs>& brokers)
 }
 
 } // namespace
+
+std::set<std::string> partitionNamesIn(const Directory& logDir)
+{
+    std::set<std::string> names;
+    for (const DirEntry& entry : namesOrNone(logDir, "")) {
+        if (entry.kind == EntryKind::Directory && parsePartitionDirName(entry.name)) {
+            names.insert(names.end(), entry.name);
+        }
+    }
+    return names;
+}
 
 std::vector<BrokerDirs> groupByBroker(const std::vector<std::shared_ptr<const Directory>>& logDirs, LogDirOrigin origin)
 {

@@ -29,6 +29,9 @@ struct BrokerDirs {
     std::optional<std::size_t> successor = {};
 };
 
+/// The directories in a log dir that are named like partitions.
+std::set<std::string> partitionNamesIn(const Directory& logDir);
+
 /// Whether the user listed the log dirs, or they were found in a folder. Listing suggests that they belong together, so
 /// among listed ones a contradiction is more likely a wrong disk than another broker.
 enum class LogDirOrigin : std::uint8_t { Listed, Found };

@@ -44,11 +44,6 @@ LogDirSet::Location LogDirSet::locate(const std::string& path) const
     return {top_, path};
 }
 
-static bool isLostAndFound(const DirEntry& entry)
-{
-    return entry.name == kLostAndFoundDir;
-}
-
 bool isEmptyFolder(const Directory& directory, const std::string& path)
 {
     const Result<std::vector<DirEntry>> entries = directory.names(path);
@@ -70,10 +65,9 @@ std::vector<std::string> LogDirSet::emptyDirs() const
 
     std::vector<std::string> empty;
     for (const std::string& parent : parents) {
-        const Result<std::vector<DirEntry>> entries = top_->names(parent);
-        for (const DirEntry& entry : entries ? entries.value() : std::vector<DirEntry>()) {
+        for (const DirEntry& entry : namesOrNone(*top_, parent)) {
             const std::string path = joinPath(parent, entry.name);
-            if (entry.kind == EntryKind::Directory && !isLostAndFound(entry) &&
+            if (entry.kind == EntryKind::Directory && entry.name != kLostAndFoundDir &&
                 std::ranges::count(members_, path, &Member::path) == 0 && isEmptyFolder(*top_, path)) {
                 empty.push_back(path);
             }

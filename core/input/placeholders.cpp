@@ -52,11 +52,10 @@ public:
     /// `dir` is empty for the root files.
     void search(const std::string& dir)
     {
-        const Result<std::vector<DirEntry>> names = isOver() ? Error{} : logDir_.names(dir);
-        if (!names) {
+        if (isOver()) {
             return;
         }
-        for (const DirEntry& entry : names.value()) {
+        for (const DirEntry& entry : namesOrNone(logDir_, dir)) {
             const bool isFileOrLink = entry.kind == EntryKind::File || entry.kind == EntryKind::DanglingLink;
             const bool isOfKafka = isFileOrLink && parseFileName(entry.name).kind != FileKind::Foreign;
             if (isOfKafka && !isOver()) {
@@ -68,18 +67,18 @@ public:
 
     void lookAt(const std::string& file)
     {
-        const Result<std::optional<DirEntry>> entry = logDir_.find(file);
-        if (!entry || !entry.value()) {
+        const std::optional<DirEntry> entry = entryOrNone(logDir_, file);
+        if (!entry) {
             return;
         }
-        if (entry.value()->kind == EntryKind::DanglingLink) {
+        if (entry->kind == EntryKind::DanglingLink) {
             if (isLinkIntoAnnex(logDir_, file)) {
                 add(file, kGitAnnex);
             }
             return;
         }
 
-        const std::uint64_t size = entry.value()->size;
+        const std::uint64_t size = entry->size;
         if (size < kSmallestPlaceholder || size > kLargestPlaceholder) {
             return;
         }
@@ -134,8 +133,8 @@ std::vector<ReadFailure> placeholdersIn(const Directory& logDir, const std::stri
     PlaceholderSearch search(logDir);
     if (!onlyDir.empty()) {
         search.search(onlyDir);
-    } else if (const Result<std::vector<DirEntry>> entries = logDir.names("")) {
-        for (const DirEntry& entry : entries.value()) {
+    } else {
+        for (const DirEntry& entry : namesOrNone(logDir, "")) {
             if (entry.kind == EntryKind::Directory) {
                 search.search(entry.name);
             }

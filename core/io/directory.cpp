@@ -49,4 +49,22 @@ Result<FileContent> Directory::readPart(const std::string& path, std::uint64_t p
     return FileContent::ofMemory({part.begin(), part.end()});
 }
 
+std::vector<DirEntry> entriesOrNone(const Directory& directory, const std::string& dir)
+{
+    Result<std::vector<DirEntry>> entries = directory.list(dir);
+    return entries ? std::move(entries).value() : std::vector<DirEntry>();
+}
+
+std::vector<DirEntry> namesOrNone(const Directory& directory, const std::string& dir)
+{
+    Result<std::vector<DirEntry>> entries = directory.names(dir);
+    return entries ? std::move(entries).value() : std::vector<DirEntry>();
+}
+
+std::optional<DirEntry> entryOrNone(const Directory& directory, const std::string& path)
+{
+    Result<std::optional<DirEntry>> entry = directory.find(path);
+    return entry ? std::move(entry).value() : std::nullopt;
+}
+
 } // namespace core

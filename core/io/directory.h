@@ -70,6 +70,11 @@ public:
     virtual bool hasRootFiles() const = 0;
 };
 
+/// Directory::list(), names() and find() for a caller to whom what cannot be read is the same as nothing.
+std::vector<DirEntry> entriesOrNone(const Directory& directory, const std::string& dir);
+std::vector<DirEntry> namesOrNone(const Directory& directory, const std::string& dir);
+std::optional<DirEntry> entryOrNone(const Directory& directory, const std::string& path);
+
 /// The log dir at `path` on disk. `hasRootFiles`: its caller found files of a log dir's root in it. With `onlyDir`
 /// nothing is there but that one entry: a partition dir that was opened alone.
 std::shared_ptr<const Directory> diskDirectory(std::string path, bool hasRootFiles,

@@ -67,15 +67,12 @@ std::optional<RecordPlace> twinOf(const BatchHeader& batch, const PartitionDir& 
 /// Returns the name of the .log file in `dir` that would hold the offset.
 std::optional<std::string> logNamedFor(Offset offset, const Directory& logDir, const std::string& dir)
 {
-    const Result<std::vector<DirEntry>> entries = logDir.names(dir);
-    if (!entries) {
-        return std::nullopt;
-    }
+    const std::vector<DirEntry> entries = namesOrNone(logDir, dir);
     const std::string highest = segmentFileName(offset, ".log"); // the names have 20 digits, so they sort as offsets do
-    const auto found = std::find_if(entries.value().rbegin(), entries.value().rend(), [&](const DirEntry& entry) {
+    const auto found = std::find_if(entries.rbegin(), entries.rend(), [&](const DirEntry& entry) {
         return entry.name.size() == highest.size() && entry.name.ends_with(".log") && entry.name <= highest;
     });
-    return found != entries.value().rend() ? std::optional(found->name) : std::nullopt;
+    return found != entries.rend() ? std::optional(found->name) : std::nullopt;
 }
 
 /// Rules out most partitions without opening them. This is asked of dozens for each corrupt segment, and would
@@ -84,12 +81,12 @@ bool mayHaveOriginal(const Directory& logDir, const std::string& dir, const Segm
                      Bytes firstBytes)
 {
     const std::optional<std::string> name = logNamedFor(first.lastOffset, logDir, dir);
-    const Result<std::optional<DirEntry>> log = name ? logDir.find(joinPath(dir, *name)) : Error{};
-    if (!log || !log.value()) {
+    const std::optional<DirEntry> log = name ? entryOrNone(logDir, joinPath(dir, *name)) : std::nullopt;
+    if (!log) {
         return false;
     }
 
-    const std::uint64_t size = log.value()->size;
+    const std::uint64_t size = log->size;
     const bool isCopyOfSegment = *name == segment.log.name && size == segment.log.size;
     if (isCopyOfSegment) {
         return false;

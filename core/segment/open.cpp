@@ -92,8 +92,7 @@ Result<std::vector<DirEntry>> listDir(const std::string& path)
 
 bool holdsRootFiles(const std::string& dir)
 {
-    const Result<std::vector<DirEntry>> entries = listDir(dir);
-    return entries && evidenceOf(entries.value()).rootFiles;
+    return evidenceOf(namesOrNone(*diskDirectory(dir, false), "")).rootFiles;
 }
 
 /// Is the directory a partition dir (else a log dir)?

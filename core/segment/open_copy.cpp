@@ -59,8 +59,7 @@ bool isFailedDownload(const Directory& logDir, const std::string& path)
 
 void addFailedDownloads(std::vector<ReadFailure>& failures, const LoneFile& saved)
 {
-    const Result<std::vector<DirEntry>> entries = saved.names(saved.partitionDir());
-    for (const DirEntry& entry : entries ? entries.value() : std::vector<DirEntry>()) {
+    for (const DirEntry& entry : namesOrNone(saved, saved.partitionDir())) {
         if (const std::string path = joinPath(saved.partitionDir(), entry.name); isFailedDownload(saved, path)) {
             failures.push_back({saved.displayPath(path), failedDownloadError(saved.displayPath(path))});
         }
@@ -74,8 +73,7 @@ public:
         : logDir_(logDir)
         , dir_(std::move(dir))
     {
-        const Result<std::vector<DirEntry>> entries = logDir_.names(dir_);
-        for (const DirEntry& entry : entries ? entries.value() : std::vector<DirEntry>()) {
+        for (const DirEntry& entry : namesOrNone(logDir_, dir_)) {
             const FileName name = parseFileName(entry.name);
             if (entry.kind == EntryKind::File && entry.name.starts_with("._")) {
                 appleDouble_ = entry.name;
@@ -198,9 +196,9 @@ void addTransitDamage(std::vector<ReadFailure>& failures, const Directory& logDi
                       const std::string& copy)
 {
     std::vector<std::string> dirs;
-    const Result<std::vector<DirEntry>> entries =
-        onlyDir.empty() ? logDir.names("") : std::vector{DirEntry{onlyDir, EntryKind::Directory}};
-    for (const DirEntry& entry : entries ? entries.value() : std::vector<DirEntry>()) {
+    const std::vector<DirEntry> entries =
+        onlyDir.empty() ? namesOrNone(logDir, "") : std::vector{DirEntry{onlyDir, EntryKind::Directory}};
+    for (const DirEntry& entry : entries) {
         if (entry.kind == EntryKind::Directory) {
             dirs.push_back(entry.name);
         }

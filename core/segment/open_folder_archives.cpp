@@ -247,8 +247,8 @@ FolderArchives openFolderArchives(const Directory& folder, const std::vector<std
             break;
         }
 
-        const Result<std::optional<DirEntry>> entry = folder.find(path);
-        const std::uint64_t size = entry && entry.value() ? entry.value()->size : 0;
+        const std::optional<DirEntry> entry = entryOrNone(folder, path);
+        const std::uint64_t size = entry ? entry->size : 0;
         if (size > bytesLeft) {
             archives.unread.push_back(makeError(Errc::Unsupported,
                                                 CORE_TEXT("core", "%1 was not unpacked: pass it as a separate path"),

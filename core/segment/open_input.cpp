@@ -108,8 +108,7 @@ std::optional<Result<Opened>> openSavedOnDisk(const Opened& literal, const Found
 
 bool hasPartitionData(const Directory& directory, const std::string& dir)
 {
-    const auto entries = directory.names(dir);
-    return entries && isPartitionEvidence(evidenceOf(entries.value()));
+    return isPartitionEvidence(evidenceOf(namesOrNone(directory, dir)));
 }
 
 /// Whether the path is a partition, or a log dir with partitions. These are the common cases, and need no search.

@@ -89,9 +89,7 @@ std::optional<Result<Opened>> openPastedFile(const Directory& folder, const std:
     if (!beginsLikePaste(text)) {
         return std::nullopt;
     }
-    const Result<std::optional<DirEntry>> entry = folder.find(name);
-    const bool isListed = entry && entry.value();
-    return openPaste(text, folder.displayPath(""), isListed ? *entry.value() : DirEntry{name});
+    return openPaste(text, folder.displayPath(""), entryOrNone(folder, name).value_or(DirEntry{name}));
 }
 
 std::optional<Result<Opened>> openPastedStream(int fd, const std::string& name, const RunContext& context)

@@ -217,12 +217,11 @@ bool isOrdinaryPartition(const Directory& directory, const std::string& dir)
 /// Databases that share a log dir number their logs too, but not with 20 digits: 000003.log.
 bool holdsSegments(const Directory& directory, const std::string& dir)
 {
-    const Result<std::vector<DirEntry>> entries = directory.names(dir);
-    return entries && std::ranges::any_of(entries.value(), [&](const DirEntry& entry) {
-               const FileName name = parseFileName(entry.name);
-               return entry.kind == EntryKind::File && name.base && (name.canonical || !directory.hasRootFiles()) &&
-                      (name.kind == FileKind::Log || name.kind == FileKind::OffsetIndex);
-           });
+    return std::ranges::any_of(namesOrNone(directory, dir), [&](const DirEntry& entry) {
+        const FileName name = parseFileName(entry.name);
+        return entry.kind == EntryKind::File && name.base && (name.canonical || !directory.hasRootFiles()) &&
+               (name.kind == FileKind::Log || name.kind == FileKind::OffsetIndex);
+    });
 }
 
 } // namespace

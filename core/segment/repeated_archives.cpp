@@ -27,12 +27,6 @@ namespace {
 
 constexpr const char* kListOfArchive = "files.txt";
 
-std::vector<DirEntry> entriesOrNone(const Directory& logDir, const std::string& dir)
-{
-    Result<std::vector<DirEntry>> entries = logDir.list(dir);
-    return entries ? std::move(entries).value() : std::vector<DirEntry>();
-}
-
 bool isSameInBoth(const Directory& a, const Directory& b, const std::string& path)
 {
     const Result<FileContent> ofA = a.open(path);
@@ -207,8 +201,8 @@ std::optional<std::int64_t> timeOfFileList(const Opened& input)
     if (input.archive == nullptr || input.archive->damage || input.surroundings == nullptr || !hasWholeLogDirs) {
         return std::nullopt;
     }
-    const Result<std::optional<DirEntry>> list = input.surroundings->find(kListOfArchive);
-    return list && list.value() ? std::optional(list.value()->mtimeMs) : std::nullopt;
+    const std::optional<DirEntry> list = entryOrNone(*input.surroundings, kListOfArchive);
+    return list ? std::optional(list->mtimeMs) : std::nullopt;
 }
 
 /// A host can run several nodes, and hosts of two clusters can have one name, so the settings must agree too.
@@ -296,8 +290,8 @@ bool isLaterStateOf(const Directory& onDisk, const Directory& packed, std::int64
         std::ranges::count_if(allPacked, [&](const LogDirSet::Member& each) { return hasItsName(*each.directory); });
     const bool isSameDisk = sharesLine("directory.id=") || (hasItsName(packed) && namesakes == 1) ||
                             (allPacked.size() == 1 && lineOf(packed, "directory.id=").empty());
-    const Result<std::optional<DirEntry>> watermarks = onDisk.find(kHighWatermarkFile);
-    return isSameDisk && watermarks && watermarks.value() && watermarks.value()->mtimeMs > packedAt;
+    const std::optional<DirEntry> watermarks = entryOrNone(onDisk, kHighWatermarkFile);
+    return isSameDisk && watermarks && watermarks->mtimeMs > packedAt;
 }
 
 /// Changes nothing and returns false unless the folders among the inputs have a later state of each of its log dirs.

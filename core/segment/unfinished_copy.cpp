@@ -172,12 +172,9 @@ public:
 private:
     std::vector<DirEntry> namesIn(const std::string& dir)
     {
-        Result<std::vector<DirEntry>> entries = logDir_->names(dir);
-        if (!entries) {
-            return {};
-        }
-        searched_ += entries.value().size();
-        return std::move(entries).value();
+        std::vector<DirEntry> entries = namesOrNone(*logDir_, dir);
+        searched_ += entries.size();
+        return entries;
     }
 
     std::shared_ptr<const Directory> logDir_;
