@@ -17,13 +17,6 @@ constexpr std::uint64_t kHashPieceBytes = std::uint64_t{16} << 20;
 
 } // namespace
 
-Fingerprint fingerprintOf(Bytes content)
-{
-    RunningFingerprint measuring;
-    measuring.add(content);
-    return measuring.result();
-}
-
 Fingerprint fingerprintOf(const FileContent& content)
 {
     RunningFingerprint measuring;

@@ -34,7 +34,6 @@ private:
     std::uint64_t size_ = 0;
 };
 
-Fingerprint fingerprintOf(Bytes content);
 /// In pieces, whose pages are given back.
 Fingerprint fingerprintOf(const FileContent& content);
 

@@ -51,7 +51,6 @@ struct StartContext {
     std::optional<std::uint32_t> brokerUid = {}; // nothing: the owner of the partition dir
     std::optional<std::uint64_t> freeBytes = {}; // that are left; nothing: enough
     bool clean = false;
-    bool unreadableCheckpoint = false;
     std::uint64_t walked = 0; // bytes
     std::uint64_t toWalk = 0; // about
 };
