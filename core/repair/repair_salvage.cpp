@@ -181,10 +181,9 @@ private:
     {
         const BatchHeader& header = batch.header;
         const auto pos = static_cast<std::uint64_t>(header.pos.value);
-        const bool asked = request_.drop.contains({segment_->base, pos});
         if (!batch.crcValid()) {
             std::uint64_t keptTo = pos;
-            if (request_.records && !asked) {
+            if (request_.records) {
                 keptTo = keepReadableRecords({pos, header.end()}, locateFlippedBit(batch));
             }
             if (keptTo == pos) {
@@ -220,7 +219,7 @@ private:
                        {{CORE_TEXT("core", "The batch at position %1 has offset %2, but lower offsets follow it.")},
                         {arg::byte(header.pos.value), arg::offset(header.baseOffset.value)}});
         }
-        if (asked || backwards || ahead || inverted || stopsReplay(decoder_, log_->bytes(), header)) {
+        if (backwards || ahead || inverted || stopsReplay(decoder_, log_->bytes(), header)) {
             if (backwards && !std::exchange(anyBackwards_, true)) {
                 work_.omit(
                     segment_->base, segment_->log.name,

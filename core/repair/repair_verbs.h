@@ -36,9 +36,7 @@ Result<RepairOutcome> truncateLog(const RepairStage& logDir, const std::string& 
 /// only what belongs to the salvaged log stays.
 struct SalvageRequest {
     Settings settings = {};
-    bool records = false; // also what can be decoded of batches with a wrong checksum
-    /// Whole batches to leave out besides: segment and byte.
-    std::set<std::pair<Offset, std::uint64_t>> drop = {};
+    bool records = false;                  // also what can be decoded of batches with a wrong checksum
     MarkerWitnesses witnesses = {};        // of the transaction markers that are lost
     std::set<std::string> unreadable = {}; // from findUnreadableFiles()
 };
