@@ -27,7 +27,7 @@ std::string progressPath(const std::string& journalPath)
 std::string progressLine(ChangeRecord::State state, std::int64_t step)
 {
     const std::string text = fmt::format("{} {}", changeStateName(state), step);
-    return fmt::format("{} {:08x}\n", text, crc32c({reinterpret_cast<const std::byte*>(text.data()), text.size()}));
+    return fmt::format("{} {:08x}\n", text, crc32c(textAsBytes(text)));
 }
 
 /// The step of the last whole line of this state.
@@ -67,8 +67,7 @@ void reopenForMark(Journal& journal)
 Status saveJournal(const std::string& path, const Journal& journal)
 {
     const std::string text = journalText(journal);
-    if (Status done = replaceFile(path, {reinterpret_cast<const std::byte*>(text.data()), text.size()},
-                                  {kPrivate, sys::userId(), sys::groupId(), 0, 0}, false);
+    if (Status done = replaceFile(path, textAsBytes(text), {kPrivate, sys::userId(), sys::groupId(), 0, 0}, false);
         !done) {
         return done;
     }
@@ -92,8 +91,7 @@ Result<Journal> loadJournal(const std::string& path)
         if (!progress) {
             return progress.error();
         }
-        const Bytes bytes = progress.value().bytes();
-        const std::string_view text(reinterpret_cast<const char*>(bytes.data()), bytes.size());
+        const std::string_view text = textOf(progress.value().bytes());
         journal->step =
             lastStep(text, journal->state, static_cast<std::int64_t>(journal->steps.size())).value_or(journal->step);
     }

@@ -528,7 +528,7 @@ private:
     void files(const json& change, Journal& journal)
     {
         const std::string& partition = journal.partitionPath;
-        const std::string dir = partition.substr(partition.rfind('/') + 1);
+        const std::string dir = lastName(partition);
         journal.rootPath = parentPath(partition);
         journal.dirs.push_back({dir});
         time(member(change, "dirMtime"), journal.dirs.back());

@@ -31,11 +31,6 @@ std::uint64_t bytesIn(const std::string& dir)
     return bytes;
 }
 
-std::string nameOf(const std::string& path)
-{
-    return path.substr(path.rfind('/') + 1);
-}
-
 /// The names of a plan, as they are in the copy.
 class Names {
 public:
@@ -45,8 +40,8 @@ public:
         const std::string to = realPath(copy).value_or(copy);
         whole_ = from == realPath(plan.rootPath).value_or(plan.rootPath);
         root_ = whole_ ? to : parentPath(to);
-        from_ = nameOf(from);
-        to_ = nameOf(to);
+        from_ = lastName(from);
+        to_ = lastName(to);
         // The plan knows a partition dir that is a link by the link's name.
         const auto linked = std::ranges::find_if(plan.steps, [&](const PlanStep& step) {
             return !whole_ && !step.dir.empty() && realPath(joinPath(plan.rootPath, step.dir)) == from;

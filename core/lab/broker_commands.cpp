@@ -153,7 +153,7 @@ public:
             sender_ = {.name = *name, .transactional = true};
         }
         while (const std::optional<std::string> header = call.words.option("--header")) {
-            const Bytes text = labBytes(headerTexts_.emplace_back(*header));
+            const Bytes text = textAsBytes(headerTexts_.emplace_back(*header));
             const std::size_t equals = header->find('=');
             headers_.push_back(equals == std::string::npos
                                    ? RecordHeader{text}
@@ -215,7 +215,7 @@ private:
     {
         totalBytes_ += text.size() + headerBytes_;
         checkLabLimit(totalBytes_, kMaxLabTextBytes, CORE_TEXT("core", "one command can append at most %1 bytes"));
-        return labBytes(texts_.emplace_back(std::move(text)));
+        return textAsBytes(texts_.emplace_back(std::move(text)));
     }
 
     LabCall& call_;

@@ -64,7 +64,7 @@ Status saveLabBroker(const LabBroker& broker, const std::string& dir)
 {
     LabFiles files = broker.files;
     try {
-        files.replace(kLabTopicsFile, labBytes(describedLabTopics(broker)));
+        files.replace(kLabTopicsFile, textAsBytes(describedLabTopics(broker)));
     } catch (const Error& limit) {
         return limit;
     }

@@ -26,7 +26,7 @@ constexpr std::int64_t kProducerIdBlock = 1'000;
 std::string derivedUuid(std::string_view name)
 {
     std::array<std::byte, kUuidBytes> bytes = {};
-    const std::uint64_t hash = hashOf(labBytes(name));
+    const std::uint64_t hash = hashOf(textAsBytes(name));
     storeBe(bytes.data(), hash >> 1); // Kafka avoids IDs that start with '-'
     storeBe(bytes.data() + sizeof hash, mixed(hash));
     return uuidText(bytes);
@@ -40,7 +40,7 @@ LabBroker::LabBroker(int node)
     files.replace(kLockFile);
     files.replace(kCleanerPointFile);
     files.replace(kMetaPropertiesFile,
-                  labBytes(fmt::format(
+                  textAsBytes(fmt::format(
                       "#\n#Wed Jan 01 12:00:00 UTC 2025\nnode.id={}\ndirectory.id={}\nversion=1\ncluster.id={}\n", node,
                       derivedUuid(node == 1 ? "lab directory" : fmt::format("lab directory {}", node)),
                       derivedUuid("lab cluster"))));
@@ -316,7 +316,7 @@ void LabBroker::stop()
     }
     checkpoint();
     const std::string marker = fmt::format(R"({{"version":0,"brokerEpoch":{}}})", brokerEpoch_);
-    files.replace(kCleanShutdownFile, rulesOf(release_).markerHasBrokerEpoch ? labBytes(marker) : Bytes{});
+    files.replace(kCleanShutdownFile, rulesOf(release_).markerHasBrokerEpoch ? textAsBytes(marker) : Bytes{});
     kill();
     // The controller takes the leadership away now, and gives it back at the next startup.
     elect();

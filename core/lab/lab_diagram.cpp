@@ -89,9 +89,8 @@ DiagramCell batchCell(Bytes log, const BatchHeader& header, bool showsFaults)
         // A single record is shown by its key, and a marker by its type.
         BatchDecoder().decode(log, header, [&](const Record& record) {
             const Bytes key = record.key.value_or(Bytes{});
-            const std::string_view text = header.isControl()
-                                              ? controlTypeName(controlType(key).value_or(-1))
-                                              : std::string_view(reinterpret_cast<const char*>(key.data()), key.size());
+            const std::string_view text =
+                header.isControl() ? controlTypeName(controlType(key).value_or(-1)) : textOf(key);
             cell.key = text;
             cell.detail = sentence(record.value ? "%1" : "%1 ∅", {labQuote(text)});
             if (header.isControl() || !record.value) {

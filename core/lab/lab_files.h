@@ -67,9 +67,4 @@ private:
     std::uint64_t writtenBytes_ = 0;
 };
 
-inline Bytes labBytes(std::string_view text)
-{
-    return std::as_bytes(std::span(text));
-}
-
 } // namespace core

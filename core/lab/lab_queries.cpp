@@ -101,7 +101,7 @@ Offset labReadLimit(const LabLog& log, bool committed)
 
 TextArg labPayload(const std::optional<Bytes>& bytes)
 {
-    return labQuote(bytes ? std::string_view(reinterpret_cast<const char*>(bytes->data()), bytes->size()) : "null");
+    return labQuote(bytes ? textOf(*bytes) : "null");
 }
 
 ServedLog labServedLog(const LabCall& call, const LabLog& log)

@@ -350,7 +350,7 @@ Result<Lesson> loadLesson(const std::string& name, std::string_view language)
     if (!file) {
         return file.error();
     }
-    return parseLesson(name, {reinterpret_cast<const char*>(file.value().bytes().data()), file.value().size()});
+    return parseLesson(name, textOf(file.value().bytes()));
 }
 
 std::string lessonMarkdown(const Lesson& lesson)

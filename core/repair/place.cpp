@@ -288,7 +288,7 @@ Result<RepairPlan> planPlace(const std::string& copy, const std::string& origina
     if (!takenOver) {
         return takenOver.error();
     }
-    const std::string name = to.value().path.substr(to.value().path.rfind('/') + 1);
+    const std::string name = lastName(to.value().path);
     const std::shared_ptr<const Directory>& logDir = to.value().opened.directory;
     RepairPlan plan;
     if (to.value().opened.what == What::PartitionDir) {

@@ -8,6 +8,7 @@
 #include <unordered_map>
 #include <vector>
 
+#include "core/base/hash.h"
 #include "core/base/release_rules.h"
 #include "core/format/batch.h"
 #include "core/format/index.h"
@@ -127,10 +128,7 @@ private:
     struct SpreadHash {
         std::size_t operator()(std::int64_t producerId) const
         {
-            auto bits = static_cast<std::uint64_t>(producerId) + 0x9e3779b97f4a7c15;
-            bits = (bits ^ (bits >> 30)) * 0xbf58476d1ce4e5b9;
-            bits = (bits ^ (bits >> 27)) * 0x94d049bb133111eb;
-            return static_cast<std::size_t>(bits ^ (bits >> 31));
+            return static_cast<std::size_t>(mixed(static_cast<std::uint64_t>(producerId) + 0x9e3779b97f4a7c15));
         }
     };
 

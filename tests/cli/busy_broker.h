@@ -119,7 +119,7 @@ private:
             const std::string key = fmt::format("key-{}", tick * 7 % 23);
             const std::string value(120, 'v');
             const core::Record record{
-                .timestamp = broker_.files.now(), .key = core::labBytes(key), .value = core::labBytes(value)};
+                .timestamp = broker_.files.now(), .key = core::textAsBytes(key), .value = core::textAsBytes(value)};
             broker_.send(lab, log, {topic, topic == "txns"}, core::CodecId::None, {record, record});
             if (tick % 4 == 0) {
                 log.retain(lab);
