@@ -49,8 +49,7 @@ SegmentRebuild::SegmentRebuild(const FileContent& log, Offset base, const Settin
 
 bool SegmentRebuild::readOtherEntry()
 {
-    const std::optional<BatchHeader> header = readBatchHeader(log_, pos_);
-    if (header && computeBatchCrc(log_.subspan(pos_, header->size), header->magic) == header->crc) {
+    if (const std::optional<BatchHeader> header = validBatchAt(log_, pos_)) {
         header_ = *header;
         return true;
     }

@@ -155,14 +155,6 @@ std::optional<NodeFault> recordTypeFault(const ClusterState& cluster, const Sett
                                                    keyed("release", arg::name(releaseText(settings.release)))})};
 }
 
-std::optional<BatchHeader> firstValidBatch(Bytes log)
-{
-    const std::optional<BatchHeader> first = readBatchHeader(log, 0);
-    const bool valid =
-        first && first->magic <= 2 && computeBatchCrc(log.first(first->size), first->magic) == first->crc;
-    return valid ? first : std::nullopt;
-}
-
 /// `kraft` alone does not tell: a broker that was migrated to KRaft keeps meta.properties of version 0. It has a
 /// metadata log, though, in this log dir or in another one (`cluster`).
 bool isZooKeeperDir(const StartIdentity& identity, const ClusterState* cluster)
@@ -347,8 +339,8 @@ Text unreadableFormat(const Directory& logDir, const std::string& dir, const Rel
             continue;
         }
         const Result<FileContent> log = logDir.open(joinPath(dir, entry.name));
-        const std::optional<BatchHeader> first = firstValidBatch(log ? log.value().bytes() : Bytes());
-        if (!first) {
+        const std::optional<BatchHeader> first = validBatchAt(log ? log.value().bytes() : Bytes(), 0);
+        if (!first || first->magic > 2) {
             continue;
         }
 
