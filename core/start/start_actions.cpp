@@ -139,12 +139,13 @@ private:
         return haveSameBytes(contentBefore(name), model_.open(name));
     }
 
-    StartAction& add(StartOp op, const std::string& file)
+    StartAction& add(StartOp op, const std::string& file) { return add(op, file, model_.noteOf(file)); }
+
+    StartAction& add(StartOp op, const std::string& file, Note note)
     {
         StartAction action;
         action.op = op;
         action.file = file;
-        Note note = model_.noteOf(file);
         action.reason = std::move(note.reason);
         action.section = note.section;
         action.cause = note.cause;
@@ -179,12 +180,8 @@ private:
     void splits()
     {
         for (const auto& [segment, note] : model_.splits()) {
-            StartAction& action = add(StartOp::Split, {});
+            StartAction& action = add(StartOp::Split, {}, note);
             action.segment = segment;
-            action.reason = note.reason;
-            action.section = note.section;
-            action.cause = note.cause;
-            action.phase = note.phase;
             for (const Offset made : segments_) {
                 if (made == segment || isNew(segmentFileName(made, ".log"))) {
                     action.segments.push_back(made);
@@ -218,12 +215,8 @@ private:
             if (!after_.contains(segmentFileName(segment, ".log"))) {
                 continue;
             }
-            StartAction& action = add(StartOp::RebuildIndexes, {});
+            StartAction& action = add(StartOp::RebuildIndexes, {}, note);
             action.segment = segment;
-            action.reason = note.reason;
-            action.section = note.section;
-            action.cause = note.cause;
-            action.phase = note.phase;
             if (const std::optional<std::size_t> entries = model_.rebuiltEntries(segment)) {
                 action.entries = static_cast<std::int64_t>(*entries);
             }

@@ -168,13 +168,15 @@ void PartitionLoad::writeEpochs(const Note& note)
     }
 }
 
+PartitionLoad::SegmentMap::iterator PartitionLoad::segmentHolding(Offset offset)
+{
+    const auto later = segments_.upper_bound(offset);
+    return later == segments_.begin() ? later : std::prev(later);
+}
+
 void PartitionLoad::recoverUnflushed()
 {
-    auto at = segments_.upper_bound(recoveryPoint_);
-    if (at != segments_.begin()) {
-        --at;
-    }
-    for (; at != segments_.end(); ++at) {
+    for (auto at = segmentHolding(recoveryPoint_); at != segments_.end(); ++at) {
         StartSegment& segment = at->second;
         const Note why{{{kUnflushedReason}, {arg::offset(segment.base().value), arg::offset(recoveryPoint_.value)}},
                        "3.4",

@@ -117,6 +117,8 @@ private:
 
     template <class Section>
     void retryOnOverflow(Section section);
+    /// The first segment if the offset lies below all.
+    SegmentMap::iterator segmentHolding(Offset offset);
     void readLeaderEpochs();
     void makeEmptySegment(Offset base);
     void forgetRecoverySnapshots() { recoverySnapshots_.reset(); }

@@ -160,12 +160,8 @@ void PartitionLoad::rebuildProducerState(ProducerStates& states, Offset logStart
         states.lastSnapshot = states.snapshots.newest().value_or(logStart);
     }
     if (lastOffset > states.mapEnd && !emptyBefore) {
-        auto from = segments_.upper_bound(states.mapEnd);
-        if (from != segments_.begin()) {
-            --from;
-        }
         const bool final = &states == &states_;
-        for (auto at = from; at != segments_.end() && at->first < lastOffset; ++at) {
+        for (auto at = segmentHolding(states.mapEnd); at != segments_.end() && at->first < lastOffset; ++at) {
             Offset start = std::max(at->first, states.mapEnd);
             if (rules_.snapshotsAtMarks) {
                 start = std::max(start, logStart);
@@ -243,9 +239,7 @@ void PartitionLoad::rebuildFinalProducerState()
     } else {
         states_.snapshots.list();
     }
-    const Offset start =
-        isTiered(model_.settings()) ? logStartCheckpoint_ : std::max(logStartCheckpoint_, segments_.begin()->first);
-    rebuildProducerState(states_, start, nextOffset_, model_.clean());
+    rebuildProducerState(states_, logStart(), nextOffset_, model_.clean());
 }
 
 } // namespace core

@@ -201,12 +201,8 @@ void PartitionLoad::replaceBySwaps(const std::set<std::string>& swaps)
         recoverSegment(swap, std::nullopt, Epochs::LeaveAlone);
         const Offset base = swap.base();
         const Offset end = swap.nextOffset();
-        auto at = segments_.upper_bound(base);
-        if (at != segments_.begin()) {
-            --at;
-        }
         std::vector<Offset> replaced;
-        for (; at != segments_.end() && at->first < end; ++at) {
+        for (auto at = segmentHolding(base); at != segments_.end() && at->first < end; ++at) {
             if (!rules_.cleanedVoidsSwaps || at->second.nextOffset() > base) {
                 replaced.push_back(at->first);
             }
