@@ -6,38 +6,25 @@ namespace core {
 
 namespace {
 
-/// The files of a directory; those inside of further ones are not a broker's.
-Result<std::vector<std::string>> filesIn(const Directory& directory, const std::string& dir)
-{
-    const Result<std::vector<DirEntry>> entries = directory.list(dir);
-    if (!entries) {
-        return entries.error();
-    }
-    std::vector<std::string> names;
-    for (const DirEntry& entry : entries.value()) {
-        if (entry.kind == EntryKind::File) {
-            names.push_back(entry.name);
-        }
-    }
-    return names;
-}
-
 Status moveIn(Overlay& overlay, const std::string& from, const std::string& dir)
 {
     if (Status done = overlay.makeDirectory(dir); !done) {
         return done;
     }
     const std::shared_ptr<const Directory> copy = diskDirectory(from, false);
-    const Result<std::vector<std::string>> names = filesIn(*copy, {});
-    if (!names) {
-        return names.error();
+    const Result<std::vector<DirEntry>> entries = copy->list({});
+    if (!entries) {
+        return entries.error();
     }
-    for (const std::string& name : names.value()) {
-        Result<FileContent> content = copy->open(name);
+    for (const DirEntry& entry : entries.value()) {
+        if (entry.kind != EntryKind::File) {
+            continue; // the files in further directories are not a broker's
+        }
+        Result<FileContent> content = copy->open(entry.name);
         if (!content) {
             return content.error();
         }
-        if (Status done = overlay.write(joinPath(dir, name), std::move(content).value()); !done) {
+        if (Status done = overlay.write(joinPath(dir, entry.name), std::move(content).value()); !done) {
             return done;
         }
     }
