@@ -58,7 +58,7 @@ public:
         if (renameSegments()) {
             rootFiles(); // these repairs do not depend on offsets
             names();
-            permissions();
+            attemptOnce(RepairVerb::Permissions, permissionsStep);
             metadata();
             return;
         }
@@ -71,9 +71,9 @@ public:
         if (gone_) {
             return;
         }
-        swaps();
+        attemptOnce(RepairVerb::FinishSwap, finishSwapStep);
         names();
-        permissions();
+        attemptOnce(RepairVerb::Permissions, permissionsStep);
         patchHeaders();
         dropRepeats();
         cutTails();
@@ -83,7 +83,7 @@ public:
         leaderEpochs();
         checkpoints();
         metadata();
-        modifiedTimes();
+        attemptOnce(RepairVerb::ModifiedTime, modifiedTimesStep);
         handOver();
     }
 
@@ -191,6 +191,15 @@ private:
         }
     }
 
+    /// For a step that deals with all findings of its verb at once.
+    void attemptOnce(RepairVerb verb, void (*step)(RepairWork&))
+    {
+        const std::vector<const Finding*> asked = with(verb);
+        if (!asked.empty()) {
+            attempt(*asked.front(), [&] { step(work_); });
+        }
+    }
+
     void restoreBits()
     {
         for (const Finding* finding : std::vector(findings_)) { // also in the metadata log, which is never salvaged
@@ -282,14 +291,6 @@ private:
         }
     }
 
-    void swaps()
-    {
-        const std::vector<const Finding*> asked = with(RepairVerb::FinishSwap);
-        if (!asked.empty()) {
-            attempt(*asked.front(), [&] { finishSwapStep(work_); });
-        }
-    }
-
     void names()
     {
         std::vector<const Finding*> rotated;
@@ -307,14 +308,6 @@ private:
         std::optional<RotatedRepair> repair;
         for (const Finding* finding : rotated) {
             attempt(*finding, [&] { (repair ? *repair : repair.emplace(work_)).rejoin(*finding->segment); });
-        }
-    }
-
-    void permissions()
-    {
-        const std::vector<const Finding*> asked = with(RepairVerb::Permissions);
-        if (!asked.empty()) {
-            attempt(*asked.front(), [&] { permissionsStep(work_); });
         }
     }
 
@@ -358,14 +351,6 @@ private:
         }
         if (!patched.empty()) {
             attempt(*first[patched.begin()->first], [&] { rebuildAfterPatches(work_, patched); });
-        }
-    }
-
-    void modifiedTimes()
-    {
-        const std::vector<const Finding*> asked = with(RepairVerb::ModifiedTime);
-        if (!asked.empty()) {
-            attempt(*asked.front(), [&] { modifiedTimesStep(work_); });
         }
     }
 
