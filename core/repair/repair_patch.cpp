@@ -118,13 +118,10 @@ bool filesShowLostEnd(const RepairWork& work, const PartitionDir& partition, con
 
 void patchStep(RepairWork& work, const PartitionDir& partition, Offset segment, std::span<const HeaderPatch> patches)
 {
-    const Segment* const at = partition.segment(segment);
-    if (at == nullptr) {
-        refuse({{CORE_TEXT("core", "There is no segment %1.")}, {arg::offset(segment.value)}});
-    }
-    const std::string path = work.in(at->log.name);
+    const Segment& at = requireSegment(partition, segment);
+    const std::string path = work.in(at.log.name);
     const FileContent log = work.open(path);
-    const TextArg name = arg::name(escapeName(at->log.name));
+    const TextArg name = arg::name(escapeName(at.log.name));
     if (!canPatch(log.bytes(), patches)) {
         refuse({{CORE_TEXT("core", "%1 has changed since it was checked.")}, {name}});
     }

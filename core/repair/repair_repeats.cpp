@@ -10,16 +10,13 @@ namespace core {
 void dropRepeatsStep(RepairWork& work, Offset base)
 {
     const PartitionDir partition = work.partition();
-    const Segment* const segment = partition.segment(base);
-    if (segment == nullptr) {
-        refuse(sentence(CORE_TEXT("core", "There is no segment %1."), {arg::offset(base.value)}));
-    }
-    const std::string path = work.in(segment->log.name);
+    const Segment& segment = requireSegment(partition, base);
+    const std::string path = work.in(segment.log.name);
     const FileContent log = work.open(path);
-    const std::vector<ByteSpan> copies = removableRepeatsIn(log, expectedEndOf(partition, *segment), work.run());
+    const std::vector<ByteSpan> copies = removableRepeatsIn(log, expectedEndOf(partition, segment), work.run());
     work.stopIfAsked();
     if (copies.empty()) {
-        refuse(sentence(CORE_TEXT("core", "%1 has changed since it was checked."), {arg::path(segment->log.name)}));
+        refuse(sentence(CORE_TEXT("core", "%1 has changed since it was checked."), {arg::path(segment.log.name)}));
     }
 
     GrowingContent kept;

@@ -82,14 +82,11 @@ void splitBySizeStep(RepairWork& work, Offset segment)
 {
     const PartitionDir partition = work.partition();
     requireNoSwap(partition);
-    const Segment* const source = partition.segment(segment);
-    if (source == nullptr) {
-        refuse({{CORE_TEXT("core", "There is no segment %1.")}, {arg::offset(segment.value)}});
-    }
-    const std::string path = work.in(source->log.name);
+    const Segment& source = requireSegment(partition, segment);
+    const std::string path = work.in(source.log.name);
     const FileContent log = work.open(path);
     const std::vector<LogPart> parts = partsOf(work, log, segment);
-    refuseUnfitParts(partition, *source, parts);
+    refuseUnfitParts(partition, source, parts);
     const Text why{
         {CORE_TEXT("core", "The size of segment %1 is %2, but the broker cannot open segments larger than %3.")},
         {arg::offset(segment.value), arg::size(static_cast<std::int64_t>(log.size())), arg::size(kLargestDistance)}};
@@ -113,10 +110,7 @@ void splitStep(RepairWork& work, Offset segment)
 {
     const PartitionDir partition = work.partition();
     requireNoSwap(partition);
-    const Segment* const source = partition.segment(segment);
-    if (source == nullptr) {
-        refuse({{CORE_TEXT("core", "There is no segment %1.")}, {arg::offset(segment.value)}});
-    }
+    const Segment& source = requireSegment(partition, segment);
     const RecoveredAlone recovered = recoverAlone(work, segment);
     if (recovered.failure) {
         refuse(
@@ -138,10 +132,10 @@ void splitStep(RepairWork& work, Offset segment)
             bytes += entry ? entry->size : 0;
         }
     }
-    if (bytes != source->log.size) {
+    if (bytes != source.log.size) {
         refuse({{CORE_TEXT("core", "Segment %1 is corrupt, so a split would lose %2 of it.")},
                 {arg::offset(segment.value),
-                 arg::size(static_cast<std::int64_t>(source->log.size) - static_cast<std::int64_t>(bytes))}});
+                 arg::size(static_cast<std::int64_t>(source.log.size) - static_cast<std::int64_t>(bytes))}});
     }
     const Text why{{CORE_TEXT("core", "Segment %1 has an offset overflow and is split.")},
                    {arg::offset(segment.value)}};

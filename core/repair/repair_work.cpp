@@ -211,6 +211,15 @@ void refuse(const Text& why)
     throw Error(refusalOf(why));
 }
 
+const Segment& requireSegment(const PartitionDir& partition, Offset base)
+{
+    const Segment* const segment = partition.segment(base);
+    if (segment == nullptr) {
+        refuse(sentence(CORE_TEXT("core", "There is no segment %1."), {arg::offset(base.value)}));
+    }
+    return *segment;
+}
+
 void requireNoSwap(const PartitionDir& partition)
 {
     for (const NamedFile& file : partition.files) {

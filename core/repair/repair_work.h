@@ -106,5 +106,7 @@ Result<RepairOutcome> makeRepair(const RepairStage& logDir, const std::string& d
 
 /// Leftovers of an interrupted swap decide which files count, so they come first. Refused when there are any.
 void requireNoSwap(const PartitionDir& partition);
+/// Refused if there is none with this base offset.
+const Segment& requireSegment(const PartitionDir& partition, Offset base);
 
 } // namespace core
