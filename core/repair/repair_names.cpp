@@ -50,10 +50,7 @@ void renameAll(RepairWork& work, const PartitionDir& partition, Offset base)
                         {{CORE_TEXT("core", "The broker ignores the file under its current name.")}});
         }
     }
-    RebuildRequest request;
-    request.settings = work.settings();
-    request.segments = {base};
-    rebuildStep(work, request);
+    rebuildStep(work, {.segments = {base}, .settings = work.settings()});
     work.changedLog();
     handOverStep(work, base);
 }

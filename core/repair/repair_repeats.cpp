@@ -31,9 +31,7 @@ void dropRepeatsStep(RepairWork& work, Offset base)
                sentence(CORE_TEXT("core", "Each is an exact copy of an earlier batch, which stays.")));
 
     // Only positions have changed, so the producer state and the checkpoints stay valid.
-    RebuildRequest indexes{.settings = work.settings()};
-    indexes.segments.insert(base);
-    rebuildStep(work, indexes);
+    rebuildStep(work, {.segments = {base}, .settings = work.settings()});
 }
 
 } // namespace core

@@ -48,26 +48,21 @@ Cut findCut(const RepairWork& work, const Segment& segment, Offset to)
     return cut;
 }
 
-const Text& ofTruncation()
-{
-    static const Text kWhat{{CORE_TEXT("core", "Remove the file")}};
-    return kWhat;
-}
-
 void dropLaterSegments(RepairWork& work, const PartitionDir& partition, Offset to)
 {
+    const Text what = sentence(CORE_TEXT("core", "Remove the file"));
     const Text why{{CORE_TEXT("core", "All data at or after offset %1 is removed.")}, {arg::offset(to.value)}};
     for (const Segment& segment : partition.segments) {
         if (segment.base <= to) {
             continue;
         }
         for (const char* suffix : {".log", ".index", ".timeindex", ".txnindex"}) {
-            work.unlinkIfThere(work.in(segmentFileName(segment.base, suffix)), ofTruncation(), why);
+            work.unlinkIfThere(work.in(segmentFileName(segment.base, suffix)), what, why);
         }
     }
     for (const NamedFile& file : partition.files) {
         if (liveBase(file.name, FileKind::ProducerSnapshot) > to) {
-            work.unlink(work.in(file.entry.name), ofTruncation(), why);
+            work.unlink(work.in(file.entry.name), what, why);
         }
     }
 }
@@ -113,15 +108,6 @@ void cutEpochs(RepairWork& work, Offset end)
                    {{CORE_TEXT("core", "The log end offset is now %1, and these epochs start at or after it.")},
                     {arg::offset(end.value)}});
     }
-}
-
-/// What is rebuilt of segments that have become shorter.
-void rebuildShortened(RepairWork& work, const std::set<Offset>& segments)
-{
-    RebuildRequest request;
-    request.segments = segments;
-    request.settings = work.settings();
-    rebuildStep(work, request);
 }
 
 /// Producer snapshots of the shortened log, for the next start not to have to make them. Where that is not possible,
@@ -220,7 +206,7 @@ void truncateStep(RepairWork& work, Offset to)
     work.lose({end, std::max(end, endBefore.value_or(end)), bytes});
     stateCutOffTransactionsStep(work);
     cutTxnIndex(work, segment.base, to);
-    rebuildShortened(work, {segment.base});
+    rebuildStep(work, {.segments = {segment.base}, .settings = work.settings()});
     cutEpochs(work, end);
     rebuildSnapshots(work, segment.base);
     clampCheckpointsStep(work, end);
@@ -243,7 +229,7 @@ void cutTailsStep(RepairWork& work, const std::map<Offset, std::uint64_t>& cuts)
     if (shortened.empty()) {
         return; // a step before has cut them already
     }
-    rebuildShortened(work, shortened);
+    rebuildStep(work, {.segments = shortened, .settings = work.settings()});
     if (const Offset active = partition.segments.back().base; shortened.contains(active)) {
         cutEpochs(work, end);
         rebuildSnapshots(work, active);
