@@ -269,7 +269,7 @@ public:
     /// The losses that a check shows before the plan, and that the plan lists as accepted.
     OffsetSet acceptedLosses() const
     {
-        const OffsetSet announced = offsetsAnnouncedAsLost(plan_, replica_.name);
+        const OffsetSet announced = offsetsAnnouncedAsLost(plan_.announced, replica_.name);
         const Account* const account = checkedAccountOf(before_, replica_);
         if (announced.empty() || account == nullptr) {
             return {};
@@ -318,8 +318,8 @@ private:
     /// Applies the four conditions at the top of this file.
     std::vector<OpenGap> hiddenBetween(const Account& before, const Account& after, StillShown rule) const
     {
-        const OffsetSet settled =
-            offsetsAnnouncedAsLost(plan_, replica_.name) | restoredOffsets() | offsetsWhere(after, isAccountedFor);
+        const OffsetSet settled = offsetsAnnouncedAsLost(plan_.announced, replica_.name) | restoredOffsets() |
+                                  offsetsWhere(after, isAccountedFor);
         const LossesShownAfter shownAfter(after, rule);
 
         std::vector<OpenGap> unshown;
@@ -382,7 +382,8 @@ private:
             return {};
         }
 
-        const OffsetSet unshown = doubted - doubtfulGapsOf(*filesAfter) - offsetsAnnouncedAsLost(plan_, replica_.name);
+        const OffsetSet unshown =
+            doubted - doubtfulGapsOf(*filesAfter) - offsetsAnnouncedAsLost(plan_.announced, replica_.name);
 
         std::vector<OpenGap> erased;
         for (const OffsetSpan& span : unshown.spans()) {

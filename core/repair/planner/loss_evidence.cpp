@@ -15,6 +15,7 @@
 #include "core/offsets/make_account.h"
 #include "core/offsets/tally_segments.h"
 #include "core/offsets/witnesses.h"
+#include "core/repair/planner/plan_guard.h"
 
 namespace core {
 
@@ -78,18 +79,6 @@ bool suggestsLoss(const PartitionDir& partition, const Broker& broker, const Run
     });
 }
 
-OffsetSet offsetsAlreadyListedAsLost(const RepairPlan& plan, const std::string& dir)
-{
-    std::vector<OffsetSpan> spans;
-    for (const LostRange& lost : plan.lost) {
-        // A plan for a single partition need not name it in each loss.
-        if (lost.dir.empty() || lost.dir == dir) {
-            spans.push_back({lost.from, lost.to});
-        }
-    }
-    return OffsetSet(std::move(spans));
-}
-
 Result<PartitionDir> partitionAfter(const RepairPlan& plan, const PartitionDir& partition)
 {
     const auto directory = directoryAfter(plan, partition.directory);
@@ -130,7 +119,7 @@ Result<std::vector<OpenGap>> erasedLoss(const RepairPlan& plan, const PartitionD
     std::erase_if(missingBefore, [&](const OpenGap& gap) {
         return (OffsetSet({{gap.from, gap.to}}) - missingAfter).empty();
     });
-    const OffsetSet listed = offsetsAlreadyListedAsLost(plan, before.dir);
+    const OffsetSet listed = offsetsAnnouncedAsLost(plan.lost, before.dir);
     return openGapsWithout(missingBefore, how == ErasedLoss::StaysOpen ? listed : listed | missingAfter);
 }
 

@@ -166,7 +166,8 @@ OffsetSet offsetsBelowLogStartOf(const SurveyedPartition& surveyed)
 /// Returns the offsets that the partition may lose without the plan being refused.
 OffsetSet acceptableLossOf(const SurveyedPartition& before, const GuardedPlan& plan)
 {
-    OffsetSet acceptable = offsetsAnnouncedAsLost(plan, before.partition.name) | offsetsBelowLogStartOf(before);
+    OffsetSet acceptable =
+        offsetsAnnouncedAsLost(plan.announced, before.partition.name) | offsetsBelowLogStartOf(before);
 
     // A local log that begins later leaves the earlier offsets to tiered storage.
     for (const ReplicaNeeds& needs : before.comparison.needs) {
@@ -286,7 +287,7 @@ Status checkCorrectedLogKeepsCount(const GuardedFiles& before, const GuardedFile
     // `announced` also has the losses of the repair's earlier rounds. Those were gone before this round, so only the
     // announced offsets that could still be read are deducted.
     const OffsetSet readableBefore = offsetsIn(accountBefore, Readable) | offsetsIn(accountBefore, Tiered);
-    lost -= commonOffsets(readableBefore, offsetsAnnouncedAsLost(plan, dir)).size();
+    lost -= commonOffsets(readableBefore, offsetsAnnouncedAsLost(plan.announced, dir)).size();
 
     if (lost <= 0) {
         return Done{};
@@ -410,10 +411,10 @@ Result<std::vector<Text>> guardPlan(const GuardedFiles& before, const GuardedFil
     return warnings;
 }
 
-OffsetSet offsetsAnnouncedAsLost(const GuardedPlan& plan, const std::string& dir)
+OffsetSet offsetsAnnouncedAsLost(std::span<const LostRange> announced, const std::string& dir)
 {
     std::vector<OffsetSpan> spans;
-    for (const LostRange& range : plan.announced) {
+    for (const LostRange& range : announced) {
         // A plan for a single partition need not name it in each loss.
         if (range.dir.empty() || range.dir == dir) {
             spans.push_back({range.from, range.to});

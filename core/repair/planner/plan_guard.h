@@ -58,8 +58,8 @@ struct GuardedPlan {
 Result<std::vector<Text>> guardPlan(const GuardedFiles& before, const GuardedFiles& after, const GuardedPlan& plan,
                                     const RunContext& context);
 
-/// Returns the offsets of this partition dir that the plan lists as lost.
-OffsetSet offsetsAnnouncedAsLost(const GuardedPlan& plan, const std::string& dir);
+/// Returns the offsets of this partition dir that a plan lists as lost.
+OffsetSet offsetsAnnouncedAsLost(std::span<const LostRange> announced, const std::string& dir);
 
 /// Returns the partition dirs in which the plan changes a .log file. A dir that the plan renames is left out, because
 /// the guard compares dirs of the same name.
