@@ -187,9 +187,7 @@ PartitionOnBroker* FileListReader::partitionAt(const std::string& path)
         return nullptr;
     }
 
-    const std::size_t slash = path.rfind('/');
-    const std::string logDir = slash == std::string::npos ? "" : path.substr(0, slash);
-    std::map<std::string, PartitionOnBroker>& partitions = list_.logDirs[logDir];
+    std::map<std::string, PartitionOnBroker>& partitions = list_.logDirs[folderAbove(path)];
     if (!partitions.contains(name)) {
         ++entries_;
     }

@@ -17,6 +17,7 @@
 #include "core/case/collector_warnings.h"
 #include "core/case/packed_journals.h"
 #include "core/input/log_dir_set.h"
+#include "core/io/path.h"
 
 namespace core {
 
@@ -63,8 +64,7 @@ bool listNamesLogDir(const FileContent& list, const std::string& pathOnHost)
 std::optional<CollectedLogDir> findManifestAbove(const PlaceBelow& place)
 {
     for (std::string folder = place.path; !folder.empty();) {
-        const std::size_t slash = folder.rfind('/');
-        folder.resize(slash == std::string::npos ? 0 : slash);
+        folder = folderAbove(folder);
 
         std::string pathOnHost = folder.empty() ? '/' + place.path : place.path.substr(folder.size());
         std::shared_ptr<const CollectorManifest> manifest = readManifestIn(*place.top, folder);

@@ -40,23 +40,9 @@ struct NodeFile {
     const SettingsFile* settings = nullptr; // null for a log
 };
 
-/// Unlike parentPath(), this returns "" for a path at the top.
-std::string folderAbove(const std::string& path)
-{
-    const std::size_t slash = path.rfind('/');
-    return slash == std::string::npos ? std::string() : path.substr(0, slash);
-}
-
 bool liesInFolder(const std::string& path, const std::string& folder)
 {
     return folder.empty() || path == folder || (path.starts_with(folder) && path[folder.size()] == '/');
-}
-
-/// Makes "kafka-1" and "kafka-3" alike.
-std::string pathWithoutDigits(std::string path)
-{
-    std::erase_if(path, [](char c) { return c >= '0' && c <= '9'; });
-    return path;
 }
 
 /// Tells whether the file has the log dir of a sample in Kafka's config folder.
@@ -225,11 +211,11 @@ private:
     bool hasNumberedSibling(const std::string& folder) const
     {
         const std::string name = lastName(folder);
-        if (pathWithoutDigits(name) == name) {
+        if (withoutDigits(name) == name) {
             return false;
         }
         return std::ranges::any_of(namesOrNone(top_, folderAbove(folder)), [&name](const DirEntry& entry) {
-            return entry.name != name && pathWithoutDigits(entry.name) == pathWithoutDigits(name);
+            return entry.name != name && withoutDigits(entry.name) == withoutDigits(name);
         });
     }
 
@@ -390,7 +376,7 @@ private:
 /// Returns where a path lies in its host's folder, in a form that is equal for "disk1" and "disk2".
 std::string placeInHost(const Host& host, const std::string& path)
 {
-    return pathWithoutDigits(path.substr(std::min(host.folder.size(), path.size())));
+    return withoutDigits(path.substr(std::min(host.folder.size(), path.size())));
 }
 
 /// Whoever renames the copies does so for all hosts. So an empty folder is a log dir if it lies where others lie.

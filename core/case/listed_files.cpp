@@ -28,11 +28,7 @@ std::vector<std::string_view> namesInPath(std::string_view path)
 
 std::size_t countCommonLastNames(const std::vector<std::string_view>& a, const std::vector<std::string_view>& b)
 {
-    std::size_t common = 0;
-    while (common < std::min(a.size(), b.size()) && a[a.size() - 1 - common] == b[b.size() - 1 - common]) {
-        ++common;
-    }
-    return common;
+    return static_cast<std::size_t>(std::mismatch(a.rbegin(), a.rend(), b.rbegin(), b.rend()).first - a.rbegin());
 }
 
 /// How well a log dir of a list fits one of the case. Greater is better, and an earlier member counts more.

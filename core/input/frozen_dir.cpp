@@ -23,6 +23,7 @@
 #include "core/io/disk_file.h"
 #include "core/io/lock.h"
 #include "core/io/overlay.h"
+#include "core/io/path.h"
 #include "core/io/path_status.h"
 #include "core/io/system.h"
 
@@ -140,9 +141,8 @@ public:
 
     Result<FileContent> open(const std::string& path) const override
     {
-        const std::size_t slash = path.rfind('/');
-        const auto dir = frozen(slash == std::string::npos ? std::string() : path.substr(0, slash));
-        return dir != nullptr ? dir->open(path.substr(slash + 1)) : disk_->open(path);
+        const auto dir = frozen(folderAbove(path));
+        return dir != nullptr ? dir->open(lastName(path)) : disk_->open(path);
     }
 
     std::string displayPath(const std::string& path) const override { return disk_->displayPath(path); }

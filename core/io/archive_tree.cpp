@@ -8,6 +8,7 @@
 
 #include "core/base/escape.h"
 #include "core/io/overlay.h"
+#include "core/io/path.h"
 #include "core/io/syscalls.h"
 
 namespace core {
@@ -299,8 +300,7 @@ std::optional<std::string> ArchiveTree::followed(const std::string& path) const
             if (at.empty()) {
                 return std::nullopt; // out of the archive
             }
-            const std::size_t slash = at.rfind('/');
-            at.resize(slash == std::string::npos ? 0 : slash);
+            at = folderAbove(at);
             continue;
         }
         const std::string next = joinPath(at, part);

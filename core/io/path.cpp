@@ -63,6 +63,18 @@ std::string parentPath(const std::string& path)
     return slash == std::string::npos ? "." : slash == 0 ? "/" : path.substr(0, slash);
 }
 
+std::string folderAbove(const std::string& path)
+{
+    const std::size_t slash = path.rfind('/');
+    return slash == std::string::npos ? std::string() : path.substr(0, slash);
+}
+
+std::string withoutDigits(std::string path)
+{
+    std::erase_if(path, [](char c) { return c >= '0' && c <= '9'; });
+    return path;
+}
+
 std::optional<std::string> realPath(const std::string& path)
 {
     return takeText(::realpath(path.c_str(), nullptr));

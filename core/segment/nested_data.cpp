@@ -46,13 +46,6 @@ bool inspectFiles(const std::string& dir, const std::vector<DirEntry>& entries, 
     return rootFiles && !looksLikeEmptiedDisk(entries);
 }
 
-/// Makes "kafka-1" and "kafka-3" alike.
-std::string withoutDigits(std::string path)
-{
-    std::erase_if(path, [](char c) { return c >= '0' && c <= '9'; });
-    return path;
-}
-
 /// A directory with root files and no partitions.
 struct BareRoot {
     std::string dir;
@@ -132,8 +125,7 @@ void addDanglingLogDirs(const std::vector<std::string>& links, FoundData& found)
 {
     std::set<std::string> patterns;
     for (const auto& [dir, rootFiles] : found.logDirs) {
-        for (std::string above = dir; rootFiles && !above.empty();
-             above.resize(above.find('/') == std::string::npos ? 0 : above.rfind('/'))) {
+        for (std::string above = dir; rootFiles && !above.empty(); above = folderAbove(above)) {
             patterns.insert(withoutDigits(above));
         }
     }

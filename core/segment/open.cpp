@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/escape.h"
+#include "core/base/pieces.h"
 #include "core/format/file_name.h"
 #include "core/input/text_conversion.h"
 #include "core/io/archive_reader.h"
@@ -63,16 +64,13 @@ std::optional<Location> placeOf(const std::string& path)
         absolute = joinPath(*current, path);
     }
     std::vector<std::string> parts;
-    for (std::size_t at = 0; at < absolute.size();) {
-        const std::size_t end = std::min(absolute.find('/', at), absolute.size());
-        const std::string part = absolute.substr(at, end - at);
-        at = end + 1;
+    for (const std::string_view part : piecesOf(absolute, "/")) {
         if (part == "..") {
             const std::optional<std::string> target = realPath(absolute);
             return target ? placeOf(*target) : std::nullopt;
         }
         if (!part.empty() && part != ".") {
-            parts.push_back(part);
+            parts.emplace_back(part);
         }
     }
     if (parts.empty()) {

@@ -10,6 +10,7 @@
 #include "core/format/file_name.h"
 #include "core/input/saved_folder.h"
 #include "core/io/archive_reader.h"
+#include "core/io/path.h"
 #include "core/segment/open_folder_archives.h"
 #include "core/segment/open_input.h"
 #include "core/segment/open_saved.h"
@@ -20,24 +21,13 @@ namespace {
 
 using PartitionPaths = std::map<std::string, std::string>; // of partition dirs -> paths in the tree
 
-std::string parentOf(const std::string& path)
-{
-    const std::size_t slash = path.rfind('/');
-    return slash == std::string::npos ? std::string() : path.substr(0, slash);
-}
-
-std::string lastPart(const std::string& path)
-{
-    return path.substr(path.rfind('/') + 1);
-}
-
 /// The archive's name without its endings: what a partition dir was called whose files alone were packed.
 std::string stemOf(const std::string& name)
 {
     static constexpr std::array<std::string_view, 17> kEndings = {".gz",   ".zst",  ".xz",  ".bz2",  ".lz4", ".tar",
                                                                   ".tgz",  ".tzst", ".txz", ".tbz2", ".tbz", ".zip",
                                                                   ".tlz4", ".GZ",   ".ZIP", ".7z",   ".rar"};
-    std::string stem = lastPart(name);
+    std::string stem = lastName(name);
     for (bool cut = true; cut;) {
         cut = std::ranges::any_of(kEndings, [&](std::string_view ending) {
             const bool ends = stem.size() > ending.size() && stem.ends_with(ending);
@@ -54,7 +44,7 @@ std::string commonOf(const std::set<std::string>& paths)
     std::string common = *paths.begin();
     for (const std::string& path : paths) {
         while (!common.empty() && path != common && !path.starts_with(common + '/')) {
-            common = parentOf(common);
+            common = folderAbove(common);
         }
     }
     return common;
@@ -72,7 +62,7 @@ FoundData searchTree(const ArchiveTree& tree)
         for (const std::string& dir : dirs) {
             if (const auto entries = tree.list(dir); entries && entries.value().empty() && parsePartitionDirName(dir)) {
                 found.partitions.insert(dir);
-                found.logDirs[parentOf(dir)] = false;
+                found.logDirs[folderAbove(dir)] = false;
             }
         }
     }
@@ -140,7 +130,7 @@ public:
         }
         const bool top = found_.partitions.contains("");
         if (found_.partitions.size() == 1 && found_.unsearched.empty() &&
-            (top || !isRoot(parentOf(*found_.partitions.begin())))) {
+            (top || !isRoot(folderAbove(*found_.partitions.begin())))) {
             return partitionDir(*found_.partitions.begin());
         }
         const auto& [first, rootFiles] = *found_.logDirs.begin();
@@ -150,7 +140,7 @@ public:
     std::shared_ptr<const OpenedArchive> facts() const
     {
         auto facts = std::make_shared<OpenedArchive>();
-        facts->name = lastPart(tree_->name());
+        facts->name = lastName(tree_->name());
         facts->damage = tree_->damage();
         facts->isCollected = std::ranges::any_of(tree_->directories(), [this](const std::string& dir) {
             return tree_->entryAt(joinPath(dir, "manifest.txt")) && tree_->entryAt(joinPath(dir, "files.txt"));
@@ -182,7 +172,7 @@ private:
                                              "than 64 levels deep, or point outside the archive. The first is %2."),
                          "Skipped %n entry of %1, because its path is too long, is more than 64 levels deep, or points "
                          "outside the archive: %2."},
-                {arg::path(lastPart(tree_->name())), arg::path(tree_->firstLeftOut())},
+                {arg::path(lastName(tree_->name())), arg::path(tree_->firstLeftOut())},
                 static_cast<std::int64_t>(tree_->leftOut())};
     }
 
@@ -190,7 +180,7 @@ private:
     {
         if (files.size() == 1) {
             if (const auto renamed =
-                    openSavedFile(archiveDirectory(tree_, parentOf(files[0]), false), lastPart(files[0]))) {
+                    openSavedFile(archiveDirectory(tree_, folderAbove(files[0]), false), lastName(files[0]))) {
                 return *renamed;
             }
         }
@@ -220,24 +210,24 @@ private:
 
     Opened partitionDir(const std::string& dir) const
     {
-        const std::string name = dir.empty() ? stem_ : lastPart(dir);
-        return {Opened::What::PartitionDir, archiveDirectory(tree_, parentOf(dir), false, PartitionPaths{{name, dir}}),
-                name};
+        const std::string name = dir.empty() ? stem_ : lastName(dir);
+        return {Opened::What::PartitionDir,
+                archiveDirectory(tree_, folderAbove(dir), false, PartitionPaths{{name, dir}}), name};
     }
 
     Result<Opened> oneFile(const std::string& path) const
     {
-        const std::string dir = parentOf(path);
+        const std::string dir = folderAbove(path);
         // As on disk, the files that were not packed along with a segment are not missing.
-        if (const FileName name = parseFileName(lastPart(path));
+        if (const FileName name = parseFileName(lastName(path));
             name.base && !name.epoch && name.state == FileState::Live) {
-            if (const auto lone = openSavedFile(archiveDirectory(tree_, dir, false), lastPart(path))) {
+            if (const auto lone = openSavedFile(archiveDirectory(tree_, dir, false), lastName(path))) {
                 return *lone;
             }
         }
         Opened opened = isRoot(dir) ? logDir(dir, true) : partitionDir(dir);
         opened.what = Opened::What::File;
-        opened.file = lastPart(path);
+        opened.file = lastName(path);
         return opened;
     }
 
@@ -273,7 +263,7 @@ Result<Opened> openTree(ArchiveTree tree, const RunContext& context)
     for (int level = 0; found.partitions.empty() && found.logDirs.empty(); ++level) {
         // Files such as BASE.log.gz and BASE.index.gz belong together, and must not get a directory each.
         const auto isSavedFile = [](const std::string& path) {
-            return isNamedLikeCompressedFile(path) && parseSavedName(lastPart(path)).kind != FileKind::Foreign;
+            return isNamedLikeCompressedFile(path) && parseSavedName(lastName(path)).kind != FileKind::Foreign;
         };
         if (!found.withSavedFiles.empty() && std::ranges::all_of(innerArchives(tree), isSavedFile)) {
             break;

@@ -15,6 +15,7 @@
 #include "core/input/log_dir_set.h"
 #include "core/input/web_page.h"
 #include "core/io/archive_signature.h"
+#include "core/io/path.h"
 #include "core/segment/open_archive.h"
 #include "core/segment/repeated_archives.h"
 
@@ -174,7 +175,7 @@ void leaveOutEarlierArchives(std::map<std::string, Opened>& byPath)
 bool liesOutsideData(const std::string& path, const FoundData& found)
 {
     for (std::string dir = path; !dir.empty();) {
-        dir.resize(dir.find('/') == std::string::npos ? 0 : dir.rfind('/'));
+        dir = folderAbove(dir);
         const auto logDir = found.logDirs.find(dir);
         const bool hasRootFiles = logDir != found.logDirs.end() && logDir->second;
         if (found.partitions.contains(dir) || (hasRootFiles && !found.partitions.empty())) {
