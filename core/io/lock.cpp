@@ -80,38 +80,21 @@ LockState probeFile(const std::string& path)
     return lock.l_type == F_UNLCK || isHeldByChange ? LockState::Free : LockState::Held;
 }
 
-HeldLock::HeldLock(HeldLock&& other) noexcept
-    : fd_(std::exchange(other.fd_, -1))
-{
-}
-
-HeldLock& HeldLock::operator=(HeldLock&& other) noexcept
-{
-    std::swap(fd_, other.fd_);
-    return *this;
-}
-
-HeldLock::~HeldLock()
-{
-    if (fd_ >= 0) {
-        ::close(fd_);
-    }
-}
-
 Result<HeldLock> HeldLock::take(const std::string& file, bool create)
 {
     for (;;) {
         HeldLock held;
-        held.fd_ = ::open(file.c_str(), O_RDWR | O_CLOEXEC | O_NONBLOCK | O_NOCTTY | (create ? O_CREAT : 0), 0644);
+        held.file_ =
+            OpenFile(::open(file.c_str(), O_RDWR | O_CLOEXEC | O_NONBLOCK | O_NOCTTY | (create ? O_CREAT : 0), 0644));
         struct stat opened = {};
-        if (held.fd_ < 0 || ::fstat(held.fd_, &opened) != 0) {
+        if (!held.file_ || ::fstat(held.file_.fd(), &opened) != 0) {
             return ioError("open", file, errno);
         }
         if (!S_ISREG(opened.st_mode)) {
             return notRegularFile("lock", file);
         }
         struct flock lock = wholeFile();
-        if (::fcntl(held.fd_, F_OFD_SETLK, &lock) != 0) {
+        if (::fcntl(held.file_.fd(), F_OFD_SETLK, &lock) != 0) {
             if (errno == EAGAIN || errno == EACCES) {
                 return makeError(Errc::Refused, CORE_TEXT("core", "another process has locked %1"), {arg::path(file)});
             }

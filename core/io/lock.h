@@ -7,6 +7,7 @@
 #include <string>
 
 #include "core/base/result.h"
+#include "core/io/syscalls.h"
 
 namespace core {
 
@@ -24,18 +25,11 @@ std::optional<std::string> lockedLogDirLinkingTo(const std::string& dir);
 /// Holds a file's lock (open file description lock, which Java respects) until destroyed.
 class HeldLock {
 public:
-    HeldLock() = default;
-    HeldLock(HeldLock&& other) noexcept;
-    HeldLock& operator=(HeldLock&& other) noexcept;
-    HeldLock(const HeldLock&) = delete;
-    HeldLock& operator=(const HeldLock&) = delete;
-    ~HeldLock();
-
     /// Refused when somebody else holds it. `create`: make the file when it is absent.
     static Result<HeldLock> take(const std::string& file, bool create);
 
 private:
-    int fd_ = -1;
+    OpenFile file_;
 };
 
 } // namespace core
