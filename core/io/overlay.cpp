@@ -99,7 +99,7 @@ Result<Overlay::Dir*> Overlay::readDir(std::string_view name)
     return dir;
 }
 
-Result<Overlay::Node*> Overlay::nodeToChange(const std::string& path)
+Result<Overlay::Node*> Overlay::nodeToChange(std::string_view doing, const std::string& path)
 {
     const auto [dirName, name] = split(path);
     auto dir = readDir(dirName);
@@ -107,7 +107,10 @@ Result<Overlay::Node*> Overlay::nodeToChange(const std::string& path)
         return dir.error();
     }
     std::optional<Node> node = dir.value()->node(name);
-    return node ? &dir.value()->nodes.try_emplace(std::string(name), *std::move(node)).first->second : nullptr;
+    if (!node) {
+        return ioError(doing, path, ENOENT);
+    }
+    return &dir.value()->nodes.try_emplace(std::string(name), *std::move(node)).first->second;
 }
 
 const DirEntry* Overlay::entryIn(std::string_view dirName, std::string_view name) const
@@ -315,13 +318,13 @@ Status Overlay::write(const std::string& path, FileContent content)
 Status Overlay::resize(const std::string& path, std::uint64_t size)
 {
     aboutToChange(path);
-    auto found = nodeToChange(path);
+    auto found = nodeToChange("resize", path);
     if (!found) {
         return found.error();
     }
     Node* const node = found.value();
-    if (node == nullptr || node->entry.kind != EntryKind::File) {
-        return node == nullptr ? ioError("resize", path, ENOENT) : notRegularFile("resize", path);
+    if (node->entry.kind != EntryKind::File) {
+        return notRegularFile("resize", path);
     }
     node->entry.size = size;
     node->entry.identity = newIdentity();
@@ -334,12 +337,9 @@ Status Overlay::rename(const std::string& from, const std::string& to)
 {
     aboutToChange(from);
     aboutToChange(to);
-    auto found = nodeToChange(from);
+    auto found = nodeToChange("rename", from);
     if (!found) {
         return found.error();
-    }
-    if (found.value() == nullptr) {
-        return ioError("rename", from, ENOENT);
     }
     const auto [fromDir, fromName] = split(from);
     const auto [toDir, toName] = split(to);
@@ -371,12 +371,12 @@ Status Overlay::rename(const std::string& from, const std::string& to)
 Status Overlay::unlink(const std::string& path)
 {
     aboutToChange(path);
-    auto found = nodeToChange(path);
+    auto found = nodeToChange("remove", path);
     if (!found) {
         return found.error();
     }
-    if (found.value() == nullptr || found.value()->entry.kind == EntryKind::Directory) {
-        return ioError("remove", path, found.value() == nullptr ? ENOENT : EISDIR);
+    if (found.value()->entry.kind == EntryKind::Directory) {
+        return ioError("remove", path, EISDIR);
     }
     const auto [dirName, name] = split(path);
     dirOf(dirName)->remove(name);
@@ -386,9 +386,9 @@ Status Overlay::unlink(const std::string& path)
 Status Overlay::setOwner(const std::string& path, std::uint32_t uid, std::uint32_t gid, std::uint32_t mode)
 {
     aboutToChange(path);
-    auto found = nodeToChange(path);
-    if (!found || found.value() == nullptr) {
-        return found ? ioError("set the owner of", path, ENOENT) : found.error();
+    auto found = nodeToChange("set the owner of", path);
+    if (!found) {
+        return found.error();
     }
     DirEntry& entry = found.value()->entry;
     entry.uid = uid;
@@ -402,9 +402,9 @@ Status Overlay::setOwner(const std::string& path, std::uint32_t uid, std::uint32
 Status Overlay::setTime(const std::string& path, std::int64_t mtimeMs)
 {
     aboutToChange(path);
-    auto found = nodeToChange(path);
-    if (!found || found.value() == nullptr) {
-        return found ? ioError("set the modification time of", path, ENOENT) : found.error();
+    auto found = nodeToChange("set the modification time of", path);
+    if (!found) {
+        return found.error();
     }
     found.value()->entry.mtimeMs = mtimeMs;
     found.value()->entry.identity = newIdentity();
@@ -415,12 +415,12 @@ Status Overlay::setTime(const std::string& path, std::int64_t mtimeMs)
 Status Overlay::removeDirectory(const std::string& name)
 {
     aboutToChange(name);
-    auto found = nodeToChange(name);
+    auto found = nodeToChange("remove", name);
     if (!found) {
         return found.error();
     }
-    if (found.value() == nullptr || found.value()->entry.kind != EntryKind::Directory) {
-        return ioError("remove", name, found.value() == nullptr ? ENOENT : ENOTDIR);
+    if (found.value()->entry.kind != EntryKind::Directory) {
+        return ioError("remove", name, ENOTDIR);
     }
     dirs_.erase(name);
     dirOf("")->remove(name);

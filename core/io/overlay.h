@@ -120,7 +120,8 @@ private:
     Dir* dirOf(std::string_view dir);
     const Dir* dirOf(std::string_view dir) const;
     Result<Dir*> readDir(std::string_view dir);
-    Result<Node*> nodeToChange(const std::string& path);
+    /// Never null. If there is no such entry, the error says that `doing` it has failed.
+    Result<Node*> nodeToChange(std::string_view doing, const std::string& path);
     Result<FileContent> contentOf(const Node& node) const;
 
     std::shared_ptr<const Directory> base_;
