@@ -46,10 +46,8 @@ void readHistory(const Directory& logDir, BrokerDirs& broker)
         return;
     }
     const Result<FileContent> log = logDir.open(std::string(kClusterMetadataDir) + '/' + segmentFileName({0}, ".log"));
-    if (log && frameAt(log.value().bytes(), 0).state == Frame::State::Whole) {
-        if (const std::optional<BatchHeader> first = readBatchHeader(log.value().bytes(), 0)) {
-            broker.metadataCreated = first->maxTimestamp;
-        }
+    if (const std::optional<BatchHeader> first = log ? readBatchHeader(log.value().bytes(), 0) : std::nullopt) {
+        broker.metadataCreated = first->maxTimestamp;
     }
 }
 

@@ -356,9 +356,7 @@ bool FrozenDir::readLogEnd()
     const std::uint64_t from = index ? lastIndexedPosition({index.value(), *active_}, log.bytes()) : 0;
     std::optional<BatchHeader> last;
     for (endPos_ = from; endPos_ < log.size() && endPos_ - from < kMostFrozenBytes; endPos_ = last->end()) {
-        const std::optional<BatchHeader> batch = frameAt(log.bytes(), endPos_).state == Frame::State::Whole
-                                                     ? readBatchHeader(log.bytes(), endPos_)
-                                                     : std::nullopt;
+        const std::optional<BatchHeader> batch = readBatchHeader(log.bytes(), endPos_);
         if (!batch) {
             break;
         }

@@ -303,8 +303,7 @@ std::uint64_t goodStartBefore(const FieldsOf& of, std::uint64_t pos)
             continue;
         }
         const auto start = static_cast<std::uint64_t>(position);
-        const auto header = readBatchHeader(log, start);
-        if (header && computeBatchCrc(log.subspan(start, header->size), header->magic) == header->crc) {
+        if (validBatchAt(log, start)) {
             return start;
         }
     }

@@ -395,11 +395,7 @@ std::optional<LastBatch> lastBatchOf(const PartitionDir& partition, const Segmen
     const std::uint64_t from = index ? lastIndexedPosition({*index, segment.base}, log->bytes()) : 0;
     Offset end = segment.base;
     std::uint64_t pos = from;
-    while (frameAt(log->bytes(), pos).state == Frame::State::Whole) {
-        const std::optional<BatchHeader> header = readBatchHeader(log->bytes(), pos);
-        if (!header) {
-            break;
-        }
+    while (const std::optional<BatchHeader> header = readBatchHeader(log->bytes(), pos)) {
         end = header->nextOffset();
         pos = header->end();
         if (pos - from > kMostHopBytes) {

@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "core/base/kafka_names.h"
+#include "core/format/batch.h"
 #include "core/io/extended_attributes.h"
 #include "core/segment/batch_finder.h"
 #include "core/segment/decode.h"
@@ -82,18 +83,11 @@ private:
     std::size_t valueBytes_ = 0;   // of the last value
 };
 
-std::optional<BatchHeader> intactBatchAt(const FileContent& log, std::uint64_t pos)
-{
-    const std::optional<BatchHeader> header = wholeEntryAt(log.bytes(), pos);
-    return header && computeBatchCrc(log.bytes(pos, header->size), header->magic) == header->crc ? header
-                                                                                                 : std::nullopt;
-}
-
 /// Looks behind a corrupt beginning too, since the batches there can be copied.
 std::optional<BatchHeader> firstIntactBatch(const FileContent& log)
 {
-    const std::optional<BatchHeader> first = intactBatchAt(log, 0);
-    return first || log.size() == 0 ? first : intactBatchAt(log, findNextBatch(log, 0, {}));
+    const std::optional<BatchHeader> first = validBatchAt(log.bytes(), 0);
+    return first || log.size() == 0 ? first : validBatchAt(log.bytes(), findNextBatch(log, 0, {}));
 }
 
 } // namespace
@@ -130,7 +124,7 @@ RecordOrigin recordOriginOf(const PartitionDir& partition)
                 decoder.decode(log.value().bytes(), *batch,
                                [&sample](const Record& each) { return sample.take(each); });
             }
-            batch = intactBatchAt(log.value(), batch->end());
+            batch = validBatchAt(log.value().bytes(), batch->end());
         }
     }
     return sample.origin(/*lacksMeta=*/!partition.root->meta);
