@@ -12,6 +12,7 @@
 #include "core/case/local_origin.h"
 #include "core/case/log_dir_use.h"
 #include "core/case/unsent_files.h"
+#include "core/settings/broker_settings.h"
 
 namespace core {
 
@@ -233,10 +234,9 @@ Origin originOfHost(const Case& subject, const Host& host)
 /// A disk that was cloned to another host has the same IDs too, but another host name.
 bool areCopiesOfOneBroker(const Broker& one, const Origin& ofOne, const Broker& other, const Origin& ofOther)
 {
-    const bool isSameNode = one.nodeId && one.nodeId == other.nodeId && one.clusterId == other.clusterId;
     const bool mayBeSameHost = ofOne.host.empty() || ofOther.host.empty() || ofOne.host == ofOther.host;
     const bool mayHaveSamePaths = ofOne.logDirs.empty() || ofOther.logDirs.empty() || ofOne.logDirs == ofOther.logDirs;
-    return isSameNode && mayBeSameHost && mayHaveSamePaths && !one.successor && !other.successor;
+    return areCopiesOfOneNode(one, other) && mayBeSameHost && mayHaveSamePaths;
 }
 
 /// Gives all copies of a broker one origin, that with a manifest if there is one.
@@ -276,11 +276,7 @@ std::string settingOfNode(const Case& subject, std::optional<std::int32_t> nodeI
     if (story == nullptr || !story->printed.contains(name)) {
         return {};
     }
-    const std::string& value = story->printed.at(name);
-    if (value.starts_with('[') && value.ends_with(']')) { // a broker prints its lists so
-        return value.substr(1, value.size() - 2);
-    }
-    return value == "null" ? std::string() : value;
+    return std::string(bareValue(story->printed.at(name)));
 }
 
 Origin originOfNode(const Case& subject, std::optional<std::int32_t> nodeId)

@@ -4,6 +4,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "core/base/byte_cursor.h"
 #include "core/io/copy_data.h"
 #include "core/io/new_owner.h"
 #include "core/io/path.h"
@@ -17,11 +18,6 @@ namespace {
 constexpr std::size_t kHoleBlock = 4096;
 constexpr std::size_t kGiveBackBytes = std::size_t{16} << 20;
 
-bool allZero(Bytes bytes)
-{
-    return std::ranges::all_of(bytes, [](std::byte b) { return b == std::byte{0}; });
-}
-
 // A preallocated index is zeros for the most part: blocks of zeros are left out, so that it stays sparse.
 Status writeContent(int fd, const FileContent& whole, const std::string& path)
 {
@@ -33,7 +29,7 @@ Status writeContent(int fd, const FileContent& whole, const std::string& path)
     for (std::size_t at = 0; at < content.size();) {
         std::size_t end = at;
         while (end < content.size() && end - at < 256 * kHoleBlock &&
-               !allZero(content.subspan(end, std::min(kHoleBlock, content.size() - end)))) {
+               !isZero(content.subspan(end, std::min(kHoleBlock, content.size() - end)))) {
             end += std::min(kHoleBlock, content.size() - end);
         }
         if (at - givenBack >= kGiveBackBytes) {

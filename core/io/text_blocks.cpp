@@ -12,6 +12,7 @@
 #include <poll.h>
 #include <unistd.h>
 
+#include "core/base/byte_cursor.h"
 #include "core/io/archive_tree.h"
 #include "core/io/decompressed_stream.h"
 #include "core/io/syscalls.h"
@@ -22,11 +23,6 @@ namespace {
 
 constexpr std::size_t kTextBlockBytes = std::size_t{256} << 10;
 constexpr int kStopCheckMs = 100;
-
-std::string_view charsOf(Bytes bytes)
-{
-    return {reinterpret_cast<const char*>(bytes.data()), bytes.size()};
-}
 
 Error textReadingStopped()
 {
@@ -42,7 +38,7 @@ Status readCompressedText(const FileContent& content, const std::string& name, c
     ContentSource source(content);
     DecompressedStream stream(source, context, maxBytes);
     for (Bytes block = stream.next(); !block.empty(); block = stream.next()) {
-        if (!sink(charsOf(block))) {
+        if (!sink(textOf(block))) {
             return Done{};
         }
     }
@@ -88,7 +84,7 @@ Status readTextBlocks(const FileContent& content, const std::string& name, const
             return textReadingStopped();
         }
         const Bytes block = content.bytes(pos, kTextBlockBytes);
-        if (!sink(charsOf(block))) {
+        if (!sink(textOf(block))) {
             break;
         }
         // Releases the mapped pages that were read, which keeps the memory constant.
@@ -114,7 +110,7 @@ std::string firstBytesOf(int fd, const RunContext& context)
     } else {
         got = peekAtPipe(fd, head);
     }
-    return std::string(charsOf(Bytes(head).first(static_cast<std::size_t>(std::max<ssize_t>(got, 0)))));
+    return std::string(textOf(Bytes(head).first(static_cast<std::size_t>(std::max<ssize_t>(got, 0)))));
 }
 
 bool continuesWithText(int fd, const RunContext& context)
@@ -163,7 +159,7 @@ Result<FileContent> readPipedText(int fd, const std::string& name, const RunCont
             plain = archiveKind(Bytes(held).first(std::min(held.size(), kArchiveHeadBytes))) == ArchiveKind::None;
         }
         if (plain) {
-            if (!sink(charsOf(held))) {
+            if (!sink(textOf(held))) {
                 return FileContent();
             }
             held.clear();
