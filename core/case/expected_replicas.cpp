@@ -26,11 +26,6 @@ namespace core {
 
 namespace {
 
-bool hasFileOfKind(const std::vector<DirEntry>& files, FileKind kind)
-{
-    return std::ranges::any_of(files, [kind](const DirEntry& file) { return parseFileName(file.name).kind == kind; });
-}
-
 ListedLogDir listingOf(const Directory& directory)
 {
     const auto root = readRoot(directory);

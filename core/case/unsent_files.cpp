@@ -33,11 +33,6 @@ std::vector<std::string> partitionDirsAtHand(const Directory& logDir)
     return listing ? std::move(listing).value().partitionDirs : std::vector<std::string>();
 }
 
-bool hasKindAmong(const std::vector<DirEntry>& files, FileKind kind)
-{
-    return std::ranges::any_of(files, [kind](const DirEntry& file) { return parseFileName(file.name).kind == kind; });
-}
-
 /// The kinds of files in all log dirs of one archive.
 class ArchiveContents {
 public:
@@ -79,7 +74,7 @@ private:
 
         // Formatting leaves a metadata log without segments, and a broker has an empty directory for a moment.
         const bool hasHadSegments =
-            isMetadataLog ? hasKindAmong(files, FileKind::OffsetIndex) || hasKindAmong(files, FileKind::QuorumState)
+            isMetadataLog ? hasFileOfKind(files, FileKind::OffsetIndex) || hasFileOfKind(files, FileKind::QuorumState)
                           : !files.empty();
         if (hasHadSegments) {
             ++partitionsWithoutSegments_;
@@ -180,7 +175,7 @@ bool isKindNotSent(const Case& subject, std::size_t logDir, const std::string& d
         if (listed == nullptr) {
             return archiveLacks(subject, logDir, kind);
         }
-        return listed->has(kind) && !hasKindAmong(namesOrNone(directory, partition), kind);
+        return listed->has(kind) && !hasFileOfKind(namesOrNone(directory, partition), kind);
     };
     return dir.empty() ? std::ranges::any_of(partitionDirsAtHand(directory), isNotSentOf) : isNotSentOf(dir);
 }
@@ -304,6 +299,11 @@ bool isLogUncollected(const Case& subject, std::size_t logDir, const std::string
         return isAtOrBelow(partition, failure.path) ||
                (isAtOrBelow(failure.path, partition) && failure.path.ends_with(".log"));
     });
+}
+
+bool hasFileOfKind(const std::vector<DirEntry>& files, FileKind kind)
+{
+    return std::ranges::any_of(files, [kind](const DirEntry& file) { return parseFileName(file.name).kind == kind; });
 }
 
 bool mayHoldSegment(const DirEntry& file)

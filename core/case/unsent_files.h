@@ -46,6 +46,8 @@ const CollectedLogDir* collectedLogDirOf(const Case& subject, std::size_t logDir
 /// Whether the collector could not read the partition dir, or a .log file in it.
 bool isLogUncollected(const Case& subject, std::size_t logDir, const std::string& dir);
 
+/// In any state, such as .deleted.
+bool hasFileOfKind(const std::vector<DirEntry>& files, FileKind kind);
 /// Whether a file with this name is a segment's .log file or can hold one, as .log.swap and .log.gz can.
 bool mayHoldSegment(const DirEntry& file);
 
