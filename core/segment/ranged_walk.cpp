@@ -161,11 +161,7 @@ RangedWalk::Joined RangedWalk::walkTo(std::uint64_t to, const WalkSink& sink)
 
 bool RangedWalk::deliver(WalkedBlock& block, std::uint64_t pos, const WalkSink& sink)
 {
-    if (block.allGood()) {
-        sumUp(block);
-    } else {
-        sumUpDamaged(block);
-    }
+    sumUp(block);
     summary_.bytes = pos - from_;
     const bool goOn = block.empty() || sink({block.batches(), block.damage(), &log_});
     block.clear();
@@ -185,7 +181,9 @@ void RangedWalk::sumUp(WalkedBlock& block)
     summary_.badCrc += block.badCrc();
     summary_.records += block.records();
     summary_.maxTimestamp = std::max(summary_.maxTimestamp, block.maxTimestamp());
-    if (!block.batches().empty()) {
+    if (!block.allGood()) {
+        sumUpDamaged(block);
+    } else if (!block.batches().empty()) {
         summary_.firstOffset = summary_.firstOffset.value_or(block.batches().front().header.baseOffset);
         summary_.nextOffset = block.batches().back().header.nextOffset();
     }
@@ -217,10 +215,6 @@ void RangedWalk::sumUpDamaged(WalkedBlock& block)
         }
     }
     passDamage(UINT64_MAX);
-    summary_.batches += block.batches().size();
-    summary_.badCrc += block.badCrc();
-    summary_.records += block.records();
-    summary_.maxTimestamp = std::max(summary_.maxTimestamp, block.maxTimestamp());
 }
 
 WalkSummary RangedWalk::summary() const

@@ -32,7 +32,7 @@ public:
     {
     }
 
-    /// Null when the .log cannot be read: error() tells why.
+    /// Null when the .log cannot be read: result() tells why.
     RangedWalk* opened()
     {
         const std::lock_guard guard(mutex_);
@@ -41,7 +41,6 @@ public:
         }
         return walk_.get();
     }
-    const std::optional<Error>& error() const { return error_; }
     Result<WalkSummary> result() const { return error_ ? Result<WalkSummary>(*error_) : walk_->summary(); }
 
 private:
