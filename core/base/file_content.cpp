@@ -14,8 +14,6 @@ public:
     {
     }
     Bytes bytes() const { return bytes_; }
-    void giveBack(std::uint64_t, std::uint64_t) const override {}
-    bool changed() const override { return false; }
 
 private:
     std::vector<std::byte> bytes_;

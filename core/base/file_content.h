@@ -29,8 +29,8 @@ public:
     class Backing {
     public:
         virtual ~Backing() = default;
-        virtual void giveBack(std::uint64_t from, std::uint64_t to) const = 0;
-        virtual bool changed() const = 0;
+        virtual void giveBack(std::uint64_t /*from*/, std::uint64_t /*to*/) const {}
+        virtual bool changed() const { return false; }
         virtual std::uint64_t skipHole(std::uint64_t pos) const { return pos; }
         virtual void expectScan() const {}
         virtual std::uint64_t source() const { return 0; }

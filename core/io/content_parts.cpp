@@ -61,8 +61,6 @@ public:
     ~ZeroTailBacking() override { ::munmap(start_, size_); }
 
     Bytes bytes() const { return {static_cast<const std::byte*>(start_), size_}; }
-    void giveBack(std::uint64_t, std::uint64_t) const override {}
-    bool changed() const override { return false; }
     std::uint64_t skipHole(std::uint64_t pos) const override { return pos < headBytes_ ? pos : size_; }
 
 private:

@@ -325,7 +325,6 @@ public:
     {
     }
     Bytes bytes() const { return bytes_; }
-    void giveBack(std::uint64_t, std::uint64_t) const override {}
     bool changed() const override { return cutShort_ || failed_; }
     std::vector<ByteSpan> unreadableIn(ByteSpan span) const override
     {
