@@ -151,7 +151,7 @@ Command collectorCommand(const Origin& origin, const CollectorManifest* manifest
         command.add("-o -").outputFile = "broker-" + std::to_string(origin.nodeId.value_or(0)) + ".tgz";
     }
 
-    command.add("%1 %2", {word::path(settingsOnHost(origin)), word::path(call.serverLogs ? logsOnHost(origin) : "-")});
+    command.add("%1 %2", {word::path(settingsOnHost(origin)), word::path(logsOnHost(origin))});
     if (!call.names.empty()) {
         command.add("%1", {word::values(call.names)});
     }

@@ -33,7 +33,6 @@ struct CollectorCall {
     std::vector<std::string> names = {}; // of partitions and segments, not quoted
     bool metadataLog = false;
     bool journals = false;
-    bool serverLogs = true;
     std::string archive = {}; // in the working directory; empty: the collector chooses a name, and prints it
 };
 
