@@ -16,8 +16,6 @@ struct DiskPlace {
     std::uint64_t freeBytes = ~0ULL; // for users without privileges
 };
 
-/// Io when there is no such directory.
-Result<DiskPlace> diskPlaceOf(const std::string& path);
 /// Of a log dir; nothing where it is not on disk, or where that cannot be told.
 std::optional<DiskPlace> placeOf(const Directory& logDir);
 

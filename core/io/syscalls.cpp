@@ -14,7 +14,6 @@ namespace {
 std::atomic<StepObserver*> theObserver = nullptr;
 
 constexpr std::array kFailedOperations = {
-    CORE_TEXT("core", "cannot access %1: %2"),
     CORE_TEXT("core", "cannot create %1: %2"),
     CORE_TEXT("core", "cannot create a temporary file in %1: %2"),
     CORE_TEXT("core", "cannot extract into %1: %2"),

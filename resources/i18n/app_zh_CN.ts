@@ -5266,20 +5266,12 @@
         <translation>%1 在读取期间发生了变化</translation>
     </message>
     <message>
-        <source>not on disk</source>
-        <translation>不在磁盘上</translation>
-    </message>
-    <message>
         <source>another process has locked %1</source>
         <translation>另一个进程已锁定 %1</translation>
     </message>
     <message>
         <source>cannot extract into %1: %2 bytes are free, and %3 must stay free; set TMPDIR to use another directory</source>
         <translation>无法解压到 %1：可用空间为 %2 字节，而必须保留 %3 字节；请设置 TMPDIR 以使用其他目录</translation>
-    </message>
-    <message>
-        <source>cannot access %1: %2</source>
-        <translation>无法访问 %1：%2</translation>
     </message>
     <message>
         <source>cannot create %1: %2</source>
