@@ -4,7 +4,7 @@
 
 #include "core/case/configured_path.h"
 #include "core/health/dirs/disk_room.h"
-#include "core/io/free_inodes.h"
+#include "core/io/path_status.h"
 #include "core/server_log/log_digest.h"
 
 namespace core {
@@ -16,6 +16,15 @@ bool namesPathOrBelow(const std::string& text, const std::string& path)
 {
     const std::string padded = ' ' + text + ' ';
     return padded.find(' ' + path + ' ') != std::string::npos || padded.find(' ' + path + '/') != std::string::npos;
+}
+
+/// A file system without free inodes fails with "No space left on device", however many bytes it has free.
+/// False if it cannot be asked.
+bool hasFreeInodesAt(const std::string& path)
+{
+    constexpr unsigned kLeastFreeInodes = 1000;
+    const std::optional<DiskSpace> space = spaceAt(path);
+    return space && space->freeInodes.value_or(kLeastFreeInodes) >= kLeastFreeInodes;
 }
 
 /// A failed broker leaves some space behind, as when the cleaner removes its half-written segment. So it takes a tenth
