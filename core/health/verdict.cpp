@@ -282,9 +282,7 @@ Verdict verdictOf(std::span<const Finding> findings, const StartOutlook& outlook
     verdict.problem = problemOf(findings, verdict, coverage);
     verdict.action = recommendationBeforeSteps(findings, coverage);
 
-    const Finding* const lead = verdict.problem.id.empty() ? notice : &findings[verdict.incidents.front().cause];
     verdict.startup = nextStartupOf(findings, outlook, coverage, notice);
-    verdict.dependsOnSettings = outlook.expiredSegments > 0 || (lead != nullptr && lead->has(Trait::DependsOnSettings));
     return verdict;
 }
 

@@ -120,7 +120,6 @@ struct Verdict {
     std::vector<Text> notChecked;
     std::vector<Text> scope; // what an all-clear does not cover although every file was read
     bool complete = false;   // Coverage::isComplete(), and no question is open
-    bool dependsOnSettings = false;
     /// The note that stands beside an all-clear, as an index of the findings. Its fix follows `problem.details`.
     std::optional<std::size_t> notice = {};
 
