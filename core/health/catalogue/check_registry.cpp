@@ -5,8 +5,6 @@
 
 #include "core/health/catalogue/adoption_rows.h"
 #include "core/health/catalogue/check_row.h"
-#include "core/health/catalogue/history_rows.h"
-#include "core/health/catalogue/membership_rows.h"
 
 namespace core {
 

@@ -220,6 +220,8 @@ std::span<const CheckRow> symptomRows();
 std::span<const CheckRow> clusterRows();
 std::span<const CheckRow> predictionRows();
 std::span<const CheckRow> evidenceRows();
+std::span<const CheckRow> historyRows();
+std::span<const CheckRow> membershipRows();
 
 /// Replace the advice of any row in the metadata log.
 extern const FindingText kCorruptMetadataLog;

@@ -1,6 +1,6 @@
 // Catalogue rows about the changes that Seglens has made. core/health/brokers/history_check.cpp raises them.
 
-#include "core/health/catalogue/history_rows.h"
+#include "core/health/catalogue/check_row.h"
 
 namespace core {
 

@@ -1,9 +1,9 @@
-// These files raise the findings:
+// Catalogue rows about nodes that do not fit the other nodes of their cluster. These files raise the findings:
 //   cluster-id-wrong             core/health/brokers/cluster_id_check.cpp, core/merge/wrongly_formatted_hosts.cpp
 //   kraft-voters-behind          core/health/brokers/rolled_back_voters.cpp, core/merge/outdated_voters.cpp
 //   replica-assignment-unknown   core/health/replicas/unknown_assignment.cpp
 
-#include "core/health/catalogue/membership_rows.h"
+#include "core/health/catalogue/check_row.h"
 
 namespace core {
 
