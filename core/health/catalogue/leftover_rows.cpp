@@ -1,6 +1,7 @@
 // Catalogue rows of leftovers and of what the file system does (health checks 11).
 
 #include "core/health/catalogue/check_row.h"
+#include "core/health/catalogue/finding_sets.h"
 
 namespace core {
 
@@ -13,6 +14,12 @@ constexpr FactSpec kAccessUser = {"user", FactKind::Number};
 constexpr FactSpec kAccessOwner = {"owner", FactKind::Number, CORE_TEXT("core", "Owner")};
 constexpr FactSpec kAccessMode = {"mode", FactKind::Name, CORE_TEXT("core", "Permissions")};
 constexpr const char* kLeftoverLoss = CORE_TEXT("core", "Any records that exist only in these files.");
+constexpr FixSpec kCheckSwapFirst =
+    orIfAlone({RepairVerb::Propose, false,
+               CORE_TEXT("core", "Back up the partition before startup. If all original segments remain, move the "
+                                 ".swap files out of the directory; otherwise restore from another replica.")},
+              CORE_TEXT("core", "Back up the partition before startup. Move the .swap files out of the directory only "
+                                "if all original segments remain."));
 constexpr FixSpec kAccessFix = {
     RepairVerb::Permissions, true,
     CORE_TEXT("core", "Restore ownership and permissions for the broker's user before startup.")};
@@ -21,9 +28,7 @@ constexpr Sentence kAccessConsequence = {CORE_TEXT(
     "core",
     "The log directory will go offline, because the broker's user (uid {user}) is denied access to its files.")};
 /// Wrong owners in one log dir have one cause and one repair.
-constexpr Explains kOtherAccessFaults{
-    Explains::SameLogDir,
-    {.ids = "fs-unreadable fs-log-not-writable fs-index-not-writable fs-dir-not-writable lock-not-writable"}};
+constexpr Explains kOtherAccessFaults{Explains::SameLogDir, kDeniedAccess};
 
 CORE_TABLE CheckRow kLeftoverRows[] = {
     {.info = {"tmp-deleted", Depth::Glance, CORE_TEXT("core", "Leftover .deleted files"),
@@ -85,22 +90,12 @@ CORE_TABLE CheckRow kLeftoverRows[] = {
                "core",
                "{file} is corrupt at position {position}. Records can be lost if it replaces the original segments.")},
            .effect = BrokerEffect::MakesWorse,
-           .fix = orIfAlone(
-               {RepairVerb::Propose, false,
-                CORE_TEXT("core", "Back up the partition before startup. If all original segments remain, move the "
-                                  ".swap files out of the directory; otherwise restore from another replica.")},
-               CORE_TEXT("core", "Back up the partition before startup. Move the .swap files out of the directory only "
-                                 "if all original segments remain."))},
+           .fix = kCheckSwapFirst},
           {.variant = "short",
            .message = {CORE_TEXT("core", "{file} is incomplete. When it replaces the original segment, the records "
                                          "from offset {firstDropped} to the end of that segment are lost.")},
            .effect = BrokerEffect::MakesWorse,
-           .fix = orIfAlone(
-               {RepairVerb::Propose, false,
-                CORE_TEXT("core", "Back up the partition before startup. If all original segments remain, move the "
-                                  ".swap files out of the directory; otherwise restore from another replica.")},
-               CORE_TEXT("core", "Back up the partition before startup. Move the .swap files out of the directory only "
-                                 "if all original segments remain."))}}},
+           .fix = kCheckSwapFirst}}},
     {.info = {"fs-unreadable", Depth::Glance, CORE_TEXT("core", "Files not readable by the broker"),
               CORE_TEXT("core", "At startup the broker checks that it can read every file in a partition directory. "
                                 "One unreadable file takes the log directory offline."),

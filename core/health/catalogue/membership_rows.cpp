@@ -4,6 +4,7 @@
 //   replica-assignment-unknown   core/health/replicas/unknown_assignment.cpp
 
 #include "core/health/catalogue/check_row.h"
+#include "core/health/catalogue/describe_steps.h"
 
 namespace core {
 
@@ -211,8 +212,7 @@ CORE_TABLE CheckRow kMembershipRows[] = {
               .steps = {{.text = CORE_TEXT("core", "Do not start {broker} yet."), .kind = StepSpec::Hold},
                         {.text = CORE_TEXT("core", "Keep {broker} stopped, and start only the other brokers."),
                          .kind = StepSpec::Start},
-                        {CORE_TEXT("core", "Save the replica assignment."),
-                         "kafka-topics.sh --bootstrap-server HOST:PORT --describe > topics.txt"},
+                        kSaveDescribeOutput,
                         {CORE_TEXT("core", "Check again with that file, and follow the steps of that check."),
                          "seglens check {inputs} topics.txt"}}},
      // The server log names replicas that the broker lacks, and no other replica was compared.

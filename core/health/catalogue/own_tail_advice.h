@@ -6,25 +6,28 @@
 
 namespace core {
 
-/// For replica-diverged. The file is named after both ends, so that the export of a shorter tail does not overwrite it.
-/// The start names no broker, because one serves all incidents.
+/// The file is named after both ends, so that the export of a shorter tail does not overwrite it.
+inline constexpr StepSpec kExportBeforeTruncation{
+    .text = CORE_TEXT("core", "Export the records that only {broker} has, starting at offset {offset}."),
+    .command = "seglens records {dirPath} --from {offset} --jsonl --payload base64 > {dir}-{offset}-{logEnd}.jsonl",
+    .kind = StepSpec::Export};
+inline constexpr StepSpec kProduceExported{
+    .text = CORE_TEXT(
+        "core", "Produce the exported records again with seglens-replay if you still need them. They get new offsets."),
+    .kind = StepSpec::OnCluster};
+
+/// For replica-diverged. The start names no broker, because one serves all incidents.
 inline constexpr FindingText kOwnTailAdvice{
     .cause = CORE_TEXT("core", "The leader was cut off from its followers, and went on taking writes with acks=1."),
     .fix = {RepairVerb::Propose, false,
             CORE_TEXT("core", "Export the records from offset {offset} on before {broker} runs again.")},
     .steps = {
         kStopStep,
-        {.text = CORE_TEXT("core", "Export the records that only {broker} has, starting at offset {offset}."),
-         .command =
-             "seglens records {dirPath} --from {offset} --jsonl --payload base64 > {dir}-{offset}-{logEnd}.jsonl",
-         .kind = StepSpec::Export},
+        kExportBeforeTruncation,
         {.text = CORE_TEXT(
              "core", "Start the stopped brokers. Until they have run, a check still reports the exported records."),
          .kind = StepSpec::Start},
-        {.text = CORE_TEXT(
-             "core",
-             "Produce the exported records again with seglens-replay if you still need them. They get new offsets."),
-         .kind = StepSpec::OnCluster}}};
+        kProduceExported}};
 
 inline bool needsOnlyExport(const Finding& finding)
 {

@@ -12,6 +12,7 @@
 
 #include "core/health/catalogue/check_row.h"
 #include "core/health/catalogue/describe_steps.h"
+#include "core/health/catalogue/own_tail_advice.h"
 
 namespace core {
 
@@ -128,7 +129,7 @@ constexpr FindingText kAskOthersVariant{
                       "{lost}. Repair with --accept-loss only if it is gone.")}};
 
 constexpr StepSpec kExportTail{
-    .text = CORE_TEXT("core", "Export the records that only {broker} has, starting at offset {offset}."),
+    .text = kExportBeforeTruncation.text,
     .command = "seglens records {dirPath} --from {offset} --jsonl --payload base64 > {dir}-from-{offset}.jsonl",
     .kind = StepSpec::Export};
 constexpr StepSpec kProduceAgain{
@@ -140,19 +141,10 @@ constexpr StepSpec kProduceAgain{
 
 constexpr const char* kWrittenWithAcksOne = CORE_TEXT(
     "core", "Too few replicas were in sync, so the high watermark stood still while writes with acks=1 went on.");
-/// The file is named after both ends, so that the export of a shorter replica does not overwrite it.
-constexpr StepSpec kExportBeforeTruncation{
-    .text = kExportTail.text,
-    .command = "seglens records {dirPath} --from {offset} --jsonl --payload base64 > {dir}-{offset}-{logEnd}.jsonl",
-    .kind = StepSpec::Export};
 constexpr StepSpec kTruncateExportedTail{
     .text = CORE_TEXT("core", "Truncate {dir} on {broker} to offset {offset}, as its start would. This can be undone."),
     .command = "seglens truncate {dirPath} --to-offset {offset}",
     .loses = CORE_TEXT("core", "The records that only {broker} has, starting at offset {offset}.")};
-constexpr StepSpec kProduceExported{
-    .text = CORE_TEXT(
-        "core", "Produce the exported records again with seglens-replay if you still need them. They get new offsets."),
-    .kind = StepSpec::OnCluster};
 
 constexpr StepSpec kExportOverlap{
     .text = CORE_TEXT("core", "Export the overlapping segments of {broker}, because they may have records that no "
@@ -399,7 +391,6 @@ CORE_TABLE CheckRow kReplicaRows[] = {
                {"others", FactKind::Words},
                {"partitions", FactKind::Words},
                {"total", FactKind::Count},
-               {"lostOffsets", FactKind::Count, CORE_TEXT("core", "Offsets that no replica has")},
                {"highWatermark", FactKind::LogOffset, CORE_TEXT("core", "High watermark")}},
      .text = {.message = {CORE_TEXT(
                   "core", "The directory is missing on {broker}, and with it the records at {offsets}. {intact}")},
