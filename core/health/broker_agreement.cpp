@@ -19,11 +19,6 @@ namespace core {
 
 namespace {
 
-bool isFailure(BrokerEffect effect)
-{
-    return effect == BrokerEffect::WillNotStart || effect == BrokerEffect::DirOffline;
-}
-
 BrokerEffect effectOf(const StartFailure& failure)
 {
     return failure.effect == StartFailure::Effect::AbortStart ? BrokerEffect::WillNotStart : BrokerEffect::DirOffline;
@@ -51,7 +46,7 @@ int causeRank(const Finding& finding, const StartFailure& failure)
 {
     const bool ofDirectory = finding.file.empty() && finding.severity <= Severity::Loss;
     const std::array reasons{finding.effect == effectOf(failure) && isNamed(failure, finding),
-                             finding.effect == effectOf(failure), isFailure(finding.effect),
+                             finding.effect == effectOf(failure), stopsStartup(finding.effect),
                              isNamed(failure, finding) && isProblem(finding), ofDirectory};
     return finding.harmless ? 0 : static_cast<int>(reasons.end() - std::ranges::find(reasons, true));
 }
@@ -301,7 +296,7 @@ void settle(Finding& finding, const PartitionActions& actions, const StartPredic
     }
     const FileName name = parseFileName(finding.file);
     const bool ofLog = name.kind == FileKind::Log && name.state == FileState::Live;
-    const bool claims = finding.effect == BrokerEffect::Repairs || isFailure(finding.effect) ||
+    const bool claims = finding.effect == BrokerEffect::Repairs || stopsStartup(finding.effect) ||
                         (finding.effect == BrokerEffect::MakesWorse && ofLog && !prediction.clean);
     if (!claims) {
         return;
@@ -515,7 +510,7 @@ void agreeOnRoot(std::vector<std::vector<Finding>>& findings, std::size_t own, c
 
     // The broker validates these files together, so the finding can be in any of its log dirs.
     const auto blamesMeta = [](const Finding& finding) {
-        return isFailure(finding.effect) && finding.file == kMetaPropertiesFile;
+        return stopsStartup(finding.effect) && finding.file == kMetaPropertiesFile;
     };
     const bool metaBlamed =
         std::ranges::any_of(findings, [&](const auto& some) { return std::ranges::any_of(some, blamesMeta); });
@@ -527,7 +522,7 @@ void agreeOnRoot(std::vector<std::vector<Finding>>& findings, std::size_t own, c
         const bool decided = finding.has(Trait::DecidedByPrediction) && !readLater;
         if (failure && (decided || finding.effect == effectOf(*failure)) && isNamed(*failure, finding)) {
             blame(finding, *failure);
-        } else if (!failure && decided && isFailure(finding.effect)) {
+        } else if (!failure && decided && stopsStartup(finding.effect)) {
             finding.effect = BrokerEffect::LeavesIt;
             finding.broker = sentence(CORE_TEXT("core", "Startup leaves this unchanged."));
         }
@@ -566,7 +561,7 @@ void agreeOnPartition(std::vector<Finding>& findings, const std::string& dir, co
             }
             if (bestRank > 0 && causeRank(finding, *start->failure) == bestRank) {
                 blame(finding, *start->failure);
-            } else if (!start->failure && fails && isFailure(finding.effect) && isNamed(*prediction.failure, finding)) {
+            } else if (!start->failure && fails && stopsStartup(finding.effect) && isNamed(*prediction.failure, finding)) {
                 blame(finding, *prediction.failure); // startup fails after the partition is loaded
             } else {
                 settle(finding, actions, prediction, start->failure.has_value());

@@ -290,8 +290,8 @@ private:
         for (const std::size_t i : order_) {
             const Finding& finding = findings_[i];
             const auto disk = fullDisks.find(finding.logDir);
-            const bool failsAtWrite = finding.effect <= BrokerEffect::DirOffline &&
-                                      (kFailedStartup.contains(finding.id) || finding.has(Trait::Snapshot));
+            const bool failsAtWrite =
+                stopsStartup(finding.effect) && (kFailedStartup.contains(finding.id) || finding.has(Trait::Snapshot));
             if (disk != fullDisks.end() && failsAtWrite && causes_[i] == i) {
                 causes_[i] = disk->second;
             }

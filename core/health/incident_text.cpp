@@ -56,11 +56,6 @@ constexpr auto kFamilyTitles = std::to_array<FamilyTitle>({
     {Trait::LeaderEpochs, Severity::Wrong, CORE_TEXT("core", "Replicas of {dir} can diverge after a leader change.")},
 });
 
-bool stopsStartup(std::optional<BrokerEffect> effect)
-{
-    return effect && *effect <= BrokerEffect::DirOffline;
-}
-
 std::string_view partitionNameOf(const Finding& finding)
 {
     const std::string_view dir = finding.partition();
@@ -86,7 +81,8 @@ std::optional<Text> catalogueTitle(const Finding& finding)
     }
     // The row's consequence is that of a running broker, unless it expects the failure that was predicted.
     const FindingText& general = checkRow(finding.id).text;
-    if (stopsStartup(finding.effect) && finding.titleFrom == &general && !stopsStartup(general.effect)) {
+    const bool expectsFailure = general.effect && stopsStartup(*general.effect);
+    if (stopsStartup(finding.effect) && finding.titleFrom == &general && !expectsFailure) {
         return std::nullopt;
     }
     return boundText(finding.titleFrom->consequence, finding);

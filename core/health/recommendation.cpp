@@ -111,10 +111,7 @@ private:
     /// A partition without its log directory, or a server log alone, has no permission, so its findings count too.
     bool isStartHeld() const
     {
-        const auto spoilsStartup = [](const Finding& each) {
-            return each.cost.avoidable || each.effect == BrokerEffect::WillNotStart ||
-                   each.effect == BrokerEffect::DirOffline;
-        };
+        const auto spoilsStartup = [](const Finding& each) { return each.cost.avoidable || stopsStartup(each.effect); };
         return hasStep(StepSpec::Hold) || assessment_.startPermission.state() == StartState::Unsafe ||
                hasProblem(spoilsStartup);
     }

@@ -398,8 +398,7 @@ NextStartup nextStartupOf(std::span<const Finding> findings, const StartOutlook&
         worst = std::min(worst, ratingOf(finding.severity));
         found.unsettled |= finding.has(Trait::Unsettled) && !isProblem(finding);
         // A failure that only a server log shows may be over by now.
-        const bool blocks =
-            !finding.harmless && !finding.has(Trait::Logged) && finding.effect <= BrokerEffect::DirOffline;
+        const bool blocks = !finding.harmless && !finding.has(Trait::Logged) && stopsStartup(finding.effect);
         if (blocks && (found.blocking == nullptr || finding.effect < found.blocking->effect)) {
             found.blocking = &finding;
         }

@@ -347,7 +347,7 @@ private:
 
         // Some findings count although they are outside every view: those that change the answer for every partition of
         // the broker, those of a followed partition, and those about a group, which are only made on request.
-        const bool ofBroker = finding.effect <= BrokerEffect::DirOffline || finding.has(Trait::ConcernsBroker);
+        const bool ofBroker = stopsStartup(finding.effect) || finding.has(Trait::ConcernsBroker);
         const bool isFollowed = finding.has(Trait::Replicas) && options_.followed.contains(finding.dir);
         const auto wide = std::ranges::find_if(views, [](const CaseView& view) { return view.file.empty(); });
         if (views.empty() && (ofBroker || isFollowed)) {

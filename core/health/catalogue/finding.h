@@ -54,6 +54,12 @@ enum class BrokerEffect : std::uint8_t {
     Normal
 };
 
+/// Whether the broker does not start, or takes the log dir offline.
+constexpr bool stopsStartup(BrokerEffect effect)
+{
+    return effect == BrokerEffect::WillNotStart || effect == BrokerEffect::DirOffline;
+}
+
 /// Repair verbs of health checks 0.
 enum class RepairVerb : std::uint8_t {
     None,

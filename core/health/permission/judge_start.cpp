@@ -91,10 +91,7 @@ const FindingRule kFindingRules[] = {
 
     // This includes the checkpoints that the broker reads only after it has loaded the logs.
     {"the startup fails, or takes a log directory offline",
-     [](const Finding& f) {
-         return isProblem(f) && (f.effect == BrokerEffect::WillNotStart || f.effect == BrokerEffect::DirOffline);
-     },
-     Bearing::HoldsStartup},
+     [](const Finding& f) { return isProblem(f) && stopsStartup(f.effect); }, Bearing::HoldsStartup},
 
     // A startup writes to that disk, and since Kafka 4.0 log recovery empties a segment that it fails to read.
     {"the disk has read errors", [](const Finding& f) { return f.has(Trait::ReadError); }, Bearing::HoldsStartup},

@@ -116,7 +116,7 @@ void markAssumptions(std::span<Finding> findings, const Case& subject, const Run
                                                                    hasVariantToConfirm(finding, "repeated-key"));
 
         // An old broker fails on a corrupt index too, or rebuilds it, and the fix is the same.
-        const bool failsStartup = finding.effect <= BrokerEffect::DirOffline && !assumes.oneBroker &&
+        const bool failsStartup = stopsStartup(finding.effect) && !assumes.oneBroker &&
                                   !finding.has(Trait::OffsetIndex | Trait::TimeIndex | Trait::TxnIndex);
         if (failsStartup && isVersionAssumed(broker) && !broker.running) {
             std::optional<Release>& spared = sparedByKind[{&broker, finding.id}];

@@ -326,7 +326,7 @@ void warnOfUncheckedCrcs(Assessment& assessment)
 {
     const auto first = std::ranges::find_if(assessment.incidents, [&assessment](const CaseIncident& each) {
         const Finding& cause = assessment.findings[each.first.cause];
-        const bool isServed = cause.effect != BrokerEffect::WillNotStart && cause.effect != BrokerEffect::DirOffline;
+        const bool isServed = !stopsStartup(cause.effect);
         const bool isOfUsers = !lastName(cause.dir).starts_with("__");
         return cause.consumers != nullptr && cause.consumers->stopsAtCrc && isServed && isOfUsers;
     });
