@@ -383,6 +383,12 @@ Text incidentTitle(const FindingAt& at, const Repeats& repeats)
             std::ssize(others)};
 }
 
+Text titleOfSoleFinding(const Finding& finding)
+{
+    const Incident alone{.severity = finding.severity};
+    return incidentTitle([&finding](std::size_t) -> const Finding& { return finding; }, {&alone});
+}
+
 bool countsAtMost(const Finding& finding)
 {
     // The catalogue names the variants whose title says "up to" after the one that they qualify, as in "gap-at-most".

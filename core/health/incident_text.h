@@ -19,6 +19,8 @@ using FindingAt = std::function<const Finding&(std::size_t)>;
 /// The consequence from the catalogue, or else the one that follows from the predicted startup and the family of the
 /// cause, or else the cause's title and place. It says how many more partitions are affected.
 Text incidentTitle(const FindingAt& at, const Repeats& repeats);
+/// The same for a problem that is an incident by itself.
+Text titleOfSoleFinding(const Finding& finding);
 /// The sentences that prove it, for about three lines. None repeats the title.
 std::vector<Text> incidentReasons(const FindingAt& at, const Incident& incident, const Text& title);
 

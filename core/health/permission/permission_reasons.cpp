@@ -23,8 +23,7 @@ Text reasonOfFinding(const Finding& finding)
                 {arg::path(lastName(finding.partition()))},
                 static_cast<std::int64_t>(std::min<std::uint64_t>(finding.cost.records, INT64_MAX))};
     }
-    const Incident alone{.severity = finding.severity};
-    return incidentTitle([&finding](std::size_t) -> const Finding& { return finding; }, {&alone});
+    return titleOfSoleFinding(finding);
 }
 
 Text reasonOfDoubt(const Finding& finding)

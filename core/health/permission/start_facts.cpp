@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/health/catalogue/finding_sets.h"
+#include "core/health/incident_text.h"
 #include "core/replicas/acks_one.h"
 #include "core/replicas/partition_outcome.h"
 
@@ -77,15 +78,8 @@ ReplicaAtStart comparedReplicaAtStart(const PartitionReplicas& partition, const 
 
 std::optional<std::int32_t> emptyNodeOf(const Finding& finding)
 {
-    if (!kEmptyLogDir.contains(finding.id)) {
-        return std::nullopt;
-    }
-    for (const TextArgs* const facts : {&finding.facts, &finding.evidence}) {
-        if (const std::optional<TextArg> node = facts->find("emptyNode")) {
-            return static_cast<std::int32_t>(node->number);
-        }
-    }
-    return std::nullopt;
+    const std::optional<TextArg> node = kEmptyLogDir.contains(finding.id) ? factOf(finding, "emptyNode") : std::nullopt;
+    return node ? std::optional(static_cast<std::int32_t>(node->number)) : std::nullopt;
 }
 
 } // namespace core

@@ -6,16 +6,6 @@
 
 namespace core {
 
-namespace {
-
-Text titleOfSoleFinding(const Finding& finding)
-{
-    const std::vector<Incident> incidents = incidentsOf(std::span(&finding, 1));
-    return incidentTitle([&finding](std::size_t) -> const Finding& { return finding; }, {&incidents.front()});
-}
-
-} // namespace
-
 Text lossIfRunning(PartitionReplicas partition, const ReplicaComparison& asCrashed,
                    const std::set<std::size_t>& runningLogDirs)
 {
