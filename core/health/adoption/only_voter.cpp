@@ -104,13 +104,6 @@ bool keepsRecordsIfTruncated(const Case& kafkaCase, std::size_t logDir, Offset e
     return hasSameSettings && hasSameIds && std::ranges::all_of(kafkaCase.directoriesOf(node.logDirs), isKnown);
 }
 
-/// Only the steps above name these facts, so the rows do not declare them.
-void addFactOfStep(Finding& finding, const char* key, TextArg value)
-{
-    value.key = key;
-    finding.facts.append({std::move(value)});
-}
-
 Result<PartitionDir> metadataLogOfVoter(const std::shared_ptr<const Directory>& logDir)
 {
     const auto root = readRoot(*logDir);
@@ -174,15 +167,15 @@ void adviseOnlyVoter(Finding& finding, const Case& kafkaCase, const std::string&
         draft.advise(kRestoreBitOfOnlyVoter);
     } else if (!losesTopics && damagedAt && keepsRecordsIfTruncated(kafkaCase, draft.logDir, *damagedAt, context)) {
         draft.advise(kTruncateLogOfOnlyVoter);
-        addFactOfStep(draft, "damagedAt", arg::offset(damagedAt->value));
-        addFactOfStep(draft, "truncated",
-                      arg::text(offsetsPhrase(metadataOffsetsFrom(*damagedAt, *node.cluster, log))));
+        addUndeclaredFact(draft, "damagedAt", arg::offset(damagedAt->value));
+        addUndeclaredFact(draft, "truncated",
+                          arg::text(offsetsPhrase(metadataOffsetsFrom(*damagedAt, *node.cluster, log))));
     } else {
         const AdoptionPaths::Move move = AdoptionPaths(kafkaCase, node.logDirs, workingDir).moveLogDirs();
         draft.advise(kAdoptFromOnlyVoter);
-        addFactOfStep(draft, "move", arg::text(commandFact(move.command)));
-        addFactOfStep(draft, "newClusterId", arg::path(proposeClusterId(node.clusterId)));
-        addFactOfStep(draft, "check", arg::text(commandFact(move.nextCheck)));
+        addUndeclaredFact(draft, "move", arg::text(commandFact(move.command)));
+        addUndeclaredFact(draft, "newClusterId", arg::path(proposeClusterId(node.clusterId)));
+        addUndeclaredFact(draft, "check", arg::text(commandFact(move.nextCheck)));
     }
     finding = std::move(draft).finish();
 }

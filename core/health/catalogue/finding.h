@@ -180,6 +180,8 @@ inline bool assumesCrash(const Finding& finding)
 }
 
 std::vector<Evidence> labelledEvidence(const Finding& finding);
+/// For a fact that only a question or a step outside the catalogue names, so that no row declares it.
+void addUndeclaredFact(Finding& finding, std::string_view key, TextArg value);
 
 inline constexpr std::size_t kMostPlaces = 100;
 inline constexpr std::size_t kMostEntryRuns = 4096;

@@ -57,6 +57,12 @@ std::vector<Evidence> labelledEvidence(const Finding& finding)
     return labelled;
 }
 
+void addUndeclaredFact(Finding& finding, std::string_view key, TextArg value)
+{
+    value.key = key;
+    finding.facts.append({std::move(value)});
+}
+
 std::vector<std::string_view> placeholdersOf(std::string_view pattern)
 {
     std::vector<std::string_view> keys;

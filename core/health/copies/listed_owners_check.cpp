@@ -171,10 +171,7 @@ Finding findingOfDenied(const DeniedEntries& denied, std::uint32_t user, const s
     }
     finding.advise(kFixOnHost);
 
-    // Only the step above names this fact, so the rows do not declare it.
-    TextArg pathOnHost = arg::name(escapeName(logDirPath));
-    pathOnHost.key = "pathOnHost";
-    finding.facts.append({std::move(pathOnHost)});
+    addUndeclaredFact(finding, "pathOnHost", arg::name(escapeName(logDirPath)));
     return std::move(finding).finish();
 }
 

@@ -22,12 +22,6 @@ constexpr Release kLikelyOlderReleases[] = {{3, 9, 2}, {3, 6, 2}, {3, 2, 3}, {2,
 /// Each try simulates a startup, and one fault can hit every partition. Further ones get the answer of their kind.
 constexpr int kMostFailuresTried = 5;
 
-void addFactOfQuestion(Finding& finding, const char* key, TextArg value)
-{
-    value.key = key;
-    finding.facts.append({std::move(value)});
-}
-
 bool comparesTwoLogDirs(const Finding& finding)
 {
     // The other variant of meta-mismatch compares a log dir with the settings.
@@ -106,7 +100,7 @@ void markAssumptions(std::span<Finding> findings, const Case& subject, const Run
         if (const Text logDirs = comparesTwoLogDirs(finding) ? logDirsTakenForOneBroker(subject, broker) : Text();
             !logDirs.empty()) {
             assumes.oneBroker = true;
-            addFactOfQuestion(finding, "logDirs", arg::text(logDirs));
+            addUndeclaredFact(finding, "logDirs", arg::text(logDirs));
         }
 
         assumes.completeCopy = incomplete.contains(finding.logDir) && isAboutAbsentFile(finding);
@@ -126,7 +120,7 @@ void markAssumptions(std::span<Finding> findings, const Case& subject, const Run
             if (spared) {
                 assumes.version = true;
                 const std::string text = releaseText(*spared);
-                addFactOfQuestion(finding, "lastSpared", arg::name(text.substr(0, text.rfind('.'))));
+                addUndeclaredFact(finding, "lastSpared", arg::name(text.substr(0, text.rfind('.'))));
             }
         }
     }
