@@ -596,9 +596,7 @@ private:
             return;
         }
         if (const std::optional<Adoption> adoption = adoptionOf(case_, options_.adopt, context_)) {
-            for (Finding& finding : checkAdoption(case_, *adoption, options_.workingDir, context_).findings) {
-                take(std::move(finding));
-            }
+            takeAll(checkAdoption(case_, *adoption, options_.workingDir, context_).findings);
         }
     }
 

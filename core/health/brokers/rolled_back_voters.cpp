@@ -304,11 +304,7 @@ private:
         }
 
         if (!forgottenTopics_.empty()) {
-            std::vector<Text> names;
-            for (const std::string& topic : forgottenTopics_) {
-                names.push_back(sentence("%1", {arg::path(topic)}));
-            }
-            finding.variant("topics").phrase("topics", listPhrase(names));
+            finding.variant("topics").phrase("topics", namesPhrase({forgottenTopics_.begin(), forgottenTopics_.end()}));
         }
         if (hasAnyVoterGoneOn()) { // step 2 has then found topics
             finding.variant(hasAnyBrokerFollowed() ? "followed" : "gone-on");

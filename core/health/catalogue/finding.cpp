@@ -1,5 +1,6 @@
 #include "core/health/catalogue/finding.h"
 
+#include <algorithm>
 #include <array>
 
 namespace core {
@@ -21,22 +22,13 @@ constexpr std::array<SeverityWord, 6> kSeverities{{{Severity::Fatal, "fatal"},
 
 std::string_view severityName(Severity severity)
 {
-    for (const SeverityWord& word : kSeverities) {
-        if (word.severity == severity) {
-            return word.name;
-        }
-    }
-    return {};
+    return std::ranges::find(kSeverities, severity, &SeverityWord::severity)->name;
 }
 
 std::optional<Severity> parseSeverity(std::string_view name)
 {
-    for (const SeverityWord& word : kSeverities) {
-        if (word.name == name) {
-            return word.severity;
-        }
-    }
-    return std::nullopt;
+    const auto* const word = std::ranges::find(kSeverities, name, &SeverityWord::name);
+    return word != kSeverities.end() ? std::optional(word->severity) : std::nullopt;
 }
 
 std::string_view repairVerbName(RepairVerb verb)

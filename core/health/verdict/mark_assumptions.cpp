@@ -184,13 +184,10 @@ Text logDirsTakenForOneBroker(const Case& subject, const Broker& broker)
     for (const std::size_t i : broker.logDirs) {
         names.insert(lastName(subject.logDirs()[i].directory->displayPath("")));
     }
-    std::vector<Text> list;
     if (names.size() < broker.logDirs.size()) {
         return sentence(CORE_TEXT("core", "these log directories"));
     }
-    std::ranges::transform(names, std::back_inserter(list),
-                           [](const std::string& name) { return sentence("%1", {arg::path(name)}); });
-    return listPhrase(list);
+    return namesPhrase({names.begin(), names.end()});
 }
 
 } // namespace core

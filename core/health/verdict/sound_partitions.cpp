@@ -22,7 +22,7 @@ bool onlyLacksUnsentSegments(const Assessment& assessment)
 }
 
 /// The partitions of topics that have records here, and of which no replica in the case has unsent ones.
-std::vector<Text> namesOfFullyReadPartitions(const Assessment& assessment)
+std::vector<std::string> namesOfFullyReadPartitions(const Assessment& assessment)
 {
     std::set<std::string> withRecords;
     std::set<std::string> withUnsentRecords;
@@ -34,10 +34,10 @@ std::vector<Text> namesOfFullyReadPartitions(const Assessment& assessment)
         }
     }
 
-    std::vector<Text> names;
+    std::vector<std::string> names;
     for (const std::string& name : withRecords) {
         if (name != kClusterMetadataDir && !withUnsentRecords.contains(name)) {
-            names.push_back(sentence("%1", {arg::path(name)}));
+            names.push_back(name);
         }
     }
     return names;
@@ -51,7 +51,7 @@ void nameSoundPartitions(Assessment& assessment)
         return;
     }
 
-    const std::vector<Text> names = namesOfFullyReadPartitions(assessment);
+    const std::vector<std::string> names = namesOfFullyReadPartitions(assessment);
     if (names.empty()) {
         return;
     }
@@ -59,7 +59,7 @@ void nameSoundPartitions(Assessment& assessment)
     constexpr std::size_t kMostNamed = 3;
     Verdict& verdict = assessment.verdict;
     verdict.problem.title = sentence(CORE_TEXT("core", "No problems found in the partitions that were read (%1)"),
-                                     {arg::text(listPhrase(names, kMostNamed))});
+                                     {arg::text(namesPhrase(names, kMostNamed))});
 
     // The scope, such as other replicas and tiered storage, is otherwise told only after a complete check.
     std::ranges::copy(verdict.scope, std::back_inserter(verdict.notChecked));
