@@ -13,6 +13,7 @@
 #include "core/health/adoption/log_dir_names.h"
 #include "core/health/adoption/lost_metadata.h"
 #include "core/health/adoption/old_replicas.h"
+#include "core/health/brokers/last_quorum_leader.h"
 
 namespace core {
 
@@ -32,18 +33,6 @@ struct NodeWithMetadata {
 bool isQuorumVoter(const Broker& node)
 {
     return node.cluster->quorum.voters.contains(node.nodeId.value_or(-1));
-}
-
-/// Returns null if the node has no metadata log, so that Broker::cluster is that of a peer.
-const Directory* metadataLogDirOf(const Case& kafkaCase, const Broker& node)
-{
-    for (const std::size_t index : node.logDirs) {
-        const Directory& logDir = *kafkaCase.logDirs()[index].directory;
-        if (logDirContains(logDir, kClusterMetadataDir)) {
-            return &logDir;
-        }
-    }
-    return nullptr;
 }
 
 /// Returns the nodes to compare, or none if it is plain without reading a directory that no controller was emptied.
@@ -71,8 +60,8 @@ std::vector<NodeWithMetadata> nodesToCompare(const Case& kafkaCase)
 
     std::vector<NodeWithMetadata> nodes;
     for (const Broker* const node : candidates) {
-        if (const Directory* const logDir = metadataLogDirOf(kafkaCase, *node)) {
-            nodes.push_back({.node = node, .metadataLogDir = logDir});
+        if (const std::optional<std::size_t> logDir = logDirWithMetadataLog(kafkaCase, *node)) {
+            nodes.push_back({.node = node, .metadataLogDir = kafkaCase.logDirs()[*logDir].directory.get()});
         }
     }
     return nodes;

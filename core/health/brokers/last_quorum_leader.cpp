@@ -28,17 +28,6 @@ bool isVoterThatCanWait(const Broker& broker)
     return voters.contains(*broker.nodeId) && voters.size() >= kFewestVotersToElectWithoutOne;
 }
 
-std::optional<std::size_t> logDirWithMetadataLog(const Case& subject, const Broker& broker)
-{
-    for (const std::size_t logDir : broker.logDirs) {
-        const auto entry = subject.logDirs()[logDir].directory->find(kClusterMetadataDir);
-        if (entry && entry.value()) {
-            return logDir;
-        }
-    }
-    return std::nullopt;
-}
-
 std::optional<KnownElection> readLastElection(const CaseLogDir& logDir)
 {
     const std::string path = joinPath(kClusterMetadataDir, kQuorumStateFile);
@@ -95,6 +84,16 @@ bool hasForgottenElection(const Case& subject, const Broker& broker, std::int32_
 }
 
 } // namespace
+
+std::optional<std::size_t> logDirWithMetadataLog(const Case& subject, const Broker& broker)
+{
+    for (const std::size_t logDir : broker.logDirs) {
+        if (entryOrNone(*subject.logDirs()[logDir].directory, kClusterMetadataDir)) {
+            return logDir;
+        }
+    }
+    return std::nullopt;
+}
 
 std::optional<std::size_t> logDirThatLostMetadataLog(const Broker& broker, std::span<const Finding> found)
 {
