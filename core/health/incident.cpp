@@ -517,6 +517,16 @@ bool provesMissingRecords(const Finding& finding)
     return (finding.cost.acknowledged || showsMissingRecords(finding)) && !finding.has(Trait::HealedByQuorum);
 }
 
+std::optional<OffsetSpan> missingOffsetsOf(const Finding& finding)
+{
+    const std::optional<TextArg> first = finding.evidence.find("firstMissing");
+    const std::optional<TextArg> last = finding.evidence.find("lastMissing");
+    if (!first || !last) {
+        return std::nullopt;
+    }
+    return OffsetSpan{Offset{first->number}, Offset{last->number} + 1};
+}
+
 std::optional<std::int64_t> acknowledgedInCorruptEnd(const Finding& finding)
 {
     if (!finding.has(Trait::CorruptTail) || !finding.evidence.find("highWatermark")) {

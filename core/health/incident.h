@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/health/catalogue/finding.h"
+#include "core/offsets/offset_set.h"
 
 namespace core {
 
@@ -40,6 +41,8 @@ std::vector<Repeats> repeatsOf(std::span<const Incident> incidents, std::span<co
 bool isProblem(const Finding& finding);
 /// The finding shows that records are missing which only another replica or a backup can supply.
 bool provesMissingRecords(const Finding& finding);
+/// The gap that the finding is about, if it names both ends.
+std::optional<OffsetSpan> missingOffsetsOf(const Finding& finding);
 /// For corrupt bytes that end a log, how many of their offsets lie below the high watermark. Nothing for other
 /// findings, or if no high watermark is known.
 std::optional<std::int64_t> acknowledgedInCorruptEnd(const Finding& finding);

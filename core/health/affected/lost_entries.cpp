@@ -11,6 +11,7 @@
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/catalogue/named_facts.h"
 #include "core/health/copies/files_read.h"
+#include "core/health/incident.h"
 #include "core/health/replicas/surveyed_partition.h"
 #include "core/offsets/gap_causes.h"
 #include "core/replicas/partition_outcome.h"
@@ -114,10 +115,9 @@ private:
     {
         std::vector<OffsetSpan> named;
         for (const Finding* const finding : evidence_.problems) {
-            const std::optional<Offset> first = firstMissingOffsetOf(*finding);
-            const std::optional<TextArg> last = finding->evidence.find("lastMissing");
-            if (first && last && provesMissingRecords(*finding)) {
-                named.push_back({*first, Offset{last->number} + 1});
+            const std::optional<OffsetSpan> gap = missingOffsetsOf(*finding);
+            if (gap && provesMissingRecords(*finding)) {
+                named.push_back(*gap);
             }
         }
         const auto isDoubtful = [](const AccountRange& range) {
@@ -174,11 +174,9 @@ private:
             return;
         }
         for (const Finding* const finding : evidence_.problems) {
-            const std::optional<TextArg> first = finding->evidence.find("firstMissing");
-            const std::optional<TextArg> last = finding->evidence.find("lastMissing");
-            if (kGroupBeyondEnd.contains(finding->id) && first && last) {
-                const OffsetSet read({OffsetSpan{Offset{first->number}, Offset{last->number} + 1}});
-                missing_ = countedByOffsets(missing_.offsets | read);
+            const std::optional<OffsetSpan> read = missingOffsetsOf(*finding);
+            if (kGroupBeyondEnd.contains(finding->id) && read) {
+                missing_ = countedByOffsets(missing_.offsets | OffsetSet({*read}));
             }
         }
     }

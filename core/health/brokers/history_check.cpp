@@ -29,42 +29,32 @@ bool isFinished(const KnownChange& change)
 }
 
 /// Holds the findings that follow from a gap, and those about the end of a log, against what repairs gave up.
-class AnnouncedGaps {
-public:
-    AnnouncedGaps(const Case& subject, const Finding& finding)
-        : givenUp_(givenUpIn(subject, finding.logDir, lastName(finding.partition())))
-    {
+bool isAboutGivenUpOffsets(const Finding& finding, const Case& subject)
+{
+    const GivenUp givenUp = givenUpIn(subject, finding.logDir, lastName(finding.partition()));
+    const auto number = [&finding](std::string_view key) -> std::optional<std::int64_t> {
+        const std::optional<TextArg> value = finding.evidence.find(key);
+        return value ? std::optional(value->number) : std::nullopt;
+    };
+
+    // A gap. A finding with "missingInAll" may stand for more gaps than the one that it names.
+    if (const std::optional<OffsetSpan> gap = missingOffsetsOf(finding)) {
+        return !number("missingInAll") && givenUp.covers(*gap);
     }
 
-    bool explain(const Finding& finding) const
-    {
-        const auto number = [&finding](std::string_view key) -> std::optional<std::int64_t> {
-            const std::optional<TextArg> value = finding.evidence.find(key);
-            return value ? std::optional(value->number) : std::nullopt;
-        };
-
-        // A gap. A finding with "missingInAll" may stand for more gaps than the one that it names.
-        if (const auto first = number("firstMissing"), last = number("lastMissing"); first && last) {
-            return !number("missingInAll") && givenUp_.covers({Offset{*first}, Offset{*last} + 1});
-        }
-
-        // A gap in a producer's sequence numbers.
-        if (const auto at = number("offset"), records = number("missingRecords"); at && records) {
-            // It is explained if at least that many offsets before the batch were given up.
-            return *records > 0 && *records <= givenUp_.offsets.from({}).below({*at}).size();
-        }
-
-        // New records take the offsets of a lost end again, so it is history only until the broker runs.
-        // `shown` is how far other files show that the log once reached.
-        const std::optional<std::int64_t> end = number("logEnd");
-        const std::optional<std::int64_t> shown =
-            end && number("missingOffsets") ? *end + *number("missingOffsets") : number("highWatermark");
-        return givenUp_.fresh && end && shown && !finding.has(Trait::Replicas) && givenUp_.covers({{*end}, {*shown}});
+    // A gap in a producer's sequence numbers.
+    if (const auto at = number("offset"), records = number("missingRecords"); at && records) {
+        // It is explained if at least that many offsets before the batch were given up.
+        return *records > 0 && *records <= givenUp.offsets.from({}).below({*at}).size();
     }
 
-private:
-    GivenUp givenUp_;
-};
+    // New records take the offsets of a lost end again, so it is history only until the broker runs.
+    // `shown` is how far other files show that the log once reached.
+    const std::optional<std::int64_t> end = number("logEnd");
+    const std::optional<std::int64_t> shown =
+        end && number("missingOffsets") ? *end + *number("missingOffsets") : number("highWatermark");
+    return givenUp.fresh && end && shown && !finding.has(Trait::Replicas) && givenUp.covers({{*end}, {*shown}});
+}
 
 /// A log has no time zone, so its times decide only with the help of the files.
 bool wasLoggedBefore(const LogMatch& match, const Case& subject, std::size_t logDir, const KnownChange& change)
@@ -200,7 +190,7 @@ void noteAnnouncedGap(Finding& finding, const Case& subject)
     // What another replica can still supply, or a start would discard, is no history.
     if (!isProblem(finding) || finding.partition().empty() || finding.repair.verb == RepairVerb::Restore ||
         finding.cost.records > 0 || finding.has(Trait::CorruptLog | Trait::Topic | Trait::LostMarker) ||
-        std::ranges::none_of(subject.logDirs(), hasChanges) || !AnnouncedGaps(subject, finding).explain(finding)) {
+        std::ranges::none_of(subject.logDirs(), hasChanges) || !isAboutGivenUpOffsets(finding, subject)) {
         return;
     }
     finding = expectedAfterRepair(std::move(finding));

@@ -10,6 +10,7 @@
 #include "core/health/catalogue/copy_rows.h"
 #include "core/health/copies/short_reads.h"
 #include "core/health/dirs/root_check.h"
+#include "core/health/incident.h"
 #include "core/health/left_out_kinds.h"
 #include "core/health/replicas/copied_replica.h"
 #include "core/health/replicas/surveyed_partition.h"
@@ -26,16 +27,6 @@ bool anyCopyRowHolds(const Finding& finding, const std::function<bool(CopyPlace)
     return std::ranges::any_of(copyRows(), [&](const CopyRow& row) {
         return !finding.harmless && row.findings.contains(finding.id) && holds(row.place);
     });
-}
-
-std::optional<OffsetSpan> missingOffsetsOf(const Finding& finding)
-{
-    const std::optional<TextArg> first = finding.evidence.find("firstMissing");
-    const std::optional<TextArg> last = finding.evidence.find("lastMissing");
-    if (!first || !last) {
-        return std::nullopt;
-    }
-    return OffsetSpan{Offset{first->number}, Offset{last->number} + 1};
 }
 
 /// For a finding about a topic ID that the cluster metadata lacks. Whether the topic was created or deleted between the
