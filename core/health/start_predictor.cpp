@@ -27,10 +27,9 @@ const PartitionStart* firstPartition(const StartPrediction* prediction)
 
 bool hasFutureReplica(const std::shared_ptr<const Directory>& logDir)
 {
-    const Result<std::vector<DirEntry>> entries = logDir->names("");
-    return entries && std::ranges::any_of(entries.value(), [](const DirEntry& entry) {
-               return parsePartitionDirName(entry.name).value_or(PartitionDirName{}).state == PartitionDirState::Future;
-           });
+    return std::ranges::any_of(namesOrNone(*logDir, ""), [](const DirEntry& entry) {
+        return parsePartitionDirName(entry.name).value_or(PartitionDirName{}).state == PartitionDirState::Future;
+    });
 }
 
 Result<StartLoss> countLoss(const Directory& before, const StartPrediction* prediction, const RunContext& context)

@@ -14,11 +14,9 @@ std::vector<std::string> partitionDirsInView(const CaseLogDir& logDir)
     }
 
     std::vector<std::string> dirs;
-    if (const Result<std::vector<DirEntry>> entries = logDir.directory->list("")) {
-        for (const DirEntry& entry : entries.value()) {
-            if (parsePartitionDirName(entry.name)) {
-                dirs.push_back(entry.name);
-            }
+    for (const DirEntry& entry : entriesOrNone(*logDir.directory, "")) {
+        if (parsePartitionDirName(entry.name)) {
+            dirs.push_back(entry.name);
         }
     }
     return dirs;

@@ -12,8 +12,7 @@ namespace core {
 bool hasLoadedLogs(const Case& subject, const Broker& broker)
 {
     const auto hasTraces = [](const std::shared_ptr<const Directory>& logDir) {
-        const Result<std::optional<DirEntry>> checkpoint = logDir->find(kRecoveryPointFile);
-        if (checkpoint && checkpoint.value()) {
+        if (entryOrNone(*logDir, kRecoveryPointFile)) {
             return true;
         }
         const Result<LogDirListing> listing = listLogDir(*logDir);

@@ -60,15 +60,13 @@ std::vector<Finding> checkLinkedPartitions(const Case& subject)
 {
     std::vector<Finding> findings;
     for (std::uint32_t logDir = 0; logDir < subject.logDirs().size(); ++logDir) {
-        const Directory& directory = *subject.logDirs()[logDir].directory;
-        const Result<std::vector<DirEntry>> entries =
-            subject.logDirs()[logDir].isInView() ? directory.names("") : Error{};
-        if (!entries) {
+        if (!subject.logDirs()[logDir].isInView()) {
             continue;
         }
 
+        const Directory& directory = *subject.logDirs()[logDir].directory;
         std::vector<std::string> links;
-        for (const DirEntry& entry : entries.value()) {
+        for (const DirEntry& entry : namesOrNone(directory, "")) {
             if (isLinkOfWantedPartition(subject, logDir, entry)) {
                 recordAbsentTarget(directory, entry.name);
                 links.push_back(entry.name);

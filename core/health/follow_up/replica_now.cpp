@@ -213,8 +213,8 @@ std::optional<ReplicaNow> ReplicasNow::find(std::size_t logDir, const std::strin
 
     // An absent replica has an account too.
     const std::shared_ptr<const Directory>& directory = case_.logDirs()[logDir].directory;
-    const auto entry = directory->find(dir);
-    Result<PartitionDir> files = entry && entry.value() ? glancePartition(directory, dir, rootOf(logDir)) : Error{};
+    Result<PartitionDir> files =
+        entryOrNone(*directory, dir) ? glancePartition(directory, dir, rootOf(logDir)) : Error{};
     if (!files) {
         return std::nullopt;
     }
@@ -240,8 +240,7 @@ Tri ReplicasNow::isReplicated(const Broker& broker, const std::string& dir) cons
         return assignment->state.replicas.size() > 1 ? Tri::Yes : Tri::No;
     }
     const bool isOnPeer = std::ranges::any_of(broker.peerLogDirs, [&](std::size_t peer) {
-        const auto entry = case_.logDirs()[peer].directory->find(dir);
-        return entry && entry.value();
+        return entryOrNone(*case_.logDirs()[peer].directory, dir).has_value();
     });
     return isOnPeer ? Tri::Yes : Tri::Unknown;
 }
