@@ -20,7 +20,6 @@
 #include "core/health/catalogue/finding_draft.h"
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/catalogue/named_facts.h"
-#include "core/health/catalogue/records_aside_sets.h"
 #include "core/health/consumer_effects.h"
 #include "core/health/verdict.h"
 #include "core/io/path.h"

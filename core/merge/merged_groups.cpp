@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "core/health/catalogue/finding_sets.h"
-#include "core/health/catalogue/records_aside_sets.h"
 #include "core/io/path.h"
 #include "core/steps/command_lines/case_commands.h"
 

@@ -14,7 +14,6 @@
 #include "core/repair/repair_steps.h"
 #include "core/repair/tiered_epochs.h"
 #include "core/repair/repair_rotated.h"
-#include "core/health/catalogue/records_aside_sets.h"
 
 namespace core {
 

@@ -6,7 +6,6 @@
 #include "core/health/brokers/node_roles.h"
 #include "core/health/catalogue/finding_draft.h"
 #include "core/health/catalogue/finding_sets.h"
-#include "core/health/catalogue/records_aside_sets.h"
 #include "core/health/incident.h"
 #include "core/health/replicas/replica_phrases.h"
 #include "core/io/deleted_files.h"

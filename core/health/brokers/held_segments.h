@@ -6,8 +6,8 @@
 #include <span>
 
 #include "core/case/case.h"
-#include "core/health/catalogue/deleted_segment_sets.h"
 #include "core/health/catalogue/finding.h"
+#include "core/health/catalogue/finding_sets.h"
 
 namespace core {
 

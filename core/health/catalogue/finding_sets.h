@@ -72,4 +72,21 @@ inline constexpr FindingSet kPossiblyStuckGroup{.ids = "group-may-be-blocked"};
 inline constexpr FindingSet kDeniedAccess{
     .ids = "fs-unreadable fs-log-not-writable fs-index-not-writable fs-dir-not-writable lock-not-writable"};
 
+// These tell whether a .log file was deleted.
+inline constexpr FindingSet kHeldSegments{.ids = "seg-deleted-but-open"};
+inline constexpr FindingSet kLogFileIsGone{.ids = "dir-empty seg-first-missing seg-compressed replica-absent"};
+inline constexpr FindingSet kLogFileIsGoneOrShort{.ids = "seg-missing seg-gap seg-active-missing seg-not-listed"};
+/// A file that was truncated is just as short for the broker.
+inline constexpr FindingSet kLogFileIsShort{Trait::CorruptTail, "seg-empty-middle idx-position-beyond-log"};
+
+// These are about records that the broker does not serve, although they are not lost.
+inline constexpr FindingSet kRotatedSegment{.ids = "seg-rotated"};
+inline constexpr FindingSet kRecordsInStray{.ids = "dir-stray-has-records"};
+inline constexpr FindingSet kNfsLeftover{.ids = "fs-nfs-leftover"};
+
+// For these the steps take values or commands from the broker's origin, or they say what it has not sent.
+inline constexpr FindingSet kLacksSegmentsToDecide{.ids = "segments-needed"};
+inline constexpr FindingSet kLeftOutSegments{.ids = "segments-not-sent"};
+inline constexpr FindingSet kLostMetaProperties{.ids = "meta-missing meta-invalid"};
+
 } // namespace core

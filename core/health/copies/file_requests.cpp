@@ -30,7 +30,6 @@ namespace {
 /// More would not fit on a screen. The check of the next archive asks for the others.
 constexpr std::size_t kMostRequestedPartitions = 20;
 
-constexpr FindingSet kAsksForSegments{.ids = "segments-needed"};
 constexpr FindingSet kCorruptRecords{.traits = Trait::CorruptLog};
 
 constexpr std::uint64_t kMostBytesOfRequestedPartition = std::uint64_t{256} << 20;
@@ -171,7 +170,7 @@ public:
         const std::string dir = lastName(finding.partition());
         if (saysNotSent(finding)) {
             addFileList(finding.logDir);
-        } else if (kAsksForSegments.contains(finding.id)) {
+        } else if (kLacksSegmentsToDecide.contains(finding.id)) {
             addSegments(finding, dir);
         } else if (finding.has(Trait::Logged)) {
             addForLoggedError(finding);

@@ -7,7 +7,6 @@
 #include "core/case/unsent_files.h"
 #include "core/health/catalogue/check_row.h"
 #include "core/health/catalogue/copy_rows.h"
-#include "core/health/catalogue/deleted_segment_sets.h"
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/incident.h"
 #include "core/health/replicas/replica_phrases.h"

@@ -13,7 +13,6 @@
 #include "core/base/whole_name.h"
 #include "core/fetch/effect_text.h"
 #include "core/health/affected/crashed_end.h"
-#include "core/health/catalogue/deleted_segment_sets.h"
 #include "core/health/catalogue/finding_draft.h"
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/harm_of_finding.h"

@@ -4,7 +4,7 @@
 #include <set>
 
 #include "core/base/kafka_names.h"
-#include "core/health/catalogue/origin_findings.h"
+#include "core/health/catalogue/finding_sets.h"
 #include "core/health/replicas/replica_phrases.h"
 #include "core/io/path.h"
 

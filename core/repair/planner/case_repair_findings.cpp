@@ -34,8 +34,8 @@
 
 #include <algorithm>
 
+#include "core/health/catalogue/finding_sets.h"
 #include "core/health/catalogue/named_facts.h"
-#include "core/health/catalogue/records_aside_sets.h"
 #include "core/repair/planner/case_repair.h"
 #include "core/repair/planner/finding_classes.h"
 

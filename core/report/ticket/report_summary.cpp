@@ -9,7 +9,7 @@
 
 #include "core/base/whole_name.h"
 #include "core/fetch/fetch_effect.h"
-#include "core/health/catalogue/origin_findings.h"
+#include "core/health/catalogue/finding_sets.h"
 #include "core/health/first_minutes.h"
 #include "core/health/model/loss_words.h"
 #include "core/health/permission/permission_words.h"

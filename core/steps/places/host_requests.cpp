@@ -4,7 +4,7 @@
 
 #include "core/base/kafka_names.h"
 #include "core/case/unsent_files.h"
-#include "core/health/catalogue/origin_findings.h"
+#include "core/health/catalogue/finding_sets.h"
 #include "core/health/model/log_answer.h"
 #include "core/health/model/step_role.h"
 #include "core/steps/command_lines/cluster_hosts.h"

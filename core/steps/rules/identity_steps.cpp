@@ -13,7 +13,7 @@
 #include "core/base/plain_id.h"
 #include "core/base/release_rules.h"
 #include "core/case/case_evidence.h"
-#include "core/health/catalogue/origin_findings.h"
+#include "core/health/catalogue/finding_sets.h"
 #include "core/steps/procedure/wording.h"
 
 namespace core {
@@ -117,7 +117,7 @@ Action writeMetaPropertiesStep(const CaseFacts& ofCase, const Finding& fix)
 Command commandToFormatNewNode(const Case& subject, const Finding& finding)
 {
     const auto hasRun = [](const LogDigest& log) { return !log.readyTimes.empty(); };
-    if (!kEmptyLogDirOfNode.contains(finding.id) || subject.hasData() || subject.evidence().hosts.size() != 1 ||
+    if (!kEmptyLogDir.contains(finding.id) || subject.hasData() || subject.evidence().hosts.size() != 1 ||
         std::ranges::any_of(subject.evidence().logs, hasRun)) {
         return {};
     }

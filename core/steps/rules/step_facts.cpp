@@ -11,8 +11,6 @@
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/catalogue/manual_fixes.h"
 #include "core/health/catalogue/named_facts.h"
-#include "core/health/catalogue/origin_findings.h"
-#include "core/health/catalogue/records_aside_sets.h"
 #include "core/health/incident_text.h"
 #include "core/health/replicas/listed_cluster.h"
 #include "core/health/replicas/replica_check.h"

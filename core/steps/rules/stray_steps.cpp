@@ -8,7 +8,7 @@
 
 #include "core/base/checksum.h"
 #include "core/base/kafka_names.h"
-#include "core/health/catalogue/records_aside_sets.h"
+#include "core/health/catalogue/finding_sets.h"
 #include "core/health/model/step_command.h"
 #include "core/health/replicas/replica_phrases.h"
 #include "core/health/replicas/stray_records.h"
