@@ -13,7 +13,6 @@
 #include "core/health/adoption/log_dir_names.h"
 #include "core/health/adoption/lost_metadata.h"
 #include "core/health/adoption/old_replicas.h"
-#include "core/health/brokers/last_quorum_leader.h"
 
 namespace core {
 

@@ -84,6 +84,16 @@ bool logDirContains(const Directory& logDir, const std::string& name)
     return entry && entry.value();
 }
 
+std::optional<std::size_t> logDirWithMetadataLog(const Case& kafkaCase, const Broker& node)
+{
+    for (const std::size_t logDir : node.logDirs) {
+        if (logDirContains(*kafkaCase.logDirs()[logDir].directory, kClusterMetadataDir)) {
+            return logDir;
+        }
+    }
+    return std::nullopt;
+}
+
 bool anyReplica(const ReplicasByKey& replicas, const ReplicaTest& test)
 {
     for (const auto& [key, dirs] : replicas) {

@@ -24,6 +24,9 @@ ReplicasByKey liveAndStrayReplicasIn(const Case& kafkaCase, const std::vector<st
 /// Whether the root of the log dir has a file or directory of this name. False if that cannot be read.
 bool logDirContains(const Directory& logDir, const std::string& name);
 
+/// Returns nothing if the node has no metadata log of its own. Broker::cluster is then that of a peer.
+std::optional<std::size_t> logDirWithMetadataLog(const Case& kafkaCase, const Broker& node);
+
 using ReplicaTest = std::function<bool(const PartitionDir&)>;
 bool anyReplica(const ReplicasByKey& replicas, const ReplicaTest& test);
 /// Whether any of the partition's .log files is not empty.

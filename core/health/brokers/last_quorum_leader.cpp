@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "core/base/kafka_names.h"
+#include "core/health/adoption/old_replicas.h"
 #include "core/health/brokers/replaced_voters.h"
 #include "core/health/dirs/root_check.h"
 #include "core/health/incident.h"
@@ -84,16 +85,6 @@ bool hasForgottenElection(const Case& subject, const Broker& broker, std::int32_
 }
 
 } // namespace
-
-std::optional<std::size_t> logDirWithMetadataLog(const Case& subject, const Broker& broker)
-{
-    for (const std::size_t logDir : broker.logDirs) {
-        if (entryOrNone(*subject.logDirs()[logDir].directory, kClusterMetadataDir)) {
-            return logDir;
-        }
-    }
-    return std::nullopt;
-}
 
 std::optional<std::size_t> logDirThatLostMetadataLog(const Broker& broker, std::span<const Finding> found)
 {

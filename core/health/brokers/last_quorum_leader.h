@@ -22,9 +22,6 @@ struct KnownElection {
     }
 };
 
-/// Returns nothing if the node has no metadata log of its own. Broker::cluster is then that of a peer.
-std::optional<std::size_t> logDirWithMetadataLog(const Case& subject, const Broker& broker);
-
 /// Returns the log dir that should have the broker's metadata log, if the comparison of the replicas misses that log.
 /// Without such a finding, the log may only not have been collected.
 std::optional<std::size_t> logDirThatLostMetadataLog(const Broker& broker, std::span<const Finding> found);
