@@ -561,7 +561,8 @@ void agreeOnPartition(std::vector<Finding>& findings, const std::string& dir, co
             }
             if (bestRank > 0 && causeRank(finding, *start->failure) == bestRank) {
                 blame(finding, *start->failure);
-            } else if (!start->failure && fails && stopsStartup(finding.effect) && isNamed(*prediction.failure, finding)) {
+            } else if (!start->failure && fails && stopsStartup(finding.effect) &&
+                       isNamed(*prediction.failure, finding)) {
                 blame(finding, *prediction.failure); // startup fails after the partition is loaded
             } else {
                 settle(finding, actions, prediction, start->failure.has_value());
