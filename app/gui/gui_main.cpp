@@ -158,11 +158,11 @@ void readSelection(const QString& typed, Options& options)
     const ui::GoTarget target = ui::parseGo(where, /*localZone=*/false);
 
     if (what == u"offset" && number >= 0) {
-        options.screenshot.offset = number;
+        options.screenshot.select = ui::GoTarget{ui::GoTarget::Kind::Offset, number};
     } else if (what == u"pos" && number >= 0) {
-        options.screenshot.pos = number;
+        options.screenshot.select = ui::GoTarget{ui::GoTarget::Kind::Byte, number};
     } else if (what == u"time" && target.kind == ui::GoTarget::Kind::Time) {
-        options.screenshot.time = target.number;
+        options.screenshot.select = target;
     } else {
         options.failure = QStringLiteral("--select expects offset=O, pos=P or time=YYYY-MM-DDTHH:MM");
     }
@@ -285,7 +285,8 @@ int main(int argc, char** argv)
          QStringLiteral("FILE")},
         {QStringLiteral("view"), QStringLiteral("The view to show: %1.").arg(pageIds()), QStringLiteral("ID")},
         {QStringLiteral("size"), QStringLiteral("Window size, such as 1440x900."), QStringLiteral("WxH")},
-        {QStringLiteral("select"), QStringLiteral("What to select: offset=O, pos=P (a file position), or time=T (in UTC)."),
+        {QStringLiteral("select"),
+         QStringLiteral("What to select: offset=O, pos=P (a file position), or time=T (in UTC)."),
          QStringLiteral("WHAT")},
         {QStringLiteral("zoom"),
          QStringLiteral("The timeline's level in a screenshot: 1 (partition) to 4 (one batch)."),

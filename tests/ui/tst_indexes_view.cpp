@@ -704,7 +704,7 @@ private Q_SLOTS:
         ui::ScreenshotRequest request;
         request.file = folder.temporary.filePath(u"lookup.png"_s);
         request.view = u"lookup"_s;
-        request.offset = 1000;
+        request.select = ui::GoTarget{ui::GoTarget::Kind::Offset, 1000};
         const ui::Screenshot screenshot(request, *shown.window);
         QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(request.file), 60'000);
         VERIFY_SAYS(shown.workspace().view(u"indexes"_s)->findChild<ui::AnswerLine*>()->sentence(),

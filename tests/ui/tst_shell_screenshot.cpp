@@ -89,11 +89,10 @@ void TestShellScreenshot::selectsFirst()
 {
     ScreenshotRequest request;
     request.view = u"log"_s;
-    request.offset = 1985;
+    request.select = ui::GoTarget{ui::GoTarget::Kind::Offset, 1985};
     QCOMPARE(take(bench_->orders(), request), QString());
     QCOMPARE(selection_.offset, std::optional(core::Offset{1985}));
-    request.offset.reset();
-    request.pos = 24;
+    request.select = ui::GoTarget{ui::GoTarget::Kind::Byte, 24};
     QCOMPARE(take(bench_->orders(), request), QString());
     QCOMPARE(selection_.pos, 24U);
 }
@@ -120,7 +119,7 @@ void TestShellScreenshot::saysWhatFails()
     request.view = view;
     request.file = file;
     if (offset >= 0) {
-        request.offset = offset;
+        request.select = ui::GoTarget{ui::GoTarget::Kind::Offset, offset};
     }
     const QString failure = take(path.isEmpty() ? bench_->orders() : path, request);
     QVERIFY(!failure.isEmpty());

@@ -20,20 +20,6 @@ const ViewSpec* wantedView(const QString& id, const Document& document)
     return page != nullptr ? page : findView(id);
 }
 
-std::optional<GoTarget> targetToSelect(const ScreenshotRequest& request)
-{
-    if (request.offset) {
-        return GoTarget{GoTarget::Kind::Offset, *request.offset, {}};
-    }
-    if (request.pos) {
-        return GoTarget{GoTarget::Kind::Byte, *request.pos, {}};
-    }
-    if (request.time) {
-        return GoTarget{GoTarget::Kind::Time, *request.time, {}};
-    }
-    return std::nullopt;
-}
-
 /// On the Indexes page, an offset is also looked up.
 void selectTarget(Workspace& workspace, const GoTarget& target)
 {
@@ -50,13 +36,12 @@ void selectTarget(Workspace& workspace, const GoTarget& target)
 
 void selectWhenLoaded(const ScreenshotRequest& request, MainWindow& window)
 {
-    const std::optional<GoTarget> target = targetToSelect(request);
-    if (!target) {
+    if (!request.select) {
         return;
     }
     // The check of a large partition can take minutes, so only its files are waited for.
     auto* const timer = new QTimer(&window);
-    QObject::connect(timer, &QTimer::timeout, &window, [timer, &window, target = *target] {
+    QObject::connect(timer, &QTimer::timeout, &window, [timer, &window, target = *request.select] {
         Workspace* const workspace = window.workspace();
         const bool hasFiles = workspace != nullptr && workspace->document().hasGlance();
         if (!hasFiles && !window.isLoaded()) {
@@ -91,8 +76,7 @@ void Screenshot::select()
 {
     selected_ = true;
     Workspace* workspace = window_.workspace();
-    const std::optional<GoTarget> target = targetToSelect(request_);
-    if (workspace == nullptr || !target) {
+    if (workspace == nullptr || !request_.select) {
         return;
     }
     selecting_ = true;
@@ -101,7 +85,7 @@ void Screenshot::select()
         selecting_ = false;
         failure_ = sentence;
     });
-    selectTarget(*workspace, *target);
+    selectTarget(*workspace, *request_.select);
 }
 
 void Screenshot::step()

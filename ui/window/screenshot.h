@@ -9,6 +9,8 @@
 
 #include <optional>
 
+#include "ui/document/go_parse.h"
+
 namespace ui {
 
 class MainWindow;
@@ -17,10 +19,8 @@ struct ScreenshotRequest {
     QString file;
     QString view; // empty: the one that opens
     QSize size = {1440, 900};
-    std::optional<std::int64_t> offset = {}; // --select offset=O
-    std::optional<std::int64_t> pos = {};    // --select pos=P
-    std::optional<std::int64_t> time = {};   // --select time=T
-    int zoom = 0;                            // the timeline's level at the selection, from 1; 0: as it opens
+    std::optional<GoTarget> select = {}; // an offset, a position or a time
+    int zoom = 0;                        // the timeline's level at the selection, from 1; 0: as it opens
 };
 
 /// `--select` in a window that stays open: goes to the request's offset, position or time once the window has loaded.

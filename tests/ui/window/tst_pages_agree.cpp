@@ -169,7 +169,7 @@ private Q_SLOTS:
         bench_->open(bench_->demo());
         bench_->window().open(bench_->orders());
         ui::ScreenshotRequest request;
-        request.offset = 100;
+        request.select = ui::GoTarget{ui::GoTarget::Kind::Offset, 100};
         ui::selectWhenLoaded(request, bench_->window());
         QTRY_VERIFY(bench_->workspace().selection().current().offset == core::Offset{100});
         bench_->settle();
