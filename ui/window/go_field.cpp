@@ -153,7 +153,7 @@ void GoField::refresh()
 {
     list_->clear();
     runs_.clear();
-    const GoTarget target = parseGo(text(), localZone_);
+    const GoTarget target = parseGo(text(), isLocalZone());
     if (const auto matches = core::scanPastedText(text().toStdString()); !matches.empty()) {
         listExplanation(tr("Explain: %1").arg(localizedSource(matches.front().message->title)));
     } else if (target.kind == GoTarget::Kind::Command) {
@@ -165,7 +165,7 @@ void GoField::refresh()
         const QString reading = navigator_ == nullptr ? QString() : navigator_->describe(target);
         if (!reading.isEmpty()) {
             // A time such as -2h counts from the moment of the choice.
-            addRow(reading, [this] { goTo(parseGo(text(), localZone_)); });
+            addRow(reading, [this] { goTo(parseGo(text(), isLocalZone())); });
             listTimes(target);
             if (ofCase_ || core::parseFindQuery(text().trimmed().toStdString())) { // a number or time in quotes
                 listSearch();
@@ -271,7 +271,7 @@ void GoField::listTimes(const GoTarget& target)
         return;
     }
     const std::string typed = text().toStdString();
-    const core::ShownZone zone = localZone_ ? core::ShownZone::Local : core::ShownZone::Utc;
+    const core::ShownZone zone = isLocalZone() ? core::ShownZone::Local : core::ShownZone::Utc;
     const auto listRecords = [this, zone](const std::string& filter) {
         const core::ParsedBatchFilter parsed = core::parseSearch(filter, zone);
         if (const core::TimeCondition* const time = parsed.filter.onlyTime()) {

@@ -29,8 +29,7 @@ public:
     void setNavigator(Navigator* navigator);
     /// Its topics and replicas can be typed. `ofCase`: no replica is open.
     void setCaseMap(std::shared_ptr<const CaseMap> map, bool ofCase);
-    void fit(); // to the size of the text
-    void setLocalZone(bool local) { localZone_ = local; }
+    void fit();          // to the size of the text
     void start();        // Ctrl+G: focus, old text selected
     void startCommand(); // Ctrl+Shift+P: focus with ">"
     QListWidget* list() const { return list_; }
@@ -78,8 +77,7 @@ private:
     QFrame* popup_;
     QListWidget* list_;
     std::vector<std::function<void()>> runs_; // what Enter does, by row
-    bool localZone_ = false;
-    QPointer<QWidget> before_; // had the focus
+    QPointer<QWidget> before_;                // had the focus
 };
 
 } // namespace ui

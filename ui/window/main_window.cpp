@@ -141,14 +141,12 @@ MainWindow::MainWindow(Preferences& preferences, Recent& recent, QWidget* parent
     connect(go_, &GoField::placeRequested, this,
             [this](const QString& place) { workspace_->document().openPartition(place); });
     connect(&preferences_, &Preferences::changed, this, [this] {
-        go_->setLocalZone(preferences_.zone() == ZoneChoice::Local);
         status_->refresh();
         commands_->refreshChecks();
         if (workspace_ != nullptr) {
             workspace_->selection().setMostSteps(static_cast<std::size_t>(preferences_.historySteps()));
         }
     });
-    go_->setLocalZone(preferences_.zone() == ZoneChoice::Local);
     onEvent(this, {QEvent::Show}, [this] {
         if (!std::exchange(shownOnce_, true)) {
             layout_->setPage(workspace_ == nullptr ? QString() : workspace_->page());
