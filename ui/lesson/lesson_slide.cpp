@@ -19,10 +19,6 @@ LessonSlide::LessonSlide(QWidget* parent)
 
 void LessonSlide::setTexts(const QString& above, const QString& title, const QString& text, QWidget* controls)
 {
-    const auto sized = [](QFont font, int pixels) {
-        font.setPixelSize(scaled(pixels));
-        return font;
-    };
     auto* column = layColumn(nullptr, {boxStretch(2)}, {}, scaled(12));
     QLabel* const small = lessonLabel(above, sized(bodyFont(), 18));
     small->setPalette(Tints::current().quietPalette());

@@ -627,9 +627,7 @@ void LessonView::refresh()
     title_->setFont(bold(bodyFont()));
     state_->setFont(secondaryFont());
     transcript_->setFont(presenting_ ? smallFont() : secondaryFont());
-    QFont command = fixedFont();
-    command.setPixelSize(scaled(11));
-    kafka_->setFont(command);
+    kafka_->setFont(sized(fixedFont(), 11));
     kafka_->setMargin(scaled(6));
     list_->rebuild();
     if (player_.isOpen()) {

@@ -117,10 +117,9 @@ StepPanel::StepPanel(QWidget* parent)
 
 void StepPanel::setStep(const core::LessonStep& step, bool revealed, int chosen)
 {
-    QFont type = bodyFont();
-    type.setPixelSize(scaled(presenting_ ? 14 : 15)); // presenter mode enlarges everything, and the text must still fit
-    QFont heading = headlineFont();
-    heading.setPixelSize(scaled(19));
+    // Presenter mode enlarges everything, and the text must still fit.
+    const QFont type = sized(bodyFont(), presenting_ ? 14 : 15);
+    const QFont heading = sized(headlineFont(), 19);
 
     auto* content = new QWidget;
     auto* column = layColumn(content, {}, {scaled(16), scaled(12), scaled(16), scaled(12)}, scaled(6));

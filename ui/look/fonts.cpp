@@ -16,17 +16,17 @@ constexpr int kSecondaryPx = 12;
 constexpr int kSmallPx = 11;
 constexpr int kHeadlinePx = 16;
 
-QFont sized(QFont font, int pixels)
-{
-    font.setPixelSize(scaled(pixels));
-    return font;
-}
-
 } // namespace
 
 int scaled(int pixels)
 {
     return (pixels * g_percent + 50) / 100;
+}
+
+QFont sized(QFont font, int pixels)
+{
+    font.setPixelSize(scaled(pixels));
+    return font;
 }
 
 void applyFonts(int percent)

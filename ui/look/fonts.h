@@ -16,6 +16,8 @@ QFont smallFont();     // 11 px: chart labels, column captions
 QFont headlineFont();  // 16 px, bold
 QFont fixedFont();     // 13 px, the system's fixed font
 QFont bold(QFont font);
+/// `pixels` is for the usual text size.
+QFont sized(QFont font, int pixels);
 /// A length that grows with the text.
 int scaled(int pixels);
 

@@ -69,15 +69,13 @@ QColor inkOfLine(LineStyle style)
 
 QFont fontOfLine(const core::SizeLine& line)
 {
-    QFont font = bold(bodyFont());
     if (line.style == LineStyle::Saving || line.style == LineStyle::Loss) {
-        font.setPixelSize(scaled(18));
-    } else if (line.style == LineStyle::Title) {
-        font = bold(proseFont());
-    } else {
-        font = line.gauge ? smallFont() : bodyFont();
+        return sized(bold(bodyFont()), 18);
     }
-    return font;
+    if (line.style == LineStyle::Title) {
+        return bold(proseFont());
+    }
+    return line.gauge ? smallFont() : bodyFont();
 }
 
 } // namespace

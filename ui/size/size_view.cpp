@@ -309,9 +309,7 @@ void SizeView::refresh()
     if (!isVisible()) {
         return;
     }
-    QFont large = headlineFont();
-    large.setPixelSize(scaled(18));
-    headline_->setFont(large);
+    headline_->setFont(sized(headlineFont(), 18));
     headline_->setContentsMargins(scaled(kSectionMargin), scaled(14), scaled(kSectionMargin), scaled(14));
     scroll_->setAccessibleName(tr("Size"));
     shrinkHeader_->setTexts(tr("When it shrinks"));
