@@ -127,10 +127,7 @@ void HealthView::addFindingActions(QMenu& menu)
         return;
     }
 
-    QAction* const facts =
-        menu.addAction(tr("All Facts"), this, [this] { detail_->setShowsFacts(!detail_->showsFacts()); });
-    facts->setCheckable(true);
-    facts->setChecked(detail_->showsFacts());
+    addSwitch(menu, tr("All Facts"), detail_->showsFacts(), this, [this](bool on) { detail_->setShowsFacts(on); });
     menu.addAction(tr("Explain"), this, [this, finding] { showHelp(this, QString::fromStdString(finding->id)); });
     if (const core::CheckRow* const row = core::findRow(finding->id); row != nullptr && row->lesson > 0) {
         menu.addAction(tr("See It Happen in Lesson %1").arg(row->lesson), this,

@@ -46,6 +46,14 @@ QMenu* newPopupMenu(QWidget* parent)
     return menu;
 }
 
+QAction* addSwitch(QMenu& menu, const QString& text, bool isOn, QObject* receiver, const std::function<void(bool)>& set)
+{
+    QAction* const action = menu.addAction(text, receiver, set);
+    action->setCheckable(true);
+    action->setChecked(isOn);
+    return action;
+}
+
 void askForExportFile(QWidget* parent, const QString& title, const QString& name,
                       const std::function<void(const QString&)>& chosen)
 {

@@ -7,6 +7,7 @@
 #include <functional>
 
 class QAbstractItemView;
+class QAction;
 class QMenu;
 
 namespace ui {
@@ -38,6 +39,9 @@ private:
 
 /// A menu that deletes itself when it closes.
 QMenu* newPopupMenu(QWidget* parent);
+/// Adds an entry with a check mark. `set` gets its new state.
+QAction* addSwitch(QMenu& menu, const QString& text, bool isOn, QObject* receiver,
+                   const std::function<void(bool)>& set);
 /// Asks where to save JSON lines or CSV. `name` has no suffix.
 void askForExportFile(QWidget* parent, const QString& title, const QString& name,
                       const std::function<void(const QString&)>& chosen);

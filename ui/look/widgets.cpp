@@ -288,6 +288,14 @@ QFileDialog* newFileDialog(QWidget* parent, const QString& title, QFileDialog::F
     return dialog;
 }
 
+void discardChildren(QWidget* parent)
+{
+    for (QWidget* const child : parent->findChildren<QWidget*>(Qt::FindDirectChildrenOnly)) {
+        child->hide();
+        child->deleteLater();
+    }
+}
+
 void copyText(const QString& text)
 {
     QGuiApplication::clipboard()->setText(text);

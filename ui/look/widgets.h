@@ -87,6 +87,8 @@ QScrollArea* newScrollArea(QWidget* parent, QWidget* content);
 /// Deletes itself when it closes. The caller connects and opens it.
 QFileDialog* newFileDialog(QWidget* parent, const QString& title, QFileDialog::FileMode mode,
                            const QString& folder = {}, const QString& filter = {});
+/// The children are deleted later, because one of them may be showing its context menu.
+void discardChildren(QWidget* parent);
 void copyText(const QString& text);
 
 } // namespace ui

@@ -462,14 +462,12 @@ void AnswerPane::addRareActions(QMenu& menu)
         const QString topic = QString::fromStdString(answer_->finding(incident->first.cause).id);
         menu.addAction(tr("Explain"), this, [this, topic] { showHelp(this, topic); });
 
-        QAction* const findings = menu.addAction(tr("List All Findings"), this, [this](bool isOn) {
+        QAction* const findings = addSwitch(menu, tr("List All Findings"), listsFindings_, this, [this](bool isOn) {
             listsFindings_ = isOn;
             showProblem();
             showNote();
         });
         findings->setObjectName(QStringLiteral("incident.findings"));
-        findings->setCheckable(true);
-        findings->setChecked(listsFindings_);
     }
 
     for (const SectionColumn* const column : {problem_, others_, &noteArea_->column()}) {

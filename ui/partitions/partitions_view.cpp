@@ -285,12 +285,10 @@ void PartitionsView::addRareActions(QMenu& more)
     } else if (canPin(context_.document)) {
         more.addAction(tr("Pin the Treemap"), this, [this] { pinChart(context_, sizes_, tr("Topics by size")); });
     }
-    QAction* const columns = more.addAction(tr("Show All Columns of the Topics"), this, [this](bool isOn) {
+    addSwitch(more, tr("Show All Columns of the Topics"), topics_->tree().hasAllColumns(), this, [this](bool isOn) {
         topics_->tree().setAllColumns(isOn);
         fit();
     });
-    columns->setCheckable(true);
-    columns->setChecked(topics_->tree().hasAllColumns());
     more.addAction(tr("Export the Topics…"), this, &PartitionsView::exportTopics);
 }
 

@@ -157,13 +157,7 @@ QPushButton* PlanView::executeButton() const
 void PlanView::addRareActions(QMenu& more)
 {
     more.addAction(tr("Show Bytes Before and After"), this, &PlanView::showBytes)->setEnabled(facts_.steps > 0);
-    const auto addSwitch = [&](const QString& text, bool isOn, const std::function<void(bool)>& set) {
-        QAction* const action = more.addAction(text);
-        action->setCheckable(true);
-        action->setChecked(isOn);
-        connect(action, &QAction::triggered, this, set);
-    };
-    addSwitch(tr("Show Details"), page_->showsDetails(), [this](bool on) { page_->setShowsDetails(on); });
+    addSwitch(more, tr("Show Details"), page_->showsDetails(), this, [this](bool on) { page_->setShowsDetails(on); });
 
     if (state() == State::Ready && isStaged(way())) {
         more.addSeparator();
@@ -172,7 +166,7 @@ void PlanView::addRareActions(QMenu& more)
             more.addAction(tr("Plan Without the Loss"), this, [this] { setAcceptsLoss(false); });
         }
         if (isOfCase(way()) && !context_.document.isLogDir()) {
-            addSwitch(tr("Plan for the Whole Case"), wholeCase_, [this](bool on) {
+            addSwitch(more, tr("Plan for the Whole Case"), wholeCase_, this, [this](bool on) {
                 wholeCase_ = on;
                 makePlan();
             });

@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "ui/look/fonts.h"
+#include "ui/look/item_menu.h"
 #include "ui/look/widgets.h"
 #include "ui/report/pin_actions.h"
 #include "ui/report/pin_card.h"
@@ -173,8 +174,7 @@ bool PinList::handleKey(PinCard* card, const QKeyEvent& key)
 
 void PinList::showMenu(PinCard* card, const QPoint& globalPos)
 {
-    auto* const menu = new QMenu(card);
-    menu->setAttribute(Qt::WA_DeleteOnClose);
+    QMenu* const menu = newPopupMenu(card);
     const bool isDrawn = card->pin().isDrawn();
     const int row = rowOf(card);
     menu->addAction(tr("Show in Window"), this, [this, card] { emit showWanted(card->pin()); });

@@ -66,15 +66,6 @@ QLabel* addLabel(QWidget* parent, const QString& text, const QFont& font)
     return label;
 }
 
-/// The children are deleted later, because one of them may be showing its context menu.
-void discardChildren(QWidget* parent)
-{
-    for (QWidget* child : parent->findChildren<QWidget*>(Qt::FindDirectChildrenOnly)) {
-        child->hide();
-        child->deleteLater();
-    }
-}
-
 QString queryFieldText(const GoTarget& target)
 {
     if (target.kind == GoTarget::Kind::Time) {

@@ -89,11 +89,7 @@ SizeLinesView::SizeLinesView(const char* name, QWidget* parent)
 
 void SizeLinesView::setLines(const core::SizeLines& lines)
 {
-    // The old rows are deleted later, because one of their labels may be showing its context menu.
-    for (QWidget* const old : findChildren<QWidget*>(Qt::FindDirectChildrenOnly)) {
-        old->hide();
-        old->deleteLater();
-    }
+    discardChildren(this);
     layout()->setContentsMargins(scaled(kSectionMargin), scaled(9), scaled(kSectionMargin), scaled(9));
     layout()->setSpacing(scaled(6));
 
