@@ -96,9 +96,13 @@ void WidgetPicture::paint(QPainter& painter) const
 QImage WidgetPicture::image() const
 {
     const qreal forSlide = std::min(std::ceil(kSlidePictureWidth / std::max(1, size().width())), kMostEnlargement);
-    const qreal ratio = std::max(forSlide, parts_.front()->devicePixelRatioF());
-    QImage image(size() * ratio, QImage::Format_RGB32);
-    image.setDevicePixelRatio(ratio);
+    return imageAt(std::max(forSlide, parts_.front()->devicePixelRatioF()));
+}
+
+QImage WidgetPicture::imageAt(qreal pixelRatio) const
+{
+    QImage image(size() * pixelRatio, QImage::Format_RGB32);
+    image.setDevicePixelRatio(pixelRatio);
     QPainter painter(&image);
     paint(painter);
     painter.end();

@@ -20,6 +20,7 @@ public:
     void paint(QPainter& painter) const;
     /// In a higher resolution than that of most screens, for slides. It is drawn anew, not enlarged.
     QImage image() const;
+    QImage imageAt(qreal pixelRatio) const;
 
 private:
     int titleHeight() const;

@@ -1,7 +1,6 @@
 #include "ui/pins/pinning.h"
 
 #include <QApplication>
-#include <QPainter>
 
 #include <algorithm>
 
@@ -28,17 +27,6 @@ bool showsContentsNow(const QWidget* part)
     return says(part) || std::ranges::any_of(part->findChildren<QWidget*>(), says);
 }
 
-QImage pictureOfParts(const std::vector<QWidget*>& parts)
-{
-    const WidgetPicture picture({}, parts);
-    QImage image(picture.size() * kPinnedPixelsPerPoint, QImage::Format_RGB32);
-    image.setDevicePixelRatio(kPinnedPixelsPerPoint);
-    QPainter painter(&image);
-    picture.paint(painter);
-    painter.end();
-    return image;
-}
-
 } // namespace
 
 bool canPin(const Document& document)
@@ -57,7 +45,7 @@ void pinView(const ViewContext& context, const Pin& pin, const PinnedView& view)
         figure.table = {{figure.kind}, {view.description.toStdString()}};
     }
     const bool showsContents = !view.isFreeOfContents || std::ranges::any_of(view.parts, showsContentsNow);
-    const auto encode = [figure, showsContents, picture = pictureOfParts(view.parts),
+    const auto encode = [figure, showsContents, picture = WidgetPicture({}, view.parts).imageAt(kPinnedPixelsPerPoint),
                          language = currentLanguage().toStdString()](const core::RunContext&) {
         core::PinDrawing drawing{.figures = {{language, figure}}, .showsContents = showsContents};
         drawing.figures.at(language).svg = figureOfPicture(picture);
