@@ -3,6 +3,7 @@
 #include <QApplication>
 
 #include <array>
+#include <cmath>
 
 #include "core/report/text/field_colours.h"
 #include "core/report/text/severity_colours.h"
@@ -150,6 +151,16 @@ QPalette Tints::quietPalette() const
         palette.setColor(role, color(Tint::Text2));
     }
     return palette;
+}
+
+QColor blendedWithBase(Tint tint, double strength)
+{
+    const QColor base = Tints::current().color(Tint::Base);
+    const QColor full = Tints::current().color(tint);
+    const auto blend = [strength](int from, int to) {
+        return static_cast<int>(std::lround(from + (to - from) * strength));
+    };
+    return {blend(base.red(), full.red()), blend(base.green(), full.green()), blend(base.blue(), full.blue())};
 }
 
 void applyTheme(Theme theme)

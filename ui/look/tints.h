@@ -62,6 +62,9 @@ private:
     bool dark_ = false;
 };
 
+/// A paler shade. `strength` goes from 0, the ground of a page, to 1, the tint itself.
+QColor blendedWithBase(Tint tint, double strength);
+
 /// Light, dark, or as the system has it.
 enum class Theme { System, Light, Dark };
 void applyTheme(Theme theme);

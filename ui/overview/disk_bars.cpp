@@ -18,9 +18,9 @@
 #include "ui/look/fonts.h"
 #include "ui/look/section_header.h"
 #include "ui/look/style_paint.h"
+#include "ui/look/tints.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
-#include "ui/overview/inventory_colours.h"
 
 namespace ui {
 

@@ -7,7 +7,7 @@
 
 #include "ui/look/fonts.h"
 #include "ui/look/style_paint.h"
-#include "ui/overview/inventory_colours.h"
+#include "ui/look/tints.h"
 #include "ui/overview/short_name.h"
 
 namespace ui {

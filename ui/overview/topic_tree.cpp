@@ -17,9 +17,9 @@
 
 #include "ui/look/fonts.h"
 #include "ui/look/style_paint.h"
+#include "ui/look/tints.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
-#include "ui/overview/inventory_colours.h"
 #include "ui/overview/topic_delegate.h"
 
 namespace ui {
