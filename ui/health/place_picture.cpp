@@ -66,11 +66,7 @@ double advanceOf(const QString& text, const QFont& font)
 
 QString hexOf(std::span<const std::byte> bytes)
 {
-    QStringList digits;
-    for (const std::byte each : bytes) {
-        digits << formatHex(std::to_integer<unsigned>(each), 2);
-    }
-    return digits.join(u' ');
+    return payloadText(bytes, PayloadForm::Hex);
 }
 
 std::vector<std::byte> bigEndian(std::int64_t value, std::uint64_t length)

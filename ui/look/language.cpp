@@ -6,6 +6,8 @@
 #include <QLocale>
 #include <QTranslator>
 
+#include <memory>
+
 namespace ui {
 
 namespace {
@@ -23,8 +25,13 @@ Loaded& loaded()
     return state;
 }
 
-void install(std::unique_ptr<QTranslator>& place, std::unique_ptr<QTranslator> next)
+/// Leaves `place` null if there is no such catalogue.
+void install(std::unique_ptr<QTranslator>& place, const QString& file, const QString& folder = {})
 {
+    auto next = std::make_unique<QTranslator>();
+    if (!next->load(file, folder)) {
+        next.reset();
+    }
     QCoreApplication::removeTranslator(place.get()); // both calls ignore null
     place = std::move(next);
     QCoreApplication::installTranslator(place.get());
@@ -40,12 +47,6 @@ QStringList languages()
 QString languageName(const QString& code)
 {
     return code == QLatin1String("zh_CN") ? QStringLiteral("简体中文") : QStringLiteral("English");
-}
-
-std::unique_ptr<QTranslator> loadCatalogue(const QString& code)
-{
-    auto catalogue = std::make_unique<QTranslator>();
-    return catalogue->load(QStringLiteral(":/i18n/app_%1.qm").arg(code)) ? std::move(catalogue) : nullptr;
 }
 
 void setLanguage(const QString& code)
@@ -70,13 +71,8 @@ void setLanguage(const QString& code)
     QLocale::setDefault(wanted == QLatin1String("zh_CN")        ? QLocale(QLocale::Chinese, QLocale::China)
                         : system.language() == QLocale::English ? system
                                                                 : QLocale(QLocale::English, QLocale::UnitedStates));
-    auto own = loadCatalogue(wanted);
-    auto qt = std::make_unique<QTranslator>();
-    if (!qt->load(QStringLiteral("qtbase_%1").arg(wanted), QLibraryInfo::path(QLibraryInfo::TranslationsPath))) {
-        qt.reset();
-    }
-    install(loaded().qt, std::move(qt));
-    install(loaded().own, std::move(own));
+    install(loaded().qt, QStringLiteral("qtbase_%1").arg(wanted), QLibraryInfo::path(QLibraryInfo::TranslationsPath));
+    install(loaded().own, QStringLiteral(":/i18n/app_%1.qm").arg(wanted));
 }
 
 QString currentLanguage()

@@ -33,7 +33,6 @@ public:
     int chosen() const { return chosen_; }
     /// No signal.
     void setChosen(int number);
-    void setAvailable(int number, bool available) { buttons_.button(number)->setEnabled(available); }
 
 signals:
     void chose(int number);

@@ -66,11 +66,6 @@ CaseAnswer caseAnswerOf(const ViewContext& context, RecordActions& records)
     return answer;
 }
 
-void checkChangedFiles(const ViewContext& context)
-{
-    context.document.reloadChangedFiles();
-}
-
 void showFilteredRecords(const ViewContext& context, const std::string& dir, const QString& filter)
 {
     const QString place = decodedName(dir);

@@ -30,8 +30,6 @@ struct CaseAnswer {
 /// `records` must outlive all that shows the answer.
 CaseAnswer caseAnswerOf(const ViewContext& context, RecordActions& records);
 
-/// Checks again, but reads no segment that nothing has written to.
-void checkChangedFiles(const ViewContext& context);
 /// Opens the records of a replica with this filter.
 void showFilteredRecords(const ViewContext& context, const std::string& dir, const QString& filter);
 /// Null if there is none.

@@ -19,6 +19,7 @@
 #include "core/health/model/step_command.h"
 #include "core/health/model/step_role.h"
 #include "core/io/path.h"
+#include "ui/document/document.h"
 #include "ui/document/names.h"
 #include "ui/document/verdict_words.h"
 #include "ui/log/record_actions.h"
@@ -297,7 +298,8 @@ private:
 
         // The broker is down until the preview has answered, so that must not read everything again as Reload does.
         if (core::commandOfStep(step).isSeglens("preview")) {
-            return {"step.check", tr("Check now"), [context = answer_.context] { checkChangedFiles(context); }};
+            return {"step.check", tr("Check now"),
+                    [&document = answer_.context.document] { document.reloadChangedFiles(); }};
         }
         if (step.kind == core::StepSpec::Check || step.kind == core::StepSpec::Recheck) {
             return {"step.check", tr("Check now"), trigger("file.reload")};

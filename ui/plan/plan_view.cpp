@@ -480,7 +480,7 @@ void PlanView::execute()
         [planned = facts_.planned, root = facts_.backupRoot](const core::RunContext& context)
             -> core::Result<ExecutedRepair> { return carryOut(planned, root, context); },
         [&document, self = QPointer<PlanView>(this)](const core::Result<ExecutedRepair>& result) {
-            const ExecutedRepair executed = result ? result.value() : ExecutedRepair{{}, {}, result.error()};
+            const ExecutedRepair executed = result ? result.value() : ExecutedRepair{.failure = result.error()};
             if (self != nullptr) {
                 self->takeExecuted(executed);
             }

@@ -373,7 +373,7 @@ ExecutedRepair carryOut(const PlannedRepair& planned, const std::string& backupR
     if (const std::string& output = planned.output; !output.empty()) {
         const core::RepairPlan& plan = *planned.plan;
         if (const core::Status may = core::mayCopyTree(plan.partitionPath, output); !may) {
-            return {{}, {}, may.error()};
+            return {.failure = may.error()};
         }
         core::Status written =
             core::copyTree(plan.partitionPath, output, context, core::filesReplacedBy(plan, plan.partitionPath));
@@ -381,13 +381,13 @@ ExecutedRepair carryOut(const PlannedRepair& planned, const std::string& backupR
             written = core::takeStepsInCopy(plan, plan.partitionPath, output, context);
         }
         if (written) {
-            return {{}, output, {}};
+            return {};
         }
         core::sys::removeTree(output); // half a copy helps nobody; nothing but ours can be in it
-        return {{}, {}, written.error()};
+        return {.failure = written.error()};
     }
     core::Executed all = core::executeAll(planned.plans(), backupRoot, context);
-    ExecutedRepair executed{{}, {}, std::move(all.failure)};
+    ExecutedRepair executed{.failure = std::move(all.failure)};
     for (core::ChangeRecord& change : all.changes) {
         addChange(change, executed.change.value_or(core::ChangeRecord()));
         executed.journals.push_back(change.journal);

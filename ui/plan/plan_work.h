@@ -83,10 +83,9 @@ bool isChoosable(const core::RepairPlan& plan);
 core::RepairPlan chooseSteps(const core::RepairPlan& plan, const std::vector<bool>& on, const core::Settings& settings);
 
 struct ExecutedRepair {
-    std::optional<core::ChangeRecord> change; // what was done in place, or how far it came
-    std::string output;                       // the copy that was written
-    std::optional<core::Error> failure;       // why it did not end
-    std::vector<std::string> journals = {};   // one for each plan that was begun
+    std::optional<core::ChangeRecord> change = {}; // what was done in place, or how far it came
+    std::optional<core::Error> failure = {};       // why it did not end
+    std::vector<std::string> journals = {};        // one for each plan that was begun
 
     std::optional<core::Error> failureOfJob() const { return failure; }
 };

@@ -215,7 +215,7 @@ void QuickRebuild::start(std::set<std::string> ids)
         &document, {QStringLiteral("write.rebuild"), JobSlot::Writing}, tr("Rebuilding indexes"),
         std::bind_front(planAndExecute, planSourceOf(document, backupRootOf(context_.preferences)), request),
         [&document, request, self = QPointer<QuickRebuild>(this)](const core::Result<RebuildAttempt>& result) {
-            const ExecutedRepair done = result ? result.value().done : ExecutedRepair{{}, {}, result.error()};
+            const ExecutedRepair done = result ? result.value().done : ExecutedRepair{.failure = result.error()};
             // The job belongs to the document, so the page may be gone or show another partition.
             const bool isShown = self != nullptr && self->path_ == pathOnDisk(document);
             if (isShown && result && result.value().needsConsent) {
