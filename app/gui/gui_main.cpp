@@ -1,6 +1,5 @@
 #include <QApplication>
 #include <QCommandLineParser>
-#include <QFile>
 #include <QFontDatabase>
 #include <QRegularExpression>
 #include <QSettings>
@@ -18,6 +17,7 @@
 #include "core/base/version.h"
 #include "core/case/option_words.h"
 #include "core/report/sheets/topic_settings.h"
+#include "ui/document/names.h"
 #include "ui/document/scope_records.h"
 #include "ui/document/view.h"
 #include "ui/window/main_window.h"
@@ -47,6 +47,15 @@ struct Options {
     QString failure; // wrong usage
 };
 
+std::vector<std::string> filesOfOption(const QCommandLineParser& parser, const QString& option)
+{
+    std::vector<std::string> files;
+    for (const QString& file : parser.values(option)) {
+        files.push_back(ui::encodedName(file));
+    }
+    return files;
+}
+
 void readBrokerOptions(const QCommandLineParser& parser, Options& options)
 {
     if (parser.isSet(QStringLiteral("release"))) {
@@ -69,20 +78,13 @@ void readBrokerOptions(const QCommandLineParser& parser, Options& options)
     if (options.downgrade && core::rulesOf(ui::releaseOfLine(options.line.value_or(0))).directoryIds) {
         options.failure = QStringLiteral("--downgrade needs a --release below 3.7");
     }
-    std::vector<std::string> files;
-    for (const QString& file : parser.values(QStringLiteral("config-file"))) {
-        files.push_back(QFile::encodeName(file).toStdString());
-    }
+    const std::vector<std::string> files = filesOfOption(parser, QStringLiteral("config-file"));
     if (const auto settings = core::readSettingsFiles(files)) {
         options.settings = settings.value();
     } else {
         options.failure = QString::fromStdString("--config-file: " + settings.error().detail);
     }
-    std::vector<std::string> schemas;
-    for (const QString& file : parser.values(QStringLiteral("schema"))) {
-        schemas.push_back(QFile::encodeName(file).toStdString());
-    }
-    if (const auto read = core::readSchemaFiles(schemas)) {
+    if (const auto read = core::readSchemaFiles(filesOfOption(parser, QStringLiteral("schema")))) {
         options.schemas = read.value();
     } else {
         options.failure = QString::fromStdString("--schema: " + read.error().detail);

@@ -6,7 +6,6 @@
 
 #include "ui/help/help_page.h"
 
-#include <QFile>
 #include <QLineEdit>
 #include <QTextBlock>
 #include <QTextBrowser>
@@ -15,6 +14,7 @@
 #include "core/health/assess/assess.h"
 #include "core/manual/setting_lookup.h"
 #include "core/report/ticket/markup.h"
+#include "ui/document/names.h"
 #include "ui/document/navigator.h"
 #include "ui/jobs/job_list.h"
 #include "ui/look/fonts.h"
@@ -53,9 +53,7 @@ std::optional<Selection> destinationOf(const core::Diagnosis& diagnosis)
     if (!diagnosis.located || (place.dir.empty() && !core::isRootFile(core::parseFileName(place.file).kind))) {
         return std::nullopt;
     }
-    return Selection{.dir = QFile::decodeName(place.dir.c_str()),
-                     .file = QFile::decodeName(place.file.c_str()),
-                     .segment = place.segment};
+    return Selection{.dir = decodedName(place.dir), .file = decodedName(place.file), .segment = place.segment};
 }
 
 /// Qt's Markdown import ignores style sheets.
@@ -309,7 +307,7 @@ void HelpPage::goTo(std::size_t diagnosis, bool plan)
 
     destination_ = Destination{*place, plan ? repairFor(diagnoses_[diagnosis]) : std::nullopt};
     Document& document = context_->document;
-    if (place->dir.isEmpty() || place->dir == QFile::decodeName(document.glance().opened.partitionDir.c_str())) {
+    if (place->dir.isEmpty() || place->dir == decodedName(document.glance().opened.partitionDir)) {
         arrive();
     } else {
         document.openPartition(place->dir); // arrive() follows when its settings are ready

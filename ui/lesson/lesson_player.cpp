@@ -7,7 +7,6 @@
 
 #include "ui/lesson/lesson_player.h"
 
-#include <QFile>
 #include <QFileSystemWatcher>
 #include <QSaveFile>
 #include <QTimer>
@@ -15,6 +14,7 @@
 #include <algorithm>
 
 #include "core/report/ticket/report_file.h"
+#include "ui/document/names.h"
 #include "ui/jobs/job_list.h"
 #include "ui/look/language.h"
 #include "ui/look/words.h"
@@ -79,9 +79,8 @@ core::Result<LessonPlayer::Run> LessonPlayer::load(const LessonRequest& request,
         request.copyOf
             ? QStringLiteral("check")
             : QStringLiteral("topic log segment.bytes=1024 index.interval.bytes=250 segment.index.bytes=1024");
-    core::Result<core::Lesson> text = request.name == kFreeLab
-                                          ? core::Lesson{.steps = {enteredStep(first)}}
-                                          : core::loadLesson(QFile::encodeName(request.name).toStdString(), language);
+    core::Result<core::Lesson> text = request.name == kFreeLab ? core::Lesson{.steps = {enteredStep(first)}}
+                                                               : core::loadLesson(encodedName(request.name), language);
     const core::Result<core::Lab> lab =
         request.copyOf ? core::Lab::copyOf(*request.copyOf, request.settings) : core::Lab();
     if (!text || !lab) {
@@ -331,13 +330,13 @@ void LessonPlayer::saveHandout(const QString& file, core::HandoutAnswers answers
 {
     save(file, [file, answers, text = lesson(), first = frames().front(), language = currentLanguage().toStdString()] {
         const auto page = core::lessonHandout(text, first->lab, language, answers, {});
-        return page ? core::writeUserFile(QFile::encodeName(file).toStdString(), page.value()) : page.error();
+        return page ? core::writeUserFile(encodedName(file), page.value()) : page.error();
     });
 }
 
 void LessonPlayer::saveFiles(const QString& dir)
 {
-    save(dir, [dir, state = frame()] { return state->lab.save(QFile::encodeName(dir).toStdString()); });
+    save(dir, [dir, state = frame()] { return state->lab.save(encodedName(dir)); });
 }
 
 } // namespace ui

@@ -7,7 +7,6 @@
 
 #include <QCoreApplication>
 #include <QEvent>
-#include <QFile>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QScrollArea>
@@ -18,6 +17,7 @@
 #include "core/lab/lab_excerpt.h"
 #include "ui/bytes/byte_rows_page.h"
 #include "ui/document/document.h"
+#include "ui/document/names.h"
 #include "ui/document/selection.h"
 #include "ui/document/step_changes.h"
 #include "ui/document/view.h"
@@ -287,7 +287,7 @@ void LessonStage::select()
     if (opened_ == nullptr || !opened_->document.hasSettings()) {
         return;
     }
-    const QString path = QFile::decodeName(focus_.file.c_str());
+    const QString path = decodedName(focus_.file);
     Selection place{.dir = path.left(std::max<qsizetype>(path.indexOf(u'/'), 0)),
                     .file = path.section(u'/', -1),
                     .pos = focus_.pos,

@@ -1,12 +1,12 @@
 #include "ui/lesson/practice_bar.h"
 
-#include <QFile>
 #include <QLabel>
 #include <QPushButton>
 
 #include "core/lab/exercise.h"
 #include "ui/document/change_work.h"
 #include "ui/document/demo.h"
+#include "ui/document/names.h"
 #include "ui/lesson/step_panel.h"
 #include "ui/look/fonts.h"
 #include "ui/look/tints.h"
@@ -24,7 +24,7 @@ core::Result<QString> writePracticeCopy(const core::Lab& lab, const QString& nam
         return folder.error();
     }
     QString copy = folder.value() + u'/' + name;
-    if (const core::Status saved = lab.save(QFile::encodeName(copy).toStdString()); !saved) {
+    if (const core::Status saved = lab.save(encodedName(copy)); !saved) {
         return saved.error();
     }
     return copy;
@@ -89,7 +89,7 @@ void PracticeBar::openCopy()
 
 void PracticeBar::checkCopy()
 {
-    const std::string copy = QFile::encodeName(copy_).toStdString();
+    const std::string copy = encodedName(copy_);
     checking_ = std::make_unique<Job<core::Text>>(
         QString(), [copy, backups = backupRootOf(preferences_)](const core::RunContext& context) {
             return core::problemLeftInExercise(copy, backups, context);

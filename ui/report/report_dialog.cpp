@@ -4,7 +4,6 @@
 #include <QComboBox>
 #include <QDialogButtonBox>
 #include <QDir>
-#include <QFile>
 #include <QFileDialog>
 #include <QFileInfo>
 #include <QGridLayout>
@@ -20,6 +19,7 @@
 
 #include "core/report/ticket/report_file.h"
 #include "ui/document/document.h"
+#include "ui/document/names.h"
 #include "ui/look/error_words.h"
 #include "ui/look/fonts.h"
 #include "ui/look/language.h"
@@ -278,7 +278,7 @@ void ReportDialog::lookAtTarget(const QString& file)
         if (found.isDir()) {
             return Target::Folder;
         }
-        if (glance != nullptr && core::liesIn(QFile::encodeName(file).toStdString(), glance->opened)) {
+        if (glance != nullptr && core::liesIn(encodedName(file), glance->opened)) {
             return Target::InsideOpened;
         }
         return found.exists() ? Target::File : Target::Free;

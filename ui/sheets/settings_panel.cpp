@@ -5,7 +5,6 @@
 
 #include "ui/sheets/settings_panel.h"
 
-#include <QFile>
 #include <QFileDialog>
 #include <QGridLayout>
 #include <QLabel>
@@ -16,6 +15,7 @@
 
 #include "core/insight/retention.h"
 #include "ui/document/document.h"
+#include "ui/document/names.h"
 #include "ui/document/preferences.h"
 #include "ui/look/fonts.h"
 #include "ui/look/widgets.h"
@@ -214,7 +214,7 @@ void SettingsPanel::loadFiles(const QStringList& paths)
 {
     std::vector<std::string> files;
     for (const QString& path : paths) {
-        files.push_back(QFile::encodeName(path).toStdString());
+        files.push_back(encodedName(path));
     }
     context_.document.run<core::Settings>(
         this, QStringLiteral("settings"), tr("Reading settings"),

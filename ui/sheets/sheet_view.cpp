@@ -9,7 +9,6 @@
 #include <QApplication>
 #include <QBoxLayout>
 #include <QEvent>
-#include <QFile>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
@@ -20,6 +19,7 @@
 #include <algorithm>
 
 #include "ui/document/document.h"
+#include "ui/document/names.h"
 #include "ui/document/preferences.h"
 #include "ui/look/answer_line.h"
 #include "ui/look/fonts.h"
@@ -400,8 +400,8 @@ void SheetView::choose(const core::SheetPlace& place, bool open)
         const std::vector<CaseReplica>& replicas = context_.document.caseMap().replicas;
         if (const auto replica = std::ranges::find(replicas, place.partition, &CaseReplica::name);
             open && replica != replicas.end()) {
-            context_.selection.visit(QFile::decodeName(replica->dir.c_str()),
-                                     {.dir = QFile::decodeName(replica->name.c_str()), .offset = place.offset},
+            context_.selection.visit(decodedName(replica->dir),
+                                     {.dir = decodedName(replica->name), .offset = place.offset},
                                      QStringLiteral("log"));
         }
         return;
@@ -410,8 +410,8 @@ void SheetView::choose(const core::SheetPlace& place, bool open)
         return;
     }
 
-    Selection next{.dir = QFile::decodeName(partition->dir.c_str()),
-                   .file = QFile::decodeName(place.file.c_str()),
+    Selection next{.dir = decodedName(partition->dir),
+                   .file = decodedName(place.file),
                    .segment = place.segment,
                    .pos = place.pos,
                    .length = place.length,
@@ -421,7 +421,7 @@ void SheetView::choose(const core::SheetPlace& place, bool open)
         if (segment == nullptr) {
             return;
         }
-        next.file = QFile::decodeName(segment->log.name.c_str());
+        next.file = decodedName(segment->log.name);
         next.segment = segment->base;
     }
 

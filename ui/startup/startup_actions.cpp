@@ -1,12 +1,11 @@
 #include "ui/startup/startup_actions.h"
 
-#include <QFile>
-
 #include <algorithm>
 
 #include "core/format/file_name.h"
 #include "core/report/sheets/startup_sheet.h"
 #include "ui/document/document.h"
+#include "ui/document/names.h"
 #include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
 #include "ui/look/icons.h"
@@ -141,9 +140,9 @@ Selection selectionOf(const core::StartAction& action, bool inPartition, const G
         return made; // it is not there yet
     }
     if (inPartition) {
-        made.dir = QFile::decodeName(QByteArray::fromStdString(glance.partition->dir));
+        made.dir = decodedName(glance.partition->dir);
     }
-    made.file = QFile::decodeName(QByteArray::fromStdString(name));
+    made.file = decodedName(name);
     const core::FileName parsed = core::parseFileName(name);
     if (parsed.base && inPartition && glance.partition->segment(*parsed.base) != nullptr) {
         made.segment = parsed.base;

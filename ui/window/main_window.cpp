@@ -334,7 +334,7 @@ void MainWindow::openPaste()
         refuse(tr("The clipboard could not be saved to a temporary file: %1").arg(file->errorString()));
         return;
     }
-    const std::string path = QFile::encodeName(file->fileName()).toStdString();
+    const std::string path = encodedName(file->fileName());
     const auto opened = core::openPastedFile(*core::diskDirectory(core::parentPath(path), false), core::lastName(path));
     if (!opened) {
         refuse(tr("The clipboard does not contain a batch. Copy the batch from its first byte, as hex, base64 or the "
