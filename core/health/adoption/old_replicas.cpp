@@ -9,6 +9,8 @@
 
 #include <algorithm>
 
+#include "core/base/kafka_names.h"
+
 namespace core {
 
 namespace {
