@@ -96,9 +96,6 @@ public:
                 differing_[surveyed.partition.name] = &surveyed;
             }
         }
-        if (cluster_.metadata != nullptr) {
-            rules_ = std::make_shared<const ElectionRules>(electionRulesOf(*cluster_.metadata));
-        }
         for (const auto& [logDir, listed] : cluster_.listings) {
             brokerStates_[logDir] =
                 listed.root != nullptr ? brokerStateOf(subject, logDir, *listed.root) : ReplicaState();
@@ -392,8 +389,9 @@ private:
         if (!settingsByTopic_.contains(topic)) {
             settingsByTopic_[topic] = settingsOfTopic(cluster_.brokers.front()->settings, metadata, topic);
         }
-        const PartitionReplicas partition{
-            .name = dir, .assignment = assignmentIn(case_, metadata, dir, settingsByTopic_.at(topic)), .rules = rules_};
+        const PartitionReplicas partition{.name = dir,
+                                          .assignment = assignmentIn(case_, metadata, dir, settingsByTopic_.at(topic)),
+                                          .rules = cluster_.electionRules};
         const SurveyedPartition compared = replicas.size() > 1 || !emptyNodes_.empty()
                                                ? comparisonOf(partition, replicas)
                                                : SurveyedPartition{.partition = partition};
@@ -441,7 +439,6 @@ private:
     const bool hasAllBrokers_;
 
     std::map<std::string, const SurveyedPartition*> differing_;
-    std::shared_ptr<const ElectionRules> rules_;       // null without cluster metadata
     std::map<std::size_t, ReplicaState> brokerStates_; // by log dir
     std::set<std::int32_t> nodesWithMetadata_;
     mutable std::map<std::string, Settings> settingsByTopic_;

@@ -48,9 +48,6 @@ public:
         , alreadyReported_(alreadyReported)
         , sink_(sink)
     {
-        if (cluster.metadata != nullptr) {
-            electionRules_ = std::make_shared<const ElectionRules>(electionRulesOf(*cluster.metadata));
-        }
     }
 
     void run()
@@ -287,7 +284,7 @@ private:
         const auto stateOf = [this](std::size_t logDir) {
             return brokerStateOf(case_, logDir, *cluster_.listings.at(logDir).root);
         };
-        PartitionReplicas partition{.name = dir, .rules = electionRules_};
+        PartitionReplicas partition{.name = dir, .rules = cluster_.electionRules};
         std::vector<std::int32_t> holders;
         for (const auto& [logDir, listed] : cluster_.listings) {
             if (!listed.has(dir)) {
@@ -385,7 +382,6 @@ private:
     const ListedCluster& cluster_;
     const std::set<ReplicaKey>& alreadyReported_;
     const RootSink& sink_;
-    std::shared_ptr<const ElectionRules> electionRules_;
     std::map<std::string_view, OpenQuestion> questionsByVariant_;
 };
 

@@ -142,9 +142,6 @@ ClusterSurvey::ClusterSurvey(const Case& openedCase, const ListedCluster& cluste
     , sink_(sink)
     , uploads_(uploadsIn(openedCase, *cluster.brokers.front()))
 {
-    if (cluster.metadata != nullptr) {
-        electionRules_ = std::make_shared<const ElectionRules>(electionRulesOf(*cluster.metadata));
-    }
 }
 
 SurveyedPartition ClusterSurvey::survey(const std::string& dir, const std::vector<ReplicaLocation>& locations,
@@ -157,7 +154,7 @@ SurveyedPartition ClusterSurvey::survey(const std::string& dir, const std::vecto
     const Settings settings = settingsOfTopic(cluster_.brokers.front()->settings, metadata, topic);
     SurveyedPartition surveyed{.partition = {.name = dir,
                                              .assignment = assignmentIn(case_, metadata, dir, settings),
-                                             .rules = electionRules_}};
+                                             .rules = cluster_.electionRules}};
 
     OpenedReplicas opened = openReplicas(dir, locations);
     leaveOutScrubbed(opened);

@@ -43,8 +43,7 @@ private:
     const ListedCluster& cluster_;
     const RunContext& context_;
     const RootSink& sink_;
-    std::shared_ptr<const ElectionRules> electionRules_; // null without cluster metadata
-    std::shared_ptr<RemoteUploads> uploads_;             // to tiered storage
+    std::shared_ptr<RemoteUploads> uploads_; // to tiered storage
     std::map<std::size_t, std::optional<std::int64_t>> cleanShutdownByLogDir_;
     std::set<std::size_t> logDirsReportedAsScrubbed_;
 };

@@ -21,6 +21,9 @@ ListedCluster listCluster(const Case& openedCase, std::vector<const Broker*> bro
 {
     std::shared_ptr<const ClusterState> metadata = openedCase.newestMetadata(*brokers.front(), context);
     ListedCluster cluster{.brokers = std::move(brokers), .metadata = std::move(metadata)};
+    if (cluster.metadata != nullptr) {
+        cluster.electionRules = std::make_shared<const ElectionRules>(electionRulesOf(*cluster.metadata));
+    }
     for (const Broker* const broker : cluster.brokers) {
         cluster.listings.merge(listingsOf(openedCase, broker->logDirs));
         // This reads only the broker's own listings, so the order of the brokers does not matter.

@@ -2,6 +2,7 @@
 // Which partition dirs the brokers of one cluster have, and which they lack. No segment of a partition is read for it.
 
 #include "core/case/expected_replicas.h"
+#include "core/replicas/replica_model.h"
 
 namespace core {
 
@@ -11,6 +12,7 @@ struct ListedCluster {
     std::shared_ptr<const ClusterState> metadata; // the newest copy; null if there is none, as in ZooKeeper mode
     Listings listings = {};                       // the root files and partition dirs, by log dir
     std::map<const Broker*, AbsentReplicas> absent = {};
+    std::shared_ptr<const ElectionRules> electionRules = {}; // null without metadata
 
     /// Tells whether one of the brokers has this node ID.
     bool hasNode(std::int32_t node) const;
