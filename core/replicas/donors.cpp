@@ -52,7 +52,7 @@ std::set<std::size_t> donorsFor(const PartitionReplicas& partition, const Replic
     // A donor without its checkpoint does not show the host which records were acknowledged.
     const auto drawbacksOf = [&](std::size_t i) {
         const ReplicaState& donor = partition.replicas[i];
-        const bool isDamaged = !donor.holes.empty() || donor.lostItsEnd() || comparison.needs[i].divergedAt;
+        const bool isDamaged = !donor.isUndamaged() || comparison.needs[i].divergedAt;
         return std::tuple(isDamaged, !donor.highWatermark, donor.node);
     };
     return {std::ranges::min(complete, {}, drawbacksOf)};

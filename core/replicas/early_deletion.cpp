@@ -33,13 +33,7 @@ constexpr std::int64_t kClockToleranceMs = 600'000;
 
 bool isLastLeaderOf(const PartitionReplicas& partition, const ReplicaState& replica)
 {
-    if (!partition.assignment || !replica.node) {
-        return false;
-    }
-    // When a partition loses its leader, the controller keeps that node as the first of the last known ELR.
-    const ClusterPartition& state = partition.assignment->state;
-    const bool isLeaderless = state.leader < 0 && !state.lastKnownElr.empty();
-    return *replica.node == (isLeaderless ? state.lastKnownElr.front() : state.leader);
+    return partition.assignment && replica.node == lastLeaderOf(partition.assignment->state);
 }
 
 bool wasLastInIsr(const PartitionReplicas& partition, const ReplicaState& replica)

@@ -32,11 +32,6 @@ namespace {
 /// Stands for offsets in whose place the target has no corrupt bytes.
 constexpr BytesInHole kNoBytes{};
 
-bool hasWholeLog(const ReplicaState& replica)
-{
-    return replica.holes.empty() && !replica.lostItsEnd();
-}
-
 /// Finds the fills of one replica.
 class FillFinder {
 public:
@@ -166,7 +161,7 @@ private:
     {
         for (std::size_t i = 0; i < replicas_.size(); ++i) {
             const ReplicaState& source = replicas_[i];
-            const bool isWhole = hasWholeLog(source) && !source.overlap && !source.holdsKeysOthersDeleted();
+            const bool isWhole = source.isUndamaged() && !source.overlap && !source.holdsKeysOthersDeleted();
             // A copy from --replica that starts later may be only the last few segments.
             const bool startsInTime = !partition_.copiesMayBePartial || source.start <= target_.start;
             const bool sharesHistory = isSource(i) && !comparison_.needs[i].divergedAt;
@@ -340,7 +335,7 @@ private:
     ReplicaFill longestFillFrom(Offset from, const std::vector<Offset>& limits) const
     {
         // The node ID keeps the choice independent of the order of the paths.
-        const auto rankOf = [this](std::size_t i) { return std::pair(!hasWholeLog(replicas_[i]), replicas_[i].node); };
+        const auto rankOf = [this](std::size_t i) { return std::pair(!replicas_[i].isUndamaged(), replicas_[i].node); };
         ReplicaFill best{.offsets = {from, from}};
         for (std::size_t i = 0; i < replicas_.size(); ++i) {
             const Offset until = std::min(intactUntil(replicas_[i], from), limits[i]);

@@ -30,6 +30,12 @@ ElectionRules electionRulesOf(const ClusterState& cluster)
     return rules;
 }
 
+std::int32_t lastLeaderOf(const ClusterPartition& state)
+{
+    // When a partition loses its leader, the controller keeps that node as the first of the last known ELR.
+    return state.leader < 0 && !state.lastKnownElr.empty() ? state.lastKnownElr.front() : state.leader;
+}
+
 bool PartitionReplicas::hasAllReplicas() const
 {
     if (noOtherCopies) {

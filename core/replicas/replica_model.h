@@ -131,6 +131,7 @@ struct ReplicaState {
     bool hasCrashed() const { return !running && !cleanShutdown; }
     /// Whether its own files show that the log was longer. Those of a running broker change while they are read.
     bool lostItsEnd() const { return !running && (formerEnd > end || tail.isCorrupt()); }
+    bool isUndamaged() const { return holes.empty() && !lostItsEnd(); }
     /// Whether it was elected at its log end, and nothing was written since.
     bool ledWithoutWriting() const { return !epochs.empty() && epochs.back().startOffset == end && !lostItsEnd(); }
     /// Whether it still has values for keys whose tombstones it has missed.
@@ -146,6 +147,9 @@ struct ElectionRules {
     std::optional<TimestampMs> asOf = {};
 };
 ElectionRules electionRulesOf(const ClusterState& cluster);
+
+/// Returns the node ID of the leader or, if the partition has none now, of the last known one. -1 if that is unknown.
+std::int32_t lastLeaderOf(const ClusterPartition& state);
 
 /// What the cluster metadata says about one partition. For the metadata log, `state.replicas` are the voters and
 /// nothing else is set.

@@ -73,8 +73,6 @@ private:
         Offset offset = {};
     };
 
-    bool isUndamaged(std::size_t i) const { return replicas_[i].holes.empty() && !replicas_[i].lostItsEnd(); }
-
     /// A replica that has diverged discards its records from this offset on when it follows, so they do not matter.
     Offset keptUntil(std::size_t i) const
     {
@@ -91,7 +89,7 @@ private:
             // or after a divergence. Such a replica is therefore not read again.
             const bool hasBatchesOfTopic =
                 !surveyed_.comparison.needs[i].otherTopic && !surveyed_.files[i].runs.empty();
-            const bool isSound = followsPartitionHistory(surveyed_, i) && isUndamaged(i);
+            const bool isSound = followsPartitionHistory(surveyed_, i) && replicas_[i].isUndamaged();
             // Overlapping segments are compared one by one, when their replica is replaced.
             const bool overlaps = surveyed_.comparison.needs[i].mustReplaceOverlappingLog;
             if ((compacted ? hasBatchesOfTopic : isSound) && !overlaps) {
@@ -105,7 +103,7 @@ private:
     {
         return {.hasDiverged = !followsPartitionHistory(surveyed_, i),
                 .mayHaveMissedTombstones = !hasSeenCleanedTombstones(surveyed_, i),
-                .isDamaged = !isUndamaged(i),
+                .isDamaged = !replicas_[i].isUndamaged(),
                 .logBytes = surveyed_.files[i].files.logBytes()};
     }
 
@@ -129,7 +127,7 @@ private:
         if (conflict && *conflict < std::min(keptUntil(replica), keptUntil(baseline))) {
             // A damaged replica is reported for its damage. The keys are not judged in either case, because the
             // comparison counts no records after a conflict.
-            if (isUndamaged(replica) && isUndamaged(baseline)) {
+            if (replicas_[replica].isUndamaged() && replicas_[baseline].isUndamaged()) {
                 conflicts_.push_back({.replica = replica, .other = baseline, .offset = *conflict});
             }
             return;

@@ -65,10 +65,4 @@ void reportReplicas(const PartitionReplicas& partition, const ReplicaComparison&
     }
 }
 
-std::int32_t lastLeaderOf(const ClusterPartition& state)
-{
-    // When a partition loses its leader, the controller keeps that node as the first of the last known ELR.
-    return state.leader < 0 && !state.lastKnownElr.empty() ? state.lastKnownElr.front() : state.leader;
-}
-
 } // namespace core

@@ -42,7 +42,4 @@ using ReplicaSink = std::function<void(std::size_t replica, Finding)>;
 void reportReplicas(const PartitionReplicas& partition, const ReplicaComparison& comparison,
                     const ReplicaDetails& words, const ReplicaSink& sink);
 
-/// Returns the node ID of the leader or, if the partition has none now, of the last known one. -1 if that is unknown.
-std::int32_t lastLeaderOf(const ClusterPartition& state);
-
 } // namespace core
