@@ -20,23 +20,14 @@ namespace core {
 
 namespace {
 
-/// Returns the ranges that make up `span`, and changes the account so that there are such ranges. It splits those that
-/// cross an end of the span. If the span reaches beyond the account, it first appends the offsets up to there as
-/// missing. So step 3 can also mark offsets that the replica's own files do not mention. Nothing is removed.
-std::vector<AccountRange*> rangesCovering(Account& account, OffsetSpan span)
-{
-    return account.cutOut(span);
-}
-
 /// Drops the offsets from `end` on.
 void truncateAccountTo(Account& account, Offset end)
 {
-    const std::size_t rangesBeyondEnd = rangesCovering(account, {end, account.end()}).size();
+    const std::size_t rangesBeyondEnd = account.cutOut({end, account.end()}).size();
     account.ranges.resize(account.ranges.size() - rangesBeyondEnd);
 }
 
-/// Adds the offsets from the account's end up to `end` as missing. This is the same call as in rangesCovering(), made
-/// only for what it appends.
+/// Adds the offsets from the account's end up to `end` as missing. The call is made only for what it appends.
 void extendAccountAsMissingTo(Account& account, Offset end)
 {
     account.cutOut({Offset{0}, end});
@@ -93,7 +84,7 @@ void disownForeignBatches(Account& account, const ReplicaState& state, const Rep
 
     const OffsetSet intact = intactOffsetsOf(state, needs).below(end);
     for (const OffsetSpan& span : spansThatFitAccount(intact)) {
-        for (AccountRange* const range : rangesCovering(account, span)) {
+        for (AccountRange* const range : account.cutOut(span)) {
             if (isDamage(range->state)) {
                 *range = {.offsets = range->offsets, .state = OffsetState::Readable};
             }
@@ -110,7 +101,7 @@ void fillAccountOfAbsentReplica(Account& account, const OffsetSet& lacking)
         return;
     }
     extendAccountAsMissingTo(account, lacking.spans().back().to);
-    for (AccountRange* const range : rangesCovering(account, {Offset{0}, lacking.first()})) {
+    for (AccountRange* const range : account.cutOut({Offset{0}, lacking.first()})) {
         *range = {
             .offsets = range->offsets, .state = OffsetState::Deleted, .location = AccountRange::Location::Beginning};
     }
@@ -155,9 +146,10 @@ void addOtherReplicas(Account& account, const SurveyedPartition& surveyed, std::
         fillAccountOfAbsentReplica(account, onOtherReplicas | OffsetSet(needs.lost));
     }
 
+    // cutOut() extends the account, so this also marks offsets that the replica's own files do not mention.
     const OffsetSet corrupt = offsetsWithCorruptBytes(state);
     for (const OffsetSpan& span : spansThatFitAccount(onOtherReplicas)) {
-        for (AccountRange* const range : rangesCovering(account, span)) {
+        for (AccountRange* const range : account.cutOut(span)) {
             markAsOnOtherReplica(*range, corrupt, {Witness::Kind::OtherReplica, span.from});
         }
     }

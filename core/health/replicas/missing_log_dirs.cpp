@@ -81,6 +81,19 @@ std::string wholePathOfEmptyFolder(const Case& openedCase, const std::string& fo
     return folder;
 }
 
+/// Returns the partitions as kafka-topics.sh --describe printed them. The name of a topic stands in for its ID.
+ClusterState describedAssignments(const Case& openedCase)
+{
+    ClusterState assignments;
+    for (const auto& [dir, state] : openedCase.evidence().partitions) {
+        if (const std::optional<PartitionDirName> name = parsePartitionDirName(dir)) {
+            assignments.topicIdByName[name->topic] = name->topic;
+            assignments.topics[name->topic].partitions[name->partition] = state;
+        }
+    }
+    return assignments;
+}
+
 /// A folder that should be a log dir of `node`, which has this many replicas.
 struct EmptyFolderOfNode {
     std::int32_t node = 0;
@@ -156,18 +169,6 @@ Finding emptyDiskFinding(const Case& openedCase, const Broker& broker, const std
 }
 
 } // namespace
-
-ClusterState describedAssignments(const Case& openedCase)
-{
-    ClusterState assignments;
-    for (const auto& [dir, state] : openedCase.evidence().partitions) {
-        if (const std::optional<PartitionDirName> name = parsePartitionDirName(dir)) {
-            assignments.topicIdByName[name->topic] = name->topic;
-            assignments.topics[name->topic].partitions[name->partition] = state;
-        }
-    }
-    return assignments;
-}
 
 void reportUnseenBrokers(const Case& openedCase, const ListedCluster& cluster, const RootSink& sink)
 {

@@ -13,7 +13,4 @@ void reportUnseenBrokers(const Case& openedCase, const ListedCluster& cluster, c
 /// Returns a finding for each of Broker::emptyDisks. They belong to the broker's first log dir.
 std::vector<Finding> emptyDiskFindings(const Case& openedCase, const Broker& broker);
 
-/// Returns the partitions as kafka-topics.sh --describe printed them. The name of a topic stands in for its ID.
-ClusterState describedAssignments(const Case& openedCase);
-
 } // namespace core
