@@ -373,8 +373,7 @@ private:
         // An excerpt also has the lines around the one that worries the user.
         const auto isAlarming = [this](const JudgedLine* line) {
             const LogMatch& match = line->logged.match;
-            const bool isUnknownWarning = match.message == &kUnknownError && match.last.level == LogLevel::Warn;
-            return (isWarningOrWorse(match) && !isUnknownWarning) || problemOf(*line);
+            return (isWarningOrWorse(match) && !isUnknownWarning(match)) || problemOf(*line);
         };
         if (std::ranges::any_of(asked, isAlarming)) {
             std::erase_if(asked, [&isAlarming](const JudgedLine* line) { return !isAlarming(line); });
@@ -667,6 +666,11 @@ private:
 };
 
 } // namespace
+
+bool isUnknownWarning(const LogMatch& match)
+{
+    return match.message == &kUnknownError && match.last.level == LogLevel::Warn;
+}
 
 std::vector<UnsentPlace> unsentFilesOf(std::span<const JudgedLine> lines)
 {

@@ -14,6 +14,8 @@ struct JudgedLine {
     bool predatesFix = false; // a repair or free space has removed its cause since
 };
 
+bool isUnknownWarning(const LogMatch& match);
+
 /// Returns what was not sent of the files that would answer these lines.
 std::vector<UnsentPlace> unsentFilesOf(std::span<const JudgedLine> lines);
 

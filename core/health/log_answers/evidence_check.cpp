@@ -40,6 +40,7 @@
 #include "core/health/log_answers/same_event.h"
 #include "core/health/log_answers/unread_crcs.h"
 #include "core/health/model/step_command.h"
+#include "core/health/replicas/empty_log_dir.h"
 #include "core/health/replicas/unique_records.h"
 #include "core/segment/setting_value.h"
 #include "core/server_log/messages/message_rows.h"
@@ -90,11 +91,6 @@ LoggedKind kindOfFailure(MessageRole role)
     default:
         return {Severity::Fatal};
     }
-}
-
-bool isUnknownWarning(const LogMatch& match)
-{
-    return match.message == &kUnknownError && match.last.level == LogLevel::Warn;
 }
 
 LoggedKind kindOfLoggedError(const LogMatch& match)
@@ -314,13 +310,8 @@ private:
     /// A static quorum, whose voters have no directory IDs, elects no leader without controller.quorum.voters.
     void checkVoters(const Broker& broker)
     {
-        const auto isDynamic = [](const auto& voter) {
-            const auto& [node, directoryId] = voter;
-            return !directoryId.empty();
-        };
         if (broker.running || broker.cluster == nullptr || !broker.nodeId ||
-            !broker.cluster->quorum.voters.contains(*broker.nodeId) ||
-            std::ranges::any_of(broker.cluster->quorum.voters, isDynamic)) {
+            !broker.cluster->quorum.voters.contains(*broker.nodeId) || hasDynamicQuorum(*broker.cluster)) {
             return;
         }
 
