@@ -285,7 +285,7 @@ void ModifiedTimeCheck::endPartition()
 FindingDraft ModifiedTimeCheck::draft(const std::vector<Counting>& affected, Severity severity) const
 {
     const Segment* const first = affected.front().segment;
-    FindingDraft finding = context_.draft("fs-mtime-anomaly", severity, first, first->log.name);
+    FindingDraft finding = context_.draft("fs-mtime-anomaly", severity, *first);
     finding.count = affected.size();
     finding.fact("modified", first->log.mtimeMs).fact("segments", affected.size());
     return finding;

@@ -188,6 +188,11 @@ public:
 
     /// Starts a finding about a file of the partition, or about the whole partition where `file` is empty.
     FindingDraft draft(std::string_view id, Severity severity, const Segment* segment, const std::string& file) const;
+    /// Starts a finding about the .log file of a segment.
+    FindingDraft draft(std::string_view id, Severity severity, const Segment& segment) const
+    {
+        return draft(id, severity, &segment, segment.log.name);
+    }
     /// Starts a finding about this partition's line in a file of the log dir.
     FindingDraft draftOfRoot(std::string_view id, Severity severity, const std::string& file) const;
     void report(FindingDraft finding);

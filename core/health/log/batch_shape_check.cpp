@@ -65,7 +65,7 @@ public:
 private:
     FindingDraft draft(const char* id, Severity severity, const BatchPlaces& places)
     {
-        FindingDraft finding = context_.draft(id, severity, segment_, segment_->log.name);
+        FindingDraft finding = context_.draft(id, severity, *segment_);
         addPlaces(finding, places.list);
         return finding;
     }

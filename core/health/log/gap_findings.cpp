@@ -105,7 +105,7 @@ void reportInnerGaps(CheckContext& context, const Account& account, std::span<co
 
     const auto& [first, range] = *std::ranges::find(gaps, worst, stateOf);
     const Segment* const segment = context.partition().segment(ofSegment.front().segment);
-    FindingDraft finding = context.draft("batch-offset-gap", Severity::Loss, segment, segment->log.name);
+    FindingDraft finding = context.draft("batch-offset-gap", Severity::Loss, *segment);
     addPlaces(finding, std::move(places));
     addGapRange(finding, first->offsets);
     finding.fact("missingInAll", offsets);
@@ -125,7 +125,7 @@ FindingDraft draftOfHole(CheckContext& context, const AccountRange& range)
     const PartitionDir& partition = context.partition();
     if (const Witness* const cut = range.witness(Witness::Kind::CutSegment)) {
         const Segment* const segment = partition.segment(cut->offset);
-        FindingDraft finding = context.draft("seg-missing", Severity::Loss, segment, segment->log.name);
+        FindingDraft finding = context.draft("seg-missing", Severity::Loss, *segment);
         addGapRange(finding, range.offsets);
         finding.variant("cut-off").places = {{segment->log.size, 0, range.offsets.from}};
         return finding;
@@ -142,7 +142,7 @@ FindingDraft draftOfHole(CheckContext& context, const AccountRange& range)
 
     if (range.witness(Witness::Kind::OpenGap) != nullptr) {
         const Segment* const segment = partition.segmentOf(range.offsets.from);
-        FindingDraft finding = context.draft("seg-missing", Severity::Loss, segment, segment->log.name);
+        FindingDraft finding = context.draft("seg-missing", Severity::Loss, *segment);
         addGapRange(finding, range.offsets);
         finding.variant("journal").places = {{segment->log.size, 0, range.offsets.from}};
         if (range.inferred) {
@@ -153,7 +153,7 @@ FindingDraft draftOfHole(CheckContext& context, const AccountRange& range)
 
     const Segment* const after = partition.segmentOf(range.offsets.to);
     const Segment* const before = partition.segmentOf(range.offsets.from + -1);
-    FindingDraft finding = context.draft("seg-gap", Severity::Loss, after, after->log.name);
+    FindingDraft finding = context.draft("seg-gap", Severity::Loss, *after);
     addGapRange(finding, range.offsets);
     finding.places = {{0, 0, range.offsets.to}};
     finding.fact("previous", before != nullptr ? before->base : partition.segments.front().base);

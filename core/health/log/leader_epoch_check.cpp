@@ -272,7 +272,7 @@ void LeaderEpochCheck::judgeLast()
 
 void LeaderEpochCheck::reportAbsurd(const Point& point, std::int32_t neighbour)
 {
-    FindingDraft finding = context_.draft("epoch-absurd", Severity::Wrong, point.segment, point.segment->log.name);
+    FindingDraft finding = context_.draft("epoch-absurd", Severity::Wrong, *point.segment);
     finding.places = {{static_cast<std::uint64_t>(point.header.pos.value) + at(kBatchV2, "partitionLeaderEpoch"),
                        fixedSize(FieldType::Int32), point.header.baseOffset}};
     finding.fact("leaderEpoch", point.epoch())
@@ -296,8 +296,7 @@ void LeaderEpochCheck::reportBackwards()
     }
     const BatchHeader& first = backwards_.places.first;
     const Point& newest = backwards_.newest;
-    FindingDraft finding =
-        context_.draft("epoch-backwards", Severity::Wrong, backwards_.segment, backwards_.segment->log.name);
+    FindingDraft finding = context_.draft("epoch-backwards", Severity::Wrong, *backwards_.segment);
     addPlaces(finding, std::move(backwards_.places.list));
     finding.fact("leaderEpoch", first.partitionLeaderEpoch)
         .fact("leaderEpochBefore", newest.epoch())

@@ -162,10 +162,7 @@ private:
     bool losesWithNext(const RangeFault& fault) const;
     FindingDraft rangeFinding(const char* id, Severity severity, RangeFault& fault);
     void addLost(const RangeFault& fault, FindingDraft& finding) const;
-    FindingDraft draft(const char* id, Severity severity) const
-    {
-        return context_.draft(id, severity, at_.segment, at_.segment->log.name);
-    }
+    FindingDraft draft(const char* id, Severity severity) const { return context_.draft(id, severity, *at_.segment); }
     const char* recoveryAt(FilePos pos) const
     {
         return recoveryVariant(context_, *at_.segment, at_.lastGood > static_cast<std::uint64_t>(pos.value));

@@ -11,7 +11,7 @@ namespace {
 
 void reportLimit(CheckContext& context, const Segment& segment)
 {
-    FindingDraft finding = context.draft("log-size-limit", Severity::Fatal, &segment, segment.log.name);
+    FindingDraft finding = context.draft("log-size-limit", Severity::Fatal, segment);
     finding.places = {{kMostLogBytes, segment.log.size - kMostLogBytes, {}}};
     finding.fact("logSize", segment.log.size);
     context.report(std::move(finding));
@@ -19,7 +19,7 @@ void reportLimit(CheckContext& context, const Segment& segment)
 
 void reportAboveConfig(CheckContext& context, const Segment& segment)
 {
-    FindingDraft finding = context.draft("log-size-above-config", Severity::Info, &segment, segment.log.name);
+    FindingDraft finding = context.draft("log-size-above-config", Severity::Info, segment);
     if (!context.isGiven({"segment.bytes", "log.segment.bytes"})) {
         finding.variant("default");
     }

@@ -373,8 +373,8 @@ void LogHeaderCheck::reportWrongName()
     }
     const Tri recovers = context_.recovers(*segment_);
     const bool aborts = whollyBelow && recovers == Tri::Yes;
-    FindingDraft finding = context_.draft("log-wrong-segment-name", aborts ? Severity::Fatal : Severity::Loss, segment_,
-                                          segment_->log.name);
+    FindingDraft finding =
+        context_.draft("log-wrong-segment-name", aborts ? Severity::Fatal : Severity::Loss, *segment_);
     finding.places = {{static_cast<std::uint64_t>(first_->pos.value), first_->size, first_->baseOffset}};
     finding.fact("baseOffset", base).fact("firstOffset", first_->baseOffset);
     if (previousLast_) {
@@ -392,8 +392,7 @@ void LogHeaderCheck::reportWrongName()
 void LogHeaderCheck::reportFaults(HeaderFaults& faults)
 {
     const BatchHeader& header = faults.first;
-    FindingDraft finding =
-        context_.draft("batch-header-outside-crc-damaged", Severity::Wrong, faults.segment, faults.segment->log.name);
+    FindingDraft finding = context_.draft("batch-header-outside-crc-damaged", Severity::Wrong, *faults.segment);
     if (faults.field == HeaderFaults::Field::BaseOffset) {
         finding.fact("baseOffset", header.baseOffset).fact("expectedBaseOffset", faults.low);
         if (faults.segment->isActive() && header.end() == faults.segment->log.size &&
@@ -420,8 +419,7 @@ void LogHeaderCheck::reportMagic()
     // Compaction by 4.x writes old formats anew, so that an untouched older format may follow.
     const bool down = stepDown_ && context_.compacted() != Tri::Yes;
     const MagicStep& step = down ? *stepDown_ : *firstStep_;
-    FindingDraft finding = context_.draft("log-mixed-magic", down ? Severity::Degraded : Severity::Info, step.segment,
-                                          step.segment->log.name);
+    FindingDraft finding = context_.draft("log-mixed-magic", down ? Severity::Degraded : Severity::Info, *step.segment);
     finding.places = {{static_cast<std::uint64_t>(step.header.pos.value), step.header.size, step.header.baseOffset}};
     finding.fact("magicBefore", step.before).fact("magic", step.header.magic).fact("offset", step.header.baseOffset);
     if (!down) {

@@ -9,7 +9,7 @@ namespace {
 FindingDraft faultFinding(CheckContext& context, const char* id, Severity severity, const Segment& segment,
                           OffsetFaults& faults)
 {
-    FindingDraft finding = context.draft(id, severity, &segment, segment.log.name);
+    FindingDraft finding = context.draft(id, severity, segment);
     finding.fact("baseOffset", faults.places.first.baseOffset).fact("position", faults.places.first.pos);
     addPlaces(finding, std::move(faults.places.list));
     return finding;
@@ -88,7 +88,7 @@ void reportOverflow(CheckContext& context, const Segment& segment, OffsetFaults 
 void reportOverlap(CheckContext& context, const Segment& segment, const Segment& next, const BatchHeader& first,
                    Offset last)
 {
-    FindingDraft finding = context.draft("batch-overlaps-next-segment", Severity::Wrong, &segment, segment.log.name);
+    FindingDraft finding = context.draft("batch-overlaps-next-segment", Severity::Wrong, segment);
     finding.places = {{static_cast<std::uint64_t>(first.pos.value),
                        segment.log.size - std::min(segment.log.size, static_cast<std::uint64_t>(first.pos.value)),
                        first.baseOffset}};

@@ -47,7 +47,7 @@ void ReadingCheck::reportReadErrors()
         offsets += span.size();
     }
 
-    FindingDraft finding = context_.draft(kReadErrorFinding, Severity::Loss, segment_, segment_->log.name);
+    FindingDraft finding = context_.draft(kReadErrorFinding, Severity::Loss, *segment_);
     // If a running broker has written to the file since, only the batches around the pages are known.
     const FileContent log = context_.open(segment_->log.name).value_or(FileContent());
     addUnreadableRuns(finding, log.hasUnreadable() ? log.unreadableIn({0, log.size()}) : batches);
@@ -70,7 +70,7 @@ void ReadingCheck::endSegment(const WalkSummary& summary)
     if (!summary.fileChanged) {
         return;
     }
-    FindingDraft finding = context_.draft("file-changed-while-reading", Severity::Info, segment_, segment_->log.name);
+    FindingDraft finding = context_.draft("file-changed-while-reading", Severity::Info, *segment_);
     finding.fact("bytes", summary.bytes);
     context_.report(std::move(finding));
 }

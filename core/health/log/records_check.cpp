@@ -239,7 +239,7 @@ private:
 
     FindingDraft draft(std::string_view id, Severity severity, const Incomplete& batches)
     {
-        FindingDraft finding = context_.draft(id, severity, segment_, segment_->log.name);
+        FindingDraft finding = context_.draft(id, severity, *segment_);
         finding.fact("recordsRead", batches.detail.records)
             .fact("recordsCount", batches.places.first.count)
             .fact("position", batches.places.first.pos);
@@ -276,7 +276,7 @@ private:
 
     FindingDraft findingAt(std::string_view id, Severity severity, const BatchPlaces& places)
     {
-        FindingDraft finding = context_.draft(id, severity, segment_, segment_->log.name);
+        FindingDraft finding = context_.draft(id, severity, *segment_);
         addPlaces(finding, places.list);
         finding.fact("baseOffset", places.first.baseOffset).fact("position", places.first.pos);
         return finding;
@@ -310,7 +310,7 @@ private:
             return;
         }
         const FindingPlace first = corruptMessages_.list.first.front();
-        FindingDraft finding = context_.draft("legacy-inner-crc", Severity::Wrong, segment_, segment_->log.name);
+        FindingDraft finding = context_.draft("legacy-inner-crc", Severity::Wrong, *segment_);
         addPlaces(finding, corruptMessages_.list);
         finding.fact("position", first.filePos)
             .fact("offset", *first.offset)

@@ -96,7 +96,7 @@ private:
 
 void SegmentSetCheck::reportInside(const BatchHeader& header)
 {
-    FindingDraft finding = context_.draft("log-start-inside-batch", Severity::Info, segment_, segment_->log.name);
+    FindingDraft finding = context_.draft("log-start-inside-batch", Severity::Info, *segment_);
     finding.places = {{static_cast<std::uint64_t>(header.pos.value), header.size, header.baseOffset}};
     finding.fact("logStart", *logStart_).fact("first", header.baseOffset).fact("last", header.lastOffset);
     context_.report(std::move(finding));
@@ -104,7 +104,7 @@ void SegmentSetCheck::reportInside(const BatchHeader& header)
 
 void SegmentSetCheck::reportBeyond()
 {
-    FindingDraft finding = context_.draft("log-start-beyond-leo", Severity::Loss, lastSegment_, lastSegment_->log.name);
+    FindingDraft finding = context_.draft("log-start-beyond-leo", Severity::Loss, *lastSegment_);
     finding.fact("logEnd", end_).fact("logStart", *logStart_);
     context_.report(std::move(finding));
 }
@@ -152,7 +152,7 @@ void SegmentSetCheck::reportMissingEnd()
     if (!later) {
         return;
     }
-    FindingDraft finding = context_.draft("seg-active-missing", Severity::Loss, lastSegment_, lastSegment_->log.name);
+    FindingDraft finding = context_.draft("seg-active-missing", Severity::Loss, *lastSegment_);
     if (later->variant != nullptr) {
         finding.variant(later->variant);
     }

@@ -41,8 +41,7 @@ void reportStart(CheckContext& context)
     }
     const AccountRange* const range = beginning.ranges.empty() ? nullptr : &beginning.ranges.back();
     const bool missing = range != nullptr && range->state == OffsetState::Missing;
-    FindingDraft finding =
-        context.draft("seg-first-missing", missing ? Severity::Loss : Severity::Info, &first, first.log.name);
+    FindingDraft finding = context.draft("seg-first-missing", missing ? Severity::Loss : Severity::Info, first);
     finding.fact("firstBase", firstBase);
     // Kafka deletes the indexes with a segment, so those that are left show a deletion by hand.
     const Offset covered = coveredBySnapshot(partition);
@@ -92,7 +91,7 @@ void reportEmptied(CheckContext& context, std::span<const Segment> emptied)
     const Segment& first = emptied.front();
     const Offset from = std::max(first.base, partition.logStartCheckpoint.value_or(first.base));
     Offset to = *emptied.back().nextBase;
-    FindingDraft finding = context.draft("seg-empty-middle", Severity::Loss, &first, first.log.name);
+    FindingDraft finding = context.draft("seg-empty-middle", Severity::Loss, first);
     finding.count = emptied.size();
     if (const Segment& active = partition.segments.back(); active.base == to && active.log.size == 0) {
         for (const Offset end : context.knownLogEnds()) {
@@ -144,7 +143,7 @@ void reportEmpty(CheckContext& context)
         }
     }
     if (first != nullptr) {
-        FindingDraft finding = context.draft("seg-empty-middle", Severity::Info, first, first->log.name);
+        FindingDraft finding = context.draft("seg-empty-middle", Severity::Info, *first);
         finding.count = empty.count;
         finding.places = {{0, 0, first->base}};
         finding.fact("segments", partition.segments.size()).fact("lastEmpty", *empty.first.back().offset);
@@ -160,7 +159,7 @@ void reportEmpty(CheckContext& context)
     if (tellsOfMore && !context.isMarkedDelete()) {
         return; // told as a loss
     }
-    context.report(context.draft("seg-empty-only", Severity::Info, &only, only.log.name));
+    context.report(context.draft("seg-empty-only", Severity::Info, only));
 }
 
 std::set<Offset> basesOf(const PartitionDir& partition, FileState state)
@@ -292,7 +291,7 @@ void reportRotated(CheckContext& context)
     const RotatedCopies copies = rotatedCopiesOf(partition, context.compacted() == Tri::Yes);
     for (const RotatedSegment& rotated : copies.restorable) {
         const Segment* const segment = partition.segment(rotated.base);
-        FindingDraft finding = context.draft("seg-rotated", Severity::Loss, segment, segment->log.name);
+        FindingDraft finding = context.draft("seg-rotated", Severity::Loss, *segment);
         addMissing(finding, {rotated.from, rotated.to});
         finding.fact("copy", escapeName(rotated.copies.back())).plural(std::ssize(rotated.copies));
         if (segment->isActive()) {

@@ -34,8 +34,7 @@ void checkTieredStorage(CheckContext& context, const CheckOptions& options, cons
     const bool overdue = uploaded && until - std::next(fate)->age.value_or(until) > kUploadGraceMs;
 
     const Segment* const segment = partition.segment(fate->segment);
-    FindingDraft finding =
-        context.draft(kId, overdue ? Severity::Degraded : Severity::Info, segment, segment->log.name);
+    FindingDraft finding = context.draft(kId, overdue ? Severity::Degraded : Severity::Info, *segment);
     finding.fact("lastOffset", *fate->nextBase + -1)
         .fact("localRetentionMs", forecast.tiered->localRetentionMs)
         .fact("localRetentionBytes", forecast.tiered->localRetentionBytes);

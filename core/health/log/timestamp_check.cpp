@@ -107,7 +107,7 @@ bool TimestampCheck::isExpired(TimestampMs time) const
 
 FindingDraft TimestampCheck::draft(const char* id, Severity severity, const SegmentAge& age, std::int64_t count)
 {
-    FindingDraft finding = context_.draft(id, severity, age.segment, age.segment->log.name);
+    FindingDraft finding = context_.draft(id, severity, *age.segment);
     finding.count = static_cast<std::uint64_t>(count);
     finding.fact("retention", context_.settings().retentionMs);
     return finding;

@@ -13,7 +13,7 @@ void reportMarkersOf(CheckContext& context, const Segment& segment, const std::v
 {
     const auto undecided = std::ranges::find_if(markers, [](const LostMarker* each) { return !each->marker; });
     const LostMarker& lost = undecided != markers.end() ? **undecided : *markers.front();
-    FindingDraft finding = context.draft("txn-marker-lost", Severity::Wrong, &segment, segment.log.name);
+    FindingDraft finding = context.draft("txn-marker-lost", Severity::Wrong, segment);
     finding.fact("producerId", lost.producerId)
         .fact("firstOffset", lost.firstOffset)
         .fact("lastOffset", lost.lastOffset);

@@ -45,7 +45,7 @@ FindingDraft describeOpen(const CheckContext& context, const ProducerReplay& rep
     const ProducerState::Producer& producer = *replay.state().find(producerIds.front());
     const ProducerEntry& entry = producer.entry;
     const TimestampMs since = transactionOf(replay, producer, context.now()).begun;
-    FindingDraft finding = context.draft("txn-open-hanging", Severity::Degraded, &segment, segment.log.name);
+    FindingDraft finding = context.draft("txn-open-hanging", Severity::Degraded, segment);
     PlaceList places;
     for (const std::int64_t producerId : producerIds) {
         const ProducerState::Producer& other = *replay.state().find(producerId);

@@ -135,7 +135,7 @@ void ProducerBatches::after(const BatchHeader& header, const ReplayStep& step, b
 
 FindingDraft ProducerBatches::draft(const char* id, Severity severity, Fault& fault)
 {
-    FindingDraft finding = context_.draft(id, severity, segment_, segment_->log.name);
+    FindingDraft finding = context_.draft(id, severity, *segment_);
     finding.fact("offset", fault.first.baseOffset);
     finding.fact("producerId", fault.first.producerId).fact("producerEpoch", fault.first.producerEpoch);
     addPlaces(finding, std::move(fault.places));
@@ -249,7 +249,7 @@ void ProducerBatches::reportOverLimit()
     if (!overLimitFrom_ || context_.isReported("producers-over-read-limit", segment_->log.name)) {
         return;
     }
-    FindingDraft finding = context_.draft("producers-over-read-limit", Severity::Info, segment_, segment_->log.name);
+    FindingDraft finding = context_.draft("producers-over-read-limit", Severity::Info, *segment_);
     finding.fact("limit", kMostFollowed).fact("from", *overLimitFrom_);
     context_.report(std::move(finding));
     overLimitFrom_.reset();

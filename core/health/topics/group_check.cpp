@@ -201,8 +201,7 @@ void addGroupsNearDamage(const TopicContext& topic, const std::vector<Finding>& 
             continue;
         }
         if (const FindingPlace* const place = rejectedPlaceInFetch(topic, *segment, at->offset, found)) {
-            FindingDraft finding =
-                topic.check.draft("group-may-be-blocked", Severity::Degraded, segment, segment->log.name);
+            FindingDraft finding = topic.check.draft("group-may-be-blocked", Severity::Degraded, *segment);
             finding.fact("committedOffset", at->offset).fact("corruptOffset", place->offset.value_or(at->offset));
             findings.add(*group, std::move(finding));
         }
@@ -376,7 +375,7 @@ void checkBlockedGroups(const TopicContext& topic, const std::vector<Finding>& f
         }
         const std::vector<GroupPosition> stuck = groupsStuckAt(topic, {first, *next});
         for (const auto& [group, at] : stuck) {
-            FindingDraft finding = topic.check.draft("group-blocked", Severity::Degraded, segment, segment->log.name);
+            FindingDraft finding = topic.check.draft("group-blocked", Severity::Degraded, *segment);
             finding.fact("committedOffset", at->offset).fact("nextGoodOffset", *next);
             // With broken framing the broker cannot even find the next offset, so a reset would not help.
             if (damage.has(Trait::WrongCrc)) {
