@@ -1,22 +1,26 @@
-#include "core/format/text_fields.h"
-
+// The field trees of text files. A leaf covers its text and what separates it from the next one.
 #include <algorithm>
+#include <cstdint>
 #include <fmt/format.h>
+#include <optional>
+#include <string_view>
 
+#include "core/format/field_builder.h"
+#include "core/format/java_text.h"
+#include "core/format/text_files.h"
 #include "core/format/text_layout.h"
 
 namespace core {
 
-const FieldSpec kTextSpec{"text",
-                          FieldType::Utf8,
-                          kAfterPrevious,
-                          FieldKind::Unparsed,
-                          "",
-                          CORE_TEXT("core", "Text that carries no data: a comment, a bracket or an empty line."),
-                          ""};
-
 namespace {
 
+constexpr FieldSpec kTextSpec{"text",
+                              FieldType::Utf8,
+                              kAfterPrevious,
+                              FieldKind::Unparsed,
+                              "",
+                              CORE_TEXT("core", "Text that carries no data: a comment, a bracket or an empty line."),
+                              ""};
 constexpr FieldSpec kFileGroup{"text file", FieldType::Group,
                                0,           FieldKind::Frame,
                                "",          CORE_TEXT("core", "A UTF-8 text file written by the broker."),
@@ -26,6 +30,31 @@ constexpr FieldSpec kLineGroup{"line",     FieldType::Group,
                                "",         CORE_TEXT("core", "One entry; its fields are separated by a space."),
                                "files 4.1"};
 constexpr int kMostMembers = 1000;
+constexpr int kMostTextLines = 50'000; // that get a node; real files have as many as the broker has partitions
+
+/// A leaf of the next `length` bytes with `value` as its value: a number where it is one.
+void addText(FieldBuilder& builder, const FieldSpec& spec, std::uint64_t length, std::string_view value)
+{
+    builder.skip(spec, length);
+    if (const auto number = parseJavaInteger<std::int64_t>(value)) {
+        builder.last().value = *number;
+    } else {
+        builder.last().value = std::string(value.substr(0, kMostValueBytes));
+    }
+}
+
+/// The field at the fault's byte says what is wrong, or the root when no byte is there.
+void markFault(Field& root, const std::optional<TextFileFault>& fault)
+{
+    if (!fault) {
+        return;
+    }
+    Field* field = &root;
+    for (const std::size_t child : pathTo(root, fault->pos)) {
+        field = &field->children[child];
+    }
+    damageNote(field, fault->what);
+}
 
 template <std::size_t N>
 const FieldSpec& specNamed(const std::array<FieldSpec, N>& table, std::string_view name)
@@ -125,28 +154,6 @@ void addMembers(FieldBuilder& builder, std::string_view text)
 }
 
 } // namespace
-
-void addText(FieldBuilder& builder, const FieldSpec& spec, std::uint64_t length, std::string_view value)
-{
-    builder.skip(spec, length);
-    if (const auto number = parseJavaInteger<std::int64_t>(value)) {
-        builder.last().value = *number;
-    } else {
-        builder.last().value = std::string(value.substr(0, kMostValueBytes));
-    }
-}
-
-void markFault(Field& root, const std::optional<TextFileFault>& fault)
-{
-    if (!fault) {
-        return;
-    }
-    Field* field = &root;
-    for (const std::size_t child : pathTo(root, fault->pos)) {
-        field = &field->children[child];
-    }
-    damageNote(field, fault->what);
-}
 
 Field checkpointFields(Bytes file)
 {
