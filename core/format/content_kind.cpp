@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <string_view>
 
+#include "core/base/byte_cursor.h"
 #include "core/base/kafka_names.h"
 #include "core/format/batch.h"
 #include "core/format/producer_snapshot.h"
@@ -18,15 +19,8 @@ constexpr std::size_t kMostSmallBytes = std::size_t{16} << 20; // of a file that
 /// The first batch, when it is one.
 std::optional<BatchHeader> firstBatch(Bytes file)
 {
-    if (frameAt(file, 0).state != Frame::State::Whole) {
-        return std::nullopt;
-    }
-    const std::optional<BatchHeader> header = readBatchHeader(file, 0);
-    if (!header || header->magic > 2 ||
-        computeBatchCrc(file.first(static_cast<std::size_t>(header->size)), header->magic) != header->crc) {
-        return std::nullopt;
-    }
-    return header;
+    const std::optional<BatchHeader> header = validBatchAt(file, 0);
+    return header && header->magic <= 2 ? header : std::nullopt;
 }
 
 /// A snapshot of the cluster's metadata begins with a record that says so.
@@ -48,14 +42,9 @@ bool isProducerSnapshot(Bytes file)
     return snapshot && snapshot.value().crcValid();
 }
 
-std::string_view asText(Bytes file)
-{
-    return {reinterpret_cast<const char*>(file.data()), file.size()};
-}
-
 std::optional<FileKind> kindOfText(Bytes file)
 {
-    const std::string_view text = asText(file);
+    const std::string_view text = textOf(file);
     if (text.find('\0') != std::string_view::npos) {
         return std::nullopt;
     }

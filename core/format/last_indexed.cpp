@@ -18,7 +18,7 @@ std::uint64_t lastIndexedPosition(const OffsetIndexView& index, Bytes log)
         ++tried;
 
         // An entry fits if a whole batch of this segment starts at its position, at or below its offset.
-        if (entry.relative < 0 || frameAt(log, pos).state != Frame::State::Whole) {
+        if (entry.relative < 0) {
             continue;
         }
         const std::optional<BatchHeader> header = readBatchHeader(log, pos);

@@ -40,9 +40,6 @@ std::uint64_t indexedPosition(const PartitionDir& partition, const Segment& segm
     constexpr std::size_t kMostEntriesTried = 8;
     for (std::size_t back = 1; back <= std::min(low, kMostEntriesTried); ++back) {
         const auto pos = static_cast<std::uint64_t>(index.at(low - back).position);
-        if (pos >= log.size() || frameAt(log, pos).state != Frame::State::Whole) {
-            continue;
-        }
         const std::optional<BatchHeader> header = readBatchHeader(log, pos);
         if (header && header->baseOffset >= segment.base && header->baseOffset <= offset) {
             return pos;

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "core/io/pages_behind.h"
+#include "core/fetch/intact_headers.h"
 
 namespace core {
 
@@ -20,22 +20,19 @@ OffsetSet possiblyRestoredIn(const SegmentPart& part, const OffsetSet& accepted)
 void addSpansWithRecords(std::vector<OffsetSpan>& restored, const OffsetSet& accepted, const FileContent& log,
                          const SegmentPart& part, Offset end)
 {
-    PagesBehind pages(log, part.pos);
-    for (std::uint64_t pos = part.pos;;) {
-        const std::optional<BatchHeader> header = readBatchHeader(log.bytes(), pos);
-        if (!header || header->end() <= pos || header->baseOffset >= end) {
-            return;
+    forEachIntactHeader(log, {.from = part.pos}, [&](const BatchHeader& header) {
+        if (header.baseOffset >= end) {
+            return false;
         }
 
-        const auto span = std::ranges::upper_bound(accepted.spans(), header->baseOffset, {}, &OffsetSpan::to);
-        const bool isAccepted = span != accepted.spans().end() && span->contains(header->baseOffset);
+        const auto span = std::ranges::upper_bound(accepted.spans(), header.baseOffset, {}, &OffsetSpan::to);
+        const bool isAccepted = span != accepted.spans().end() && span->contains(header.baseOffset);
         const bool isNew = isAccepted && (restored.empty() || restored.back() != *span);
-        if (isNew && !header->isControl() && validBatchAt(log.bytes(), pos)) {
+        if (isNew && !header.isControl() && validBatchAt(log.bytes(), static_cast<std::uint64_t>(header.pos.value))) {
             restored.push_back(*span);
         }
-        pos = header->end();
-        pages.reached(pos);
-    }
+        return true;
+    });
 }
 
 } // namespace
