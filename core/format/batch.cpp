@@ -6,17 +6,13 @@ namespace core {
 
 namespace {
 
-constexpr auto kLegacyCrc = place<std::uint32_t>(kMessageV1, "crc");
-constexpr auto kLegacyMagic = place<std::int8_t>(kMessageV1, "magic");
-constexpr auto kLegacyAttributes = place<std::int8_t>(kMessageV1, "attributes");
-constexpr auto kLegacyTimestamp = place<std::int64_t>(kMessageV1, "timestamp");
 constexpr std::size_t kMinBytesV0 = fixedBytes(kMessageV0) + sizeof(std::int32_t); // an empty key, a value length
 constexpr std::size_t kMinBytesV1 = fixedBytes(kMessageV1) + sizeof(std::int32_t);
 
 // Framing reads offset, size and magic before it knows the version.
 static_assert(v2::kBatchLength.at == at(kMessageV0, "size") && v2::kBatchLength.at == at(kMessageV1, "size"));
-static_assert(v2::kMagic.at == at(kMessageV0, "magic") && v2::kMagic.at == kLegacyMagic.at);
-static_assert(kLegacyCrc.at == at(kMessageV0, "crc") && kLegacyAttributes.at == at(kMessageV0, "attributes"));
+static_assert(v2::kMagic.at == at(kMessageV0, "magic") && v2::kMagic.at == v1::kMagic.at);
+static_assert(v1::kCrc.at == at(kMessageV0, "crc") && v1::kAttributes.at == at(kMessageV0, "attributes"));
 static_assert(kLogOverhead == v2::kBatchLength.at + sizeof(std::int32_t));
 static_assert(kMinBatchBytesV2 == fixedBytes(kBatchV2));
 static_assert(kLogOverhead + kMinSizeField == kMinBytesV0);
@@ -27,10 +23,10 @@ void readLegacy(const std::byte* entry, BatchHeader& header)
 {
     header.baseOffset = {load(entry, v2::kBaseOffset)};
     header.lastOffset = header.baseOffset;
-    header.crc = load(entry, kLegacyCrc);
-    header.attributes = static_cast<std::uint8_t>(load(entry, kLegacyAttributes));
+    header.crc = load(entry, v1::kCrc);
+    header.attributes = static_cast<std::uint8_t>(load(entry, v1::kAttributes));
     if (header.magic != 0) {
-        header.maxTimestamp = {load(entry, kLegacyTimestamp)};
+        header.maxTimestamp = {load(entry, v1::kTimestamp)};
         header.baseTimestamp = header.maxTimestamp;
     }
     header.count = header.codec() == CodecId::None ? 1 : -1;
@@ -116,7 +112,7 @@ std::optional<BatchHeader> readTornHeader(Bytes entry)
 
 std::uint32_t computeBatchCrc(Bytes entry, std::int8_t magic)
 {
-    const std::size_t from = magic < 2 ? kLegacyMagic.at : v2::kAttributes.at;
+    const std::size_t from = magic < 2 ? v1::kMagic.at : v2::kAttributes.at;
     const Bytes covered = entry.size() > from ? entry.subspan(from) : Bytes{};
     return magic < 2 ? crc32(covered) : crc32c(covered);
 }

@@ -265,4 +265,14 @@ inline constexpr FieldSpec kMessageGroup{
 /// The same in every message format.
 inline constexpr std::size_t kMagicAt = at(kBatchV2, "magic");
 
+/// Magic 0 has these fields in the same places, but no timestamp.
+namespace v1 {
+inline constexpr auto kOffset = place<std::int64_t>(kMessageV1, "offset");
+inline constexpr auto kSize = place<std::int32_t>(kMessageV1, "size");
+inline constexpr auto kCrc = place<std::uint32_t>(kMessageV1, "crc");
+inline constexpr auto kMagic = place<std::int8_t>(kMessageV1, "magic");
+inline constexpr auto kAttributes = place<std::int8_t>(kMessageV1, "attributes");
+inline constexpr auto kTimestamp = place<std::int64_t>(kMessageV1, "timestamp");
+} // namespace v1
+
 } // namespace core

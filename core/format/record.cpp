@@ -8,11 +8,6 @@ namespace core {
 
 namespace {
 
-constexpr auto kInnerOffset = place<std::int64_t>(kMessageV1, "offset");
-constexpr auto kInnerSize = place<std::int32_t>(kMessageV1, "size");
-constexpr auto kInnerMagic = place<std::int8_t>(kMessageV1, "magic");
-constexpr auto kInnerAttributes = place<std::int8_t>(kMessageV1, "attributes");
-constexpr auto kInnerTimestamp = place<std::int64_t>(kMessageV1, "timestamp");
 constexpr std::size_t kKeyLengthV0 = at(kMessageV0, "keyLength");
 constexpr std::size_t kKeyLengthV1 = at(kMessageV1, "keyLength");
 constexpr std::uint8_t kCodecBits = 0x07;
@@ -237,7 +232,7 @@ InnerFrame innerFrameAt(Bytes stream, std::size_t position)
     if (left < kLogOverhead) {
         return {};
     }
-    const std::int32_t size = load(stream.data() + position, kInnerSize);
+    const std::int32_t size = load(stream.data() + position, v1::kSize);
     if (size < kMinSizeField) {
         return {InnerFrame::State::Bad, 0};
     }
@@ -251,7 +246,7 @@ std::int64_t lastInnerOffset(Bytes stream)
     std::size_t position = 0;
     for (InnerFrame frame = innerFrameAt(stream, 0); frame.state == InnerFrame::State::Whole;
          frame = innerFrameAt(stream, position)) {
-        last = load(stream.data() + position, kInnerOffset);
+        last = load(stream.data() + position, v1::kOffset);
         position += frame.bytes;
     }
     return last;
@@ -349,10 +344,10 @@ const Record* RecordReader::nextLegacy()
         return stop(RecordFault::InnerEntry, position_);
     }
     const std::byte* const entry = stream_.data() + position_;
-    const std::int8_t magic = load(entry, kInnerMagic);
-    const bool compressed = (static_cast<std::uint8_t>(load(entry, kInnerAttributes)) & kCodecBits) != 0;
+    const std::int8_t magic = load(entry, v1::kMagic);
+    const bool compressed = (static_cast<std::uint8_t>(load(entry, v1::kAttributes)) & kCodecBits) != 0;
     if (magic < 0 || magic > 1 || compressed) {
-        return stop(RecordFault::InnerEntry, position_ + (compressed ? kInnerAttributes.at : kInnerMagic.at));
+        return stop(RecordFault::InnerEntry, position_ + (compressed ? v1::kAttributes.at : v1::kMagic.at));
     }
     const std::size_t keyLengthAt = magic == 0 ? kKeyLengthV0 : kKeyLengthV1;
     ByteCursor cursor(stream_.subspan(position_, frame.bytes));
@@ -364,11 +359,11 @@ const Record* RecordReader::nextLegacy()
 
     record_.pos = position_;
     record_.length = frame.bytes;
-    record_.offset = Offset{load(entry, kInnerOffset)} + legacyShift_;
+    record_.offset = Offset{load(entry, v1::kOffset)} + legacyShift_;
     if (magic == 0) {
         record_.timestamp = {-1};
     } else {
-        record_.timestamp = appendTime_ ? *appendTime_ : TimestampMs{load(entry, kInnerTimestamp)};
+        record_.timestamp = appendTime_ ? *appendTime_ : TimestampMs{load(entry, v1::kTimestamp)};
     }
     position_ += frame.bytes;
     ++read_;
