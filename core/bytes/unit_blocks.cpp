@@ -12,6 +12,7 @@
 #include "core/bytes/flipped_bit.h"
 #include "core/codec/cut_stream.h"
 #include "core/format/batch_layout.h"
+#include "core/format/inner_message.h"
 #include "core/report/indexes/batch_locator.h"
 #include "core/segment/proven_zeros.h"
 #include "core/segment/record_stream.h"
@@ -36,7 +37,7 @@ struct RunFolding {
 /// A compressed message of the old formats stores its last offset, but every batch is named after its first.
 BatchRow namedByFirstOffset(BatchRow batch, std::optional<Offset> first)
 {
-    if (first && batch.header.isLegacy() && batch.header.codec() != CodecId::None) {
+    if (first && isWrapper(batch.header)) {
         batch.header.baseOffset = *first;
     }
     return batch;

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <set>
 
+#include "core/format/inner_message.h"
+
 namespace core {
 
 namespace {
@@ -33,15 +35,10 @@ std::optional<BatchHeader> framedBatchAt(Bytes log, std::uint64_t position)
     return framingAt(log, position) == Reception::Accepted ? readBatchHeader(log, position) : std::nullopt;
 }
 
-bool wrapsMessages(const BatchHeader& header)
-{
-    return header.isLegacy() && header.codec() != CodecId::None;
-}
-
 /// Of a compressed message of the old formats, only the inner messages have their CRCs checked.
 Reception contentOfBatch(Bytes log, const BatchHeader& header, BatchDecoder& decoder)
 {
-    if (!wrapsMessages(header)) {
+    if (!isWrapper(header)) {
         return validBatchAt(log, static_cast<std::uint64_t>(header.pos.value)) ? Reception::Accepted
                                                                                : Reception::BadCrc;
     }
@@ -58,7 +55,7 @@ Reception contentOfBatch(Bytes log, const BatchHeader& header, BatchDecoder& dec
 
 bool failsWholePoll(Bytes log, const BatchHeader& header)
 {
-    return wrapsMessages(header) && !isRefusedWrapper(log, header) &&
+    return isWrapper(header) && !isRefusedWrapper(log, header) &&
            (header.codec() == CodecId::Unknown || payloadOf(log, header).data() == nullptr);
 }
 
@@ -173,7 +170,7 @@ private:
         if (sinks_.record) {
             // The messages inside a wrapper are delivered up to the first with a wrong CRC.
             const Reception content = contentOfBatch(bytes, header, decoder_);
-            if (content == Reception::Undecodable || (content == Reception::BadCrc && !wrapsMessages(header))) {
+            if (content == Reception::Undecodable || (content == Reception::BadCrc && !isWrapper(header))) {
                 return endWith(ConsumerEnd::Reason::Exception);
             }
         }
@@ -211,7 +208,7 @@ private:
             if (record.offset < position_) {
                 return true;
             }
-            isValid = !wrapsMessages(header) || validBatchAt(decoder_.stream(), record.pos);
+            isValid = !isWrapper(header) || validBatchAt(decoder_.stream(), record.pos);
             if (isValid) {
                 position_ = record.offset + 1;
             }

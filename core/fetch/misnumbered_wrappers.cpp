@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/fetch/intact_headers.h"
+#include "core/format/inner_message.h"
 #include "core/segment/batch_finder.h"
 #include "core/segment/decode.h"
 
@@ -43,7 +44,7 @@ std::set<std::uint64_t> misnumberedWrappers(ServedLog& log, const Segment& segme
     forEachIntactHeader(file, {}, [&](const BatchHeader& each) {
         const auto position = static_cast<std::uint64_t>(each.pos.value);
         const bool isSuspect = suspects.contains(position) || suspects.contains(each.end());
-        if (isSuspect && each.isLegacy() && each.codec() != CodecId::None &&
+        if (isSuspect && isWrapper(each) &&
             fitsWithOtherOffset(file.bytes(), each, expected, segment.nextBase.value_or(log.bounds().end))) {
             found.insert(position);
         }

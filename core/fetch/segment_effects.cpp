@@ -9,6 +9,7 @@
 #include "core/fetch/consumer.h"
 #include "core/fetch/intact_headers.h"
 #include "core/fetch/wrong_base_offset.h"
+#include "core/format/inner_message.h"
 #include "core/segment/batch_finder.h"
 #include "core/segment/walk_order.h"
 
@@ -126,7 +127,7 @@ private:
         bool isAtEnd = false;
         forEachIntactHeader(files_.log, part, [&](const BatchHeader& batch) {
             // The header of an old compressed message does not tell how many offsets it has.
-            if (!batch.isLegacy() || batch.codec() == CodecId::None) {
+            if (!isWrapper(batch)) {
                 noteEmptyOffsets(next, batch.baseOffset, batch.baseOffset - next);
             }
             if (!batch.isLegacy()) {

@@ -9,6 +9,7 @@
 
 #include <algorithm>
 
+#include "core/format/inner_message.h"
 #include "core/offsets/witnesses.h"
 #include "core/segment/misdirected.h"
 #include "core/segment/walk.h"
@@ -65,8 +66,7 @@ std::vector<MisdirectedBatches> tallySegmentOnce(const std::vector<MisdirectedBa
                 addBytesUpTo(static_cast<std::uint64_t>(header.pos.value));
             }
             // The header of a compressed message of format 0 or 1 only names its last offset.
-            const bool hidesFirstOffset = header.isLegacy() && header.codec() != CodecId::None;
-            tally.addBatch(header, hidesFirstOffset ? std::nullopt : std::optional(header.baseOffset),
+            tally.addBatch(header, isWrapper(header) ? std::nullopt : std::optional(header.baseOffset),
                            header.maxTimestamp);
             reached = header.nextOffset();
             talliedBytes = header.end();
