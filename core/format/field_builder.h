@@ -46,8 +46,6 @@ public:
     Field group(const FieldSpec& spec, std::string label = {});
 
 private:
-    Bytes peek(std::size_t length) const;
-
     ByteCursor cursor_;
     std::uint64_t start_ = 0;
     std::vector<Field> children_;

@@ -96,7 +96,6 @@ struct CompactionForecast {
 
     // The pass is also predicted while the cleaner is idle, provided that there are cleanable bytes.
     std::optional<Offset> passEnd = {}; // the next cleaner checkpoint
-    std::uint64_t mappedKeys = 0;
     bool mapFull = false;
     bool bytesEstimated = false;                // batches are recompressed, so the broker's sizes can differ slightly
     std::vector<SegmentCleaning> segments = {}; // all of the log

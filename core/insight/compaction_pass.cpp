@@ -379,7 +379,6 @@ private:
                 }
             }
         }
-        out_.mappedKeys = latest_.size();
     }
 
     /// Kafka's groupSegmentsBySize: neighbours are merged while their sizes before cleaning fit into one segment, and
