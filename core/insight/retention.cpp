@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <limits>
 
+#include "core/base/clock.h"
 #include "core/base/kafka_names.h"
 #include "core/base/release_rules.h"
 #include "core/insight/remote_uploads.h"
@@ -451,9 +452,7 @@ RetentionForecast forecastAgain(const PartitionDir& partition, const Settings& s
 
 Text assumedExpiryText(std::int64_t inMs)
 {
-    constexpr std::int64_t kHourMs = 3'600'000;
-    constexpr std::int64_t kDayMs = 24 * kHourMs;
-    const std::int64_t unit = inMs >= kDayMs ? kDayMs : kHourMs;
+    const std::int64_t unit = inMs >= kMsPerDay ? kMsPerDay : kMsPerHour;
     const std::int64_t units = std::max<std::int64_t>((inMs - unit / 2) / unit + 1, 1);
     return sentence(CORE_TEXT("core", "in about %1 (assumed)"),
                     {arg::duration(std::min(units, INT64_MAX / unit) * unit)});

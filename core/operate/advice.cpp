@@ -14,6 +14,7 @@
 #include <map>
 #include <span>
 
+#include "core/base/clock.h"
 #include "core/base/parallel.h"
 #include "core/payload/internal_topic.h"
 #include "core/segment/setting_value.h"
@@ -41,8 +42,7 @@ std::int64_t scaled(std::int64_t value, std::int64_t numerator, std::int64_t den
 /// Rounds down to whole days, hours or tens of minutes.
 std::int64_t roundDuration(std::int64_t ms)
 {
-    constexpr std::int64_t kHour = 3'600'000;
-    for (const std::int64_t unit : {kDayMs, kHour, kMinRollMs}) {
+    for (const std::int64_t unit : {kMsPerDay, kMsPerHour, kMinRollMs}) {
         if (ms >= unit) {
             return ms - ms % unit;
         }
@@ -96,7 +96,7 @@ std::optional<std::int64_t> bytesPerDayOf(const PartitionDir& partition, const P
     if (!spansEnoughTime) {
         return std::nullopt;
     }
-    return std::max<std::int64_t>(scaled(bytes, kDayMs, last - *first), 1);
+    return std::max<std::int64_t>(scaled(bytes, kMsPerDay, last - *first), 1);
 }
 
 /// The rules. Each adds to `out` if its setting is worth changing, and does nothing otherwise.
@@ -148,12 +148,12 @@ struct Adviser {
         constexpr std::int64_t kTooManySegments = 200;
 
         // A segment rolls when it is full or reaches segment.ms.
-        const std::int64_t fillMs = scaled(settings.segmentBytes, kDayMs, perDay);
+        const std::int64_t fillMs = scaled(settings.segmentBytes, kMsPerDay, perDay);
         const std::int64_t rollMs = std::max<std::int64_t>(std::min(fillMs, segmentMsOf(settings)), 1);
 
         // Records are kept until retention.ms or retention.bytes removes them, whichever comes first. A retention.ms
         // of Long.MAX_VALUE is a common way to say "forever".
-        const std::int64_t keptBySizeMs = retentionBytes() >= 0 ? scaled(retentionBytes(), kDayMs, perDay) : -1;
+        const std::int64_t keptBySizeMs = retentionBytes() >= 0 ? scaled(retentionBytes(), kMsPerDay, perDay) : -1;
         const bool byTime =
             policy.retentionMs >= 0 && policy.retentionMs <= (keptBySizeMs < 0 ? kMaxScaled : keptBySizeMs);
         const std::int64_t keptMs = byTime ? policy.retentionMs : keptBySizeMs;
@@ -162,8 +162,8 @@ struct Adviser {
         // Records outlive retention.ms by up to one roll. That matters if it is more than half of retention.ms, and if
         // the advice would at least halve it.
         if (byTime && rollMs > std::max(keptMs / 2, 2 * wantedMs)) {
-            const std::int64_t before = scaled(perDay, keptMs + rollMs, kDayMs);
-            const std::int64_t after = scaled(perDay, keptMs + wantedMs, kDayMs);
+            const std::int64_t before = scaled(perDay, keptMs + rollMs, kMsPerDay);
+            const std::int64_t after = scaled(perDay, keptMs + wantedMs, kMsPerDay);
             out.advice.push_back(
                 {.kind = "segment",
                  .setting = "segment.ms",
@@ -187,14 +187,14 @@ struct Adviser {
     {
         constexpr std::int64_t kWantedSegments = 28;
         // Neither limit is raised above Kafka's default of seven days or 1 GiB.
-        const std::int64_t wantedMs = roundDuration(std::min(keptMs / kWantedSegments, 7 * kDayMs));
+        const std::int64_t wantedMs = roundDuration(std::min(keptMs / kWantedSegments, 7 * kMsPerDay));
         const auto size = static_cast<std::int64_t>(std::bit_ceil(static_cast<std::uint64_t>(
-            std::clamp(scaled(perDay, wantedMs, kDayMs), kMinSegmentBytes, kMaxSegmentBytes))));
+            std::clamp(scaled(perDay, wantedMs, kMsPerDay), kMinSegmentBytes, kMaxSegmentBytes))));
 
         // The other limit stays as it is, and may then be the one that rolls the segments.
         const bool sizeLimits = fillMs <= rollMs;
         const std::int64_t newRollMs =
-            sizeLimits ? std::min(scaled(size, kDayMs, perDay), segmentMsOf(settings)) : std::min(wantedMs, fillMs);
+            sizeLimits ? std::min(scaled(size, kMsPerDay, perDay), segmentMsOf(settings)) : std::min(wantedMs, fillMs);
         if (newRollMs >= 2 * rollMs) {
             const char* const setting = sizeLimits ? "segment.bytes" : "segment.ms";
             out.advice.push_back(

@@ -9,6 +9,7 @@
 #include <limits>
 #include <set>
 
+#include "core/base/clock.h"
 #include "core/base/kafka_names.h"
 #include "core/base/parallel.h"
 #include "core/input/frozen_dir.h"
@@ -121,7 +122,7 @@ void addRetention(PartitionStorage& out, const RetentionForecast& forecast)
         out.use.segmentSizes.push_back(bytes);
         out.use.logBytes += bytes;
         out.use.expiredBytes += fate.goes ? bytes : 0;
-        out.use.expiringBytes += fate.goes || (fate.goesAt && *fate.goesAt - forecast.now <= kDayMs) ? bytes : 0;
+        out.use.expiringBytes += fate.goes || (fate.goesAt && *fate.goesAt - forecast.now <= kMsPerDay) ? bytes : 0;
     }
     std::ranges::sort(out.use.segmentSizes);
 }

@@ -16,8 +16,6 @@
 
 namespace core {
 
-inline constexpr std::int64_t kDayMs = 86'400'000;
-
 struct StorageDir {
     std::shared_ptr<const Directory> directory = {};
     std::string path = {};

@@ -12,6 +12,7 @@
 #include <algorithm>
 #include <array>
 
+#include "core/base/clock.h"
 #include "core/server_log/messages/log_words.h"
 #include "core/server_log/messages/message_rows.h"
 
@@ -143,9 +144,8 @@ bool wasLoggedAt(const Original& original, std::int64_t time)
 bool isSameLineInOtherZone(const LogQuote& pasted, const LogQuote& logged)
 {
     constexpr std::int64_t kQuarterHourMs = 900'000;
-    constexpr std::int64_t kDayMs = 86'400'000;
     const std::int64_t shiftMs = std::abs(pasted.at.time - logged.at.time);
-    return pasted.text == logged.text && shiftMs < kDayMs && shiftMs % kQuarterHourMs == 0;
+    return pasted.text == logged.text && shiftMs < kMsPerDay && shiftMs % kQuarterHourMs == 0;
 }
 
 bool namesKnownPartition(const LogQuote& pasted, const LogMatch& match)
