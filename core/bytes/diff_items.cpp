@@ -186,7 +186,7 @@ private:
     void describeBatches(DiffItem& item) const
     {
         if (pair_.offsets) {
-            item.title = sentence(CORE_TEXT("core", "Batch %1"), {arg::offset(pair_.offsets->first.value)});
+            item.title = batchTitleText(pair_.offsets->first);
             item.subtitle = {{CORE_TEXT_N("core", "%n records"), "%n record"}, {}, pair_.records};
         }
         for (const std::size_t side : kBothSides) {

@@ -4,6 +4,7 @@
 
 #include "core/bytes/block_maker.h"
 #include "core/compare/diff_reader.h"
+#include "core/health/replicas/replica_phrases.h"
 
 namespace core {
 
@@ -35,17 +36,6 @@ Text countedUnits(const Sentence& forms, std::uint64_t count)
 Text joinedByDot(const Text& first, const TextArg& second)
 {
     return first.empty() ? sentence("%1", {second}) : sentence("%1 · %2", {arg::text(first), second});
-}
-
-/// "a, b and c"
-Text joinedByAnd(const std::vector<Text>& items)
-{
-    Text all = items.front();
-    for (std::size_t i = 1; i < items.size(); ++i) {
-        all = sentence(i + 1 == items.size() ? CORE_TEXT("core", "%1 and %2") : CORE_TEXT("core", "%1, %2"),
-                       {arg::text(all), arg::text(items[i])});
-    }
-    return all;
 }
 
 TextArg sideInSentence(const DiffInput& input, std::size_t side)
@@ -111,7 +101,7 @@ void addReplicaFacts(std::vector<Text>& remarks, const PartitionDir& left, const
     if (!equal.empty()) {
         remarks.push_back(
             sentence(equal.size() == 1 ? CORE_TEXT("core", "The %1 is equal.") : CORE_TEXT("core", "The %1 are equal."),
-                     {arg::text(joinedByAnd(equal))}));
+                     {arg::text(listPhrase(equal))}));
     }
 }
 
@@ -136,7 +126,7 @@ Text diffHeadline(const Difference& difference)
     if (!parts.empty()) {
         const bool isOne = totals.bytes + totals.units + totals.ranges == 1;
         return sentence(isOne ? CORE_TEXT("core", "%1 differs.") : CORE_TEXT("core", "%1 differ."),
-                        {arg::text(joinedByAnd(parts))});
+                        {arg::text(listPhrase(parts))});
     }
 
     if (totals.failure) {

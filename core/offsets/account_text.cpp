@@ -13,6 +13,8 @@
 #include <array>
 #include <map>
 
+#include "core/server_log/quote_text.h"
+
 namespace core {
 
 namespace {
@@ -65,11 +67,6 @@ const StateWords& wordsOf(OffsetState state)
 const StateWords& wordsOf(AccountRange::Unless unless)
 {
     return kUnlessWords.at(static_cast<std::size_t>(unless));
-}
-
-Text joinedSentences(const Text& first, const Text& second)
-{
-    return sentence(CORE_TEXT("core", "%1 %2"), {arg::text(first), arg::text(second)});
 }
 
 /// The sentence for an offset of `range` that is in this state, with the arguments of StateWords::fate.
@@ -216,22 +213,21 @@ Text fateSentence(const Account& account, Offset offset)
     // The caller has found no record at this offset. So in a range with holes, it is one of them.
     const OffsetState state = range->holes > 0 ? range->holeState : range->state;
     const char* const words = fateWordsOf(account, *range, state);
-    Text fate = sentence(words, {arg::offset(offset.value), arg::offset(range->offsets.from.value),
-                                 arg::offset((range->offsets.to + -1).value)});
+    std::vector<Text> fate = {sentence(words, {arg::offset(offset.value), arg::offset(range->offsets.from.value),
+                                               arg::offset((range->offsets.to + -1).value)})};
 
     const bool isWordedAsLikely = state == OffsetState::Compacted || range->inConfluentTier;
     if (range->inferred && !isWordedAsLikely) {
-        fate = joinedSentences(fate, sentence(CORE_TEXT("core", "The files suggest this, but do not prove it.")));
+        fate.push_back(sentence(CORE_TEXT("core", "The files suggest this, but do not prove it.")));
     }
     if (range->uploaded && state != OffsetState::Tiered) {
-        fate = joinedSentences(fate, sentence(CORE_TEXT("core", "Tiered storage has them.")));
+        fate.push_back(sentence(CORE_TEXT("core", "Tiered storage has them.")));
     }
     if (range->writtenAfter && range->writtenBefore && isLostOrNotSent(state)) {
-        fate = joinedSentences(
-            fate, sentence(CORE_TEXT("core", "They were written between %1 and %2."),
-                           {arg::time(range->writtenAfter->value), arg::time(range->writtenBefore->value)}));
+        fate.push_back(sentence(CORE_TEXT("core", "They were written between %1 and %2."),
+                                {arg::time(range->writtenAfter->value), arg::time(range->writtenBefore->value)}));
     }
-    return fate;
+    return sentencesAsOneText(fate);
 }
 
 std::string_view offsetStateName(OffsetState state)
