@@ -280,17 +280,20 @@ void ShapeCounter::endBatch(const BatchHeader& header, Offset first)
             count->examples.push_back(example_);
         }
     }
-    if (header.producerId < 0) {
-        return;
+    if (header.producerId >= 0) {
+        noteProducer(header.producerId, batch_);
     }
-    const auto [known, isNew] = producers_.emplace(header.producerId, batch_);
-    if (!isNew && known->second != batch_) {
-        mixedProducers_[header.producerId] = true;
+}
+
+void ShapeCounter::noteProducer(std::int64_t producerId, const std::optional<BatchShape>& shape)
+{
+    const auto [known, isNew] = producers_.emplace(producerId, shape);
+    if (!isNew && known->second != shape) {
+        known->second.reset();
     }
     if (producers_.size() > kMostComparedProducers) {
         producersFull_ = true;
         producers_.clear();
-        mixedProducers_.clear();
     }
 }
 
@@ -330,25 +333,14 @@ void ShapeCounter::merge(const ShapeCounter& other)
     }
     producersFull_ = producersFull_ || other.producersFull_;
     for (const auto& [producer, shape] : other.producers_) {
-        const auto [known, isNew] = producers_.emplace(producer, shape);
-        if ((!isNew && known->second != shape) || other.mixedProducers_.contains(producer)) {
-            mixedProducers_[producer] = true;
-        }
-    }
-    if (producersFull_ || producers_.size() > kMostComparedProducers) {
-        producersFull_ = true;
-        producers_.clear();
-        mixedProducers_.clear();
+        noteProducer(producer, shape);
     }
 }
 
-std::optional<bool> ShapeCounter::onlyIn(std::int64_t producerId, const BatchShape& shape) const
+bool ShapeCounter::onlyIn(std::int64_t producerId, const BatchShape& shape) const
 {
-    if (producersFull_) {
-        return std::nullopt;
-    }
     const auto known = producers_.find(producerId);
-    return known != producers_.end() && known->second == shape && !mixedProducers_.contains(producerId);
+    return !producersFull_ && known != producers_.end() && known->second == shape;
 }
 
 std::vector<Outlier> outliersOf(const ShapeCounter& counter)
@@ -382,7 +374,7 @@ std::vector<Outlier> outliersOf(const ShapeCounter& counter)
             continue;
         }
         const std::int64_t producer = count.examples.front().producerId;
-        outlier.producerOnlyHere = producer >= 0 && counter.onlyIn(producer, shape).value_or(false);
+        outlier.producerOnlyHere = producer >= 0 && counter.onlyIn(producer, shape);
         outliers.push_back(std::move(outlier));
     }
     std::ranges::sort(outliers, {}, [](const Outlier& each) { return each.examples.front().first; });

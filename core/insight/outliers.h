@@ -72,8 +72,8 @@ public:
     std::uint64_t records() const { return records_; }
     Offset last() const { return last_; }
     bool full() const { return full_; }
-    /// All batches of this producer have this shape; nothing where that is not known any more.
-    std::optional<bool> onlyIn(std::int64_t producerId, const BatchShape& shape) const;
+    /// All batches of this producer have this shape; false where that is not known any more.
+    bool onlyIn(std::int64_t producerId, const BatchShape& shape) const;
 
 private:
     /// How the last JSON object began, up to the end of its first name. Comparing that is quicker than hashing it.
@@ -87,10 +87,10 @@ private:
     static void join(Shape& shape, const std::optional<Bytes>& bytes, JsonStart& last);
     static void joinAny(Shape& shape, std::optional<Bytes> bytes, JsonStart& last);
     Count* countOf(const BatchShape& shape);
+    void noteProducer(std::int64_t producerId, const std::optional<BatchShape>& shape);
 
     std::map<BatchShape, Count> counts_;
-    std::map<std::int64_t, BatchShape> producers_; // the shape that all their batches have
-    std::map<std::int64_t, bool> mixedProducers_;
+    std::map<std::int64_t, std::optional<BatchShape>> producers_; // the shape that all their batches have, if any
     std::uint64_t records_ = 0;
     Offset last_ = {INT64_MIN};
     bool full_ = false;
