@@ -13,19 +13,13 @@
 #include <algorithm>
 
 #include "core/base/pieces.h"
+#include "core/server_log/messages/log_words.h"
 #include "core/server_log/messages/logged_paths.h"
 #include "core/settings/logged_topic.h"
 
 namespace core {
 
 namespace {
-
-/// Returns the text after `lead`; empty if `text` does not have it.
-std::string_view historyTextAfter(std::string_view text, std::string_view lead)
-{
-    const std::size_t at = text.find(lead);
-    return at == std::string_view::npos ? std::string_view() : text.substr(at + lead.size());
-}
 
 /// Returns as much of the start of `text` as can be the name of a topic.
 std::string_view topicNameAt(std::string_view text)
@@ -45,12 +39,12 @@ std::string_view topicOfPartitionName(std::string_view text)
 std::vector<std::string_view> topicsDroppedByCoordinator(std::string_view text)
 {
     std::vector<std::string_view> topics;
-    const std::string_view partitions = historyTextAfter(text, "associated with deleted partitions: ");
+    const std::string_view partitions = logTextAfter(text, "associated with deleted partitions: ");
     for (const std::string_view partition : piecesOf(partitions.substr(0, partitions.find(" (")), " ")) {
         topics.push_back(topicOfPartitionName(partition));
     }
-    for (const std::string_view word : piecesOf(historyTextAfter(text, "deleting offsets for topics "), " ")) {
-        topics.push_back(topicNameAt(historyTextAfter(word, "name=")));
+    for (const std::string_view word : piecesOf(logTextAfter(text, "deleting offsets for topics "), " ")) {
+        topics.push_back(topicNameAt(logTextAfter(word, "name=")));
     }
     return topics;
 }
@@ -86,7 +80,7 @@ bool LoggedHistoryReader::isRepeating(const LoggedEntry& entry) const
 
 void LoggedHistoryReader::takeSettings(const LoggedEntry& entry, const std::optional<LoggedTopic>& topic)
 {
-    const std::string_view newLog = historyTextAfter(entry.text, "Created log for partition ");
+    const std::string_view newLog = logTextAfter(entry.text, "Created log for partition ");
     if (topic) {
         const bool creates = !newLog.empty() || containsText(entry.text, "Creating topic ");
         addConfig(creates ? TopicEvent::Kind::Created : TopicEvent::Kind::Changed, entry, {.name = topic->name},
@@ -114,10 +108,10 @@ void LoggedHistoryReader::takeEntry(const LoggedEntry& entry)
     for (const std::string_view topic : topicsDroppedByCoordinator(text)) {
         addDeletion(entry, topic);
     }
-    addDeletion(entry, topicNameAt(historyTextAfter(text, "Deletion of topic ")));
+    addDeletion(entry, topicNameAt(logTextAfter(text, "Deletion of topic ")));
     if (!isRepeating(entry)) {
-        addDeletion(entry, topicNameAt(historyTextAfter(text, "RemoveTopicRecord for topic ")));
-        addDeletion(entry, topicNameAt(historyTextAfter(text, "] Removed topic ")));
+        addDeletion(entry, topicNameAt(logTextAfter(text, "RemoveTopicRecord for topic ")));
+        addDeletion(entry, topicNameAt(logTextAfter(text, "] Removed topic ")));
     }
     addBrokerSettings(entry);
 }
@@ -126,7 +120,7 @@ void LoggedHistoryReader::addBrokerSettings(const LoggedEntry& entry)
 {
     for (const std::string_view lead :
          {"entityPath: brokers/", "] Updating node ", "] Updating cluster configuration"}) {
-        if (const std::string_view rest = historyTextAfter(entry.text, lead); !rest.empty()) {
+        if (const std::string_view rest = logTextAfter(entry.text, lead); !rest.empty()) {
             // No ID follows for the default of all brokers, which ZooKeeper calls <default>.
             addConfig(TopicEvent::Kind::Changed, entry, ConfigScope::ofBroker(std::string(topicNameAt(rest))),
                       RetentionConfig::of(loggedSettingsIn(rest)));
@@ -173,7 +167,7 @@ void LoggedHistoryReader::addDeletion(const LoggedEntry& entry, std::string_view
 /// An application can send a request every few seconds, so only the last one of each topic is kept.
 void LoggedHistoryReader::addRequest(const LoggedEntry& entry)
 {
-    const std::string topic(topicOfPartitionName(historyTextAfter(entry.text, "partition=")));
+    const std::string topic(topicOfPartitionName(logTextAfter(entry.text, "partition=")));
     if (!topic.empty() && (lastRequests_.size() < TopicHistory::kMostEvents || lastRequests_.contains(topic))) {
         lastRequests_[topic] = {entry.at.time};
     }

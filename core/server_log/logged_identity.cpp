@@ -3,6 +3,7 @@
 #include <charconv>
 
 #include "core/base/pieces.h"
+#include "core/server_log/messages/log_words.h"
 
 namespace core {
 
@@ -14,11 +15,7 @@ constexpr std::size_t kLongestIdList = 2048;
 /// Returns what stands between `lead` and the next of the characters `ends`. Empty if the text lacks `lead`.
 std::string_view identityValueAfter(std::string_view text, std::string_view lead, std::string_view ends)
 {
-    const std::size_t start = text.find(lead);
-    if (start == std::string_view::npos) {
-        return {};
-    }
-    text = text.substr(start + lead.size(), kLongestIdList);
+    text = logTextAfter(text, lead).substr(0, kLongestIdList);
     return text.substr(0, text.find_first_of(ends));
 }
 

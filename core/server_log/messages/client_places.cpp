@@ -1,7 +1,6 @@
 #include "core/server_log/messages/client_places.h"
 
 #include <array>
-#include <charconv>
 
 #include "core/format/file_name.h"
 #include "core/server_log/messages/log_words.h"
@@ -31,13 +30,9 @@ std::optional<std::int64_t> takeNumberAfter(std::string_view lead, std::string_v
     if (lead.empty() || !text.starts_with(lead)) {
         return std::nullopt;
     }
-    std::int64_t number = 0;
-    const auto [end, error] = std::from_chars(text.data() + lead.size(), text.data() + text.size(), number);
-    if (error != std::errc{} || number < 0) {
-        return std::nullopt;
-    }
-    text.remove_prefix(static_cast<std::size_t>(end - text.data()));
-    return number;
+    text.remove_prefix(lead.size());
+    const std::optional<std::int64_t> number = takeLeadingNumber(text);
+    return number >= 0 ? number : std::nullopt;
 }
 
 } // namespace

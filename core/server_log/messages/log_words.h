@@ -2,7 +2,10 @@
 // Searching and splitting the text of a log. These run for nearly every line, so they are inline.
 
 #include <array>
+#include <charconv>
+#include <cstdint>
 #include <cstring>
+#include <optional>
 #include <string_view>
 
 namespace core {
@@ -41,6 +44,25 @@ inline std::string_view takeLogWord(std::string_view& text)
         word.remove_suffix(1);
     }
     return word;
+}
+
+/// Removes the number at the start of `text`, if there is one.
+inline std::optional<std::int64_t> takeLeadingNumber(std::string_view& text)
+{
+    std::int64_t number = 0;
+    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
+    if (error != std::errc{}) {
+        return std::nullopt;
+    }
+    text.remove_prefix(static_cast<std::size_t>(end - text.data()));
+    return number;
+}
+
+/// Returns the text after `lead`; empty if `text` does not have it.
+inline std::string_view logTextAfter(std::string_view text, std::string_view lead)
+{
+    const std::size_t at = text.find(lead);
+    return at == std::string_view::npos ? std::string_view() : text.substr(at + lead.size());
 }
 
 } // namespace core

@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 
 #include "core/base/pieces.h"
 #include "core/server_log/messages/log_words.h"
@@ -53,18 +52,6 @@ constexpr auto kLabelledNumbers = std::to_array<LabelledNumber>({
 std::string_view leadingPlaceholderOf(std::string_view pattern)
 {
     return pattern.substr(0, pattern.find('}') + 1);
-}
-
-/// Removes the number at the start of `text`, if there is one.
-std::optional<std::int64_t> takeLeadingNumber(std::string_view& text)
-{
-    std::int64_t number = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-    if (error != std::errc{}) {
-        return std::nullopt;
-    }
-    text.remove_prefix(static_cast<std::size_t>(end - text.data()));
-    return number;
 }
 
 /// Removes and stores the numbers that follow the first one of a list. Returns false if a comma leads to no number.
