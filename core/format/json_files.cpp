@@ -1,5 +1,6 @@
 #include <array>
 #include <nlohmann/json.hpp>
+#include <utility>
 
 #include "core/format/java_text.h"
 #include "core/format/text_files.h"
@@ -60,17 +61,13 @@ std::optional<T> integer(const Json& value)
 {
     if (value.is_number_unsigned()) {
         const auto number = value.get<std::uint64_t>();
-        return number <= static_cast<std::uint64_t>(std::numeric_limits<T>::max())
-                   ? std::optional(static_cast<T>(number))
-                   : std::nullopt;
+        return std::in_range<T>(number) ? std::optional(static_cast<T>(number)) : std::nullopt;
     }
     if (!value.is_number_integer()) {
         return std::nullopt;
     }
     const auto number = value.get<std::int64_t>();
-    return number >= std::numeric_limits<T>::min() && number <= std::numeric_limits<T>::max()
-               ? std::optional(static_cast<T>(number))
-               : std::nullopt;
+    return std::in_range<T>(number) ? std::optional(static_cast<T>(number)) : std::nullopt;
 }
 
 // Takes the fields of quorum-state out of its object; `wrong` is the first one that holds something else.

@@ -8,8 +8,8 @@
 #include <nlohmann/json.hpp>
 #include <optional>
 #include <set>
-#include <sstream>
 
+#include "core/base/pieces.h"
 #include "core/format/java_text.h"
 #include "core/io/disk_file.h"
 
@@ -78,8 +78,7 @@ bool readDescribedLine(std::string_view line, Reassignment& all)
     }
 
     ReplicaAssignment assignment{.reassigning = after("Adding") == "Replicas:"};
-    std::istringstream ids{std::string(after("Replicas:"))};
-    for (std::string id; std::getline(ids, id, ',');) {
+    for (const std::string_view id : piecesOf(after("Replicas:"), ",")) {
         assignment.replicas.push_back(parseJavaInteger<std::int32_t>(id).value_or(-1));
     }
 
