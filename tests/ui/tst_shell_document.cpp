@@ -335,7 +335,6 @@ void TestShellDocument::batchIndexHoldsEveryBatch()
     QVERIFY(ready.count() >= 1);
     QCOMPARE(index->positions, framesOf(killed_ + u"/clicks-0/"_s + QString::fromStdString(segment.log.name)));
     QVERIFY(index->damage.empty());
-    QVERIFY(index->badCrc.empty());
     QCOMPARE(document.batchIndex(segment.base), index); // kept
 }
 

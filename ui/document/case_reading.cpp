@@ -78,7 +78,6 @@ private:
             status.look = Look::Info;
             status.note = partition.error().message();
         } else {
-            status.bytes = partition.value().logBytes();
             status.identity = core::identityOfFiles(partition.value().files);
             status.end = core::glanceLogEnd(partition.value());
         }

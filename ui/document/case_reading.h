@@ -22,7 +22,6 @@ struct ReplicaShare {
 struct ReplicaStatus {
     std::optional<Look> look = {}; // nothing until it is checked; Info: not all of it could be read
     core::Text note = {};          // its worst problem, or why it could not be read
-    std::uint64_t bytes = 0;
     std::optional<core::Offset> end = {};
     std::uint64_t identity = 0;                     // of its files when they were read
     std::shared_ptr<const ReplicaShare> share = {}; // null unless all its records were read

@@ -114,7 +114,6 @@ core::Result<std::shared_ptr<const Glance>> glanceAt(const std::vector<std::stri
         }
         glance->map = std::make_shared<const CaseMap>(mapOf(glance->opened.directory, listing.value()));
         glance->partitionDirs = std::move(listing.value().partitionDirs);
-        glance->foreignDirs = std::move(listing.value().foreignDirs);
         return std::shared_ptr<const Glance>(std::move(glance));
     }
     glance->map = before != nullptr ? before->map : mapAround(glance->opened);
@@ -512,7 +511,8 @@ void Document::recogniseCase()
                 if (!pasted.empty()) {
                     core::addPastedText(all, pasted);
                 }
-                return std::make_shared<const core::Case>(core::openCase({these, std::move(all)}, {}, backups, context));
+                return std::make_shared<const core::Case>(
+                    core::openCase({these, std::move(all)}, {}, backups, context));
             };
             const SharedCase whole = known != nullptr ? known
                                      : isWhole        ? open(inputs)
@@ -680,9 +680,6 @@ std::shared_ptr<const BatchIndex> Document::batchIndex(core::Offset segment)
             options.to = kMostIndexedBytes;
             const auto summary = core::walkLog(log.value(), options, context, [&](const core::WalkBlock& block) {
                 for (const core::WalkedBatch& batch : block.batches) {
-                    if (!batch.crcValid()) {
-                        index->badCrc.push_back(static_cast<std::uint32_t>(index->positions.size()));
-                    }
                     index->positions.push_back(static_cast<std::uint32_t>(batch.header.pos.value));
                 }
                 index->damage.insert(index->damage.end(), block.damage.begin(), block.damage.end());

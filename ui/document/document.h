@@ -43,8 +43,7 @@ struct Glance {
     std::shared_ptr<const core::PartitionDir> partition; // null: a log dir, or a root file
     std::vector<core::SegmentGlance> segments;           // as partition->segments
     std::optional<core::Offset> logEnd;
-    std::vector<std::string> partitionDirs; // of a log dir
-    std::vector<std::string> foreignDirs;
+    std::vector<std::string> partitionDirs;             // of a log dir
     std::vector<std::optional<bool>> cleanShutdowns;    // by log dir shown; unknown without root files
     std::shared_ptr<const CaseMap> map;                 // of the whole input; never null
     std::shared_ptr<const core::CaseEvidence> evidence; // the paths that hold only logs and settings; never null
@@ -59,7 +58,6 @@ bool hasChanged(const core::PartitionDir& partition);
 struct BatchIndex {
     std::vector<std::uint32_t> positions;   // of whole batches, in order
     std::vector<core::DamagedRange> damage; // ranges that hold none
-    std::vector<std::uint32_t> badCrc;      // rows whose checksum is wrong
     bool complete = false;
 };
 
@@ -269,7 +267,7 @@ signals:
     void findingsChanged();
     void verdictChanged();
     void scanAdvanced(); // scanReach() has changed
-    void assessed(); // isAssessed() became true
+    void assessed();     // isAssessed() became true
     void replicasChecked(const ui::ReplicaNews& news);
     void batchIndexReady(core::Offset segment);
     void jobStarted(ui::JobHandle* job);

@@ -24,7 +24,6 @@ struct Glance;
 /// `line` is an index into core::releaseLines().
 core::Release releaseOfLine(std::size_t line);
 
-using core::PredictedStart;
 using core::StartHandle;
 
 /// The log dir as a start would leave it.

@@ -33,7 +33,6 @@ public:
     void showFrame(std::size_t frame);
 
     bool isReading() const { return reading_; }
-    const GoTarget& target() const { return target_; }
     std::shared_ptr<const core::LookupReplay> replay() const { return replay_; } // null: no lookup
     std::size_t frame() const { return frame_; }
 
