@@ -246,7 +246,6 @@ public:
     void extendActiveSegment(const core::BatchHeader& last, std::shared_ptr<const BatchIndex> index);
     /// Has the pages list the logs of the topic in view again, without checking them.
     void renewTopicLogs();
-    bool isStale() const { return changeReported_; }
 
     /// Those with a title, which jobStarted() and jobFinished() announce.
     const std::vector<JobHandle*>& jobs() const { return jobs_; }

@@ -109,7 +109,7 @@ void Document::setScope(Scope scope)
     scope_ = std::move(scope);
     place_ = QString();
     // The files are opened anew when leaving a replica, before the check has ended, and if they have changed on disk.
-    if (!isLogDir() || stage_ != Stage::Ready || case_ == nullptr || isStale()) {
+    if (!isLogDir() || stage_ != Stage::Ready || case_ == nullptr || isOutdated()) {
         startGlance(openedArchive());
         return;
     }

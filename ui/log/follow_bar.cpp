@@ -107,7 +107,7 @@ void FollowBar::setFollowing(bool on)
         path_ = document.placePath();
         batches_ = 0;
         // Stale: the files have changed since the document read them.
-        reloadDue_ = startedStale_ = document.isStale();
+        reloadDue_ = startedStale_ = document.isOutdated();
         timer_.start();
         selectEnd();
     }

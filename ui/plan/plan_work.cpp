@@ -51,7 +51,7 @@ PlanSource planSourceOf(const Document& document, std::string backupRoot)
         source.dirs = {source.partition->dir};
     }
     source.subject = document.subject();
-    source.found = document.isStale() ? nullptr : document.assessment();
+    source.found = document.isOutdated() ? nullptr : document.assessment();
     source.decoded = document.depth() == core::Depth::Decode;
     source.backupRoot = std::move(backupRoot);
     return source;
