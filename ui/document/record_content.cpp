@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "core/bytes/internal_fields.h"
+#include "core/payload/record_sentence.h"
 #include "core/query/serde_guess.h"
 #include "core/schema/schema_decoder.h"
 #include "core/segment/record_stream.h"
@@ -39,7 +40,6 @@ PayloadContent readPayload(const core::Record& record, core::RecordPart part, co
         return content;
     }
 
-    content.pos = field->pos;
     content.length = field->length;
     const bool isOfControlRecord = !field->children.empty(); // Kafka's format has its fields
     if (isOfControlRecord) {
@@ -55,6 +55,18 @@ PayloadContent readPayload(const core::Record& record, core::RecordPart part, co
         content.guess = core::markedGuess(record, part, decoder);
     }
     return content;
+}
+
+InternalText internalText(const core::InternalRecord& record)
+{
+    InternalText text;
+    if (record.kind != nullptr) {
+        text.kind = QString::fromLatin1(record.kind->name);
+    } else if (record.type) {
+        text.kind = QString::number(*record.type);
+    }
+    text.sentence = core::recordSentence(record);
+    return text;
 }
 
 std::vector<const core::ValueField*> fieldsOfPayloadTo(const PayloadContent& payload, std::uint64_t pos,

@@ -1,14 +1,16 @@
 #pragma once
 // The selected record, taken apart: Kafka's fields, and the fields in its key and value.
 
+#include <QString>
+
 #include <memory>
 #include <optional>
 
 #include "core/format/field.h"
+#include "core/payload/internal_record.h"
 #include "core/query/inspect.h"
 #include "core/query/record_field.h"
 #include "core/schema/value_tree.h"
-#include "ui/document/internal_text.h"
 
 namespace core {
 class RecordStream;
@@ -18,11 +20,16 @@ namespace ui {
 
 struct PayloadContent {
     core::RecordField::Part part = core::RecordField::Part::Value;
-    std::uint64_t pos = 0;
     std::uint64_t length = 0;
     core::ValueTree tree = {};             // its positions count as those of RecordContent::record do
     core::FormattedValue readable = {};    // only if the tree has no root
     std::optional<std::string> guess = {}; // likewise; see core/query/serde_guess.h
+};
+
+/// What a record of one of Kafka's own topics says.
+struct InternalText {
+    QString kind; // "OffsetCommit"
+    core::Text sentence;
 };
 
 struct RecordContent {
