@@ -30,15 +30,6 @@ FoundRange placed(const HexRange& range, const std::function<QString(const QStri
     return {range, title};
 }
 
-core::FieldsOf fieldsOf(const OpenedFile& file, const BatchIndex* index)
-{
-    core::FieldsOf of{file.content, file.name, {}, file.offsetIndex};
-    if (index != nullptr && !index->positions.empty()) {
-        of.map = {index->positions, index->damage, index->complete ? file.bytes() : index->positions.back()};
-    }
-    return of;
-}
-
 bool isIndexFile(core::FileKind kind)
 {
     return kind == core::FileKind::OffsetIndex || kind == core::FileKind::TimeIndex || kind == core::FileKind::TxnIndex;
@@ -73,8 +64,9 @@ void addDamage(std::vector<FoundRange>& found, const BatchIndex& index)
 void addUnreadable(std::vector<FoundRange>& found, const core::FileContent& file)
 {
     // A page can have failed since the batches were listed.
-    std::erase_if(found,
-                  [&file](const FoundRange& each) { return file.hasUnreadable({each.range.from, each.range.end()}); });
+    std::erase_if(found, [&file](const FoundRange& each) {
+        return file.hasUnreadable({each.range.from, each.range.end()});
+    });
     for (const core::ByteSpan span : file.unreadableIn({0, file.size()})) {
         found.push_back(placed({span.from, span.size(), HexRangeKind::Unreadable}, [](const QString& bytes) {
             return ByteRangeWords::tr("%1 bytes that the disk fails to read").arg(bytes);

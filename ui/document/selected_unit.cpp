@@ -34,17 +34,24 @@ struct Request {
     }
 };
 
-/// The tree takes the byte apart: it need not be made anew.
-bool takesApart(const std::shared_ptr<const core::Field>& tree, std::uint64_t pos)
+/// Null unless the tree has this byte.
+const core::Field* innermostFieldAt(const core::Field* tree, std::uint64_t pos)
 {
     if (tree == nullptr || pos < tree->pos || pos >= tree->end()) {
-        return false;
+        return nullptr;
     }
-    const core::Field* field = tree.get();
+    const core::Field* field = tree;
     for (const std::size_t child : core::pathTo(*tree, pos)) {
         field = &field->children[child];
     }
-    return field->spec->kind != core::FieldKind::Unparsed || field->length == tree->length;
+    return field;
+}
+
+/// The tree takes the byte apart: it need not be made anew.
+bool takesApart(const std::shared_ptr<const core::Field>& tree, std::uint64_t pos)
+{
+    const core::Field* const field = innermostFieldAt(tree.get(), pos);
+    return field != nullptr && (field->spec->kind != core::FieldKind::Unparsed || field->length == tree->length);
 }
 
 std::shared_ptr<const RecordContent> contentOfRecord(const Unit& unit, const Request& request,
@@ -287,11 +294,7 @@ core::Result<Unit> loadUnit(Request request, const core::RunContext& context)
     }
     unit.file = std::move(file).value();
     unit.place.segment = unit.file->segment ? unit.file->segment : unit.file->name.base;
-    core::FieldsOf of{unit.file->content, unit.file->name, {}, unit.file->offsetIndex};
-    if (request.index != nullptr && !request.index->positions.empty()) {
-        const std::vector<std::uint32_t>& starts = request.index->positions;
-        of.map = {starts, request.index->damage, request.index->complete ? unit.file->bytes() : starts.back()};
-    }
+    const core::FieldsOf of = fieldsOf(*unit.file, request.index.get());
     if (unit.file->isLog() && unit.file->bytes() > 0) {
         const auto status = completeBatch(unit, request, of, context);
         if (!status) {
@@ -318,6 +321,15 @@ core::Result<Unit> loadUnit(Request request, const core::RunContext& context)
 }
 
 } // namespace
+
+core::FieldsOf fieldsOf(const OpenedFile& file, const BatchIndex* index)
+{
+    core::FieldsOf of{file.content, file.name, {}, file.offsetIndex};
+    if (index != nullptr && !index->positions.empty()) {
+        of.map = {index->positions, index->damage, index->complete ? file.bytes() : index->positions.back()};
+    }
+    return of;
+}
 
 QString fileOf(const Selection& selection, const Document& document)
 {
@@ -452,14 +464,7 @@ void SelectedUnit::adopt(Unit unit)
 
 const core::Field* SelectedUnit::fieldAt(std::uint64_t pos, bool decompressed) const
 {
-    const core::Field* field = decompressed ? unit_.records.get() : unit_.stored.get();
-    if (field == nullptr || pos < field->pos || pos >= field->end()) {
-        return nullptr;
-    }
-    for (const std::size_t child : core::pathTo(*field, pos)) {
-        field = &field->children[child];
-    }
-    return field;
+    return innermostFieldAt(decompressed ? unit_.records.get() : unit_.stored.get(), pos);
 }
 
 Selection SelectedUnit::placeAt(std::uint64_t pos, std::uint64_t length, bool decompressed) const

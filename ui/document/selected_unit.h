@@ -29,6 +29,9 @@ struct OpenedFile {
     bool isLog() const { return name.kind == core::FileKind::Log || name.kind == core::FileKind::KraftSnapshot; }
 };
 
+/// `index` may be null. The result points into it.
+core::FieldsOf fieldsOf(const OpenedFile& file, const BatchIndex* index);
+
 struct Unit {
     Selection place; // the selection with all that follows from it: byte range, batch, record, offset
     std::shared_ptr<const OpenedFile> file;
