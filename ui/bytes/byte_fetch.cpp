@@ -174,17 +174,4 @@ core::Result<std::vector<FoundRange>> findRanges(const ByteSource& source, std::
     return found;
 }
 
-std::optional<std::size_t> batchNumber(Document& document, const Unit& unit)
-{
-    const auto index = unit.batch && unit.file->segment ? document.batchIndex(*unit.file->segment) : nullptr;
-    if (index == nullptr) {
-        return std::nullopt;
-    }
-    const std::vector<std::uint32_t>& starts = index->positions;
-    const auto found = std::lower_bound(starts.begin(), starts.end(), unit.batch->pos.value);
-    return found == starts.end() || *found != unit.batch->pos.value
-               ? std::nullopt
-               : std::optional<std::size_t>(found - starts.begin());
-}
-
 } // namespace ui

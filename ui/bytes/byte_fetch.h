@@ -40,7 +40,4 @@ struct FoundRange {
 core::Result<std::vector<FoundRange>> findRanges(const ByteSource& source, std::shared_ptr<const BatchIndex> index,
                                                  const core::RunContext& context);
 
-/// In its segment; nothing for a batch that the segment's index does not list yet.
-std::optional<std::size_t> batchNumber(Document& document, const Unit& unit);
-
 } // namespace ui

@@ -45,6 +45,13 @@ std::vector<FileMark> marksOfSource(const Document& document, const ByteSource& 
                : marksIn(document.findings(), source.file->dir, source.file->file);
 }
 
+/// False while the index of the segment does not have the batch yet.
+bool isListedBatch(Document& document, core::Offset segment, const core::BatchHeader& batch)
+{
+    const std::shared_ptr<const BatchIndex> index = document.batchIndex(segment);
+    return index != nullptr && std::binary_search(index->positions.begin(), index->positions.end(), batch.pos.value);
+}
+
 /// A finding can be about a file that should be there.
 bool isMissingFile(const Selection& place, const core::PartitionDir* partition)
 {
@@ -421,7 +428,8 @@ void BytesPanel::refreshHeader()
         parts.push_back(tr("segment %1").arg(formatSegment(unit.file->segment->value)));
         if (unit.batch) {
             // The header of an old compressed message has its last offset, and an unlisted batch may be none at all.
-            const bool hasBaseOffset = !unit.batch->isLegacy() && batchNumber(context_.document, unit).has_value();
+            const bool hasBaseOffset =
+                !unit.batch->isLegacy() && isListedBatch(context_.document, *unit.file->segment, *unit.batch);
             parts.push_back(hasBaseOffset ? tr("batch %1").arg(formatOffset(unit.batch->baseOffset.value))
                                           : tr("batch at position %1").arg(formatCount(unit.batch->pos.value)));
         } else if (unit.damage && unit.stored != nullptr) {
