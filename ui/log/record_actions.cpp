@@ -421,17 +421,14 @@ void RecordActions::read(const RecordAddress& record, const Format& format,
 
 QAction* RecordActions::addExport(QMenu& menu, const QString& title, const ExportScope& scope)
 {
-    return menu.addAction(title, this, [this, scope] { askAndExport(scope); });
+    return menu.addAction(title, this, [this, scope] { askAndExport(context_.document.title(), scope); });
 }
 
 void RecordActions::exportReadable(const core::ListPlace& unit)
 {
     // Each scope has its own file name, so that one export is not offered to overwrite another.
     const auto exportAs = [this](const QString& suffix, const ExportScope& scope) {
-        return [this, suffix, scope] {
-            askForExportFile(owner_, tr("Export records"), context_.document.title() + suffix,
-                             [this, scope](const QString& file) { exportTo(file, scope); });
-        };
+        return [this, suffix, scope] { askAndExport(context_.document.title() + suffix, scope); };
     };
     const auto exportUnit = exportAs(QStringLiteral("-unverified-%1-%2").arg(unit.segment.value).arg(unit.pos),
                                      {.places = std::make_shared<std::set<core::ListPlace>>(std::set{unit})});
@@ -441,9 +438,8 @@ void RecordActions::exportReadable(const core::ListPlace& unit)
     }
 
     // A repair removes all corrupt places, so the export of one must not pass for all that can be saved.
-    auto* const menu = new QMenu(owner_);
+    QMenu* const menu = newPopupMenu(owner_);
     menu->setObjectName(QStringLiteral("export.readable"));
-    menu->setAttribute(Qt::WA_DeleteOnClose);
     QAction* const all =
         menu->addAction(tr("From All Corrupt Ranges of the Partition…"), this,
                         exportAs(QStringLiteral("-unverified"), {.filter = core::parseBatchFilter("corrupt").filter}));
@@ -458,21 +454,18 @@ void RecordActions::exportChoice(const RecordChoice& choice)
                              .arg(context_.document.title(), QString::number(choice.offsets.first().value),
                                   QString::number(choice.offsets.spans().back().to.value - 1),
                                   choice.isCorrected ? QStringLiteral("-corrected") : QString());
-    const ExportScope scope{.filter = core::parseBatchFilter(choice.filter().toStdString()).filter, .choice = choice};
-    askForExportFile(owner_, tr("Export records"), name, [this, scope](const QString& file) { exportTo(file, scope); });
+    askAndExport(name, {.filter = core::parseBatchFilter(choice.filter().toStdString()).filter, .choice = choice});
 }
 
 void RecordActions::exportForStep(const StepExport& wanted)
 {
-    const ExportScope scope{.filter = core::parseBatchFilter(wanted.filter).filter, .exactlyFrom = wanted.list()};
-    askForExportFile(owner_, tr("Export records"), wanted.fileName,
-                     [this, scope](const QString& file) { exportTo(file, scope); });
+    askAndExport(wanted.fileName,
+                 {.filter = core::parseBatchFilter(wanted.filter).filter, .exactlyFrom = wanted.list()});
 }
 
-void RecordActions::askAndExport(const ExportScope& scope)
+void RecordActions::askAndExport(const QString& name, const ExportScope& scope)
 {
-    askForExportFile(owner_, tr("Export records"), context_.document.title(),
-                     [this, scope](const QString& file) { exportTo(file, scope); });
+    askForExportFile(owner_, tr("Export records"), name, [this, scope](const QString& file) { exportTo(file, scope); });
 }
 
 void RecordActions::exportTo(const QString& file, const ExportScope& scope)

@@ -65,7 +65,7 @@ private:
     void read(const RecordAddress& record, const Format& format, const std::function<void(const QString&)>& use);
     void copy(const RecordAddress& record, const Format& format);
     void followTransaction(const RecordAddress& record);
-    void askAndExport(const ExportScope& scope);
+    void askAndExport(const QString& name, const ExportScope& scope);
     void exportTo(const QString& file, const ExportScope& scope);
 
     ViewContext context_;
