@@ -52,13 +52,6 @@ std::optional<core::Offset> LogSteps::currentSegment() const
     return document_.partition()->segment(*unit.file->name.base) != nullptr ? unit.file->name.base : std::nullopt;
 }
 
-std::uint64_t LogSteps::logBytes(core::Offset segment) const
-{
-    const core::PartitionDir* const partition = document_.partition();
-    const core::Segment* const found = partition == nullptr ? nullptr : partition->segment(segment);
-    return found == nullptr ? 0 : found->log.size;
-}
-
 std::optional<core::Offset> LogSteps::neighbour(int direction) const
 {
     const auto segment = currentSegment();
@@ -118,8 +111,9 @@ bool LogSteps::canStepBatch(int direction) const
         return false;
     }
     const Unit& unit = unit_.unit();
-    const bool inside = direction < 0 ? unit.stored != nullptr && unit.stored->pos > 0
-                                      : unit.stored != nullptr && unit.stored->end() < logBytes(*segment);
+    const std::uint64_t logBytes = document_.partition()->segment(*segment)->log.size;
+    const bool inside =
+        unit.stored != nullptr && (direction < 0 ? unit.stored->pos > 0 : unit.stored->end() < logBytes);
     return inside || neighbour(direction).has_value();
 }
 

@@ -33,7 +33,6 @@ private:
     void selectRow(core::Offset segment, const BatchIndex& index, std::uint64_t from);
     std::optional<core::Offset> neighbour(int direction) const;
     std::optional<core::Offset> currentSegment() const;
-    std::uint64_t logBytes(core::Offset segment) const;
 
     Document& document_;
     SelectionModel& selection_;
