@@ -64,9 +64,8 @@ void addDamage(std::vector<FoundRange>& found, const BatchIndex& index)
 void addUnreadable(std::vector<FoundRange>& found, const core::FileContent& file)
 {
     // A page can have failed since the batches were listed.
-    std::erase_if(found, [&file](const FoundRange& each) {
-        return file.hasUnreadable({each.range.from, each.range.end()});
-    });
+    std::erase_if(found,
+                  [&file](const FoundRange& each) { return file.hasUnreadable({each.range.from, each.range.end()}); });
     for (const core::ByteSpan span : file.unreadableIn({0, file.size()})) {
         found.push_back(placed({span.from, span.size(), HexRangeKind::Unreadable}, [](const QString& bytes) {
             return ByteRangeWords::tr("%1 bytes that the disk fails to read").arg(bytes);

@@ -511,8 +511,7 @@ void Document::recogniseCase()
                 if (!pasted.empty()) {
                     core::addPastedText(all, pasted);
                 }
-                return std::make_shared<const core::Case>(
-                    core::openCase({these, std::move(all)}, {}, backups, context));
+                return std::make_shared<const core::Case>(core::openCase({these, std::move(all)}, {}, backups, context));
             };
             const SharedCase whole = known != nullptr ? known
                                      : isWhole        ? open(inputs)

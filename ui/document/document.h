@@ -266,7 +266,7 @@ signals:
     void findingsChanged();
     void verdictChanged();
     void scanAdvanced(); // scanReach() has changed
-    void assessed();     // isAssessed() became true
+    void assessed(); // isAssessed() became true
     void replicasChecked(const ui::ReplicaNews& news);
     void batchIndexReady(core::Offset segment);
     void jobStarted(ui::JobHandle* job);
