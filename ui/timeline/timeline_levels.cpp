@@ -2,9 +2,9 @@
 //
 // stage() chooses by the level, and the functions follow in this order:
 //   Partition  partition()  bars of the write rate, with the days below them
-//   Segments   segments()   a box for each segment, with its base offset, its size, its write rate and why it was
-//   rolled Batches    batches()    a box ("brick") for each batch, with a pin above it if the offset index points to
-//   it, and
+//   Segments   segments()   a box for each segment, with its base offset, its size, its write rate and why it
+//                           was rolled
+//   Batches    batches()    a box ("brick") for each batch, with a pin above it if the offset index points to it, and
 //                           a line below it for the outcome of its transaction
 //   Batch      openBatch()  the header and the records ("parts") in one row, and their fields or bytes in another
 //
