@@ -116,6 +116,7 @@ private Q_SLOTS:
     void tornTailIsTheBrokersWork();
     void acknowledgedRecordsAreFetchedFirst();
     void refusalShowsTheStartAfterIt();
+    void onlyHeadingsSpanTheTable();
     void offline();
     void cleanStartDoesNotNotice();
     void keysChangeTheContext();
@@ -215,6 +216,18 @@ void TestStartupView::refusalShowsTheStartAfterIt()
     QVERIFY(next != nullptr && next->result);
     QVERIFY(bench.view->log().lines().join(u'\n').contains(u"ERROR"_s));
     QVERIFY(bench.spoken().contains(u"Keep the broker stopped"_s));
+}
+
+void TestStartupView::onlyHeadingsSpanTheTable()
+{
+    const Bench bench("zeros-18-clean");
+    const int heading = bench.rowOf(core::StartOp::AbortStart).value_or(0) + 1;
+    const auto* const table = bench.view->findChild<RowTable*>();
+    QCOMPARE(table->columnSpan(heading, 0), int{StartActionsModel::kColumns});
+
+    bench.starts().setKind(Starts::Kind::Unclean);
+    QTRY_VERIFY_WITH_TIMEOUT(bench.view->isLoaded() && !bench.rowOf(core::StartOp::AbortStart), 20'000);
+    QCOMPARE(table->columnSpan(heading, 0), 1);
 }
 
 void TestStartupView::offline()

@@ -124,6 +124,7 @@ void StartupView::refresh()
         shown_ = start;
         shownLine_ = starts.line();
         model_->setStart(start);
+        table_->clearSpans(); // they outlast a reset of the model
         for (int row = 0; row < model_->rowCount(); ++row) {
             if (model_->isHeading(row)) {
                 table_->setSpan(row, 0, 1, StartActionsModel::kColumns);
