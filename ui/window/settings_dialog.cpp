@@ -190,7 +190,7 @@ void SettingsDialog::retranslate()
     for (const Row& row : rows_) {
         row.label->setText(tr(row.labelText));
         row.note->setText(*row.noteText == '\0' ? QString() : tr(row.noteText));
-        row.note->setVisible(*row.noteText != '\0');
+        row.note->setVisible(*row.noteText != '\0' && !row.label->isHidden());
         QString name = row.label->text();
         row.control->setAccessibleName(name.remove(QLatin1Char('&')));
     }
