@@ -472,8 +472,7 @@ UnitBlocks::UnitBlocks(const ListedPartition& partition, const ByteRowsRequest& 
 UnitOutline UnitBlocks::outline(const LogUnit& unit)
 {
     if (unit.isReadable && std::exchange(segment_, unit.segment) != unit.segment) {
-        const Result<FileContent> opened = openFile(partition_.dir, unit.segment->log.name);
-        log_ = opened ? opened.value() : FileContent();
+        log_ = openFileOrEmpty(partition_.dir, unit.segment->log.name);
     }
     const BatchHeader& header = unit.batch.header; // of a corrupt range, only the position and the size
     BlockMaker maker{request_, partition_.decoder, filter_, log_, unit.place.segment, unit.place.pos};

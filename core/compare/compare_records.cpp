@@ -112,9 +112,7 @@ void MissingLedger::add(const RecordMark& mark)
 void MissingLedger::readAborts(const CompareInput& copy)
 {
     for (const Segment& segment : copy.segments) {
-        const Result<FileContent> content =
-            segment.txnIndex ? openFile(*copy.partition, segment.txnIndex->name) : Error{};
-        const TxnIndexView index = content ? TxnIndexView(content.value(), segment.base) : TxnIndexView();
+        const TxnIndexView index(openFileOrEmpty(*copy.partition, segment.txnIndex), segment.base);
         for (std::size_t slot = 0; slot < index.slots(); ++slot) {
             const TxnEntry aborted = index.at(slot);
             for (auto each = std::ranges::lower_bound(open_, aborted.firstOffset, {}, &Open::offset);

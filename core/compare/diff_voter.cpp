@@ -14,13 +14,9 @@ bool DiffVoter::has(const BatchHeader& header, Bytes batch)
         return false;
     }
     if (segment != segment_ || header.lastOffset < asked_) {
-        const auto contentOf = [this](const DirEntry& file) {
-            const Result<FileContent> content = openFile(*replica_, file.name);
-            return content ? content.value() : FileContent();
-        };
-        const FileContent index = segment->index ? contentOf(*segment->index) : FileContent();
+        const FileContent index = openFileOrEmpty(*replica_, segment->index);
         segment_ = segment;
-        log_ = contentOf(segment->log);
+        log_ = openFileOrEmpty(*replica_, segment->log.name);
         index_ = OffsetIndexView(index.prefix(OffsetIndexView(index, {}).entries() * kOffsetEntryBytes), segment->base);
         behind_ = PagesBehind(log_);
         pos_ = 0;

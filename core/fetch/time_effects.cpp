@@ -16,9 +16,7 @@ constexpr std::size_t kMostLaterTimeIndexes = 64; // beyond them, the rest of th
 
 TimeIndexView timeIndexOf(const ServedLog& log, const Segment& segment)
 {
-    const Result<FileContent> file =
-        segment.timeIndex ? openFile(log.partition(), segment.timeIndex->name) : FileContent();
-    return {file ? file.value() : FileContent(), segment.base};
+    return {openFileOrEmpty(log.partition(), segment.timeIndex), segment.base};
 }
 
 TimestampMs largestByIndex(const TimeIndexView& index, const Segment& segment)

@@ -151,10 +151,6 @@ ServedLog logAsServed(const ServedReplica& replica, const std::set<Offset>& rewr
 /// The lowest offset of the transactions that the segment's index has or should have.
 Offset firstTransactionOffset(const PartitionDir& files, const Segment& segment, const std::vector<Finding*>& problems)
 {
-    const auto contentOf = [&files](const std::optional<DirEntry>& file) {
-        const Result<FileContent> content = file ? openFile(files, file->name) : FileContent();
-        return content ? content.value() : FileContent();
-    };
     Offset first = segment.base;
     const auto note = [&first](Offset offset) { first = offset >= Offset{} ? std::min(first, offset) : first; };
 
@@ -163,11 +159,12 @@ Offset firstTransactionOffset(const PartitionDir& files, const Segment& segment,
             note({finding->evidence.find(key).value_or(arg::offset(-1)).number});
         }
     }
-    const TxnIndexView index(contentOf(segment.txnIndex), segment.base);
+    const TxnIndexView index(openFileOrEmpty(files, segment.txnIndex), segment.base);
     for (std::size_t slot = 0; slot < index.slots(); ++slot) {
         note(index.at(slot).firstOffset);
     }
-    if (const Result<ProducerSnapshot> snapshot = readProducerSnapshot(contentOf(segment.snapshot).bytes())) {
+    if (const Result<ProducerSnapshot> snapshot =
+            readProducerSnapshot(openFileOrEmpty(files, segment.snapshot).bytes())) {
         std::ranges::for_each(snapshot.value().entries, note, &ProducerEntry::currentTxnFirstOffset);
     }
     return first;

@@ -54,12 +54,6 @@ Finding withoutRepair(Finding finding)
     return plain;
 }
 
-OffsetIndexView offsetIndexOf(const PartitionDir& partition, const Segment& segment)
-{
-    const Result<FileContent> content = segment.index ? openFile(partition, segment.index->name) : Error{};
-    return content ? OffsetIndexView(content.value(), segment.base) : OffsetIndexView();
-}
-
 /// The entries of a fit index increase, and lie within the segment's size in the broker's file list.
 bool isUnfitIndex(const OffsetIndexView& view, const Segment& segment)
 {
@@ -170,7 +164,7 @@ std::map<std::string_view, std::set<Offset>> neededSegments(const PartitionDir& 
 
     const std::vector<Witness> orphans = orphansOf(whole);
     for (const Segment& segment : whole.segments) {
-        const OffsetIndexView index = offsetIndexOf(whole, segment);
+        const OffsetIndexView index(openFileOrEmpty(whole, segment.index), segment.base);
         if (isUnfitIndex(index, segment)) {
             ask("index", &segment);
             if (segment.nextBase && indexedEnd(whole, segment) > *segment.nextBase) {

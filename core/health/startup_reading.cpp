@@ -8,17 +8,11 @@ namespace core {
 
 namespace {
 
-FileContent contentOrNothing(const PartitionDir& partition, const std::optional<DirEntry>& file)
-{
-    const Result<FileContent> content = file ? openFile(partition, file->name) : Error{};
-    return content ? content.value() : FileContent();
-}
-
 /// The newest timestamp of the batches from the last entry of the offset index on.
 TimestampMs newestTimestampAtEnd(const PartitionDir& partition, const Segment& segment)
 {
-    const OffsetIndexView index(contentOrNothing(partition, segment.index), segment.base);
-    const FileContent log = contentOrNothing(partition, segment.log);
+    const OffsetIndexView index(openFileOrEmpty(partition, segment.index), segment.base);
+    const FileContent log = openFileOrEmpty(partition, segment.log.name);
     const std::size_t entries = index.entries();
 
     TimestampMs newest{-1};
@@ -38,7 +32,7 @@ TimestampMs newestTimestampAtEnd(const PartitionDir& partition, const Segment& s
 bool expiresByWrongTimeIndex(const PartitionDir& partition, TimestampMs oldestKept)
 {
     for (const Segment& segment : partition.segments) {
-        const TimeIndexView times(contentOrNothing(partition, segment.timeIndex), segment.base);
+        const TimeIndexView times(openFileOrEmpty(partition, segment.timeIndex), segment.base);
         const std::size_t entries = times.entries();
         const TimestampMs age = entries > 0 ? times.at(entries - 1).timestamp : TimestampMs{segment.log.mtimeMs};
         if (age >= oldestKept) {

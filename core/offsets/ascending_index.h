@@ -9,8 +9,7 @@ namespace core {
 template <class View>
 View indexIfAscending(const PartitionDir& files, const std::optional<DirEntry>& file, Offset base)
 {
-    const Result<FileContent> content = file ? openFile(files, file->name) : Error{};
-    View index = content ? View(content.value(), base) : View();
+    View index(openFileOrEmpty(files, file), base);
     const std::size_t entries = index.entries();
     for (std::size_t i = 1; i < entries; ++i) {
         if (index.at(i).offset < index.at(i - 1).offset) {

@@ -27,8 +27,7 @@ constexpr std::int64_t kCollectorTimeStepMs = 2000;
 
 bool doesIndexPointBeyondLog(const PartitionDir& partition, const Segment& segment)
 {
-    const Result<FileContent> file = segment.index ? openFile(partition, segment.index->name) : FileContent();
-    const OffsetIndexView index(file ? file.value() : FileContent(), segment.base);
+    const OffsetIndexView index(openFileOrEmpty(partition, segment.index), segment.base);
     const std::size_t entries = index.entries();
     if (entries == 0) {
         return false;

@@ -134,9 +134,7 @@ bool endsWithSegmentClosedBefore(const PartitionDir& partition, TimestampMs mome
 /// time says that it had them. A file that was read before they were appended is older than they are.
 bool hasLostIndexedRecords(const PartitionDir& partition, const Segment& segment)
 {
-    const Result<FileContent> timeFile =
-        segment.timeIndex ? openFile(partition, segment.timeIndex->name) : FileContent();
-    const TimeIndexView times(timeFile ? timeFile.value() : FileContent(), segment.base);
+    const TimeIndexView times(openFileOrEmpty(partition, segment.timeIndex), segment.base);
     if (times.slots() == 0) {
         return false;
     }
@@ -152,8 +150,7 @@ bool hasLostIndexedRecords(const PartitionDir& partition, const Segment& segment
     // An archive rounds the file time down, often to before the newest record. An earlier record that the file lacks
     // can still tell, if it is older by more than a record takes from its producer to the log.
     constexpr std::int64_t kProduceDelayMs = 2000;
-    const Result<FileContent> offsetFile = segment.index ? openFile(partition, segment.index->name) : FileContent();
-    const OffsetIndexView offsets(offsetFile ? offsetFile.value() : FileContent(), segment.base);
+    const OffsetIndexView offsets(openFileOrEmpty(partition, segment.index), segment.base);
     Offset firstLacked = newest.offset;
     for (std::size_t i = offsets.slots(); i > 0 && std::cmp_greater_equal(offsets.at(i - 1).position, segment.log.size);
          --i) {
@@ -354,8 +351,7 @@ bool CopyWindow::wasCopiedBeforeItsEnd(const Segment& segment, Offset end) const
     if (hasUntrimmedIndex(segment)) {
         return true;
     }
-    const Result<FileContent> file = segment.timeIndex ? openFile(partition_, segment.timeIndex->name) : FileContent();
-    const TimeIndexView index(file ? file.value() : FileContent(), segment.base);
+    const TimeIndexView index(openFileOrEmpty(partition_, segment.timeIndex), segment.base);
     return index.slots() > 0 && index.at(index.slots() - 1).offset >= end;
 }
 

@@ -20,8 +20,7 @@ namespace {
 template <class View>
 std::optional<Offset> lastIndexedOffset(const PartitionDir& partition, const std::string& file, Offset base)
 {
-    const Result<FileContent> content = openFile(partition, file);
-    const View view = content ? View(content.value(), base) : View();
+    const View view(openFileOrEmpty(partition, file), base);
     const std::size_t entries = view.entries();
     return entries > 0 ? std::optional(view.at(entries - 1).offset) : std::nullopt;
 }
@@ -149,8 +148,7 @@ std::optional<Offset> endOfCutLog(const PartitionDir& partition, Offset end)
     }
 
     const Segment& active = partition.segments.back();
-    const Result<FileContent> content = active.index ? openFile(partition, active.index->name) : Error{};
-    const OffsetIndexView index = content ? OffsetIndexView(content.value(), active.base) : OffsetIndexView();
+    const OffsetIndexView index(openFileOrEmpty(partition, active.index), active.base);
     const std::size_t entries = index.entries();
     const bool pointsBeyondLog = entries > 0 && std::cmp_greater_equal(index.at(entries - 1).position, active.log.size);
     if (!pointsBeyondLog) {

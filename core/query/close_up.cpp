@@ -24,14 +24,6 @@ namespace {
 constexpr std::uint64_t kMostCloseUpBytes = std::uint64_t{128} << 20;
 constexpr std::size_t kBricksOfAnySize = 4; // so that even huge batches can be seen
 
-/// An empty view if the file is missing or unreadable.
-template <class View>
-View indexViewOf(const PartitionDir& partition, const Segment& segment, const std::optional<DirEntry>& file)
-{
-    Result<FileContent> content = file ? openFile(partition, file->name) : Result<FileContent>(FileContent());
-    return content ? View(std::move(content).value(), segment.base) : View();
-}
-
 /// The number of entries below `offset`, if the index is in order.
 template <class View>
 std::size_t entriesBelow(const View& index, std::size_t entries, std::int64_t offset)
@@ -231,7 +223,8 @@ Result<CloseUp> readCloseUp(const PartitionDir& partition, std::int64_t from, st
             continue;
         }
         if (const Result<FileContent> log = openFile(partition, segment.log.name); log && closeUp.hasBricks) {
-            collector.addSegment(segment, log.value(), indexViewOf<OffsetIndexView>(partition, segment, segment.index));
+            collector.addSegment(segment, log.value(),
+                                 OffsetIndexView(openFileOrEmpty(partition, segment.index), segment.base));
         }
         if (context.stopRequested()) {
             return Error{Errc::Cancelled, "reading batches was cancelled"};

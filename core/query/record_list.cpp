@@ -595,8 +595,7 @@ bool stepBack(const PartitionDir& partition, const ListPlace& to, const RunConte
         if (segment.base > to.segment) {
             continue;
         }
-        const Result<FileContent> opened = openFile(partition, segment.log.name);
-        const FileContent log = opened ? opened.value() : FileContent();
+        const FileContent log = openFileOrEmpty(partition, segment.log.name);
         BatchStarts starts(partition, segment, log);
 
         std::uint64_t pos = segment.base == to.segment ? std::min(to.pos, log.size()) : log.size();

@@ -31,8 +31,7 @@ template <class Entry, class Test>
 IndexNeighbours<Entry> searchIndex(const PartitionDir& partition, const Segment& segment,
                                    const std::optional<DirEntry>& file, Test isBefore)
 {
-    const Result<FileContent> content = file ? openFile(partition, file->name) : FileContent();
-    const IndexView<Entry> index(content ? content.value() : FileContent(), segment.base);
+    const IndexView<Entry> index(openFileOrEmpty(partition, file), segment.base);
     IndexNeighbours<Entry> found;
     for (std::size_t low = 0, high = index.slots(); low < high;) {
         const std::size_t middle = low + (high - low) / 2;
@@ -54,13 +53,6 @@ IndexNeighbours<TimeEntry> timeEntriesAround(std::int64_t time, const PartitionD
 {
     return searchIndex<TimeEntry>(partition, segment, segment.timeIndex,
                                   [time](const TimeEntry& each) { return each.timestamp.value < time; });
-}
-
-/// Empty if it is unreadable.
-FileContent logContentOf(const PartitionDir& partition, const Segment& segment)
-{
-    const Result<FileContent> opened = openFile(partition, segment.log.name);
-    return opened ? opened.value() : FileContent();
 }
 
 /// The batch that the entry names, if it is intact and has the entry's timestamp.
@@ -85,7 +77,7 @@ std::optional<BatchHeader> confirmedBatchOf(const TimeEntry& entry, const Partit
 bool isIndexedByLateMarker(std::int64_t time, const PartitionDir& partition, const Segment& segment)
 {
     const std::optional<TimeEntry> entry = timeEntriesAround(time, partition, segment).next;
-    const FileContent log = entry ? logContentOf(partition, segment) : FileContent();
+    const FileContent log = entry ? openFileOrEmpty(partition, segment.log.name) : FileContent();
     const auto batch = entry ? confirmedBatchOf(*entry, partition, segment, log.bytes()) : std::nullopt;
     return batch && isLateMarker(partition, segment, log.bytes(), *batch);
 }
@@ -110,7 +102,7 @@ bool isLateMarker(const PartitionDir& partition, const Segment& segment, Bytes l
     std::optional<BatchHeader> next = batchBehindMarkers(log, batch.end());
     const Segment* const nextSegment = !next && segment.nextBase ? partition.segment(*segment.nextBase) : nullptr;
     if (nextSegment != nullptr) {
-        next = batchBehindMarkers(logContentOf(partition, *nextSegment).bytes(), 0);
+        next = batchBehindMarkers(openFileOrEmpty(partition, nextSegment->log.name).bytes(), 0);
     }
 
     // At the end of the log there is nothing to hold back.
@@ -188,7 +180,8 @@ std::optional<std::uint64_t> TimeMarks::startIn(std::size_t segment, std::int64_
         if (!entry) {
             return std::nullopt;
         }
-        if (const auto batch = confirmedBatchOf(*entry, partition_, files, logContentOf(partition_, files).bytes())) {
+        if (const auto batch =
+                confirmedBatchOf(*entry, partition_, files, openFileOrEmpty(partition_, files.log.name).bytes())) {
             return static_cast<std::uint64_t>(batch->pos.value);
         }
         readMarks(segment, context);
@@ -204,7 +197,7 @@ std::optional<std::uint64_t> TimeMarks::startIn(std::size_t segment, std::int64_
 void TimeMarks::readMarks(std::size_t segment, const RunContext& context)
 {
     const Segment& files = partition_.segments[segment];
-    const FileContent log = logContentOf(partition_, files);
+    const FileContent log = openFileOrEmpty(partition_, files.log.name);
     std::vector<Mark> marks;
     std::int64_t latest = -1;
     BatchDecoder decoder;

@@ -10,8 +10,7 @@ namespace {
 template <class Entry>
 std::vector<Entry> risingEntriesOf(const PartitionDir& partition, const std::optional<DirEntry>& file, Offset base)
 {
-    const Result<FileContent> content = file ? openFile(partition, file->name) : Error{};
-    const IndexView<Entry> index = content ? IndexView<Entry>(content.value(), base) : IndexView<Entry>();
+    const IndexView<Entry> index(openFileOrEmpty(partition, file), base);
     std::vector<Entry> entries;
     for (std::size_t slot = 0, count = index.entries(); slot < count; ++slot) {
         const Entry entry = index.at(slot);

@@ -28,8 +28,7 @@ bool awaitsSwap(const PartitionDir& partition, Offset base)
 template <class View>
 bool indexEndsWithin(const PartitionDir& partition, const DirEntry& indexFile, Offset base, Offset from, Offset to)
 {
-    const Result<FileContent> file = openFile(partition, indexFile.name);
-    const View index = file ? View(file.value(), base) : View();
+    const View index(openFileOrEmpty(partition, indexFile.name), base);
     const std::size_t entries = index.entries();
     // For an empty or unreadable index, `to` makes the result false.
     const Offset newest = entries > 0 ? index.at(entries - 1).offset : to;

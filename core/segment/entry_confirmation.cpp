@@ -21,8 +21,7 @@ public:
     const FileContent& content()
     {
         if (!content_) {
-            const Result<FileContent> opened = openFile(*partition_, name_);
-            content_ = opened ? opened.value() : FileContent();
+            content_ = openFileOrEmpty(*partition_, name_);
         }
         return *content_;
     }

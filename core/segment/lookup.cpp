@@ -64,7 +64,6 @@ private:
     std::optional<Offset> lookUpTime(const Segment& segment);
     Largest largestTimestamp(const Segment& segment) const;
     const Segment* chooseByTime();
-    FileContent openIndex(const std::optional<DirEntry>& entry) const;
 
     /// A running broker knows how many entries its preallocated indexes have, and log recovery rebuilds them. Only a
     /// startup after a clean shutdown takes the zeros for entries.
@@ -111,15 +110,6 @@ private:
     bool hasSentEmptiedBatch_ = false;
 };
 
-FileContent Lookup::openIndex(const std::optional<DirEntry>& entry) const
-{
-    if (!entry) {
-        return {};
-    }
-    Result<FileContent> content = openFile(partition_, entry->name);
-    return content ? std::move(content).value() : FileContent();
-}
-
 LookupStep::Slot slotOf(std::size_t slot, std::int64_t key, std::int64_t value, std::int64_t target)
 {
     return {slot, key, value, key < target};
@@ -127,7 +117,7 @@ LookupStep::Slot slotOf(std::size_t slot, std::int64_t key, std::int64_t value, 
 
 std::optional<std::uint64_t> Lookup::lookUpPosition(const Segment& segment, Offset key)
 {
-    const FileContent content = openIndex(segment.index);
+    const FileContent content = openFileOrEmpty(partition_, segment.index);
     const auto index = viewOf<OffsetIndexView>(content, segment);
     LookupStep step;
     step.kind = LookupStep::Kind::OffsetIndex;
@@ -365,7 +355,7 @@ Result<LookupResult> Lookup::offset()
 /// The largest timestamp of an open segment, whose time index ends with `last`.
 std::int64_t Lookup::largestUnindexed(const Segment& segment, const TimeEntry& last) const
 {
-    const auto index = viewOf<OffsetIndexView>(openIndex(segment.index), segment);
+    const auto index = viewOf<OffsetIndexView>(openFileOrEmpty(partition_, segment.index), segment);
     const auto largestFrom = [&](Offset offset) {
         const std::uint64_t pos = searchStartOf(index, offset, wanted_.rules).position;
         return std::max(last.timestamp.value, largestTimestampFrom(partition_, segment, pos, context_));
@@ -379,7 +369,7 @@ std::int64_t Lookup::largestUnindexed(const Segment& segment, const TimeEntry& l
 // What the broker takes for the largest timestamp of a segment that it has just loaded (indexes 4.4).
 Lookup::Largest Lookup::largestTimestamp(const Segment& segment) const
 {
-    const FileContent content = openIndex(segment.timeIndex);
+    const FileContent content = openFileOrEmpty(partition_, segment.timeIndex);
     const auto index = viewOf<TimeIndexView>(content, segment);
     const TimeEntry last =
         index.slots() > 0 ? index.at(index.slots() - 1) : TimeEntry{.timestamp = {-1}, .offset = segment.base};
@@ -435,7 +425,7 @@ const Segment* Lookup::chooseByTime()
 std::optional<Offset> Lookup::lookUpTime(const Segment& segment)
 {
     const std::int64_t target = wanted_.timestamp->value;
-    const FileContent content = openIndex(segment.timeIndex);
+    const FileContent content = openFileOrEmpty(partition_, segment.timeIndex);
     const auto index = viewOf<TimeIndexView>(content, segment);
     LookupStep step;
     step.kind = LookupStep::Kind::TimeIndex;

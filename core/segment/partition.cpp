@@ -472,6 +472,17 @@ Result<FileContent> openFile(const PartitionDir& partition, const std::string& f
                                        : partition.directory->open(joinPath(partition.dir, file));
 }
 
+FileContent openFileOrEmpty(const PartitionDir& partition, const std::string& file)
+{
+    Result<FileContent> content = openFile(partition, file);
+    return content ? std::move(content).value() : FileContent();
+}
+
+FileContent openFileOrEmpty(const PartitionDir& partition, const std::optional<DirEntry>& file)
+{
+    return file ? openFileOrEmpty(partition, file->name) : FileContent();
+}
+
 std::uint64_t identityOfFiles(const std::vector<NamedFile>& files)
 {
     std::uint64_t identity = 0;

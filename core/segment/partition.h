@@ -119,5 +119,8 @@ Result<LogDirListing> listLogDir(const Directory& directory, const RunContext& c
 
 /// Opens a file of the partition dir.
 Result<FileContent> openFile(const PartitionDir& partition, const std::string& file);
+/// The same for a caller to whom a file that is absent or cannot be opened is as good as an empty one.
+FileContent openFileOrEmpty(const PartitionDir& partition, const std::string& file);
+FileContent openFileOrEmpty(const PartitionDir& partition, const std::optional<DirEntry>& file);
 
 } // namespace core

@@ -105,8 +105,7 @@ RecoverySummary::RecoverySummary(FileContent log, const PartitionDir& partition,
                                  const Settings& settings, const RunContext& run)
     : RecoverySummary(std::move(log), segment.base, settings, run, [&partition, &segment](std::string_view suffix) {
         const std::optional<DirEntry>& entry = suffix == ".index" ? segment.index : segment.timeIndex;
-        const Result<FileContent> index = entry ? openFile(partition, entry->name) : FileContent();
-        return index ? index.value() : FileContent();
+        return openFileOrEmpty(partition, entry);
     })
 {
 }

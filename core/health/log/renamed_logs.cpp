@@ -77,8 +77,7 @@ private:
     /// log must then begin exactly at the base offset.
     bool fitsIndex(const FileContent& log, Offset base) const
     {
-        const Result<FileContent> file = openFile(partition_, segmentFileName(base, ".index"));
-        const OffsetIndexView index = file ? OffsetIndexView(file.value(), base) : OffsetIndexView();
+        const OffsetIndexView index(openFileOrEmpty(partition_, segmentFileName(base, ".index")), base);
         if (index.entries() == 0) {
             return firstOffsetOfLog(log) == base;
         }

@@ -226,11 +226,7 @@ private:
         }
     }
 
-    TxnIndexView txnIndexOf(const std::string& file, Offset base) const
-    {
-        const Result<FileContent> content = openFile(copy_, file);
-        return {content ? content.value() : FileContent(), base};
-    }
+    TxnIndexView txnIndexOf(const std::string& file, Offset base) const { return {openFileOrEmpty(copy_, file), base}; }
 
     /// `cut` is the producer's last one before the entry's marker, and may be null.
     static bool abortsCut(const TxnEntry& entry, const CutTransaction* cut)
@@ -277,8 +273,7 @@ private:
     /// The offset index was written while the segment had batches in the hole.
     bool isIndexedIn(const Segment& segment, const LogHole& hole) const
     {
-        const Result<FileContent> content = segment.index ? openFile(copy_, segment.index->name) : FileContent();
-        const OffsetIndexView index(content ? content.value() : FileContent(), segment.base);
+        const OffsetIndexView index(openFileOrEmpty(copy_, segment.index), segment.base);
         const std::size_t entries = index.entries();
         return entries > 0 && hole.holds(index.at(entries - 1).offset);
     }

@@ -37,8 +37,7 @@ void reportMarkersOf(CheckContext& context, const Segment& segment, const std::v
 bool isKnownBeyond(const PartitionDir& partition, Offset end)
 {
     const Segment& last = partition.segments.back();
-    const Result<FileContent> file = last.txnIndex ? openFile(partition, last.txnIndex->name) : FileContent();
-    const TxnIndexView index(file ? file.value() : FileContent(), last.base);
+    const TxnIndexView index(openFileOrEmpty(partition, last.txnIndex), last.base);
     return partition.highWatermark > end || (index.slots() > 0 && index.at(index.slots() - 1).lastOffset >= end) ||
            std::ranges::any_of(partition.files, [&](const NamedFile& each) {
                return liveBase(each.name, FileKind::ProducerSnapshot) > end;

@@ -253,8 +253,7 @@ void BatchVoter::openSegment(Offset base)
         logOfPrevious_ = log_;
     }
     segment_ = base;
-    const Result<FileContent> log = openFile(files_->files, files_->files.segment(base)->log.name);
-    log_ = log ? log.value() : FileContent();
+    log_ = openFileOrEmpty(files_->files, files_->files.segment(base)->log.name);
     pages_ = PagesBehind(log_);
 }
 

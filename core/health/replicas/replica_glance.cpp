@@ -109,8 +109,7 @@ bool isIndexAhead(const PartitionDir& partition, Offset end)
             return false;
         }
 
-        const Result<FileContent> content = openFile(partition, file.entry.name);
-        const OffsetIndexView index = content ? OffsetIndexView(content.value(), *base) : OffsetIndexView();
+        const OffsetIndexView index(openFileOrEmpty(partition, file.entry.name), *base);
         const std::size_t entries = index.entries();
         // An index without its .log file shows a later segment by its name alone, even if it has no entries.
         const bool hasLostItsLogFile = partition.segment(*base) == nullptr;

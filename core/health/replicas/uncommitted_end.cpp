@@ -18,8 +18,7 @@ constexpr std::int64_t kReplicaLagTimeMaxMs = 30'000; // Kafka's default
 /// Returns the position of a batch that ends before `offset`, or else 0.
 std::uint64_t indexedPositionBelow(const PartitionDir& files, const Segment& segment, Offset offset)
 {
-    const Result<FileContent> content = segment.index ? openFile(files, segment.index->name) : Error{};
-    const OffsetIndexView index = content ? OffsetIndexView(content.value(), segment.base) : OffsetIndexView();
+    const OffsetIndexView index(openFileOrEmpty(files, segment.index), segment.base);
     for (std::size_t slot = index.entries(); slot > 0; --slot) {
         if (const auto entry = index.at(slot - 1); entry.offset < offset) {
             return static_cast<std::uint64_t>(entry.position);

@@ -27,12 +27,6 @@ GapBorder exactBorder(Offset offset, std::int64_t position, std::size_t slot)
     return {.offset = offset.value, .position = position, .slot = slot, .scanStart = position, .scanEnd = position};
 }
 
-FileContent contentOrNothing(const PartitionDir& partition, const std::optional<DirEntry>& entry)
-{
-    const Result<FileContent> content = entry ? openFile(partition, entry->name) : FileContent();
-    return content ? content.value() : FileContent();
-}
-
 /// Gives the same entries as OrderedEntries, but reads an index that is wholly in order directly, which is much faster.
 template <class Entry>
 class GoodEntries {
@@ -205,8 +199,8 @@ IndexGaps::IndexGaps(const PartitionDir& partition, const Segment& segment, Offs
     , segment_(segment)
     , end_(end)
     , logBytes_(static_cast<std::int64_t>(logBytes))
-    , offsetIndex_(contentOrNothing(partition, segment.index), segment.base)
-    , timeIndex_(contentOrNothing(partition, segment.timeIndex), segment.base)
+    , offsetIndex_(openFileOrEmpty(partition, segment.index), segment.base)
+    , timeIndex_(openFileOrEmpty(partition, segment.timeIndex), segment.base)
 {
 }
 

@@ -81,8 +81,7 @@ private:
     {
         if (indexed_ != &segment) {
             indexed_ = &segment;
-            const Result<FileContent> file = openFile(partition_, segmentFileName(segment.base, ".txnindex"));
-            txnIndex_ = file ? file.value() : FileContent();
+            txnIndex_ = openFileOrEmpty(partition_, segmentFileName(segment.base, ".txnindex"));
             entries_ = TxnIndexView(txnIndex_.bytes(), segment.base).entries();
         }
         const TxnIndexView index(txnIndex_.bytes(), segment.base);
