@@ -125,6 +125,7 @@ public:
     core::StartOptions::Source statedSource() const { return source_; }
     void setStatedSource(core::StartOptions::Source source);
     /// Log lines that the user pasted, which the files then answer. They replace the earlier ones.
+    const std::string& pastedLog() const { return pastedLog_; }
     void setPastedLog(std::string text)
     {
         pastedLog_ = std::move(text);
@@ -266,7 +267,7 @@ signals:
     void findingsChanged();
     void verdictChanged();
     void scanAdvanced(); // scanReach() has changed
-    void assessed(); // isAssessed() became true
+    void assessed();     // isAssessed() became true
     void replicasChecked(const ui::ReplicaNews& news);
     void batchIndexReady(core::Offset segment);
     void jobStarted(ui::JobHandle* job);

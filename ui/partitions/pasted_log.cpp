@@ -1,7 +1,5 @@
 #include "ui/partitions/pasted_log.h"
 
-#include <QVariant>
-
 #include <algorithm>
 
 #include "core/health/model/log_answer.h"
@@ -11,23 +9,6 @@
 #include "ui/look/help_topic.h"
 
 namespace ui {
-
-namespace {
-
-constexpr const char* kPastedLogProperty = "pastedLog";
-
-} // namespace
-
-QString pastedLogOf(const Document& document)
-{
-    return document.property(kPastedLogProperty).toString();
-}
-
-void keepPastedLog(Document& document, const QString& text)
-{
-    document.setProperty(kPastedLogProperty, text);
-    document.setPastedLog(text.toStdString());
-}
 
 bool answerPastedLog(const ViewContext& context, const QString& text, QWidget& widget)
 {
@@ -42,7 +23,7 @@ bool answerPastedLog(const ViewContext& context, const QString& text, QWidget& w
     }
 
     context.selection.visit({}, {}, QStringLiteral("overview"));
-    keepPastedLog(document, text);
+    document.setPastedLog(text.toStdString());
     QObject::connect(
         &document, &Document::assessed, &widget,
         [&document, &widget, text] {

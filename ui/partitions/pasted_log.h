@@ -9,11 +9,6 @@ namespace ui {
 /// to the message, the help page of `widget`'s window explains it.
 bool answerPastedLog(const ViewContext& context, const QString& text, QWidget& widget);
 
-/// The log lines last given to keepPastedLog(); empty if there are none.
-QString pastedLogOf(const Document& document);
-/// Checks the case with `text`, and remembers it for the document that replaces this one when files are added.
-void keepPastedLog(Document& document, const QString& text);
-
 bool hasPastedAnswer(const Document& document);
 
 } // namespace ui

@@ -295,11 +295,11 @@ void MainWindow::addPaths(const QStringList& paths)
     }
     const auto openTogether = [this, all = workspace_->document().paths() + paths,
                                given = workspace_->document().givenSettings(),
-                               pasted = pastedLogOf(workspace_->document())] {
+                               pasted = workspace_->document().pastedLog()] {
         openAll(all);
         workspace_->document().setGivenSettings(given);
-        if (!pasted.isEmpty()) {
-            keepPastedLog(workspace_->document(), pasted);
+        if (!pasted.empty()) {
+            workspace_->document().setPastedLog(pasted);
         }
     };
     if (mayCloseDocument(openTogether)) {
