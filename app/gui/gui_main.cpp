@@ -60,12 +60,7 @@ void readBrokerOptions(const QCommandLineParser& parser, Options& options)
 {
     if (parser.isSet(QStringLiteral("release"))) {
         const auto typed = core::parseTypedRelease(parser.value(QStringLiteral("release")).toStdString());
-        for (std::size_t line = 0; typed && line < core::releaseLines().size(); ++line) {
-            const core::Release release = ui::releaseOfLine(line);
-            if (release.major == typed->release.major && release.minor == typed->release.minor) {
-                options.line = line;
-            }
-        }
+        options.line = typed ? ui::lineOfRelease(typed->release) : std::nullopt;
         if (!options.line) {
             options.failure = QStringLiteral("--release expects a Kafka version, such as 3.9");
         }

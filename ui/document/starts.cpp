@@ -34,6 +34,16 @@ core::Release releaseOfLine(std::size_t line)
     return line == 0 ? core::kNewestRelease : *core::parseRelease(core::releaseLines()[line]);
 }
 
+std::optional<std::size_t> lineOfRelease(const core::Release& release)
+{
+    for (std::size_t line = 0; line < core::releaseLines().size(); ++line) {
+        if (releaseOfLine(line).major == release.major && releaseOfLine(line).minor == release.minor) {
+            return line;
+        }
+    }
+    return std::nullopt;
+}
+
 Starts::Starts(Document& document)
     : QObject(&document)
     , document_(document)
@@ -60,11 +70,7 @@ void Starts::adopt(const core::Case& subject)
 {
     const std::size_t before = line();
     found_ = subject.contextOf(subject.indexOf()).settings.release;
-    for (std::size_t each = 0; each < core::releaseLines().size(); ++each) {
-        if (releaseOfLine(each).major == found_.major && releaseOfLine(each).minor == found_.minor) {
-            foundLine_ = each;
-        }
-    }
+    foundLine_ = lineOfRelease(found_).value_or(foundLine_);
     if (line() != before) {
         document_.applyChoices();
         emit contextChanged();

@@ -23,6 +23,8 @@ struct Glance;
 
 /// `line` is an index into core::releaseLines().
 core::Release releaseOfLine(std::size_t line);
+/// The reverse, for any patch of the line. Nothing for a line that Kafka has not had.
+std::optional<std::size_t> lineOfRelease(const core::Release& release);
 
 using core::StartHandle;
 

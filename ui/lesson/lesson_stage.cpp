@@ -266,10 +266,8 @@ void LessonStage::openFiles()
         &document, &Document::settingsReady, this,
         [this, release = broker.settings().release] {
             // Predict the startup for the Kafka version of the lab's broker.
-            for (std::size_t line = 0; line < core::releaseLines().size(); ++line) {
-                if (releaseOfLine(line).major == release.major && releaseOfLine(line).minor == release.minor) {
-                    opened_->document.starts().setLine(line);
-                }
+            if (const std::optional<std::size_t> line = lineOfRelease(release)) {
+                opened_->document.starts().setLine(*line);
             }
             select();
             buildViews();
