@@ -1,28 +1,6 @@
 // The log messages about consumers, groups and transactions, and about clients that wait in vain.
 //
-// Each row is a LogMessage (log_messages.h). An entry of a log gets the first row that has a pattern in it, so a
-// specific row must stand before a general one. The tables are tried in the order segment, directory, launch, write,
-// retention, host, leader, broker, network, client. After them come the rows with the `impact` Fallback, then Wrapper,
-// then Waiting.
-//
-// In a pattern, "*" skips text and braces read a value (patterns.h). {dir} is a partition. A pattern may be repeated
-// without its braces, for lines from which the value cannot be read. {name} is a word, and lines with different words
-// are counted apart.
-//
-// `title`, `meaning`, `fix` and `versions` are only shown to the user. A finding about the data files confirms the
-// message if it has one of the `traits` or one of the `ids` in `findings`.
-//
-// `impact` says what the message means for the users of the cluster:
-//   Problem      something is wrong, and none of the more exact values fits; it can be the cause of a failed run
-//   Writes       writes to a partition are rejected
-//   Reads        a consumer or follower cannot read past a point in a partition
-//   Note         no problem by itself
-//   Wrapper      a Problem whose cause is another message, often the exception in the same entry
-//   Waiting      something waits in vain, as a start does for its quorum, and the cause may be another message
-//   Fallback     only the exception is known; this table has no such row
-// `runEffect` says what one line means for the rest of the run:
-//   (none)       the line counts while it is recent or recurs; if it is fatal, Kafka's own "Fatal error" shows that
-//   Transient    healthy clusters log it for a moment, so it is a problem only if it persists
+// log_messages.h explains the columns, and why a specific row must stand before a general one.
 
 #include "core/server_log/messages/message_rows.h"
 

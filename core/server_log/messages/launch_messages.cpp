@@ -2,25 +2,7 @@
 // the mode (ZooKeeper or KRaft) and the quorum that it is started with. At the end are those of ZooKeeper's own server,
 // and those about plug-ins.
 //
-// Each row is a LogMessage (log_messages.h). An entry of a log gets the first row that has a pattern in it, so a
-// specific row must stand before a general one. The tables are tried in the order segment, directory, launch, write,
-// retention, host, leader, broker, network, client. After them come the rows with the `impact` Fallback, then Wrapper,
-// then Waiting.
-//
-// In a pattern, "*" skips text and braces read a value (patterns.h). {end} requires the end of the text.
-//
-// `title`, `meaning`, `fix` and `versions` are only shown to the user.
-//
-// `impact` says what the message means for the users of the cluster:
-//   Problem      something is wrong, and none of the more exact values fits; it can be the cause of a failed run
-//   Startup      it can keep a node from becoming ready if it repeats, and is harmless once it has stopped
-//   Note         no problem by itself
-//   Fallback     a Problem of which only the exception is known; it matches no INFO or WARN line
-// `runEffect` says what one line means for the rest of the run:
-//   (none)       the line counts while it is recent or recurs; if it is fatal, Kafka's own "Fatal error" shows that
-//   Transient    healthy clusters log it for a moment, so it is a problem only if it persists
-//   EndsStart    the line alone proves a failed start, even if no "Fatal error" or "Exiting Kafka" comes with it
-//   EndsRun      the line alone proves that the process has ended, at any time
+// log_messages.h explains the columns, and why a specific row must stand before a general one.
 
 #include "core/server_log/messages/message_rows.h"
 

@@ -1,28 +1,6 @@
 // The log messages about leaders, their election, and the reassignment of partitions.
 //
-// Each row is a LogMessage (log_messages.h). An entry of a log gets the first row that has a pattern in it, so a
-// specific row must stand before a general one. The tables are tried in the order segment, directory, launch, write,
-// retention, host, leader, broker, network, client. After them come the rows with the `impact` Fallback, then Wrapper,
-// then Waiting.
-//
-// In a pattern, "*" skips text and braces read a value (patterns.h). {dir} is a partition. A pattern may be repeated
-// without its braces, for lines from which the value cannot be read. A labelled number such as {n:leaderEnd} is what
-// the functions below get as a Quantity.
-//
-// `title`, `meaning`, `fix` and `versions` are only shown to the user. A finding about the data files confirms the
-// message if it has one of the `traits` or one of the `ids` in `findings`. A function in `onlyIf` must accept the
-// values of a line for the row to match. A function in `detail` words the values for the user.
-//
-// `impact` says what the message means for the users of the cluster:
-//   Problem      something is wrong, and none of the more exact values fits; it can be the cause of a failed run
-//   Loss         records are gone; the gravest value, which neither time nor a restart ends
-//   Unavailable  a partition or topic is not served
-//   Replication  a follower does not keep up with its leader
-//   Note         no problem by itself
-// `runEffect` says what one line means for the rest of the run:
-//   (none)       the line counts while it is recent or recurs; if it is fatal, Kafka's own "Fatal error" shows that
-//   Transient    healthy clusters log it for a moment, so it is a problem only if it persists
-//   Lasting      it is logged once, perhaps in a startup that succeeds, and counts without recurring
+// log_messages.h explains the columns, and why a specific row must stand before a general one.
 
 #include "core/server_log/messages/message_rows.h"
 

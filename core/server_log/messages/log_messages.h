@@ -1,6 +1,14 @@
 #pragma once
 // The messages that brokers, clients and Kafka's tools print, each with what it means and how it is fixed. The rows are
 // in the *_messages.cpp of this folder, and match_entry.h finds the row for a line.
+//
+// An entry of a log gets the first row that has a pattern in it, so a specific row must stand before a general one. The
+// tables are tried in the order of message_rows.h. After them come the rows with the `impact` Fallback, then Wrapper,
+// then Waiting.
+//
+// In a pattern, "*" skips text and braces read a value (patterns.h). A pattern may be repeated without its braces, for
+// lines from which the value cannot be read. The functions in `detail` and `onlyIf` get a labelled number such as
+// {n:tookMs} as a Quantity, and kLabelledNumbers in patterns.cpp says as which.
 
 #include <initializer_list>
 #include <span>
@@ -15,14 +23,14 @@ namespace core {
 
 /// What a message means for the people who use the cluster, if it did not end the broker's run.
 enum class Impact : std::uint8_t {
-    Problem,     // something is wrong; it can also be the reason why a run ended
+    Problem,     // something is wrong, and no more exact value fits; it can be the reason why a run ended
     Startup,     // it keeps the broker from becoming ready, and is harmless once that has happened
-    Loss,        // records are gone
+    Loss,        // records are gone; the gravest value, which neither time nor a restart ends
     Unavailable, // a partition or topic is not served
     Writes,      // writes are rejected
     Reads,       // a consumer or follower cannot read on
     Replication, // a follower does not keep up with its leader
-    Compaction,  // log compaction has stopped
+    Compaction,  // log compaction has stopped, and stays so until the broker restarts
     Deletion,    // intended, but it answers where records went
     Note,        // no problem by itself
 
@@ -52,7 +60,7 @@ constexpr bool delaysStart(Impact impact)
 
 /// What one occurrence of a message says about the rest of the run in which it is logged.
 enum class RunEffect : std::uint8_t {
-    Plain,     // it is a problem for as long as it is logged
+    Plain,     // it counts while it is recent or recurs; if it is fatal, Kafka's own "Fatal error" shows that
     Transient, // healthy clusters log it for a moment, so it is a problem only if it persists
     Lasting,   // it is logged once, also during a startup that succeeds, and its effect stays
     EndsStart, // the process ends before it is ready, even if no line such as "Fatal error" follows

@@ -1,27 +1,6 @@
 // The log messages about connections and sessions, from brokers and from their clients.
 //
-// Each row is a LogMessage (log_messages.h). An entry of a log gets the first row that has a pattern in it, so a
-// specific row must stand before a general one. The tables are tried in the order segment, directory, launch, write,
-// retention, host, leader, broker, network, client. After them come the rows with the `impact` Fallback, then Wrapper,
-// then Waiting.
-//
-// In a pattern, "*" skips text and braces read a value (patterns.h). A labelled number such as {n:requestSize} is what
-// the functions below get as a Quantity. {name} is a word, and lines with different words are counted apart.
-//
-// `title`, `meaning`, `fix` and `versions` are only shown to the user. A function in `onlyIf` must accept the values of
-// a line for the row to match.
-//
-// `impact` says what the message means for the users of the cluster:
-//   Problem      something is wrong, and none of the more exact values fits; it can be the cause of a failed run
-//   Startup      it can keep a node from becoming ready if it repeats, and is harmless once it has stopped
-//   Unavailable  a partition or topic is not served
-//   Writes       writes to a partition are rejected
-//   Replication  a follower does not keep up with its leader
-//   Note         no problem by itself
-//   Waiting      like Startup, but its cause may be another message
-// `runEffect` says what one line means for the rest of the run:
-//   (none)       the line counts while it is recent or recurs; if it is fatal, Kafka's own "Fatal error" shows that
-//   Transient    healthy clusters log it for a moment, so it is a problem only if it persists
+// log_messages.h explains the columns, and why a specific row must stand before a general one.
 
 #include "core/server_log/messages/message_rows.h"
 

@@ -1,27 +1,6 @@
 // The log messages about what removes records, and about retention and log compaction that have stopped.
 //
-// Each row is a LogMessage (log_messages.h). An entry of a log gets the first row that has a pattern in it, so a
-// specific row must stand before a general one. The tables are tried in the order segment, directory, launch, write,
-// retention, host, leader, broker, network, client. Rows that leave the cause open, as those with the `impact` Wrapper
-// do, are tried after all others.
-//
-// In a pattern, "*" skips text and braces read a value (patterns.h). {dir} is a partition. A pattern may be repeated
-// without its braces, for lines from which the value cannot be read. The functions below get a labelled number such as
-// {n:modified} as a Quantity, and kLabelledNumbers in patterns.cpp says as which. {name} is a word, and lines with
-// different words are counted apart. {count} matches only a number above zero.
-//
-// `title`, `meaning`, `fix` and `versions` are only shown to the user. A finding about the data files confirms the
-// message if it has one of the `traits` or one of the `ids` in `findings`. A function in `onlyIf` must accept the
-// values of a line for the row to match. A function in `detail` words the values for the user.
-//
-// `impact` says what the message means for the users of the cluster:
-//   Problem      something is wrong, and none of the more exact values fits; it can be the cause of a failed run
-//   Loss         records are gone; the gravest value, which neither time nor a restart ends
-//   Compaction   log compaction has stopped, and stays so until the broker restarts
-//   Deletion     Kafka removed records in its normal work; only a note, which answers where they went
-//   Note         no problem by itself
-//   Wrapper      a Problem whose cause is another message, often the exception in the same entry
-// No row here sets `runEffect`, so an error counts as a problem while it is recent or recurs.
+// log_messages.h explains the columns, and why a specific row must stand before a general one.
 
 #include "core/server_log/messages/message_rows.h"
 

@@ -1,33 +1,7 @@
 // The log messages about segments, their indexes and producer state, about offsets that are not in a log, and those of
 // kafka-dump-log. At the end are the actions of a broker that can explain a finding about the data files.
 //
-// Each row is a LogMessage (log_messages.h). An entry of a log gets the first row that has a pattern in it, so a
-// specific row must stand before a general one. The tables are tried in the order segment, directory, launch, write,
-// retention, host, leader, broker, network, client. After them come the rows with the `impact` Fallback, then Wrapper,
-// then Waiting.
-//
-// In a pattern, "*" skips text and braces read a value (patterns.h). {dir} is a partition. A pattern may be repeated
-// without its braces, for lines from which the value cannot be read. A labelled number such as {n:storedCrc} is what
-// the functions below get as a Quantity. {name} is a word, and lines with different words are counted apart. {end}
-// requires the end of the text.
-//
-// `title`, `meaning`, `fix` and `versions` are only shown to the user. A finding about the data files confirms the
-// message if it has one of the `traits` or one of the `ids` in `findings`. `file` is the name or suffix of the file
-// concerned; without it, that is whichever file the line names. A function in `onlyIf` must accept the values of a line
-// for the row to match. A function in `detail` words the values for the user.
-//
-// `impact` says what the message means for the users of the cluster:
-//   Problem      something is wrong, and none of the more exact values fits; it can be the cause of a failed run
-//   Loss         records are gone; the gravest value, which neither time nor a restart ends
-//   Writes       writes to a partition are rejected
-//   Reads        a consumer or follower cannot read past a point in a partition
-//   Replication  a follower does not keep up with its leader
-//   Note         no problem by itself
-// `runEffect` says what one line means for the rest of the run:
-//   (none)       the line counts while it is recent or recurs; if it is fatal, Kafka's own "Fatal error" shows that
-//   Transient    healthy clusters log it for a moment, so it is a problem only if it persists
-//   Lasting      it is logged once, perhaps in a startup that succeeds, and counts without recurring
-// `endedBy` says what shows that the trouble is over, where that does not follow from the other columns.
+// log_messages.h explains the columns, and why a specific row must stand before a general one.
 
 #include "core/server_log/messages/message_rows.h"
 

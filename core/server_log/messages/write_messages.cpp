@@ -1,28 +1,7 @@
 // The log messages about writes and topics that a broker refuses, in the words of the broker and of its clients.
 // The limits on the size of a fetch, and on the settings of a client's topics, are here too.
 //
-// Each row is a LogMessage (log_messages.h). An entry of a log gets the first row that has a pattern in it, so a
-// specific row must stand before a general one. The tables are tried in the order segment, directory, launch, write,
-// retention, host, leader, broker, network, client. After them come the rows with the `impact` Fallback, then Wrapper,
-// then Waiting.
-//
-// In a pattern, "*" skips text and braces read a value (patterns.h). {dir} is a partition. A pattern may be repeated
-// without its braces, for lines from which the value cannot be read. A labelled number such as {n:minIsr} is what the
-// functions below get as a Quantity.
-//
-// `title`, `meaning`, `fix` and `versions` are only shown to the user. A finding about the data files confirms the
-// message if it has one of the `traits` or one of the `ids` in `findings`. A function in `detail` words the values for
-// the user.
-//
-// `impact` says what the message means for the users of the cluster:
-//   Problem      something is wrong, and none of the more exact values fits; it can be the cause of a failed run
-//   Unavailable  a partition or topic is not served
-//   Writes       writes to a partition are rejected
-//   Reads        a consumer or follower cannot read past a point in a partition
-//   Wrapper      a Problem whose cause is another message, often the exception in the same entry
-// `runEffect` says what one line means for the rest of the run:
-//   (none)       the line counts while it is recent or recurs; if it is fatal, Kafka's own "Fatal error" shows that
-//   Transient    healthy clusters log it for a moment, so it is a problem only if it persists
+// log_messages.h explains the columns, and why a specific row must stand before a general one.
 
 #include "core/server_log/messages/message_rows.h"
 
