@@ -145,11 +145,14 @@ private:
     bool isRequested(const CaseDir& dir) const;
     /// The directory is a requested replica on a stopped broker.
     bool mayChangeLog(const CaseDir& dir) const;
-    /// The request allows giving up the records that this finding is about.
+    /// The request allows giving up the records that this finding is about: by --accept-loss, or after a question at
+    /// the terminal. The latter is not enough if a broker outside the case is known to have a replica.
     bool mayGiveUp(const Finding& finding) const;
-    /// The replica still needs batches from others, so that the repairs from its own files must wait.
+    /// The replica still needs batches from others, or --replica has named a wrong copy. The repairs from its own files
+    /// must then wait.
     bool awaitsRestore(const CaseDir& replica) const;
-    /// Notes that the current phase tries this directory. Returns false if it has done so before.
+    /// Notes that the current phase tries this directory. Returns false if it has done so before, and the partition has
+    /// not changed since.
     bool beginAttempt(const CaseDir& dir);
     /// Adds a repair to the plan and its directory to `changed`, or notes why the repair was refused. All phases that
     /// change files use this, except the two restores.
@@ -243,8 +246,8 @@ private:
     // What all requests so far have done and left out.
     std::map<std::size_t, LogDirWork> work_;                  // by log dir
     std::map<std::size_t, std::size_t> reviewedChangeCounts_; // by log dir, how many of its file changes were reviewed
-    std::map<CaseDir, Error> refusals_;
-    DirSet refusedForFlippedBit_; // their last restore would have dropped a batch that --restore-bits can save
+    std::map<CaseDir, Error> refusals_; // the last of each directory, unless a repair has settled it
+    DirSet refusedForFlippedBit_;       // their last restore would have dropped a batch that --restore-bits can save
     /// By partition, the offsets at which only a diverged replica had records. A restore can erase the sign of that.
     std::map<std::string, OffsetSet> onlyInOtherHistory_;
 

@@ -6,9 +6,7 @@
 //   3. holds back, in each directory, the repairs that would erase the evidence of a loss or confirm wrong batches,
 //   4. runs the others.
 //
-// CaseRepair (case_repair.h) plans `seglens repair` on an overlay, in rounds. Each round tries the phases of
-// repair_phase.h in order, stops at the first that changes anything, and checks the result. `request_` has the user's
-// options, and `phase_` is the phase of this round. The phases of this file, in their order:
+// case_repair.h explains the rounds and the members. The phases of this file, in their order:
 //
 //   Correct         wrong batch headers and file names, and missing segments that tiered storage has
 //   RestoreBit      flipped bits in batches that no other replica could give back
@@ -28,9 +26,6 @@
 //   inPlace             it has no --output
 //
 // Finding::has() with several traits asks for any of them.
-//
-// `original_` is the case as it is on disk, and `current_` is the case with the changes of the rounds so far. `scope_`
-// is OneDirectory if the user repairs a single log dir or partition dir, and not the brokers of a whole case.
 
 #include <algorithm>
 

@@ -6,19 +6,8 @@
 //     that has vanished as a whole gets new files: those of an empty log.
 // Neither touches a replica that can still get batches from another one, or may get them from what was not compared.
 //
-// CaseRepair (case_repair.h) plans `seglens repair` on an overlay, in rounds. Each round tries the phases of
-// repair_phase.h in order, stops at the first that changes anything, and checks the result. `request_` has the user's
-// options, and `phase_` is the phase of this round. The members that decide here mean:
-//
-//   mayChangeLog(replica)   the request covers the replica, and its broker is stopped
-//   awaitsRestore(replica)  another replica has batches that this one needs, or --replica has named a wrong copy
-//   mayGiveUp(finding)      the request covers the finding, and the user consents to a loss: by --accept-loss, or by
-//                           confirming the plan at the terminal. The latter is not enough if a broker outside the case
-//                           is known to have a replica.
-//   beginAttempt(replica)   uses up the one try that this phase has at the replica, and is false if it is used up. It
-//                           is asked after awaitsRestore(), so that a replica that waits keeps its try for later.
-//   rules_.withCopies       the command has --replica
-//   rules_.inPlace          the command has no --output
+// case_repair.h explains the rounds, the phases and the members.
+// beginAttempt() is asked after awaitsRestore(), so that a replica that waits keeps its one try for later.
 
 #include "core/health/catalogue/finding_sets.h"
 #include "core/repair/planner/case_repair.h"

@@ -4,9 +4,7 @@
 //   - once at the end, about the log recovery that the plan may force at the next startup.
 // Before the guard is asked, an announced loss is withdrawn if another replica still has those records.
 //
-// CaseRepair (case_repair.h) plans `seglens repair` on an overlay, in rounds. Each round tries the phases of
-// repair_phase.h in order, stops at the first that changes anything, and checks the result. `request_` has the user's
-// options, and `phase_` is the phase of this round.
+// case_repair.h explains the rounds, the phases and the members.
 //
 // After every round that changes files, the guard tests that no loss is hidden. What else it compares depends on the
 // phase, and includes that a broker which started before still starts:

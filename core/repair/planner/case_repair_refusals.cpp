@@ -4,16 +4,7 @@
 //     a copy that was probably named by mistake,
 //   - the caller asks for the refusals, and decides whether one of them fails the command.
 //
-// CaseRepair (case_repair.h) plans `seglens repair` on an overlay, in rounds. These of its members are used here:
-//   request_, rules_     the user's options, and what follows from them. `request_.ids` are the named findings
-//   scope_               OneDirectory for the repair of a single log dir or partition dir, as opposed to a whole case
-//   original_            the case before any change
-//   work_                the changes so far, by log dir
-//   findings_, surveys_  the state of the files with those changes
-//   refusals_            the last refusal of each directory, unless a later repair has settled it
-//   refusedForFlippedBit_       the replicas whose last restore would have dropped a batch that --restore-bits saves
-//   restoredOrRemovedBatches_   a round has restored or salvaged a log
-//   changedLogFile_             a round has changed a .log file, if only by a correction
+// case_repair.h explains the rounds, the phases and the members.
 //
 // An omission with a `file`, which here is the partition dir, is printed as "skipped: orders-0. REASON". One with
 // neither a file nor a segment is printed as "note: REASON".

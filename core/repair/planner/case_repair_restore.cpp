@@ -7,14 +7,9 @@
 //      get the former one back, or their retention would delete the restored records again (spread_log_start.h). They
 //      have nothing to do with `place --adopt`.
 //
-// CaseRepair (case_repair.h) plans `seglens repair` on an overlay, in rounds. Each round tries the phases in order,
-// stops at the first that changes anything, and checks the result. RestoreWithoutLoss comes early, RestoreBit follows
-// it, and RestoreWithLoss is only reached when no earlier phase has anything left to do. `phase_` is the phase of this
-// round. beginAttempt() is false if this phase has tried the replica, and its partition has not changed since.
-//
-// `request_` has the user's options, and `rules_` what follows from them. A `request` without the underscore is the
-// RestoreRequest for one replica. `request_.asksFirst` says that a person will confirm the plan at the terminal, and
-// `rules_.withCopies` that the command has --replica. With --replica, beginRequest() turns `asksFirst` off.
+// case_repair.h explains the rounds, the phases and the members.
+// A `request` without the underscore is the RestoreRequest for one replica. With --replica, beginRequest() turns
+// `request_.asksFirst` off.
 //
 // A restore may lose one of these (AllowedLoss). The plan lists every loss.
 //

@@ -6,11 +6,7 @@
 //   5. lets the phases try again where the round may have changed their answer.
 // A case can have thousands of partitions and very large logs, so as little as possible is read again.
 //
-// CaseRepair (case_repair.h) plans `seglens repair` on an overlay, in rounds. Each round tries the phases of
-// repair_phase.h in order, stops at the first that changes anything, and checks the result. `request_` has the user's
-// options, and `phase_` is the phase of this round. `original_` is the case on disk, and `work_` has the changes of all
-// rounds, by log dir. `current_`, `findings_`, `surveys_` and `accounts_` describe the files after the last reviewed
-// round. `attempts_` has the directories that each phase has tried, and will not try again while they are listed.
+// case_repair.h explains the rounds, the phases and the members.
 
 #include <algorithm>
 

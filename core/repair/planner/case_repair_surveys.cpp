@@ -8,15 +8,7 @@
 // A "restore" of a lone replica copies nothing. The same code lays the log out anew from its own intact batches, lists
 // what is missing as lost, and makes the indexes and checkpoints match.
 //
-// CaseRepair (case_repair.h) plans `seglens repair` on an overlay, in rounds. Each round tries the phases of
-// repair_phase.h in order, stops at the first that changes anything, and checks the result. `request_` has the user's
-// options, and `phase_` is the phase of this round. `original_` is the case on disk, and `current_` the case with the
-// changes so far. `findings_` and `surveys_` describe `current_`, and `surveyIndex_` finds a replica's survey. The
-// questions that are asked here mean:
-//
-//   isRequested(finding)   the request names the finding's id, or no id at all
-//   mayGiveUp(finding)     that, and its records may be lost: by --accept-loss, or after a question at the terminal
-//   mayChangeLog(replica)  the request covers the replica, and its broker is stopped
+// case_repair.h explains the rounds, the phases and the members.
 
 #include "core/health/replicas/replica_check.h"
 #include "core/repair/planner/case_repair.h"
