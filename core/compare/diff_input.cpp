@@ -62,11 +62,7 @@ Text brokerNameOfReplica(const PartitionDir& replica)
 
 Result<PartitionDir> partitionToCompare(const Opened& other, const std::string& dir)
 {
-    const Result<std::shared_ptr<const RootState>> root = readRoot(*other.directory);
-    if (!root) {
-        return root.error();
-    }
-    return glancePartition(other.directory, other.partitionDir.empty() ? dir : other.partitionDir, root.value());
+    return glancePartition(other.directory, other.partitionDir.empty() ? dir : other.partitionDir);
 }
 
 Result<DiffInput> diffOfReplicas(const PartitionDir& left, const PartitionDir& right, std::array<std::string, 2> files)

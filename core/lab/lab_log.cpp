@@ -85,8 +85,7 @@ Offset LabLog::lastStable() const
 
 PartitionDir LabLog::partition(const LabFiles& files) const
 {
-    const std::shared_ptr<const Directory> directory = files.directory();
-    PartitionDir glanced = orThrow(glancePartition(directory, dir(), orThrow(readRoot(*directory))));
+    PartitionDir glanced = orThrow(glancePartition(files.directory(), dir()));
     glanced.logStartCheckpoint = start;
     glanced.highWatermark = highWatermark();
     return glanced;

@@ -38,11 +38,7 @@ bool usesTieredStorage(const RepairWork& work)
 
     // The files on disk are asked, because the repair may have changed the segments and checkpoints in its overlay.
     const std::shared_ptr<const Directory>& logDir = work.overlay()->baseDirectory();
-    const auto root = readRoot(*logDir);
-    if (!root) {
-        return false;
-    }
-    const auto onDisk = glancePartition(logDir, work.dir(), root.value());
+    const auto onDisk = glancePartition(logDir, work.dir());
     if (!onDisk || onDisk.value().segments.empty() || !onDisk.value().logStartCheckpoint) {
         return false;
     }
@@ -52,7 +48,7 @@ bool usesTieredStorage(const RepairWork& work)
     // date. And a local log never has the entry 0, because the broker only writes one above its first base offset.
     const Offset logStart = *onDisk.value().logStartCheckpoint;
     const bool startsBeforeLocalSegments = logStart < onDisk.value().segments.front().base;
-    return startsBeforeLocalSegments && (root.value()->cleanMarker || logStart == Offset{0});
+    return startsBeforeLocalSegments && (onDisk.value().root->cleanMarker || logStart == Offset{0});
 }
 
 /// The log dirs of the other brokers and disks at hand, and last the one under repair.

@@ -353,6 +353,12 @@ Result<PartitionDir> glancePartition(std::shared_ptr<const Directory> directory,
     return partition;
 }
 
+Result<PartitionDir> glancePartition(std::shared_ptr<const Directory> directory, const std::string& dir)
+{
+    const Result<std::shared_ptr<const RootState>> root = readRoot(*directory);
+    return root ? glancePartition(std::move(directory), dir, root.value()) : root.error();
+}
+
 SegmentGlance glanceSegment(const PartitionDir& partition, const Segment& segment)
 {
     SegmentGlance glance;

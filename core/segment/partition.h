@@ -98,6 +98,8 @@ Result<std::shared_ptr<const RootState>> readRoot(const Directory& directory);
 /// Error: Io when the dir cannot be listed. Files in it that cannot be read are listed with readable = false.
 Result<PartitionDir> glancePartition(std::shared_ptr<const Directory> directory, const std::string& dir,
                                      std::shared_ptr<const RootState> root);
+/// The same for a single partition: it reads the root files too, and fails if readRoot() does.
+Result<PartitionDir> glancePartition(std::shared_ptr<const Directory> directory, const std::string& dir);
 SegmentGlance glanceSegment(const PartitionDir& partition, const Segment& segment);
 
 /// Offset after the last record, found the way a reader would: from the last sane index entry of the last segment

@@ -145,8 +145,7 @@ public:
         if (std::ranges::none_of(entries, isTemporary)) {
             return std::nullopt;
         }
-        const auto root = readRoot(*logDir_);
-        const Result<PartitionDir> partition = root ? glancePartition(logDir_, dir, root.value()) : root.error();
+        const Result<PartitionDir> partition = glancePartition(logDir_, dir);
         const std::optional<std::string> name = partition ? unfinishedFileOf(partition.value()) : std::nullopt;
         return name ? std::optional(logDir_->displayPath(joinPath(dir, *name))) : std::nullopt;
     }

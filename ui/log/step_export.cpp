@@ -35,11 +35,7 @@ core::Result<core::RecordList::Shared> listedPartitionAt(const std::string& path
     if (!opened) {
         return opened.error();
     }
-    const auto root = core::readRoot(*opened.value().directory);
-    if (!root) {
-        return root.error();
-    }
-    const auto files = core::glancePartition(opened.value().directory, opened.value().partitionDir, root.value());
+    const auto files = core::glancePartition(opened.value().directory, opened.value().partitionDir);
     if (!files) {
         return files.error();
     }

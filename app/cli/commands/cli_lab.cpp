@@ -251,10 +251,7 @@ private:
             return false;
         }
 
-        const auto root = core::readRoot(*path->opened.directory);
-        const auto partition =
-            root ? core::glancePartition(path->opened.directory, path->opened.partitionDir, root.value())
-                 : root.error();
+        const auto partition = core::glancePartition(path->opened.directory, path->opened.partitionDir);
         const auto copy =
             partition ? core::Lab::copyOf(partition.value(), settingsForLab(partition.value())) : partition.error();
         if (copy) {

@@ -106,8 +106,7 @@ bool keepsRecordsIfTruncated(const Case& kafkaCase, std::size_t logDir, Offset e
 
 Result<PartitionDir> metadataLogOfVoter(const std::shared_ptr<const Directory>& logDir)
 {
-    const auto root = readRoot(*logDir);
-    return root ? glancePartition(logDir, kClusterMetadataDir, root.value()) : root.error();
+    return glancePartition(logDir, kClusterMetadataDir);
 }
 
 /// Returns the offset of the newest snapshot, if the segments that follow it are gone.

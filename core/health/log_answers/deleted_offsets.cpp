@@ -17,11 +17,7 @@ std::optional<Offset> lowestLogStartOf(const std::string& dir, const Case& subje
 {
     std::optional<Offset> lowest;
     for (const CaseLogDir& logDir : subject.logDirs()) {
-        const auto root = readRoot(*logDir.directory);
-        if (!root) {
-            continue;
-        }
-        const Result<PartitionDir> replica = glancePartition(logDir.directory, dir, root.value());
+        const Result<PartitionDir> replica = glancePartition(logDir.directory, dir);
         const std::optional<Offset> start = replica ? replica.value().logStart() : std::nullopt;
         if (start && (!lowest || *start < *lowest)) {
             lowest = start;

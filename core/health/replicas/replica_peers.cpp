@@ -57,11 +57,7 @@ std::set<std::string> topicIdsOfReplicas(const Case& openedCase, const Broker& o
             continue;
         }
         const std::shared_ptr<const Directory>& directory = openedCase.logDirs()[logDir].directory;
-        const auto root = readRoot(*directory);
-        if (!root) {
-            continue;
-        }
-        const Result<PartitionDir> files = glancePartition(directory, dir, root.value());
+        const Result<PartitionDir> files = glancePartition(directory, dir);
         if (files && files.value().metadata && isTopicId(files.value().metadata->topicId)) {
             ids.insert(files.value().metadata->topicId);
         }

@@ -18,11 +18,7 @@ std::int64_t countOffsetsLostBy(const RepairPlan& plan)
 /// A repair reads the whole partition, so it is only planned if the segment that is cut gives a reason.
 bool cutsCorruptSegment(const TargetedRequest& job)
 {
-    const auto root = readRoot(*job.target.logDir);
-    if (!root) {
-        return false;
-    }
-    const Result<PartitionDir> partition = glancePartition(job.target.logDir, job.target.dirs.front(), root.value());
+    const Result<PartitionDir> partition = glancePartition(job.target.logDir, job.target.dirs.front());
     const Segment* const segment = partition ? partition.value().segmentOf(job.request.to) : nullptr;
     if (segment == nullptr) {
         return false;

@@ -63,11 +63,7 @@ SurveyedPartition surveyAsOnlyReplica(const Case& files, std::size_t logDir, con
                                       const RunContext& context)
 {
     const std::shared_ptr<const Directory>& directory = files.logDirs()[logDir].directory;
-    const auto root = readRoot(*directory);
-    if (!root) {
-        return {};
-    }
-    Result<PartitionDir> partition = glancePartition(directory, dir, root.value());
+    Result<PartitionDir> partition = glancePartition(directory, dir);
     if (!partition) {
         return {};
     }

@@ -110,11 +110,7 @@ bool verbFitsTarget(const TargetedRequest& job)
 
 Result<RequestedPlan> planIndexRebuild(const TargetedRequest& job)
 {
-    const auto root = readRoot(*job.target.logDir);
-    if (!root) {
-        return root.error();
-    }
-    const Result<PartitionDir> partition = glancePartition(job.target.logDir, job.target.dirs.front(), root.value());
+    const Result<PartitionDir> partition = glancePartition(job.target.logDir, job.target.dirs.front());
     if (!partition) {
         return partition.error();
     }

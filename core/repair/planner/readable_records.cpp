@@ -9,8 +9,7 @@ namespace core {
 ReadableRecords readableRecordsAmong(const OffsetSet& discarded, const std::shared_ptr<const Directory>& logDir,
                                      const std::string& dir, const RunContext& context)
 {
-    const auto root = readRoot(*logDir);
-    const auto partition = root ? glancePartition(logDir, dir, root.value()) : root.error();
+    const auto partition = glancePartition(logDir, dir);
     if (!partition) {
         return {};
     }

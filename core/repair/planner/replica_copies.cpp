@@ -80,9 +80,8 @@ std::optional<ReplicaCopy> backupOfEmptiedSegment(const std::string& path, const
     }
 
     const Result<Opened> opened = openInput(dir, context);
-    const auto root = opened ? readRoot(*opened.value().directory) : opened.error();
     Result<PartitionDir> files =
-        root ? glancePartition(opened.value().directory, opened.value().partitionDir, root.value()) : root.error();
+        opened ? glancePartition(opened.value().directory, opened.value().partitionDir) : opened.error();
     const Result<FileContent> log = files ? openFile(files.value(), name) : files.error();
     const Segment* const original = log ? files.value().segment(*base) : nullptr;
     if (original == nullptr || original->log.size > 0 || !validBatchAt(log.value().bytes(), 0)) {

@@ -59,8 +59,7 @@ std::optional<Error> refusalOfUnprovenLoss(const Case& after, const CaseDir& rep
 std::optional<Error> refusalOfCuttingRotatedLog(const Case& files, const CaseDir& replica)
 {
     const std::shared_ptr<const Directory>& logDir = files.logDirs()[replica.logDir].directory;
-    const auto root = readRoot(*logDir);
-    const Result<PartitionDir> log = root ? glancePartition(logDir, replica.name, root.value()) : root.error();
+    const Result<PartitionDir> log = glancePartition(logDir, replica.name);
     if (!log) {
         return std::nullopt;
     }
