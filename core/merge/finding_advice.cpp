@@ -29,9 +29,7 @@ const FindingText* variantNamedIn(const CheckRow& row, const JsonNode& name)
 
 const LogMessage* messageQuotedBy(const Finding& finding)
 {
-    const std::string id = factOf(finding, "message").value_or(TextArg()).text;
-    const auto found = std::ranges::find(logMessages(), id, &LogMessage::id);
-    return found != logMessages().end() ? *found : nullptr;
+    return findLogMessage(factOf(finding, "message").value_or(TextArg()).text);
 }
 
 /// A name that could pass for a sentence is left out.

@@ -97,12 +97,9 @@ core::Text shortTitleOf(const core::Finding& cause)
 
     // All findings that quote a server log share a few titles, but each known message has its own.
     const std::optional<core::TextArg> quoted = cause.evidence.find("message");
-    for (const core::LogMessage* const message : core::logMessages()) {
-        if (quoted && cause.has(core::Trait::Logged) && quoted->text == message->id) {
-            return core::sentence(message->title);
-        }
-    }
-    return core::findingTitle(cause);
+    const core::LogMessage* const message =
+        quoted && cause.has(core::Trait::Logged) ? core::findLogMessage(quoted->text) : nullptr;
+    return message != nullptr ? core::sentence(message->title) : core::findingTitle(cause);
 }
 
 std::size_t RowProblem::rank() const

@@ -87,12 +87,8 @@ const LogMessage* messageOfLoggedDamage(const Finding& finding)
         return nullptr;
     }
     const std::optional<TextArg> id = finding.evidence.find("message");
-    for (const LogMessage* const message : logMessages()) {
-        if (id && message->id == id->text && !message->findings.empty()) {
-            return message;
-        }
-    }
-    return nullptr;
+    const LogMessage* const message = id ? findLogMessage(id->text) : nullptr;
+    return message != nullptr && !message->findings.empty() ? message : nullptr;
 }
 
 /// "broker 2 (kafka-2.example.com)", as far as that is known.

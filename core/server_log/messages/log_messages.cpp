@@ -96,9 +96,15 @@ std::ptrdiff_t rankOfMessage(const LogMessage* message)
 
 const LogMessage& logMessage(std::string_view id)
 {
+    const LogMessage* const message = findLogMessage(id);
+    assert(message != nullptr);
+    return *message;
+}
+
+const LogMessage* findLogMessage(std::string_view id)
+{
     const auto found = std::ranges::find_if(logMessages(), [&](const LogMessage* each) { return each->id == id; });
-    assert(found != logMessages().end());
-    return **found;
+    return found != logMessages().end() ? *found : nullptr;
 }
 
 } // namespace core

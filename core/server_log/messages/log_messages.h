@@ -134,5 +134,7 @@ std::ptrdiff_t rankOfMessage(const LogMessage* message);
 /// Returns the message with this id, which must exist. It searches all rows, so code that runs for each line keeps the
 /// result.
 const LogMessage& logMessage(std::string_view id);
+/// The same for an id that may be unknown, which gives null.
+const LogMessage* findLogMessage(std::string_view id);
 
 } // namespace core

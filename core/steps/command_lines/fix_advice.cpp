@@ -12,13 +12,8 @@ namespace {
 /// like a start.
 FixEffect effectOfLoggedFix(const Finding& finding)
 {
-    const std::string id = factOf(finding, "message").value_or(TextArg()).text;
-    for (const LogMessage* const message : logMessages()) {
-        if (id == message->id) {
-            return message->fixEffect;
-        }
-    }
-    return FixEffect::StartsBroker;
+    const LogMessage* const message = findLogMessage(factOf(finding, "message").value_or(TextArg()).text);
+    return message != nullptr ? message->fixEffect : FixEffect::StartsBroker;
 }
 
 Action adviceFromServerLog(const Text& text, FixEffect effect)
