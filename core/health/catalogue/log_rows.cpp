@@ -10,8 +10,17 @@ constexpr Explains kEffectsOfCorruption{
     Explains::SameSegment,
     {Trait::DanglingEntry | Trait::LostMarker | Trait::SkippedByRecovery | Trait::BeyondLogEnd,
      "group-blocked group-may-be-blocked pid-sequence-gap"}};
+constexpr FactSpec kDamageFrom{"from", FactKind::Byte, CORE_TEXT("core", "First corrupt position")};
+constexpr FactSpec kDamageBytes{"bytes", FactKind::Size, CORE_TEXT("core", "Corrupt size")};
+constexpr FactSpec kDamageExpected{"expectedOffset", FactKind::LogOffset, CORE_TEXT("core", "Expected offset")};
+constexpr FactSpec kDamageNextPosition{"nextGoodPosition", FactKind::Byte,
+                                       CORE_TEXT("core", "Position of the next valid batch")};
 constexpr FactSpec kDamageNextOffset{"nextGoodOffset", FactKind::LogOffset,
                                      CORE_TEXT("core", "Base offset of the next valid batch")};
+constexpr FactSpec kDamageLost{"lostOffsets", FactKind::Count, CORE_TEXT("core", "Missing offsets (at least)")};
+constexpr FactSpec kDamageWatermark{"highWatermark", FactKind::LogOffset, CORE_TEXT("core", "High watermark")};
+constexpr FactSpec kDamageLength{"lengthField", FactKind::Count, CORE_TEXT("core", "Stored batch length")};
+constexpr FactSpec kDamageRightLength{"rightLength", FactKind::Count, CORE_TEXT("core", "Length that matches the CRC")};
 constexpr FactSpec kLogFileSize{"logSize", FactKind::Size, CORE_TEXT("core", "Log size")};
 constexpr FixSpec kDamageTruncate{
     RepairVerb::Truncate, true,
@@ -81,6 +90,8 @@ constexpr FindingText kDamageHasZeros{
                           "Segment {segment} has {bytes} of unreadable data from position {from}, with {zeros}.")},
     .cause = ""};
 
+constexpr FactSpec kDamageInvalidLength{"invalidLengthAt", FactKind::Byte,
+                                        CORE_TEXT("core", "Position of the invalid length")};
 constexpr FindingText kDamageInSeveralPlaces{
     .variant = "several",
     .message = {
@@ -89,6 +100,7 @@ constexpr FindingText kDamageInSeveralPlaces{
         "Segment {segment} has unreadable data in %n place, from position {from} to {end}."}};
 
 // Bytes that are text. One of the next two variants can follow this one.
+constexpr FactSpec kDamageText{"text", FactKind::Words, CORE_TEXT("core", "First line of the text")};
 constexpr FindingText kDamageIsText{
     .variant = "text",
     .title = CORE_TEXT("core", "Text in a segment"),
@@ -105,28 +117,6 @@ constexpr FindingText kDamageDumpOutput{
     .cause = CORE_TEXT("core", "The output was saved under the name of a segment. If these files are a copy, get the "
                                "segment itself from the broker.")};
 
-/// Of all findings about a range of bytes that is no batch.
-CORE_TABLE std::initializer_list<FactSpec> kDamageFacts = {
-    {"from", FactKind::Byte, CORE_TEXT("core", "First corrupt position")},
-    {"bytes", FactKind::Size, CORE_TEXT("core", "Corrupt size")},
-    {"end", FactKind::Byte},
-    {"expectedOffset", FactKind::LogOffset, CORE_TEXT("core", "Expected offset")},
-    {"nextGoodPosition", FactKind::Byte, CORE_TEXT("core", "Position of the next valid batch")},
-    kDamageNextOffset,
-    {"lostOffsets", FactKind::Count, CORE_TEXT("core", "Missing offsets (at least)")},
-    {"highWatermark", FactKind::LogOffset, CORE_TEXT("core", "High watermark")},
-    {"announcedBytes", FactKind::Size, CORE_TEXT("core", "Declared batch size")},
-    {"written", FactKind::Count},
-    {"declared", FactKind::Count},
-    {"lengthField", FactKind::Count, CORE_TEXT("core", "Stored batch length")},
-    {"rightLength", FactKind::Count, CORE_TEXT("core", "Length that matches the CRC")},
-    {"invalidLengthAt", FactKind::Byte, CORE_TEXT("core", "Position of the invalid length")},
-    kLogBaseOffset,
-    {"text", FactKind::Words, CORE_TEXT("core", "First line of the text")},
-    kDamageZeroFrom,
-    kDamageZeroBytes,
-    kDamageZeros};
-
 CORE_TABLE CheckRow kLogRows[] = {
     {.info = {"log-torn-tail", Depth::Walk, CORE_TEXT("core", "Incomplete last batch"),
               CORE_TEXT("core", "The last batch of a segment was only partly written. Log recovery truncates it. "
@@ -135,7 +125,16 @@ CORE_TABLE CheckRow kLogRows[] = {
      .traits = Trait::CorruptLog | Trait::CorruptTail | Trait::OwnBytes | Trait::Routine,
      .explains = {kEffectsOfCorruption},
      .lesson = 11,
-     .facts = kDamageFacts,
+     .facts = {kDamageFrom,
+               kDamageBytes,
+               kDamageExpected,
+               kDamageNextPosition,
+               kDamageNextOffset,
+               kDamageLost,
+               kDamageWatermark,
+               {"announcedBytes", FactKind::Size, CORE_TEXT("core", "Declared batch size")},
+               {"written", FactKind::Count},
+               {"declared", FactKind::Count}},
      .text = {.message = {CORE_TEXT(
                   "core", "Incomplete last batch in segment {segment}: {written} of {declared} bytes were written.")},
               .fix = {RepairVerb::Truncate, true,
@@ -168,7 +167,8 @@ CORE_TABLE CheckRow kLogRows[] = {
      .traits = Trait::CorruptLog | Trait::CorruptTail | Trait::OwnBytes | Trait::Routine,
      .explains = {kEffectsOfCorruption},
      .lesson = 11,
-     .facts = kDamageFacts,
+     .facts = {kDamageFrom, kDamageBytes, kDamageExpected, kDamageNextPosition, kDamageNextOffset, kDamageLost,
+               kDamageWatermark, kDamageZeroFrom, kDamageZeroBytes, kDamageZeros},
      .text = {.message = {CORE_TEXT("core",
                                     "Segment {segment} ends in {bytes} of zeros, starting at position {from}.")},
               .fix = kDamageTruncate},
@@ -187,7 +187,8 @@ CORE_TABLE CheckRow kLogRows[] = {
      .traits = Trait::CorruptLog | Trait::OwnBytes | Trait::Routine | Trait::TitleNamesSegment,
      .explains = {kEffectsOfCorruption},
      .lesson = 11,
-     .facts = kDamageFacts,
+     .facts = {kDamageFrom, kDamageBytes, kDamageExpected, kDamageNextPosition, kDamageNextOffset, kDamageLost,
+               kDamageWatermark, kDamageZeroFrom, kDamageZeroBytes, kDamageZeros},
      .text = {.message = {CORE_TEXT("core", "Segment {segment} has {zeros}. The records there are lost.")},
               .fix = kDamageSalvage},
      .variants = {kDamageNotRecovered,
@@ -261,7 +262,23 @@ CORE_TABLE CheckRow kLogRows[] = {
      .traits = Trait::CorruptLog | Trait::OwnBytes,
      .explains = {kEffectsOfCorruption},
      .lesson = 1,
-     .facts = kDamageFacts,
+     .facts = {kDamageFrom,
+               kDamageBytes,
+               kDamageExpected,
+               kDamageNextPosition,
+               kDamageNextOffset,
+               kDamageLost,
+               kDamageWatermark,
+               kDamageLength,
+               {"written", FactKind::Count},
+               {"declared", FactKind::Count},
+               kDamageRightLength,
+               kLogBaseOffset,
+               kDamageInvalidLength,
+               kDamageZeroFrom,
+               kDamageZeroBytes,
+               kDamageZeros,
+               {"end", FactKind::Byte}},
      .text = {.message = {CORE_TEXT("core",
                                     "Invalid batch length {lengthField} at position {from} of segment {segment}: too "
                                     "small for a batch. The next valid batch is at position {end}.")},
@@ -291,7 +308,24 @@ CORE_TABLE CheckRow kLogRows[] = {
      .traits = Trait::CorruptLog | Trait::OwnBytes,
      .explains = {kEffectsOfCorruption},
      .lesson = 1,
-     .facts = kDamageFacts,
+     .facts = {kDamageFrom,
+               kDamageBytes,
+               kDamageExpected,
+               kDamageNextPosition,
+               kDamageNextOffset,
+               kDamageLost,
+               kDamageWatermark,
+               kDamageLength,
+               {"written", FactKind::Count},
+               {"declared", FactKind::Count},
+               kDamageRightLength,
+               kLogBaseOffset,
+               kDamageText,
+               kDamageInvalidLength,
+               kDamageZeroFrom,
+               kDamageZeroBytes,
+               kDamageZeros,
+               {"end", FactKind::Byte}},
      .text = {.message = {CORE_TEXT("core",
                                     "Invalid batch length {lengthField} at position {from} of segment {segment}: past "
                                     "the end of the file. The next valid batch is at position {end}.")},
@@ -373,7 +407,8 @@ CORE_TABLE CheckRow kLogRows[] = {
               "health checks 4"},
      .traits = Trait::CorruptLog | Trait::OwnBytes,
      .explains = {kEffectsOfCorruption},
-     .facts = kDamageFacts,
+     .facts = {kDamageFrom, kDamageBytes, kDamageExpected, kDamageNextPosition, kDamageNextOffset, kDamageLost,
+               kDamageWatermark, kDamageLength, kDamageText, kDamageZeroFrom, kDamageZeroBytes, kDamageZeros},
      .text = {.message = {CORE_TEXT(
                   "core", "Segment {segment} ends in {bytes} of unreadable data, starting at position {from}.")},
               .fix = orIfAlone(
