@@ -16,18 +16,9 @@ constexpr auto kStates = std::to_array<std::pair<State, std::string_view>>({
     {State::Undoing, "undoing"},
     {State::Undone, "undone"},
 });
-constexpr auto kKinds = std::to_array<std::pair<StepKind, const char*>>({
-    {StepKind::MakeDir, "make-dir"},
-    {StepKind::Unlink, "unlink"},
-    {StepKind::Rename, "rename"},
-    {StepKind::Truncate, "truncate"},
-    {StepKind::Extend, "extend"},
-    {StepKind::Write, "write"},
-    {StepKind::RenameDir, "rename-dir"},
-    {StepKind::MoveOut, "move-out"},
-    {StepKind::MoveIn, "move-in"},
-    {StepKind::Attributes, "attributes"},
-});
+constexpr auto kKinds = std::to_array<StepKind>(
+    {StepKind::MakeDir, StepKind::Unlink, StepKind::Rename, StepKind::Truncate, StepKind::Extend, StepKind::Write,
+     StepKind::RenameDir, StepKind::MoveOut, StepKind::MoveIn, StepKind::Attributes});
 
 } // namespace
 
@@ -43,15 +34,10 @@ std::optional<State> parseChangeState(std::string_view name)
     return at == kStates.end() ? std::nullopt : std::optional(at->first);
 }
 
-const char* stepKindName(StepKind kind)
-{
-    return std::ranges::find(kKinds, kind, &std::pair<StepKind, const char*>::first)->second;
-}
-
 std::optional<StepKind> parseStepKind(std::string_view name)
 {
-    const auto* const at = std::ranges::find_if(kKinds, [name](const auto& kind) { return name == kind.second; });
-    return at == kKinds.end() ? std::nullopt : std::optional(at->first);
+    const auto* const at = std::ranges::find_if(kKinds, [&](StepKind kind) { return name == stepKindName(kind); });
+    return at == kKinds.end() ? std::nullopt : std::optional(*at);
 }
 
 } // namespace core

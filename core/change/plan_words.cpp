@@ -12,6 +12,33 @@ constexpr std::int64_t kSyncsMs = 20;                  // of one step
 
 } // namespace
 
+const char* stepKindName(StepKind kind)
+{
+    switch (kind) {
+    case StepKind::MakeDir:
+        return "make-dir";
+    case StepKind::Unlink:
+        return "unlink";
+    case StepKind::Rename:
+        return "rename";
+    case StepKind::Truncate:
+        return "truncate";
+    case StepKind::Extend:
+        return "extend";
+    case StepKind::Write:
+        return "write";
+    case StepKind::RenameDir:
+        return "rename-dir";
+    case StepKind::MoveOut:
+        return "move-out";
+    case StepKind::Attributes:
+        return "attributes";
+    case StepKind::MoveIn:
+        break;
+    }
+    return "move-in";
+}
+
 Text defaultWhat(const PlanStep& step)
 {
     switch (step.kind) {
@@ -58,12 +85,13 @@ Text defaultWhy(const PlanStep& step)
         return {{CORE_TEXT("core", "The file is not part of the repaired log directory.")}};
     case StepKind::Rename:
     case StepKind::RenameDir:
-    case StepKind::Attributes:
         return {{CORE_TEXT("core", "The content is unchanged.")}};
     case StepKind::MakeDir:
         return {{CORE_TEXT("core", "It does not exist yet.")}};
     case StepKind::MoveOut:
         return {{CORE_TEXT("core", "The directory is kept intact so that undo can restore it.")}};
+    case StepKind::Attributes:
+        return {{CORE_TEXT("core", "The content is unchanged.")}};
     case StepKind::MoveIn:
         break;
     }
