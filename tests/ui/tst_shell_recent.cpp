@@ -1,14 +1,9 @@
 // What outlives the program: the recent list and the preferences.
 
-#include <QLabel>
-#include <QLineEdit>
 #include <QtTest>
-
-#include <algorithm>
 
 #include "ui/document/preferences.h"
 #include "ui/document/recent.h"
-#include "ui/window/settings_dialog.h"
 
 using namespace ui;
 using namespace Qt::StringLiterals;
@@ -24,7 +19,6 @@ private Q_SLOTS:
     void remembersTheVerdict();
     void removing();
     void preferencesAreKept();
-    void aSearchOfTheSettingsOutlastsANewLanguage();
     void badPreferencesAreRefused();
     void resetRestores();
     void nothingWaitsForTheFile();
@@ -103,22 +97,6 @@ void TestShellRecent::removing()
     recent.remove(u"/a"_s);
     QCOMPARE(recent.entries().size(), 1);
     QCOMPARE(recent.entries()[0].path, u"/b"_s);
-}
-
-void TestShellRecent::aSearchOfTheSettingsOutlastsANewLanguage()
-{
-    Preferences preferences;
-    SettingsDialog dialog(preferences, nullptr);
-    const auto countShownLabels = [&dialog] {
-        return std::ranges::count(dialog.findChildren<QLabel*>(Qt::FindDirectChildrenOnly), false, &QLabel::isHidden);
-    };
-    QVERIFY(countShownLabels() > 0);
-    dialog.findChild<QLineEdit*>()->setText(u"no such setting"_s);
-    QCOMPARE(countShownLabels(), 0);
-
-    QEvent change(QEvent::LanguageChange);
-    QCoreApplication::sendEvent(&dialog, &change);
-    QCOMPARE(countShownLabels(), 0);
 }
 
 void TestShellRecent::preferencesAreKept()

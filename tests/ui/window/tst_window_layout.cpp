@@ -14,6 +14,7 @@
 #include "ui/jobs/job_list.h"
 #include "ui/look/banner.h"
 #include "ui/sheets/sheet_table.h"
+#include "ui/window/settings_dialog.h"
 
 using namespace Qt::StringLiterals;
 
@@ -329,6 +330,20 @@ private Q_SLOTS:
         bench.window().resize(1366, 768);
         QTRY_VERIFY(partition->parentWidget()->width() < 1366);
         QTRY_COMPARE(partition->width(), whole);
+    }
+
+    void aSearchOfTheSettingsOutlastsANewLanguage()
+    {
+        ui::Preferences preferences;
+        ui::SettingsDialog dialog(preferences, nullptr);
+        const QList<QLabel*> labels = dialog.findChildren<QLabel*>(Qt::FindDirectChildrenOnly);
+        QVERIFY(!std::ranges::all_of(labels, &QLabel::isHidden));
+        dialog.findChild<QLineEdit*>()->setText(u"no such setting"_s);
+        QVERIFY(std::ranges::all_of(labels, &QLabel::isHidden));
+
+        QEvent change(QEvent::LanguageChange);
+        QCoreApplication::sendEvent(&dialog, &change);
+        QVERIFY(std::ranges::all_of(labels, &QLabel::isHidden));
     }
 
     void noMenuRepeatsAMnemonic()
