@@ -36,22 +36,25 @@ endif()
 # With this much source in a unit, GCC stays below 2 GB when it optimizes and writes debug information.
 set(SEGLENS_BYTES_PER_UNIT 200000)
 
-# Divides the sources ARGN of one folder evenly among as few units as their size allows.
+# Divides the sources ARGN of one folder evenly among as few units as their size allows. A source goes to the unit that
+# has its middle.
 function(seglens_units_of_folder folder)
   set(total 1)
-  set(starts "")
+  set(middles "")
   foreach(source IN LISTS ARGN)
-    list(APPEND starts ${total})
+    set(size 0)
     get_source_file_property(is_generated ${source} GENERATED)
     if(NOT is_generated)
       file(SIZE ${source} size)
-      math(EXPR total "${total} + ${size}")
     endif()
+    math(EXPR middle "${total} - 1 + ${size} / 2")
+    list(APPEND middles ${middle})
+    math(EXPR total "${total} + ${size}")
   endforeach()
 
   math(EXPR units "${total} / ${SEGLENS_BYTES_PER_UNIT} + 1")
-  foreach(source start IN ZIP_LISTS ARGN starts)
-    math(EXPR unit "(${start} - 1) * ${units} / ${total}")
+  foreach(source middle IN ZIP_LISTS ARGN middles)
+    math(EXPR unit "${middle} * ${units} / ${total}")
     set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${folder}_${unit})
   endforeach()
 endfunction()
