@@ -190,7 +190,9 @@ void updateCheckpoints(RepairWork& work, const RestoreTarget& target, const Part
     // `recoveryPoint` is an optional. Without a value it compares as lower than any offset, so the entry is added.
     const bool isBeyondEnd = restored.recoveryPoint > logEnd;
     const bool lagsAfterCleanShutdown = restored.root->cleanMarker && restored.recoveryPoint < logEnd;
-    if ((isBeyondEnd && mayLower) || lagsAfterCleanShutdown) {
+    // No broker takes a recovery point from a malformed file, and its repair keeps none. The records need not wait.
+    const bool isReadable = !restored.root->recoveryPoints.fault;
+    if (isReadable && ((isBeyondEnd && mayLower) || lagsAfterCleanShutdown)) {
         setCheckpointLine(work, kRecoveryPointFile, logEnd,
                           sentence(CORE_TEXT("core", "The log end offset is now %1."), {arg::offset(logEnd.value)}));
     }

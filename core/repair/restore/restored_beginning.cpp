@@ -109,7 +109,8 @@ void takeBeginningFromSource(RepairWork& work, const RestoreTarget& target, cons
     // the cleaner would take it for clean, and could drop tombstones and keep the values before them. A log that keeps
     // its segments only got batches in its own state of compaction, so its cleaner point stays right.
     // Without root files there is no entry to remove, and setCheckpointLine() would only add a warning about them.
-    if (log.replaced && before.root->known) {
+    // A malformed file gives the cleaner no point either, and its repair keeps none.
+    if (log.replaced && before.root->known && !before.root->cleanerPoints.fault) {
         setCheckpointLine(work, kCleanerPointFile, /*offset=*/std::nullopt,
                           sentence(CORE_TEXT("core", "The restored log may be less compacted.")));
     }

@@ -212,6 +212,33 @@ private Q_SLOTS:
         }
         QCOMPARE(flaws.c_str(), "");
     }
+
+    void aMalformedCheckpointDoesNotHoldUpARestore_data()
+    {
+        QTest::addColumn<QString>("checkpoint");
+        QTest::addColumn<QString>("lost");
+        QTest::newRow("recovery points") << "recovery-point-offset-checkpoint"
+                                         << "plain-0/00000000000000000000.log";
+        QTest::newRow("cleaner points") << "cleaner-offset-checkpoint"
+                                        << "plain-0";
+    }
+
+    void aMalformedCheckpointDoesNotHoldUpARestore()
+    {
+        QFETCH(const QString, checkpoint);
+        QFETCH(const QString, lost);
+        const StepBench bench;
+        copyNodes(fixture("clusters/healthy-base"), "case", {"plain-0"});
+        const std::string firstLog = "case/kafka-2/plain-0/00000000000000000000.log";
+        const ByteVector written = readFile(firstLog);
+        fs::remove_all("case/kafka-2/" + lost.toStdString());
+        writeFile("case/kafka-2/" + checkpoint.toStdString(), ofText(std::string(100, '\0')));
+
+        const CliRun repair = StepBench::run("repair case --lossless --partition plain-0 --yes");
+        QVERIFY2(repair.exitCode == 0 && fs::exists(firstLog), (repair.out + repair.err).c_str());
+        QVERIFY(readFile(firstLog) == written);
+        QVERIFY(mentions(StepBench::run("check case --json").out, "ck-malformed"));
+    }
 };
 
 QTEST_GUILESS_MAIN(TestOneRepair)
