@@ -7,6 +7,7 @@
 #include "core/base/escape.h"
 #include "core/base/pieces.h"
 #include "core/format/batch_layout.h"
+#include "core/format/inner_message.h"
 #include "core/health/frame/walk_check.h"
 #include "core/health/log/log_damage.h"
 #include "core/offsets/witnesses.h"
@@ -81,12 +82,12 @@ struct BatchFault {
     WalkedBatch first;
     ZeroTotal zeros;
     std::optional<Offset> next; // base offset of the good batch behind the first one
-    void add(const WalkedBatch& batch, std::uint64_t from, std::uint64_t length)
+    void add(const WalkedBatch& batch, std::uint64_t from, std::uint64_t length, Offset firstOffset)
     {
         if (places.empty()) {
             first = batch;
         }
-        places.add({from, length, batch.header.baseOffset});
+        places.add({from, length, firstOffset});
     }
 };
 
@@ -113,6 +114,7 @@ public:
     {
         at_ = {};
         at_.segment = &segment;
+        at_.nextOffset = segment.base;
     }
     void plainRun(const PlainRun& plain) override
     {
@@ -139,6 +141,7 @@ private:
         std::vector<HeaderPatch> magicPatches;
         std::vector<HeaderPatch> lengthPatches;
         std::uint64_t lastGood = 0; // where the last batch with a valid checksum ends
+        Offset nextOffset = {};     // after that batch, or the base offset of the segment
     };
 
     const FileContent& file();
@@ -200,17 +203,20 @@ void LogDamageCheck::batch(const WalkedBatch& batch, bool)
             at_.badCrc.next = header.baseOffset;
         }
         at_.lastGood = header.end();
+        at_.nextOffset = header.nextOffset();
         return;
     }
     // Without its magic byte a batch is taken for a message of another format, or its records are unreadable.
     if (batch.crcValid() || (header.magic != 2 && isV2ButMagic(log(), header))) {
-        at_.badMagic.add(batch, pos + kMagicAt, 1);
+        at_.badMagic.add(batch, pos + kMagicAt, 1, header.baseOffset);
         if (at_.magicPatches.size() < kMostPlaces) {
             at_.magicPatches.push_back({pos + kMagicAt, 1, header.magic, 2});
         }
         return;
     }
-    at_.badCrc.add(batch, pos, header.size);
+    // A compressed message of format 0 or 1 only names its last offset. It begins where the batch before it ends.
+    const bool beginsAtNextOffset = isWrapper(header) && pos == at_.lastGood && at_.nextOffset < header.baseOffset;
+    at_.badCrc.add(batch, pos, header.size, beginsAtNextOffset ? at_.nextOffset : header.baseOffset);
     // The search for a flipped bit is slow, and among many batches with zeros it would find nothing.
     const bool mayBeOneBit = at_.badCrc.zeros.runs == 0;
     at_.badCrc.zeros.add(mayBeOneBit ? provenZerosOf(file(), header, kMostZeroRuns, run_)

@@ -2,6 +2,7 @@
 // give the same offsets as missing already, and the same as discarded by a start. Single cases then tie those figures
 // to what real brokers did, or to arithmetic.
 
+#include <QRegularExpression>
 #include <QTest>
 
 #include <filesystem>
@@ -53,15 +54,33 @@ bool namesCount(std::string text, std::int64_t count)
     return mentions(text, number + " record") || mentions(text, number + " acknowledged record");
 }
 
-/// The report's table of records has "Gone: 49", and a headline need not repeat that.
+/// Adds up the counts that the first group of `pattern` captures. A match that is repeated counts once.
+std::int64_t sumOfCounts(const char* pattern, const std::string& text)
+{
+    std::map<QString, std::int64_t> counts;
+    const QRegularExpression expression(QString::fromLatin1(pattern));
+    for (const QRegularExpressionMatch& match : expression.globalMatch(QString::fromStdString(text))) {
+        counts[match.captured()] = match.captured(1).toLongLong();
+    }
+    std::int64_t sum = 0;
+    for (const auto& [words, count] : counts) {
+        sum += count;
+    }
+    return sum;
+}
+
+/// The report's table of records has "Gone: 49", and a headline need not repeat that. The records of a corrupt batch
+/// that can still be decoded have a row of their own.
 bool listsAsGone(std::string page, std::int64_t count)
 {
     std::erase(page, ',');
     const std::string number = std::to_string(count) + "**";
-    return mentions(page, "**Gone: " + number) || mentions(page, "**Gone: up to " + number);
+    return mentions(page, "**Gone: " + number) || mentions(page, "**Gone: up to " + number) ||
+           sumOfCounts(R"(\*\*(?:Gone|Readable but unverified): (\d+)\*\*)", page) == count;
 }
 
 /// "20 records are corrupt. A start without the repair discards 60 more." The first count can be part of the discard.
+/// No headline joins two problems, so each of several names only its own part.
 bool namesDiscard(std::string text, const Json& loss)
 {
     const std::int64_t discarded = loss.at("discarded");
@@ -72,7 +91,19 @@ bool namesDiscard(std::string text, const Json& loss)
                     .size();
     }
     std::erase(text, ',');
-    return namesCount(text, discarded) || mentions(text, ' ' + std::to_string(more) + " more.");
+    return namesCount(text, discarded) || mentions(text, ' ' + std::to_string(more) + " more.") ||
+           sumOfCounts(R"(discards? [a-z ]*(\d+) (?:acknowledged )?records of [^.]*)", text) == discarded;
+}
+
+/// The headline of a log that has lost its first segments names the offset at which it now begins, and no count.
+bool namesMissingBeginning(const std::string& text, const Json& loss)
+{
+    const Json& partitions = loss.at("partitions");
+    if (partitions.size() != 1 || partitions.at(0).at("missing").at("ranges").size() != 1) {
+        return false;
+    }
+    const Json& end = partitions.at(0).at("missing").at("ranges").at(0).at("to");
+    return mentions(text, "below offset " + end.dump() + " are missing");
 }
 
 /// The offsets that the plans of `repair --accept-loss` give up, by partition.
@@ -168,7 +199,10 @@ class TestOneLoss : public QObject {
             }
             const core::OffsetSet missing = offsetsOfRanges(partition.at("missing").at("ranges")) |
                                             offsetsOfRanges(partition.at("suspected").at("ranges"));
-            QVERIFY2((lost->second - missing).empty(), (partition.dump() + result.dump()).c_str());
+            // JSON lists only the first 100 ranges of a loss. The count below covers the others.
+            const bool isCutOff = partition.at("missing").at("ranges").size() == 100;
+            const core::OffsetSet listed = isCutOff ? lost->second.below(missing.spans().back().to) : lost->second;
+            QVERIFY2((listed - missing).empty(), (partition.dump() + result.dump()).c_str());
             QCOMPARE(lost->second.size(), partition.at("missing").at("count").get<std::int64_t>() +
                                               partition.at("suspected").at("count").get<std::int64_t>());
         }
@@ -182,11 +216,18 @@ class TestOneLoss : public QObject {
 
         // While it is unknown whether the broker crashed, the loss is what one answer to that question means.
         const ui::VerdictWords& words = shown.window->verdictBar()->words();
-        const bool asksForSource = shown.document().assessment()->question != nullptr;
+        const auto assessment = shown.document().assessment();
+        const bool asksForSource = assessment->question != nullptr;
+        // A worse problem that loses records with either answer has the headline, and the question has no figure.
+        if (asksForSource && !assessment->question->decidesLoss && assessment->question->incident > 0) {
+            QCOMPARE(words.headline.toStdString(), core::english(assessment->incidents.front().title));
+            return;
+        }
         const std::string said = (asksForSource ? words.details : words.loss).join(u' ').toStdString();
         for (const char* const figure : {"missing", "suspected", "discarded"}) {
             const std::int64_t count = loss.at(figure);
-            QVERIFY2(count == 0 || namesCount(said, count), said.c_str());
+            const bool namesOffsets = std::string_view(figure) == "missing" && namesMissingBeginning(said, loss);
+            QVERIFY2(count == 0 || namesCount(said, count) || namesOffsets, said.c_str());
         }
         QCOMPARE(words.loss.isEmpty(), asksForSource || loss.at("partitions").empty());
     }
@@ -272,6 +313,16 @@ private Q_SLOTS:
         const std::string title = check.at("incidents").at(0).at("title");
         QVERIFY2(namesCount(title.substr(0, title.find(". ")), 780), title.c_str());
         QVERIFY(namesCount(runCli({"preview", data}).out, 780));
+    }
+
+    /// The header of the compressed message of format 1 names offset 17, and its records begin at 13.
+    void aFlippedBitInAnOldMessageIsNoLoss()
+    {
+        const std::string data = test::fixture("recovery/cases-4.4.0") + "/4.4.0/old-legacy-crc-unclean/before";
+        const Json check = runCli({"check", data, "--json", "--source", "crashed"}).json();
+        const Json& corrupt = check.at("accounts").at(0).at("ranges").at(1);
+        QVERIFY(corrupt.at("firstOffset") == 13 && corrupt.at("correctable") == true);
+        QVERIFY(check.at("verdict").at("loss").at("missing") == 0);
     }
 
     /// 300 of the 1,500 batches have a wrong CRC, and each has one record.
