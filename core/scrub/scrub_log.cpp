@@ -313,7 +313,11 @@ struct LogScrub {
         // The region is written as: a header, filler, its run of zeros, and filler again.
         state.lose(ScrubLoss::CorruptBytes, range.bytes - range.zeroBytes);
         const std::uint64_t zeros = range.zeroBytes > 0 ? range.zeroFrom : range.end();
-        const std::vector<std::byte> header = scrubCorruptHeader(bytes.first(zeros - from), state.bounds);
+        std::vector<std::byte> header = scrubCorruptHeader(bytes.first(zeros - from), state.bounds);
+        // Text in a log is a finding of its own. Filler only passes for text if it has a line end.
+        if (range.isText && !header.empty()) {
+            header.back() = std::byte{'\n'};
+        }
         return sink(header) && writeFiller(log, from + header.size(), zeros, sink) && writeZeros(range.zeroBytes) &&
                writeFiller(log, zeros + range.zeroBytes, range.end(), sink);
     }

@@ -255,6 +255,17 @@ private Q_SLOTS:
         }
     }
 
+    void textInALogStaysText()
+    {
+        for (const std::string& text : {std::string("a SECRET"), "SECRET " + std::string(200, 'y')}) {
+            const Scrubbed scrubbed;
+            const std::string log = test::asText(secretLog(2, CodecId::None)) + text;
+            QCOMPARE(scrubbed.ofLog(test::ofText(log)).at("changedFindings").dump(), "[]");
+            QVERIFY(mentions(findingsIn(scrubbed.out), "log-garbage-after-good"));
+            QVERIFY(!mentions(everythingIn(scrubbed.out), "SEC"));
+        }
+    }
+
     void saysWhatDidNotFitOrSurvive()
     {
         // The length 63 is encoded as a tilde, so these records compress better than any filler.
