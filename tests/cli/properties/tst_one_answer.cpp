@@ -106,6 +106,27 @@ std::set<std::string> problemIds(const Json& result)
     return ids;
 }
 
+/// Whether `preview` exits with 1 in one of the two situations in which other nodes still have every record.
+bool failsWithoutLoss(const Json& preview, const Json& check)
+{
+    const auto isCut = [](const Json& partition) { return !partition.at("lost").empty(); };
+    const auto isCutTopic = [&isCut](const Json& partition) {
+        return isCut(partition) && !partition.at("dir").get<std::string>().ends_with("__cluster_metadata-0");
+    };
+    const Json& partitions = preview.at("partitions");
+    if (std::ranges::any_of(partitions, isCutTopic) || !preview.at("loss").at("partitions").empty()) {
+        return false;
+    }
+
+    // A node truncates its corrupt metadata log, and fetches that part again from the quorum.
+    const Json& permission = preview.at("startPermission").at("state");
+    const bool refetchesMetadata = permission == "safe" && std::ranges::any_of(partitions, isCut);
+    // A KRaft broker with an empty log dir is held, but it cannot start and erase anything until it is formatted.
+    const bool holdsEmptyBroker =
+        permission == "unsafe" && problemIds(check) == std::set<std::string>{"replica-log-dir-empty"};
+    return refetchesMetadata || holdsEmptyBroker;
+}
+
 } // namespace
 
 class TestOneAnswer : public QObject {
@@ -333,8 +354,9 @@ private Q_SLOTS:
 
         const CliRun preview = runCli({"preview", path, "--json"});
         if (verdict.at("start").at("outcome") != "unknown" && preview.exitCode == 1) {
-            QVERIFY2(verdict.at("severity") == "fatal" || verdict.at("severity") == "offline" ||
-                         verdict.at("severity") == "loss",
+            const Json& severity = verdict.at("severity");
+            const bool isGrave = severity == "fatal" || severity == "offline" || severity == "loss";
+            QVERIFY2(isGrave || (severity == "degraded" && failsWithoutLoss(preview.json(), check)),
                      verdict.dump().c_str());
         }
     }
