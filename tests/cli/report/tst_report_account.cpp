@@ -102,6 +102,8 @@ class TestReportAccount : public QObject {
         const QStringList lostFates{u"gone"_s, u"corrupt"_s, u"unverified"_s, u"unproven"_s};
         const std::vector<Offsets> onDisk = byReplica(check, partition, {"readable", "present"});
         const std::vector<Offsets> damaged = byReplica(check, partition, {"corrupt", "missing"});
+        // Log recovery also discards the corrupt batch at which it stops, which is not lost if a repair can save it.
+        const std::vector<Offsets> inFiles = byReplica(check, partition, {"readable", "present", "corrupt"});
         Offsets paintedAsLost;
         std::int64_t paintedAsOnDisk = 0;
         for (const QStringList& range : matchesOf(uR"(data-offsets=.(\S+) (\d+) (\d+))"_s, svg)) {
@@ -109,7 +111,8 @@ class TestReportAccount : public QObject {
             const Offsets offsets = inclusive(range[2].toLongLong(), range[3].toLongLong());
             const bool isDamage = lostFates.contains(fate) || fate == u"lacked" || fate == u"correctable";
             const auto hasThem = [&offsets](const Offsets& replica) { return (offsets - replica).empty(); };
-            QVERIFY2(std::ranges::any_of(isDamage ? damaged : onDisk, hasThem),
+            const std::vector<Offsets>& notLost = fate == u"discardable" ? inFiles : onDisk;
+            QVERIFY2(std::ranges::any_of(isDamage ? damaged : notLost, hasThem),
                      qPrintable(partition + u' ' + range[0]));
             paintedAsLost = lostFates.contains(fate) ? paintedAsLost | offsets : paintedAsLost;
             paintedAsOnDisk += fate == u"on-disk" ? offsets.size() : 0;
@@ -131,8 +134,44 @@ class TestReportAccount : public QObject {
         return matchesOf(u"</svg>([^<]+)</td><td><b>([^<]+)</b></td><td>([^<]+)</td><td[^>]*>([^<]+)"_s, page);
     }
 
-    static void compareFigures(const test::Json& loss, const QString& page)
+    /// The records that have a row, but are in no figure of `verdict.loss`.
+    struct Uncounted {
+        std::int64_t aboveWatermark = 0; // a crash has destroyed them, and they may never have been acknowledged
+        std::int64_t vanished = 0;       // no replica has a directory, so retention may have deleted any of them
+    };
+
+    static Uncounted uncountedIn(const test::Json& check)
     {
+        Uncounted records;
+        for (const test::Json& partition : check.at("verdict").value("affected", test::Json::array())) {
+            const bool hasNoLog = byReplica(check, QString::fromStdString(partition.at("partition")), {}).empty();
+            for (const test::Json& entry : partition.at("entries")) {
+                const test::Json& state = entry.at("state");
+                const std::int64_t count = entry.at("count");
+                const bool isLost = state == "gone" || state == "corrupt" || state == "unverified";
+                records.aboveWatermark += isLost && entry.at("aboveHighWatermark") == true ? count : 0;
+                records.vanished += hasNoLog && state == "unproven" ? count : 0;
+            }
+        }
+        return records;
+    }
+
+    /// The worst partition is drawn, unless it has no log. An accepted loss is drawn with its repair instead.
+    static bool needsPicture(const test::Json& check, const QString& page)
+    {
+        std::vector<QStringList> rows = rowsOf(page);
+        std::erase_if(rows, [](const QStringList& row) { return row[1] == u"Accepted as lost"; });
+        if (rows.empty()) {
+            return false;
+        }
+        const bool hasWorstVanished = rows.front()[1] == u"Probably missing" && uncountedIn(check).vanished > 0;
+        return !hasWorstVanished;
+    }
+
+    static void compareFigures(const test::Json& check, const QString& page)
+    {
+        const test::Json& loss = check.at("verdict").at("loss");
+        const Uncounted uncounted = uncountedIn(check);
         std::map<QString, std::int64_t> counts;
         for (const QStringList& row : rowsOf(page)) {
             counts[row[1]] += QString(row[2]).remove(QRegularExpression(u"\\D"_s)).toLongLong();
@@ -140,8 +179,9 @@ class TestReportAccount : public QObject {
         const std::int64_t missing = loss.at("missing");
         const std::int64_t suspected = loss.at("suspected");
         const std::int64_t discarded = loss.at("discarded");
-        QCOMPARE(counts[u"Gone"_s] + counts[u"Corrupt"_s] + counts[u"Readable, but unverified"_s], missing);
-        QCOMPARE(counts[u"Probably missing"_s], suspected);
+        QCOMPARE(counts[u"Gone"_s] + counts[u"Corrupt"_s] + counts[u"Readable, but unverified"_s],
+                 missing + uncounted.aboveWatermark);
+        QCOMPARE(counts[u"Probably missing"_s], suspected + uncounted.vanished);
         // A corrupt batch that a start discards is in both figures, and in only one row.
         const std::int64_t atRisk = counts[u"At risk at the next startup"_s];
         QVERIFY(atRisk <= discarded && atRisk >= discarded - missing - suspected);
@@ -208,21 +248,24 @@ private Q_SLOTS:
 
         const QString page = pageOneOf(report(paths, u"html"_s));
         QVERIFY(!page.isEmpty());
-        compareFigures(check.at("verdict").at("loss"), page);
+        compareFigures(check, page);
         const auto pictures = matchesOf(u"<title>Offsets of (.*?)</title>(.*?)</svg>"_s, page);
-        QVERIFY(!pictures.empty() || rowsOf(page).empty());
+        QVERIFY(!pictures.empty() || !needsPicture(check, page));
         for (const QStringList& picture : pictures) {
             comparePicture(check, picture[1], picture[2]);
         }
 
         const QStringList secrets = payloadsAtFindings(check, folder) << QFileInfo(folder).path() << home_.path();
+        // No step changes a loss that was accepted, so a table with nothing else has another heading.
+        const bool isSettled = rowsOf(page).size() == 1 && rowsOf(page).front()[1] == u"Accepted as lost";
+        const QString outcome = isSettled ? u"Result"_s : u"After the steps below"_s;
         for (const char* const length : {"short", "standard", "full"}) {
             const QString html = report(paths, u"html"_s, length);
             const QString markdown = report(paths, u"md"_s, length).remove(u'\\');
             QCOMPARE(pageOneOf(html), page);
             for (const QStringList& row : rowsOf(page)) {
-                const QString item = u"- **%1: %2**\n  - Offsets: %3\n  - After the steps below: %4\n"_s.arg(
-                    row[1], row[2], QString(row[3]).replace(u'\n', u"; "_s), row[4]);
+                const QString item = u"- **%1: %2**\n  - Offsets: %3\n  - %4: %5\n"_s.arg(
+                    row[1], row[2], QString(row[3]).replace(u'\n', u"; "_s), outcome, row[4]);
                 QVERIFY2(markdown.contains(item), qPrintable(item));
             }
             for (const QString& secret : secrets) {
