@@ -51,6 +51,16 @@ struct TicketCase {
         return test::runCli(args);
     }
 
+    /// For a step that is not one of Seglens, such as moving the files out of a mount point.
+    bool succeedsInShell(const std::string& command) const
+    {
+        QProcess shell;
+        shell.setWorkingDirectory(folder.path());
+        shell.setProcessChannelMode(QProcess::ForwardedErrorChannel);
+        shell.start(QStringLiteral("sh"), {QStringLiteral("-c"), QString::fromStdString(command)});
+        return shell.waitForFinished() && shell.exitStatus() == QProcess::NormalExit && shell.exitCode() == 0;
+    }
+
     QTemporaryDir folder;
     std::string root = folder.path().toStdString();
     std::string logs = root + "/logs";
@@ -408,6 +418,10 @@ private Q_SLOTS:
         QCOMPARE(report["verdict"]["action"].dump(),
                  test::runCli({"check", copy.logs, "--json"}).json()["verdict"]["action"].dump());
         for (const std::string command : report["commands"]) {
+            if (!command.starts_with("seglens ")) {
+                QVERIFY2(copy.succeedsInShell(command), command.c_str());
+                continue;
+            }
             const test::CliRun run = copy.execute(command);
             QVERIFY2(run.exitCode <= 1, (command + run.err).c_str());
         }
