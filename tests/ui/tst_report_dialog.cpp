@@ -220,6 +220,9 @@ void TestReportDialog::pageOneFitsOneSheet()
 {
     constexpr std::string_view kLargestCase = "ticket/rf1-old-copy"; // it has several hosts and many partitions
     constexpr std::string_view kUnreadableCase = "ticket/deflate64";
+    constexpr std::string_view kOnlyResults = "ticket/lost-on-all-hosts"; // stored results are merged, not opened
+    constexpr std::string_view kTwoClusters = "ticket/tar-hard-links";    // each has its own setup, steps and collector
+    std::string tooLong;
     test::Sample sample(10);
     for (const std::string& name : test::fixtureNames("ticket")) {
         if (sample.skips() && name != kLargestCase && name != kUnreadableCase) {
@@ -227,7 +230,7 @@ void TestReportDialog::pageOneFitsOneSheet()
         }
         const core::Case subject = core::openCase({test::fixture(name)}, {}, {});
         const auto report = core::makeReport(subject, {.length = core::ReportLength::Short, .forPages = true}, {});
-        if (name == kUnreadableCase) {
+        if (name == kUnreadableCase || name == kOnlyResults) {
             QVERIFY(!report);
             continue;
         }
@@ -235,12 +238,17 @@ void TestReportDialog::pageOneFitsOneSheet()
         for (const QString& code : languages()) {
             const core::ReportLanguage language = reportLanguage(code);
             std::vector<core::ReportBlock> blocks = core::blocksOf(report.value(), language);
-            if (report.value().assessment->steps.size() > 8) { // so many may begin a sheet of their own
+            blocks.resize(core::frontSize(blocks)); // the commands of earlier repairs follow page 1
+            const bool mayGiveStepsTheirOwnSheet = report.value().assessment->steps.size() > 8 || name == kTwoClusters;
+            if (mayGiveStepsTheirOwnSheet) {
                 blocks.resize(core::sizeBeforeSteps(blocks));
             }
-            QVERIFY2(ReportPages(blocks, language).count() == 1, name.c_str());
+            if (ReportPages(blocks, language).count() != 1) {
+                tooLong += name + " in " + code.toStdString() + "; ";
+            }
         }
     }
+    QCOMPARE(tooLong.c_str(), "");
 }
 
 void TestReportDialog::thePdfSplitsNoRowAndHasNoBitmap()
