@@ -7,6 +7,8 @@
 
 #include "core/input/log_dir_set.h"
 
+#include <algorithm>
+
 #include "core/base/kafka_names.h"
 #include "core/input/empty_disk.h"
 

@@ -12,6 +12,7 @@
 
 #include <algorithm>
 
+#include "core/health/catalogue/finding_draft.h"
 #include "core/health/replicas/empty_log_dir.h"
 #include "core/health/replicas/replica_findings.h"
 #include "core/health/replicas/replica_phrases.h"

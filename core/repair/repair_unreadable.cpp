@@ -1,5 +1,7 @@
 #include "core/repair/repair_unreadable.h"
 
+#include <algorithm>
+
 #include "core/io/growing_content.h"
 #include "core/io/unreadable_pages.h"
 #include "core/offsets/unreadable_offsets.h"

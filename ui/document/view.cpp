@@ -1,5 +1,6 @@
 #include "ui/document/view.h"
 
+#include "ui/document/document.h"
 #include "ui/document/export_file.h"
 #include "ui/document/record_choice.h"
 

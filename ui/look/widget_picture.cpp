@@ -1,5 +1,6 @@
 #include "ui/look/widget_picture.h"
 
+#include <QEvent>
 #include <QPushButton>
 #include <QToolButton>
 

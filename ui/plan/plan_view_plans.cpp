@@ -3,6 +3,7 @@
 
 #include "core/io/spool.h"
 #include "core/repair/planner/case_repair.h"
+#include "ui/bytes/diff_panel.h"
 #include "ui/document/change_work.h"
 #include "ui/document/document.h"
 #include "ui/document/extract.h"

@@ -14,6 +14,7 @@
 #include <QMimeData>
 #include <QScreen>
 #include <QStackedWidget>
+#include <QTabBar>
 #include <QTemporaryFile>
 #include <QTimer>
 #include <QToolBar>

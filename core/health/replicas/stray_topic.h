@@ -2,6 +2,7 @@
 // A topic can be deleted and created again under its name. Without a topic ID, only the leader epochs and the times of
 // its batches tell which of them a -stray directory is of.
 
+#include "core/base/tri.h"
 #include "core/case/case.h"
 
 namespace core {

@@ -14,6 +14,7 @@
 #include "core/base/kafka_names.h"
 #include "core/case/origin_commands.h"
 #include "core/health/catalogue/named_facts.h"
+#include "core/health/permission/start_facts.h"
 #include "core/io/path.h"
 #include "core/steps/command_lines/cluster_proof.h"
 #include "core/steps/command_lines/host_paths.h"
