@@ -13,6 +13,7 @@
 #include <algorithm>
 
 #include "core/health/catalogue/finding_draft.h"
+#include "core/health/dirs/root_check.h"
 #include "core/health/replicas/empty_log_dir.h"
 #include "core/health/replicas/replica_findings.h"
 #include "core/health/replicas/replica_phrases.h"
