@@ -2,6 +2,16 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="en" sourcelanguage="en">
 <context>
+    <name>core</name>
+    <message numerus="yes">
+        <source>Restore %n records from %1…</source>
+        <translation>
+            <numerusform>Restore %n record from %1…</numerusform>
+            <numerusform>Restore %n records from %1…</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ui::AbsencePanel</name>
     <message numerus="yes">
         <source>Retention deletes the oldest segment first, and %Ln older segment(s) remain.</source>
