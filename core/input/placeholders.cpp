@@ -92,7 +92,7 @@ public:
 
     std::vector<ReadFailure> failures() const
     {
-        if (paths_.empty()) {
+        if (kind_ == nullptr) {
             return {};
         }
         const Error error =
