@@ -44,6 +44,12 @@ std::size_t lengthMatchedAtStart(const re2::RE2& regex, std::string_view text)
     return found ? matched[groups].size() : 0;
 }
 
+/// A lone % passes everything, so it was not meant as the whole pattern of a `like`.
+bool hasPercentAndText(std::string_view word)
+{
+    return word.find('%') != std::string_view::npos && word.find_first_not_of('%') != std::string_view::npos;
+}
+
 /// Rows put commas between headers, and between the members of a nested object.
 void dropSeparatingComma(std::string& content)
 {
@@ -218,7 +224,8 @@ void BatchFilterParser::condition()
     previous_.reset();
     if (isComparison) {
         const bool endsWithQuote = typed.ends_with('"') || typed.ends_with('\'');
-        previous_ = {.field = steps_[firstStep].field, .at = first.at, .endsWithQuote = endsWithQuote};
+        previous_ = {
+            .field = steps_[firstStep].field, .at = first.at, .end = consumedTo_, .endsWithQuote = endsWithQuote};
     }
 }
 
@@ -312,7 +319,12 @@ void BatchFilterParser::failAtCondition(const FilterToken& first)
         depth -= token.kind == FilterToken::Kind::Close ? 1 : 0;
         end = token.end();
     }
-    fail(sentence(CORE_TEXT("core", "“%1” is not understood."), {asTyped(typedBetween(first.at, end))}), first.at);
+
+    // Any name passes for a field of the records, so a mistyped one shows only in what it leaves over, as does the
+    // time of day in `tme > 2025-03-04 16:00`.
+    const bool isLeftOver = previous_ && previous_->field == Field::Decoded && tokenAt(previous_->end).at == first.at;
+    const std::size_t from = isLeftOver ? previous_->at : first.at;
+    fail(sentence(CORE_TEXT("core", "“%1” is not understood."), {asTyped(typedBetween(from, end))}), first.at);
 }
 
 std::optional<BatchFilterParser::Relation> BatchFilterParser::relationAfter(const FilterToken& name) const
@@ -375,7 +387,7 @@ bool BatchFilterParser::fitsOperand(Relation::Kind kind, const FilterToken& oper
     switch (kind) {
     case Relation::Kind::Like:
     case Relation::Kind::LikeInAnyCase:
-        return operand.kind == FilterToken::Kind::Quoted || operand.text.find('%') != std::string_view::npos;
+        return operand.kind == FilterToken::Kind::Quoted || hasPercentAndText(operand.text);
     case Relation::Kind::In:
         return lengthMatchedAtStart(kList, text_.substr(operand.at)) > 0;
     case Relation::Kind::Between:
@@ -562,7 +574,11 @@ BatchFilterParser::Operand BatchFilterParser::takeContent()
 
 bool BatchFilterParser::startsCondition(const FilterToken& word) const
 {
-    return word.kind == FilterToken::Kind::Open || colonAfterName(word.text) || isFollowedBySign(word);
+    // The other words of SQL can be content, as in `error: the value is null`. Content ends at a parenthesis anyway.
+    const std::optional<Relation> relation = relationAfter(word);
+    const bool isBeforeList =
+        relation && relation->kind == Relation::Kind::In && tokenAt(relation->end).kind == FilterToken::Kind::Open;
+    return word.kind == FilterToken::Kind::Open || colonAfterName(word.text) || isFollowedBySign(word) || isBeforeList;
 }
 
 std::optional<std::size_t> colonAfterName(std::string_view text)

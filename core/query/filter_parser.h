@@ -132,6 +132,7 @@ private:
     struct Previous {
         Field field;
         std::size_t at;
+        std::size_t end;
         bool endsWithQuote;
         bool isBeforeOr = false;
     };

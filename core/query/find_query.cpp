@@ -241,7 +241,7 @@ ParsedBatchFilter withAdvice(ParsedBatchFilter parsed, std::string_view search, 
         parsed.fault = withFilterToType(*parsed.fault, parsed.meant, parsed.example);
     }
 
-    constexpr int kMostAdvised = 4; // each takes another parse
+    constexpr int kMostAdvised = 8; // each takes another parse
     int warnings = 0;
     for (FilterGuess& guess : parsed.guesses) {
         if (guess.kind == FilterGuess::Kind::Warning && ++warnings <= kMostAdvised) {

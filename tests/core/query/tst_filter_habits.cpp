@@ -86,7 +86,7 @@ SearchOutcome outcomeOfSearch(const std::string& typed)
         const bool isWarning = guess.kind == core::FilterGuess::Kind::Warning;
         if (isWarning || ordersMatching(guess.evidence).find('1') == std::string::npos) {
             const core::FilterGuess advised = isWarning ? guess : core::advisedGuess(guess, typed);
-            outcome.messages += core::english(advised.fault);
+            outcome.messages += core::english(advised.fault) + '\n';
             outcome.suggestion = outcome.suggestion.empty() ? advised.meant : outcome.suggestion;
         }
     }
@@ -159,7 +159,7 @@ const std::vector<OrderQuestion>& orderQuestions()
         {[](const ModelOrder& o) { return o.hour >= 24; }, {}, {"time > 2025-03-04", ".timestamp >= 1741132800000"}},
         {[](const ModelOrder& o) { return o.json.size() > 40; }, {}, {"valueSize > 40", ".valueSize > 40"}},
         {[](const ModelOrder& o) { return o.hour >= 16; },
-         {"time >= 2025-03-04T16:00Z", "time >= 1741104000000"},
+         {"time >= 2025-03-04T16:00Z", "time >= 2025-03-04 16:00", "time >= 1741104000000"},
          {"time >= 1741104000", "time >= 1741104000000000", "time >= 1741104000000000000", "time >= 202503041600",
           "time >= 2025-03-04 4:00 pm", "time >= 2025-03-04 16", "time >= 2025-03-05T00:00 +0800",
           "time >= 2025-03-05 00:00 +8", "timestamp >= 2025-03-04 16:00", "time >= Mar 4, 2025 16:00",
@@ -284,6 +284,28 @@ private Q_SLOTS:
         QCOMPARE(outcomeOfSearch("time = 22:00 -06:00").messages, "");
     }
 
+    void aMistypedNameIsQuotedWithWhatItLeavesOver()
+    {
+        const auto quotes = [](const char* typed, const char* part) {
+            return outcomeOfSearch(typed).messages.starts_with(fmt::format("“{}” is not understood", part));
+        };
+        QVERIFY(quotes("lz4 and tme >= 2025-03-04 16:00", "tme >= 2025-03-04 16:00"));
+        QVERIFY(quotes("state = paid and blue", "blue"));
+        QVERIFY(quotes("(state = paid) blue", "blue"));
+    }
+
+    void contentEndsBeforeAComparisonWithAList()
+    {
+        const std::string expected =
+            ordersPassing([](const ModelOrder& o) { return o.hasMethod && o.state == "paid"; });
+        QCOMPARE(outcomeOfSearch("method: card state in (paid, absent)").matches, expected);
+    }
+
+    void aLonePercentIsNoPattern()
+    {
+        QVERIFY(outcomeOfSearch("(key like % 'A-11_')").messages.starts_with("“key like % 'A-11_'” is not understood"));
+    }
+
     void noSuggestionKeepsAnUnknownName()
     {
         QCOMPARE(outcomeOfSearch("colour = red,blue").messages.find("field “colour”; did"), std::string::npos);
@@ -304,7 +326,7 @@ private Q_SLOTS:
     void everyTokenIsUsedOrNamed()
     {
         constexpr const char* kStrayTokens[] = {"zq", "~", "%", ";", "€", "^", "]", "{", "#", "。", "\\", "`", "&"};
-        static const QRegularExpression kStartOfAdvice(QStringLiteral("; (did you mean|a valid filter)"));
+        static const QRegularExpression kAdvice(QStringLiteral("; (did you mean|a valid filter).*"));
         static const QRegularExpression kWordAsOperand(QStringLiteral(R"((?i)((in |:)\([^)]*|[=:] )zq)"));
         RandomOrderFilters random;
         for (int round = 0; round < 3 * filterRounds(); ++round) {
@@ -316,9 +338,9 @@ private Q_SLOTS:
             const auto end = static_cast<std::size_t>(before.data() - valid.data()) + before.size();
             const std::string typed = std::string(valid).insert(end, isGlued ? stray : ' ' + stray);
 
-            // The stray token can also change what a neighbour means. The message's suggestion does not count.
+            // The stray token can also change what a neighbour means. A message's suggestion does not count.
             const std::string messages = outcomeOfSearch(typed).messages;
-            const QString complaint = QString::fromStdString(messages).section(kStartOfAdvice, 0, 0);
+            const QString complaint = QString::fromStdString(messages).remove(kAdvice);
             const std::string after = valid.substr(end, valid.find(' ', end + 1) - end);
             const bool isNamed =
                 std::ranges::any_of(std::array{stray, std::string(before), after}, [&](const std::string& token) {
