@@ -288,7 +288,7 @@ class Replay(unittest.TestCase):
         self.assertIn("older than retention.ms", self.finish(self.start(brief)))
 
     def test_the_limit_of_a_record_is_the_brokers(self) -> None:
-        records = [Record(b"k", b"small")] * 3 + [Record(b"k", bytes(2_000_000))]
+        records = [Record(b"k", b"small")] * 3 + [Record(b"k", random.Random(3).randbytes(2_000_000))]
         self.write_export(records)
         needed = re.search(r"Line 4 needs a max.message.bytes of (\d+)",
                            self.send(self.broker.create("large"), exit_code=REFUSED))
@@ -297,6 +297,24 @@ class Replay(unittest.TestCase):
         self.assert_holds("exact", records)
         self.assertIn(f'"size":{needed[1]},', subprocess.check_output(
             [SEGLENS, "batches", "logs/exact-0", "--jsonl"], cwd=self.work, text=True))
+
+    def test_batches_fit_the_limits_of_the_topic(self) -> None:
+        records = [Record(b"k%d" % n, random.Random(n).randbytes(300)) for n in range(2000)]
+        self.write_export(records)
+        segment_setting = "segment.bytes" if RELEASE.startswith("3.") else "internal.segment.bytes"
+        for name, limit in (segment_setting, "500000"), ("max.message.bytes", "1000"):
+            self.send(self.broker.create(f"small-{name}", config={name: limit}))
+            self.assert_holds(f"small-{name}", records)
+
+        tiny = self.broker.create("tiny", config={segment_setting: "300"})
+        self.assertIn(f"Line 1 needs a {segment_setting}", self.send(tiny, exit_code=REFUSED))
+
+    def test_a_record_that_fits_only_compressed_is_sent(self) -> None:
+        records = [Record(b"k", b"small"), Record(b"k", b"large" * 400_000), Record(b"k", b"small")]
+        self.write_export(records)
+        self.send(self.broker.create("compressed"))
+        self.assert_holds("compressed", records)
+        self.send(self.broker.create("unpacked", config={"compression.type": "uncompressed"}), exit_code=REFUSED)
 
     def test_nothing_follows_a_rejected_record(self) -> None:
         small = [Record(b"k", b"%d" % n) for n in range(2000)]
