@@ -135,6 +135,8 @@ struct Account {
     std::vector<AccountRange> ranges = {}; // in order and without a gap, from offset 0
     bool byRetention = false;              // retention has deleted the beginning; otherwise DeleteRecords may have
     bool onlyRecords = false;              // each offset was a record, as there are no markers and no compaction
+    /// DeleteRecords may have deleted these too (core/segment/possibly_deleted.h). They keep their state in `ranges`.
+    OffsetSpan possiblyDeleted = {};
 
     Offset logStart() const;
     /// The offset after the last range.

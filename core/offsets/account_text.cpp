@@ -189,7 +189,13 @@ Text sumPhrase(const Account& account)
         const Text words = partPhrase(account, part);
         sum = sum.empty() ? words : sentence(CORE_TEXT("core", "%1, %2"), {arg::text(sum), arg::text(words)});
     }
-    return sum;
+    if (account.possiblyDeleted.empty()) {
+        return sum;
+    }
+    const OffsetSpan doubted = account.possiblyDeleted;
+    return sentence(doubted.size() == 1 ? CORE_TEXT("core", "%1; offset %2 is possibly deleted")
+                                        : CORE_TEXT("core", "%1; offsets %2 to %3 are possibly deleted"),
+                    {arg::text(sum), arg::offset(doubted.from.value), arg::offset((doubted.to + -1).value)});
 }
 
 Text sumSentence(const Account& account)

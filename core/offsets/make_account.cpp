@@ -32,6 +32,7 @@
 #include "core/offsets/witnesses.h"
 #include "core/segment/emptied_log.h"
 #include "core/segment/misnamed.h"
+#include "core/segment/possibly_deleted.h"
 
 namespace core {
 
@@ -420,6 +421,9 @@ private:
             if (rest.unless != AccountRange::Unless::Nothing || rest.inferred) {
                 settleByOpenGap(rest);
             }
+            if (rest.unless == AccountRange::Unless::Compacted) {
+                addIndexedLossAfter(*before, to, nextBatchTime);
+            }
             rest.witnesses.push_back({next != nullptr ? Witness::Kind::NextBatch : Witness::Kind::SegmentName, to});
         }
         account_.appendGap(std::move(rest), nextBatchTime);
@@ -439,6 +443,19 @@ private:
             gap.unless = AccountRange::Unless::Nothing;
             gap.inferred = journaled.inferred;
             gap.witnesses = journaled.witnesses;
+        }
+    }
+
+    /// Adds the lost end of `segment`, if its indexes show one before `to`. That is a loss whether or not the topic is
+    /// compacted, so the policy need not be known.
+    void addIndexedLossAfter(const Segment& segment, Offset to, TimestampMs nextBatchTime)
+    {
+        if (!segment.nextBase || *segment.nextBase > to) {
+            return;
+        }
+        const std::optional<AccountRange> lost = indexedLoss(partition_, segment, end());
+        if (lost && lost->witness(Witness::Kind::CutSegment) != nullptr) {
+            account_.appendGap(*lost, nextBatchTime);
         }
     }
 
@@ -656,6 +673,9 @@ Account accountOf(const PartitionDir& partition, const OffsetTally& tally, const
     const std::optional<GapCauses> afterRestores = causesAfterRestores(partition, tally, causes);
     Account account = Accountant(partition, tally, afterRestores ? *afterRestores : causes, context).run();
     markWhatDidNotArrive(account, partition);
+    if (const std::optional<Offset> below = possiblyDeletedBelow(partition); below && *below > account.logStart()) {
+        account.possiblyDeleted = {account.logStart(), *below};
+    }
 
     // Lost offsets can be called records if the readable ones show neither compaction nor transaction markers.
     const bool isCompacted = causes.compacted() == Tri::Yes || account.count(OffsetState::Compacted) != 0;

@@ -4,6 +4,7 @@
 #include "core/base/kafka_names.h"
 #include "core/repair/repair_steps.h"
 #include "core/repair/tiered_epochs.h"
+#include "core/segment/possibly_deleted.h"
 #include "core/segment/walk.h"
 #include "core/segment/walk_once.h"
 #include "core/start/leader_epochs.h"
@@ -79,6 +80,10 @@ void leaderEpochsStep(RepairWork& work, EpochSource source)
     }
     if (const std::optional<Offset> end = glanceLogEnd(partition)) {
         epochs.cutEnd(*end);
+    }
+    // Without the log dir, the start of the old entries is the only sign that records were deleted.
+    if (const std::optional<Offset> start = possiblyDeletedBelow(partition); start && !partition.root->known) {
+        epochs.cutStart(*start);
     }
     writeEpochsStep(
         work, epochs.entries(),

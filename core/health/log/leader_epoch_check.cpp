@@ -11,6 +11,7 @@
 #include "core/health/log/leader_epoch_glance.h"
 #include "core/health/log/log_damage.h"
 #include "core/offsets/witnesses.h"
+#include "core/segment/possibly_deleted.h"
 #include "core/start/leader_epochs.h"
 
 namespace core {
@@ -71,6 +72,7 @@ private:
     void compare(const Point& point);
     Range rangeOf(Offset offset) const;
     Offset startOfFile() const;
+    bool predatesFile(const Point& point) const;
     bool leapsAlone(const Point& last) const;
     void judgeLast();
     void reportAbsurd(const Point& point, std::int32_t neighbour);
@@ -84,6 +86,7 @@ private:
     CheckContext& context_;
     std::vector<EpochEntry> entries_; // as the broker keeps them
     Offset start_ = {};               // where the entries may begin
+    std::optional<Offset> endOfLog_;  // only read if the entries begin after that
     bool ordered_ = true;             // the file has them so
     const Segment* segment_ = nullptr;
     std::optional<Point> before_;
@@ -113,6 +116,9 @@ LeaderEpochCheck::LeaderEpochCheck(CheckContext& context)
         entries_.push_back(*at++); // with its place in the file
     }
     start_ = startOfFile();
+    if (entries_.front().startOffset > start_) {
+        endOfLog_ = glanceLogEnd(context.partition());
+    }
 }
 
 void LeaderEpochCheck::batch(const WalkedBatch& batch, bool inSequence)
@@ -195,7 +201,7 @@ LeaderEpochCheck::Range LeaderEpochCheck::rangeOf(Offset offset) const
 
 /// Where the entries of the file may begin. The metadata log starts at its oldest snapshot, inside a segment, and no
 /// checkpoint says so. A broker writes a new log start offset up to a minute after it has cut this file, and may be
-/// running or have been killed by then.
+/// running or have been killed by then. A partition dir alone does not have that checkpoint at all.
 Offset LeaderEpochCheck::startOfFile() const
 {
     const PartitionDir& partition = context_.partition();
@@ -204,12 +210,31 @@ Offset LeaderEpochCheck::startOfFile() const
         partition.files, [](const NamedFile& file) { return file.name.kind == FileKind::KraftSnapshot; });
     const Offset first = entries_.front().startOffset;
     const bool killed = context_.start() == StartKind::Unclean;
-    return snapshots || killed || partition.frozen != nullptr ? std::max(start, first) : start;
+    if (snapshots || killed || partition.frozen != nullptr) {
+        return std::max(start, first);
+    }
+    return possiblyDeletedBelow(partition).value_or(start);
+}
+
+/// Whether a broker can have left this batch before the first entry, although nothing was deleted. It does not add the
+/// older epochs when it begins a lost file anew, nor when segments are moved back before its first one.
+bool LeaderEpochCheck::predatesFile(const Point& point) const
+{
+    // Only a tiered log is checkpointed at or below its first segment. Its leader deletes the uploads without an epoch.
+    const PartitionDir& partition = context_.partition();
+    const bool isTiered =
+        partition.logStartCheckpoint && *partition.logStartCheckpoint <= partition.segments.front().base;
+    const EpochEntry& first = entries_.front();
+    if (isTiered || point.header.lastOffset >= first.startOffset || first.startOffset > endOfLog_) {
+        return false;
+    }
+    const bool beginsWithSegment = partition.segment(first.startOffset) != nullptr;
+    return point.epoch() < first.epoch || (point.epoch() == first.epoch && beginsWithSegment);
 }
 
 void LeaderEpochCheck::compare(const Point& point)
 {
-    if (point.header.lastOffset < start_) {
+    if (point.header.lastOffset < start_ || predatesFile(point)) {
         return; // the file does not go back so far
     }
     const Offset offset = std::max(point.header.baseOffset, start_);

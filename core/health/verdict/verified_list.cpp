@@ -60,7 +60,7 @@ VerifiedItem verifiedOffsets(const Account& account)
 {
     const char* const subject = CORE_TEXT("core", "Offsets");
     const std::int64_t readable = account.count(OffsetState::Readable);
-    if (readable > 0 && readable == account.end() - account.logStart()) {
+    if (readable > 0 && readable == account.end() - account.logStart() && account.possiblyDeleted.empty()) {
         const char* const whole = CORE_TEXT("core", "from %1 to %2, without gaps.");
         return {sentence(subject), readable,
                 sentence(whole, {arg::offset(account.logStart().value), arg::offset(account.end().value - 1)})};

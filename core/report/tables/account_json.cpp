@@ -59,6 +59,13 @@ void writeAccount(JsonWriter& json, const Account& account)
         writeAccountRange(json, range);
     }
     json.endArray();
+
+    if (!account.possiblyDeleted.empty()) {
+        json.key("possiblyDeleted").beginObject();
+        json.member("firstOffset", account.possiblyDeleted.from.value);
+        json.member("lastOffset", (account.possiblyDeleted.to + -1).value);
+        json.endObject();
+    }
 }
 
 } // namespace core

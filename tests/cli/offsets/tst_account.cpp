@@ -150,6 +150,49 @@ private Q_SLOTS:
         QCOMPARE(run("records --offset 4000 " + dir).err, std::string());
     }
 
+    /// DeleteRecords has removed the first 60 of the 100 records of people-0.
+    void aDeletionWithoutItsCheckpointIsPossible()
+    {
+        const std::string data = original("cleaned-and-purged") + "/data";
+        QVERIFY(!firstAccount(data + "/people-0").contains("possiblyDeleted"));
+        QCOMPARE(ranges(data + "/people-0"), u"deleted 0-59, readable 60-99");
+
+        const Json first60{{"firstOffset", 0}, {"lastOffset", 59}};
+        take(data + "/people-0");
+        QVERIFY(problems("case").empty());
+        QCOMPARE(ranges("case"), u"readable 0-99");
+        QCOMPARE(firstAccount("case").at("possiblyDeleted"), first60);
+        VERIFY_HAS(run("check case").out, "100 readable; offsets 0 to 59 are possibly deleted");
+
+        // A repair for another reason keeps the sign.
+        const std::string epochs = "case/leader-epoch-checkpoint";
+        writeFile(epochs, ofText("0\n2\n0 60\n3 80\n"));
+        QCOMPARE(run("repair case --finding lepoch-mismatch-batches --yes").exitCode, 0);
+        QCOMPARE(std::string(asText(readFile(epochs))), std::string("0\n1\n0 60\n"));
+
+        take(data);
+        fs::remove("case/log-start-offset-checkpoint");
+        QCOMPARE(firstAccount("case/people-0").at("possiblyDeleted"), first60);
+    }
+
+    /// Consumers get all 5,100 records of each partition. back-0 has segments that were moved back, nofile-0 has once
+    /// lost its leader-epoch-checkpoint, and v1-0 was upgraded from message format 1.
+    void aLateFirstEpochDeletesNothing()
+    {
+        const std::string all = original("first-epoch-not-log-start");
+        QVERIFY(problems(all).empty());
+        for (const char* const dir : {"/back-0", "/nofile-0", "/v1-0"}) {
+            QCOMPARE(ranges(all + dir), u"readable 0-5099");
+        }
+        QVERIFY(!firstAccount(all + "/v1-0").contains("possiblyDeleted"));
+
+        take(all);
+        writeFile("case/.kafka_cleanshutdown", ofText(""));
+        writeFile("case/log-start-offset-checkpoint", ofText("0\n0\n"));
+        QVERIFY(!checked("case").has("lepoch-mismatch-batches"));
+        QVERIFY(!firstAccount("case/back-0").contains("possiblyDeleted"));
+    }
+
     void nullKeysRuleOutCompaction()
     {
         const std::string data = original("deleted-segment");
