@@ -9,8 +9,10 @@
 #include "core/segment/emptied_log.h"
 
 #include <algorithm>
+#include <utility>
 
-#include "core/segment/batch_finder.h"
+#include "core/segment/entry_confirmation.h"
+#include "core/segment/lookup.h"
 
 namespace core {
 
@@ -35,27 +37,50 @@ bool indexEndsWithin(const PartitionDir& partition, const DirEntry& indexFile, O
     return newest >= std::max(from, partition.logStartCheckpoint.value_or(from)) && newest < to;
 }
 
-/// Whether the offset index is that of a longer version of this .log file: its last entry inside the file is right, and
-/// further entries point beyond the end. An index that remains from before compaction would not fit like that.
-bool indexFitsWhatIsLeft(const PartitionDir& partition, const Segment& segment)
+/// How many entries of the index come before its last run of entries that name `end` or a later offset.
+template <class View>
+std::size_t entriesBeforeCut(const View& index, Offset end)
 {
-    // If either file cannot be opened, the index view is empty, and `log` is never read.
-    const Result<FileContent> file = segment.index ? openFile(partition, segment.index->name) : Error{};
-    const Result<FileContent> log = file ? openFile(partition, segment.log.name) : Error{};
-    const OffsetIndexView index = log ? OffsetIndexView(file.value(), segment.base) : OffsetIndexView();
-    const std::size_t entries = index.entries();
-
-    std::size_t inside = entries;
-    while (inside > 0 && static_cast<std::uint64_t>(index.at(inside - 1).position) >= log.value().size()) {
-        --inside;
+    std::size_t below = index.entries();
+    while (below > 0 && index.at(below - 1).offset >= end) {
+        --below;
     }
-    if (inside == 0 || inside == entries) {
+    return below;
+}
+
+/// Whether the offset index can be that of a longer version of this .log file, whose batches end before `end`. Its last
+/// entry for those batches is then right, and the next one points beyond the file.
+bool offsetIndexFitsWhatIsLeft(const PartitionDir& partition, const Segment& segment, Offset end)
+{
+    const OffsetIndexView index(openFileOrEmpty(partition, segment.index), segment.base);
+    const std::size_t below = entriesBeforeCut(index, end);
+    if (below > 0 && !offsetEntryConfirmation(partition, segment)(index.at(below - 1))) {
+        return false;
+    }
+    return below == index.entries() || std::cmp_greater_equal(index.at(below).position, segment.log.size);
+}
+
+/// The same for the time index. Its next entry must be newer than every batch, or else only that entry's offset may be
+/// corrupt. This reads all batch headers.
+bool timeIndexFitsWhatIsLeft(const PartitionDir& partition, const Segment& segment, Offset end)
+{
+    const TimeIndexView index(openFileOrEmpty(partition, segment.timeIndex), segment.base);
+    const std::size_t below = entriesBeforeCut(index, end);
+    if (below == index.entries() || (below > 0 && !timeEntryConfirmation(partition, segment)(index.at(below - 1)))) {
         return false;
     }
 
-    const std::optional<BatchHeader> batch =
-        wholeEntryAt(log.value().bytes(), static_cast<std::uint64_t>(index.at(inside - 1).position));
-    return batch && batch->lastOffset == index.at(inside - 1).offset;
+    const FileContent log = openFileOrEmpty(partition, segment.log.name);
+    const TimestampMs next = index.at(below).timestamp;
+    std::uint64_t pos = 0;
+    while (pos < log.size()) {
+        const std::optional<BatchHeader> batch = batchAt(log.bytes(), pos);
+        if (!batch || batch->maxTimestamp >= next) {
+            return false;
+        }
+        pos = batch->end();
+    }
+    return true;
 }
 
 } // namespace
@@ -73,25 +98,34 @@ bool isEmptied(const PartitionDir& partition, const Segment& segment)
 
 bool isCutOff(const PartitionDir& partition, const Segment& segment, Offset end)
 {
-    // The log cleaner has worked only below its checkpoint. Without the root files (`known`), that offset is unknown.
-    const bool uncleaned = partition.root->known && partition.cleanerPoint.value_or(Offset{}) <= segment.base;
     if (!segment.nextBase) {
         return false;
     }
 
     // A time index ends with the largest timestamp. If an early record has that, only the offset index shows the cut.
+    // The offset index is sparse, so only the time index shows the loss of the last few batches.
+    const Offset next = *segment.nextBase;
     const bool isInTimeIndex =
-        segment.timeIndex &&
-        indexEndsWithin<TimeIndexView>(partition, *segment.timeIndex, segment.base, end, *segment.nextBase);
-    const bool isInAnyIndex =
-        isInTimeIndex || (segment.index && indexEndsWithin<OffsetIndexView>(partition, *segment.index, segment.base,
-                                                                            end, *segment.nextBase));
-    if (!isInAnyIndex || awaitsSwap(partition, segment.base)) {
+        segment.timeIndex && indexEndsWithin<TimeIndexView>(partition, *segment.timeIndex, segment.base, end, next);
+    const bool isInOffsetIndex =
+        segment.index && indexEndsWithin<OffsetIndexView>(partition, *segment.index, segment.base, end, next);
+    if (!(isInTimeIndex || isInOffsetIndex) || awaitsSwap(partition, segment.base)) {
         return false;
     }
 
-    // Where the log cleaner may have been, an index could be a stale one, so the offset index must fit the file.
-    return (isInTimeIndex && uncleaned) || indexFitsWhatIsLeft(partition, segment);
+    // The log cleaner has worked only below its checkpoint. Without the root files (`known`), that offset is unknown.
+    const bool uncleaned = partition.root->known && partition.cleanerPoint.value_or(Offset{}) <= segment.base;
+    if (isInTimeIndex && uncleaned) {
+        return true;
+    }
+
+    // Where the cleaner may have been, a copy can have an index from before the compaction. That would not describe the
+    // batches that are left, since the cleaner moves them up as it removes records.
+    const std::optional<Offset> batchesEnd = glanceSegmentEnd(partition, segment);
+    if (!batchesEnd || !offsetIndexFitsWhatIsLeft(partition, segment, *batchesEnd)) {
+        return false;
+    }
+    return isInOffsetIndex || timeIndexFitsWhatIsLeft(partition, segment, *batchesEnd);
 }
 
 const NamedFile* indexOfLostSegment(const PartitionDir& partition, Offset from, Offset to)

@@ -5,8 +5,8 @@
 //   2. Decide whether the failures on the way fail the request, or only leave their partitions out of the plan.
 //   3. Refuse a salvage that would leave a gap in the metadata log of a node that has other voters.
 //   4. Make the plan from the overlay.
-//   5. Guard it (plan_guard.h), so that it loses no more than it announces. The journal of `clean` also keeps a loss
-//      open if the plan removes the only files that show it.
+//   5. Guard it (plan_guard.h), so that it loses no more than it announces. The journal of `clean` or `recover`
+//      also keeps a loss open if the plan removes or rebuilds the only files that show it.
 //
 // Every failure goes through addFailure(). What it does to the request:
 //
@@ -271,8 +271,12 @@ private:
         return Done{};
     }
 
-    /// The other commands change the log as the user has asked, and list what that loses. A copy has no journal.
-    bool keepsLossesVisible() const { return verb() == Verb::Clean && !job_.request.isCopy(); }
+    /// `truncate` replaces only the indexes at the new log end, and lists what that loses. A copy has no journal, and
+    /// leaves the evidence in the original.
+    bool keepsLossesVisible() const
+    {
+        return (verb() == Verb::Clean || verb() == Verb::Recover) && !job_.request.isCopy();
+    }
 
     /// Returns the partition dirs in which the plan changes any file.
     static std::set<std::string> changedDirsOf(const RepairPlan& plan)
@@ -332,7 +336,8 @@ private:
             }
         }
 
-        if (keepsLossesVisible()) {
+        // `recover` must do what a startup does, so it is not refused for what its journal cannot keep.
+        if (keepsLossesVisible() && verb() != Verb::Recover) {
             guarded.comparedByLosses = changedDirsOf(plan);
         }
 

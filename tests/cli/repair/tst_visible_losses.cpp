@@ -7,6 +7,7 @@
 
 #include "tests/cli/case_steps.h"
 #include "tests/cli/check_answer.h"
+#include "tests/support/partition_builder.h"
 
 using test::CheckAnswer;
 using test::CliRun;
@@ -59,6 +60,28 @@ constexpr std::int64_t kCutOffsets = 440 - 160;
 constexpr const char* kCutLog = "case/kafka-2/comp-0/00000000000000000000.log";
 constexpr const char* kWholeLog = "case/copy/comp-0/00000000000000000000.log";
 
+/// The working directory has a broker whose cleaner has passed prefs-0, and has found no key to remove. Each closed
+/// segment has 18 batches of 10 records, and an offset index entry for every fourth.
+class CleanedCase : public test::StepBench {
+public:
+    CleanedCase() { test::copyTree(test::fixture("account/cleaned-and-purged") + "/cleaned-and-purged/data", "data"); }
+
+    static std::string fileOf(int base, const char* suffix)
+    {
+        return "data/prefs-0/" + test::segmentName(base, suffix);
+    }
+
+    static void keepBatches(int base, int batches)
+    {
+        const std::vector<std::byte> log = test::readFile(fileOf(base, ".log"));
+        std::uintmax_t size = 0;
+        for (int i = 0; i < batches; ++i) {
+            size += 12 + qFromBigEndian<quint32>(&log.at(size + 8));
+        }
+        fs::resize_file(fileOf(base, ".log"), size);
+    }
+};
+
 } // namespace
 
 class TestVisibleLosses : public QObject {
@@ -89,6 +112,72 @@ private Q_SLOTS:
         QVERIFY(LossCase::acceptsNothing("repair case/kafka-2/comp-0 --replica case/copy/comp-0"));
         QVERIFY(test::sameBytes(test::readFile(kCutLog), test::readFile(kWholeLog)));
         QVERIFY(LossCase::checked("case/kafka-2/comp-0").isAllClear());
+    }
+
+    void aCutCompactedSegmentIsALoss_data()
+    {
+        QTest::addColumn<int>("base");
+        QTest::addColumn<int>("batches");
+        QTest::newRow("before the first index entry") << 180 << 3;
+        QTest::newRow("between two entries") << 180 << 10;
+        QTest::newRow("after the last entry") << 180 << 17;
+        QTest::newRow("all batches have one timestamp") << 0 << 2;
+    }
+
+    void aCutCompactedSegmentIsALoss()
+    {
+        QFETCH(int, base);
+        QFETCH(int, batches);
+        const CleanedCase bench;
+        CleanedCase::keepBatches(base, batches);
+        const std::int64_t lost = 180 - std::int64_t{batches} * 10;
+        fs::create_directory("alone");
+        test::copyTree("data/prefs-0", "alone/prefs-0");
+
+        for (const std::string path : {"data", "alone/prefs-0"}) {
+            QCOMPARE(CleanedCase::problems(path).size(), std::size_t{1});
+            QCOMPARE(LossCase::lossOf(path, "missing"), lost);
+            QVERIFY(LossCase::acceptsNothing("repair " + path + " --lossless"));
+            QCOMPARE(LossCase::lossOf(path, "missing"), lost);
+        }
+    }
+
+    /// The cleaner has removed the last batch, and then one bit of the time index has flipped: 189 has become 253.
+    void aCorruptTimeIndexEntryInAGapIsNoLoss()
+    {
+        const CleanedCase bench;
+        CleanedCase::keepBatches(180, 3);
+        fs::resize_file(CleanedCase::fileOf(180, ".index"), 0);
+        fs::resize_file(CleanedCase::fileOf(180, ".timeindex"), 12);
+        QVERIFY(LossCase::checked("data").isAllClear());
+
+        std::vector<std::byte> index = test::readFile(CleanedCase::fileOf(180, ".timeindex"));
+        index.at(11) ^= std::byte{64};
+        test::writeFile(CleanedCase::fileOf(180, ".timeindex"), index);
+        QCOMPARE(LossCase::lossOf("data", "missing"), 0);
+    }
+
+    /// The cleaner has removed the first and the last batch, and the indexes are those from before.
+    void indexesFromBeforeACompactionShowNoLoss()
+    {
+        const CleanedCase bench;
+        CleanedCase::keepBatches(180, 17);
+        std::vector<std::byte> log = test::readFile(CleanedCase::fileOf(180, ".log"));
+        log.erase(log.begin(), log.begin() + 1101);
+        test::writeFile(CleanedCase::fileOf(180, ".log"), log);
+        QCOMPARE(LossCase::lossOf("data", "missing"), 0);
+    }
+
+    void logRecoveryLeavesALossOpen()
+    {
+        const CleanedCase bench;
+        CleanedCase::keepBatches(180, 10);
+        fs::remove("data/.kafka_cleanshutdown");
+        test::writeFile("data/recovery-point-offset-checkpoint", test::ofText("0\n0\n"));
+
+        QCOMPARE(CleanedCase::run("recover data --yes").exitCode, 0);
+        QCOMPARE(fs::file_size(CleanedCase::fileOf(180, ".index")), std::uintmax_t{16});
+        QCOMPARE(LossCase::sumOf("data/prefs-0").value("missing", 0), 80);
     }
 
     void anOpenLossCanBeAccepted()
@@ -190,8 +279,7 @@ private Q_SLOTS:
         QCOMPARE(LossCase::lossOf("case/kafka-2", "missing"), 860 - 720);
     }
 
-    /// So little is left of the segment that its own files prove no loss. The other replicas do, if its index stays.
-    void aDoubtOfOneBrokerIsKeptForTheComparison()
+    void aSegmentWithOneBatchLeftIsRestoredAfterARebuild()
     {
         const LossCase bench("lossless-erases-evidence");
         const std::string log = "case/kafka-2/comp-1/00000000000000000440.log";
@@ -207,10 +295,11 @@ private Q_SLOTS:
     {
         const LossCase bench("lossless-erases-evidence");
         fs::resize_file("case/kafka-2/comp-0/00000000000000000000.timeindex", 0);
-        // With only its last entry, nothing proves that the index is of this version of the .log file.
+        // Its first entry has a wrong position, so nothing proves that the index is of this version of the .log file.
         const std::string index = "case/kafka-2/comp-0/00000000000000000000.index";
         const std::string entries(test::asText(test::readFile(index)));
-        test::writeFile(index, test::ofText(entries.substr(entries.size() - 8)));
+        const std::string wrongEntry("\0\0\0\1\0\0\0\1", 8);
+        test::writeFile(index, test::ofText(wrongEntry + entries.substr(entries.size() - 8)));
         const CliRun plan = LossCase::run("repair case/kafka-2/comp-0 --lossless --yes");
         QVERIFY2(test::mentions(plan.out, "gap at offsets 160 to 439"), plan.out.c_str());
 
