@@ -1,16 +1,17 @@
 // As in a broker, the last entry of each time index tells which segment is the first to reach a time, and that
 // segment's indexes give the position.
 //
-// Indexes can be wrong, so reading never starts on their word alone. It starts at a batch that was read and found to be
-// earlier than the time, if need be in a segment further back. In a log whose timestamps rise, no wrong index can
-// therefore hide a record. A segment whose indexes are missing or contradict the log is read once instead. So is one
-// whose time index has the times of late markers, which tell nothing about its records.
+// Indexes can be wrong, cut or behind their log, so nothing is skipped on their word alone. An entry counts once the
+// batch that it names was read and has the entry's timestamp. To skip a whole segment, the batches behind its last
+// entry are read too. A segment whose indexes are missing or contradict the log is read once instead. So is one whose
+// time index has the times of late markers, which tell nothing about its records.
 
 #include "core/query/time_marks.h"
 
 #include <algorithm>
 
 #include "core/segment/batch_finder.h"
+#include "core/segment/walk_order.h"
 
 namespace core {
 
@@ -70,7 +71,11 @@ std::optional<BatchHeader> confirmedBatchOf(const TimeEntry& entry, const Partit
     while (batch && batch->lastOffset < entry.offset) {
         batch = wholeEntryAt(bytes, batch->end());
     }
-    const bool isConfirmed = batch && batch->maxTimestamp == entry.timestamp && checkedBatchRow(bytes, *batch).crcValid;
+
+    // A wrong offset index can lead past that batch. A compressed one of magic 0 or 1 stores only its last offset.
+    const bool holdsOffset = batch && (batch->count < 0 || batch->baseOffset <= entry.offset);
+    const bool isConfirmed =
+        holdsOffset && batch->maxTimestamp == entry.timestamp && checkedBatchRow(bytes, *batch).crcValid;
     return isConfirmed ? batch : std::nullopt;
 }
 
@@ -114,10 +119,10 @@ bool isLateMarker(const PartitionDir& partition, const Segment& segment, Bytes l
     return next->isControl() || next->maxTimestamp.value < time - kMostMarkerLeadMs;
 }
 
-TimeMarks::TimeMarks(const PartitionDir& partition, LateMarkers lateMarkers,
+TimeMarks::TimeMarks(const PartitionDir& partition, Purpose purpose,
                      std::function<bool(std::int64_t, const RunContext&)> isIgnored)
     : partition_(partition)
-    , lateMarkers_(lateMarkers)
+    , purpose_(purpose)
     , isIgnored_(std::move(isIgnored))
     , known_(partition.segments.size())
 {
@@ -141,8 +146,13 @@ ListPlace TimeMarks::before(std::int64_t time, const RunContext& context)
 
 bool TimeMarks::reaches(std::size_t segment, std::int64_t time, const RunContext& context)
 {
-    const bool isOnIndexAlone = latestTimeOf(segment, context) >= time && !known_[segment].marks;
-    if (isOnIndexAlone && lateMarkers_ == LateMarkers::Ignore &&
+    const KnownSegment& known = known_[segment];
+    if (latestTimeOf(segment, context) < time && known.unconfirmed) {
+        confirmLatestTime(segment, *known.unconfirmed, context);
+    }
+
+    const bool isOnIndexAlone = latestTimeOf(segment, context) >= time && !known.marks;
+    if (isOnIndexAlone && purpose_ == Purpose::Order &&
         isIndexedByLateMarker(time, partition_, partition_.segments[segment])) {
         readMarks(segment, context);
     }
@@ -163,11 +173,27 @@ std::int64_t TimeMarks::latestTimeOf(std::size_t segment, const RunContext& cont
 
     // An index gets no more entries after a timestamp far in the future.
     if (isInSegment && last->timestamp.value >= 0 && !isIgnored_(last->timestamp.value, context)) {
-        known.latestTime = last->timestamp.value;
+        known = {.latestTime = last->timestamp.value, .unconfirmed = last};
     } else {
         readMarks(segment, context);
     }
     return known.latestTime.value_or(INT64_MAX);
+}
+
+void TimeMarks::confirmLatestTime(std::size_t segment, const TimeEntry& lastEntry, const RunContext& context)
+{
+    const Segment& files = partition_.segments[segment];
+    const FileContent log = openFileOrEmpty(partition_, files.log.name);
+    const std::optional<BatchHeader> batch = confirmedBatchOf(lastEntry, partition_, files, log.bytes());
+    if (!batch) {
+        readMarks(segment, context);
+        return;
+    }
+
+    const KnownSegment rest = walkFrom(batch->end(), files, log, context);
+    if (rest.latestTime) {
+        known_[segment] = {.latestTime = std::max(lastEntry.timestamp.value, *rest.latestTime)};
+    }
 }
 
 std::optional<std::uint64_t> TimeMarks::startIn(std::size_t segment, std::int64_t time, const RunContext& context)
@@ -193,42 +219,56 @@ std::optional<std::uint64_t> TimeMarks::startIn(std::size_t segment, std::int64_
     return std::prev(std::ranges::lower_bound(*marks, time, {}, &Mark::time))->pos;
 }
 
-/// An unreadable segment gets no marks. After a stop, the segment stays unknown.
 void TimeMarks::readMarks(std::size_t segment, const RunContext& context)
 {
     const Segment& files = partition_.segments[segment];
-    const FileContent log = openFileOrEmpty(partition_, files.log.name);
+    if (const Result<FileContent> log = openFile(partition_, files.log.name)) {
+        known_[segment] = walkFrom(0, files, log.value(), context);
+    } else {
+        known_[segment] = {.latestTime = purpose_ == Purpose::Filter ? INT64_MAX : -1, .marks = std::vector<Mark>()};
+    }
+}
+
+/// After a stop, nothing is known.
+TimeMarks::KnownSegment TimeMarks::walkFrom(std::uint64_t pos, const Segment& segment, const FileContent& log,
+                                            const RunContext& context)
+{
     std::vector<Mark> marks;
     std::int64_t latest = -1;
     BatchDecoder decoder;
 
+    const auto takeCorruption = [&](const auto&) {
+        latest = purpose_ == Purpose::Filter ? INT64_MAX : latest;
+        return true;
+    };
     const auto takeRecord = [&](const Record& record) {
         latest = isIgnored_(record.timestamp.value, context) ? latest : std::max(latest, record.timestamp.value);
         return true;
     };
-    const auto takeBatch = [&](const BatchHeader& header) {
+    const auto takeBatch = [&](const WalkedBatch& batch) {
+        if (!batch.crcValid()) {
+            return takeCorruption(batch);
+        }
+
+        const BatchHeader& header = batch.header;
         if (isIgnored_(header.maxTimestamp.value, context)) {
             decoder.decode(log.bytes(), header, takeRecord);
-        } else if (lateMarkers_ == LateMarkers::Count || !isLateMarker(partition_, files, log.bytes(), header)) {
+        } else if (purpose_ == Purpose::Filter || !isLateMarker(partition_, segment, log.bytes(), header)) {
             latest = std::max(latest, header.maxTimestamp.value);
         }
-        const auto pos = static_cast<std::uint64_t>(header.pos.value);
-        if (marks.empty() || pos >= marks.back().pos + kTimeMarkSpacing) {
-            marks.push_back({latest, pos});
-        }
-    };
-    const auto walked = walkLog(log, {}, {.stop = context.stop, .threads = 1}, [&](const WalkBlock& block) {
-        for (const WalkedBatch& batch : block.batches) {
-            if (batch.crcValid()) {
-                takeBatch(batch.header);
-            }
+        const auto start = static_cast<std::uint64_t>(header.pos.value);
+        if (marks.empty() || start >= marks.back().pos + kTimeMarkSpacing) {
+            marks.push_back({latest, start});
         }
         return true;
-    });
+    };
 
-    if (walked && !context.stopRequested()) {
-        known_[segment] = {latest, std::move(marks)};
+    const auto walked = walkLog(log, {.from = pos}, {.stop = context.stop, .threads = 1},
+                                [&](const WalkBlock& block) { return visitInOrder(block, takeBatch, takeCorruption); });
+    if (!walked || context.stopRequested()) {
+        return {};
     }
+    return {.latestTime = latest, .marks = std::move(marks)};
 }
 
 } // namespace core

@@ -12,13 +12,16 @@ bool isLateMarker(const PartitionDir& partition, const Segment& segment, Bytes l
 /// It remembers what it has read. Not thread-safe.
 class TimeMarks {
 public:
-    enum class LateMarkers : std::uint8_t { Count, Ignore };
+    enum class Purpose : std::uint8_t {
+        Order, // late markers and corrupt data have no time
+        Filter // late markers have theirs, and corrupt data can hold a record of any time
+    };
 
     /// Timestamps for which `isIgnored` holds count as absent. `partition` must outlive it.
-    TimeMarks(const PartitionDir& partition, LateMarkers lateMarkers,
+    TimeMarks(const PartitionDir& partition, Purpose purpose,
               std::function<bool(std::int64_t, const RunContext&)> isIgnored);
 
-    /// A place shortly before the first intact record with a timestamp of at least `time`. Its `partition` is 0.
+    /// A place shortly before the first record with a timestamp of at least `time`. Its `partition` is 0.
     ListPlace before(std::int64_t time, const RunContext& context);
 
 private:
@@ -28,18 +31,21 @@ private:
         std::uint64_t pos = 0;
     };
     struct KnownSegment {
-        std::optional<std::int64_t> latestTime;
-        std::optional<std::vector<Mark>> marks; // set if the log was read in place of its indexes
+        std::optional<std::int64_t> latestTime = {};
+        std::optional<TimeEntry> unconfirmed = {};   // the last entry of the time index, while `latestTime` rests on it
+        std::optional<std::vector<Mark>> marks = {}; // set if the log was read in place of its indexes
     };
 
     bool reaches(std::size_t segment, std::int64_t time, const RunContext& context);
     std::int64_t latestTimeOf(std::size_t segment, const RunContext& context);
+    void confirmLatestTime(std::size_t segment, const TimeEntry& lastEntry, const RunContext& context);
     /// The position of a batch up to which the segment is earlier than `time`. Nothing if none is known.
     std::optional<std::uint64_t> startIn(std::size_t segment, std::int64_t time, const RunContext& context);
     void readMarks(std::size_t segment, const RunContext& context);
+    KnownSegment walkFrom(std::uint64_t pos, const Segment& segment, const FileContent& log, const RunContext& context);
 
     const PartitionDir& partition_;
-    LateMarkers lateMarkers_;
+    Purpose purpose_;
     std::function<bool(std::int64_t, const RunContext&)> isIgnored_;
     std::vector<KnownSegment> known_;
 };

@@ -29,13 +29,13 @@ TimedPartition::TimedPartition(const RecordList& list, const ListQuery& query, s
     , future_(context.clock().value + kClockErrorMs)
 {
     if (files != nullptr) {
-        marks_.emplace(*files, TimeMarks::LateMarkers::Ignore,
+        marks_.emplace(*files, TimeMarks::Purpose::Order,
                        [this](std::int64_t time, const RunContext& run) { return isStray(time, run); });
     }
     // Stray timestamps and late markers match the filter too, so here none is ignored.
     if (files != nullptr && since) {
         const auto isIgnored = [](std::int64_t, const RunContext&) { return false; };
-        start_ = TimeMarks(*files, TimeMarks::LateMarkers::Count, isIgnored).before(since->value, context);
+        start_ = TimeMarks(*files, TimeMarks::Purpose::Filter, isIgnored).before(since->value, context);
     }
     start_.partition = number;
 }

@@ -132,6 +132,45 @@ void compareWithPlainMerge(const std::shared_ptr<const core::RecordList>& list, 
     QVERIFY(read == expected);
 }
 
+/// Gives most index files one of the faults that crashes, copies and disks cause.
+void damageIndexes(test::FileMap& files, std::mt19937& random)
+{
+    const test::FileMap intact = files;
+    for (const auto& each : intact) {
+        const std::string& name = each.first;
+        const test::ByteVector& bytes = each.second;
+        if (!name.ends_with("index") || bytes.empty()) {
+            continue;
+        }
+        const std::string suffix = name.substr(name.rfind('.'));
+        test::ByteVector& file = files.at(name);
+        const std::size_t entryBytes = suffix == ".index" ? 8 : 12;
+        const std::size_t at = random() % bytes.size();
+        const std::size_t atEntry = at - at % entryBytes;
+        const std::vector<std::function<void()>> faults = {
+            [] {},
+            [&] { files.erase(name); },
+            [&] { test::cutTo(file, at); },
+            [&] { test::cutTo(file, atEntry); },
+            [&] { test::zeroRange(file, atEntry, bytes.size() - atEntry); },
+            [&] { test::zeroRange(file, at, std::min<std::size_t>(24, bytes.size() - at)); },
+            [&] { test::flipBit(file, at, static_cast<int>(random() % 8)); },
+            [&] { test::flipBit(file, bytes.size() - 1 - at % entryBytes, static_cast<int>(random() % 8)); },
+            [&] { file = intact.at("t-0/" + test::segmentName(0, suffix)); }};
+        faults.at(random() % faults.size())();
+    }
+}
+
+/// Compares the rows between two times with those of the plain list, which uses no index.
+void compareBetweenTimes(const std::shared_ptr<const core::RecordList>& list, std::int64_t since, std::int64_t until)
+{
+    const core::ListQuery query{core::BatchFilter::ofTimes({since}, {until})};
+    const Places expected = plainMerge(*list, query);
+    const core::TimeOrder order(list, query, core::TimestampMs{since});
+    QVERIFY(order.after({}, SIZE_MAX, contextIn2025()).value() == expected);
+    QVERIFY(order.before(core::TimePlace::end(), SIZE_MAX, contextIn2025()).value() == expected);
+}
+
 std::string partitionsInOrder(const std::vector<std::vector<std::int64_t>>& times)
 {
     test::FileMap files;
@@ -213,6 +252,44 @@ private Q_SLOTS:
         compareWithPlainMerge(topicIn(core::memoryDirectory(files), 2), {});
     }
 
+    void noIndexChangesWhichRecordsLieBetweenTwoTimes_data()
+    {
+        QTest::addColumn<unsigned>("seed");
+        for (unsigned seed = 0; seed < 30; ++seed) {
+            QTest::addRow("seed %u", seed) << seed;
+        }
+    }
+
+    void noIndexChangesWhichRecordsLieBetweenTwoTimes()
+    {
+        QFETCH(unsigned, seed);
+        std::mt19937 random(seed);
+        test::FileMap files = randomTopic(seed, 4, /*goesBack=*/true);
+        damageIndexes(files, random);
+
+        const auto list = topicIn(core::memoryDirectory(files), 4);
+        for (std::int64_t since = kFirstTime; since < kFirstTime + 3000; since += 170) {
+            compareBetweenTimes(list, since, random() % 2 == 0 ? INT64_MAX : since + 600);
+        }
+    }
+
+    void corruptDataWithoutIndexesCanHaveAnyTime()
+    {
+        test::PartitionBuilder builder("t");
+        test::SegmentBuilder& first = builder.rootFiles(false).segment();
+        for (const std::int64_t ms : {1, 9, 2}) {
+            first.batch({.records = {{"k", "value", kFirstTime + ms}}});
+        }
+        builder.segment().batch({.records = {{"k", "value", kFirstTime + 3}}});
+        test::FileMap files = builder.files();
+        test::flipBit(files.at(builder.path(0, ".log")), first.batches()[1].end() - 2);
+        files.erase(builder.path(0, ".timeindex"));
+
+        const auto list = topicIn(core::memoryDirectory(files), 1);
+        QVERIFY(!plainMerge(*list, {core::BatchFilter::ofTimes({kFirstTime + 5}, {INT64_MAX})}).empty());
+        compareBetweenTimes(list, kFirstTime + 5, INT64_MAX);
+    }
+
     void oneTimestampInTheFutureHoldsNothingBack()
     {
         QCOMPARE(partitionsInOrder({{10, kYear2100, 30, 50}, {20, 40, 60}}), "0010101");
@@ -267,7 +344,7 @@ private Q_SLOTS:
             for (std::int64_t segment = 0; segment < 10; ++segment) {
                 test::SegmentBuilder& log = builder.segment().timestamps(kFirstTime + 1000 * segment, 1);
                 for (int batch = 0; batch < 100; ++batch) {
-                    log.records(10, 100);
+                    log.records(10, 400);
                 }
             }
             test::writeFiles(home.path().toStdString(), builder.rootFiles(false).files());
@@ -275,22 +352,23 @@ private Q_SLOTS:
         const core::TimeOrder order(topicIn(core::openPath(home.path().toStdString()).value().directory, 3), {});
 
         core::ReadCounter counter;
-        const auto logsRead = [&counter] {
+        const auto logsRead = [&counter](std::uint64_t beyondBytes) {
             std::set<std::string> names;
             for (const auto& [path, bytes] : counter.take()) {
-                if (path.ends_with(".log") && bytes > 0) {
+                if (path.ends_with(".log") && bytes > beyondBytes) {
                     names.insert(path.substr(path.rfind('/') + 1));
                 }
             }
             return names;
         };
         QCOMPARE(order.after({}, 50, contextIn2025()).value().size(), 50U);
-        QVERIFY(logsRead() == std::set{test::segmentName(0, ".log")});
+        QVERIFY(logsRead(0) == std::set{test::segmentName(0, ".log")});
 
         const auto time = core::TimePlace::at(kFirstTime + 6500);
         QCOMPARE(order.after(time, 50, contextIn2025()).value().front().time, time.time);
         QCOMPARE(order.before(time, 50, contextIn2025()).value().back().time, time.time - 1);
-        QVERIFY(logsRead() == std::set{test::segmentName(6000, ".log")});
+        constexpr std::uint64_t kAroundLastBatch = 16 << 10; // which confirms the time index of a skipped segment
+        QVERIFY(logsRead(kAroundLastBatch) == std::set{test::segmentName(6000, ".log")});
         QVERIFY(std::abs(order.shareOf(time, contextIn2025()).value() - 0.65) < 0.01);
         QVERIFY(std::abs(order.placeAt(0.65, contextIn2025()).value().time - time.time) <= 10);
     }
