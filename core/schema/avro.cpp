@@ -53,24 +53,6 @@ bool isPrimitive(AvroKind kind)
     return kind <= AvroKind::String;
 }
 
-bool canAnnotate(const LogicalType& logical, AvroKind type)
-{
-    switch (logical.kind) {
-    case LogicalType::Date:
-    case LogicalType::Time:
-    case LogicalType::Instant:
-    case LogicalType::Local:
-        return type == AvroKind::Int || type == AvroKind::Long;
-    case LogicalType::Decimal:
-    case LogicalType::BigDecimal:
-        return type == AvroKind::Fixed || type == AvroKind::Binary;
-    case LogicalType::Uuid:
-    case LogicalType::Duration:
-        break;
-    }
-    return type == AvroKind::Fixed;
-}
-
 struct AvroType {
     struct Part {
         std::string json; // the name of a field, or the symbol of an enum
@@ -88,6 +70,37 @@ struct AvroType {
     const AvroType& resolved() const { return kind == AvroKind::Named && !parts.empty() ? *parts[0].type : *this; }
     bool hasName() const { return !name.empty(); }
 };
+
+/// Debezium's VariableScaleDecimal.
+bool hasFieldsOfScaledDecimal(const AvroType& type)
+{
+    const auto isField = [&type](std::size_t index, std::string_view name, AvroKind kind) {
+        return type.parts[index].json == name && type.parts[index].type->kind == kind;
+    };
+    return type.kind == AvroKind::Fields && type.parts.size() == 2 && isField(0, R"("scale":)", AvroKind::Int) &&
+           isField(1, R"("value":)", AvroKind::Binary);
+}
+
+bool canAnnotate(const LogicalType& logical, const AvroType& type)
+{
+    switch (logical.kind) {
+    case LogicalType::Date:
+    case LogicalType::Time:
+    case LogicalType::Instant:
+    case LogicalType::Local:
+    case LogicalType::Seconds:
+        return type.kind == AvroKind::Int || type.kind == AvroKind::Long;
+    case LogicalType::Decimal:
+    case LogicalType::BigDecimal:
+        return type.kind == AvroKind::Fixed || type.kind == AvroKind::Binary;
+    case LogicalType::Uuid:
+    case LogicalType::Duration:
+        return type.kind == AvroKind::Fixed;
+    case LogicalType::ScaledDecimal:
+        break;
+    }
+    return hasFieldsOfScaledDecimal(type);
+}
 
 /// A function that returns false has told the writer why. Whoever opens a value in the writer calls a read function,
 /// which closes it.
@@ -264,7 +277,9 @@ private:
         if (!readLong(value, type.kind == AvroKind::Int ? kMostBytesOfAvroInt : kMostBytesOfAvroLong)) {
             return false;
         }
-        if (type.logical == nullptr || !writeTime(writer_, *type.logical, value)) {
+        if (type.logical != nullptr) {
+            writeConvertedTime(writer_, *type.logical, value);
+        } else {
             writer_.number(value);
         }
         return close(type);
@@ -306,8 +321,25 @@ private:
         return unscaled && scale && writeDecimal(writer_, *unscaled, *scale);
     }
 
+    /// False, and takes no bytes, if the record is incomplete or its number is too long.
+    bool takeScaledDecimal()
+    {
+        ByteCursor cursor(bytes_.subspan(pos_));
+        const std::optional<std::int32_t> scale = cursor.readVarint();
+        const std::optional<Bytes> unscaled = cursor.read(static_cast<std::size_t>(cursor.readVarint().value_or(-1)));
+        if (!scale || !unscaled || !writeDecimal(writer_, *unscaled, *scale)) {
+            return false;
+        }
+        pos_ += cursor.position();
+        return true;
+    }
+
     bool readFields(const AvroType& type, bool withTypeName = false)
     {
+        if (type.logical != nullptr && takeScaledDecimal()) {
+            return close(type);
+        }
+
         writer_.put('{');
         if (withTypeName) { // no field of Avro can have this name
             if (!writer_.open(pos_, R"("@type":)")) {
@@ -602,14 +634,18 @@ private:
         }
     }
 
-    /// The specification says to ignore a logical type that is unknown or invalid.
+    /// Connect's converters put the name of its schema into "connect.name". With connect.meta.data=false they do not,
+    /// but a record still has that name as its own.
     static void annotate(AvroType& type, JsonValue json)
     {
-        const std::string name = (json["logicalType"] ? json["logicalType"] : json["connect.name"]).text();
-        type.scale = json["scale"].integer().value_or(0);
-        const LogicalType* const logical = logicalTypeNamed(name);
-        if (logical != nullptr && canAnnotate(*logical, type.kind) && type.scale >= 0) {
-            type.logical = logical;
+        const std::string nameInConnect = json["connect.name"] ? json["connect.name"].text() : type.name;
+        for (const TypeAnnotation& annotation :
+             {annotationOfAvro(json), annotationOfConnect(nameInConnect, json["connect.parameters"])}) {
+            if (annotation.type != nullptr && canAnnotate(*annotation.type, type)) {
+                type.logical = annotation.type;
+                type.scale = annotation.scale;
+                return;
+            }
         }
     }
 

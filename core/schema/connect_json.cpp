@@ -20,17 +20,6 @@ constexpr std::string_view kPayloadMember = R"("payload")";
 constexpr std::size_t kMostKeptConnectSchemas = 8; // for keys and values, of a few versions
 constexpr std::size_t kLargestKeptConnectSchema = std::size_t{1} << 20;
 
-/// Debezium's dates and times are in logical_types.cpp, because it also writes them in Avro.
-constexpr auto kConnectTypes = std::to_array<LogicalType>({
-    {"org.apache.kafka.connect.data.Decimal", LogicalType::Decimal},
-    {"org.apache.kafka.connect.data.Date", LogicalType::Date},
-    {"org.apache.kafka.connect.data.Time", LogicalType::Time, 3},
-    {"org.apache.kafka.connect.data.Timestamp", LogicalType::Instant, 3},
-    {"io.debezium.data.VariableScaleDecimal", LogicalType::BigDecimal},
-    {"io.debezium.time.MicroDuration", LogicalType::Duration, 6},
-    {"io.debezium.time.NanoDuration", LogicalType::Duration, 9},
-});
-
 /// A type of a schema. It has only the children that lead to a logical type.
 struct ConnectType {
     enum class Kind : std::uint8_t { Other, Array, Map };
@@ -56,31 +45,12 @@ std::string_view withoutQuotes(JsonValue value)
     return value.isString() ? value.json().substr(1, value.json().size() - 2) : value.json();
 }
 
-template <class Integer>
-std::optional<Integer> wholeNumberInJson(std::string_view digits)
-{
-    Integer value = 0;
-    const auto [end, fault] = std::from_chars(digits.data(), digits.data() + digits.size(), value);
-    return fault == std::errc{} && end == digits.data() + digits.size() ? std::optional(value) : std::nullopt;
-}
-
-const LogicalType* connectTypeNamed(std::string_view name)
-{
-    const auto* const found = std::ranges::find(kConnectTypes, name, &LogicalType::name);
-    if (found != kConnectTypes.end()) {
-        return found;
-    }
-    return name.starts_with("io.debezium.") ? logicalTypeNamed(name) : nullptr;
-}
-
 ConnectType compileConnectType(JsonValue schema)
 {
-    ConnectType type{.logical = connectTypeNamed(withoutQuotes(schema["name"]))};
+    const TypeAnnotation annotation = annotationOfConnect(withoutQuotes(schema["name"]), schema["parameters"]);
+    ConnectType type{.logical = annotation.type, .scale = annotation.scale};
     if (type.logical != nullptr) {
-        // Connect writes all parameters as strings. Without its scale, the digits of a decimal mean nothing.
-        const auto scale = wholeNumberInJson<std::int32_t>(withoutQuotes(schema["parameters"]["scale"]));
-        type.scale = scale.value_or(0);
-        return scale || type.logical->kind != LogicalType::Decimal ? type : ConnectType();
+        return type;
     }
 
     const auto addChild = [&type](std::string_view role, JsonValue json) {
@@ -299,7 +269,7 @@ private:
             // With decimal.format=NUMERIC it is a number already.
             return value.isString() && convertDecimal(value, value, type.scale, "Decimal");
         }
-        if (logical.kind == LogicalType::BigDecimal) {
+        if (logical.kind == LogicalType::ScaledDecimal) {
             const std::optional<std::int32_t> scale = value["scale"].integer();
             return scale && convertDecimal(value, value["value"], *scale, "VariableScaleDecimal");
         }

@@ -4,6 +4,8 @@
 #include <chrono>
 #include <fmt/format.h>
 
+#include "core/schema/json_value.h"
+
 namespace core {
 
 namespace {
@@ -14,7 +16,7 @@ constexpr std::int64_t kLastDay = 2'932'896; // of 9999
 constexpr std::size_t kMostDecimalBytes = 128;
 constexpr std::int32_t kMostWrittenZeros = 400;
 
-/// Those of Avro, and those of Debezium, which it names in "connect.name" instead of "logicalType".
+/// Those of Avro's specification, and then those of Connect and Debezium, whose names are Java's and so have dots.
 constexpr auto kLogicalTypes = std::to_array<LogicalType>({
     {"decimal", LogicalType::Decimal},
     {"big-decimal", LogicalType::BigDecimal},
@@ -29,6 +31,11 @@ constexpr auto kLogicalTypes = std::to_array<LogicalType>({
     {"local-timestamp-millis", LogicalType::Local, 3},
     {"local-timestamp-micros", LogicalType::Local, 6},
     {"local-timestamp-nanos", LogicalType::Local, 9},
+    {"org.apache.kafka.connect.data.Decimal", LogicalType::Decimal},
+    {"org.apache.kafka.connect.data.Date", LogicalType::Date},
+    {"org.apache.kafka.connect.data.Time", LogicalType::Time, 3},
+    {"org.apache.kafka.connect.data.Timestamp", LogicalType::Instant, 3},
+    {"io.debezium.data.VariableScaleDecimal", LogicalType::ScaledDecimal},
     {"io.debezium.time.Date", LogicalType::Date},
     {"io.debezium.time.Time", LogicalType::Time, 3},
     {"io.debezium.time.MicroTime", LogicalType::Time, 6},
@@ -36,7 +43,15 @@ constexpr auto kLogicalTypes = std::to_array<LogicalType>({
     {"io.debezium.time.Timestamp", LogicalType::Local, 3},
     {"io.debezium.time.MicroTimestamp", LogicalType::Local, 6},
     {"io.debezium.time.NanoTimestamp", LogicalType::Local, 9},
+    {"io.debezium.time.MicroDuration", LogicalType::Seconds, 6},
+    {"io.debezium.time.NanoDuration", LogicalType::Seconds, 9},
 });
+
+const LogicalType* logicalTypeNamed(std::string_view name)
+{
+    const auto* const found = std::ranges::find(kLogicalTypes, name, &LogicalType::name);
+    return found == kLogicalTypes.end() ? nullptr : found;
+}
 
 std::int64_t unitsOfSecond(int digits)
 {
@@ -141,10 +156,25 @@ void writeSeconds(ValueWriter& writer, std::int64_t units, int digits)
 
 } // namespace
 
-const LogicalType* logicalTypeNamed(std::string_view name)
+TypeAnnotation annotationOfAvro(JsonValue type)
 {
-    const auto* const found = std::ranges::find(kLogicalTypes, name, &LogicalType::name);
-    return found == kLogicalTypes.end() ? nullptr : found;
+    // The specification says to ignore a logical type that is unknown or invalid.
+    const std::int32_t scale = type["scale"].integer().value_or(0);
+    return {.type = scale < 0 ? nullptr : logicalTypeNamed(type["logicalType"].text()), .scale = scale};
+}
+
+TypeAnnotation annotationOfConnect(std::string_view name, JsonValue parameters)
+{
+    // A user's own schema may well be called "date".
+    const bool isJavaName = name.find('.') != std::string_view::npos;
+    const LogicalType* const type = isJavaName ? logicalTypeNamed(name) : nullptr;
+    if (type == nullptr || type->kind != LogicalType::Decimal) {
+        return {.type = type};
+    }
+
+    // Connect writes all parameters as strings. Without its scale, the digits of a decimal mean nothing.
+    const std::optional<std::int32_t> scale = wholeNumberInJson<std::int32_t>(parameters["scale"].text());
+    return scale ? TypeAnnotation{.type = type, .scale = *scale} : TypeAnnotation();
 }
 
 bool writeTime(ValueWriter& writer, const LogicalType& type, std::int64_t value)
@@ -154,7 +184,7 @@ bool writeTime(ValueWriter& writer, const LogicalType& type, std::int64_t value)
         return writeDate(writer, value);
     case LogicalType::Time:
         return writeTimeOfDay(writer, value, type.digits);
-    case LogicalType::Duration:
+    case LogicalType::Seconds:
         writeSeconds(writer, value, type.digits);
         return true;
     default:
@@ -164,10 +194,10 @@ bool writeTime(ValueWriter& writer, const LogicalType& type, std::int64_t value)
 
 void writeConvertedTime(ValueWriter& writer, const LogicalType& type, std::int64_t value)
 {
-    if (writeTime(writer, type, value)) {
-        writer.noteConversion(std::to_string(value), type.name);
-    } else {
+    if (!writeTime(writer, type, value)) {
         writer.number(value);
+    } else if (writer.keepsNodes()) {
+        writer.noteConversion(std::to_string(value), type.name);
     }
 }
 

@@ -8,16 +8,40 @@
 
 namespace core {
 
-/// Gives a meaning to a number or to bytes.
+class JsonValue;
+
+/// Gives a meaning to a number, to bytes or to a record.
 struct LogicalType {
-    enum Kind : std::uint8_t { Date, Time, Instant, Local, Decimal, BigDecimal, Uuid, Duration };
+    enum Kind : std::uint8_t {
+        // Of a number.
+        Date,
+        Time,
+        Instant,
+        Local,
+        Seconds, // a duration
+        // Of bytes.
+        Decimal,    // the schema has the scale
+        BigDecimal, // the bytes have the scale
+        Uuid,
+        Duration, // months, days and milliseconds
+        // Of a record with the fields "scale" and "value".
+        ScaledDecimal
+    };
     std::string_view name;
     Kind kind;
     int digits = 0; // decimal places of a second
 };
 
-/// A type of Avro or Debezium, or null.
-const LogicalType* logicalTypeNamed(std::string_view name);
+/// What a schema says about the meaning of one of its types.
+struct TypeAnnotation {
+    const LogicalType* type = nullptr; // null: nothing that is known and valid
+    std::int32_t scale = 0;            // of a Decimal
+};
+
+/// From the members "logicalType" and "scale" of a type of Avro.
+TypeAnnotation annotationOfAvro(JsonValue type);
+/// From the name and the parameters of a schema of Kafka Connect, which its converters carry into JSON and into Avro.
+TypeAnnotation annotationOfConnect(std::string_view name, JsonValue parameters);
 
 /// A number of a type that is a date, a time or a duration.
 bool writeTime(ValueWriter& writer, const LogicalType& type, std::int64_t value);
@@ -35,6 +59,15 @@ bool writeDateTime(ValueWriter& writer, std::int64_t seconds, std::int64_t units
 bool writeUuid(ValueWriter& writer, Bytes bytes);
 /// "P1M2DT0.003S", from Avro's months, days and milliseconds.
 bool writeAvroDuration(ValueWriter& writer, Bytes bytes);
+
+/// Nothing unless all of `digits` are a number in the range of `Integer`.
+template <class Integer>
+std::optional<Integer> wholeNumberInJson(std::string_view digits)
+{
+    Integer value = 0;
+    const auto [end, fault] = std::from_chars(digits.data(), digits.data() + digits.size(), value);
+    return fault == std::errc{} && end == digits.data() + digits.size() ? std::optional(value) : std::nullopt;
+}
 
 /// Little-endian, as both Avro and Protobuf store fixed-size numbers. At most 8 bytes.
 inline std::uint64_t littleEndian(Bytes bytes)

@@ -185,6 +185,26 @@ core::SchemaDecoder fixtureDecoder(const std::string& dir)
         .decoderFor(core::glancePartition(logs, dir, std::make_shared<core::RootState>()).value());
 }
 
+/// A row of Debezium, as Confluent's AvroConverter describes and writes it. `total` is 22.44, and `wait` 90.5 seconds.
+constexpr const char* kDebeziumRowSchema =
+    R"({"type":"record","name":"Value","namespace":"shop","fields":[{"name":"id","type":"int"},)"
+    R"({"name":"fixed_total","type":["null",{"type":"bytes","scale":2,"precision":10,"logicalType":"decimal",)"
+    R"("connect.parameters":{"scale":"2"},"connect.name":"org.apache.kafka.connect.data.Decimal"}]},)"
+    R"({"name":"total","type":["null",{"type":"record","name":"VariableScaleDecimal","namespace":"io.debezium.data",)"
+    R"("fields":[{"name":"scale","type":"int"},{"name":"value","type":"bytes"}],)"
+    R"("connect.name":"io.debezium.data.VariableScaleDecimal"}]},)"
+    R"({"name":"wait","type":["null",{"type":"long","connect.name":"io.debezium.time.MicroDuration"}]},)"
+    R"({"name":"at","type":["null",{"type":"long","connect.name":"io.debezium.time.MicroTimestamp"}]},)"
+    R"({"name":"day","type":["null",{"type":"int","connect.name":"io.debezium.time.Date"}]},)"
+    R"({"name":"cday","type":["null",{"type":"int","connect.name":"org.apache.kafka.connect.data.Date",)"
+    R"("logicalType":"date"}]},{"name":"cts","type":{"type":"long",)"
+    R"("connect.name":"org.apache.kafka.connect.data.Timestamp","logicalType":"timestamp-millis"}}]})";
+constexpr std::string_view kDebeziumRow =
+    "0000000001 0e 020408c4 02040408c4 02c0aea756 0280d1e1eac8fca506 02c2c002 02c2c002 f69ea6889567";
+constexpr const char* kDebeziumRowOutcome =
+    R"(decoded {"at":"2026-03-01T08:30:00.123456","cday":"2026-03-01","cts":"2026-03-01T08:30:00.123Z",)"
+    R"("day":"2026-03-01","fixed_total":"22.44","id":7,"total":"22.44","wait":"PT90.500000S"})";
+
 } // namespace
 
 class TestSchemas : public QObject {
@@ -194,6 +214,7 @@ private Q_SLOTS:
     void takesEveryKindOfSchemaFile();
     void findsTheRegistryInAnotherPath();
     void logicalTypes();
+    void logicalTypesOfConnect();
     void saysWhereAValueFails();
     void stopsAtItsLimits();
     void choosesAmongTheRegistrysEntries();
@@ -284,6 +305,37 @@ void TestSchemas::logicalTypes()
     QCOMPARE(decoded(R"("fixed","size":12,"logicalType":"duration")", "01000000 02000000 eb030000"),
              R"(decoded "P1M2DT1.003S")");
     QCOMPARE(decoded(R"("array","items":"int")", "03 04 0204 02 06 00"), "decoded [1,2,3]"); // a block with its size
+}
+
+void TestSchemas::logicalTypesOfConnect()
+{
+    QCOMPARE(outcomeBySchema(kDebeziumRowSchema, hexValue(kDebeziumRow)), kDebeziumRowOutcome);
+
+    const ValuesDir dir({hexValue(kDebeziumRow)});
+    const auto matches = [&dir](const char* filter) {
+        return decodedRows(dir.path + "/t-0", {"--schema", dir.file(kDebeziumRowSchema), "--filter", filter}).size();
+    };
+    QCOMPARE(matches("total > 20"), 1U);
+    QCOMPARE(matches("total > 23"), 0U);
+    QCOMPARE(matches("wait > 90000000"), 1U); // as it is stored
+    QCOMPARE(matches("wait > 91000000"), 0U);
+
+    // Avro's own decimal cannot have a negative scale, which a NUMBER(10,-2) of Oracle has.
+    QCOMPARE(outcomeBySchema(R"({"type":"bytes","connect.name":"org.apache.kafka.connect.data.Decimal",)"
+                             R"("connect.parameters":{"scale":"-2"},"logicalType":"decimal","scale":-2})",
+                             hexValue("020c")),
+             R"(decoded "12E+2")");
+    QCOMPARE(outcomeBySchema(R"({"type":"int","connect.name":"date"})", hexValue("3e")), "decoded 31");
+
+    const auto scaled = [](const std::string& typeOfValue, std::string_view hex) {
+        return outcomeBySchema(R"({"type":"record","name":"io.debezium.data.VariableScaleDecimal","fields":[)"
+                               R"({"name":"scale","type":"int"},{"name":"value","type":")" +
+                                   typeOfValue + R"("}]})",
+                               hexValue(hex));
+    };
+    QCOMPARE(scaled("bytes", "02 02ff"), R"(decoded "-0.1")");
+    QCOMPARE(scaled("string", "02 0261"), R"(decoded {"scale":1,"value":"a"})");
+    QVERIFY(isOutcome(scaled("bytes", "02 04ff"), "mismatch null", {"field value"}));
 }
 
 void TestSchemas::saysWhereAValueFails()
