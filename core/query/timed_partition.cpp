@@ -4,10 +4,15 @@
 //
 // With a rare filter, every page of a table would search the same stretch for the partition's next row. So the last
 // stretch without rows is remembered.
+//
+// No file stays open between two reads, and a merge can wait long for whoever takes its rows. Meanwhile the log cleaner
+// may replace the segment, and the cursor's position would lead to other records. So a cursor keeps a Landmark.
 
 #include "core/query/timed_partition.h"
 
 #include <algorithm>
+
+#include "core/base/hash.h"
 
 namespace core {
 
@@ -17,6 +22,22 @@ constexpr std::int64_t kClockErrorMs = kMsPerDay;      // covers local time that
 constexpr std::int64_t kLatestRowTime = INT64_MAX - 2; // leaves room for the end of a partition and of the list
 constexpr std::uint64_t kFirstSeekBytes = std::uint64_t{16} << 10;
 constexpr std::uint64_t kLargestSeekBytes = std::uint64_t{8} << 20;
+
+TimedPartition::Landmark landmarkOf(const ListPlace& place, const FileContent& log)
+{
+    constexpr std::uint64_t kBytesUpToCrc = 21; // of a batch; those of magic 0 and 1 have theirs earlier
+    const auto batchAt = [&log](std::uint64_t pos) { return hashOf(log.bytes(pos, kBytesUpToCrc)); };
+
+    // Between two batches, the second may be still to come.
+    const bool isInBatch = place.index != ListPlace::kWholeBatch;
+    return {log.size(), hashOf(batchAt(place.walkFrom), isInBatch ? batchAt(place.pos) : 0)};
+}
+
+bool isStillAt(const TimedPartition::Landmark& before, const TimedPartition::Landmark& now, const Segment& segment)
+{
+    const bool hasGrown = segment.isActive() && now.logBytes > before.logBytes;
+    return now.batches == before.batches && (now.logBytes == before.logBytes || hasGrown);
+}
 
 } // namespace
 
@@ -98,6 +119,60 @@ TimedPartition::Cursor TimedPartition::seek(const TimePlace& from, const RunCont
 }
 
 void TimedPartition::read(Cursor& cursor, std::uint64_t bytes, const RunContext& context, const Sink& sink)
+{
+    // While the file is held here, the list uses the same mapping.
+    const Segment* const segment = cursor.landmark ? segmentAround(cursor.next) : nullptr;
+    Result<FileContent> log = segment != nullptr ? openFile(*files_, segment->log.name) : FileContent();
+    if (segment != nullptr && log && !isStillAt(*cursor.landmark, landmarkOf(cursor.next, log.value()), *segment)) {
+        log = makeError(Errc::Io, CORE_TEXT("core", "%1 changed while it was being read"),
+                        {arg::path(joinPath(files_->dir, segment->log.name))});
+    }
+    if (segment != nullptr && !log) {
+        giveUpSegment(cursor, *segment, log.error(), sink);
+        return;
+    }
+
+    readRows(cursor, bytes, context, sink);
+
+    cursor.landmark.reset();
+    const Segment* const reached = segmentAround(cursor.next);
+    if (reached == nullptr) {
+        return;
+    }
+    const FileContent reachedLog = reached == segment ? log.value() : openFileOrEmpty(*files_, reached->log.name);
+
+    // What becomes of a segment that was read to its end, or has its Unreadable row, no longer matters.
+    if (cursor.next.pos == reachedLog.size()) {
+        leave(*reached, cursor);
+    } else {
+        cursor.landmark = landmarkOf(cursor.next, reachedLog);
+    }
+}
+
+void TimedPartition::leave(const Segment& segment, Cursor& cursor) const
+{
+    cursor.next = segment.nextBase ? ListPlace{number_, *segment.nextBase} : end();
+    cursor.hasEnded = cursor.next == end();
+    cursor.landmark.reset();
+}
+
+const Segment* TimedPartition::segmentAround(const ListPlace& place) const
+{
+    const bool isAtStart = place.pos == 0 && place.index == ListPlace::kWholeBatch;
+    return files_ != nullptr && place < end() && !isAtStart ? files_->segment(place.segment) : nullptr;
+}
+
+void TimedPartition::giveUpSegment(Cursor& cursor, const Segment& segment, const Error& why, const Sink& sink) const
+{
+    sink({.kind = ListEntry::Kind::Unreadable,
+          .place = cursor.next,
+          .problem = sentence(CORE_TEXT("core", "Not listed: %1."), {arg::error(why)}),
+          .error = &why},
+         std::max(cursor.time, cursor.skipBelow));
+    leave(segment, cursor);
+}
+
+void TimedPartition::readRows(Cursor& cursor, std::uint64_t bytes, const RunContext& context, const Sink& sink)
 {
     if (cursor.next >= gapFrom_ && cursor.next < gapTo_) {
         cursor.next = gapTo_;

@@ -9,6 +9,11 @@ namespace core {
 /// Not thread-safe. After a stop, its results mean nothing.
 class TimedPartition {
 public:
+    /// What tells whether a place in a segment still means the same.
+    struct Landmark {
+        std::uint64_t logBytes = 0;
+        std::uint64_t batches = 0; // a hash of the offsets and checksums of those around the place
+    };
     /// How far a read has come.
     struct Cursor {
         ListPlace next = {};
@@ -16,6 +21,7 @@ public:
         std::int64_t skipBelow = INT64_MIN; // earlier rows lie before the place that was asked for
         bool hasEnded = false;
         std::int64_t unsearched = 0;
+        std::optional<Landmark> landmark = {}; // of `next`, if a read has ended there inside a segment
     };
     struct Row {
         TimePlace place = {};
@@ -32,7 +38,8 @@ public:
 
     /// From which read() gives the rows at and after `from`.
     Cursor seek(const TimePlace& from, const RunContext& context);
-    /// Reads on for about `bytes` of the log, in which there may be no row.
+    /// Reads on for about `bytes` of the log, in which there may be no row. If the segment was replaced or removed
+    /// since the last read, an Unreadable row stands for its rest.
     void read(Cursor& cursor, std::uint64_t bytes, const RunContext& context, const Sink& sink);
 
     /// The place of the first row at or after `from`, or the end of the partition.
@@ -45,6 +52,11 @@ public:
     std::uint64_t bytesBefore(const ListPlace& place) const;
 
 private:
+    void readRows(Cursor& cursor, std::uint64_t bytes, const RunContext& context, const Sink& sink);
+    void giveUpSegment(Cursor& cursor, const Segment& segment, const Error& why, const Sink& sink) const;
+    void leave(const Segment& segment, Cursor& cursor) const;
+    /// Null unless the place lies inside a segment.
+    const Segment* segmentAround(const ListPlace& place) const;
     /// -1 if the row has no timestamp that can be trusted.
     std::int64_t timeOf(const ListEntry& entry, const RunContext& context);
     bool isStray(std::int64_t time, const RunContext& context);

@@ -3,6 +3,7 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+#include <filesystem>
 #include <fmt/format.h>
 #include <random>
 
@@ -371,6 +372,65 @@ private Q_SLOTS:
         QVERIFY(logsRead(kAroundLastBatch) == std::set{test::segmentName(6000, ".log")});
         QVERIFY(std::abs(order.shareOf(time, contextIn2025()).value() - 0.65) < 0.01);
         QVERIFY(std::abs(order.placeAt(0.65, contextIn2025()).value().time - time.time) <= 10);
+    }
+
+    void aSegmentThatChangesDuringTheMergeLosesNoRowSilently_data()
+    {
+        // The new log has batches of the same size, so the merge would find one where it left off.
+        QTest::addColumn<bool>("isActive");
+        QTest::addColumn<int>("batches"); // 400 before; 0 removes the file
+        QTest::addColumn<int>("gap");     // between them
+        QTest::addColumn<std::string>("expected");
+        QTest::newRow("compacted") << false << 200 << 10 << std::string("unreadable");
+        QTest::newRow("cut") << false << 300 << 0 << std::string("unreadable");
+        QTest::newRow("removed") << false << 0 << 0 << std::string("unreadable");
+        QTest::newRow("replaced by a longer one") << true << 500 << 10 << std::string("unreadable");
+        QTest::newRow("replaced by a copy") << false << 400 << 0 << std::string("4010 records");
+        QTest::newRow("grown") << true << 500 << 0 << std::string("5000 records");
+    }
+
+    void aSegmentThatChangesDuringTheMergeLosesNoRowSilently()
+    {
+        QFETCH(bool, isActive);
+        QFETCH(int, batches);
+        QFETCH(int, gap);
+        QFETCH(std::string, expected);
+        const auto filesOf = [isActive](int count, int offsetsBetween) {
+            test::PartitionBuilder builder("t");
+            test::SegmentBuilder& log = builder.rootFiles(false).segment();
+            for (int batch = 0; batch < count; ++batch) {
+                log.batch({.records = std::vector<test::BuiltRecord>(10, {"k", std::string(20, 'v'), kFirstTime})});
+                log.gap(offsetsBetween);
+            }
+            if (!isActive) {
+                builder.segment(4000).records(10);
+            }
+            return builder.files();
+        };
+        const QTemporaryDir home;
+        const std::string root = home.path().toStdString();
+        test::writeFiles(root, filesOf(400, 0));
+        const core::TimeOrder order(topicIn(core::openPath(root).value().directory, 1), {});
+
+        const std::string log = "t-0/" + test::segmentName(0, ".log");
+        std::string kinds;
+        const auto render = [](const core::ListEntry& entry, std::string& out) {
+            out += entry.kind == core::ListEntry::Kind::Unreadable ? 'u' : 'r';
+        };
+        QVERIFY(order.merge({}, contextIn2025(), render, [&](const core::MergedRow& row) {
+            kinds += row.text;
+            if (kinds.size() == 25) {
+                std::filesystem::remove(root + '/' + log);
+                if (batches > 0) {
+                    test::writeFiles(root, {{log, filesOf(batches, gap).at(log)}});
+                }
+            }
+            return true;
+        }));
+
+        const bool hasFailure = std::ranges::count(kinds, 'u') == 1;
+        QCOMPARE(hasFailure ? "unreadable" : fmt::format("{} records", kinds.size()), expected);
+        QVERIFY(isActive || kinds.ends_with("rrrrrrrrrr")); // the next segment is still listed
     }
 
     void aStopEndsTheMerge()
