@@ -4,6 +4,7 @@
 #include <isa-l/crc.h>
 
 #include "core/base/running_checksum.h"
+#include "core/base/vector_state.h"
 
 namespace core {
 
@@ -20,6 +21,14 @@ std::uint32_t addCrc32c(std::uint32_t crc, std::span<const std::byte> bytes)
         crc = crc32_iscsi(data, static_cast<int>(length), crc);
         bytes = bytes.subspan(length);
     }
+    clearVectorState();
+    return crc;
+}
+
+std::uint32_t addCrc32(std::uint32_t crc, std::span<const std::byte> bytes)
+{
+    crc = crc32_gzip_refl(crc, reinterpret_cast<const unsigned char*>(bytes.data()), bytes.size());
+    clearVectorState();
     return crc;
 }
 
@@ -32,13 +41,13 @@ std::uint32_t crc32c(std::span<const std::byte> bytes)
 
 std::uint32_t crc32(std::span<const std::byte> bytes)
 {
-    return crc32_gzip_refl(0, reinterpret_cast<const unsigned char*>(bytes.data()), bytes.size());
+    return addCrc32(0, bytes);
 }
 
 void RunningChecksumPair::add(std::span<const std::byte> bytes)
 {
     crc32c_ = addCrc32c(crc32c_, bytes);
-    crc32_ = crc32_gzip_refl(crc32_, reinterpret_cast<const unsigned char*>(bytes.data()), bytes.size());
+    crc32_ = addCrc32(crc32_, bytes);
 }
 
 } // namespace core

@@ -8,6 +8,7 @@
 #include <new>
 #include <zlib.h>
 
+#include "core/base/vector_state.h"
 #include "core/codec/codecs.h"
 
 namespace core {
@@ -114,6 +115,7 @@ private:
             state_.avail_out = given;
             const std::size_t before = consumed();
             const int code = isal_inflate(&state_);
+            clearVectorState();
             out.advance(given - state_.avail_out);
             if (out.overLimit()) {
                 return overLimitAt(consumed());
