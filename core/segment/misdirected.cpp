@@ -3,7 +3,7 @@
 //   1. proveByOriginal(): the same bytes are in another segment or partition of this log dir. A batch there with the
 //      same offset, size and CRC is called a twin. Honest copies have twins too, so most of the code rules those out.
 //   2. proveByLeap(): in the active segment, the offsets leap beyond the log end offset that the other files name.
-//   3. lowerOffsetsFollow(): the last island ends the segment exactly, and this one has offsets too high to precede it.
+//   3. lowerOffsetsFollow(): a later island is the segment's own, and this one has offsets too high to precede it.
 //
 // A repair that accepts the loss removes misdirected batches, so an island counts as the log's own whenever in doubt.
 
@@ -180,6 +180,37 @@ bool leapsFrom(Offset expected, const BatchHeader& batch)
            std::popcount(static_cast<std::uint64_t>(batch.baseOffset.value ^ expected.value)) > 1;
 }
 
+/// Whether `island` has offsets that are too high to stand before the later island `own`.
+bool isTooHighFor(ByteSpan own, const Segment& segment, const FileContent& log, ByteSpan island)
+{
+    const std::optional<BatchHeader> following = validBatchAt(log.bytes(), own.from);
+    std::optional<BatchHeader> batch = validBatchAt(log.bytes(), island.from);
+    if (!following || !batch) {
+        return false;
+    }
+
+    // The CRC does not cover the base offset. A damaged one, in either island, would explain the order too.
+    const std::optional<BatchHeader> second = validBatchAt(log.bytes(), following->end());
+    const bool ownIslandIsContiguous = !second || second->baseOffset == following->nextOffset();
+    if (!ownIslandIsContiguous || (island.from == 0 && !leapsFrom(segment.base, *batch))) {
+        return false;
+    }
+    const bool isSingleBatch = batch->end() == island.to;
+    if (isSingleBatch && nextHeaderShowsFlippedBase(log, *batch)) {
+        return false;
+    }
+
+    // Go to the last batch of the island, which has its highest offset.
+    while (batch && batch->end() < island.to) {
+        const std::optional<BatchHeader> next = validBatchAt(log.bytes(), batch->end());
+        if (next && batch->lastOffset < following->baseOffset && next->baseOffset != batch->nextOffset()) {
+            return false; // the foreign batches may begin only here
+        }
+        batch = next;
+    }
+    return batch && batch->lastOffset >= following->baseOffset;
+}
+
 } // namespace
 
 MisdirectedFinder::MisdirectedFinder(const PartitionDir& partition, Offset knownEnd, const RunContext& context)
@@ -191,8 +222,12 @@ MisdirectedFinder::MisdirectedFinder(const PartitionDir& partition, Offset known
 
 void MisdirectedFinder::noteCorrupt(std::uint64_t from, std::uint64_t to)
 {
-    if (corrupt_.size() < kMostCorruptSpans) {
-        corrupt_.push_back({from, to});
+    if (corrupt_.size() >= kMostCorruptSpans) {
+        return;
+    }
+    corrupt_.push_back({from, to});
+    if (validEnd_ > 0) {
+        reachedBefore_[to] = expected_;
     }
 }
 
@@ -225,8 +260,14 @@ void MisdirectedFinder::take(const DamagedRange& range)
 
 void MisdirectedFinder::take(const WalkBlock& block)
 {
-    std::ranges::for_each(block.batches, [this](const WalkedBatch& batch) { take(batch); });
-    std::ranges::for_each(block.damage, [this](const DamagedRange& range) { take(range); });
+    auto damage = block.damage.begin();
+    for (const WalkedBatch& batch : block.batches) {
+        for (; damage != block.damage.end() && damage->from < batch.header.pos; ++damage) {
+            take(*damage);
+        }
+        take(batch);
+    }
+    std::for_each(damage, block.damage.end(), [this](const DamagedRange& range) { take(range); });
 }
 
 /// The directories in which to look for an original: the partition itself, then the others of its topic, which are the
@@ -378,40 +419,30 @@ bool MisdirectedFinder::endsSegmentExactly(const Segment& segment, const FileCon
     return island.to == log.size() && expected_ == segment.nextBase.value_or(knownEnd_);
 }
 
-/// Whether the `last` island leads exactly to where the segment must end, and `island` has offsets that are too high to
-/// stand before it.
+/// Whether one of the `later` islands is the segment's own, and `island` is too high to stand before it. The islands
+/// before it that count as the segment's own end at the offset `reached`.
 bool MisdirectedFinder::lowerOffsetsFollow(const Segment& segment, const FileContent& log, ByteSpan island,
-                                           ByteSpan last) const
+                                           std::span<const ByteSpan> later, Offset reached) const
 {
-    if (!endsSegmentExactly(segment, log, last) || island == last || island.size() > kMostIslandBytes) {
+    if (later.empty() || island.size() > kMostIslandBytes) {
         return false;
     }
-    const std::optional<BatchHeader> following = validBatchAt(log.bytes(), last.from);
-    std::optional<BatchHeader> batch = validBatchAt(log.bytes(), island.from);
-    if (!following || !batch) {
-        return false;
+    if (endsSegmentExactly(segment, log, later.back()) && isTooHighFor(later.back(), segment, log, island)) {
+        return true;
     }
 
-    // The CRC does not cover the base offset. A damaged one, in either island, would explain the order too.
-    const std::optional<BatchHeader> second = validBatchAt(log.bytes(), following->end());
-    const bool lastIslandIsContiguous = !second || second->baseOffset == following->nextOffset();
-    if (!lastIslandIsContiguous || (island.from == 0 && !leapsFrom(segment.base, *batch))) {
+    // The end of an active segment is seldom known exactly, and further damage can lie before the last island. So it
+    // is enough that more of the log goes on after this island, at an offset that fits only if this one is left out.
+    const auto own = std::ranges::find_if(
+        later, [&](const ByteSpan& each) { return each.size() > island.size() || each.to == log.size(); });
+    if (own == later.end()) {
         return false;
     }
-    const bool isSingleBatch = batch->end() == island.to;
-    if (isSingleBatch && nextHeaderShowsFlippedBase(log, *batch)) {
-        return false;
-    }
-
-    // Go to the last batch of the island, which has its highest offset.
-    while (batch && batch->end() < island.to) {
-        const std::optional<BatchHeader> next = validBatchAt(log.bytes(), batch->end());
-        if (next && batch->lastOffset < following->baseOffset && next->baseOffset != batch->nextOffset()) {
-            return false; // the foreign batches may begin only here
-        }
-        batch = next;
-    }
-    return batch && batch->lastOffset >= following->baseOffset;
+    const std::optional<BatchHeader> first = validBatchAt(log.bytes(), island.from);
+    const std::optional<BatchHeader> following = validBatchAt(log.bytes(), own->from);
+    const bool fitsOnlyWithoutIsland =
+        first && following && reached <= following->baseOffset && following->baseOffset < first->baseOffset;
+    return fitsOnlyWithoutIsland && isTooHighFor(*own, segment, log, island);
 }
 
 std::vector<ByteSpan> MisdirectedFinder::islandsBetween(std::vector<ByteSpan> corrupt, std::uint64_t logBytes)
@@ -433,13 +464,15 @@ std::vector<ByteSpan> MisdirectedFinder::islandsBetween(std::vector<ByteSpan> co
 std::vector<MisdirectedBatches> MisdirectedFinder::endSegment(const Segment& segment)
 {
     std::vector<ByteSpan> corrupt = std::exchange(corrupt_, {});
+    const std::map<std::uint64_t, Offset> reachedBefore = std::exchange(reachedBefore_, {});
     const std::uint64_t leap = segment.isActive() ? leap_.value_or(UINT64_MAX) : UINT64_MAX;
     leap_.reset();
     validEnd_ = 0;
 
-    // While a broker holds the lock, what looks corrupt in the active segment may be a write in progress.
+    // While a broker holds the lock, one place that looks corrupt in the active segment may be a write in progress.
     const bool growing = segment.isActive() && partition_.root->lock == LockState::Held;
-    if (corrupt.empty() || growing || partition_.dir == kClusterMetadataDir) {
+    const std::size_t excusedSpans = growing ? 1 : 0;
+    if (corrupt.size() <= excusedSpans || partition_.dir == kClusterMetadataDir) {
         return {};
     }
     const Result<FileContent> log = openFile(partition_, segment.log.name);
@@ -449,9 +482,16 @@ std::vector<MisdirectedBatches> MisdirectedFinder::endSegment(const Segment& seg
 
     const std::vector<ByteSpan> islands = islandsBetween(std::move(corrupt), log.value().size());
     std::vector<MisdirectedBatches> all;
-    for (const ByteSpan& island : islands) {
+    Offset reached = segment.base;
+    bool followsOwnIsland = true;
+    for (std::size_t i = 0; i < islands.size(); ++i) {
+        const ByteSpan island = islands[i];
+        if (const auto before = reachedBefore.find(island.from); followsOwnIsland && before != reachedBefore.end()) {
+            reached = std::max(reached, before->second);
+        }
+
         // The first batch of another island stands for the segment's own.
-        const ByteSpan& another = &island == &islands.front() ? islands.back() : islands.front();
+        const ByteSpan& another = i == 0 ? islands.back() : islands.front();
         const std::optional<BatchHeader> own =
             islands.size() > 1 ? validBatchAt(log.value().bytes(), another.from) : std::nullopt;
 
@@ -459,10 +499,11 @@ std::vector<MisdirectedBatches> MisdirectedFinder::endSegment(const Segment& seg
         if (!found && island.from <= leap && leap < island.to) {
             found = proveByLeap(segment, log.value(), island, leap);
         }
-        if (!found && lowerOffsetsFollow(segment, log.value(), island, islands.back())) {
+        if (!found && lowerOffsetsFollow(segment, log.value(), island, std::span(islands).subspan(i + 1), reached)) {
             found = MisdirectedBatches{
                 .pos = island.from, .end = island.to, .proof = MisdirectedBatches::Proof::LowerOffsetsFollow};
         }
+        followsOwnIsland = !found;
         if (found) {
             all.push_back(std::move(*found));
         }

@@ -1,7 +1,10 @@
 #pragma once
 // A disk that writes a page to the wrong place leaves a few valid batches of another log between corrupt bytes. Their
 // offsets can fit by chance, most of all if they come from another partition of the same topic. What proves them
-// foreign is their original in the same log dir, or offsets that the end of the segment rules out.
+// foreign is their original in the same log dir, or offsets that the rest of the segment rules out.
+
+#include <map>
+#include <span>
 
 #include "core/segment/walk.h"
 
@@ -11,7 +14,7 @@ struct MisdirectedBatches {
     enum class Proof : std::uint8_t {
         Original,          // the same bytes were found where they belong
         BeyondClosedLog,   // their offsets lie beyond the log end offset of a clean shutdown
-        LowerOffsetsFollow // the segment's last batches have lower offsets, and end where the segment must end
+        LowerOffsetsFollow // the segment's own batches go on after them, with lower offsets
     };
 
     std::uint64_t pos = 0;
@@ -43,12 +46,15 @@ private:
     std::optional<MisdirectedBatches> proveByLeap(const Segment& segment, const FileContent& log, ByteSpan island,
                                                   std::uint64_t leap);
     bool endsSegmentExactly(const Segment& segment, const FileContent& log, ByteSpan island) const;
-    bool lowerOffsetsFollow(const Segment& segment, const FileContent& log, ByteSpan island, ByteSpan last) const;
+    bool lowerOffsetsFollow(const Segment& segment, const FileContent& log, ByteSpan island,
+                            std::span<const ByteSpan> later, Offset reached) const;
 
     const PartitionDir& partition_;
     Offset knownEnd_;
     RunContext context_;
     std::vector<ByteSpan> corrupt_;
+    /// For the position after each of those spans, the offset that the valid batches before the span had reached.
+    std::map<std::uint64_t, Offset> reachedBefore_;
     std::uint64_t validEnd_ = 0; // the position after the last valid batch
     Offset expected_;            // the offset after that batch
     /// The position of the batch whose offsets leap to `knownEnd_` or beyond, if no later batch is below that offset.
