@@ -27,6 +27,7 @@ constexpr auto kCopyRows = std::to_array<CopyRow>({
              "tidx-empty-but-timestamps tidx-zero-tail-inactive tidx-offset-not-in-log tidx-last-too-low "
              "tidx-last-too-high xidx-beyond-log xidx-missing-entry xidx-empty-file"}},
     {CopyPlace::NewestEpoch, {.ids = "lepoch-mismatch-batches"}},
+    {CopyPlace::GraylogJournal, {.ids = "group-offset-beyond-end"}},
 
     // A slow reader can pass the last entry of a preallocated file, and then be overtaken by the broker.
     {CopyPlace::ZeroedEntry, {Trait::OffsetIndex | Trait::TimeIndex}},

@@ -23,6 +23,7 @@ enum class CopyPlace : std::uint8_t {
     Gap,            // the broker wrote or removed its missing offsets during the copy
     DeletedGap,     // another file shows that retention has deleted them
     NewestEpoch,    // its leader epoch is newer than leader-epoch-checkpoint
+    GraylogJournal, // Graylog's file with its position was read later than its journal
     ChangedTopic,   // its topic was created or deleted between the copies of its partition and of the metadata
     AfterCutLog, // the copy explains a gap or an overlap in its partition, and nothing else is wrong with the batches
     AfterAny,    // the same for any finding that the copy explains

@@ -60,7 +60,9 @@ CORE_TABLE CheckRow kTopicRows[] = {
                kTopicCommand,
                {"logEnd", FactKind::LogOffset, CORE_TEXT("core", "Log end offset")},
                {"firstMissing", FactKind::LogOffset, CORE_TEXT("core", "First missing offset")},
-               {"lastMissing", FactKind::LogOffset, CORE_TEXT("core", "Last missing offset")}},
+               {"lastMissing", FactKind::LogOffset, CORE_TEXT("core", "Last missing offset")},
+               {"lastProcessed", FactKind::LogOffset},
+               {"lastOffset", FactKind::LogOffset}},
      .verify = kTopicVerifyGroup,
      .text = {.message = {CORE_TEXT("core", "Group {group} committed offset {committedOffset}, but {dir} ends at "
                                             "{logEnd}. The log was probably truncated after the commit.")},
@@ -97,6 +99,16 @@ CORE_TABLE CheckRow kTopicRows[] = {
           {.variant = "set-by-hand",
            .message = {CORE_TEXT("core", "Group {group} committed offset {committedOffset}, but the only replica of "
                                          "{dir} ends at {logEnd}. Reset the group, or it can skip new records.")}},
+          {.variant = "graylog",
+           .message = {CORE_TEXT("core", "graylog2-committed-read-offset has offset {lastProcessed}, but the last "
+                                         "message of {dir} has offset {lastOffset}.")},
+           .cause = CORE_TEXT("core", "The journal lost its end in a crash, or its segments were deleted."),
+           .inService = CORE_TEXT("core", "Graylog skips new messages up to that offset, without an error."),
+           .fix = {.how = CORE_TEXT("core", "Stop Graylog, and write {lastOffset} into graylog2-committed-read-offset. "
+                                            "If Graylog has run since, write the offset of the last message that it "
+                                            "has processed.")},
+           .consequence = {CORE_TEXT("core", "Graylog skips new messages until its journal has passed offset "
+                                             "{lastProcessed}.")}},
           // Unlike a consumer, a share group does not fall back to auto.offset.reset.
           {.variant = "share",
            .message = {CORE_TEXT("core", "Share group {group} has reached offset {committedOffset}, but {dir} ends at "
@@ -132,6 +144,16 @@ CORE_TABLE CheckRow kTopicRows[] = {
               "core",
               "Group {group} missed offsets {committedOffset} to {lastMissed} of {dir}, which have been deleted.")}},
      .variants = {kTopicToEarliest,
+                  {.variant = "graylog",
+                   .message = {CORE_TEXT("core", "Graylog's next offset is {committedOffset}, but {dir} starts at "
+                                                 "{logStart}.")},
+                   .cause = CORE_TEXT("core", "The journal's retention deleted messages before Graylog had processed "
+                                              "them."),
+                   .inService = CORE_TEXT("core", "Graylog goes on with the first message of the journal."),
+                   .fix = {.how = CORE_TEXT("core", "Raise message_journal_max_size or message_journal_max_age, and "
+                                                    "find out why Graylog fell behind.")},
+                   .consequence = {CORE_TEXT("core", "Graylog missed offsets {committedOffset} to {lastMissed} of its "
+                                                     "journal, which have been deleted.")}},
                   // The topic's settings are unknown, but its files suggest that the log starts in tiered storage.
                   {.variant = "maybe-tiered",
                    .message = {CORE_TEXT(

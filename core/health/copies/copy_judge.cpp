@@ -10,6 +10,7 @@
 #include "core/health/catalogue/copy_rows.h"
 #include "core/health/copies/short_reads.h"
 #include "core/health/dirs/root_check.h"
+#include "core/health/frame/check_context.h"
 #include "core/health/incident.h"
 #include "core/health/left_out_kinds.h"
 #include "core/health/replicas/copied_replica.h"
@@ -174,6 +175,8 @@ private:
             return missingOffsetsOf(finding) && window_.wasDeleted(*missingOffsetsOf(finding));
         case CopyPlace::NewestEpoch:
             return isOfNewestEpoch(finding);
+        case CopyPlace::GraylogJournal:
+            return isGraylogJournal(partition_);
         default:
             return false;
         }

@@ -25,15 +25,6 @@ bool isFinalCopy(const TopicContext& topic)
     return topic.replicaCount() == 1 && topic.check.wasClosed();
 }
 
-/// Whether the log has reached `offset` by now. The files of a running broker are `frozen` as they were listed, and its
-/// groups can have been read later than that.
-bool hasGrownTo(const TopicContext& topic, Offset offset)
-{
-    const std::optional<PartitionDir> now =
-        topic.partition.frozen != nullptr ? topic.replicas.open(topic.key) : std::nullopt;
-    return now && glanceLogEnd(*now) >= offset;
-}
-
 /// Where a later leader began to write below the committed offset, which it does only if its log had ended there.
 std::optional<Offset> startOfLaterLeader(const TopicContext& topic, const GroupOffset& at)
 {
@@ -327,6 +318,13 @@ void checkNeverCommitted(const TopicContext& topic, const Group& group, GroupFin
 }
 
 } // namespace
+
+bool hasGrownTo(const TopicContext& topic, Offset offset)
+{
+    const std::optional<PartitionDir> now =
+        topic.partition.frozen != nullptr ? topic.replicas.open(topic.key) : std::nullopt;
+    return now && glanceLogEnd(*now) >= offset;
+}
 
 void checkGroupOffsets(const TopicContext& topic)
 {

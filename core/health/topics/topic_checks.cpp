@@ -170,6 +170,7 @@ void TopicChecks::check(const PartitionDir& partition, const std::vector<Finding
     // For every topic. The owner of a topic expects it to be compacted or emptied, and gets no notes about that.
     checkBlockedGroups(topic, found);
     checkGroupOffsets(topic);
+    checkGraylogCommit(topic);
     const bool owned = checkTopicOwner(topic);
     checkCompaction(topic, owned);
     checkMinIsr(topic);

@@ -37,7 +37,13 @@ struct TopicContext {
     Command resetCommand(const Group& group, const std::string& target) const;
 };
 
+/// Whether the log has reached `offset` by now. The files of a running broker are `frozen` as they were listed, and its
+/// groups can have been read later than that.
+bool hasGrownTo(const TopicContext& topic, Offset offset);
+
 void checkGroupOffsets(const TopicContext& topic);
+/// The same for the position of Graylog, if the partition is its journal.
+void checkGraylogCommit(const TopicContext& topic);
 /// For a partition of __consumer_offsets or __share_group_state.
 void checkStoredGroups(const TopicContext& topic);
 /// Returns whether the topic has a known owner.

@@ -204,6 +204,26 @@ private Q_SLOTS:
         QCOMPARE(facts.json.at("incidents").at(0).at("certainty"), "inferred");
     }
 
+    /// The journal has the offsets 0 to 1719, in the segments 0 and 1180. The file names the last processed message.
+    void graylogsPositionCountsAsACommit()
+    {
+        const ScratchCopy copy(fixture("account/journal-offset-ahead") + "/journal-offset-ahead/journal");
+        const Facts ahead(copy.path);
+        QCOMPARE(ahead.problems(), "group-offset-beyond-end");
+        QCOMPARE(ahead.evidence("group-offset-beyond-end").at("committedOffset"), 2000);
+        QVERIFY(mentions(ahead.json.at("steps").dump(), "write 1719 into graylog2-committed-read-offset"));
+
+        copy.write("graylog2-committed-read-offset", "1719");
+        QCOMPARE(Facts(copy.path).problems(), "");
+
+        std::filesystem::remove(copy.path + "/messagejournal-0/" + segmentName(0, ".log"));
+        std::filesystem::remove(copy.path + "/messagejournal-0/" + segmentName(0, ".index"));
+        copy.write("graylog2-committed-read-offset", "1179\n");
+        QCOMPARE(Facts(copy.path).problems(), "");
+        copy.write("graylog2-committed-read-offset", "1000");
+        QCOMPARE(Facts(copy.path).problems(), "group-offset-below-start");
+    }
+
     void aGraylogJournalIsSalvagedWhole()
     {
         const ScratchCopy copy(incidentDir("graylog-journal-after-full-disk"));
