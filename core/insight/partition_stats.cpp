@@ -20,10 +20,16 @@ void keep(std::optional<Value>& kept, const std::optional<Value>& other, Better 
     }
 }
 
+bool liesBelow(const WalkedBatch& batch, Offset offset)
+{
+    return batch.header.lastOffset < offset && batch.crcValid();
+}
+
 class Collector {
 public:
-    Collector(Bytes log, PartitionStats& stats)
+    Collector(Bytes log, Offset from, PartitionStats& stats)
         : log_(log)
+        , from_(from)
         , stats_(stats)
     {
     }
@@ -31,7 +37,9 @@ public:
     void add(std::span<const WalkedBatch> batches, const RunContext& context)
     {
         for (std::size_t i = 0; i < batches.size() && !context.stopRequested(); ++i) {
-            add(batches[i]);
+            if (!liesBelow(batches[i], from_)) {
+ add(batches[i]);
+}
         }
         if (earliest_ <= latest_) {
             keep(stats_.smallestTimestamp, std::optional(TimestampMs{earliest_}), std::less<>());
@@ -63,21 +71,27 @@ private:
     {
         CodecStats& codec = stats_.byCodec[static_cast<std::size_t>(header.codec())];
         stats_.shapes.beginBatch();
+        std::int64_t leftOut = 0;
         const auto addRecord = [&](const Record& record) __attribute__((always_inline)) {
-            add(record, header);
+            if (record.offset < from_) [[unlikely]] {
+                ++leftOut;
+            } else {
+                add(record, header);
+            }
             return true;
         };
         const DecodeOutcome outcome = header.isControl() ? decoder_.decode(log_, header, [](const Record&) { return true; })
                                                          : decoder_.decodeInline(log_, header, addRecord);
-        stats_.records += static_cast<std::uint64_t>(outcome.records);
-        stats_.controlRecords += header.isControl() ? static_cast<std::uint64_t>(outcome.records) : 0;
+        const auto records = static_cast<std::uint64_t>(outcome.records - leftOut);
+        stats_.records += records;
+        stats_.controlRecords += header.isControl() ? records : 0;
         stats_.shapes.endBatch(header, outcome.baseOffset);
         stats_.undecodableBatches += outcome.state == DecodeOutcome::State::Whole ? 0U : 1U;
         ++codec.batches;
         codec.storedBytes += payloadOf(log_, header).size();
         codec.bytes += outcome.decompressedBytes;
-        codec.records += static_cast<std::uint64_t>(outcome.records);
-        keep(stats_.firstOffset, std::optional(outcome.baseOffset), std::less<>());
+        codec.records += records;
+        keep(stats_.firstOffset, std::optional(std::max(outcome.baseOffset, from_)), std::less<>());
         keep(stats_.nextOffset, std::optional(header.nextOffset()), std::greater<>());
     }
 
@@ -119,6 +133,7 @@ private:
     }
 
     Bytes log_;
+    Offset from_;
     PartitionStats& stats_;
     BatchDecoder decoder_;
     std::uint64_t leastOfNote_ = 0; // a smaller record is not among the largest
@@ -143,14 +158,14 @@ std::vector<std::span<const WalkedBatch>> chunksOf(std::span<const WalkedBatch> 
     return chunks;
 }
 
-Status addInParallel(PartitionStats& stats, Bytes log, std::span<const WalkedBatch> batches, const RunContext& context)
+Status addInParallel(PartitionStats& stats, Bytes log, Offset from, std::span<const WalkedBatch> batches, const RunContext& context)
 {
     const std::vector<std::span<const WalkedBatch>> chunks = chunksOf(batches);
     return parallelOrdered<PartitionStats>(
         chunks.size(), context,
         [&](std::size_t i) {
             PartitionStats part;
-            Collector(log, part).add(chunks[i], context);
+            Collector(log, from, part).add(chunks[i], context);
             return part;
         },
         [&](std::size_t, const PartitionStats& part) {
@@ -247,8 +262,10 @@ void PartitionStats::merge(const PartitionStats& other)
 }
 
 Result<PartitionStats> partitionStats(const PartitionDir& partition, std::span<const Segment> segments,
-                                      const RunContext& context, const std::function<void(const Error&)>& failed)
+                                      const RunContext& context, const std::function<void(const Error&)>& failed, std::optional<Offset> from)
 {
+    const Offset start = from.value_or(Offset{INT64_MIN});
+    std::uint64_t bytesBelowStart = 0;
     PartitionStats stats;
     std::uint64_t total = 0;
     for (const Segment& segment : segments) {
@@ -263,15 +280,18 @@ Result<PartitionStats> partitionStats(const PartitionDir& partition, std::span<c
         RunContext inSegment = context;
         inSegment.progress = [&](std::uint64_t done, std::uint64_t) { context.report(stats.logBytes + done, total); };
         const bool serial = threadCount(context) == 1;
-        Collector collector(log.value().bytes(), stats);
+        Collector collector(log.value().bytes(), start, stats);
         const Result<WalkSummary> walked = walkLog(log.value(), {}, inSegment, [&](const WalkBlock& block) {
             for (const DamagedRange& range : block.damage) {
                 (range.kind == DamageKind::Unreadable ? stats.unreadableBytes : stats.damagedBytes) += range.bytes;
             }
+            for (const WalkedBatch& batch : block.batches) {
+                bytesBelowStart += liesBelow(batch, start) ? batch.header.size : 0;
+            }
             if (serial) {
                 collector.add(block.batches, context);
             }
-            return serial || addInParallel(stats, log.value().bytes(), block.batches, context);
+            return serial || addInParallel(stats, log.value().bytes(), start, block.batches, context);
         });
         if (context.stopRequested()) {
             return Error{Errc::Cancelled, "stopped"};
@@ -283,6 +303,7 @@ Result<PartitionStats> partitionStats(const PartitionDir& partition, std::span<c
         ++stats.segments;
         stats.logBytes += segment.log.size;
     }
+    stats.logBytes -= std::min(bytesBelowStart, stats.logBytes);
     return stats;
 }
 

@@ -106,8 +106,9 @@ struct PartitionStats {
     void merge(const PartitionStats& other);
 };
 
-/// Reads the given segments of a partition. A segment that cannot be read is told to `failed`.
+/// Reads the given segments of a partition. A segment that cannot be read is told to `failed`. The records
+/// below `from` are left out, and so are the bytes of the batches that have only such.
 Result<PartitionStats> partitionStats(const PartitionDir& partition, std::span<const Segment> segments,
-                                      const RunContext& context, const std::function<void(const Error&)>& failed);
+                                      const RunContext& context, const std::function<void(const Error&)>& failed, std::optional<Offset> from = {});
 
 } // namespace core

@@ -5,9 +5,6 @@
 #include "core/query/last_records.h"
 
 #include <algorithm>
-#include <tuple>
-
-#include "core/query/record_list.h"
 
 namespace core {
 
@@ -23,27 +20,13 @@ bool countsAsLastRecord(const ListEntry& entry, const LastRecordsQuery& query)
     const BatchHeader& batch = entry.batch.header;
     const bool isInRange = entry.record->offset.value <= query.upToOffset.value_or(INT64_MAX);
     const bool isOfProducer = !query.producerId || (!batch.isLegacy() && batch.producerId == *query.producerId);
-    return isInRange && isOfProducer && (!query.search || isSearchHit(*query.search, entry.batch, *entry.record));
-}
-
-TailStart tailStartAt(const ListEntry& entry)
-{
-    return {.segment = entry.place.segment,
-            .pos = {static_cast<std::int64_t>(entry.place.pos)},
-            .walkFrom = entry.place.walkFrom,
-            .offset = entry.record->offset};
+    return isInRange && isOfProducer;
 }
 
 } // namespace
 
-bool TailStart::liesBehind(const SearchHit& hit) const
-{
-    const FilePos posOfHit = hit.inRangeAt.value_or(hit.place.batch.pos);
-    return std::tie(segment, pos, offset) > std::tie(hit.place.segment, posOfHit, hit.place.offset);
-}
-
 Result<std::optional<TailStart>> findLastRecords(PartitionDir partition, std::span<const Segment> segments,
-                                                 LastRecordsQuery query, const InternalDecoder& decoder,
+                                                 const LastRecordsQuery& query, const InternalDecoder& decoder,
                                                  const RunContext& context)
 {
     if (segments.empty()) {
@@ -56,12 +39,8 @@ Result<std::optional<TailStart>> findLastRecords(PartitionDir partition, std::sp
     const RecordList list({partition.dir},
                           [&](std::size_t, const RunContext&) { return Result<RecordList::Shared>(listed); });
 
-    // The list applies a filter itself, and then skips the batches that cannot match.
-    ListQuery rows{.rows = query.readCommitted ? ListQuery::Rows::ReadCommitted : ListQuery::Rows::Records};
-    if (query.search && std::holds_alternative<BatchFilter>(*query.search)) {
-        rows.filter = std::get<BatchFilter>(*query.search);
-        query.search.reset();
-    }
+    const ListQuery rows{.filter = query.filter,
+                         .rows = query.readCommitted ? ListQuery::Rows::ReadCommitted : ListQuery::Rows::Records};
 
     const Offset lastBase = std::min(segments.back().base, Offset{query.upToOffset.value_or(INT64_MAX)});
     ListEdge edge{.place = {.segment = lastBase, .pos = UINT64_MAX}};
@@ -76,7 +55,7 @@ Result<std::optional<TailStart>> findLastRecords(PartitionDir partition, std::sp
         std::vector<TailStart> found;
         const auto take = [&](const ListEntry& entry) {
             if (countsAsLastRecord(entry, query)) {
-                found.push_back(tailStartAt(entry));
+                found.push_back({entry.place, entry.record->offset});
             }
             return true;
         };

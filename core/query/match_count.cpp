@@ -95,6 +95,9 @@ MatchCount countPiece(const RecordList& list, const ListQuery& query, const List
         }
 
         ++count.rows;
+        if (entry.kind == Kind::Record) {
+            count.uncommitted.add(entry.batch.header, entry.batch.transaction);
+        }
         if (options.withTimes && entry.record != nullptr) {
             count.times.add({.partition = entry.place.partition,
                              .time = entry.record->timestamp.value,
@@ -131,6 +134,8 @@ void addPiece(MatchCount& total, const MatchCount& piece)
     total.rows += piece.rows;
     total.hasGaps = total.hasGaps || piece.hasGaps;
     total.unsearched += piece.unsearched;
+    total.uncommitted.aborted += piece.uncommitted.aborted;
+    total.uncommitted.open += piece.uncommitted.open;
     total.times.add(piece.times);
     for (const MatchSpread::Cell& cell : piece.spread.cells()) {
         total.spread.add(cell);
@@ -148,6 +153,15 @@ void addPiece(MatchCount& total, const MatchCount& piece)
 }
 
 } // namespace
+
+Text UncommittedRecords::note() const
+{
+    if (aborted == 0 && open == 0) {
+        return {};
+    }
+    return sentence(CORE_TEXT("core", "Not all of these records are committed: %1 aborted, %2 in an open transaction."),
+                    {arg::count(aborted), arg::count(open)});
+}
 
 void MatchSpread::append(const Cell& cell)
 {

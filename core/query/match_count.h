@@ -35,12 +35,27 @@ private:
     int widthBits_ = 0; // offsets that differ only in so many low bits share a cell
 };
 
+/// The records among some that a read_committed consumer does not get because of their transaction.
+struct UncommittedRecords {
+    std::int64_t aborted = 0;
+    std::int64_t open = 0;
+
+    void add(const BatchHeader& batch, TxnOutcome outcome)
+    {
+        aborted += outcome == TxnOutcome::Aborted && !batch.isControl() ? 1 : 0;
+        open += outcome == TxnOutcome::Open && !batch.isControl() ? 1 : 0;
+    }
+    /// For a count of those records. Empty if all are committed.
+    Text note() const;
+};
+
 struct MatchCount {
     static constexpr std::size_t kMostPositions = 50'000;
 
     std::int64_t rows = 0;       // records, or batches in a list of batches
     bool hasGaps = false;        // corrupt or unreadable parts may hide matches
     std::int64_t unsearched = 0; // records whose fields the filter could not read
+    UncommittedRecords uncommitted = {};
     MatchSpread spread = {};
     /// File positions of the first matches, by the base offset of their segment.
     std::map<std::int64_t, std::vector<std::uint64_t>> positions = {};

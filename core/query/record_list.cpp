@@ -1,6 +1,9 @@
 // Forwards, ListScan walks the logs from a place and gives each row to a sink. It keeps an "edge", the place up to
 // which everything was looked at, so that a read that ends early can be continued.
 //
+// In one pass, the threads that check the CRCs also search the batches, and mark those without a match (MatchPreview).
+// The scan then decodes only the others again, so memory does not depend on the number of matches.
+//
 // With ListQuery::latest nothing is walked: the scan jumps from one batch with such a record to the next.
 //
 // A log cannot be walked backwards. So findBack() steps back by a growing number of bytes to the start of a batch
@@ -9,6 +12,7 @@
 #include "core/query/record_list.h"
 
 #include <algorithm>
+#include <array>
 
 #include "core/format/inner_message.h"
 #include "core/query/committed_reader.h"
@@ -16,6 +20,7 @@
 #include "core/segment/batch_finder.h"
 #include "core/segment/damage_parts.h"
 #include "core/segment/unverified_records.h"
+#include "core/segment/walk_once.h"
 #include "core/segment/walk_order.h"
 
 namespace core {
@@ -164,6 +169,72 @@ Text restSentence(const DecodeOutcome& outcome)
                                          : CORE_TEXT("core", "Some records of this batch cannot be decoded."));
 }
 
+/// Marks the intact batches in which no record matches. Their `preview` is the number of records whose fields the
+/// filter could not read.
+class MatchPreview {
+public:
+    MatchPreview(const BatchFilter& filter, std::optional<Offset> start, const RunContext& context)
+        : filter_(filter)
+        , start_(start)
+        , context_(context)
+    {
+    }
+
+    void operator()(Bytes log, std::span<WalkedBatch> batches) const
+    {
+        BatchDecoder decoder;
+        const bool needsOutcome = filter_.needsOutcome();
+        for (WalkedBatch& batch : batches) {
+            const BatchHeader& header = batch.header;
+            // A batch without records can have a row of its own.
+            if (!batch.crcValid() || header.count == 0 || header.lastOffset < start_ || context_.stopRequested()) {
+                continue;
+            }
+            BatchRow row = batchRow(log, header, /*crcValid=*/true);
+            if (!needsOutcome || !header.isTransactional()) {
+                batch.preview = previewOf(log, row, decoder);
+                continue;
+            }
+
+            // Outcomes are only cheap to find in log order, so here each is tried.
+            const auto hasNoMatchIf = [&](TxnOutcome outcome) {
+                row.transaction = outcome;
+                return previewOf(log, row, decoder) == 0;
+            };
+            if (std::ranges::all_of(kOutcomes, hasNoMatchIf)) {
+                batch.preview = 0;
+            }
+        }
+    }
+
+private:
+    static constexpr std::array kOutcomes{TxnOutcome::Committed, TxnOutcome::Aborted, TxnOutcome::Open,
+                                          TxnOutcome::Unknown};
+
+    std::int32_t previewOf(Bytes log, const BatchRow& row, BatchDecoder& decoder) const
+    {
+        if (!filter_.mayMatch(log, row)) {
+            return 0;
+        }
+        bool hasMatch = false;
+        std::int32_t unsearched = 0;
+        const DecodeOutcome outcome = decoder.decodeInline(log, row.header, [&](const Record& record) {
+            if (record.offset >= start_) {
+                const BatchFilter::Verdict verdict = filter_.judge(row, record, log);
+                hasMatch = verdict.matches;
+                unsearched += verdict.unsearched ? 1 : 0;
+            }
+            return !hasMatch && !context_.stopRequested();
+        });
+        const bool isSearched = !hasMatch && outcome.state == DecodeOutcome::State::Whole;
+        return isSearched ? unsearched : WalkedBatch::kNoPreview;
+    }
+
+    const BatchFilter& filter_;
+    const std::optional<Offset> start_;
+    const RunContext& context_;
+};
+
 /// Gives the entries in [from, to) to a sink, one segment at a time. `entry_` is filled in on the way down from the
 /// partition to the record. The functions whose names begin with scan, give or pass return whether to go on.
 class ListScan {
@@ -191,24 +262,84 @@ public:
         }
 
         const ListedPartition& listed = *opened.value();
-        entry_.partition = &listed;
-        filter_ = listed.adapted(query_.filter);
+        enterPartition(listed, listed.adapted(query_.filter));
         stop_ = isAsConsumer() ? listed.consumerStop(context_) : ListedPartition::Stop();
-        start_ = isAsConsumer() ? std::max(listed.start, listed.dir.logStart()) : listed.start;
         return pass(listed.dir.segments.empty() ? kCostOfOpening : 0) &&
                std::ranges::all_of(listed.dir.segments, [this](const Segment& one) { return scanSegment(one); });
     }
 
+    /// `run` is for the walk, and has the threads.
+    Status scanInOnePass(const ListedPartition& listed, bool onlyDamage, const RunContext& run)
+    {
+        enterPartition(listed, query_.filter);
+        const auto isTooEarly = [&](const Segment& each) {
+            return each.base < from_.segment || segmentEndsBefore(each, listed.start);
+        };
+        const auto isBeforeEnd = [this](const Segment& each) { return ListPlace{0, each.base} < to_; };
+        const auto first = std::ranges::partition_point(listed.dir.segments, isTooEarly);
+        const std::span segments(first, std::partition_point(first, listed.dir.segments.end(), isBeforeEnd));
+        if (isAsConsumer() && !segments.empty()) {
+            consumer_.emplace(listed.dir, listed.outcomes, std::max(listed.start, std::optional(first->base)), run);
+        }
+
+        const auto scanBlock = [this](const Segment& segment, const WalkBlock& block) {
+            if (entry_.segment != &segment) {
+                enterSegment(segment);
+                enterLog(*block.log);
+            }
+            return visitInOrder(
+                block, [this](const WalkedBatch& found) { return found.isMerged() || scanBatch(found); },
+                [this](const DamagedRange& found) { return scanDamage(found); });
+        };
+        const auto endSegment = [this](const Segment& segment, const Result<WalkSummary>& summary) {
+            enterSegment(segment);
+            return summary || giveUnreadable(summary.error());
+        };
+        if (onlyDamage) {
+            return walkPartitionOnce(listed.dir, segments, run, scanBlock, endSegment);
+        }
+        const WalkPreview preview = filter_.empty() ? WalkPreview() : MatchPreview(filter_, start_, context_);
+        return walkPartition(listed.dir, segments, run, scanBlock, endSegment, preview);
+    }
+
+    /// Only of scanInOnePass().
+    const std::optional<CommittedReader>& consumer() const { return consumer_; }
+
 private:
-    bool scanSegment(const Segment& segment)
+    void enterPartition(const ListedPartition& listed, BatchFilter filter)
+    {
+        entry_.partition = &listed;
+        filter_ = std::move(filter);
+        filterNeedsOutcome_ = filter_.needsOutcome();
+        gaps_ = {};
+        deletedBelow_ = query_.hidesDeleted ? listed.logStart : std::nullopt;
+        start_ = std::max(listed.start, isAsConsumer() ? listed.dir.logStart() : deletedBelow_);
+    }
+
+    void enterSegment(const Segment& segment)
     {
         entry_.segment = &segment;
         entry_.batch = {};
         entry_.place = {entry_.place.partition, segment.base};
+        previous_ = 0;
+        lacksOutcome_ = false;
+    }
+
+    void enterLog(const FileContent& log)
+    {
+        log_ = log;
+        entry_.log = log_.bytes();
+        unverified_.emplace(entry_.partition->dir, *entry_.segment, log_, context_);
+    }
+
+    bool scanSegment(const Segment& segment)
+    {
+        enterSegment(segment);
         const auto comparedWith = [&](const ListPlace& other) {
             return std::tie(entry_.place.partition, segment.base) <=> std::tie(other.partition, other.segment);
         };
-        if (std::is_lt(comparedWith(from_)) || segmentEndsBefore(segment, entry_.partition->start)) {
+        const bool isBeforeStart = segmentEndsBefore(segment, std::max(entry_.partition->start, deletedBelow_));
+        if (std::is_lt(comparedWith(from_)) || isBeforeStart) {
             return true;
         }
         if (entry_.place >= to_) {
@@ -225,8 +356,7 @@ private:
         if (!log) {
             return giveUnreadable(log.error()) && pass(kCostOfOpening);
         }
-        entry_.log = log.value().bytes();
-        unverified_.emplace(entry_.partition->dir, segment, log.value(), context_);
+        enterLog(log.value());
         spent_ += isFirst ? 0 : kCostOfOpening;
         if (query_.latest != nullptr) {
             return scanLatest(log.value());
@@ -332,6 +462,10 @@ private:
     {
         enter({.header = {.pos = range.from, .size = range.bytes}, .crcValid = false});
         entry_.damage = &range;
+        if (consumer_) {
+            consumer_->pass(*entry_.segment, range);
+            noteConsumerStop();
+        }
 
         bool goOn = true;
         if (hasConsumerStopped()) {
@@ -349,6 +483,11 @@ private:
 
     bool isListed(const DamagedRange& range) const
     {
+        const std::optional<Offset> after = range.atEnd ? entry_.segment->nextBase : range.nextGood;
+        if (after && *after <= deletedBelow_) {
+            return false;
+        }
+
         // Corrupt bytes could hide a match of any filter on records, unless they are only zeros.
         if (filter_.needsRecords()) {
             return !isTailOfZeros(range);
@@ -387,6 +526,15 @@ private:
     {
         enter(batchRow(entry_.log, walked.header, walked.crcValid()));
         previous_ = entry_.place.pos;
+        if (gaps_.isFirstGapBefore(*entry_.segment, walked)) {
+            entry_.partition->noteGapIn(*entry_.segment);
+        }
+        if (consumer_) {
+            findOutcome();
+            consumer_->delivers(walked, entry_.batch.transaction);
+            noteConsumerStop();
+        }
+
         entry_.place.index = kPastBatch;
         if (entry_.place <= from_) { // the walk can begin some batches earlier
             return true;
@@ -395,6 +543,8 @@ private:
         bool goOn = true;
         if (hasConsumerStopped()) {
             goOn = giveConsumerStop();
+        } else if (walked.preview != WalkedBatch::kNoPreview) {
+            unsearched_ += walked.preview > 0 && mayBeListed() ? walked.preview : 0;
         } else if (mayBeListed()) {
             goOn = scanRecords();
         }
@@ -413,24 +563,40 @@ private:
     void enter(const BatchRow& row)
     {
         entry_.batch = row;
+        lacksOutcome_ = row.header.isTransactional();
         entry_.place.pos = static_cast<std::uint64_t>(row.header.pos.value);
         entry_.place.walkFrom = previous_; // from the batch before it, a corrupt range knows its first offset
     }
 
-    /// Also fills in the outcome of the batch's transaction. Finding it can mean reading far ahead, so a filter that
-    /// does not need it is asked first.
     bool mayBeListed()
     {
-        BatchRow& row = entry_.batch;
-        if (row.header.lastOffset < entry_.partition->start || (isAsConsumer() && row.header.isControl()) ||
-            (!filter_.needsOutcome() && !filter_.mayMatch(entry_.log, row))) {
+        const BatchRow& row = entry_.batch;
+        if (row.header.lastOffset < start_ || (isAsConsumer() && row.header.isControl())) {
             return false;
         }
-        const bool isKnownCommitted = query_.latest != nullptr && row.header.isTransactional();
-        row.transaction = isKnownCommitted ? TxnOutcome::Committed
-                                           : entry_.partition->outcomes.of(entry_.segment->base, row.header, context_);
-        return (!filter_.needsOutcome() || filter_.mayMatch(entry_.log, row)) &&
-               !(isAsConsumer() && row.transaction == TxnOutcome::Aborted);
+        if (filterNeedsOutcome_) {
+            findOutcome();
+        }
+        if (!filter_.mayMatch(entry_.log, row)) {
+            return false;
+        }
+        if (isAsConsumer()) {
+            findOutcome();
+        }
+        return !isAsConsumer() || row.transaction != TxnOutcome::Aborted;
+    }
+
+    /// Fills in the outcome of the batch's transaction. That can mean reading far ahead, so it waits until it is
+    /// needed.
+    void findOutcome()
+    {
+        if (lacksOutcome_) {
+            lacksOutcome_ = false;
+            entry_.batch.transaction =
+                query_.latest != nullptr
+                    ? TxnOutcome::Committed
+                    : entry_.partition->outcomes.of(entry_.segment->base, entry_.batch.header, context_);
+        }
     }
 
     bool isAsConsumer() const { return query_.rows == ListQuery::Rows::ReadCommitted && query_.latest == nullptr; }
@@ -443,7 +609,15 @@ private:
     bool giveConsumerStop()
     {
         const bool isAtStop = entry_.place.segment == stop_.segment && entry_.place.pos == stop_.pos;
-        return !isAtStop || give(ListEntry::Kind::ConsumerStop, ListPlace::kWholeBatch, stop_.why);
+        const bool goOn = !isAtStop || give(ListEntry::Kind::ConsumerStop, ListPlace::kWholeBatch, stop_.why);
+        return goOn && !consumer_; // one pass has no further partition
+    }
+
+    void noteConsumerStop()
+    {
+        if (consumer_ && consumer_->ended() && stop_.why.empty()) {
+            stop_ = {entry_.place.segment, entry_.place.pos, consumer_->notes().front()};
+        }
     }
 
     /// A batch has a row of its own in a list of batches, and otherwise only if it is corrupt or empty. That row comes
@@ -546,6 +720,7 @@ private:
 
     bool giveInRange(ListEntry::Kind kind, std::int64_t index)
     {
+        findOutcome();
         edge_ = entry_.place;
         edge_.index = index + 1;
         entry_.place.index = index;
@@ -576,9 +751,16 @@ private:
     std::uint64_t previous_ = 0; // position of the last batch
     ListPlace edge_;
     ListEntry entry_;
+    bool lacksOutcome_ = false; // of the transaction of its batch
     BatchFilter filter_;
+    bool filterNeedsOutcome_ = false;
     ListedPartition::Stop stop_;
-    std::optional<Offset> start_; // if empty, it compares below every offset
+    std::optional<CommittedReader> consumer_; // finds `stop_` on the way
+    // An empty one compares below every offset.
+    std::optional<Offset> start_;
+    std::optional<Offset> deletedBelow_;
+    InnerGapFinder gaps_;
+    FileContent log_;
     BatchDecoder decoder_;
     std::optional<UnverifiedRecords> unverified_;   // of the current segment
     const LatestOfPartition::Part* part_ = nullptr; // likewise
@@ -620,14 +802,59 @@ PartitionDir withOnlySegments(PartitionDir partition, std::vector<Segment> segme
 
 } // namespace
 
+std::optional<Offset> provenLogStart(const PartitionDir& partition)
+{
+    // An entry names only the topic and the partition, so it need not be about a -delete, -stray or -future directory.
+    const std::optional<Offset>& checkpoint = partition.logStartCheckpoint;
+    if (!checkpoint || !partition.name || partition.name->state != PartitionDirState::Live) {
+        return std::nullopt;
+    }
+    // One that the log has never reached is corrupt, or of an earlier topic with this name.
+    const bool wasReached = checkpoint <= std::max(partition.highWatermark, partition.recoveryPoint) ||
+                            checkpoint <= glanceLogEnd(partition);
+    return wasReached ? checkpoint : std::nullopt;
+}
+
+bool InnerGapFinder::isFirstGapBefore(const Segment& segment, const WalkedBatch& batch)
+{
+    if (std::exchange(segment_, segment.base) != segment.base) {
+        nextPos_ = 0;
+        nextOffset_ = segment.base;
+        hasFoundGap_ = false;
+    }
+    if (hasFoundGap_ || !batch.crcValid()) {
+        return false;
+    }
+
+    // Corrupt bytes between two batches stand for the offsets between them. A wrapper does not name its first offset.
+    const BatchHeader& header = batch.header;
+    hasFoundGap_ = header.baseOffset > nextOffset_ && std::cmp_equal(header.pos.value, nextPos_) && !isWrapper(header);
+    nextPos_ = header.end();
+    nextOffset_ = header.nextOffset();
+    return hasFoundGap_;
+}
+
 ListedPartition::ListedPartition(const PartitionDir& partition, std::vector<Segment> segments,
                                  InternalDecoder itsDecoder, std::size_t transactions, std::optional<Offset> itsStart)
     : path(partition.dir)
     , dir(withOnlySegments(partition, std::move(segments)))
     , outcomes(partition, transactions)
     , decoder(std::move(itsDecoder))
+    , logStart(provenLogStart(partition))
     , start(itsStart)
 {
+}
+
+std::set<Offset> ListedPartition::segmentsWithGap() const
+{
+    const std::lock_guard lock(gapsMutex_);
+    return segmentsWithGap_;
+}
+
+void ListedPartition::noteGapIn(const Segment& segment) const
+{
+    const std::lock_guard lock(gapsMutex_);
+    segmentsWithGap_.insert(segment.base);
 }
 
 BatchFilter ListedPartition::adapted(BatchFilter filter) const
@@ -824,6 +1051,25 @@ double RecordList::shareOf(const ListEntry& entry) const
         within = (static_cast<double>(before) + inBatch) / std::max(static_cast<double>(dir.logBytes()), 1.0);
     }
     return (static_cast<double>(entry.place.partition) + std::min(within, 1.0)) / static_cast<double>(names_.size());
+}
+
+Result<OnePassEnd> readInOnePass(const ListedPartition& partition, const ListQuery& query, const OnePass& pass,
+                                 const RunContext& context, const RecordList::Sink& sink)
+{
+    bool wantsMore = true;
+    const RecordList::Sink watchedSink = [&](const ListEntry& entry) { return wantsMore = sink(entry); };
+    ListScan scan(query, pass.from, pass.to, context, query.rows == ListQuery::Rows::ReadCommitted ? watchedSink : sink,
+                  UINT64_MAX);
+    if (!scan.scanInOnePass(partition, pass.onlyDamage, context) || context.stopRequested()) {
+        return kListStopped;
+    }
+
+    OnePassEnd end{.unsearched = scan.unsearched()};
+    if (const std::optional<CommittedReader>& consumer = scan.consumer(); consumer && wantsMore) {
+        end.consumerNotes = consumer->notes();
+        std::ranges::copy(consumer->differences(context.withoutProgress()), std::back_inserter(end.consumerNotes));
+    }
+    return end;
 }
 
 } // namespace core

@@ -7,6 +7,7 @@
 #include <limits>
 #include <memory>
 #include <mutex>
+#include <set>
 #include <tuple>
 
 #include "core/payload/internal_record.h"
@@ -40,6 +41,23 @@ struct ListPlace {
     friend bool operator==(const ListPlace& a, const ListPlace& b) { return a.isInBatchOf(b) && a.index == b.index; }
 };
 
+/// The records below this offset were deleted by DeleteRecords, although they stay on disk until their whole segment is
+/// removed. Nothing unless the log dir's checkpoint proves it.
+std::optional<Offset> provenLogStart(const PartitionDir& partition);
+
+/// Tells whether offsets are skipped inside a segment, which its name and its end do not show.
+class InnerGapFinder {
+public:
+    /// Takes the batches in file order. True at most once in a segment.
+    bool isFirstGapBefore(const Segment& segment, const WalkedBatch& batch);
+
+private:
+    std::optional<Offset> segment_;
+    std::uint64_t nextPos_ = 0; // behind the last valid batch
+    Offset nextOffset_ = {};
+    bool hasFoundGap_ = false;
+};
+
 /// Thread-safe.
 class ListedPartition {
 public:
@@ -48,6 +66,7 @@ public:
         , dir(partition)
         , outcomes(partition)
         , decoder(std::move(itsDecoder))
+        , logStart(provenLogStart(partition))
     {
     }
     /// Lists only `segments`. The others still decide the outcome of transactions, of which it remembers so many.
@@ -67,15 +86,22 @@ public:
     /// The first call reads the log up to there.
     Stop consumerStop(const RunContext& context) const;
 
+    /// The segments in which a read has passed a gap between two batches, by their base offsets.
+    std::set<Offset> segmentsWithGap() const;
+    void noteGapIn(const Segment& segment) const;
+
     const std::string path; // of the directory within the input
     const PartitionDir dir;
     const TxnOutcomes outcomes;
     const InternalDecoder decoder;
+    const std::optional<Offset> logStart;   // as provenLogStart()
     const std::optional<Offset> start = {}; // no record below it is listed, and a consumer begins there
 
 private:
     mutable std::mutex mutex_;
     mutable std::optional<Stop> stop_;
+    mutable std::mutex gapsMutex_; // the other one is held during a whole read
+    mutable std::set<Offset> segmentsWithGap_;
 };
 
 struct ListQuery {
@@ -84,6 +110,7 @@ struct ListQuery {
     Rows rows = Rows::Records;
     std::shared_ptr<const LatestRecords> latest = {}; // if set, the filter chooses among these records only
     bool listsAllDamage = false;                      // also where the filter's conditions on batches exclude it
+    bool hidesDeleted = false;                        // what lies below ListedPartition::logStart
 };
 
 /// The pointers are valid until the sink returns.
@@ -157,5 +184,22 @@ private:
     mutable std::mutex mutex_;
     mutable std::deque<std::pair<std::size_t, Shared>> recent_; // the partitions that were opened last, by number
 };
+
+struct OnePass {
+    ListPlace from = {};
+    ListPlace to = {.partition = 1};
+    bool onlyDamage = false; // the filter matches no batch with a valid CRC, so those need not be read
+};
+
+struct OnePassEnd {
+    std::int64_t unsearched = 0;          // as in ListEdge
+    std::vector<Text> consumerNotes = {}; // of CommittedReader; none if the sink had enough
+};
+
+/// The entries that RecordList::read() gives for a list of this partition alone. It cannot be continued, but it
+/// searches on all threads, reports its progress, and needs no pass of its own to find where a consumer stops. The
+/// filter must have its decoder, and the query no `latest`.
+Result<OnePassEnd> readInOnePass(const ListedPartition& partition, const ListQuery& query, const OnePass& pass,
+                                 const RunContext& context, const RecordList::Sink& sink);
 
 } // namespace core

@@ -1,30 +1,15 @@
 #pragma once
-// Search through every record of a partition: by key, by bytes, by producer, by filter. Hits stream in offset order.
+// A search through the record list of one partition, with its entries sorted into hits and what could not be searched.
+// Hits stream in offset order.
 
 #include <functional>
-#include <string>
-#include <variant>
+
 #include <vector>
 
-#include "core/query/batch_filter.h"
-#include "core/segment/decode.h"
+#include "core/query/record_list.h"
 #include "core/segment/lookup.h"
 
 namespace core {
-
-struct KeyEquals {
-    std::vector<std::byte> key;
-};
-struct HoldsBytes {
-    std::vector<std::byte> bytes;
-}; // in key, value or a header
-struct FromProducer {
-    std::int64_t producerId = 0;
-};
-using SearchTarget = std::variant<KeyEquals, HoldsBytes, FromProducer, BatchFilter>;
-
-/// Whether a search finds this record. A filter must have its decoder, and the row its transaction's outcome.
-bool isSearchHit(const SearchTarget& target, const BatchRow& batch, const Record& record);
 
 /// A record, a batch without readable records, or a corrupt range. The pointers are valid until the sink returns.
 struct SearchHit {
@@ -33,8 +18,11 @@ struct SearchHit {
     std::int64_t index = 0; // of the record in its batch
     bool crcValid = true;
     const DamagedRange* damage = nullptr;
-    std::optional<FilePos> inRangeAt = {}; // where the corrupt range begins that has the record; `index` counts in it
+    std::uint64_t listedAt = 0; // of a record: the position of its batch, or of the corrupt range in which `index` counts
 };
+
+/// Of an entry that is a record.
+SearchHit hitOfRecord(const ListEntry& entry);
 
 /// What could not be searched.
 struct SearchGaps {
@@ -47,11 +35,18 @@ struct SearchGaps {
 struct SearchScope {
     std::optional<Offset> segment = {}; // only this one; the others still decide the outcome of transactions
     bool readCommitted = false;         // only what a read_committed consumer receives
-    bool onlyDamage = false;            // the target matches no batch with a valid CRC, so those need not be read
-    std::optional<Offset> upTo = {};    // with `segment`: also the later ones that begin below this offset
+    bool onlyDamage = false;            // the filter matches no batch with a valid CRC, so those need not be read
+    std::optional<Offset> upTo = {};    // the segments that begin below this offset; with `segment`, from that one on
+    bool hidesDeleted = false;          // as in ListQuery
+    std::optional<ListPlace> from = {}; // nothing before this place
 };
 
-Result<SearchGaps> searchRecords(const PartitionDir& partition, const SearchTarget& target, const RunContext& context,
-                                 const std::function<bool(const SearchHit&)>& sink, const SearchScope& scope = {});
+using HitSink = std::function<bool(const SearchHit&)>; // false: enough
+
+/// The filter must have its decoder. The only error is Cancelled.
+Result<SearchGaps> searchRecords(const ListedPartition& partition, const BatchFilter& filter, const RunContext& context,
+                                 const HitSink& sink, const SearchScope& scope = {});
+Result<SearchGaps> searchRecords(const PartitionDir& partition, const BatchFilter& filter, const RunContext& context,
+                                 const HitSink& sink, const SearchScope& scope = {});
 
 } // namespace core

@@ -49,7 +49,7 @@ const std::vector<std::vector<std::string_view>> kLayers = {
     {"core/health/permission", "core/health/affected"},
     {"core/health/log_answers", "core/health/verdict", "core/health/follow_up"},
     {"core/health/assess"},
-    {"core/repair", "core/operate", "core/size", "core/scrub"},
+    {"core/listing", "core/repair", "core/operate", "core/size", "core/scrub"},
     {"core/repair/adopt", "core/repair/restore", "core/rescue"},
     {"core/repair/planner"},
     {"core/steps/procedure"},

@@ -41,7 +41,7 @@ std::vector<CaseReplica> Document::replicasOfPartition() const
 
 ScopeReader Document::scopeReader() const
 {
-    ScopeReader reader{glance_->opened, glance_->map, scope_, caseAssessment()};
+    ScopeReader reader{glance_->opened, glance_->map, scope_, caseAssessment(), subject()};
     if (partition() != nullptr) {
         reader.open = {core::selectedPartition(glance_->opened), partition()->dir, sharedPartition()};
     }

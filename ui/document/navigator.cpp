@@ -40,7 +40,7 @@ Selection unverifiedRecordAt(const core::PartitionDir& partition, core::Offset o
             return true;
         }
         found = selectionOf(hit.place, partition, partition.dir);
-        found.batch = static_cast<std::uint64_t>(hit.inRangeAt.value_or(hit.place.batch.pos).value);
+        found.batch = hit.listedAt;
         found.record = hit.index;
         return false;
     };

@@ -15,8 +15,10 @@
 #include <map>
 #include <tuple>
 
+#include "core/base/escape.h"
 #include "core/health/replicas/replica_survey.h"
 #include "core/io/path.h"
+#include "core/listing/replica_choice.h"
 #include "core/segment/open_input.h"
 #include "ui/document/names.h"
 
@@ -57,6 +59,62 @@ std::pair<const core::SurveyedPartition*, std::size_t> surveyOf(const core::Asse
     }
     return {};
 }
+
+/// Opens the replicas of one partition, and keeps the one whose records are shown.
+class ReplicaOpener {
+public:
+    explicit ReplicaOpener(const ScopeReader& reader)
+        : reader_(reader)
+    {
+    }
+
+    /// Nothing if none of them can be listed.
+    std::optional<ScopedPartition> choose(const std::vector<const CaseReplica*>& replicas,
+                                          const core::RunContext& context)
+    {
+        std::vector<ScopedPartition> readable;
+        std::vector<core::OfferedReplica> offered;
+        for (const CaseReplica* const replica : replicas) {
+            if (const std::shared_ptr<const core::PartitionDir> files = filesOf(*replica)) {
+                readable.push_back({replica->dir, replica->name, files});
+                offered.push_back({core::escapeName(replica->dir), files.get(), surveyedStateOf(*replica)});
+            }
+        }
+        if (readable.empty()) {
+            return std::nullopt;
+        }
+
+        core::ReplicaChoice choice =
+            core::chooseReplica(offered, core::ChoiceDepth::SegmentEnds, reader_.caseSource(), context);
+        readable[choice.chosen].notes = std::move(choice.notes);
+        return std::move(readable[choice.chosen]);
+    }
+
+private:
+    std::shared_ptr<const core::PartitionDir> filesOf(const CaseReplica& replica)
+    {
+        const core::Opened one = core::selectPartition(reader_.opened, replica.dir);
+        std::shared_ptr<const core::RootState>& root = roots_[one.directory.get()];
+        if (root == nullptr) {
+            const auto read = core::readRoot(*one.directory);
+            root = read ? read.value() : std::make_shared<const core::RootState>();
+        }
+        auto files = core::glancePartition(one.directory, one.partitionDir, root);
+        return files ? std::make_shared<const core::PartitionDir>(std::move(files).value()) : nullptr;
+    }
+
+    const core::ReplicaState* surveyedStateOf(const CaseReplica& replica) const
+    {
+        if (reader_.assessment == nullptr) {
+            return nullptr;
+        }
+        const auto [survey, i] = surveyOf(*reader_.assessment, *reader_.map, replica);
+        return survey != nullptr && !survey->partition.replicas[i].absent ? &survey->partition.replicas[i] : nullptr;
+    }
+
+    const ScopeReader& reader_;
+    std::map<const core::Directory*, std::shared_ptr<const core::RootState>> roots_; // each is read only once
+};
 
 CaseReplica replicaInDir(const std::string& dir, std::size_t broker, bool foreign)
 {
@@ -219,49 +277,42 @@ std::vector<const core::CaseIncident*> CaseMap::incidentsIn(const core::Assessme
     return shown;
 }
 
+core::CaseSource ScopeReader::caseSource() const
+{
+    return [known = subject] { return known.get(); };
+}
+
 core::Result<ScopedPartitions> ScopeReader::read(const core::RunContext& context) const
 {
     if (open) {
         return ScopedPartitions{{*open}};
     }
 
-    // The replicas of a partition are neighbours in the map, so the best one so far is always the last of the list.
-    ScopedPartitions all;
-    std::pair<std::int64_t, std::optional<core::Offset>> bestRank;
-    std::map<const core::Directory*, std::shared_ptr<const core::RootState>> roots;
+    // The replicas of a partition are neighbours in the map.
+    std::vector<std::vector<const CaseReplica*>> partitions;
     for (const CaseReplica& replica : map->replicas) {
-        if (context.stopRequested()) {
-            return core::Error{core::Errc::Cancelled, {}};
-        }
         if (replica.foreign || !replica.isIn(scope)) {
             continue;
         }
-        if (all.list.empty() || all.list.back().name != replica.name) {
-            all.list.push_back({replica.dir, replica.name, nullptr});
+        if (partitions.empty() || partitions.back().front()->name != replica.name) {
+            partitions.emplace_back();
         }
-
-        // The root files of each log dir are read only once.
-        const core::Opened one = core::selectPartition(opened, replica.dir);
-        std::shared_ptr<const core::RootState>& root = roots[one.directory.get()];
-        if (root == nullptr) {
-            const auto read = core::readRoot(*one.directory);
-            root = read ? read.value() : std::make_shared<const core::RootState>();
-        }
-        auto files = core::glancePartition(one.directory, one.partitionDir, root);
-        if (!files) {
-            continue;
-        }
-
-        // The greater rank wins, so the lack is negated. Before the check has ended, only the log end counts.
-        const std::pair rank{assessment != nullptr ? -map->lackOf(*assessment, replica) : 0,
-                             core::glanceLogEnd(files.value())};
-        if (ScopedPartition& best = all.list.back(); best.files == nullptr || rank > bestRank) {
-            bestRank = rank;
-            best = {replica.dir, replica.name, std::make_shared<const core::PartitionDir>(std::move(files).value())};
-        }
+        partitions.back().push_back(&replica);
     }
 
-    all.unreadable = std::erase_if(all.list, [](const ScopedPartition& each) { return each.files == nullptr; });
+    ScopedPartitions all;
+    ReplicaOpener opener(*this);
+    for (const std::vector<const CaseReplica*>& replicas : partitions) {
+        std::optional<ScopedPartition> chosen = opener.choose(replicas, context);
+        if (context.stopRequested()) {
+            return core::Error{core::Errc::Cancelled, {}};
+        }
+        if (chosen) {
+            all.list.push_back(std::move(*chosen));
+        } else {
+            ++all.unreadable;
+        }
+    }
     return all;
 }
 

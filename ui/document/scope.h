@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "core/health/assessment.h"
+#include "core/listing/case_source.h"
 
 namespace ui {
 
@@ -71,6 +72,7 @@ struct ScopedPartition {
     std::string dir; // as CaseReplica
     std::string name;
     std::shared_ptr<const core::PartitionDir> files;
+    std::vector<core::Text> notes = {}; // on the records that only its other replicas have
 };
 
 struct ScopedPartitions {
@@ -84,9 +86,12 @@ struct ScopeReader {
     std::shared_ptr<const CaseMap> map;
     Scope scope;
     std::shared_ptr<const core::Assessment> assessment; // may be null
+    std::shared_ptr<const core::Case> subject = {};     // likewise
     std::optional<ScopedPartition> open = {};           // the replica that is open is alone in scope
 
-    /// Of each partition, the replica that lacks least of its history; among equals, the one that reaches furthest.
+    core::CaseSource caseSource() const;
+    /// Of each partition, the replica that core::chooseReplica() takes. Only the assessment tells it of corrupt
+    /// batches.
     core::Result<ScopedPartitions> read(const core::RunContext& context) const;
 };
 

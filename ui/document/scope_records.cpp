@@ -111,7 +111,7 @@ core::Result<bool> choosesOthers(ScopeReader reader, const core::RunContext& con
     return std::ranges::any_of(topics, [&](const std::string& topic) {
         reader.scope.topic = topic;
         const auto now = reader.read(context);
-        const auto before = ScopeReader{reader.opened, reader.map, reader.scope, nullptr}.read(context);
+        const auto before = ScopeReader{reader.opened, reader.map, reader.scope, nullptr, reader.subject}.read(context);
         return now && before &&
                !std::ranges::equal(now.value().list, before.value().list, {}, &ScopedPartition::dir,
                                    &ScopedPartition::dir);

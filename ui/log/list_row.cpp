@@ -255,6 +255,11 @@ ListRow listRow(const core::RecordList& list, const core::ListEntry& entry, cons
         row.lastOffset = next ? std::optional(*next + -1) : std::nullopt;
     }
 
+    if (const std::optional<core::Offset> last =
+            row.kind == ListRow::Kind::Record ? row.selection.offset : row.lastOffset) {
+        row.isBelowLogStart = *last < entry.partition->logStart;
+    }
+
     if (entry.record != nullptr && entry.problem.empty()) {
         addContent(row, *entry.record, entry.partition->decoder, content);
         if (flip && entry.kind == ListRow::Kind::Record) {

@@ -36,6 +36,7 @@ struct ListRow {
     MarkedText headers = {};
     std::vector<MarkedText> fields = {}; // as RowContent::fields; empty without a record
     bool hasRecord = false;
+    bool isBelowLogStart = false;
     bool hasFlip = false;      // the flipped bit that explains a CRC mismatch is in this record
     bool hasReadError = false; // the disk fails to read its bytes
     bool mismatch = false;     // the value does not fit its schema

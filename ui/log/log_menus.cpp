@@ -84,6 +84,11 @@ bool hasUnverifiedRecords(const RecordListModel& model)
     return false;
 }
 
+DeletedRecords deletedAsListed(const RecordListModel& model)
+{
+    return model.listing().query.hidesDeleted ? DeletedRecords::LeaveOut : DeletedRecords::KeepInColumn;
+}
+
 void popUpBelow(QMenu* menu, const QWidget* button)
 {
     menu->popup(button->mapToGlobal(button->rect().bottomLeft()));
@@ -178,8 +183,9 @@ void LogView::addSelectionExport(QMenu& menu)
         }
     }
     if (!selected->empty()) {
-        recordActions_->addExport(menu, tr("Export Selected Records…"),
-                                  {.filter = model_->listing().query.filter, .places = selected});
+        recordActions_->addExport(
+            menu, tr("Export Selected Records…"),
+            {.filter = model_->listing().query.filter, .places = selected, .deleted = deletedAsListed(*model_)});
     }
 }
 
@@ -192,9 +198,14 @@ void LogView::showExportMenu()
     QMenu* const menu = newPopupMenu(this);
     const core::ListQuery& query = model_->listing().query;
     const bool committed = query.rows == core::ListQuery::Rows::ReadCommitted;
-    QAction* const listed = recordActions_->addExport(
-        *menu, hidesRecords() ? tr("Export All Listed Records…") : tr("Export All Records…"),
-        {.filter = query.filter, .readCommitted = committed, .isMerged = model_->isMerged(), .latest = query.latest});
+    QAction* const listed =
+        recordActions_->addExport(*menu, hidesRecords() ? tr("Export All Listed Records…") : tr("Export All Records…"),
+                                  {.filter = query.filter,
+                                   .readCommitted = committed,
+                                   .isMerged = model_->isMerged(),
+                                   .latest = query.latest,
+                                   .deleted = deletedAsListed(*model_),
+                                   .tellsLeftOut = true});
     listed->setEnabled(latest_->obstacle().isEmpty());
     menu->setActiveAction(listed);
     addSelectionExport(*menu);
@@ -207,10 +218,12 @@ void LogView::showExportMenu()
         core::ListPlace batch = model_->at(current.row()).place;
         batch.index = core::ListPlace::kWholeBatch;
         recordActions_->addExport(*menu, tr("Export This Batch…"),
-                                  {.places = std::make_shared<std::set<core::ListPlace>>(std::set{batch})});
+                                  {.places = std::make_shared<std::set<core::ListPlace>>(std::set{batch}),
+                                   .deleted = deletedAsListed(*model_)});
         // A segment is named by its base offset, which is unique only within one partition.
         if (!context_.document.isLogDir()) {
-            recordActions_->addExport(*menu, tr("Export This Segment…"), {.segment = batch.segment});
+            recordActions_->addExport(*menu, tr("Export This Segment…"),
+                                      {.segment = batch.segment, .deleted = deletedAsListed(*model_)});
         }
     }
     popUpBelow(menu, exportButton_);

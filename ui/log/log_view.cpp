@@ -26,6 +26,7 @@
 #include "ui/log/field_names.h"
 #include "ui/log/follow_bar.h"
 #include "ui/log/latest_per_key.h"
+#include "ui/log/left_out_records.h"
 #include "ui/log/merge_footer.h"
 #include "ui/log/record_actions.h"
 #include "ui/log/record_delegate.h"
@@ -113,10 +114,12 @@ LogView::LogView(const ViewContext& context, QWidget* parent)
                                      rows_->setChosen(kRecordsMode);
                                      applyListing(true);
                                  }))
+    , deletedButton_(newButton(filterBar_, "log.deleted", [this] { applyListing(true); }))
     , followButton_(newButton(filterBar_, "log.follow", [this] { context_.pages.toggleFollow(); }))
     , exportButton_(newButton(filterBar_, "log.export", [this] { showExportMenu(); }))
     , followBar_(new FollowBar(context, this))
     , consumerWarning_(new ConsumerWarning(context.document, this))
+    , leftOut_(new LeftOutRecords(context.document, this))
     , correction_(new Banner(this))
     , recordActions_(new RecordActions(context, this))
 {
@@ -152,6 +155,10 @@ LogView::LogView(const ViewContext& context, QWidget* parent)
     connect(&ShownTopic::of(context.document), &ShownTopic::changed, this, &LogView::noteDaysInView);
     connect(&ShownTopic::of(context.document), &ShownTopic::timeRequested, this, &LogView::goToTime);
     connect(latest_, &LatestPerKey::changed, this, [this] { applyListing(true); });
+    connect(leftOut_, &LeftOutRecords::found, this, [this] {
+        showSwitches();
+        showState();
+    });
     connect(latest_, &LatestPerKey::failed, this, &LogView::showState);
     connect(recordActions_, &RecordActions::aboutToFollowKey, this, [this] { latestButton_->setChecked(false); });
     // Queued, because the window takes over the time zone by the same signal.
@@ -213,7 +220,7 @@ void LogView::layOut()
     filter_->setObjectName(QStringLiteral("filter"));
     filter_->addAction(icon(QStringLiteral("find"), Tint::Text2), QLineEdit::LeadingPosition);
     setHelpTopic(filter_, QStringLiteral("filters"));
-    for (QPushButton* const button : {latestButton_, committedButton_, followButton_}) {
+    for (QPushButton* const button : {latestButton_, committedButton_, deletedButton_, followButton_}) {
         button->setCheckable(true);
     }
     readingLabel_->setWrapping(kMostReadingLines);
@@ -223,7 +230,7 @@ void LogView::layOut()
     }
 
     filterRow_ =
-        layRow(filterBar_, {rows_, {filter_, 1}, latestButton_, committedButton_, followButton_, exportButton_}, {16, 5, 16, 5}, 10);
+        layRow(filterBar_, {rows_, {filter_, 1}, latestButton_, committedButton_, deletedButton_, followButton_, exportButton_}, {16, 5, 16, 5}, 10);
     filterBar_->setObjectName(QStringLiteral("log.filterBar"));
     filterBar_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     setGround(filterBar_, Tint::Window, Qt::BottomEdge);
@@ -232,7 +239,7 @@ void LogView::layOut()
     setGround(advice_, Tint::AccentBackground, Qt::TopEdge);
     setGround(bar_, Tint::Base, Qt::BottomEdge);
     layColumn(list_, {{layRow(nullptr, {{table_, 1}, table_->listScrollBar()}), 1}, footer_});
-    layColumn(this, {filterBar_, bar_, correction_, followBar_, {list_, 1}, {bytes_, 1}, advice_, latest_->doubts(), consumerWarning_});
+    layColumn(this, {filterBar_, bar_, correction_, followBar_, {list_, 1}, {bytes_, 1}, advice_, latest_->doubts(), consumerWarning_, leftOut_});
     bytes_->hide();
     correction_->setObjectName(QStringLiteral("log.correction"));
     rows_->setObjectName(QStringLiteral("log.mode"));
@@ -274,6 +281,13 @@ bool LogView::hidesRecords() const
     return !query.filter.empty() || query.rows == ListRows::ReadCommitted || latestButton_->isChecked();
 }
 
+bool LogView::isDeletedSelected() const
+{
+    const core::PartitionDir* const partition = context_.document.partition();
+    const std::optional<core::Offset>& offset = unit_.unit().place.offset;
+    return partition != nullptr && offset && *offset < partition->logStartCheckpoint;
+}
+
 /// They are about the list. Follow stays beside the bytes while it is on, so that it can be turned off.
 void LogView::showSwitches()
 {
@@ -284,6 +298,11 @@ void LogView::showSwitches()
     committedButton_->setVisible(!showsBytes_);
     latestButton_->setVisible(!showsBytes_);
 
+    // No consumer gets deleted records, and most partitions have none.
+    deletedButton_->setEnabled(!latestButton_->isChecked() && !committedButton_->isChecked());
+    deletedButton_->setChecked(deletedButton_->isChecked() && deletedButton_->isEnabled());
+    deletedButton_->setVisible(!showsBytes_ && (deletedButton_->isChecked() || !leftOut_->notes().deleted.empty()));
+
     // The latest records are found by reading the whole log, which cannot be repeated for each new batch.
     const bool hasOneTopic = !context_.document.isLogDir() || !topic_.value_or(std::string()).empty();
     latestButton_->setEnabled(hasOneTopic && !isFollowing);
@@ -291,7 +310,7 @@ void LogView::showSwitches()
     followButton_->setEnabled(!latestButton_->isChecked());
     nameSwitches();
 
-    for (QPushButton* const button : {latestButton_, committedButton_, followButton_}) {
+    for (QPushButton* const button : {latestButton_, committedButton_, deletedButton_, followButton_}) {
         button->setIconSize(QSize(scaled(28), scaled(14)));
         button->setIcon(switchIcon(button->isChecked(), button->iconSize(), devicePixelRatioF()));
     }
@@ -308,6 +327,11 @@ void LogView::nameSwitches()
     committedButton_->setText(isShort ? tr("Committed") : tr("As read_committed"));
     committedButton_->setAccessibleName(tr("As read_committed"));
     followButton_->setText(tr("Follow"));
+    //: a switch that lists the deleted records too
+    deletedButton_->setText(tr("Deleted"));
+    deletedButton_->setToolTip(deletedButton_->isEnabled()
+                                   ? tr("Also list the deleted records that are still on disk")
+                                   : tr("Turn off the other switches first. No consumer gets deleted records."));
 
     const QString whyNoLatest = context_.document.isFollowing() ? tr("Turn off Follow first. This reads the whole log.")
                                                                 : tr("Choose a topic first.");
@@ -527,6 +551,8 @@ void LogView::showChosen(const QString& filter, qint64 firstOffset, bool correct
     filter_->setText(filter);
     rows_->setChosen(kRecordsMode);
     showAllRecords();
+    const core::PartitionDir* const partition = context_.document.partition();
+    deletedButton_->setChecked(partition != nullptr && core::Offset{firstOffset} < partition->logStartCheckpoint);
 
     // The list then starts at that place, and need not search the log up to it. The byte that a repair corrects stays
     // selected, because nothing else marks its record in the corrected list.
@@ -579,7 +605,7 @@ bool LogView::isLoaded() const
 {
     return context_.document.hasGlance() && !unit_.isLoading() && !selectionMoved_ && !typing_.isActive() &&
            !later_.isActive() && matches_.state() != ShownMatches::State::Counting && !seeksOtherReading_ &&
-           !keeping_ && !latest_->isSearching() && (showsBytes_ ? bytes_->isLoaded() && !model_->isReading() : table_->isLoaded());
+           !keeping_ && !latest_->isSearching() && !leftOut_->isLoading() && (showsBytes_ ? bytes_->isLoaded() && !model_->isReading() : table_->isLoaded());
 }
 
 QString LogView::countText() const
@@ -598,9 +624,11 @@ void LogView::restart()
     if (const std::string topic = topicInView(context_.document); std::exchange(topic_, topic) != topic) {
         setFields(storedFieldColumns(topic));
         latestButton_->setChecked(false);
+        deletedButton_->setChecked(false);
         latest_->setUntil(std::nullopt);
     }
     latest_->forget();
+    leftOut_->forget();
     wantedTime_.reset();
     dropFilterOfOtherTopic();
     correctedSearch_.clear();
@@ -694,7 +722,7 @@ void LogView::applyListing(bool keepSelection)
     latest_->setWanted(latestButton_->isChecked(), committedButton_->isChecked());
 
     const bool hasOtherFields = model_->listing().fields != fields_;
-    model_->reset({.query = {.filter = parsed.filter, .rows = chosenRows(), .latest = latest_->records()},
+    model_->reset({.query = {.filter = parsed.filter, .rows = chosenRows(), .latest = latest_->records(), .hidesDeleted = !deletedButton_->isChecked()},
                    .form = form_,
                    .sortColumn = table_->sortColumn(),
                    .descending = table_->isDescending(),
@@ -814,7 +842,13 @@ void LogView::showReading()
     const QString unsearched =
         count.unsearched > 0 ? localized(core::unsearchedValuesNote(count.unsearched)) : QString();
     const QString unread = ScanWords::notSearched(context_.document);
-    QStringList sentences = {unsearched, unread.isEmpty() ? reading : unread};
+    const LeftOutNotes& leftOut = leftOut_->notes();
+    QStringList sentences = {unsearched, unread.isEmpty() ? reading : unread,
+                             localized(model_->listing().query.hidesDeleted ? leftOut.deleted : core::Text()),
+                             localized(leftOut.possiblyDeleted)};
+    if (matches_.isFiltered() && matches_.state() == ShownMatches::State::Counted) {
+        sentences.insert(1, localized(count.uncommitted.note()));
+    }
     if (const auto latest = latest_->records()) {
         sentences << (search_.empty() ? QString() : localized(latest->summary())) << latest_->explanation();
     } else if (model_->isMerged() && search_.empty() && !latestButton_->isChecked()) {
@@ -1072,6 +1106,13 @@ void LogView::showSelection()
 {
     const std::optional<core::ListPlace> place = selectedPlace();
     const int row = selectedRow();
+    if (mustShow_ && place && row < 0 && isDeletedSelected() && !deletedButton_->isChecked()) {
+        showAllRecords();
+        deletedButton_->setChecked(true);
+        applyListing(true);
+        mustShow_ = true; // a filter may still hide it
+        return;
+    }
     if (std::exchange(mustShow_, false) && place && row < 0 && (hidesRecords() || model_->listing().sortColumn >= 0)) {
         if (followsTopic_) {
             followBar_->setFollowing(false);
@@ -1214,7 +1255,7 @@ void LogView::retranslate()
                      tr("The bytes of the log beside their decoded fields")});
     latest_->retranslate();
     showSwitches();
-    for (QWidget* const button : {latestButton_, committedButton_, followButton_, exportButton_, otherReadingButton_}) {
+    for (QWidget* const button : {latestButton_, committedButton_, deletedButton_, followButton_, exportButton_, otherReadingButton_}) {
         button->setFixedHeight(scaled(24));
     }
     // As high as the header of Fields, which leaves room for a second line about the filter.

@@ -25,6 +25,7 @@ class ElidedLabel;
 class FilterField;
 class FollowBar;
 class LatestPerKey;
+class LeftOutRecords;
 class LogSteps;
 class MergeFooter;
 class RecordActions;
@@ -89,6 +90,7 @@ private:
     void showMode();
     core::ListQuery::Rows chosenRows() const;
     bool hidesRecords() const;
+    bool isDeletedSelected() const;
     void showSwitches();
     void nameSwitches();
     void showAllRecords();
@@ -173,10 +175,12 @@ private:
     LatestPerKey* latest_;
     QPushButton* latestButton_;
     QPushButton* committedButton_;
+    QPushButton* deletedButton_;
     QPushButton* followButton_;
     QPushButton* exportButton_;
     FollowBar* followBar_;
     ConsumerWarning* consumerWarning_;
+    LeftOutRecords* leftOut_;
     Banner* correction_;
     std::string correctedSearch_; // while this is the filter, correctable batches are listed as they will be
     RecordActions* recordActions_;

@@ -21,12 +21,12 @@
 #include "core/query/time_order.h"
 #include "core/report/tables/listed_export.h"
 #include "core/report/ticket/report_file.h"
-#include "core/segment/record_scan.h"
 #include "ui/document/document.h"
 #include "ui/document/scope_records.h"
 #include "ui/document/selection.h"
 #include "ui/document/shown_topic.h"
 #include "ui/log/field_columns.h"
+#include "ui/log/left_out_records.h"
 #include "ui/log/record_saving.h"
 #include "ui/log/step_export.h"
 #include "ui/look/item_menu.h"
@@ -61,16 +61,11 @@ auto exportedAs(core::ExportFormat format, const Document& document)
 {
     return [format, named = document.isLogDir(), columns = storedFieldColumns(topicInView(document))](
                const core::SearchHit& hit, const core::ListedPartition& partition) {
-        return QString::fromStdString(core::exportHeading(format, named, columns) +
-                                      core::exportListedRecord(format, hit, partition, named, columns));
+        const bool isDeleted = hit.place.offset < partition.logStart;
+        return QString::fromStdString(
+            core::exportHeading(format, named, columns, isDeleted) +
+            core::exportListedRecord(format, hit, partition, named ? partition.path : "", columns, isDeleted));
     };
-}
-
-core::SearchHit hitOfListedRecord(const core::ListEntry& entry)
-{
-    core::RecordPlace place = core::placeOf(*entry.segment, entry.log, entry.batch.header, *entry.record);
-    place.transaction = entry.batch.transaction;
-    return {place, entry.record, entry.place.index, entry.batch.crcValid && !entry.failsOwnCrc};
 }
 
 template <class Format>
@@ -83,7 +78,7 @@ core::Result<QString> formatRecord(const core::RecordList& list, const RecordAdd
             return core::makeError(core::Errc::Refused, CORE_TEXT("core", "it is larger than %1; export it instead"),
                                    {core::arg::fileSize(kMaxCopiedRecord)});
         }
-        text = format(hitOfListedRecord(entry), *entry.partition);
+        text = format(core::hitOfRecord(entry), *entry.partition);
         return core::Done{};
     });
     if (!read) {
@@ -139,6 +134,7 @@ struct Exported {
     std::int64_t records = 0;
     std::int64_t unverified = 0; // of these
     core::SearchGaps gaps = {};
+    std::vector<core::Text> leftOut = {};
 };
 
 /// Nothing if the partition has no part in the export.
@@ -175,10 +171,8 @@ bool isInScope(const ExportScope& scope, std::size_t partition, const core::Sear
         return next != spans.end() && next->contains(hit.place.offset);
     }
 
-    const core::FilePos listedAt = hit.inRangeAt.value_or(hit.place.batch.pos);
     const auto has = [&](std::int64_t index) {
-        return scope.places->contains(
-            {partition, hit.place.segment, static_cast<std::uint64_t>(listedAt.value), index});
+        return scope.places->contains({partition, hit.place.segment, hit.listedAt, index});
     };
     return !scope.places || has(hit.index) || has(core::ListPlace::kWholeBatch);
 }
@@ -218,8 +212,9 @@ core::Result<Exported> writeByPartition(const core::RecordList& list, const Expo
             done.unverified += hit.crcValid ? 0 : 1;
             return output.write(output.line(hit, *opened.value()));
         };
-        const auto search = [&](const core::SearchScope& where) {
-            return core::searchRecords(opened.value()->dir, opened.value()->adapted(scope.filter),
+        const auto search = [&](core::SearchScope where) {
+            where.hidesDeleted = scope.deleted == DeletedRecords::LeaveOut;
+            return core::searchRecords(*opened.value(), opened.value()->adapted(scope.filter),
                                        forOneOf(list.names().size(), number, context), take, where);
         };
         // A partition that cannot be opened leaves a gap, and the export goes on.
@@ -254,7 +249,7 @@ core::Result<Exported> writeMerged(const std::shared_ptr<const core::RecordList>
     Exported done;
     std::mutex counting; // several partitions are rendered at once
     const auto render = [&](const core::ListEntry& entry, std::string& out) {
-        const auto hit = entry.kind == Kind::Record ? std::optional(hitOfListedRecord(entry)) : std::nullopt;
+        const auto hit = entry.kind == Kind::Record ? std::optional(core::hitOfRecord(entry)) : std::nullopt;
         if (hit) {
             out += output.line(*hit, *entry.partition);
         }
@@ -270,7 +265,8 @@ core::Result<Exported> writeMerged(const std::shared_ptr<const core::RecordList>
 
     const core::TimeOrder order(list, {.filter = scope.filter,
                                        .rows = scope.readCommitted ? Rows::ReadCommitted : Rows::Records,
-                                       .latest = scope.latest});
+                                       .latest = scope.latest,
+                                       .hidesDeleted = scope.deleted == DeletedRecords::LeaveOut});
     const auto merged = order.merge({}, context, render, [&](const auto& row) { return output.write(row.text); });
     if (!merged) {
         return merged.error();
@@ -290,16 +286,17 @@ core::Result<Exported> writeRecords(const Glance& glance, const std::shared_ptr<
     const auto json = scope.exactlyFrom != nullptr ? core::ExportFormat::ExactJsonLines : core::ExportFormat::JsonLines;
     const auto format = csv ? core::ExportFormat::Csv : json;
     const bool named = glance.partition == nullptr; // each record names its partition
+    const bool marksDeleted = scope.deleted == DeletedRecords::KeepInColumn;
     QSaveFile file(path);
     const auto write = [&file](std::string_view text) { return file.write(text.data(), std::ssize(text)) >= 0; };
     // Without a byte order mark, Excel does not read CSV as UTF-8.
     if (!file.open(QIODevice::WriteOnly) ||
-        (csv && !write("\xEF\xBB\xBF" + core::exportHeading(format, named, columns)))) {
+        (csv && !write("\xEF\xBB\xBF" + core::exportHeading(format, named, columns, marksDeleted)))) {
         return core::Error{core::Errc::Io, file.errorString().toStdString()};
     }
 
     const auto line = [&](const core::SearchHit& hit, const core::ListedPartition& partition) {
-        return core::exportListedRecord(format, hit, partition, named, columns);
+        return core::exportListedRecord(format, hit, partition, named ? partition.path : "", columns, marksDeleted);
     };
     core::Result<Exported> done = scope.isMerged || scope.latest != nullptr
                                       ? writeMerged(list, scope, {line, write}, context)
@@ -309,6 +306,29 @@ core::Result<Exported> writeRecords(const Glance& glance, const std::shared_ptr<
         return core::Error{core::Errc::Io, file.errorString().toStdString()};
     }
     return done;
+}
+
+/// After `list` was exported.
+std::vector<core::Text> leftOutOfExport(const ScopeReader& reader, const core::RecordList& list,
+                                        const ExportScope& scope, const core::RunContext& context)
+{
+    constexpr std::size_t kMostNotes = 3; // the banner of the page has all
+    std::set<core::Offset> segmentsWithGap;
+    if (const auto only = reader.open ? list.open(0, context) : core::Error{}) {
+        segmentsWithGap = only.value()->segmentsWithGap();
+    }
+    const core::Result<LeftOutNotes> found = findLeftOut(reader, segmentsWithGap, context);
+    if (!found) {
+        return {};
+    }
+
+    std::vector<core::Text> notes = found.value().missing;
+    std::ranges::copy(found.value().otherReplicas, std::back_inserter(notes));
+    notes.resize(std::min(notes.size(), kMostNotes));
+    if (scope.deleted == DeletedRecords::LeaveOut && !found.value().deleted.empty()) {
+        notes.push_back(found.value().deleted);
+    }
+    return notes;
 }
 
 } // namespace
@@ -481,8 +501,14 @@ void RecordActions::exportTo(const QString& file, const ExportScope& scope)
     // Closing the page must not cancel the export.
     document.run<Exported>(
         &context_.pages, {QStringLiteral("export %1").arg(qHash(file)), JobSlot::Exporting}, tr("Exporting records"),
-        [glance = document.sharedGlance(), list, scope, columns = storedFieldColumns(topicInView(document)),
-         file](const core::RunContext& context) { return writeRecords(*glance, list, scope, columns, file, context); },
+        [glance = document.sharedGlance(), list, scope, columns = storedFieldColumns(topicInView(document)), file,
+         reader = document.scopeReader()](const core::RunContext& context) {
+            core::Result<Exported> done = writeRecords(*glance, list, scope, columns, file, context);
+            if (done && scope.tellsLeftOut) {
+                done.value().leftOut = leftOutOfExport(reader, *list, scope, context);
+            }
+            return done;
+        },
         [pages = &context_.pages, file](const core::Result<Exported>& result) {
             pages->tellWritten(file, result ? core::Status(core::Done{}) : result.error());
             if (!result) {
@@ -495,6 +521,9 @@ void RecordActions::exportTo(const QString& file, const ExportScope& scope)
                                .arg(formatCount(done.unverified));
             }
             caveats << describeGaps(done.gaps);
+            for (const core::Text& note : done.leftOut) {
+                caveats << localized(note);
+            }
             if (const QString said = paragraphOf(caveats); !said.isEmpty()) {
                 const int written = pluralCount(static_cast<std::uint64_t>(done.records));
                 emit pages->notified(paragraphOf(

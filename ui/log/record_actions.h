@@ -25,6 +25,13 @@ struct RecordAddress {
     QString dir = {};           // as in Selection; needed only above the partitions
 };
 
+/// What an export does with the records below the log start offset.
+enum class DeletedRecords : std::uint8_t {
+    LeaveOut,
+    Keep,
+    KeepInColumn // CSV gets a column that marks them, as JSON always does
+};
+
 struct ExportScope {
     core::BatchFilter filter = {};
     std::optional<core::Offset> segment = {};
@@ -34,6 +41,8 @@ struct ExportScope {
     std::shared_ptr<const core::RecordList> exactlyFrom = {};     // byte for byte from here, instead of what is shown
     bool isMerged = false;                                        // in time order; not for chosen records
     std::shared_ptr<const core::LatestRecords> latest = {};       // only these
+    DeletedRecords deleted = DeletedRecords::Keep;
+    bool tellsLeftOut = false; // it stands for whole partitions, so the user hears what they lack
 };
 
 class RecordActions : public QObject {

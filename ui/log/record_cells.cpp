@@ -369,7 +369,7 @@ const MarkedText* RecordListModel::contentAt(int number, int column) const
     if (column == Key && row.key) {
         return &*row.key;
     }
-    if (column == Value && row.value && row.meaning.empty()) {
+    if (column == Value && row.value && row.meaning.empty() && !row.isBelowLogStart) {
         return &*row.value;
     }
     return column == Headers ? &row.headers : nullptr;
@@ -398,6 +398,10 @@ QString RecordListModel::text(int number, int column) const
         }
         return row.hasRecord && !row.batch.header.isControl() ? QStringLiteral("null") : QString();
     case Value:
+        if (row.isBelowLogStart) {
+            //: %1 is the value of a record below the log start offset
+            return tr("[deleted] %1").arg(valueText(row));
+        }
         return isDeleted(number) ? tr("deleted") : valueText(row);
     case Headers:
         return row.headers.text;
@@ -449,7 +453,7 @@ QVariant RecordListModel::background(const ListRow& row) const
     if (const auto mark = affectedMarkOf(row, document_)) {
         return Tints::current().background(mark->look);
     }
-    return isAborted(row) || row.absent ? Tints::current().color(Tint::Window) : QVariant();
+    return isAborted(row) || row.absent || row.isBelowLogStart ? Tints::current().color(Tint::Window) : QVariant();
 }
 
 QVariant RecordListModel::decoration(const ListRow& row, int column) const

@@ -25,7 +25,8 @@ std::optional<std::string> filterOfOptions(QString options)
         }
     }
 
-    const QString others = options.remove(QStringLiteral("--jsonl")).trimmed();
+    const QString others =
+        options.remove(QStringLiteral("--jsonl")).remove(QStringLiteral("--include-deleted")).trimmed();
     return others == u"--payload base64" ? std::optional(conditions.join(u" and ").toStdString()) : std::nullopt;
 }
 

@@ -125,7 +125,12 @@ void RangeBar::exportRecords(const ValueRange& range)
 {
     QMenu menu;
     // RecordActions offers the export as a menu entry, so this triggers it in a menu that is never shown.
-    records_->addExport(menu, {}, {.filter = core::parseBatchFilter(filterOf(range).toStdString()).filter})->trigger();
+    records_
+        ->addExport(menu, {},
+                    {.filter = core::parseBatchFilter(filterOf(range).toStdString()).filter,
+                     .deleted = DeletedRecords::LeaveOut,
+                     .tellsLeftOut = true})
+        ->trigger();
 }
 
 QPushButton* RangeBar::addPinButton()

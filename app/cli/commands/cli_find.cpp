@@ -2,6 +2,7 @@
 
 #include "app/cli/commands/cli_commands.h"
 #include "app/cli/commands/cli_search.h"
+#include "app/cli/commands/listed_targets.h"
 #include "app/cli/frame/cli_account.h"
 #include "app/cli/frame/cli_settings.h"
 #include "app/cli/frame/cli_start_options.h"
@@ -24,7 +25,7 @@ struct LookupWanted {
     std::optional<core::Offset> offset = {};
     std::optional<core::TimestampMs> timestamp = {};
 };
-using Wanted = std::variant<LookupWanted, core::SearchTarget>;
+using Wanted = std::variant<LookupWanted, core::BatchFilter>;
 
 /// What the options ask for; nothing after a usage failure.
 std::optional<Wanted> wantedOf(Session& session, LazyCase& subject)
@@ -42,7 +43,7 @@ std::optional<Wanted> wantedOf(Session& session, LazyCase& subject)
         return std::nullopt;
     }
     if (!arguments.offset && arguments.timestamp.empty()) {
-        return searchTargetOf(session, subject);
+        return searchFilterOf(session, subject);
     }
     LookupWanted lookup;
     if (arguments.offset) {
@@ -62,6 +63,7 @@ public:
         , document_(session.document())
         , wanted_(std::move(wanted))
         , case_(subject)
+        , targets_(session, subject)
         , format_(session.rowFormat(core::placeColumns()))
         , left_(std::max<std::uint64_t>(1, session.arguments().limit.value_or(1)))
     {
@@ -70,7 +72,14 @@ public:
     void run()
     {
         document_.beginRows("rows");
-        forEachTarget(session_, true, [this](const Target& target) { return find(target); });
+        const auto findInTarget = [this](const Target& target) { return find(target); };
+        // A lookup tells what the broker of each replica answers.
+        if (std::holds_alternative<LookupWanted>(wanted_)) {
+            forEachTarget(session_, true, findInTarget);
+        } else {
+            targets_.forEach(findInTarget);
+            std::ranges::copy(targets_.notes(), std::back_inserter(unsearched_));
+        }
         document_.endRows();
         writeAnswer();
         if (!answer_) {
@@ -226,16 +235,23 @@ private:
 
     void search(const Target& target)
     {
+        core::OffsetSpan searched = core::kAllOffsets;
+        std::optional<std::pair<core::Offset, core::FilePos>> lastBatch;
         const auto take = [&](const core::SearchHit& hit) {
-            if (hit.damage == nullptr) {
+            const std::pair batch(hit.place.segment, hit.place.batch.pos);
+            const bool isInSameBatch = std::exchange(lastBatch, batch) == batch;
+            // --producer asks for batches.
+            if (hit.damage == nullptr && !(isInSameBatch && session_.arguments().producer)) {
                 addHit(target, hit.place, hit.record, hit.crcValid);
-                --left_;
+                searched.to = --left_ == 0 ? hit.place.offset : searched.to;
             }
             return left_ > 0 && !session_.mustEnd();
         };
-        const std::vector<core::Text> notes =
-            searchIn(session_, target, std::get<core::SearchTarget>(wanted_), rowDecoderOf(session_, case_, target), take);
+        const auto listed = listedPartitionOf(target, rowDecoderOf(session_, case_, target));
+        const std::vector<core::Text> notes = searchIn(session_, target, *listed, std::get<core::BatchFilter>(wanted_),
+                                                       {.hidesDeleted = targets_.hidesDeleted(target)}, take);
         unsearched_.insert(unsearched_.end(), notes.begin(), notes.end());
+        targets_.noteLeftOut(target, searched, listed->segmentsWithGap());
     }
 
     void addLookedUp(const Target& target, core::RecordPlace place)
@@ -275,6 +291,11 @@ private:
             core::markCrcMismatch(row);
             marked_ = true;
         }
+        if (session_.arguments().includeDeleted && place.offset < core::provenLogStart(target.partition)) {
+            unsearched_.push_back(core::sentence(
+                CORE_TEXT("core", "The record at offset %1 of %2 is deleted: it lies below the log start offset."),
+                {core::arg::offset(place.offset.value), core::arg::path(target.partition.dir)}));
+        }
         if (!document_.isText()) {
             write(row);
             return;
@@ -304,7 +325,7 @@ private:
                 for (const std::string& note : notes_) {
                     document_.line(note);
                 }
-                if (std::holds_alternative<core::SearchTarget>(wanted_) && session_.arguments().payload.empty()) {
+                if (std::holds_alternative<core::BatchFilter>(wanted_) && session_.arguments().payload.empty()) {
                     session_.print(CORE_TEXT("core", "Add --payload text to see the keys and values."), {},
                                    core::Tone::Dim);
                 }
@@ -354,6 +375,7 @@ private:
     core::DocumentWriter& document_;
     Wanted wanted_;
     LazyCase& case_;
+    ListedTargets targets_;
     core::SchemaDecoder schemas_;
     std::vector<core::Text> unsearched_; // notes on tiered storage, corrupt data and open transactions
     core::RowFormat format_;

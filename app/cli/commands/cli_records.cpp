@@ -5,6 +5,7 @@
 #include "app/cli/commands/cli_commands.h"
 #include "app/cli/commands/cli_records_of_topic.h"
 #include "app/cli/commands/cli_search.h"
+#include "app/cli/commands/listed_targets.h"
 #include "app/cli/commands/record_selection.h"
 #include "app/cli/frame/cli_account.h"
 #include "app/cli/frame/cli_settings.h"
@@ -14,12 +15,14 @@
 #include "core/base/shell_word.h"
 #include "core/io/path_status.h"
 #include "core/query/committed_reader.h"
-#include "core/query/find_query.h"
+
 #include "core/query/last_records.h"
-#include "core/report/tables/record_export.h"
+#include "core/query/match_count.h"
+#include "core/report/tables/listed_export.h"
 #include "core/report/tables/record_rows.h"
 #include "core/segment/offset_doubts.h"
 #include "core/segment/walk.h"
+#include "core/server_log/quote_text.h"
 
 namespace app {
 
@@ -90,10 +93,11 @@ void noteMisreadOperand(Session& session)
                  {core::arg::name(core::shellWord(word))});
 }
 
-/// Records between two offsets, at most so many.
-class RecordList {
+/// Lists one partition after the other. A table of all records is written a batch at a time, on all threads. Everything
+/// else takes single records from a search.
+class RecordsRun {
 public:
-    explicit RecordList(Session& session)
+    explicit RecordsRun(Session& session)
         : session_(session)
         , look_(recordLookOf(session))
         , format_(session.rowFormat(core::recordColumns(look_)))
@@ -132,6 +136,11 @@ public:
                 CORE_TEXT("core", "--payload raw cannot be combined with --count, --csv, --json or --jsonl"));
             return false;
         }
+        if (arguments.includeDeleted && (arguments.readCommitted || arguments.latestPerKey)) {
+            session_.failUsage(
+                CORE_TEXT("core", "--include-deleted cannot be combined with --read-committed or --latest-per-key"));
+            return false;
+        }
         noteOffsetHabits(session_);
         times_ = timeBoundsOf(session_);
         if (session_.failed()) {
@@ -140,7 +149,7 @@ public:
 
         // Checking the names in a filter opens the inputs. If one is unreadable, the others must still be listed.
         if (searches > 0) {
-            wanted_ = searchTargetOf(session_, case_);
+            wanted_ = searchFilterOf(session_, case_);
         }
         if (searches > 0 ? !wanted_ : !case_.readSchemaFiles()) {
             return false;
@@ -148,7 +157,7 @@ public:
         // Only a search hands over single records, which a count, CSV and a raw value need.
         const core::BatchFilter times = times_.filter();
         if (!listsAsTopic(arguments) && (!times.empty() || (!wanted_ && !printsTable()))) {
-            wanted_ = searchAsFilter().narrowedBy(times);
+            wanted_ = wanted_.value_or(core::BatchFilter()).narrowedBy(times);
         }
         return true;
     }
@@ -171,6 +180,10 @@ public:
             addNote(core::sentence(CORE_TEXT("core", "A record is counted once for each replica that has it. To count "
                                                      "it once, pass only one directory of each partition.")));
         }
+        if (const core::Text uncommitted = uncommitted_.note(); !uncommitted.empty()) {
+            addNote(core::sentencesAsOneText(
+                {uncommitted, core::sentence(CORE_TEXT("core", "To leave those out, add --read-committed."))}));
+        }
         if (controlRecords_ > 0) {
             addNote(core::sentence(CORE_TEXT("core",
                                              "Control records, such as transaction markers, make up %1 of these. "
@@ -187,52 +200,56 @@ public:
             countsReplicas_ = !counted_.emplace(name.topic, name.partition).second || countsReplicas_;
         }
         const bool needsTopicNames = session_.document().isText() || wanted_;
-        decoder_ = rowDecoderOf(session_, case_, target, needsTopicNames);
-        look_.logStart = target.partition.logStartCheckpoint;
+        consumer_.reset();
+        const bool hasRecordsInRange = chooseRange(target);
+        listed_ = listedPartitionOf(target, rowDecoderOf(session_, case_, target, needsTopicNames),
+                                    from_ ? std::optional(core::Offset{*from_}) : std::nullopt);
+        look_.logStart = listed_->logStart;
         if (printsTable()) {
             beginTable(target);
         } else if (session_.arguments().csv && !hasRows_) {
-            writeRows(core::exportHeading(core::ExportFormat::Csv, /*withDir=*/!target.heading().empty()));
+            writeRows(core::exportHeading(core::ExportFormat::Csv, /*withDir=*/!target.heading().empty(), {},
+                                          /*marksDeleted=*/session_.arguments().includeDeleted));
         }
-        if (!chooseRange(target) || !chooseLast(target)) {
+        if (!chooseLast(target, hasRecordsInRange)) {
             return goOn();
         }
-        if (wanted_) {
-            const std::int64_t earlierMatches = matches_;
+
+        core::MissingOffsets missing = targets_.missingOffsetsOf(target);
+        reached_ = askedOffsets().from;
+        if (hasRecordsInRange && wanted_) {
             listMatches(target);
-            if (raw_) {
-                raw_->lookForHiddenRecords(target, /*hasRecord=*/matches_ > earlierMatches);
-            }
-            warnOfOffsets();
-            return goOn();
+        } else if (hasRecordsInRange) {
+            listAll(target, missing);
         }
-        beginTransactions(target);
-        for (const core::Segment& segment : target.segments) {
-            if (reads(segment) && goOn() && !(consumer_ && consumer_->ended())) {
-                listSegment(target, segment);
-            }
-            session_.progress().pieceDone(segment.log.size);
-        }
-        warnOfOffsets();
-        if (consumer_ && !session_.mustEnd()) {
-            std::vector<core::Text> notes = goOn() ? consumer_->notes() : std::vector<core::Text>();
-            std::ranges::copy(consumer_->differences(session_.context()), std::back_inserter(notes));
-            for (const core::Text& note : notes) {
-                addNote(core::sentence(CORE_TEXT("core", "%1: %2"),
-                                       {core::arg::path(target.partition.dir), core::arg::text(note)}));
-            }
+
+        // Of a single offset in a single partition, noteAbsentOffset() tells more.
+        const bool hasExplainedOffset = session_.arguments().offset && target.dir.empty() && !isDeletedOffset(target);
+        if (!session_.mustEnd() && !hasExplainedOffset) {
+            missing.lookInside(listed_->segmentsWithGap());
+            const core::OffsetSpan asked = askedOffsets();
+            const core::Offset firstListed = std::max(reached_, listed_->logStart.value_or(reached_));
+            targets_.noteLeftOut(target, {asked.from, goOn() ? asked.to : std::min(firstListed, asked.to)}, missing);
         }
         return goOn();
     }
 
     void listTogether(std::vector<Target> targets)
     {
-        const ListedRecords listed = listAsTopic(session_, case_, std::move(targets),
-                                                 {.look = look_, .search = searchAsFilter(), .times = times_, .start = since_, .raw = raw_ ? &*raw_ : nullptr});
+        const ListedRecords listed = listAsTopic(session_, case_, targets_, std::move(targets),
+                                                 {.look = look_, .search = wanted_.value_or(core::BatchFilter()), .times = times_, .start = since_, .raw = raw_ ? &*raw_ : nullptr});
         matches_ = listed.records;
         controlRecords_ = listed.controlRecords;
+        uncommitted_ = listed.uncommitted;
         marked_ = listed.hasUnverified;
         std::ranges::for_each(listed.notes, [this](const core::Text& note) { addNote(note); });
+    }
+
+    ListedTargets& targets() { return targets_; }
+
+    void noteWhatIsLeftOut()
+    {
+        std::ranges::for_each(targets_.notes(), [this](const core::Text& note) { addNote(note); });
     }
 
     void warnOfMarks()
@@ -277,12 +294,17 @@ private:
 
     bool goOn() const { return left_ > 0 && !session_.mustEnd() && !(raw_ && raw_->hasSeveral()); }
 
-    core::BatchFilter searchAsFilter() const
+    /// Of the current target.
+    core::OffsetSpan askedOffsets() const
     {
-        if (const std::string& hex = session_.arguments().bytes; !hex.empty()) {
-            return core::compileQuery({core::FindQuery::Mode::Hex, hex}).filter;
-        }
-        return wanted_ ? std::get<core::BatchFilter>(*wanted_) : core::BatchFilter();
+        const core::OffsetSpan asked = spanOf(askedOffsetsOf(session_.arguments()));
+        return {tail_ ? tail_->offset : asked.from, asked.to};
+    }
+
+    bool isDeletedOffset(const Target& target) const
+    {
+        const std::optional<std::int64_t>& offset = session_.arguments().offset;
+        return offset && core::deletedOffsetsOnDisk(target.partition).contains(core::Offset{*offset});
     }
 
     void addNote(const core::Text& note)
@@ -298,7 +320,7 @@ private:
 
     void noteAbsentOffset(const Target& target)
     {
-        if (!session_.arguments().offset) {
+        if (!session_.arguments().offset || isDeletedOffset(target)) {
             return;
         }
         const core::Offset offset{*session_.arguments().offset};
@@ -323,24 +345,27 @@ private:
             from_ = std::max(from_, core::valueOf(start));
         }
         range_ = {from_, asked.to};
+        if (targets_.hidesDeleted(target)) {
+            range_.from = std::max(from_, core::valueOf(core::provenLogStart(target.partition)));
+        }
         return true;
     }
 
     /// Finds where the records of --last begin. False after a failure, which has been told.
-    bool chooseLast(const Target& target)
+    bool chooseLast(const Target& target, bool hasRecordsInRange)
     {
         const Arguments& arguments = session_.arguments();
         tail_.reset();
-        if (!arguments.last) {
+        if (!arguments.last || !hasRecordsInRange) {
             return true;
         }
         const core::LastRecordsQuery query{.count = *arguments.last,
                                            .upToOffset = arguments.to,
                                            .producerId = arguments.producer,
-                                           .search = wanted_,
+                                           .filter = listed_->adapted(wanted_.value_or(core::BatchFilter())),
                                            .readCommitted = arguments.readCommitted};
         const auto found =
-            core::findLastRecords(target.partition, target.segments, query, decoder_, session_.context());
+            core::findLastRecords(target.partition, target.segments, query, listed_->decoder, session_.context());
         if (!found) {
             session_.fail(found.error());
             return false;
@@ -348,7 +373,7 @@ private:
 
         tail_ = found.value();
         if (tail_) {
-            from_ = tail_->segment.value; // selects the segments
+            from_ = tail_->place.segment.value; // selects the segments
         }
         return true;
     }
@@ -359,25 +384,15 @@ private:
         return !producer || (!header.isLegacy() && header.producerId == *producer);
     }
 
-    void listMatches(Target target)
+    void listMatches(const Target& target)
     {
-        if (from_ && !session_.arguments().readCommitted &&
-            target.file.empty()) { // only a consumer needs what came before
-            std::erase_if(target.segments, [this](const core::Segment& each) {
-                return !core::OffsetRange{from_, {}}.meets(each);
-            });
-            target.partition.segments = target.segments;
-        }
         core::TextOut out(core::kTextPieceBytes, [this](std::string& text) { return write(text); });
         std::optional<core::RecordRowWriter> writer;
         std::optional<core::Offset> segment;
         const auto take = [&](const core::SearchHit& hit) {
             const core::RecordPlace& place = hit.place;
-            if (tail_ && tail_->liesBehind(hit)) {
-                return goOn();
-            }
             if (std::exchange(segment, place.segment) != place.segment) {
-                writer.emplace(core::Bytes(), target.origin(place.segment), format_, range_, decoder_, look_);
+                writer.emplace(core::Bytes(), target.origin(place.segment), format_, range_, listed_->decoder, look_);
             }
             if (hit.damage != nullptr) {
                 if (printsTable()) {
@@ -389,16 +404,26 @@ private:
                 if (const core::Segment* const own = target.partition.segment(place.segment); own && hit.crcValid) {
                     doubts_.take(target.partition, *own, place.batch);
                 }
+                reached_ = place.offset;
                 --left_;
             }
-            return goOn() && place.segment.value <= range_.to.value_or(INT64_MAX);
+            return goOn();
         };
-        const std::vector<core::Text> notes =
-            searchIn(session_, target, *wanted_, decoder_, take);
+
+        const std::int64_t earlierMatches = matches_;
+        const core::SearchScope scope{.upTo = range_.to ? std::optional(spanOf(range_).to) : std::nullopt,
+                                      .hidesDeleted = targets_.hidesDeleted(target),
+                                      .from = tail_ ? std::optional(tail_->place) : std::nullopt};
+        const std::vector<core::Text> notes = searchIn(session_, target, *listed_, *wanted_, scope, take);
         write(out.text());
         session_.document().flush();
         session_.progress().pieceDone(target.logBytes());
+
         std::ranges::for_each(notes, [this](const core::Text& note) { addNote(note); });
+        if (raw_) {
+            raw_->lookForHiddenRecords(target, /*hasRecord=*/matches_ > earlierMatches);
+        }
+        warnOfOffsets();
     }
 
     void appendMatch(core::RecordRowWriter& writer, core::TextOut& out, const Target& target,
@@ -406,29 +431,82 @@ private:
     {
         ++matches_;
         controlRecords_ += hit.place.batch.isControl() ? 1 : 0;
+        uncommitted_.add(hit.place.batch, hit.place.transaction);
         if (printsTable()) {
             writer.append(out.text(), hit.place.batch, hit.crcValid, hit.place.transaction, *hit.record);
             out.lineEnd();
         } else if (session_.arguments().csv) {
-            out.text() += core::exportRecord(core::ExportFormat::Csv, hit, decoder_, target.heading());
+            out.text() += core::exportListedRecord(core::ExportFormat::Csv, hit, *listed_, target.heading(), {},
+                                                   /*marksDeleted=*/session_.arguments().includeDeleted);
             out.lineEnd();
         } else if (raw_) {
             raw_->take(RawValue::rowOf(hit));
         }
     }
 
-    /// A transaction that is open below the log start offset still blocks consumers, so only --from skips segments.
-    bool reads(const core::Segment& segment) const { return core::OffsetRange{from_, range_.to}.meets(segment); }
+    void listAll(const Target& target, core::MissingOffsets& missing)
+    {
+        beginTransactions(target);
+        if (!target.segments.empty()) {
+            listMissing(target, target.segments.front(), missing, {core::Offset{0}, target.segments.front().base});
+        }
+        for (const core::Segment& segment : target.segments) {
+            if (reads(segment) && goOn() && !(consumer_ && consumer_->ended())) {
+                listSegment(target, segment);
+                listMissing(target, segment, missing, {segment.base, segment.nextBase.value_or(core::kAllOffsets.to)});
+            }
+            session_.progress().pieceDone(segment.log.size);
+        }
+
+        warnOfOffsets();
+        if (consumer_ && !session_.mustEnd()) {
+            std::vector<core::Text> notes = goOn() ? consumer_->notes() : std::vector<core::Text>();
+            std::ranges::copy(consumer_->differences(session_.context()), std::back_inserter(notes));
+            for (const core::Text& note : notes) {
+                addNote(core::sentence(CORE_TEXT("core", "%1: %2"),
+                                       {core::arg::path(target.partition.dir), core::arg::text(note)}));
+            }
+        }
+    }
+
+    /// Missing offsets get a row where corrupt data would: in the table of a whole partition, but not of a consumer.
+    void listMissing(const Target& target, const core::Segment& segment, core::MissingOffsets& missing,
+                     core::OffsetSpan offsets)
+    {
+        if (!target.file.empty() || consumer_ || session_.arguments().offset || !goOn()) {
+            return;
+        }
+        const core::OffsetSpan asked = askedOffsets();
+        const core::Offset from = std::max({offsets.from, asked.from, core::Offset{from_.value_or(0)}});
+        std::string rows;
+        for (const core::MissingRange& range : missing.in({from, std::min(offsets.to, asked.to)})) {
+            if (left_ > 0) {
+                core::Row row = format_.newRow();
+                core::fillMissingOffsetsRow(row, target.origin(segment.base), range.offsets.from, range.offsets.to,
+                                            range.why);
+                format_.append(rows, row);
+                reached_ = range.offsets.to;
+                --left_;
+            }
+        }
+        write(rows);
+    }
+
+    /// A transaction that is open below the log start offset still blocks consumers, so for them only --from
+    /// skips segments.
+    bool reads(const core::Segment& segment) const
+    {
+        return core::OffsetRange{consumer_ ? from_ : std::max(from_, range_.from), range_.to}.meets(segment);
+    }
 
     void beginTransactions(const Target& target)
     {
-        consumer_.reset();
-        outcomes_.emplace(target.partition);
+        
         if (!session_.arguments().readCommitted || target.segments.empty()) {
             return;
         }
         const core::Offset from{std::max(from_.value_or(0), target.segments.front().base.value)};
-        consumer_.emplace(target.partition, *outcomes_, from, session_.context());
+        consumer_.emplace(target.partition, listed_->outcomes, from, session_.context());
         range_.from = consumer_->start().value;
     }
 
@@ -444,7 +522,7 @@ private:
                 if (past || (!consumer_ && range_.from && header.lastOffset.value < *range_.from)) {
                     return true;
                 }
-                const core::TxnOutcome outcome = outcomes_->of(segment.base, header, context);
+                const core::TxnOutcome outcome = listed_->outcomes.of(segment.base, header, context);
                 if ((!consumer_ || consumer_->delivers(batch, outcome)) && isOfProducer(header)) {
                     found_.push_back({&batch, nullptr, outcome});
                 }
@@ -463,7 +541,7 @@ private:
     void beginTable(const Target& target)
     {
         const core::Offset logEnd = core::glanceLogEnd(target.partition).value_or(core::Offset{});
-        core::fitRecordRows(format_, target.logBytes(), logEnd.value, decoder_, look_);
+        core::fitRecordRows(format_, target.logBytes(), logEnd.value, listed_->decoder, look_);
         // Of many partitions, most may have no match. So a table among others only begins with its first row.
         waitingTitle_ = target.heading();
         if (waitingTitle_.empty()) {
@@ -499,17 +577,21 @@ private:
         const core::RunContext context = session_.context();
         const core::Bytes bytes = log.value().bytes();
         // Where a limit is reached depends on all rows before.
-        const bool hasTailStart = tail_ && tail_->segment == segment.base;
+        const bool hasTailStart = tail_ && tail_->place.segment == segment.base;
         const bool serial = hasTailStart || session_.arguments().limit || core::threadCount(context) == 1;
         const core::UnverifiedRecords unverified(target.partition, segment, log.value(), context);
-        core::RecordRowWriter writer(bytes, origin, format_, range_, decoder_, look_);
+        core::RecordRowWriter writer(bytes, origin, format_, range_, listed_->decoder, look_);
         core::TextOut out(core::kTextPieceBytes, [this](std::string& text) { return write(text); });
-        const core::WalkOptions walk{.from = hasTailStart && !consumer_ ? tail_->walkFrom : 0};
+        const core::WalkOptions walk{.from = hasTailStart && !consumer_ ? tail_->place.walkFrom : 0};
+        core::InnerGapFinder gaps;
         const core::Result<core::WalkSummary> summary =
             core::walkLog(log.value(), walk, context, [&](const core::WalkBlock& block) {
                 for (const core::WalkedBatch& batch : block.batches) {
                     if (batch.crcValid()) {
                         doubts_.take(target.partition, segment, batch.header);
+                    }
+                    if (gaps.isFirstGapBefore(segment, batch)) {
+                        listed_->noteGapIn(segment);
                     }
                 }
                 select(segment, block, context);
@@ -518,6 +600,7 @@ private:
                 }
                 if (serial) {
                     append(writer, out, found_, unverified, left_, context);
+                    reached_ = block.batches.empty() ? reached_ : block.batches.front().header.baseOffset;
                     write(out.text());
                 } else if (!addInParallel(bytes, origin, unverified, context)) {
                     return false;
@@ -535,9 +618,11 @@ private:
     void appendTailStart(core::Bytes log, const core::RowOrigin& origin, core::TextOut& out,
                          const core::UnverifiedRecords& unverified)
     {
-        std::erase_if(found_, [this](const Found& each) { return each.pos() < tail_->pos; });
-        if (!found_.empty() && found_.front().pos() == tail_->pos) {
-            core::RecordRowWriter writer(log, origin, format_, {tail_->offset.value, range_.to}, decoder_, look_);
+        const core::FilePos start{static_cast<std::int64_t>(tail_->place.pos)};
+        std::erase_if(found_, [start](const Found& each) { return each.pos() < start; });
+        if (!found_.empty() && found_.front().pos() == start) {
+            const std::int64_t first = std::max(tail_->offset.value, range_.from.value_or(INT64_MIN));
+            core::RecordRowWriter writer(log, origin, format_, {first, range_.to}, listed_->decoder, look_);
             append(writer, out, std::span(found_).first(1), unverified, left_, session_.context());
             found_.erase(found_.begin());
         }
@@ -561,7 +646,7 @@ private:
             bool hasUnverified = false;
             if (found.batch == nullptr) {
                 writer.append(out, *found.damage, left);
-                hasUnverified = writer.appendUnverified(out, *found.damage, *outcomes_, unverified,
+                hasUnverified = writer.appendUnverified(out, *found.damage, listed_->outcomes, unverified,
                                                         session_.arguments().producer, left);
             } else if (found.batch->crcValid()) {
                 hasUnverified = writer.append(out, found.batch->header, found.transaction, left);
@@ -580,7 +665,7 @@ private:
         return core::orderedText<core::Done>(
             chunks.size(), context,
             [&](std::size_t i, core::TextOut& out) {
-                core::RecordRowWriter writer(log, origin, format_, range_, decoder_, look_);
+                core::RecordRowWriter writer(log, origin, format_, range_, listed_->decoder, look_);
                 std::uint64_t left = kNoLimit;
                 append(writer, out, chunks[i], unverified, left, context);
                 return core::Done{};
@@ -594,26 +679,29 @@ private:
 
     Session& session_;
     LazyCase case_{session_};
+    ListedTargets targets_{session_, case_};
     core::RecordLook look_;
     core::RowFormat format_;
-    std::optional<core::SearchTarget> wanted_;
+    std::optional<core::BatchFilter> wanted_;
     std::optional<core::TimestampMs> since_;
     TimeBounds times_;
     std::optional<std::int64_t> from_; // as asked for; a consumer can start later
     core::OffsetRange range_;
     std::optional<core::TailStart> tail_; // with --last, unless the log has no more records than that
-    core::InternalDecoder decoder_{std::string_view()};
+    std::shared_ptr<const core::ListedPartition> listed_; // of the current target
     std::uint64_t left_;
     std::optional<RawValue> raw_;
-    std::optional<core::TxnOutcomes> outcomes_;
+    
     std::optional<core::CommittedReader> consumer_; // with --read-committed
     std::string waitingTitle_;                      // of the current table, until it has a row
     bool hasRows_ = false;
     std::int64_t matches_ = 0;
+    core::UncommittedRecords uncommitted_; // among the matches
     std::int64_t controlRecords_ = 0; // among the matches
     std::set<std::pair<std::string, std::int32_t>> counted_; // topics and partition numbers
     bool countsReplicas_ = false;
     std::vector<Found> found_;
+    core::Offset reached_; // in the current target, of the last batch or record that was passed on
     core::OffsetDoubts doubts_;
     std::vector<std::string> notes_;
     std::atomic<bool> marked_ = false; // a listed record is unverified
@@ -624,20 +712,17 @@ private:
 void runRecords(Session& session)
 {
     session.document().beginRows("rows");
-    RecordList records(session);
+    RecordsRun records(session);
     const bool wantsRows =
         session.arguments().limit != std::uint64_t{0} && session.arguments().last != std::uint64_t{0};
     if (!wantsRows && session.arguments().count) {
         session.failUsage(CORE_TEXT("core", "--count cannot be combined with --limit 0 or --last 0"));
     }
     if (wantsRows && records.prepare()) {
-        PartitionSelection selection(session.arguments());
+        
         bool wantsMore = true;
         std::vector<Target> together;
-        forEachTarget(session, true, [&](const Target& target) {
-            if (!selection.takes(target)) {
-                return true;
-            }
+        records.targets().forEach([&](const Target& target) {
             if (listsAsTopic(session.arguments())) {
                 together.push_back(target);
             } else {
@@ -651,7 +736,7 @@ void runRecords(Session& session)
         if (session.failed()) {
             noteMisreadOperand(session);
         } else if (wantsMore && !session.mustEnd()) {
-            selection.reportUnmatched(session);
+            records.targets().selection().reportUnmatched(session);
         }
     }
     session.document().endRows();
@@ -664,6 +749,9 @@ void runRecords(Session& session)
         records.writeRawValue();
     }
     records.warnOfMarks();
+    if (!session.mustEnd()) {
+        records.noteWhatIsLeftOut();
+    }
     if (!session.failed() && !session.mustEnd()) {
         records.explainSelection();
     }

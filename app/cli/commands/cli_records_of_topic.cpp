@@ -1,5 +1,5 @@
 // The steps:
-//  1. Choose one directory of each partition, and make a core::RecordList of them, as the window does.
+//  1. Make a core::RecordList of the partitions, as the window does.
 //  2. Turn the options that select records into an offset at which each partition starts, and one filter. With
 //     --latest-per-key, --until and --to instead say which records exist, and the filter chooses among the latest ones.
 //  3. Read the list, in its own order or through a core::TimeOrder. A PartitionRenderer turns each entry into text, and
@@ -13,7 +13,7 @@
 #include <algorithm>
 #include <deque>
 #include <fmt/format.h>
-#include <map>
+#include <tuple>
 
 #include "app/cli/commands/cli_search.h"
 #include "core/base/escape.h"
@@ -22,9 +22,8 @@
 #include "core/query/time_order.h"
 #include "core/query/unsearched_values.h"
 #include "core/report/tables/info_rows.h"
-#include "core/report/tables/record_export.h"
+#include "core/report/tables/listed_export.h"
 #include "core/segment/offset_doubts.h"
-#include "core/segment/record_scan.h"
 
 namespace app {
 
@@ -50,51 +49,12 @@ void dropMarkedDirectories(std::vector<Target>& targets, std::vector<core::Text>
     std::erase_if(targets, isMarkedDirectory);
 }
 
-/// Keeps the replica that reaches furthest, and among equals the largest. They come back by topic and partition.
-std::vector<Target> oneReplicaOfEach(std::vector<Target> targets, std::vector<core::Text>& notes)
+void sortByPartition(std::vector<Target>& targets)
 {
-    const auto nameOf = [](const Target& target) {
+    std::ranges::stable_sort(targets, {}, [](const Target& target) {
         const std::optional<core::PartitionDirName>& name = target.partition.name;
         return name ? std::tuple(name->topic, name->partition, name->uid) : std::tuple(std::string(), 0, std::string());
-    };
-    const auto areReplicas = [&](const Target& a, const Target& b) {
-        const bool areDirectories = a.partition.name && a.file.empty() && b.file.empty();
-        const std::optional<std::string> idOfA = core::topicIdOf(a.partition);
-        const std::optional<std::string> idOfB = core::topicIdOf(b.partition);
-        const bool mayBeOneTopic = !idOfA || !idOfB || idOfA == idOfB;
-        return areDirectories && nameOf(a) == nameOf(b) && mayBeOneTopic;
-    };
-    const auto reachOf = [](const Target& target) {
-        return std::pair(core::glanceLogEnd(target.partition), target.logBytes());
-    };
-
-    std::multimap<decltype(nameOf(targets.front())), Target> chosen;
-    const Target* example = nullptr;
-    for (Target& target : targets) {
-        const auto [first, end] = chosen.equal_range(nameOf(target));
-        const auto known = std::find_if(first, end, [&](const auto& each) { return areReplicas(each.second, target); });
-        if (known == end) {
-            auto name = nameOf(target);
-            chosen.emplace(std::move(name), std::move(target));
-            continue;
-        }
-        if (reachOf(target) > reachOf(known->second)) {
-            known->second = std::move(target);
-        }
-        example = example != nullptr ? example : &known->second;
-    }
-
-    if (example != nullptr) {
-        notes.push_back(core::sentence(
-            CORE_TEXT("core", "Of several replicas, only the one with the highest log end offset is read, such as %1. "
-                              "To read another one, pass only its path."),
-            {core::arg::name(example->heading())}));
-    }
-    targets.clear();
-    for (auto& [name, target] : chosen) {
-        targets.push_back(std::move(target));
-    }
-    return targets;
+    });
 }
 
 core::BatchFilter filterOfNumbers(const Arguments& arguments)
@@ -113,11 +73,24 @@ core::BatchFilter filterOfNumbers(const Arguments& arguments)
 enum class RowKind : char {
     Record,
     ControlRecord,
+    AbortedRecord,
+    OpenRecord,
     UnverifiedRecord,
     Corruption,
     UnlistedCorruption, // has no text, and becomes a note
     Failure             // likewise
 };
+
+RowKind kindOfVerifiedRecord(const core::BatchRow& batch)
+{
+    if (batch.header.isControl()) {
+        return RowKind::ControlRecord;
+    }
+    if (batch.transaction == core::TxnOutcome::Aborted) {
+        return RowKind::AbortedRecord;
+    }
+    return batch.transaction == core::TxnOutcome::Open ? RowKind::OpenRecord : RowKind::Record;
+}
 
 /// What all partitions are rendered with.
 struct TopicLook {
@@ -153,6 +126,7 @@ public:
 
     std::deque<core::Error> failures; // whose rows have not been taken
     core::OffsetDoubts doubts;
+    std::optional<core::OffsetSpan> passed; // from the first to the last batch that was rendered
 
 private:
     core::RowOrigin originOf(const core::ListEntry& entry) const
@@ -165,8 +139,8 @@ private:
     {
         const core::BatchHeader& batch = entry.batch.header;
         const bool isVerified = entry.batch.crcValid && !entry.failsOwnCrc;
-        const RowKind verifiedKind = batch.isControl() ? RowKind::ControlRecord : RowKind::Record;
-        out += static_cast<char>(isVerified ? verifiedKind : RowKind::UnverifiedRecord);
+
+        out += static_cast<char>(isVerified ? kindOfVerifiedRecord(entry.batch) : RowKind::UnverifiedRecord);
 
         if (!entry.place.isInBatchOf(batch_)) {
             enterBatch(entry);
@@ -174,13 +148,11 @@ private:
         if (look_.isTable()) {
             writer_->append(out, batch, isVerified, entry.batch.transaction, *entry.record);
         } else if (!look_.arguments.count) {
-            core::SearchHit hit{.place = core::placeOf(*entry.segment, entry.log, batch, *entry.record),
-                                .record = entry.record,
-                                .crcValid = isVerified};
-            hit.place.transaction = entry.batch.transaction;
+            const core::SearchHit hit = core::hitOfRecord(entry);
             out += look_.listing.raw != nullptr
                        ? RawValue::rowOf(hit)
-                       : core::exportRecord(core::ExportFormat::Csv, hit, entry.partition->decoder, target_.heading());
+                       : core::exportListedRecord(core::ExportFormat::Csv, hit, *entry.partition, target_.heading(), {},
+                                                  /*marksDeleted=*/look_.arguments.includeDeleted);
         }
     }
 
@@ -188,7 +160,7 @@ private:
     {
         if (!writer_ || entry.place.segment != batch_.segment) {
             core::RecordLook records = look_.records;
-            records.logStart = target_.partition.logStartCheckpoint;
+            records.logStart = entry.partition->logStart;
             writer_.emplace(core::Bytes(), originOf(entry), look_.format, core::OffsetRange(), entry.partition->decoder,
                             records);
         }
@@ -196,6 +168,8 @@ private:
         if (entry.batch.crcValid && !look_.arguments.latestPerKey) {
             doubts.take(target_.partition, *entry.segment, entry.batch.header);
         }
+        const core::BatchHeader& header = entry.batch.header;
+        passed = core::OffsetSpan{passed ? passed->from : header.baseOffset, header.nextOffset()};
         batch_ = entry.place;
     }
 
@@ -232,15 +206,17 @@ private:
 
 class TopicTable {
 public:
-    TopicTable(Session& session, std::vector<Target> targets, const TopicListing& listing)
+    TopicTable(Session& session, ListedTargets& source, std::vector<Target> targets, const TopicListing& listing)
         : session_(session)
+        , source_(source)
         , arguments_(session.arguments())
         , look_{arguments_, listing, listing.look, session.rowFormat(core::recordColumns(listing.look))}
         , left_(arguments_.limit.value_or(UINT64_MAX))
     {
         look_.records.marksTombstones = arguments_.latestPerKey;
         dropMarkedDirectories(targets, listed_.notes);
-        targets_ = oneReplicaOfEach(std::move(targets), listed_.notes);
+        sortByPartition(targets);
+        targets_ = std::move(targets);
     }
 
     ListedRecords run(LazyCase& subject)
@@ -320,7 +296,8 @@ private:
     {
         const bool namesPartitions = !targets_.front().heading().empty();
         if (arguments_.csv) {
-            heading_ = core::exportHeading(core::ExportFormat::Csv, /*withDir=*/namesPartitions);
+            heading_ = core::exportHeading(core::ExportFormat::Csv, /*withDir=*/namesPartitions, {},
+                                           /*marksDeleted=*/arguments_.includeDeleted);
         }
         if (!look_.isTable() || !session_.document().isText()) {
             return;
@@ -349,7 +326,9 @@ private:
         query_ = {.filter = filterOfNumbers(arguments_).narrowedBy(times.filter()).narrowedBy(look_.listing.search),
                   .rows = arguments_.readCommitted ? Rows::ReadCommitted : Rows::Records,
                   .latest = latest_,
-                  .listsAllDamage = true};
+                  .listsAllDamage = true,
+                  .hidesDeleted =
+                      std::ranges::all_of(targets_, [this](const Target& each) { return source_.hidesDeleted(each); })};
     }
 
     /// False after a failure, which has been told.
@@ -463,6 +442,8 @@ private:
         text_ += row.text.substr(1);
         listed_.records += kind != RowKind::Corruption ? 1 : 0;
         listed_.controlRecords += kind == RowKind::ControlRecord ? 1 : 0;
+        listed_.uncommitted.aborted += kind == RowKind::AbortedRecord ? 1 : 0;
+        listed_.uncommitted.open += kind == RowKind::OpenRecord ? 1 : 0;
         listed_.hasUnverified = listed_.hasUnverified || kind == RowKind::UnverifiedRecord;
 
         const std::int64_t time = row.time - row.olderByMs;
@@ -498,11 +479,27 @@ private:
         }
     }
 
+    /// The offsets of a partition that the rows stand for. --last and --limit cut off one end.
+    core::OffsetSpan offsetsOfRows(std::size_t number) const
+    {
+        core::OffsetSpan span = spanOf(askedOffsetsOf(arguments_));
+        if (arguments_.latestPerKey) { // any record could have been the latest of its key
+            return {core::Offset{0}, span.to};
+        }
+        const std::optional<core::OffsetSpan>& passed = renderers_[number].passed;
+        const bool isCutAtStart = arguments_.last && std::cmp_greater_equal(listed_.records, *arguments_.last);
+        if (!passed) {
+            return isCutAtStart || left_ == 0 ? core::OffsetSpan() : span;
+        }
+        return {isCutAtStart ? passed->from : span.from, left_ == 0 ? std::min(passed->to, span.to) : span.to};
+    }
+
     void addClosingNotes()
     {
         std::vector<core::Text>& notes = listed_.notes;
         for (std::size_t number = 0; number < targets_.size(); ++number) {
             std::ranges::copy(renderers_[number].doubts.takeWarnings(), std::back_inserter(notes));
+            source_.noteLeftOut(targets_[number], offsetsOfRows(number), partitions_[number]->segmentsWithGap());
             if (RawValue* const raw = look_.listing.raw) {
                 raw->lookForHiddenRecords(targets_[number], /*hasRecord=*/partitionOfRaw_ == number);
             }
@@ -542,6 +539,7 @@ private:
     }
 
     Session& session_;
+    ListedTargets& source_;
     const Arguments& arguments_;
     TopicLook look_;
     ListedRecords listed_;
@@ -575,9 +573,10 @@ bool listsAsTopic(const Arguments& arguments)
     return arguments.order == "time" || arguments.latestPerKey;
 }
 
-ListedRecords listAsTopic(Session& session, LazyCase& subject, std::vector<Target> targets, const TopicListing& listing)
+ListedRecords listAsTopic(Session& session, LazyCase& subject, ListedTargets& source, std::vector<Target> targets,
+                          const TopicListing& listing)
 {
-    return TopicTable(session, std::move(targets), listing).run(subject);
+    return TopicTable(session, source, std::move(targets), listing).run(subject);
 }
 
 } // namespace app

@@ -1,10 +1,12 @@
 #pragma once
 // `records --order time` and `records --latest-per-key`. Both show what a topic holds rather than what its files do, so
-// they read one directory of each partition, and print one table.
+// they leave out the directories that are no part of it, and print one table.
 
+#include "app/cli/commands/listed_targets.h"
 #include "app/cli/commands/raw_value.h"
 #include "app/cli/commands/record_selection.h"
 #include "app/cli/frame/cli_start_options.h"
+#include "core/query/match_count.h"
 #include "core/report/tables/record_rows.h"
 
 namespace app {
@@ -20,14 +22,15 @@ struct TopicListing {
 struct ListedRecords {
     std::int64_t records = 0;
     std::int64_t controlRecords = 0; // among them
+    core::UncommittedRecords uncommitted = {};
     bool hasUnverified = false;
     std::vector<core::Text> notes = {};
 };
 
 bool listsAsTopic(const Arguments& arguments);
 
-/// Prints the rows of one or more targets, unless they are only to be counted. Failures are told.
-ListedRecords listAsTopic(Session& session, LazyCase& subject, std::vector<Target> targets,
+/// Prints the rows of one or more targets of `source`, unless they are only to be counted. Failures are told.
+ListedRecords listAsTopic(Session& session, LazyCase& subject, ListedTargets& source, std::vector<Target> targets,
                           const TopicListing& listing);
 
 } // namespace app

@@ -1,4 +1,4 @@
-// A search has two steps. searchTargetOf() turns the options into a SearchTarget, which is what to look for. searchIn()
+// A search has two steps. searchFilterOf() turns the options into a filter, which is what to look for. searchIn()
 // then runs once for each Target, which is where to look: a partition, or one file of it. Most of this file keeps a
 // search that could not look everywhere from passing for "not found".
 //
@@ -22,33 +22,27 @@ namespace app {
 
 namespace {
 
-std::vector<std::byte> bytesOfText(std::string_view text)
-{
-    const auto* data = reinterpret_cast<const std::byte*>(text.data());
-    return {data, data + text.size()};
-}
-
 std::string keyAsFilterText(std::string_view key)
 {
     return "key = " + core::filterLiteral(key);
 }
 
 /// What --key, --bytes or --producer asks for.
-std::optional<core::SearchTarget> askedFor(Session& session)
+std::optional<core::BatchFilter> askedFor(Session& session)
 {
     const Arguments& arguments = session.arguments();
     if (arguments.key) { // a filter also finds the key as a row shows it
         return core::parseBatchFilter(keyAsFilterText(*arguments.key)).filter;
     }
     if (arguments.bytes.empty()) {
-        return core::FromProducer{arguments.producer.value_or(-1)};
+        return core::parseBatchFilter("magic = 2 and producer = " + std::to_string(arguments.producer.value_or(-1)))
+            .filter;
     }
-    const std::optional<std::string> bytes = core::parseHexBytes(arguments.bytes);
-    if (!bytes) {
+    if (!core::parseHexBytes(arguments.bytes)) {
         session.failUsage(CORE_TEXT("core", "--bytes expects pairs of hexadecimal digits"));
         return std::nullopt;
     }
-    return core::HoldsBytes{bytesOfText(*bytes)};
+    return core::compileQuery({core::FindQuery::Mode::Hex, arguments.bytes}).filter;
 }
 
 /// Without its schema no record matches a filter on fields, which must not pass for "not found". This samples both ends
@@ -168,7 +162,7 @@ bool confirmGuesses(Session& session, LazyCase& subject, std::vector<core::Filte
     return true;
 }
 
-std::optional<core::SearchTarget> filterAskedFor(Session& session, LazyCase& subject)
+std::optional<core::BatchFilter> filterAskedFor(Session& session, LazyCase& subject)
 {
     const core::ParsedBatchFilter parsed = core::parseFilterOption(*session.arguments().filter);
     if (parsed.fault) {
@@ -244,12 +238,12 @@ void suggestOtherReading(Session& session, LazyCase& subject)
     }
 }
 
-std::optional<core::SearchTarget> searchTargetOf(Session& session, LazyCase& subject)
+std::optional<core::BatchFilter> searchFilterOf(Session& session, LazyCase& subject)
 {
     if (session.arguments().filter) {
         return filterAskedFor(session, subject);
     }
-    std::optional<core::SearchTarget> wanted = askedFor(session);
+    std::optional<core::BatchFilter> wanted = askedFor(session);
     if (wanted && !subject.readSchemaFiles(session.arguments().key.has_value())) {
         wanted.reset();
     }
@@ -280,26 +274,30 @@ core::Text unsearchedCorruptionNote(const core::PartitionDir& partition)
         {core::arg::path(partition.dir)});
 }
 
-std::vector<core::Text> searchIn(Session& session, const Target& target, core::SearchTarget wanted,
-                                 const core::InternalDecoder& decoder,
-                                 const std::function<bool(const core::SearchHit&)>& sink)
+std::shared_ptr<const core::ListedPartition> listedPartitionOf(const Target& target, core::InternalDecoder decoder,
+                                                               std::optional<core::Offset> start)
+{
+    // Where a consumer stops, and what it misses, also depends on the segments that are not listed.
+    return std::make_shared<const core::ListedPartition>(
+        target.partition, target.isPartOfLog() ? target.partition.segments : target.segments, std::move(decoder),
+        core::TxnOutcomes::kMostRemembered, start);
+}
+
+std::vector<core::Text> searchIn(Session& session, const Target& target, const core::ListedPartition& listed,
+                                 const core::BatchFilter& filter, core::SearchScope scope, const core::HitSink& sink)
 {
     const core::PartitionDir& partition = target.partition;
     std::vector<core::Text> notes;
-
-    if (auto* const filter = std::get_if<core::BatchFilter>(&wanted)) {
-        filter->setDecoder(decoder);
-        if (core::Text note = unsearchableFieldsNote(session, partition, *filter, decoder); !note.empty()) {
-            notes.push_back(std::move(note));
-        }
+    if (core::Text note = unsearchableFieldsNote(session, partition, filter, listed.decoder); !note.empty()) {
+        notes.push_back(std::move(note));
     }
 
-    // The user may have named a single file. If that has no segment, -1 matches none.
-    core::SearchScope scope{.readCommitted = session.arguments().readCommitted};
-    if (target.segments.size() < partition.segments.size()) {
-        scope.segment = target.segments.empty() ? core::Offset{-1} : target.segments.front().base;
+    scope.readCommitted = session.arguments().readCommitted;
+    if (!target.file.empty()) {
+        scope.segment = target.segments.front().base;
+        scope.upTo.reset();
     }
-    const auto gaps = core::searchRecords(partition, wanted, session.context(), sink, scope);
+    const auto gaps = core::searchRecords(listed, listed.adapted(filter), session.context(), sink, scope);
 
     for (const core::Text& note : gaps ? gaps.value().notes : std::vector<core::Text>()) {
         notes.push_back(

@@ -8,7 +8,7 @@ namespace app {
 
 /// What --key, --bytes, --filter or else --producer asks for; one of them must be given. Also reads the files of
 /// --schema. Nothing after a failure, which has been told.
-std::optional<core::SearchTarget> searchTargetOf(Session& session, LazyCase& subject);
+std::optional<core::BatchFilter> searchFilterOf(Session& session, LazyCase& subject);
 
 /// After --key or --filter has matched nothing: names a similar filter that has matches near the start of the logs.
 void suggestOtherReading(Session& session, LazyCase& subject);
@@ -21,10 +21,14 @@ core::Text unsearchableFieldsNote(Session& session, const core::PartitionDir& pa
                                   const core::BatchFilter& filter, const core::InternalDecoder& decoder);
 core::Text unsearchedCorruptionNote(const core::PartitionDir& partition);
 
-/// Searches the segments of the target. Failures are told; the result has notes on what could not be searched.
-std::vector<core::Text> searchIn(Session& session, const Target& target, core::SearchTarget wanted,
-                                 const core::InternalDecoder& decoder,
-                                 const std::function<bool(const core::SearchHit&)>& sink);
+/// The partition of the target, to be read from `start` on.
+std::shared_ptr<const core::ListedPartition> listedPartitionOf(const Target& target, core::InternalDecoder decoder,
+                                                               std::optional<core::Offset> start = {});
+
+/// Searches the segments of the target, which `listed` is made of. Failures are told; the result has notes on what
+/// could not be searched.
+std::vector<core::Text> searchIn(Session& session, const Target& target, const core::ListedPartition& listed,
+                                 const core::BatchFilter& filter, core::SearchScope scope, const core::HitSink& sink);
 
 /// The offset of the first unverified record that `isWanted`, if corrupt data has kept a lookup from finding it.
 std::optional<core::Offset> unverifiedRecordMissedBy(Session& session, const core::PartitionDir& partition,

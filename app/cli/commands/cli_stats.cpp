@@ -1,7 +1,9 @@
 #include "app/cli/commands/cli_commands.h"
+#include "app/cli/commands/listed_targets.h"
 #include "app/cli/frame/cli_answers.h"
 #include "app/cli/frame/cli_settings.h"
 #include "app/cli/frame/cli_start_options.h"
+#include "core/query/record_list.h"
 #include "core/report/sheets/answers.h"
 #include "core/report/sheets/statistics_summary.h"
 #include "core/report/tables/retention_rows.h"
@@ -20,13 +22,18 @@ public:
         : session_(session)
         , document_(session.document())
         , case_(session, {.settings = settings})
+        , targets_(session, case_)
     {
     }
 
     void run()
     {
         answerForEachPartition(
-            session_, [this](const Target& target) { return analyse(target); }, [this] { summarise(); });
+            session_, [this](const Target& target) { return analyse(target); }, [this] { summarise(); },
+            [this](const auto& action) { targets_.forEach(action); });
+        for (const core::Text& note : targets_.notes()) {
+            session_.note(note);
+        }
     }
 
 private:
@@ -34,13 +41,15 @@ private:
 
     std::optional<core::Sheet> analyse(const Target& target)
     {
+        const auto start = targets_.hidesDeleted(target) ? core::provenLogStart(target.partition) : std::nullopt;
         const core::Result<core::PartitionStats> stats =
             core::partitionStats(target.partition, target.segments, session_.context(),
-                                 [this](const core::Error& error) { session_.fail(error); });
+                                 [this](const core::Error& error) { session_.fail(error); }, start);
         if (!stats) {
             session_.fail(stats.error());
             return std::nullopt;
         }
+        targets_.noteLeftOut(target, core::kAllOffsets);
         session_.progress().pieceDone(target.logBytes());
         if (document_.isText() && !target.dir.empty()) {
             return addToSummary(target, stats.value());
@@ -121,6 +130,7 @@ private:
     Session& session_;
     core::DocumentWriter& document_;
     LazyCase case_;
+    ListedTargets targets_;
     core::StatisticsSummary summary_;
     bool hasDetails_ = false; // a partition was given by its own path
 };

@@ -2,6 +2,7 @@
 
 #include <cstring>
 
+#include "app/cli/commands/listed_targets.h"
 #include "app/cli/commands/record_selection.h"
 #include "core/base/terminal_text.h"
 #include "core/query/pattern.h"
@@ -94,6 +95,14 @@ void RawValue::lookForHiddenRecords(const Target& target, bool hasRecord)
     if (later.to && later.from > later.to) {
         return;
     }
+    core::MissingOffsets missing(
+        target.partition, [] { return nullptr; }, session_.context());
+    if (target.file.empty() && !missing.in(spanOf(later)).empty()) {
+        hiddenRecordsNote_ = core::sentence(CORE_TEXT("core", "A later record may be among the missing ones of %1."),
+                                            {core::arg::path(target.partition.dir)});
+        return;
+    }
+
     core::PartitionDir searched = target.partition;
     searched.segments = target.segments;
     std::erase_if(searched.segments, [&later](const core::Segment& each) { return !later.meets(each); });

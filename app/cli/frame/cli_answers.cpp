@@ -5,13 +5,13 @@
 namespace app {
 
 void answerForEachPartition(Session& session, const std::function<std::optional<core::Sheet>(const Target&)>& analyse,
-                            const std::function<void()>& finish)
+                            const std::function<void()>& finish, const TargetSource& targets)
 {
     core::DocumentWriter& document = session.document();
     std::uint64_t shown = 0;
     std::uint64_t empty = 0;
     document.beginRows("rows");
-    forEachTarget(session, true, [&](const Target& target) {
+    const auto answer = [&](const Target& target) {
         std::optional<core::Sheet> sheet = analyse(target);
         if (sheet && target.isEmptyPartOfLogDir()) {
             ++empty;
@@ -24,7 +24,8 @@ void answerForEachPartition(Session& session, const std::function<std::optional<
             document.flush();
         }
         return !session.mustEnd();
-    });
+    };
+    targets ? targets(answer) : forEachTarget(session, true, answer);
     document.endRows();
     if (finish) {
         finish();

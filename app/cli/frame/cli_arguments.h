@@ -42,6 +42,7 @@ struct Arguments {
     std::optional<std::int64_t> producer = {};
     bool explain = false;
     bool readCommitted = false;
+    bool includeDeleted = false;
     std::string order = {};
     bool latestPerKey = false;
 

@@ -31,6 +31,13 @@ CommandSpec batchesSpec()
             .options = joined({range(), limit(CORE_TEXT("core", "Print at most N rows")), output(), threads()})};
 }
 
+Options deletedRecords()
+{
+    return {{.name = "include-deleted",
+             .target = &Arguments::includeDeleted,
+             .help = CORE_TEXT("core", "Also the deleted records that are still on disk, below the log start offset")}};
+}
+
 Options searching()
 {
     return {
@@ -97,7 +104,7 @@ CommandSpec recordsSpec()
     return {.name = "records",
             .help = CORE_TEXT("core", "List records: all, or by offset, time, key, content or producer"),
             .positionalHelp = kPathHelp,
-            .options = joined({range(), own, searching(), limit(CORE_TEXT("core", "Print at most N rows")),
+            .options = joined({range(), own, searching(), deletedRecords(), limit(CORE_TEXT("core", "Print at most N rows")),
                                payloads, output(), threads()})};
 }
 
@@ -155,7 +162,7 @@ CommandSpec findSpec()
     return {.name = "find",
             .help = CORE_TEXT("core", "Show where a record is stored, and how the broker looks it up"),
             .positionalHelp = kPathHelp,
-            .options = joined({own, searching(), limit(CORE_TEXT("core", "List up to N matches, not just the first")),
+            .options = joined({own, searching(), deletedRecords(), limit(CORE_TEXT("core", "List up to N matches, not just the first")),
                                decodedPayload(), release(), output(), threads()})};
 }
 
@@ -175,7 +182,7 @@ CommandSpec statsSpec()
             .help = CORE_TEXT("core", "Read all records, and show their counts, sizes, rates, keys and compression"),
             .positionalHelp = kPathHelp,
             .options = joined(
-                {config(), limit(CORE_TEXT("core", "List the N largest batches and records (default: 5, at most 100)")),
+                {config(), deletedRecords(), limit(CORE_TEXT("core", "List the N largest batches and records (default: 5, at most 100)")),
                  output(), threads()})};
 }
 

@@ -438,6 +438,12 @@ std::string Target::topicOrDir() const
     return isLive ? partition.name->topic : partition.dir;
 }
 
+bool Target::isPartOfLog() const
+{
+    return file.empty() ||
+           std::ranges::any_of(partition.segments, [this](const core::Segment& each) { return each.log.name == file; });
+}
+
 std::uint64_t Target::logBytes() const
 {
     std::uint64_t bytes = 0;

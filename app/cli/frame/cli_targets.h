@@ -60,6 +60,8 @@ struct Target {
     /// For people: what stands above the rows of this target; empty where there is only one.
     std::string heading() const;
     std::uint64_t logBytes() const;
+    /// False for a file that a broker would not read as a segment, such as a .log.deleted.
+    bool isPartOfLog() const;
     /// Answers for people only count these, because __consumer_offsets alone can have 50 of them.
     bool isEmptyPartOfLogDir() const { return !dir.empty() && segments.size() <= 1 && logBytes() == 0; }
     /// The row that it belongs to in a table of topics. A -delete, -stray or -future directory has its own.

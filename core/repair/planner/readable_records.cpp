@@ -15,8 +15,8 @@ ReadableRecords readableRecordsAmong(const OffsetSet& discarded, const std::shar
     }
 
     const auto isDiscarded = [&discarded](Offset offset) {
-        return std::ranges::any_of(discarded.spans(),
-                                   [offset](OffsetSpan span) { return span.from <= offset && offset < span.to; });
+        const auto next = std::ranges::upper_bound(discarded.spans(), offset, {}, &OffsetSpan::to);
+        return next != discarded.spans().end() && next->contains(offset);
     };
 
     ReadableRecords readable;
@@ -30,13 +30,13 @@ ReadableRecords readableRecordsAmong(const OffsetSet& discarded, const std::shar
         return true;
     };
 
-    const SearchTarget corrupt = parseBatchFilter("corrupt").filter;
+    const ListedPartition listed(partition.value().dir, partition.value(), InternalDecoder(std::string_view()));
+    const BatchFilter corrupt = parseBatchFilter("corrupt").filter;
     for (const Segment& segment : partition.value().segments) {
         const OffsetSet ofSegment({{segment.base, segment.nextBase.value_or(Offset{INT64_MAX})}});
-        if (!commonOffsets(discarded, ofSegment).empty()) {
+        if (!commonOffsets(ofSegment, discarded).empty()) {
             // What cannot be read is not offered for an export.
-            std::ignore = searchRecords(partition.value(), corrupt, context, count,
-                                        {.segment = segment.base, .onlyDamage = true});
+            std::ignore = searchRecords(listed, corrupt, context, count, {.segment = segment.base, .onlyDamage = true});
         }
     }
     return readable;

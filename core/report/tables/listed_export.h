@@ -1,13 +1,14 @@
 #pragma once
-// The export of a record whose partition is at hand, as in the window.
+// The export of a record whose partition is at hand.
 
 #include "core/query/record_list.h"
 #include "core/report/tables/record_export.h"
 
 namespace core {
 
-/// As exportRecord(), but JSON also tells if the record lies below the log start offset.
+/// As exportRecord(), but it also tells if the record lies below the log start offset. CSV does so only with
+/// `marksDeleted`, as in exportHeading().
 std::string exportListedRecord(ExportFormat format, const SearchHit& hit, const ListedPartition& partition,
-                               bool withDir, std::span<const RecordField> fields);
+                               const std::string& dir, std::span<const RecordField> fields, bool marksDeleted);
 
 } // namespace core

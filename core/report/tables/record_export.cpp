@@ -88,7 +88,8 @@ std::string csvHeaders(const Record& record)
 std::string csvTitleOfField(const RecordField& field)
 {
     const std::string title = titleOfField(field);
-    const bool isTaken = fmt::format(",dir,{},", kCsvColumns).find(',' + title + ',') != std::string::npos;
+    const bool isTaken =
+        fmt::format(",dir,belowLogStart,{},", kCsvColumns).find(',' + title + ',') != std::string::npos;
     const char* const part = field.part == RecordField::Part::Header ? "header." : "value.";
     return csvText(escapeName(isTaken ? part + title : title));
 }
@@ -112,9 +113,9 @@ std::string csvField(const RecordField& field, const Record& record, const Schem
     return csvText(isUtf8(*content) && !hasControlCodes(*content) ? *content : escapeName(*content));
 }
 
-/// The cells are in the order of exportHeading().
+/// The cells are in the order of exportHeading(). Without `isDeleted`, that column is left out.
 std::string csvRecordLine(const SearchHit& hit, const InternalDecoder& decoder, const std::string& dir,
-                          std::span<const RecordField> fields)
+                          std::span<const RecordField> fields, std::optional<bool> isDeleted)
 {
     const RecordPlace& place = hit.place;
     const Record& record = *hit.record;
@@ -123,6 +124,9 @@ std::string csvRecordLine(const SearchHit& hit, const InternalDecoder& decoder, 
     const std::string_view control = place.control ? controlTypeName(*place.control) : "";
     // A control record has no application data to decode, so its cells for that stay empty.
     std::string decoded = place.batch.isControl() ? ",," : csvDecoded(record, decoder.schemas());
+    if (isDeleted) {
+        decoded += *isDeleted ? ",true" : ",false";
+    }
     for (const RecordField& field : fields) {
         decoded += ',';
         decoded += place.batch.isControl() ? "" : csvField(field, record, decoder.schemas());
@@ -151,13 +155,14 @@ std::string jsonRecordLine(ExportFormat format, const SearchHit& hit, const Inte
 
 } // namespace
 
-std::string exportHeading(ExportFormat format, bool withDir, std::span<const RecordField> fields)
+std::string exportHeading(ExportFormat format, bool withDir, std::span<const RecordField> fields, bool marksDeleted)
 {
     if (format != ExportFormat::Csv) {
         return "";
     }
     std::string heading = withDir ? "dir," : "";
     heading += kCsvColumns;
+    heading += marksDeleted ? ",belowLogStart" : "";
     for (const RecordField& field : fields) {
         heading += ',';
         heading += csvTitleOfField(field);
@@ -168,17 +173,18 @@ std::string exportHeading(ExportFormat format, bool withDir, std::span<const Rec
 std::string exportRecord(ExportFormat format, const SearchHit& hit, const InternalDecoder& decoder,
                          const std::string& dir, std::span<const RecordField> fields)
 {
-    return format == ExportFormat::Csv ? csvRecordLine(hit, decoder, dir, fields)
+    return format == ExportFormat::Csv ? csvRecordLine(hit, decoder, dir, fields, /*isDeleted=*/std::nullopt)
                                        : jsonRecordLine(format, hit, decoder, dir, /*logStart=*/std::nullopt);
 }
 
 std::string exportListedRecord(ExportFormat format, const SearchHit& hit, const ListedPartition& partition,
-                               bool withDir, std::span<const RecordField> fields)
+                               const std::string& dir, std::span<const RecordField> fields, bool marksDeleted)
 {
-    const std::string dir = withDir ? partition.path : "";
-    return format == ExportFormat::Csv
-               ? csvRecordLine(hit, partition.decoder, dir, fields)
-               : jsonRecordLine(format, hit, partition.decoder, dir, partition.dir.logStartCheckpoint);
+    if (format != ExportFormat::Csv) {
+        return jsonRecordLine(format, hit, partition.decoder, dir, partition.logStart);
+    }
+    const bool isDeleted = hit.record->offset < partition.logStart;
+    return csvRecordLine(hit, partition.decoder, dir, fields, marksDeleted ? std::optional(isDeleted) : std::nullopt);
 }
 
 } // namespace core

@@ -17,8 +17,10 @@ enum class ExportFormat : std::uint8_t {
     ExactJsonLines // as with --payload base64, so that the records can be produced again
 };
 
-/// CSV ends with a column for each of `fields`. JSON has the whole record anyway.
-std::string exportHeading(ExportFormat format, bool withDir = false, std::span<const RecordField> fields = {});
+/// CSV ends with a column for each of `fields`. JSON has the whole record anyway. With `marksDeleted`, CSV has a column
+/// for what JSON always tells: that a record lies below the log start offset.
+std::string exportHeading(ExportFormat format, bool withDir = false, std::span<const RecordField> fields = {},
+                          bool marksDeleted = false);
 /// One line. `hit` must have a record. `dir` names its partition in an export of several.
 std::string exportRecord(ExportFormat format, const SearchHit& hit, const InternalDecoder& decoder,
                          const std::string& dir = {}, std::span<const RecordField> fields = {});

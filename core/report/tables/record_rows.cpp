@@ -217,6 +217,20 @@ void fillMissingRecordsRow(Row& row, const RowOrigin& origin, const DamagedRange
     fillRest(row, row.cells().size());
 }
 
+void fillMissingOffsetsRow(Row& row, const RowOrigin& origin, Offset from, Offset to, const Text& why)
+{
+    fillOriginCells(row, origin);
+    row.null().number(0).text("missing").absent().number(from.value).number(to.value);
+    fillRest(row, kBeforeKey);
+    if (row.forPeople()) {
+        const Text words = sentence(CORE_TEXT("core", "offsets %1 to %2: %3"),
+                                    {arg::offset(from.value), arg::offset(to.value - 1), arg::text(why)});
+        row.text(row.say(CORE_TEXT("core", "no batch"))).tone(Tone::Bad);
+        row.text(row.say(words)).tone(Tone::Bad);
+    }
+    fillRest(row, row.cells().size());
+}
+
 Text unverifiedRecordsWarning()
 {
     return sentence(CORE_TEXT("core", "The records marked as unverified are in corrupt data, so their contents may be "
@@ -392,6 +406,9 @@ void RecordRowWriter::appendLine(std::string& out, const BatchHeader& batch, boo
     }
     if (!crcValid) {
         note(row_.say(CORE_TEXT("core", "unverified")));
+    }
+    if (isBelowLogStart(record.offset)) {
+        note(row_.say(CORE_TEXT("core", "deleted: below the log start offset")));
     }
 }
 

@@ -18,13 +18,15 @@ struct RecordLook {
     /// The key and the value follow the timestamp. Headers and an uncommitted state are noted behind them.
     bool isNarrow = false;
     bool marksTombstones = false; // a null value shows as "deleted"
-    std::optional<Offset> logStart = {}; // of the partition's checkpoint; JSON marks the records below it
+    std::optional<Offset> logStart = {}; // the records below it are marked
 };
 
 /// PARTITION, which has RowOrigin::dir, is shown only if it is given a width.
 std::span<const Column> recordColumns(const RecordLook& look);
 void fillUndecodableRow(Row& row, const RowOrigin& origin, const BatchHeader& batch, const DecodeOutcome& outcome);
 void fillMissingRecordsRow(Row& row, const RowOrigin& origin, const DamagedRange& range);
+/// For offsets of which the files have no bytes. `to` is exclusive, and `why` is a phrase such as "1,566 missing".
+void fillMissingOffsetsRow(Row& row, const RowOrigin& origin, Offset from, Offset to, const Text& why);
 /// For standard error, once, if any record was marked.
 Text unverifiedRecordsWarning();
 /// Widths for people, from what is known before reading.

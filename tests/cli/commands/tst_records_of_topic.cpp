@@ -247,7 +247,7 @@ private Q_SLOTS:
     void jsonMarksTheRecordsBelowTheLogStart()
     {
         for (const char* const options : {"", " --threads 1", " --order time", " --filter offset>9"}) {
-            for (const Json& row : topicRowsOf(consumedLogDir() + " --topic accounts" + options)) {
+            for (const Json& row : topicRowsOf(consumedLogDir() + " --topic accounts --include-deleted" + options)) {
                 QCOMPARE(row.contains("belowLogStart"), row.at("dir") == "accounts-0" && row.at("offset") < 301);
             }
         }

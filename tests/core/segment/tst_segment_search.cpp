@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "core/query/find_query.h"
 #include "core/query/search.h"
 #include "tests/support/bytes.h"
 #include "tests/support/fixtures.h"
@@ -12,7 +13,22 @@ using namespace core;
 
 namespace {
 
-Status searchPartition(const PartitionDir& partition, const SearchTarget& target, const RunContext& context,
+BatchFilter withKey(std::string_view key)
+{
+    return parseBatchFilter("key = " + filterLiteral(key)).filter;
+}
+
+BatchFilter withText(const std::string& text)
+{
+    return compileQuery({FindQuery::Mode::Substring, text}).filter;
+}
+
+BatchFilter ofProducer(std::int64_t id)
+{
+    return parseBatchFilter(fmt::format("producer = {}", id)).filter;
+}
+
+Status searchPartition(const PartitionDir& partition, const BatchFilter& target, const RunContext& context,
                        const std::function<bool(const RecordPlace&)>& sink)
 {
     const auto gaps = searchRecords(partition, target, context,
@@ -23,7 +39,7 @@ Status searchPartition(const PartitionDir& partition, const SearchTarget& target
     return gaps.value().unreadable ? Status(*gaps.value().unreadable) : Done{};
 }
 
-std::vector<RecordPlace> hitsOf(const PartitionDir& partition, const SearchTarget& target, unsigned threads = 1,
+std::vector<RecordPlace> hitsOf(const PartitionDir& partition, const BatchFilter& target, unsigned threads = 1,
                                 std::size_t most = SIZE_MAX)
 {
     std::vector<RecordPlace> hits;
@@ -79,7 +95,7 @@ class TestSegmentSearch : public QObject {
 private Q_SLOTS:
     void keysAreFoundInEveryCodec();
     void bytesAreFoundInKeysValuesAndHeaders();
-    void producersAreFoundByBatch();
+    void theRecordsAndEmptyBatchesOfAProducerAreFound();
     void realProducersAreFound();
     void markersAreNoRecords();
     void aSinkThatHasEnoughEndsIt();
@@ -98,28 +114,28 @@ void TestSegmentSearch::keysAreFoundInEveryCodec()
         }
     }
     for (const unsigned threads : {1U, 2U, 3U, 8U}) {
-        QCOMPARE(offsetsOf(hitsOf(partition, KeyEquals{test::ofText("key-5")}, threads)), expected);
+        QCOMPARE(offsetsOf(hitsOf(partition, withKey("key-5"), threads)), expected);
     }
-    QVERIFY(hitsOf(partition, KeyEquals{test::ofText("key")}).empty()); // the whole key
+    QVERIFY(hitsOf(partition, withKey("key")).empty()); // the whole key
 }
 
 void TestSegmentSearch::bytesAreFoundInKeysValuesAndHeaders()
 {
     const PartitionDir partition = allCodecs();
-    QCOMPARE(offsetsOf(hitsOf(partition, HoldsBytes{test::ofText("value 42 ")})), (std::vector<std::int64_t>{42}));
-    QCOMPARE(hitsOf(partition, HoldsBytes{test::ofText("key-")}, 3).size(), std::size_t{100});
-    QCOMPARE(hitsOf(partition, HoldsBytes{test::ofText("trace")}).size(), std::size_t{10});
-    QCOMPARE(offsetsOf(hitsOf(partition, HoldsBytes{test::ofText("t93")})), (std::vector<std::int64_t>{93}));
-    QVERIFY(hitsOf(partition, HoldsBytes{test::ofText("value 100")}).empty());
-    QCOMPARE(hitsOf(partition, HoldsBytes{}).size(), std::size_t{100}); // nothing is everywhere
+    QCOMPARE(offsetsOf(hitsOf(partition, withText("value 42 "))), (std::vector<std::int64_t>{42}));
+    QCOMPARE(hitsOf(partition, withText("key-"), 3).size(), std::size_t{100});
+    QCOMPARE(hitsOf(partition, withText("trace")).size(), std::size_t{10});
+    QCOMPARE(offsetsOf(hitsOf(partition, withText("t93"))), (std::vector<std::int64_t>{93}));
+    QVERIFY(hitsOf(partition, withText("value 100")).empty());
+    QCOMPARE(hitsOf(partition, BatchFilter()).size(), std::size_t{100}); // nothing is everywhere
     // The place of a hit in an uncompressed batch is one in the file.
-    const RecordPlace place = hitsOf(partition, HoldsBytes{test::ofText("value 7 ")}).at(0);
+    const RecordPlace place = hitsOf(partition, withText("value 7 ")).at(0);
     const Result<FileContent> log = openFile(partition, "00000000000000000000.log");
     const std::string bytes = test::asText(log.value().bytes(place.recordPos, place.recordLength));
     QVERIFY(bytes.find("value 7 of many") != std::string::npos);
 }
 
-void TestSegmentSearch::producersAreFoundByBatch()
+void TestSegmentSearch::theRecordsAndEmptyBatchesOfAProducerAreFound()
 {
     test::PartitionBuilder builder;
     test::SegmentBuilder& segment = builder.segment();
@@ -128,10 +144,10 @@ void TestSegmentSearch::producersAreFoundByBatch()
     empty.producerId = 4000;
     segment.batch(empty);
     segment.magic(1).noProducer().records(1);
-    const std::vector<RecordPlace> hits = hitsOf(test::glanced(builder), FromProducer{4000});
-    QCOMPARE(offsetsOf(hits), (std::vector<std::int64_t>{0, 5, 6}));
-    QVERIFY(hits[0].isRecord && hits[1].isRecord && !hits[2].isRecord);
-    QVERIFY(hitsOf(test::glanced(builder), FromProducer{4001}).empty());
+    const std::vector<RecordPlace> hits = hitsOf(test::glanced(builder), ofProducer(4000));
+    QCOMPARE(offsetsOf(hits), (std::vector<std::int64_t>{0, 1, 2, 5, 6}));
+    QVERIFY(hits[0].isRecord && hits[3].isRecord && !hits[4].isRecord);
+    QVERIFY(hitsOf(test::glanced(builder), ofProducer(4001)).empty());
 }
 
 void TestSegmentSearch::realProducersAreFound()
@@ -140,9 +156,9 @@ void TestSegmentSearch::realProducersAreFound()
     const PartitionDir partition = test::glanced(test::fixture("partitions/many-producers") + "/data", "many-0");
     for (const auto& [producer, records] : std::map<std::int64_t, std::int64_t>{{0, 1}, {11, 12}, {28, 2}}) {
         std::int64_t found = 0;
-        for (const RecordPlace& hit : hitsOf(partition, FromProducer{producer}, 2)) {
+        for (const RecordPlace& hit : hitsOf(partition, ofProducer(producer), 2)) {
             QCOMPARE(hit.batch.producerId, producer);
-            found += hit.batch.count;
+            ++found;
         }
         QCOMPARE(found, records);
     }
@@ -153,15 +169,15 @@ void TestSegmentSearch::markersAreNoRecords()
     test::PartitionBuilder builder;
     builder.segment().producer(4000, 0, true).records(1).marker(1, 4000, 0);
     const test::ByteVector markerKey = test::fromHex("0000 0001");
-    QVERIFY(hitsOf(test::glanced(builder), KeyEquals{markerKey}).empty());
-    QCOMPARE(hitsOf(test::glanced(builder), FromProducer{4000}).size(), std::size_t{2});
+    QVERIFY(hitsOf(test::glanced(builder), withKey(test::asText(markerKey))).empty());
+    QCOMPARE(hitsOf(test::glanced(builder), ofProducer(4000)).size(), std::size_t{2});
 }
 
 void TestSegmentSearch::aSinkThatHasEnoughEndsIt()
 {
     const PartitionDir partition = allCodecs();
     for (const unsigned threads : {1U, 3U}) {
-        QCOMPARE(offsetsOf(hitsOf(partition, HoldsBytes{test::ofText("value")}, threads, 3)),
+        QCOMPARE(offsetsOf(hitsOf(partition, withText("value"), threads, 3)),
                  (std::vector<std::int64_t>{0, 1, 2}));
     }
 }
@@ -175,7 +191,7 @@ void TestSegmentSearch::manyHitsInOneBatchAreAllThere()
         segment.records(12'000, 1);
     }
     for (const unsigned threads : {1U, 3U}) {
-        const std::vector<RecordPlace> hits = hitsOf(test::glanced(builder), HoldsBytes{}, threads);
+        const std::vector<RecordPlace> hits = hitsOf(test::glanced(builder), BatchFilter(), threads);
         QCOMPARE(hits.size(), std::size_t{36'000});
         for (std::size_t i = 0; i < hits.size(); ++i) {
             QCOMPARE(hits[i].offset.value, static_cast<std::int64_t>(i));
@@ -194,7 +210,7 @@ void TestSegmentSearch::anUnreadableSegmentIsToldAtTheEnd()
     files.erase(builder.path(2, ".log"));
     partition.directory = memoryDirectory(files);
     std::vector<std::int64_t> offsets;
-    const Status status = searchPartition(partition, HoldsBytes{}, test::withThreads(2), [&](const RecordPlace& place) {
+    const Status status = searchPartition(partition, BatchFilter(), test::withThreads(2), [&](const RecordPlace& place) {
         offsets.push_back(place.offset.value);
         return true;
     });
@@ -211,7 +227,7 @@ void TestSegmentSearch::stopIsCancelled()
         RunContext context = test::withThreads(threads);
         context.stop = stop.get_token();
         std::size_t hits = 0;
-        const Status status = searchPartition(partition, HoldsBytes{}, context, [&](const RecordPlace&) {
+        const Status status = searchPartition(partition, BatchFilter(), context, [&](const RecordPlace&) {
             ++hits;
             stop.request_stop();
             return true;

@@ -1,0 +1,196 @@
+#include "app/cli/commands/listed_targets.h"
+
+#include <algorithm>
+#include <map>
+#include <tuple>
+
+#include "core/base/escape.h"
+#include "core/server_log/quote_text.h"
+
+namespace app {
+
+namespace {
+
+/// Logs of up to this size are read in about the time that it takes to start the program and print a page.
+constexpr std::uint64_t kAlwaysComparedBytes = std::uint64_t{256} << 20;
+
+std::string shownNameOf(const Target& target)
+{
+    return target.heading().empty() ? core::escapeName(target.partition.dir) : target.heading();
+}
+
+/// With one path, only a folder of several log dirs can have a partition twice.
+bool mayHaveOtherReplica(const Target& target)
+{
+    return !target.path.empty() || target.dir.find('/') != std::string::npos;
+}
+
+/// A mirrored topic has the same name in another cluster.
+bool mayBeOfOneCluster(const Target& a, const Target& b)
+{
+    const auto clusterOf = [](const Target& target) {
+        const std::optional<core::MetaProperties>& meta = target.partition.root->meta;
+        const std::string* const id = meta ? meta->find("cluster.id") : nullptr;
+        return id != nullptr ? *id : std::string();
+    };
+    return clusterOf(a).empty() || clusterOf(b).empty() || clusterOf(a) == clusterOf(b);
+}
+
+/// The numbers of the targets, with the replicas of each partition together. A single file is no replica.
+std::vector<std::vector<std::size_t>> replicasAmong(const std::vector<Target>& targets)
+{
+    std::vector<std::vector<std::size_t>> partitions;
+    std::multimap<std::tuple<std::string, std::int32_t, std::string>, std::size_t> byName;
+    for (std::size_t number = 0; number < targets.size(); ++number) {
+        const Target& target = targets[number];
+        if (const auto& name = target.partition.name; name && target.file.empty()) {
+            const std::tuple key(name->topic, name->partition, name->uid);
+            const auto [first, end] = byName.equal_range(key);
+            const auto known = std::find_if(first, end, [&](const auto& each) {
+                return mayBeOfOneCluster(targets[partitions[each.second].front()], target);
+            });
+            if (known != end) {
+                partitions[known->second].push_back(number);
+                continue;
+            }
+            byName.emplace(key, partitions.size());
+        }
+        partitions.push_back({number});
+    }
+    return partitions;
+}
+
+} // namespace
+
+ListedTargets::ListedTargets(Session& session, LazyCase& subject)
+    : session_(session)
+    , case_(subject)
+    , selection_(session.arguments())
+{
+}
+
+void ListedTargets::forEach(const std::function<bool(const Target&)>& action)
+{
+    // The rows of a single log dir begin before its other partitions are opened.
+    std::vector<Target> waiting;
+    forEachTarget(session_, true, [&](const Target& target) {
+        if (!selection_.takes(target)) {
+            return true;
+        }
+        if (!mayHaveOtherReplica(target)) {
+            return action(target);
+        }
+        waiting.push_back(target);
+        return true;
+    });
+
+    for (const Target& target : oneReplicaOfEach(std::move(waiting))) {
+        if (session_.mustEnd() || !action(target)) {
+            return;
+        }
+    }
+}
+
+std::vector<Target> ListedTargets::oneReplicaOfEach(std::vector<Target> targets)
+{
+    const core::ChoiceDepth depth = depthFor(targets);
+    std::vector<Target> chosen;
+    bool hasNamedExample = false;
+    for (const std::vector<std::size_t>& numbers : replicasAmong(targets)) {
+        std::vector<core::OfferedReplica> replicas;
+        replicas.reserve(numbers.size());
+        for (const std::size_t number : numbers) {
+            replicas.push_back({.name = shownNameOf(targets[number]), .files = &targets[number].partition});
+        }
+        const core::ReplicaChoice choice = core::chooseReplica(replicas, depth, caseSource(), session_.context());
+
+        if (numbers.size() > 1 && !std::exchange(hasNamedExample, true)) {
+            notes_.push_back(core::sentence(CORE_TEXT("core", "Of several replicas, only one is read, such as %1. To "
+                                                              "read another one, pass only its path."),
+                                            {core::arg::name(replicas[choice.chosen].name)}));
+        }
+        std::ranges::copy(choice.notes, std::back_inserter(notes_));
+        chosen.push_back(std::move(targets[numbers[choice.chosen]]));
+    }
+    return chosen;
+}
+
+core::ChoiceDepth ListedTargets::depthFor(const std::vector<Target>& targets) const
+{
+    const Arguments& given = session_.arguments();
+    const bool stopsEarly = given.limit || given.command == "find";
+    const bool readsOnlyPart =
+        stopsEarly || given.last || given.from || given.to || given.offset || given.since || !given.timestamp.empty();
+
+    std::uint64_t bytes = 0;
+    for (const Target& target : targets) {
+        bytes += target.logBytes();
+    }
+    return readsOnlyPart && bytes > kAlwaysComparedBytes ? core::ChoiceDepth::SegmentEnds : core::ChoiceDepth::Batches;
+}
+
+core::CaseSource ListedTargets::caseSource() const
+{
+    return [this] { return &case_.get(); };
+}
+
+bool ListedTargets::hidesDeleted(const Target& target) const
+{
+    // Who names a file that is no part of the log, such as a .log.deleted, knows that consumers do not get its records.
+    return !session_.arguments().includeDeleted && target.isPartOfLog();
+}
+
+core::MissingOffsets ListedTargets::missingOffsetsOf(const Target& target) const
+{
+    return {target.partition, caseSource(), session_.context()};
+}
+
+void ListedTargets::noteLeftOut(const Target& target, core::OffsetSpan span, core::MissingOffsets& missing)
+{
+    if (!target.file.empty()) {
+        const core::Segment& segment = target.segments.front();
+        span = {std::max(span.from, segment.base), std::min(span.to, segment.nextBase.value_or(span.to))};
+    }
+    if (hidesDeleted(target)) {
+        deleted_.add(shownNameOf(target), target.partition, span);
+    }
+
+    const core::Text lacks =
+        target.file.empty() ? core::missingOffsetsNote(shownNameOf(target), missing.in(span)) : core::Text();
+    if (!lacks.empty()) {
+        notes_.push_back(
+            core::sentencesAsOneText({lacks, core::sentence(CORE_TEXT("core", "Run seglens check for details."))}));
+    }
+}
+
+void ListedTargets::noteLeftOut(const Target& target, core::OffsetSpan span,
+                                const std::set<core::Offset>& segmentsWithGap)
+{
+    core::MissingOffsets missing = missingOffsetsOf(target);
+    if (target.file.empty()) {
+        missing.lookInside(segmentsWithGap);
+    }
+    noteLeftOut(target, span, missing);
+}
+
+std::vector<core::Text> ListedTargets::notes() const
+{
+    std::vector<core::Text> all = notes_;
+    if (const core::Text leftOut = deleted_.leftOutNote(); !leftOut.empty()) {
+        const bool isAsConsumer = session_.arguments().readCommitted || session_.arguments().latestPerKey;
+        const core::Text hint = core::sentence(CORE_TEXT("core", "To include them, add --include-deleted."));
+        all.push_back(isAsConsumer ? leftOut : core::sentencesAsOneText({leftOut, hint}));
+    }
+    if (core::Text doubt = deleted_.doubtNote(); !doubt.empty()) {
+        all.push_back(std::move(doubt));
+    }
+    return all;
+}
+
+core::OffsetSpan spanOf(const core::OffsetRange& range)
+{
+    const std::int64_t last = std::min(range.to.value_or(INT64_MAX), INT64_MAX - 1);
+    return {core::Offset{std::max<std::int64_t>(range.from.value_or(0), 0)}, core::Offset{last + 1}};
+}
+
+} // namespace app

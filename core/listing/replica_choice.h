@@ -1,0 +1,31 @@
+#pragma once
+// Which replica of a partition is read for its records. Both programs list, export and count only that one.
+
+#include <span>
+
+#include "core/base/text.h"
+#include "core/listing/case_source.h"
+#include "core/replicas/replica_model.h"
+#include "core/segment/partition.h"
+
+namespace core {
+
+struct OfferedReplica {
+    std::string name = {}; // for the notes; escaped
+    const PartitionDir* files = nullptr;
+    const ReplicaState* surveyed = nullptr; // if a check has read its batches already
+};
+
+/// Only reading every batch finds the corrupt ones, and that is too slow for a look at a few records of large logs.
+enum class ChoiceDepth : std::uint8_t { SegmentEnds, Batches };
+
+struct ReplicaChoice {
+    std::size_t chosen = 0;
+    std::vector<Text> notes = {}; // one for each other replica that has records which the chosen one has not
+};
+
+/// `replicas` must not be empty. Among equals, the first one is chosen.
+ReplicaChoice chooseReplica(std::span<const OfferedReplica> replicas, ChoiceDepth depth, const CaseSource& caseSource,
+                            const RunContext& context);
+
+} // namespace core
