@@ -29,11 +29,9 @@ enum class StepsFor : std::uint8_t {
 };
 
 struct AssessOptions {
-    static constexpr std::uint64_t kDecodeLimitBytes = std::uint64_t{256} << 20;
-
     Depth depth = Depth::Decode;
-    /// At most this much of a broker's logs is decoded. A partition that no longer fits is read at Depth::Walk.
-    std::optional<std::uint64_t> decodeLimitBytes = kDecodeLimitBytes;
+    /// At Depth::Walk, the segments of a partition dir whose records are decoded all the same, as a repair needs it.
+    std::function<bool(std::size_t logDir, const std::string& dir, const Segment&)> alsoDecodes = {};
     std::set<std::string> only = {};        // finding ids; empty: all
     std::shared_ptr<CheckCache> cache = {}; // null: every segment is read
     bool sorted = true;                     // otherwise the findings stay in the order of AssessEvents::finding
@@ -52,11 +50,8 @@ struct AssessOptions {
     std::optional<std::vector<StartupDiscard>> discards = {};
     ReachSink reached = {};
 
-    /// A depth that the user asked for has no limit. Nothing: the default of all commands.
-    static AssessOptions atDepth(std::optional<Depth> depth)
-    {
-        return depth ? AssessOptions{.depth = *depth, .decodeLimitBytes = {}} : AssessOptions{};
-    }
+    /// Nothing: the default, which decodes every record.
+    static AssessOptions atDepth(std::optional<Depth> depth) { return {.depth = depth.value_or(Depth::Decode)}; }
 };
 
 /// A partition whose findings are complete.

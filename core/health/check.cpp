@@ -48,7 +48,7 @@ public:
         if (knowsProducers(context)) {
             checks_.push_back(makeProducersCheck(context, run));
         }
-        if (context.depth() == Depth::Decode) {
+        if (context.decodesAny()) {
             checks_.push_back(makeRecordsCheck(context, run));
         }
         checks_.push_back(makeOffsetLedgerCheck(context, run));
@@ -342,8 +342,6 @@ Result<CheckScanned> walkBatches(CheckContext& context, const CheckOptions& opti
 {
     const PartitionDir& partition = context.partition();
     CheckWalk walk(context, runContext);
-    const OutlineUse use{.suffices = std::bind_front(&CheckWalk::canReplay, &walk),
-                         .preview = context.depth() == Depth::Decode ? recordsPreview(runContext) : WalkPreview()};
     const auto isRead = [&options](const Segment& segment) {
         return options.segments == nullptr || (segment.isActive() && options.alwaysReadsActiveSegment) ||
                options.segments->contains(segment.base);
@@ -353,7 +351,14 @@ Result<CheckScanned> walkBatches(CheckContext& context, const CheckOptions& opti
             walk.skip(*next++);
             continue;
         }
-        const auto end = std::find_if_not(next, partition.segments.end(), isRead);
+
+        // One walk takes all following segments that are read equally deep.
+        const bool decodes = context.decodes(*next);
+        const auto end = std::find_if_not(next, partition.segments.end(), [&](const Segment& segment) {
+            return isRead(segment) && context.decodes(segment) == decodes;
+        });
+        const OutlineUse use{.suffices = std::bind_front(&CheckWalk::canReplay, &walk),
+                             .preview = decodes ? recordsPreview(runContext) : WalkPreview()};
         const Status walked = walkPartitionOnce(
             partition, {std::exchange(next, end), end}, runContext,
             [&](const Segment& segment, const WalkBlock& block) {

@@ -49,7 +49,8 @@ Result<CheckScanned> CheckCache::walk(CheckContext& context, const CheckOptions&
                                       const std::function<Result<CheckScanned>()>& read)
 {
     const PartitionDir& partition = context.partition();
-    if (partition.logBytes() < leastBytes_ || !options.only.empty() || options.segments != nullptr) {
+    const bool isSelective = !options.only.empty() || options.segments != nullptr || options.alsoDecodes;
+    if (partition.logBytes() < leastBytes_ || isSelective) {
         return read();
     }
 

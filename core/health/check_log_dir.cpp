@@ -1,6 +1,7 @@
 #include "core/health/check_log_dir.h"
 
 #include <algorithm>
+#include <functional>
 #include <map>
 #include <new>
 #include <utility>
@@ -120,7 +121,7 @@ public:
         , namedPartitions_(wanted.partitions)
         , earlier_(wanted.earlier)
         , loadsUnharmed_(wanted.loadsUnharmed)
-        , decodeLimit_(wanted.decodeLimitBytes)
+        , alsoDecodes_(wanted.alsoDecodes)
         , options_{.depth = wanted.depth,
                    .settings = broker.settings,
                    .cluster = broker.cluster,
@@ -482,22 +483,6 @@ private:
         }
     }
 
-    /// The depth for a partition of this size, which counts against the decode limit.
-    Depth takeDepth(std::uint64_t logBytes)
-    {
-        if (options_.depth != Depth::Decode || !decodeLimit_) {
-            return options_.depth;
-        }
-        if (logBytes <= *decodeLimit_ - decodedBytes_) {
-            decodedBytes_ += logBytes;
-            return Depth::Decode;
-        }
-        ++checked_.coverage.undecodedPartitions;
-        checked_.coverage.undecodedBytes += logBytes;
-        checked_.coverage.decodeLimitBytes = *decodeLimit_;
-        return Depth::Walk;
-    }
-
     /// A partition that the running broker removes during the check is no longer part of the log dir.
     bool skipsRemoved(const LogDirFacts& facts, const std::string& dir)
     {
@@ -544,12 +529,14 @@ private:
         InternalTopics& internal = internalTopicsFor(partition.value());
         CheckOptions own = options_;
         own.transactionLog = internal.transactions;
-        own.depth = takeDepth(partition.value().logBytes());
         own.settings = broker_.settingsOf(partition.value());
         own.givenUp = givenUpIn(case_, broker_.logDirs[logDir], dir);
         own.openGaps = openGapsIn(case_, broker_.logDirs[logDir], partition.value());
         if (loadsUnharmed_ && isAtRiskAtStartup(broker_.logDirs[logDir], partition.value(), own)) {
             own.depth = Depth::Walk;
+        }
+        if (alsoDecodes_) {
+            own.alsoDecodes = std::bind_front(std::cref(alsoDecodes_), broker_.logDirs[logDir], dir);
         }
         if (earlier_ != nullptr) {
             const auto only = earlier_->checked.find({broker_.logDirs[logDir], dir});
@@ -693,7 +680,6 @@ private:
     {
         tellNotSent(logDir, /*isListed=*/true);
         CheckOptions own = options_;
-        own.depth = takeDepth(partition.logBytes());
         own.settings = broker_.settingsOf(partition);
         own.cache = nullptr;
 
@@ -784,7 +770,7 @@ private:
     const std::set<std::string>& namedPartitions_;
     const EarlierReading* earlier_;
     decltype(AssessOptions::loadsUnharmed) loadsUnharmed_;
-    std::optional<std::uint64_t> decodeLimit_;
+    decltype(AssessOptions::alsoDecodes) alsoDecodes_;
     CheckOptions options_;
     const RunContext& context_;
     const AssessEvents& events_;
@@ -800,7 +786,6 @@ private:
     InternalTopics ofCluster_;
     std::optional<LocalReplicas> clusterReplicas_; // only with peers
     BrokerChecked checked_;
-    std::uint64_t decodedBytes_ = 0;
     LeftOutKinds leftOut_{case_};
     std::optional<bool> noneSent_;
     bool toldNotSent_ = false;

@@ -36,13 +36,6 @@ std::vector<Text> notCheckedOf(const Coverage& coverage)
         CORE_TEXT("core", "Only the names, sizes and ends of the files were read, not the batches."));
     add(done && coverage.depth == Depth::Walk,
         CORE_TEXT("core", "Only batch headers and checksums were read. Records were not decoded."));
-    if (coverage.undecodedPartitions > 0) {
-        gaps.push_back(
-            {{CORE_TEXT_N("core", "Records in %n partitions (%1) were not decoded, because the decoding limit is %2."),
-              "Records in %n partition (%1) were not decoded, because the decoding limit is %2."},
-             {arg::fileSize(coverage.undecodedBytes), arg::fileSize(coverage.decodeLimitBytes)},
-             static_cast<std::int64_t>(coverage.undecodedPartitions)});
-    }
     add(done && coverage.innerCrcsUnread, CORE_TEXT("core", "The CRCs inside compressed messages of the formats v0 and v1 were not verified. Add --depth decode for that."));
     add(!coverage.rootFiles, CORE_TEXT("core", "The log directory's top-level files are not included, so checkpoints "
                                                "and the clean shutdown file were not checked."));
@@ -198,9 +191,6 @@ void Coverage::add(const Coverage& other)
     rootFiles = rootFiles && other.rootFiles;
     live = live || other.live;
     std::ranges::copy(other.unreadable, std::back_inserter(unreadable));
-    undecodedPartitions += other.undecodedPartitions;
-    undecodedBytes += other.undecodedBytes;
-    decodeLimitBytes = std::max(decodeLimitBytes, other.decodeLimitBytes);
     indexWithoutLog = indexWithoutLog || other.indexWithoutLog;
     metadataUnread = metadataUnread || other.metadataUnread;
     otherPartitions += other.otherPartitions;

@@ -23,9 +23,6 @@ struct Coverage {
     bool filtered = false; // only some checks or files were asked for
     bool live = false;     // a running broker holds the log dir
     std::vector<Text> unreadable = {};
-    std::size_t undecodedPartitions = 0; // beyond AssessOptions::decodeLimitBytes
-    std::uint64_t undecodedBytes = 0;
-    std::uint64_t decodeLimitBytes = 0;
     bool singleFiles = false; // filtered only in that the input consists of files
     bool indexWithoutLog = false;
     bool onlyEvidence = false;       // there are logs or settings, but no data files

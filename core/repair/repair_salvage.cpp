@@ -234,6 +234,16 @@ private:
             }
             return;
         }
+        const bool decodesSegment = !request_.decodedSegments || request_.decodedSegments->contains(segment_->base);
+        if (decodesSegment || isWrapper(header)) {
+            takeIfDecodable(header);
+        } else {
+            keepBatch(header, header.baseOffset);
+        }
+    }
+
+    void takeIfDecodable(const BatchHeader& header)
+    {
         // The header of a compressed message of magic 0 or 1 has only its last offset.
         Offset first = header.baseOffset;
         bool hasInvalidControlRecord = false;
@@ -252,8 +262,13 @@ private:
             keepIntactMessages(header);
             return;
         }
-        endLoss(header.magic < 2 ? first : header.baseOffset);
-        keepWhole(pos, header.size);
+        keepBatch(header, header.magic < 2 ? first : header.baseOffset);
+    }
+
+    void keepBatch(const BatchHeader& header, Offset firstOffset)
+    {
+        endLoss(firstOffset);
+        keepWhole(static_cast<std::uint64_t>(header.pos.value), header.size);
         repeats_.keep(header);
         kept_ = header.nextOffset();
         anyBatch_ = true;

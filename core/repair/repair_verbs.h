@@ -39,6 +39,8 @@ struct SalvageRequest {
     bool records = false;                  // also what can be decoded of batches with a wrong checksum
     MarkerWitnesses witnesses = {};        // of the transaction markers that are lost
     std::set<std::string> unreadable = {}; // from findUnreadableFiles()
+    /// The only segments that are searched for batches that have a valid CRC and do not decode. Nothing: all.
+    std::optional<std::set<Offset>> decodedSegments = {};
 };
 Result<RepairOutcome> salvageLog(const RepairStage& logDir, const std::string& dir, const SalvageRequest& request,
                                  const RunContext& context);

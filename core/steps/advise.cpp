@@ -20,6 +20,7 @@
 #include "core/case/known_copies.h"
 #include "core/health/assess/assess.h"
 #include "core/health/assess/case_progress.h"
+#include "core/health/assess/case_size.h"
 #include "core/health/log_answers/evidence_check.h"
 #include "core/health/permission/permission_of_case.h"
 #include "core/health/recommendation.h"
@@ -30,10 +31,12 @@
 #include "core/steps/disks/rescue_steps.h"
 #include "core/steps/open_questions.h"
 #include "core/steps/places/collector_calls.h"
+#include "core/steps/places/host_requests.h"
 #include "core/steps/places/places_of_case.h"
 #include "core/steps/procedure/render.h"
 #include "core/steps/rehearsal/affected_after_steps.h"
 #include "core/steps/rule_procedure.h"
+#include "core/steps/slots/slot_rules.h"
 
 namespace core {
 
@@ -166,6 +169,19 @@ CaseProcedures chooseProcedures(const Case& subject, const AssessOptions& option
     return procedures;
 }
 
+/// Measuring lists every partition, so it is left out if no step would check them.
+bool checksLargeLogs(const Procedure& procedure, const Case& subject, const RunContext& context)
+{
+    if (std::ranges::none_of(actionsOf(procedure), runsCheck)) {
+        return false;
+    }
+    const auto isLargeOnHost = [&subject](const Broker& broker) {
+        return logBytesOfBroker(subject, broker) > CaseSize::kMostQuickBytes;
+    };
+    return procedure.isForOrigin ? std::ranges::any_of(subject.brokers(), isLargeOnHost)
+                                 : !sizeOfCase(subject, context).isQuickToRead();
+}
+
 /// Returns all that is to be done, as data.
 CaseProcedures advise(const Case& subject, const AssessOptions& options, Assessment& assessment,
                       const RunContext& context)
@@ -176,6 +192,7 @@ CaseProcedures advise(const Case& subject, const AssessOptions& options, Assessm
     addRescues(procedure, rescuesOf(subject, options, assessment.findings, procedure.isForOrigin));
 
     procedure.access = clusterAccessOf(subject);
+    procedure.hasLargeLogs = checksLargeLogs(procedure, subject, context);
     for (auto& [note, ofNote] : procedures.ofNotes) {
         ofNote.access = procedure.access;
     }

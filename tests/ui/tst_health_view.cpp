@@ -322,7 +322,7 @@ private Q_SLOTS:
         QVERIFY(!notes->isChecked());
         notes->setChecked(true);
 
-        damaged.shown->document().check(core::Depth::Walk);
+        damaged.shown->document().check();
         QTRY_VERIFY(!damaged.isReady());
         QTRY_VERIFY(damaged.isReady());
         QCOMPARE(damaged.current().file, file);

@@ -62,7 +62,7 @@ void TestPlanViewRepair::ownVerbAndBack()
     QCOMPARE(broken.plan()->plan()->verb, "repair");
     // The check read the records, so the command has to.
     QVERIFY2(
-        broken.plan()->plan()->command.ends_with("lepoch-fields-clean-0 --finding lepoch-malformed --depth decode"),
+        broken.plan()->plan()->command.ends_with("lepoch-fields-clean-0 --finding lepoch-malformed"),
         broken.plan()->plan()->command.c_str());
     broken.execute();
     QTRY_VERIFY(broken.isIn(State::Done));

@@ -11,11 +11,14 @@
 #include <QRegularExpression>
 #include <QTableView>
 
+#include "core/case/open_case.h"
 #include "core/health/model/step_command.h"
 #include "core/report/ticket/finding_list.h"
+#include "core/report/ticket/report_page.h"
 #include "core/report/ticket/report_timeline.h"
 #include "tests/cli/cli_run.h"
 #include "tests/support/bytes.h"
+#include "tests/support/sample.h"
 #include "tests/ui/more_menu.h"
 #include "tests/ui/run_program.h"
 #include "tests/ui/overview/topic_rows.h"
@@ -28,6 +31,7 @@
 #include "ui/partitions/partitions_view.h"
 #include "ui/partitions/step_section.h"
 #include "ui/report/report_dialog.h"
+#include "ui/report/report_pages.h"
 #include "ui/report/report_pdf.h"
 #include "ui/report/report_preview.h"
 #include "ui/window/verdict_bar.h"
@@ -293,13 +297,13 @@ void TestReportDialog::theSameAsACommandLine()
 {
     ReportDialog dialog(bench_->document(), u"en"_s, {}, &bench_->window());
     dialog.setRequest({ReportForm::Markdown, u"en"_s, true, u"/tmp/a b.md"_s});
-    QCOMPARE(commandOf(dialog), u"seglens report %1 -o '/tmp/a b.md' --depth decode --payload text"_s.arg(damaged()));
+    QCOMPARE(commandOf(dialog), u"seglens report %1 -o '/tmp/a b.md' --payload text"_s.arg(damaged()));
     bench_->document().starts().setKind(Starts::Kind::Clean);
     bench_->document().starts().setLine(5);
     bench_->settle();
     dialog.setRequest({ReportForm::Json, u"zh_CN"_s, false, u"/tmp/a.json"_s}); // JSON knows no languages
     QCOMPARE(commandOf(dialog),
-             u"seglens report %1 -o /tmp/a.json --depth decode --start clean --release 3.9"_s.arg(damaged()));
+             u"seglens report %1 -o /tmp/a.json --start clean --release 3.9"_s.arg(damaged()));
     dialog.setRequest({ReportForm::Markdown,
                        u"zh_CN"_s,
                        false,

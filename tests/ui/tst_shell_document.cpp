@@ -76,8 +76,8 @@ private Q_SLOTS:
     void openingNeverWrites();
     void findsWhatIsWrong();
     void severityOnlyRises();
-    void bothStepsTellWhatOneReadingTells_data();
-    void bothStepsTellWhatOneReadingTells();
+    void theWindowTellsWhatAssessTells_data();
+    void theWindowTellsWhatAssessTells();
     void anotherShutdownIsJudgedInOnePass();
     void scansTellHowFarTheyAre();
     void opensAFileOfAPartition();
@@ -128,7 +128,7 @@ void TestShellDocument::opensAPartition()
     QCOMPARE(document.glance().segments.size(), document.partition()->segments.size());
     QVERIFY(document.glance().logEnd.has_value());
     settle(document);
-    QCOMPARE(document.depth(), core::Depth::Decode); // small: its records are read without being asked
+    QCOMPARE(document.coverage().depth, core::Depth::Decode);
     QVERIFY(document.assessment()->scanned.records > 0);
     QVERIFY(document.jobs().empty());
 }
@@ -169,7 +169,7 @@ void TestShellDocument::severityOnlyRises()
                                                            : 99);
     });
     settle(document);
-    document.check(core::Depth::Walk); // once more: what is known stays until it ends
+    document.check(); // once more: what is known stays until it ends
     QCOMPARE(document.stage(), Document::Stage::Checking);
     QVERIFY(!document.findings().empty());
     settle(document);
@@ -178,7 +178,7 @@ void TestShellDocument::severityOnlyRises()
     QCOMPARE(document.verdict().problem.severity, core::Severity::Wrong);
 }
 
-void TestShellDocument::bothStepsTellWhatOneReadingTells_data()
+void TestShellDocument::theWindowTellsWhatAssessTells_data()
 {
     QTest::addColumn<QString>("fixture");
     QTest::addColumn<QString>("dir");
@@ -189,7 +189,7 @@ void TestShellDocument::bothStepsTellWhatOneReadingTells_data()
     QTest::newRow("timestamps") << u"partitions/timestamps"_s << u"data/ts-future-0"_s;
 }
 
-void TestShellDocument::bothStepsTellWhatOneReadingTells()
+void TestShellDocument::theWindowTellsWhatAssessTells()
 {
     QFETCH(QString, fixture);
     QFETCH(QString, dir);
@@ -205,7 +205,6 @@ void TestShellDocument::bothStepsTellWhatOneReadingTells()
     QCOMPARE(described(document.findings()), described(expected));
     QCOMPARE(document.assessment()->scanned.batches, checked.scanned.batches);
     QCOMPARE(document.assessment()->scanned.records, checked.scanned.records);
-    QCOMPARE(document.depth(), core::Depth::Decode);
 }
 
 void TestShellDocument::anotherShutdownIsJudgedInOnePass()
@@ -218,16 +217,15 @@ void TestShellDocument::anotherShutdownIsJudgedInOnePass()
         }
     });
     settle(document);
-    QCOMPARE(titles, (QStringList{u"Checking batches"_s, u"Checking records"_s}));
+    QCOMPARE(titles, QStringList{u"Checking records"_s});
     titles.clear();
     document.starts().setKind(Starts::Kind::Unclean);
     settle(document);
     QCOMPARE(titles, QStringList{u"Checking records"_s});
-    QCOMPARE(document.depth(), core::Depth::Decode);
     titles.clear();
-    document.check(core::Depth::Decode); // all anew
+    document.check(); // all anew
     settle(document);
-    QCOMPARE(titles, (QStringList{u"Checking batches"_s, u"Checking records"_s}));
+    QCOMPARE(titles, QStringList{u"Checking records"_s});
 }
 
 void TestShellDocument::scansTellHowFarTheyAre()

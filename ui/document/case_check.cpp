@@ -31,12 +31,9 @@ void CaseCheck::adoptMap(std::shared_ptr<const CaseMap> map)
     }
 }
 
-void CaseCheck::start(bool withRecords)
+void CaseCheck::start()
 {
-    withRecords_ = withRecords_ || withRecords;
-    pass_ = {document_.subject(),
-             core::AssessOptions::atDepth(withRecords_ ? std::optional(core::Depth::Decode) : std::nullopt),
-             std::make_shared<CheckInbox>()};
+    pass_ = {document_.subject(), core::AssessOptions(), std::make_shared<CheckInbox>()};
     pass_.options.cache = document_.checkCache();
     given_ = document_.given();
 

@@ -22,8 +22,7 @@ public:
 
     /// Takes the list of replicas, unless it has one.
     void adoptMap(std::shared_ptr<const CaseMap> map);
-    /// Once all records were asked for, every later run decodes them too.
-    void start(bool withRecords);
+    void start();
     /// The case could not even be opened.
     void fail(const core::Error& error) { endReading(error); }
     void forget();
@@ -60,7 +59,6 @@ private:
     CheckState state_ = CheckState::Idle;
     CheckPass pass_;
     core::StartOptions given_; // what `pass_` is for
-    bool withRecords_ = false;
     SharedAssessment assessment_;
     std::optional<core::Error> error_;
     std::vector<core::Finding> worstSoFar_;

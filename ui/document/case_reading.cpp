@@ -51,6 +51,13 @@ public:
 
         core::AssessEvents events;
         events.finding = [this](core::Finding finding) { take(std::move(finding)); };
+        if (!size.isQuickToRead()) {
+            events.early = [this](core::Finding finding) {
+                if (core::isCorruptInItself(finding) && !context_.stopRequested()) {
+                    takePreliminary(std::move(finding));
+                }
+            };
+        }
         events.partition = [this](const core::PartitionChecked& one) {
             if (!context_.stopRequested()) {
                 takePartition(one);
@@ -159,7 +166,7 @@ private:
         }
 
         // With its share, the replica can be opened without being checked again (partOf).
-        if (one.coverage.isComplete() && one.coverage.depth == core::Depth::Decode) {
+        if (one.coverage.isComplete()) {
             ReplicaShare share{one.logDir, one.outlook, one.scanned};
             // The outlook is the predicted startup. Add what retention and the coordinator do just after it, and count
             // the one broker, as assess() does for the whole case.
@@ -293,7 +300,6 @@ core::Assessment partOf(const core::Case& subject, const core::Assessment& whole
 
     // The verdict is made anew, for this replica alone.
     part.coverage.partitions = 1;
-    part.coverage.undecodedPartitions = 0;
     part.coverage.startKnown = part.outlook.known;
     part.coverage.remoteSegments = std::ranges::any_of(part.accounts, [](const core::ReplicaAccount& each) {
         return each.account.count(core::OffsetState::Tiered) > 0;

@@ -143,7 +143,6 @@ public:
     qint64 checkMs() const; // how long the check took
 
     core::Coverage coverage() const;
-    core::Depth depth() const; // of the check that runs or ran last
     /// Of the open replica's check, while it reads or after it was stopped. Nothing: the whole log was read.
     std::optional<ScanReach> scanReach() const;
     const CaseCheck& caseCheck() const { return *caseCheck_; }
@@ -214,8 +213,8 @@ public:
     bool isOutdated() const { return changeReported_; }
     std::shared_ptr<core::CheckCache> checkCache() const { return checkCache_; }
     std::shared_ptr<core::SegmentSummaries> summaries() const;
-    /// Checks once more, this deep.
-    void check(core::Depth depth);
+    /// Checks once more.
+    void check();
     /// The same after the Kafka version or the kind of shutdown changed. What was read before comes from the cache.
     void judgeAgain();
     /// Takes over what the user chose, without checking again.

@@ -34,12 +34,12 @@ void Document::connectChecks()
     connect(replicaCheck_, &ReplicaCheck::advised, this, &Document::publishCheck);
 }
 
-void Document::check(core::Depth depth)
+void Document::check()
 {
     if (canCheckCase()) {
-        caseCheck_->start(depth == core::Depth::Decode);
+        caseCheck_->start();
     } else if (partition() != nullptr && case_ != nullptr) {
-        replicaCheck_->start(depth);
+        replicaCheck_->start();
     } else if (partition() != nullptr && stage_ == Stage::Ready) { // stopped before its case was recognised
         setStage(Stage::Checking);
         recogniseCase();
@@ -49,7 +49,7 @@ void Document::check(core::Depth depth)
 void Document::judgeAgain()
 {
     if (partition() != nullptr && case_ != nullptr) {
-        replicaCheck_->judgeAgain();
+        replicaCheck_->start();
     }
 }
 
@@ -61,7 +61,7 @@ bool Document::canCheckCase() const
 void Document::checkCaseIfDue()
 {
     if (canCheckCase() && !caseCheck_->isCurrent()) {
-        caseCheck_->start(/*withRecords=*/false);
+        caseCheck_->start();
     }
 }
 
@@ -73,7 +73,7 @@ void Document::checkWhatIsShown()
         stage_ = Stage::Ready; // there is no provisional verdict
         replicaCheck_->takeFromCase(part);
     } else {
-        check(core::Depth::Walk);
+        check();
     }
 }
 
@@ -140,11 +140,6 @@ qint64 Document::checkMs() const
     return replicaCheck_->tookMs();
 }
 
-core::Depth Document::depth() const
-{
-    return replicaCheck_->depth();
-}
-
 std::optional<ScanReach> Document::scanReach() const
 {
     return replicaCheck_->reach();
@@ -165,9 +160,7 @@ core::Coverage Document::coverage() const
     const std::optional<core::Error>& error = stage_ == Stage::Failed ? openingError_ : ofCheck;
     core::Coverage covered = checked != nullptr ? checked->coverage : core::Coverage{};
     covered.live = covered.live || isLive();
-    if (!isLogDir()) {
-        covered.depth = depth();
-    } else if (checked == nullptr) {
+    if (isLogDir() && checked == nullptr) {
         covered.partitions = caseMap().replicas.size();
     }
     const bool reading = stage_ == Stage::Opening || stage_ == Stage::Checking;

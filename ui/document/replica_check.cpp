@@ -22,21 +22,19 @@ constexpr std::size_t kMostEarlyFindings = 1000;
 core::Assessment assessInto(CheckInbox& inbox, const core::Case& subject, const core::AssessOptions& options,
                             const core::RunContext& context)
 {
-    std::array<std::size_t, 2> told = {}; // notes and problems
-    std::set<std::pair<std::string, std::string>> ofGlance;
+    std::array<std::size_t, 2> told = {};                   // notes and problems
+    std::set<std::pair<std::string, std::string>> problems; // by id and file; the glance and the check share many
     const auto tell = [&](core::Finding finding) {
         const std::scoped_lock lock(inbox.mutex);
-        if (!ofGlance.contains({finding.id, finding.file}) &&
-            ++told.at(core::isProblem(finding) ? 1 : 0) <= kMostEarlyFindings) {
+        const bool isProblem = core::isProblem(finding);
+        const bool isRepeat = isProblem && !problems.emplace(finding.id, finding.file).second;
+        if (!isRepeat && ++told.at(isProblem ? 1 : 0) <= kMostEarlyFindings) {
             inbox.findings.push_back(std::move(finding));
         }
     };
 
     const core::CaseSize size = core::sizeOfCase(subject, context);
-    core::glanceFirst(subject, size, context, [&](const core::Finding& finding) {
-        tell(finding);
-        ofGlance.emplace(finding.id, finding.file);
-    });
+    core::glanceFirst(subject, size, context, tell);
 
     // The repairs are simulated by another job, so damage must not add to the total of this one.
     core::CaseProgress progress(size.logBytes, context);
@@ -77,50 +75,23 @@ ReplicaCheck::ReplicaCheck(Document& document)
     connect(&inboxTimer_, &QTimer::timeout, this, &ReplicaCheck::takeNews);
 }
 
-bool ReplicaCheck::isLogSmall() const
-{
-    return document_.partition()->logBytes() <= core::AssessOptions::kDecodeLimitBytes;
-}
-
-void ReplicaCheck::start(core::Depth depth)
-{
-    withRecords_ = depth == core::Depth::Decode;
-    const bool lacksOnlyRecords = withRecords_ && hasRead() && assessment_ != nullptr && depth_ == core::Depth::Walk;
-    if (!lacksOnlyRecords) {
-        assessment_.reset();
-    }
-
-    // After a repair nobody waits for a first answer, so one pass is enough.
-    const bool isOnePass = document_.hasWritten() && isLogSmall();
-    clock_.start();
-    startPass(lacksOnlyRecords || isOnePass ? core::Depth::Decode : core::Depth::Walk);
-}
-
-void ReplicaCheck::judgeAgain()
+void ReplicaCheck::start()
 {
     assessment_.reset();
     clock_.start();
-    startPass(hasRead() ? depth_ : core::Depth::Walk);
-}
-
-void ReplicaCheck::startPass(core::Depth depth)
-{
-    pass_ = {document_.subject(), core::AssessOptions::atDepth(depth), std::make_shared<CheckInbox>()};
+    pass_ = {document_.subject(), core::AssessOptions(), std::make_shared<CheckInbox>()};
     pass_.options.cache = document_.checkCache();
     unread_ = firstPlaceIn(*document_.partition());
     pass_.inbox->unread = unread_;
 
     state_ = CheckState::Reading;
-    depth_ = depth;
     keepsEarlierFindings_ = !findings_.empty();
     isPartOfCase_ = false;
     error_.reset();
     emit passStarted();
 
     inboxTimer_.start();
-    document_.run<SharedAssessment>(this, QStringLiteral("check"),
-                                    depth == core::Depth::Walk ? Document::tr("Checking batches")
-                                                               : Document::tr("Checking records"),
+    document_.run<SharedAssessment>(this, QStringLiteral("check"), Document::tr("Checking records"),
                                     std::bind_front(readOpenReplica, pass_, document_.partition()->dir),
                                     [this, inbox = pass_.inbox](const core::Result<SharedAssessment>& result) {
                                         if (inbox == pass_.inbox) { // it is about the files that are shown
@@ -174,10 +145,6 @@ void ReplicaCheck::endPass(const core::Result<SharedAssessment>& result)
         takeNews();
         addFindingsOfInbox(); // no result will replace the earlier findings, so these join them
     }
-    if (result && depth_ == core::Depth::Walk && (withRecords_ || isLogSmall())) {
-        startPass(core::Depth::Decode);
-        return;
-    }
 
     tookMs_ = clock_.elapsed();
     error_ = result ? std::nullopt : std::optional(result.error());
@@ -224,7 +191,6 @@ void ReplicaCheck::takeFromCase(const SharedAssessment& part)
     abandon();
     isPartOfCase_ = true;
     error_.reset();
-    depth_ = core::Depth::Decode;
     clock_.start();
     endPass(part);
 }
@@ -248,7 +214,6 @@ void ReplicaCheck::abandon()
 void ReplicaCheck::forget()
 {
     abandon();
-    depth_ = core::Depth::Walk;
     assessment_.reset();
     findings_.clear();
     error_.reset();

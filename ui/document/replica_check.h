@@ -1,8 +1,7 @@
 #pragma once
-// The check of the open replica. A pass over the batches answers soon. A pass over the records follows if the log is
-// small, or if the user asks for it.
+// The check of the open replica. It reads the log once, and shows the findings as they come.
 //
-//   Idle --start()--> Reading batches --> Reading records --> Advising --> Ended
+//   Idle --start()--> Reading --> Advising --> Ended
 //
 // A stop or an error leads straight to Ended. So does takeFromCase(), for a replica that the check of its case covers.
 
@@ -22,9 +21,7 @@ class ReplicaCheck : public QObject {
 public:
     explicit ReplicaCheck(Document& document);
 
-    void start(core::Depth depth);
-    /// One pass, as deep as the last one that ended.
-    void judgeAgain();
+    void start();
     void takeFromCase(const SharedAssessment& part);
     /// The same findings, now with their steps.
     void takeAdvice(const SharedAssessment& withSteps);
@@ -36,7 +33,6 @@ public:
 
     CheckState state() const { return state_; }
     bool isPartOfCase() const { return isPartOfCase_; }
-    core::Depth depth() const { return depth_; } // of the pass that runs or ran last
     qint64 tookMs() const { return tookMs_; }
     /// Of the last pass that came to its end.
     SharedAssessment assessment() const { return assessment_; }
@@ -54,9 +50,6 @@ signals:
 private:
     friend struct DocumentProbe; // for tests
 
-    bool hasRead() const { return state_ == CheckState::Advising || state_ == CheckState::Ended; }
-    bool isLogSmall() const;
-    void startPass(core::Depth depth);
     void takeNews();
     void addFindingsOfInbox();
     void endPass(const core::Result<SharedAssessment>& result);
@@ -65,8 +58,6 @@ private:
     Document& document_;
     CheckState state_ = CheckState::Idle;
     CheckPass pass_;
-    core::Depth depth_ = core::Depth::Walk;
-    bool withRecords_ = false; // asked for, whatever the size
     bool isPartOfCase_ = false;
     bool keepsEarlierFindings_ = false; // until the pass ends, so that the severity never falls while reading
     SharedAssessment assessment_;

@@ -406,7 +406,7 @@ QString HealthView::sentenceForEmptyPage() const
     const auto segments = static_cast<int>(document.partition() != nullptr ? document.partition()->segments.size() : 0);
     const core::CheckScanned& scanned = checked->scanned;
     const QString read =
-        scanned.records > 0 && document.depth() == core::Depth::Decode
+        scanned.records > 0
             ? tr("%Ln segment(s), %1 records read.", nullptr, segments).arg(formatCount(scanned.records))
             : tr("%Ln segment(s), %1 batches read.", nullptr, segments).arg(formatCount(scanned.batches));
     return findings_->empty() ? tr("No findings. %1").arg(read) : read;
@@ -421,27 +421,24 @@ void HealthView::showWhatIsUnknown()
                             !document.glance().opened.file.empty() && document.coverage().unreadable.empty();
     const bool hasGaps = isReady && document.partition() != nullptr && !document.verdict().complete && !isLoneFile;
     const bool hasFailed = hasGaps && !document.coverage().isComplete(); // otherwise reading again answers nothing
-    const bool isUndecoded = isReady && !hasFailed && document.depth() != core::Depth::Decode;
 
     Banner::Message unknown{.stays = true, .warning = hasFailed};
     if (hasGaps && ScanWords::notChecked(document).isEmpty()) { // the verdict bar tells of a stop
         constexpr std::size_t kMostListed = 10;
         const std::span gaps(document.verdict().notChecked);
         unknown.text = paragraphOf(localizedAll(gaps.first(std::min(gaps.size(), kMostListed))));
-    } else if (isUndecoded) {
-        unknown.text = tr("Batch headers and checksums were checked; records have not been decoded yet.");
     }
 
-    if (hasFailed || isUndecoded) {
-        unknown.button = hasFailed ? tr("Try again") : tr("Check records");
+    if (hasFailed) {
+        unknown.button = tr("Try again");
+        unknown.press = [&opened = context_.document] {
+            if (isOnFailingDisk(opened)) {
+                opened.reload(); // a check alone would not try the failed pages again
+            } else {
+                opened.check();
+            }
+        };
     }
-    unknown.press = [&opened = context_.document, hasFailed] {
-        if (hasFailed && isOnFailingDisk(opened)) {
-            opened.reload(); // a check alone would not try the failed pages again
-            return;
-        }
-        opened.check(hasFailed ? opened.depth() : core::Depth::Decode);
-    };
     strip_->replace(std::move(unknown));
 }
 

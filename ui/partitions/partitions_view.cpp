@@ -271,10 +271,6 @@ void PartitionsView::showFormerPage(bool former)
 void PartitionsView::addRareActions(QMenu& more)
 {
     answer_->addRareActions(more);
-    const SharedAssessment result = context_.document.assessment();
-    if (result != nullptr && result->coverage.undecodedPartitions > 0) {
-        more.addAction(tr("Check All Records"), this, [this] { context_.document.check(core::Depth::Decode); });
-    }
     if (right_->isHidden()) {
         return;
     }

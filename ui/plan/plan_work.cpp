@@ -52,7 +52,6 @@ PlanSource planSourceOf(const Document& document, std::string backupRoot)
     }
     source.subject = document.subject();
     source.found = document.isOutdated() ? nullptr : document.assessment();
-    source.decoded = document.depth() == core::Depth::Decode;
     source.backupRoot = std::move(backupRoot);
     return source;
 }
@@ -83,9 +82,7 @@ core::Result<core::PlanOutcome> planOutcome(const PlanSource& source, std::span<
     if (source.ofCase) {
         return core::planOutcome(plans, replicasToRepair(source), {}, context);
     }
-    const auto options =
-        core::AssessOptions::atDepth(source.decoded ? std::optional(core::Depth::Decode) : std::nullopt);
-    return core::planOutcome(plans.front(), *source.subject, source.dirs, options, context);
+    return core::planOutcome(plans.front(), *source.subject, source.dirs, {}, context);
 }
 
 namespace {
@@ -93,7 +90,6 @@ namespace {
 core::Result<PlannedRepair> makeDirectoryPlan(const PlanSource& source, RepairRequest request, core::PlanNotes& notes,
                                               const core::RunContext& context)
 {
-    request.depth = source.decoded ? std::optional(core::Depth::Decode) : request.depth;
     const core::Case& subject = *source.subject;
     request.start = subject.contextOf(subject.indexOf());
     if (request.downgrade && source.partition != nullptr) {

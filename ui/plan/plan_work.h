@@ -28,7 +28,6 @@ struct PlanSource {
     std::shared_ptr<const core::PartitionDir> partition; // where one is opened; null: a log dir is
     std::shared_ptr<const core::Case> subject;           // the document's; never null
     std::shared_ptr<const core::Assessment> found;       // of `subject`; null: the plan has to check the files itself
-    bool decoded = false;                                // the findings are of a check of the records
     std::string backupRoot;
     /// The plan covers all brokers: the partitions of these names, or everything if there are none.
     std::optional<std::set<std::string>> ofCase;

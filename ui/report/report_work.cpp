@@ -138,8 +138,6 @@ QString reportSuffix(ReportForm form)
 ReportSource reportSourceOf(Document& document, const ReportRequest& request)
 {
     core::ReportOptions options;
-    options.check = core::AssessOptions::atDepth(
-        document.depth() == core::Depth::Decode ? std::optional(core::Depth::Decode) : std::nullopt);
     options.check.cache = document.checkCache();
     options.payload = request.payloads ? core::PayloadForm::Text : core::PayloadForm::Hidden;
     options.length = request.length;
@@ -178,9 +176,6 @@ QString reportCommand(const Document& document, const ReportRequest& request)
         command.append(" ").append(core::shellWord(path));
     }
     command += " -o " + core::shellWord(encodedName(request.file));
-    if (document.depth() == core::Depth::Decode) {
-        command += " --depth decode";
-    }
     if (document.starts().kind() != Starts::Kind::Auto) {
         command += document.starts().isClean() ? " --start clean" : " --start unclean";
     }

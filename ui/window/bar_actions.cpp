@@ -77,12 +77,8 @@ void BarActions::showFix()
 void BarActions::checkAgain()
 {
     Document& document = workspace_.document();
-    const bool lacksOnlyDepth = !document.verdict().notChecked.empty() && document.assessment() != nullptr &&
-                                window_.overview() == nullptr && document.coverage().unreadable.empty();
     if (!ScanWords::notChecked(document).isEmpty()) {
-        document.check(document.depth()); // what it has read is not read again
-    } else if (lacksOnlyDepth) {
-        document.check(core::Depth::Decode);
+        document.check(); // what it has read is not read again
     } else {
         document.reload();
     }

@@ -150,8 +150,7 @@ QString StatusLine::depthText() const
         return {};
     }
     if (document_->stage() == Document::Stage::Checking) {
-        const bool decodes = document_->partition() != nullptr && document_->depth() == core::Depth::Decode;
-        return decodes ? tr("All CRCs checked; decoding records") : tr("Checking batches");
+        return tr("Checking records");
     }
     if (!ScanWords::notSearched(*document_).isEmpty()) {
         return tr("Search stopped");
@@ -163,9 +162,7 @@ QString StatusLine::depthText() const
     if (!document_->verdict().complete || (checked != nullptr && std::ranges::any_of(checked->accounts, lacksFiles))) {
         return tr("Not fully checked");
     }
-    const core::Coverage covered = document_->coverage();
-    const bool hasDecodedAll = covered.depth == core::Depth::Decode && covered.undecodedPartitions == 0;
-    return hasDecodedAll ? tr("All records read") : tr("All CRCs checked, records not decoded");
+    return tr("All records read");
 }
 
 bool StatusLine::showsLogs() const

@@ -28,13 +28,10 @@ CheckSoFar::CheckSoFar(Session& session, const core::Case& subject, const core::
 void CheckSoFar::printGlance()
 {
     core::glanceFirst(case_, size_, session_.context(), [this](const core::Finding& finding) {
-        const std::size_t before = worstByPartition_.size();
-        add(finding);
-        if (worstByPartition_.size() > before && before < kMostProblemsSoFar) {
-            printProblem(finding.partition(), worstByPartition_.at(finding.partition()));
-            session_.document().flush();
-        }
+        keepIfWorst(finding);
+        printIfFirst(finding);
     });
+    printsAtOnce_ = !size_.isQuickToRead();
     if (worstByPartition_.empty()) {
         return;
     }
@@ -48,6 +45,41 @@ void CheckSoFar::printGlance()
 }
 
 void CheckSoFar::add(const core::Finding& finding)
+{
+    keepIfWorst(finding);
+    if (core::isProblemSoFar(finding)) {
+        printAtOnce(finding);
+    }
+}
+
+void CheckSoFar::addEarly(const core::Finding& finding)
+{
+    keepIfWorst(finding);
+    if (core::isCorruptInItself(finding)) {
+        printAtOnce(finding);
+    }
+}
+
+void CheckSoFar::printAtOnce(const core::Finding& finding)
+{
+    if (printsAtOnce_ && printIfFirst(finding)) {
+        session_.document().line();
+        session_.document().flush();
+    }
+}
+
+bool CheckSoFar::printIfFirst(const core::Finding& finding)
+{
+    if (session_.mustEnd() || printedPartitions_.size() == kMostProblemsSoFar ||
+        !printedPartitions_.insert(finding.partition()).second) {
+        return false;
+    }
+    printProblem(finding.partition(), {.severity = finding.severity, .sentence = finding.sentence});
+    session_.document().flush();
+    return true;
+}
+
+void CheckSoFar::keepIfWorst(const core::Finding& finding)
 {
     if (session_.mustEnd() || !core::isProblem(finding)) {
         return;
@@ -127,7 +159,6 @@ void CheckSoFar::printProblem(const std::string& partition, const KnownProblem& 
         narrowed.partitions = {dir};
     } else {
         narrowed.depth = core::Depth::Glance;
-        narrowed.decodeLimitBytes.reset();
     }
     const std::string command = core::render(core::CaseCommands(case_, narrowed).check());
     session_.document().line("  " +

@@ -1,5 +1,6 @@
 #pragma once
-// What `check` says before it has finished: the problems of a first glance, and what is known after Ctrl+C.
+// What `check` says before it has finished: the problems of a first glance, those that it finds while it reads, and
+// what is known after Ctrl+C.
 
 #include <map>
 #include <set>
@@ -16,11 +17,12 @@ public:
     CheckSoFar(Session& session, const core::Case& subject, const core::AssessOptions& options,
                const core::CaseSize& size);
 
-    /// Prints what a glance finds, if the check will take long.
+    /// If the check will take long, prints what a glance finds, and has the later problems printed as they are added.
     void printGlance();
 
-    /// After Ctrl+C both do nothing, because a read that was cut short can look like damage.
+    /// After Ctrl+C these do nothing, because a read that was cut short can look like damage.
     void add(const core::Finding& finding);
+    void addEarly(const core::Finding& finding);
     void add(const core::PartitionChecked& partition);
 
     void printAfterInterrupt();
@@ -31,6 +33,10 @@ private:
         core::Text sentence = {};
     };
 
+    void keepIfWorst(const core::Finding& finding);
+    /// Returns whether it has printed the problem, which it does for the first of each partition.
+    bool printIfFirst(const core::Finding& finding);
+    void printAtOnce(const core::Finding& finding);
     void printLine(const core::Text& text, core::Tone tone, const std::string& lead = {});
     void printProblem(const std::string& partition, const KnownProblem& problem);
     void printOmittedCount();
@@ -42,6 +48,8 @@ private:
     const core::CaseSize& size_;
 
     std::map<std::string, KnownProblem> worstByPartition_; // the root files have an empty name
+    bool printsAtOnce_ = false;
+    std::set<std::string> printedPartitions_;
     std::set<std::pair<std::size_t, std::string>> checked_;
     std::uint64_t checkedBytes_ = 0;
 };

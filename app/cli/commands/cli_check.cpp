@@ -281,7 +281,8 @@ private:
     {
         core::AssessEvents events;
         if (document_.isText()) {
-            events.early = events.finding = [this](const core::Finding& finding) { soFar_.add(finding); };
+            events.early = [this](const core::Finding& finding) { soFar_.addEarly(finding); };
+            events.finding = [this](const core::Finding& finding) { soFar_.add(finding); };
         }
         if (isStreaming()) {
             events.finding = [this](const core::Finding& finding) {

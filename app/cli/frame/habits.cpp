@@ -194,7 +194,7 @@ constexpr OptionHabit kOptionHabits[] = {
     {"stats", "--largest --biggest", "<n>", "--limit {}"},
     {"stats", "--largest --biggest --keys --top-keys --by-key --compression --histogram", "", ""},
     {"txns", "--open --hanging", "", ""},
-    {"check", "--deep --deep-iteration --full", "", "--depth decode"},
+    {"check", "--deep --deep-iteration --full", "", ""},
     {"check", "--quick --fast", "", "--depth glance"},
     {"check",
      "-q --quiet -r --crc --verify --check --index-sanity-check --verify-index-only --status "

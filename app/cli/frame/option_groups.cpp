@@ -215,8 +215,8 @@ Options judging()
          .target = &Arguments::depth,
          .help = CORE_TEXT(
              "core",
-             "How much to read: glance (no log scan), walk (batch headers and checksums) or decode (every record). "
-             "Default: decode up to 256 MiB and walk the rest"),
+             "How much to read: glance (no log scan), walk (batch headers and checksums) or decode (every record, "
+             "the default)"),
          .choices = {"glance", "walk", "decode"}},
         {.name = "now",
          .value = "T",

@@ -142,7 +142,7 @@ public:
     {
         takeAll(checkLinkedPartitions(case_));
         if ((options_.depth != Depth::Glance || options_.loadsUnharmed) && !segmentsWereNotSent(case_)) {
-            summarizeReplicas(case_, options_, context_);
+            summarizeReplicas(case_, options_, context_, [this](Finding finding) { tellEarly(std::move(finding)); });
             compareReplicasOfCase();
         }
         for (const Broker& broker : case_.brokers()) {
@@ -452,6 +452,13 @@ private:
         }
     }
 
+    void tellEarly(Finding finding) const
+    {
+        if (events_.early && admit(finding)) {
+            events_.early(std::move(finding));
+        }
+    }
+
     /// Returns whether the check is to go on.
     bool takePartition(PartitionChecked one)
     {
@@ -539,11 +546,7 @@ private:
         events.finding = [this](Finding finding) { take(std::move(finding)); };
         events.partition = [this](const PartitionChecked& one) { return takePartition(one); };
         if (events_.early) {
-            events.early = [this](Finding finding) {
-                if (admit(finding)) {
-                    events_.early(std::move(finding));
-                }
-            };
+            events.early = [this](Finding finding) { tellEarly(std::move(finding)); };
         }
         std::vector<Finding> held;
         if (mayBeLiveCopy(broker)) {
@@ -583,8 +586,8 @@ private:
         result_.scanned.bytes += checked.scanned.bytes;
         result_.scanned.batches += checked.scanned.batches;
         result_.scanned.records += checked.scanned.records;
-        const bool wasDecoded = options_.depth == Depth::Decode && checked.coverage.undecodedPartitions == 0;
-        result_.coverage.innerCrcsUnread |= checked.scanned.wrappers > 0 && !wasDecoded;
+        const bool hasDecodedWrappers = options_.depth == Depth::Decode || options_.alsoDecodes;
+        result_.coverage.innerCrcsUnread |= checked.scanned.wrappers > 0 && !hasDecodedWrappers;
     }
 
     /// Looks for partitions of an old cluster that can go into this one (core/health/adoption).

@@ -21,6 +21,17 @@ std::set<std::string> namesOfLargest(std::vector<PartitionSize> partitions, std:
 
 } // namespace
 
+bool isProblemSoFar(const Finding& finding)
+{
+    // Whether a logged error is over, and whether the broker ran during a copy, is only known after the full check.
+    return isProblem(finding) && !finding.assumes.crash && !finding.has(Trait::Logged);
+}
+
+bool isCorruptInItself(const Finding& finding)
+{
+    return isProblem(finding) && finding.has(Trait::OwnBytes) && !finding.has(Trait::CorruptTail);
+}
+
 void glanceFirst(const Case& subject, const CaseSize& size, const RunContext& context,
                  const std::function<void(Finding)>& found)
 {
@@ -31,9 +42,7 @@ void glanceFirst(const Case& subject, const CaseSize& size, const RunContext& co
     std::set<std::tuple<std::size_t, std::string, std::string>> filesWithProblem;
     AssessEvents events;
     events.finding = [&](Finding finding) {
-        // Whether a logged error is over, and whether the broker ran during a copy, is only known after the full check.
-        const bool isCertain = !finding.assumes.crash && !finding.has(Trait::Logged) && !context.stopRequested();
-        if (isProblem(finding) && isCertain) {
+        if (isProblemSoFar(finding) && !context.stopRequested()) {
             const auto [known, isNew] = filesWithProblem.emplace(finding.logDir, finding.dir, finding.file);
             if (isNew) {
                 found(std::move(finding));

@@ -4,6 +4,7 @@
 #include <tuple>
 
 #include "core/health/assess/case_size.h"
+#include "core/health/assess/first_glance.h"
 #include "core/health/check.h"
 #include "core/insight/remote_uploads.h"
 #include "core/payload/transaction_log.h"
@@ -19,7 +20,8 @@ constexpr std::uint64_t kLeastSummarizedReplicaBytes = std::uint64_t{2} << 20;
 
 /// Some logs have no outlines, such as compacted ones, and this would be a third reading of them. So the first segment
 /// decides for the others.
-void summarizeReplica(const PartitionDir& partition, CheckOptions options, const RunContext& context)
+void summarizeReplica(const PartitionDir& partition, CheckOptions options, const RunContext& context,
+                      const FindingSink& found)
 {
     const Segment& first = partition.segments.front();
     const Result<FileContent> log = openFile(partition, first.log.name);
@@ -28,19 +30,19 @@ void summarizeReplica(const PartitionDir& partition, CheckOptions options, const
         return;
     }
 
-    const FindingSink ignore = [](const Finding&) {};
     const std::set<Offset> onlyFirst{first.base};
     options.segments = &onlyFirst;
-    std::ignore = checkPartition(partition, options, context, ignore);
+    std::ignore = checkPartition(partition, options, context, found);
     if (partition.segments.size() > 2 && outlineOf(log.value(), context) != nullptr) { // the active one was read too
         options.segments = nullptr;
-        std::ignore = checkPartition(partition, options, context, ignore);
+        std::ignore = checkPartition(partition, options, context, found);
     }
 }
 
 } // namespace
 
-void summarizeReplicas(const Case& subject, const AssessOptions& options, const RunContext& context)
+void summarizeReplicas(const Case& subject, const AssessOptions& options, const RunContext& context,
+                       const FindingSink& early)
 {
     const bool comparesAll =
         subject.brokers().size() > 1 && options.depth != Depth::Glance && options.earlier == nullptr;
@@ -48,7 +50,6 @@ void summarizeReplicas(const Case& subject, const AssessOptions& options, const 
         return;
     }
 
-    std::map<std::size_t, std::uint64_t> decodedBytesByBroker;
     std::map<std::size_t, std::shared_ptr<const RootState>> rootsByLogDir;
     const auto noUploads = std::make_shared<RemoteUploads>(std::vector<std::shared_ptr<const Directory>>());
     const auto noTransactions =
@@ -57,15 +58,7 @@ void summarizeReplicas(const Case& subject, const AssessOptions& options, const 
     for (const PartitionSize& replica : size.partitions) {
         const CaseLogDir& logDir = subject.logDirs()[replica.logDir];
         const Broker& broker = subject.brokerOf(replica.logDir);
-        if (broker.running || context.stopRequested()) {
-            continue;
-        }
-
-        // The check will decode the same partitions.
-        std::uint64_t& decodedBytes = decodedBytesByBroker[logDir.broker];
-        const bool mayDecode = replica.logBytes <= options.decodeLimitBytes.value_or(UINT64_MAX) - decodedBytes;
-        decodedBytes += mayDecode ? replica.logBytes : 0;
-        if (replica.logBytes < kLeastSummarizedReplicaBytes) {
+        if (broker.running || replica.logBytes < kLeastSummarizedReplicaBytes || context.stopRequested()) {
             continue;
         }
 
@@ -75,16 +68,22 @@ void summarizeReplicas(const Case& subject, const AssessOptions& options, const 
             root = read ? read.value() : std::make_shared<const RootState>();
         }
         const Result<PartitionDir> partition = glancePartition(logDir.directory, replica.dir, root);
+        const FindingSink found = [&](Finding finding) {
+            if (isCorruptInItself(finding)) {
+                finding.logDir = static_cast<std::uint32_t>(replica.logDir);
+                early(std::move(finding));
+            }
+        };
         if (partition && !partition.value().segments.empty()) {
             summarizeReplica(partition.value(),
-                             {.depth = mayDecode ? options.depth : Depth::Walk,
+                             {.depth = options.depth,
                               .settings = broker.settingsOf(partition.value()),
                               .cluster = broker.cluster,
                               .transactionLog = noTransactions,
                               .uploads = noUploads,
                               .only = options.only,
                               .now = subject.given().now},
-                             context.withoutProgress());
+                             context.withoutProgress(), found);
         }
     }
 }

@@ -7,7 +7,9 @@
 
 namespace core {
 
-/// Reports nothing. Whatever fails here is met again by the check.
-void summarizeReplicas(const Case& subject, const AssessOptions& options, const RunContext& context);
+/// This reading takes most of the time, so `early` gets the corrupt batches that it meets (first_glance.h). The check
+/// finds them again, and meets whatever fails here.
+void summarizeReplicas(const Case& subject, const AssessOptions& options, const RunContext& context,
+                       const FindingSink& early);
 
 } // namespace core

@@ -83,6 +83,11 @@ public:
         return rules_.*which;
     }
     Depth depth() const { return options_.depth; }
+    bool decodesAny() const { return depth() == Depth::Decode || options_.alsoDecodes; }
+    bool decodes(const Segment& segment) const
+    {
+        return depth() == Depth::Decode || (options_.alsoDecodes && options_.alsoDecodes(segment));
+    }
 
     /// The setting was given, by any of its names; otherwise it is Kafka's default.
     bool isGiven(std::initializer_list<const char*> names) const;

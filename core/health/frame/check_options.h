@@ -17,6 +17,7 @@ namespace core {
 class CheckCache;
 struct ClusterState;
 class RemoteUploads;
+struct Segment;
 class TransactionLog;
 
 /// The first byte and offset of a partition that its check has not read yet.
@@ -51,6 +52,9 @@ struct CheckOptions {
     /// The batches of other closed segments are not read; null: all are. It outlives the check.
     const std::set<Offset>* segments = nullptr;
     bool alwaysReadsActiveSegment = true; // false: only if `segments` has it
+    /// At Depth::Walk, the segments whose records are decoded all the same. If it is set, so are all compressed
+    /// messages of magic 0 and 1, because only their records tell which offsets they have.
+    std::function<bool(const Segment&)> alsoDecodes = {};
     ReachSink reached = {};
 };
 

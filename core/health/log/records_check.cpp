@@ -47,10 +47,11 @@ public:
     {
     }
 
-    bool needsEveryBatch(const Segment& /*segment*/) const override { return true; }
+    bool needsEveryBatch(const Segment& segment) const override { return context_.decodes(segment); }
     void startSegment(const Segment& segment) override
     {
         segment_ = &segment;
+        decodesOnlyWrappers_ = !context_.decodes(segment);
         log_ = *context_.walkedSegment().log;
         pages_.emplace(*log_);
         undecodable_ = {};
@@ -67,6 +68,9 @@ public:
     {
         for (const SequencedBatch& each : batches) {
             const WalkedBatch& batch = *each.batch;
+            if (decodesOnlyWrappers_ && !isWrapper(batch.header)) {
+                continue;
+            }
             if (batch.preview > 0) {
                 addTombstones(batch.header, batch.preview);
             } else if (batch.preview == WalkedBatch::kNoPreview && isDecodable(batch) && !run_.stopRequested()) {
@@ -348,6 +352,7 @@ private:
     CheckContext& context_;
     const RunContext& run_;
     const Segment* segment_ = nullptr;
+    bool decodesOnlyWrappers_ = false; // see CheckOptions::alsoDecodes
     std::optional<FileContent> log_;
     std::optional<PagesBehind> pages_;
     BatchDecoder decoder_;

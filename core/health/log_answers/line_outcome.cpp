@@ -470,7 +470,7 @@ bool LineJudge::areBytesSound(const LoggedLine& line) const
     const bool needsDecoding = endOfMessage(*match.message) == EndedBy::SoundBytes &&
                                match.message->impact == Impact::Reads &&
                                !match.message->findings.traits.hasAny(Trait::CorruptLog);
-    const bool hasDecodedAll = coverage_.depth == Depth::Decode && coverage_.undecodedPartitions == 0;
+    const bool hasDecodedAll = coverage_.depth == Depth::Decode;
     const std::vector<const Broker*> sources = possibleSourcesOf(line, case_);
     const bool causeWouldShow = (!needsDecoding || hasDecodedAll) && !mayBeOfUnreadCrc(*match.message, coverage_);
     if (!coverage_.isComplete() || !causeWouldShow || !whyFilesCannotTell(line, case_).empty()) {

@@ -42,7 +42,7 @@ struct RepairRequest {
     bool restoreBits = false;              // restore single flipped bits that explain a CRC mismatch
     bool downgrade = false;                // remove directory.id from meta.properties
     std::string topicId = {};              // for partition.metadata; empty: unknown
-    std::optional<Depth> depth = {};       // see CheckOptions::setDepth()
+    std::optional<Depth> depth = {};       // nothing: as the request needs it (assess_for_repair.h)
     Offset to = {};
     bool records = false;    // also keep the decodable records of batches with a wrong CRC
     std::string output = {}; // the directory of the copy; empty: in place

@@ -27,7 +27,41 @@ std::optional<Error> errorThatHidesReplicas(const Case& files, const Assessment&
     return assessment.error;
 }
 
+bool mustDecodeAll(const RepairRequest& request)
+{
+    if (std::ranges::any_of(request.ids, needsDecoding)) {
+        return true;
+    }
+    const bool onlyRestores = !request.replicas.empty() && !request.acceptLoss;
+    return !request.lossless && !onlyRestores && request.ids.empty() && request.onlyOffsets.empty();
+}
+
+bool namesOffsetsOf(const LossBound& bound, const std::string& dir, const Segment& segment)
+{
+    const bool overlaps = bound.last >= segment.base && (!segment.nextBase || bound.first < *segment.nextBase);
+    return bound.repeats == 0 && (bound.partition.empty() || bound.partition == dir) && overlaps;
+}
+
 } // namespace
+
+bool needsDecoding(const std::string& id)
+{
+    const CheckInfo* const check = findCheck(id);
+    return check != nullptr && check->depth == Depth::Decode;
+}
+
+AssessOptions checkOptionsOf(const RepairRequest& request)
+{
+    AssessOptions options{.depth = request.depth.value_or(mustDecodeAll(request) ? Depth::Decode : Depth::Walk)};
+    if (options.depth == Depth::Walk) {
+        options.alsoDecodes = [bounds = request.onlyOffsets](std::size_t, const std::string& dir,
+                                                             const Segment& segment) {
+            return std::ranges::any_of(bounds,
+                                       [&](const LossBound& each) { return namesOffsetsOf(each, dir, segment); });
+        };
+    }
+    return options;
+}
 
 std::optional<Error> unreadReplicas(const Case& files, const Assessment& assessment)
 {
@@ -46,7 +80,7 @@ std::optional<Error> unreadReplicas(const Case& files, const Assessment& assessm
 Result<Assessment> assessForRepair(const Case& files, const RepairRequest& request, const RunContext& context,
                                    const RepairEvents& events)
 {
-    AssessOptions options = AssessOptions::atDepth(request.depth);
+    AssessOptions options = checkOptionsOf(request);
     options.sorted = false; // the planner sorts the findings of each directory itself
     options.partitions = request.partitions;
 

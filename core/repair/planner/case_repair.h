@@ -208,6 +208,7 @@ private:
     static AccountIndex accountsByReplica(std::vector<ReplicaAccount> accounts);
     Status reviewRound(const DirSet& changed);
     Result<CheckedRound> checkAfterRound(const DirSet& changed, const EarlierReading& earlier) const;
+    AssessOptions optionsOfRecheck(const Case& after) const;
     void noteChangedSegments(EarlierReading& earlier);
     void limitCheckOfLargeLogs(EarlierReading& earlier, const DirSet& changed) const;
     Result<Case> caseWithAllChanges() const;
@@ -246,6 +247,7 @@ private:
     // What all requests so far have done and left out.
     std::map<std::size_t, LogDirWork> work_;                  // by log dir
     std::map<std::size_t, std::size_t> reviewedChangeCounts_; // by log dir, how many of its file changes were reviewed
+    std::set<std::pair<CaseDir, Offset>> changedLogs_;        // the segments whose .log file has changed
     std::map<CaseDir, Error> refusals_; // the last of each directory, unless a repair has settled it
     DirSet refusedForFlippedBit_;       // their last restore would have dropped a batch that --restore-bits can save
     /// By partition, the offsets at which only a diverged replica had records. A restore can erase the sign of that.

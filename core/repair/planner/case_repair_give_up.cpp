@@ -39,6 +39,17 @@ bool isGapToGiveUp(const AccountRange& range, const Finding& finding)
     return isSurelyMissing && !existsElsewhere && !isAtLogEnd;
 }
 
+std::set<Offset> segmentsWithProblems(std::span<const Finding> findings, const CaseDir& replica)
+{
+    std::set<Offset> segments;
+    for (const Finding& finding : findings) {
+        if (isProblem(finding) && finding.segment && CaseDir::of(finding) == replica) {
+            segments.insert(*finding.segment);
+        }
+    }
+    return segments;
+}
+
 } // namespace
 
 Result<CaseRepair::DirSet> CaseRepair::salvageLogs()
@@ -74,7 +85,8 @@ Result<CaseRepair::DirSet> CaseRepair::salvageLogs()
 
         // The other replicas may show the outcome of a transaction whose marker is among the corrupt bytes.
         const SalvageRequest request{.settings = settingsOf(replica),
-                                     .witnesses = surveyed != nullptr ? witnessesOf(*surveyed) : MarkerWitnesses()};
+                                     .witnesses = surveyed != nullptr ? witnessesOf(*surveyed) : MarkerWitnesses(),
+                                     .decodedSegments = segmentsWithProblems(findings_, replica)};
         Result<RepairOutcome> outcome = salvageLog(workOf(replica.logDir).stage(), replica.name, request, context_);
         if (const Status recorded = recordOutcome(replica, std::move(outcome), changed); !recorded) {
             return recorded.error();

@@ -133,7 +133,7 @@ Result<CaseRepair::CheckedRound> CaseRepair::checkAfterRound(const DirSet& chang
     CheckedRound after{.files = std::move(changedCase).value()};
     after.recheck = chooseRecheck(changed, after.files);
 
-    AssessOptions options = AssessOptions::atDepth(request_.depth);
+    AssessOptions options = optionsOfRecheck(after.files);
     options.earlier = &earlier;
     // The surveys of these partitions are wanted even if they are healthy now, because the guard compares them.
     options.followed = after.recheck.partitions;
@@ -155,6 +155,32 @@ Result<CaseRepair::CheckedRound> CaseRepair::checkAfterRound(const DirSet& chang
     return after;
 }
 
+/// A check that walks decodes what the repair has written. It also decodes the segments with a problem that only
+/// decoding shows, or the round would seem to have resolved that.
+AssessOptions CaseRepair::optionsOfRecheck(const Case& after) const
+{
+    AssessOptions options = checkOptionsOf(request_);
+    if (options.depth != Depth::Walk) {
+        return options;
+    }
+
+    std::set<std::pair<CaseDir, Offset>> segments = changedLogs_;
+    for (const Finding& finding : findings_) {
+        if (!isProblem(finding) || !finding.segment || !needsDecoding(finding.id)) {
+            continue;
+        }
+        if (!logDirHasEntry(after, finding.logDir, finding.dir)) { // renamed, so the segment can be in any directory
+            return AssessOptions::atDepth(Depth::Decode);
+        }
+        segments.emplace(CaseDir::of(finding), *finding.segment);
+    }
+    options.alsoDecodes = [isNamed = std::move(options.alsoDecodes), segments = std::move(segments)](
+                              std::size_t logDir, const std::string& dir, const Segment& segment) {
+        return isNamed(logDir, dir, segment) || segments.contains({CaseDir{logDir, dir}, segment.base});
+    };
+    return options;
+}
+
 /// Fills in EarlierReading::changed from the changes since the last review. It also sets changedLogFile_, by which the
 /// callers of CaseRepair later tell a plan that has mended a log from one that has only rebuilt the files beside it.
 void CaseRepair::noteChangedSegments(EarlierReading& earlier)
@@ -171,6 +197,7 @@ void CaseRepair::noteChangedSegments(EarlierReading& earlier)
             earlier.changed[{logDir, partitionDir}].insert(*file.base);
             if (file.kind == FileKind::Log) {
                 changedLogFile_ = true;
+                changedLogs_.emplace(CaseDir{logDir, partitionDir}, *file.base);
             }
         }
     }

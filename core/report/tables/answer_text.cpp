@@ -508,17 +508,7 @@ private:
         }
     }
 
-    /// What was not checked, with the option that reads more. The verdict does not name it, as the window has a button.
-    std::vector<Text> notChecked() const
-    {
-        std::vector<Text> gaps = verdict_.notChecked;
-        if (assessment_.coverage.undecodedPartitions > 0) {
-            gaps.push_back(sentence(CORE_TEXT("core", "Use --depth decode to decode all records.")));
-        }
-        return gaps;
-    }
-
-    /// The same as running text. Each read error is long and ends in its own advice, so several are kept apart.
+    /// What was not checked. Each read error is long and ends in its own advice, so several are kept apart.
     std::vector<std::string> notCheckedParagraphs() const
     {
         const std::vector<Text>& unreadable = assessment_.coverage.unreadable;
@@ -528,7 +518,7 @@ private:
 
         std::vector<std::string> paragraphs(1);
         bool hasError = false;
-        for (const Text& gap : notChecked()) {
+        for (const Text& gap : verdict_.notChecked) {
             if (quotesError(gap) && std::exchange(hasError, true)) {
                 paragraphs.emplace_back();
             }
@@ -580,7 +570,7 @@ private:
     Paragraph shortestAllClear() const
     {
         std::string text = titleOfAllClear();
-        for (const std::vector<Text>& caveats : {verdict_.startup.notes, notChecked()}) {
+        for (const std::vector<Text>& caveats : {verdict_.startup.notes, verdict_.notChecked}) {
             text = caveats.empty() ? text : spacedAfter(text, joinedSentences(caveats));
         }
         return {notesCount().empty() ? text : spacedAfter(text, say(CORE_TEXT("core", "See --verbose."))),
@@ -592,7 +582,7 @@ private:
     {
         Paragraphs out = whatWasRead();
         out.insert(out.end(), {{}, {scopedTitle(), Tone::Strong}});
-        out.push_back(indentedParagraph(joinedSentences(notChecked()), Tone::Warning));
+        out.push_back(indentedParagraph(joinedSentences(verdict_.notChecked), Tone::Warning));
         if (assessment_.requests.empty()) {
             out.push_back(indentedParagraph(say(verdict_.action.explanation), Tone::Plain));
             out.back().wraps = !out.back().text.ends_with("seglens-collect"); // half of that command would run too

@@ -291,10 +291,12 @@ Command CaseCommands::checkOf(const std::set<std::string>& partitions) const
 
     const StartOptions& given = case_.given();
     const std::string now = given.now ? std::to_string(given.now->value) : "";
-    // checkingWords() writes --depth and --start. `given.kind` is the kind of startup that the user has asked to
-    // assume.
-    return command.addOptions(checkingWords(request().depth, given.kind) + sourceWords(given.source) +
-                              optionWords("now", now) + settingWords(afterUpgrade(given.settings)) + backupWords());
+    // A walk is not repeated. The steps ask for one where a broker waits for it (render.h), and the check after the
+    // start must then decode what that walk has left out.
+    const std::optional<Depth> depth = options_.depth == Depth::Glance ? std::optional(Depth::Glance) : std::nullopt;
+    // `given.kind` is the kind of startup that the user has asked to assume.
+    return command.addOptions(checkingWords(depth, given.kind) + sourceWords(given.source) + optionWords("now", now) +
+                              settingWords(afterUpgrade(given.settings)) + backupWords());
 }
 
 Command CaseCommands::preview() const
@@ -319,9 +321,7 @@ Command CaseCommands::preview() const
 
 RepairRequest CaseCommands::request() const
 {
-    // Without --depth, records are decoded only up to a limit of bytes. Any --depth lifts that limit, even one that
-    // names the default (AssessOptions::atDepth()). So the command has the option only if this check had no limit.
-    const bool isDefaultDepth = options_.decodeLimitBytes.has_value();
+    const bool isDefaultDepth = options_.depth == Depth::Decode;
     return {.verb = RepairRequest::Verb::Findings,
             .depth = isDefaultDepth ? std::nullopt : std::optional(options_.depth),
             .start = {.kind = case_.given().kind, .settings = case_.given().settings}};

@@ -10,6 +10,7 @@
 #include "core/health/assess/case_size.h"
 #include "core/health/model/repair_command.h"
 #include "core/io/path.h"
+#include "core/repair/planner/assess_for_repair.h"
 #include "core/steps/procedure/frame_words.h"
 #include "core/steps/rehearsal/segment_rebuilds.h"
 
@@ -84,6 +85,19 @@ Actions narrowedRepair(Action repair, const CaseFacts& ofCase, bool namesPartiti
     return {repair};
 }
 
+/// A repair that may lose records and does not name them decodes everything (assess_for_repair.h). It need not if the
+/// full check has found nothing that only decoding shows.
+Action withoutNeedlessDecoding(const Action& repair, const Assessment& assessment)
+{
+    const bool leavesLossOpen = repair.repair->acceptLoss && !repair.repair->depth &&
+                                repair.command.find(" --only-offsets ") == std::string::npos;
+    const auto showsOnlyDecoded = [](const Finding* problem) { return needsDecoding(problem->id); };
+    if (!leavesLossOpen || std::ranges::any_of(problemsInFilesOf(repair, assessment), showsOnlyDecoded)) {
+        return repair;
+    }
+    return withCommand(repair, Command(commandOfStep(repair)).add("--depth walk"));
+}
+
 Action narrowedCheck(const Action& check, const Assessment& assessment)
 {
     const Command& command = commandOfStep(check);
@@ -141,7 +155,8 @@ Procedure procedureAtHand(const CaseFacts& ofCase, const AssessOptions& options,
         if (each.slot == Slot::Repair && action.repair != nullptr) {
             // After --partition, nobody has seen the rest, so a repair leaves it alone unless a root file needs it.
             for (const Action& repair : narrowedRepair(action, ofCase, isLarge || !options.partitions.empty())) {
-                addToSlot(procedure, each.slot, repair);
+                addToSlot(procedure, each.slot,
+                          isLarge ? withoutNeedlessDecoding(repair, ofCase.assessment()) : repair);
             }
         } else if (each.slot != Slot::Gate || !isLarge) {
             addToSlot(procedure, each.slot, action);

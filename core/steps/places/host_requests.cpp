@@ -21,21 +21,6 @@ namespace {
 /// The full check of more than this would keep a stopped broker down for too long.
 constexpr std::uint64_t kMostBytesCheckedBeforeStart = std::uint64_t{100} << 30;
 
-std::uint64_t logBytesOfBroker(const Case& subject, const Broker& broker)
-{
-    std::uint64_t bytes = 0;
-    for (const std::size_t logDir : broker.logDirs) {
-        std::set<std::string> dirs = unsentPartitionDirs(subject, broker);
-        if (const Result<LogDirListing> listing = listLogDir(*subject.logDirs()[logDir].directory)) {
-            dirs.insert(listing.value().partitionDirs.begin(), listing.value().partitionDirs.end());
-        }
-        for (const std::string& dir : dirs) {
-            bytes += logBytesOnBroker({logDir, dir}, subject);
-        }
-    }
-    return bytes;
-}
-
 bool leavesLargeBrokerStopped(const Case& subject, const Actions& done)
 {
     for (std::size_t i = 0; i < subject.brokers().size(); ++i) {
@@ -123,6 +108,21 @@ Actions checksOfHosts(const CaseFacts& ofCase, std::span<const StepBroker> place
 }
 
 } // namespace
+
+std::uint64_t logBytesOfBroker(const Case& subject, const Broker& broker)
+{
+    std::uint64_t bytes = 0;
+    for (const std::size_t logDir : broker.logDirs) {
+        std::set<std::string> dirs = unsentPartitionDirs(subject, broker);
+        if (const Result<LogDirListing> listing = listLogDir(*subject.logDirs()[logDir].directory)) {
+            dirs.insert(listing.value().partitionDirs.begin(), listing.value().partitionDirs.end());
+        }
+        for (const std::string& dir : dirs) {
+            bytes += logBytesOnBroker({logDir, dir}, subject);
+        }
+    }
+    return bytes;
+}
 
 SlottedActions withHoldKeptUp(const CaseFacts& ofCase, SlottedActions work, const Actions& all)
 {

@@ -6,6 +6,9 @@
 
 namespace core {
 
+/// The size of a broker's logs on its host, with those that were only listed.
+std::uint64_t logBytesOfBroker(const Case& subject, const Broker& broker);
+
 /// The advice that `work` lacks of `all` actions may have been a hold. A plain hold then opens it in that one's place.
 SlottedActions withHoldKeptUp(const CaseFacts& ofCase, SlottedActions work, const Actions& all);
 

@@ -25,6 +25,7 @@ struct Procedure {
     std::vector<StepBroker> places = {};
     bool isForOrigin = false;  // the commands are in the paths of the brokers' hosts
     ClusterAccess access = {}; // for the commands of Kafka's tools
+    bool hasLargeLogs = false; // decoding them takes longer than a stopped broker should wait
 
     std::vector<Turn> rescues = {}; // of what any stop would destroy
     Actions holds = {};

@@ -1,6 +1,7 @@
 // A step's text is the wordsOf() of its action, or the advice that the action quotes. The caveats follow in the same
 // text while that stays plain, and otherwise in the step's note. A start becomes the actions that state its condition
-// (start_words.h). What the commands need is no step, and is said once above them.
+// (start_words.h). What the commands need is no step, and is said once above them. A check of large logs
+// for which a stopped broker waits only walks them.
 
 #include "core/steps/procedure/render.h"
 
@@ -43,6 +44,26 @@ void addCaveatTo(Step& step, const Text& caveat)
     }
 }
 
+bool runsFullCheck(const Action& action)
+{
+    const Command& command = commandOfStep(action);
+    const bool checksFiles = command.isSeglens("check") || (command.isSeglens("report") && !command.has("--from"));
+    return checksFiles && action.command.find(" --depth ") == std::string::npos;
+}
+
+/// A startup reads batches and decodes no records, so a walk is enough to allow it.
+void walkBetweenStopAndStart(Actions& actions, std::span<const StepBroker> places)
+{
+    bool isBrokerWaiting = !std::ranges::all_of(places, &StepBroker::running);
+    for (Action& action : actions) {
+        const bool followsStart = action.needsCluster || (action.startsBroker && !action.what.is<act::CheckAndStart>());
+        if (isBrokerWaiting && !followsStart && runsFullCheck(action)) {
+            setCommand(action, Command(commandOfStep(action)).add("--depth walk"));
+        }
+        isBrokerWaiting = action.kind == StepSpec::Stop || (isBrokerWaiting && !action.startsBroker);
+    }
+}
+
 class StepRenderer {
 public:
     StepRenderer(const Procedure& procedure, Addressee addressee)
@@ -52,6 +73,9 @@ public:
         const auto add = [this](const Action& action) { actions_.push_back(action); };
         walkProcedure(procedure, add,
                       [&](const Start& start) { std::ranges::for_each(spelledOut(start, procedure.places), add); });
+        if (procedure.hasLargeLogs) {
+            walkBetweenStopAndStart(actions_, procedure.places);
+        }
 
         for (const Action& action : actions_) {
             const Command& command = commandOfStep(action);

@@ -646,7 +646,7 @@ private Q_SLOTS:
             settle();
             QVERIFY(bench_->document().usesCaseAssessment());
             const QStringList part = said();
-            bench_->document().check(core::Depth::Decode);
+            bench_->document().check();
             settle();
             QVERIFY(!bench_->document().usesCaseAssessment());
             QCOMPARE(part, said());

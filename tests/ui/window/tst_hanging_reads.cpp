@@ -74,7 +74,7 @@ private Q_SLOTS:
         };
         const auto check = [&bench] {
             bench.document().checkCache()->clear();
-            bench.document().check(core::Depth::Walk);
+            bench.document().check();
         };
         const auto advice = [&bench] { return bench.window().verdictBar()->words().adviceText; };
 

@@ -257,16 +257,6 @@ private Q_SLOTS:
         QCOMPARE(screenOf({dir.path().toStdString(), "--depth", "walk"}).filter(u"not decoded"_s).size(), 1);
     }
 
-    void decodeLimitIsStated()
-    {
-        const FileMap files = withWrongRecordCount(); // a header of 61 bytes and a record of 9
-        const core::Case subject = core::caseOf(core::memoryDirectory(files));
-        const auto findings = core::assess(subject, {.decodeLimitBytes = 70}, {}).findings;
-        QCOMPARE(std::ranges::count(findings, "batch-count-mismatch", &core::Finding::id), 1);
-        const core::Text gap = core::assess(subject, {.decodeLimitBytes = 69}, {}).verdict.notChecked.at(0);
-        QVERIFY(hasFacts(QString::fromStdString(english(gap)), {u"1 partition"_s, u"70 bytes"_s, u"69 bytes"_s}));
-    }
-
     void allLogFilesGone()
     {
         for (const bool rootFiles : {true, false}) {
