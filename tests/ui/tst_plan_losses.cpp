@@ -228,6 +228,23 @@ private Q_SLOTS:
         QVERIFY(test::logsIn(faults.logDir + "/orders-0") == test::logsIn(faults.replica));
     }
 
+    /// On a large broker each step names its partitions, and the plan page begins with the first step.
+    void aReplicaCountsThoughTheStepIsForAnotherPartition()
+    {
+        ThreeFaults faults;
+        faults.shown.reset();
+        test::copyTree(test::fixture("partitions/codecs") + "/data/codec-lz4-0", faults.logDir + "/codec-lz4-0");
+        faults.shown = std::make_unique<test::ShownWindow>(faults.logDir, faults.backups);
+        QTRY_VERIFY(faults.shown->isReady());
+        faults.shown->workspace().pages().planRepair(
+            {.verb = ui::RepairRequest::Verb::Findings, .lossless = true, .partitions = {"codec-lz4-0"}});
+        QTRY_VERIFY(faults.isIn(State::Ready));
+
+        test::dropOn(faults.plan(), faults.replica);
+        QTRY_VERIFY(faults.isIn(State::Ready));
+        QCOMPARE(faults.plan().executeButton()->text(), u"Restore 1,684 records"_s);
+    }
+
     void aWrongReplicaCanBeTakenOutAgain()
     {
         const ThreeFaults faults;

@@ -140,6 +140,10 @@ RepairRequest withChoices(RepairRequest request, std::vector<std::string> replic
         request.lossless = !givesUp;
         request.restoreBits = (request.restoreBits || request.acceptLoss) && !givesUp; // --accept-loss includes that
     }
+    // Copies choose their partitions themselves. Those of a step were chosen before anyone knew of these copies.
+    if (!replicas.empty() && replicas != request.replicas) {
+        request.partitions.clear();
+    }
     request.acceptLoss = givesUp;
     request.replicas = std::move(replicas);
     return request;
