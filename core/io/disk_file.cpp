@@ -139,6 +139,25 @@ private:
     std::unique_ptr<CountedMapping> counted_;
 };
 
+/// What a PatchedFile was made of.
+struct PatchedOrigin {
+    std::string path;
+    std::uint64_t size = 0;
+    std::vector<FilePatch> patches;
+};
+
+struct PatchedOrigins {
+    std::mutex mutex;
+    std::map<const std::byte*, PatchedOrigin> byAddress;
+};
+
+// Never destroyed, as a content may outlive any static object.
+PatchedOrigins& patchedOrigins()
+{
+    static auto* const origins = new PatchedOrigins;
+    return *origins;
+}
+
 /// A private mapping, so that what is written to it is seen by nobody else.
 class PatchedFile : public FileContent::Backing {
 public:
@@ -156,11 +175,18 @@ public:
         }
         std::ranges::sort(kept_);
         counted_ = CountedMapping::of(address, size_, path_);
+
+        const std::lock_guard guard(patchedOrigins().mutex);
+        patchedOrigins().byAddress[address_] = {path_, size_, patches};
     }
     PatchedFile(const PatchedFile&) = delete;
     PatchedFile& operator=(const PatchedFile&) = delete;
     ~PatchedFile() override
     {
+        {
+            const std::lock_guard guard(patchedOrigins().mutex);
+            patchedOrigins().byAddress.erase(address_);
+        }
         counted_.reset();
         guard_.reset();
         ::munmap(address_, size_);
@@ -450,6 +476,21 @@ Result<FileContent> openPatchedFile(const std::string& path, std::uint64_t size,
     }
     const auto backing = std::make_shared<const PatchedFile>(address, keyOf(status), path, patches);
     return FileContent(backing->bytes(), backing);
+}
+
+std::optional<Result<FileContent>> reopenPatchedFile(const FileContent& patched, const std::vector<FilePatch>& patches)
+{
+    std::unique_lock lock(patchedOrigins().mutex);
+    const auto known = patchedOrigins().byAddress.find(patched.bytes().data());
+    if (known == patchedOrigins().byAddress.end()) {
+        return std::nullopt;
+    }
+    PatchedOrigin origin = known->second;
+    lock.unlock();
+
+    origin.patches.insert(origin.patches.end(), patches.begin(), patches.end());
+    const Result<FileContent> whole = openPatchedFile(origin.path, origin.size, origin.patches);
+    return whole ? whole.value().prefix(patched.size()) : whole; // a repair may have truncated it since
 }
 
 Result<FileContent> mapOpenFile(int fd, const std::string& path)

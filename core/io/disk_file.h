@@ -34,6 +34,9 @@ struct FilePatch {
 /// The file as if the patches stood in it; on disk it stays as it is. Only the patched pages take memory. Refused when
 /// it has not `size` bytes any more, or a patch lies outside of it.
 Result<FileContent> openPatchedFile(const std::string& path, std::uint64_t size, const std::vector<FilePatch>& patches);
+/// The same for a content that came from there, or from here: the file with its earlier patches and then these. Nothing
+/// for any other content.
+std::optional<Result<FileContent>> reopenPatchedFile(const FileContent& patched, const std::vector<FilePatch>& patches);
 
 /// The whole of a regular file that is open; it may be closed afterwards. `path` is for messages.
 Result<FileContent> mapOpenFile(int fd, const std::string& path);

@@ -1,8 +1,10 @@
 #include "core/segment/header_patch.h"
 
 #include <algorithm>
+#include <map>
 
 #include "core/io/disk_file.h"
+#include "core/io/growing_content.h"
 
 namespace core {
 
@@ -17,6 +19,29 @@ std::vector<std::byte> bigEndian(std::int64_t value, std::size_t bytes)
         rest >>= 8U;
     }
     return out;
+}
+
+/// A large copy goes into a temporary file.
+Result<FileContent> copyWithPatches(const FileContent& log, const std::vector<FilePatch>& patches)
+{
+    std::map<std::uint64_t, std::byte> changed; // patches can come in any order, and overlap
+    for (const FilePatch& patch : patches) {
+        for (std::size_t i = 0; i < patch.bytes.size(); ++i) {
+            changed[patch.pos + i] = patch.bytes[i];
+        }
+    }
+
+    GrowingContent copy;
+    for (const auto& [pos, byte] : changed) {
+        const Status before = copy.append(log, copy.size(), pos - copy.size());
+        if (const Status appended = before ? copy.append(Bytes(&byte, 1)) : before; !appended) {
+            return appended.error();
+        }
+    }
+    if (const Status rest = copy.append(log, copy.size(), log.size() - copy.size()); !rest) {
+        return rest.error();
+    }
+    return copy.finish();
 }
 
 } // namespace
@@ -36,14 +61,11 @@ Result<FileContent> patchedLog(const FileContent& log, std::span<const HeaderPat
     for (const HeaderPatch& patch : patches) {
         filePatches.push_back({patch.filePos, bigEndian(patch.to, patch.bytes)});
     }
-    if (!onDisk.empty()) {
-        return openPatchedFile(onDisk, log.size(), filePatches);
+
+    if (std::optional<Result<FileContent>> again = reopenPatchedFile(log, filePatches)) {
+        return std::move(*again);
     }
-    std::vector<std::byte> copy(log.bytes().begin(), log.bytes().end());
-    for (const FilePatch& patch : filePatches) {
-        std::ranges::copy(patch.bytes, copy.begin() + static_cast<std::ptrdiff_t>(patch.pos));
-    }
-    return FileContent::ofMemory(std::move(copy));
+    return onDisk.empty() ? copyWithPatches(log, filePatches) : openPatchedFile(onDisk, log.size(), filePatches);
 }
 
 } // namespace core
