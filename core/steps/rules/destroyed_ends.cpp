@@ -4,6 +4,7 @@
 
 #include "core/health/model/step_command.h"
 #include "core/offsets/affected_records.h"
+#include "core/repair/planner/case_dir.h"
 #include "core/repair/planner/readable_records.h"
 #include "core/steps/command_lines/unverified_export.h"
 
@@ -33,26 +34,42 @@ std::size_t logDirToExport(const CaseFacts& ofCase, const Incident& occurrence)
                             [&ofCase](std::size_t each) { return exportNumberOf(ofCase.subject(), each); });
 }
 
-/// Adds the destroyed ends of the incident's replicas, and what `lost` says about their partitions.
-void addRemovedOffsets(RemovedByLogDir& removed, const IncidentFacts& incident, std::span<const LostRange> lost)
+using LostByPartition = std::map<std::string, OffsetSet>;
+
+LostByPartition lostByPartition(std::span<const LostRange> lost)
 {
+    std::map<std::string, std::vector<OffsetSpan>> spans;
+    for (const LostRange& range : lost) {
+        spans[range.dir].push_back({range.from, range.to});
+    }
+    LostByPartition offsets;
+    for (auto& [dir, ofDir] : spans) {
+        offsets.emplace(dir, OffsetSet(std::move(ofDir)));
+    }
+    return offsets;
+}
+
+/// Adds the destroyed ends of the incident's replicas, and what is `lost` of their partitions.
+void addRemovedOffsets(RemovedByLogDir& removed, const IncidentFacts& incident, const LostByPartition& lost)
+{
+    // One replica can have thousands of occurrences, which all remove the same offsets.
+    std::map<CaseDir, bool> isCorruptByReplica;
     for (const Incident* const occurrence : incident.occurrences()) {
-        const Finding* const cause = &incident.ofCase().finding(occurrence->cause);
-        const std::string dir = lastName(cause->partition());
-        OffsetSet offsets;
-        const AffectedPartition* const own = incident.ofCase().assessment().verdict.affected().find(dir);
-        if (own != nullptr && own->openEnd && cause->has(Trait::CorruptLog)) {
-            offsets = own->offsetsIn(RecordState::Unverified).from(*own->openEnd);
-        }
-        for (const LostRange& range : lost) {
-            if (range.dir == dir) {
-                offsets = offsets | OffsetSet({{range.from, range.to}});
-            }
+        const Finding& cause = incident.ofCase().finding(occurrence->cause);
+        const CaseDir replica{logDirToExport(incident.ofCase(), *occurrence), lastName(cause.partition())};
+        isCorruptByReplica[replica] |= cause.has(Trait::CorruptLog);
+    }
+
+    for (const auto& [replica, isCorrupt] : isCorruptByReplica) {
+        OffsetSet offsets = lost.contains(replica.name) ? lost.at(replica.name) : OffsetSet();
+        const AffectedPartition* const own = incident.ofCase().assessment().verdict.affected().find(replica.name);
+        if (own != nullptr && own->openEnd && isCorrupt) {
+            offsets = offsets | own->offsetsIn(RecordState::Unverified).from(*own->openEnd);
         }
 
         if (!offsets.empty()) {
-            RemovedOffsets& ofLogDir = removed[logDirToExport(incident.ofCase(), *occurrence)];
-            ofLogDir.byPartition[dir] = ofLogDir.byPartition[dir] | offsets;
+            RemovedOffsets& ofLogDir = removed[replica.logDir];
+            ofLogDir.byPartition[replica.name] = ofLogDir.byPartition[replica.name] | offsets;
             ofLogDir.incidents.insert(incident.index());
         }
     }
@@ -110,8 +127,9 @@ void addExportsBeforeRepairs(const CaseFacts& ofCase, ChosenRepairs& repairs)
 {
     RemovedByLogDir removed;
     for (const Action& repair : repairs.steps) {
+        const LostByPartition lost = lostByPartition(repair.lost);
         for (const std::size_t incident : repair.incidents) {
-            addRemovedOffsets(removed, IncidentFacts(ofCase, incident, repairs), repair.lost);
+            addRemovedOffsets(removed, IncidentFacts(ofCase, incident, repairs), lost);
         }
     }
     const Actions exports = exportsOfRemoved(ofCase, removed);
