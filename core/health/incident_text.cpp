@@ -12,6 +12,7 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 #include <set>
 
 #include "core/base/kafka_names.h"
@@ -20,7 +21,10 @@
 #include "core/health/catalogue/finding_draft.h"
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/catalogue/named_facts.h"
+#include "core/health/catalogue/own_tail_advice.h"
 #include "core/health/consumer_effects.h"
+#include "core/health/harm_of_finding.h"
+#include "core/health/replicas/replica_phrases.h"
 #include "core/health/verdict.h"
 #include "core/io/path.h"
 
@@ -266,6 +270,29 @@ std::optional<Text> consequenceOf(const FindingAt& at, const Incident& incident)
     return missing ? missing : familyTitle(cause);
 }
 
+/// A broker that crashes under load leaves a tail in each partition that it led, and one question covers them all.
+Text titleOfSeveralTails(const FindingAt& at, const Repeats& repeats)
+{
+    // The tails of two replicas of one partition are mostly the same records.
+    std::map<std::string, std::int64_t> longest;
+    for (const Incident* const incident : repeats) {
+        const Finding& tail = at(incident->cause);
+        std::int64_t& records = longest[std::string(partitionNameOf(tail))];
+        records = std::max(records, discardedByElection(tail));
+    }
+
+    std::set<std::string> partitions;
+    std::int64_t total = 0;
+    for (const auto& [partition, records] : longest) {
+        partitions.insert(partition);
+        total += std::min(records, INT64_MAX - total);
+    }
+    return {{CORE_TEXT_N("core", "The next start discards %n records of %1 that may have been acknowledged."),
+             "The next start discards %n record of %1 that may have been acknowledged."},
+            {arg::text(partitionDirsPhrase(partitions))},
+            total};
+}
+
 /// Where consumers only fail at corrupt bytes, the title has said it all.
 bool effectsAddToTitle(const Finding& cause)
 {
@@ -350,6 +377,10 @@ std::optional<Text> boundText(Sentence pattern, const Finding& finding)
 Text incidentTitle(const FindingAt& at, const Repeats& repeats)
 {
     const Finding& cause = at(repeats.front()->cause);
+    if (repeats.size() > 1 && needsOnlyExport(cause)) {
+        return titleOfSeveralTails(at, repeats);
+    }
+
     std::set<std::string_view> others;
     std::set<std::optional<Offset>> segments;
     for (const Incident* const incident : repeats) {

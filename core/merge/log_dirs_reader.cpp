@@ -213,8 +213,7 @@ ResultReplica readReplica(const JsonNode& json)
     state.end = logEnd.value_or(Offset{});
     state.formerEnd = state.end;
     state.highWatermark = offsetOf(json["highWatermark"]);
-    state.uncommitted = {.longTailFrom = offsetOf(json["longTailFrom"]),
-                         .isUntimed = !untrusted::isPresent(json["longTailFrom"]),
+    state.uncommitted = {.idempotentFrom = offsetOf(json["idempotentFrom"]),
                          .wasInFlight = isTrue(json["uncommittedWasInFlight"]),
                          .outlastsLag = isTrue(json["uncommittedOutlastsLag"])};
     state.facts.ownCleanerPoint = offsetOf(json["cleanedTo"]).value_or(Offset{});

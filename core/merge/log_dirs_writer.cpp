@@ -177,8 +177,8 @@ void writeReplica(JsonWriter& json, const ResultReplica& replica)
     json.member("highWatermark", valueOf(state.highWatermark));
     writeFlagIfSet(json, "uncommittedWasInFlight", state.uncommitted.wasInFlight);
     writeFlagIfSet(json, "uncommittedOutlastsLag", state.uncommitted.outlastsLag);
-    if (present && state.highWatermark && *state.highWatermark < state.end) {
-        json.member("longTailFrom", valueOf(state.uncommitted.longTailFrom));
+    if (state.uncommitted.idempotentFrom) {
+        json.member("idempotentFrom", state.uncommitted.idempotentFrom->value);
     }
     if (state.facts.wasCleaned()) {
         json.member("cleanedTo", state.facts.cleanedBelow().value);

@@ -16,6 +16,7 @@
 #include "core/health/consumer_effects.h"
 #include "core/health/incident_text.h"
 #include "core/health/problem_order.h"
+#include "core/health/verdict/problem_words.h"
 #include "core/merge/host_steps.h"
 #include "core/steps/procedure/cluster_words.h"
 
@@ -252,7 +253,11 @@ void MergedCauses::describeRepeats(MergedCause& cause) const
         repeats.push_back(&occurrence);
     }
     const FindingAt findingAt = [this](std::size_t i) -> const Finding& { return report_.assessment.findings[i]; };
-    incident.title = incidentTitle(findingAt, repeats);
+    const Finding& first = findingAt(incident.first.cause);
+    incident.title = asQuestionIfAssumed(incidentTitle(findingAt, repeats), first);
+    if (const AssumptionRow* const assumed = questionAbout(first.assumes)) {
+        incident.why.insert(incident.why.begin() + (incident.why.empty() ? 0 : 1), sentence(assumed->settledBy));
+    }
 }
 
 } // namespace core

@@ -39,8 +39,8 @@ void eachPackedMember(Struct& value, Visitor& visit)
                  state.tail, state.highWatermark, state.recoveryCut, state.facts.ownCleanerPoint, state.epochs,
                  state.facts.tieredEnd, state.holes, state.segments, state.transactional, value.assignment,
                  value.logStart, value.provenMarkers, value.givenUp, state.possibleEarlierStart, state.retention,
-                 state.uncommitted.wasInFlight, state.uncommitted.outlastsLag, state.uncommitted.longTailFrom,
-                 state.uncommitted.isUntimed, value.bytes);
+                 state.uncommitted.wasInFlight, state.uncommitted.outlastsLag, state.uncommitted.idempotentFrom,
+                 value.bytes);
     } else if constexpr (std::is_same_v<Type, RetentionFacts>) {
         visitAll(value.logStart, value.retentionMs, value.onlyCompacts, value.mayDeleteBySize, value.knowsTimeLimit,
                  value.knowsSizeLimit, value.firstKept, value.firstKeptTime, value.lastRun, value.startUnchangedSince,

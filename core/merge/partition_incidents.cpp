@@ -15,6 +15,7 @@
 
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/catalogue/manual_fixes.h"
+#include "core/health/catalogue/own_tail_advice.h"
 #include "core/health/copies/copy_judge.h"
 #include "core/health/dirs/root_check.h"
 #include "core/health/replicas/replica_findings.h"
@@ -399,7 +400,8 @@ private:
             const Finding& finding = findings_[i];
             const bool isOnlyRepair =
                 finding.stepsFrom == nullptr && !isNote && (isRepairDue || finding.repair.verb == RepairVerb::Restore);
-            if (!isOnlyRepair && causes_.reserveAdvice(cause, kMostAdvisedPartitions)) {
+            // An export changes no file, so the next merge would list the same tails again, and never the others.
+            if (!isOnlyRepair && (needsOnlyExport(finding) || causes_.reserveAdvice(cause, kMostAdvisedPartitions))) {
                 causes_.addProcedure(cause, adviceFor(finding, logDirs_.all[finding.logDir]));
             }
         }

@@ -104,6 +104,30 @@ std::optional<std::size_t> replicaOfLaterLeader(const PartitionReplicas& partiti
     return needs.otherTopic || needs.divergedAt ? std::nullopt : leader;
 }
 
+/// Returns the log end offset of a replica that was elected after this one, and was stopped before it wrote anything.
+/// The two logs do not differ yet, but this one truncates to that offset when it follows. Nothing if the successor may
+/// lack more than this replica's last writes: it is then held, and restored.
+std::optional<Offset> endOfIdleSuccessor(const PartitionReplicas& partition, const ReplicaComparison& comparison,
+                                         std::size_t replica)
+{
+    const ReplicaState& holder = partition.replicas[replica];
+    if (holder.epochs.empty() || comparison.needs[replica].electable == true) {
+        return std::nullopt;
+    }
+
+    for (std::size_t i = 0; i < comparison.needs.size(); ++i) {
+        const ReplicaState& peer = partition.replicas[i];
+        const ReplicaNeeds& needs = comparison.needs[i];
+        const bool isIdleSuccessor = peer.ledWithoutWriting() && peer.epochs.back().epoch > holder.epochs.back().epoch;
+        const bool canLead = !needs.otherTopic && !needs.divergedAt && needs.electable != false;
+        const bool hasAllCommitted = peer.cleanShutdown && peer.end >= comparison.committed;
+        if (isIdleSuccessor && canLead && hasAllCommitted && !discardsAcksOneRecords(partition, comparison, peer.end)) {
+            return peer.end;
+        }
+    }
+    return std::nullopt;
+}
+
 } // namespace
 
 std::vector<std::int32_t> lastIsrOf(const Assignment& known, const ReplicaState& holder)
@@ -143,27 +167,21 @@ bool hasDivergedAcksOneRecords(const PartitionReplicas& partition, const Replica
     return divergedAt && hasAcksOneRecordsFrom(partition, comparison, replica, *divergedAt);
 }
 
-bool hasLongDivergedTail(const PartitionReplicas& partition, const ReplicaComparison& comparison, std::size_t replica)
+OffsetSpan acksOneTailOf(const PartitionReplicas& partition, const ReplicaComparison& comparison, std::size_t replica)
 {
     const ReplicaState& holder = partition.replicas[replica];
     const ReplicaNeeds& needs = comparison.needs[replica];
-    const std::optional<Offset>& longTailFrom = holder.uncommitted.longTailFrom;
-    if (!needs.divergedAt || !longTailFrom || needs.otherTopic || isWrittenOnlyByKafka(partition)) {
-        return false;
+    if (holder.running || !holder.highWatermark || needs.otherTopic || isWrittenOnlyByKafka(partition)) {
+        return {};
     }
-    return *needs.divergedAt <= *longTailFrom && *needs.divergedAt < holder.end;
-}
 
-bool hasUntimedDivergedTail(const PartitionReplicas& partition, const ReplicaComparison& comparison,
-                            std::size_t replica)
-{
-    const ReplicaState& holder = partition.replicas[replica];
-    const ReplicaNeeds& needs = comparison.needs[replica];
-    const bool isRoutine = holder.uncommitted.wasInFlight || isWrittenOnlyByKafka(partition);
-    if (!holder.uncommitted.isUntimed || !needs.divergedAt || needs.otherTopic || isRoutine) {
-        return false;
+    const std::optional<Offset> cut =
+        needs.divergedAt ? needs.divergedAt : endOfIdleSuccessor(partition, comparison, replica);
+    const Offset idempotentFrom = std::min(holder.uncommitted.idempotentFrom.value_or(holder.end), holder.end);
+    if (!cut || *cut < *holder.highWatermark || *cut >= idempotentFrom) {
+        return {};
     }
-    return std::max(*needs.divergedAt, holder.highWatermark.value_or(holder.end)) < holder.end;
+    return {*cut, holder.end};
 }
 
 void followLaterLeader(const PartitionReplicas& partition, ReplicaComparison& comparison)

@@ -1,10 +1,10 @@
 #pragma once
 // Records above the high watermark that producers with acks=1 may have had acknowledged.
 //
-// Every leader change under load discards a few of those: the lag of the in-sync followers. Such producers accept that,
-// so it is no finding. But below min.insync.replicas the high watermark stands still while their writes go on, and an
-// eligible leader replica (ELR) that lacks any number of them can be elected. So can any replica while a leader that is
-// cut off from the cluster goes on taking writes.
+// A former leader truncates what its followers had not fetched when one of them took over. That tail is always named,
+// however short it is. The lag of the in-sync followers of the last leader is not, since no election has discarded it.
+// But below min.insync.replicas the high watermark stands still while such writes go on, and an eligible leader replica
+// (ELR) that lacks any number of them can be elected.
 
 #include "core/replicas/replica_model.h"
 
@@ -23,12 +23,9 @@ bool discardsAcksOneRecords(const PartitionReplicas& partition, const ReplicaCom
 bool hasDivergedAcksOneRecords(const PartitionReplicas& partition, const ReplicaComparison& comparison,
                                std::size_t replica);
 
-/// Whether the records that the replica discards when it follows were written for longer than a leader change takes.
-bool hasLongDivergedTail(const PartitionReplicas& partition, const ReplicaComparison& comparison, std::size_t replica);
-
-/// Whether it discards records above its high watermark, of which its result does not tell that.
-bool hasUntimedDivergedTail(const PartitionReplicas& partition, const ReplicaComparison& comparison,
-                            std::size_t replica);
+/// Returns the end of a stopped replica's log that it truncates to follow a later leader, if that lies above its high
+/// watermark and may have been written with acks=1. Empty otherwise.
+OffsetSpan acksOneTailOf(const PartitionReplicas& partition, const ReplicaComparison& comparison, std::size_t replica);
 
 /// If Assignment::laterLeader was elected without such records, makes its log the history, from which the longer
 /// replicas have then diverged. `comparison` has no fills yet.

@@ -80,9 +80,8 @@ struct UncommittedEnd {
     /// The ISR in its broker's own copy of the metadata, which ends when that broker stops. For a partition without
     /// one, the last leader.
     std::optional<std::vector<std::int32_t>> lastIsr = {};
-    /// The last offset from which on the batches without a producer ID span over 5 seconds.
-    std::optional<Offset> longTailFrom = {};
-    bool isUntimed = false; // results before Seglens 0.9 do not have that offset
+    /// All batches from this offset on have a producer ID, which needs acks=all. Nothing if they were not read.
+    std::optional<Offset> idempotentFrom = {};
 
     // Only a clean shutdown checkpoints the exact high watermark, so these are false without one:
     bool wasInFlight = false; // they all needed acks=all, or were written in the moment in which the ISR shrank

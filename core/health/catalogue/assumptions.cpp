@@ -19,6 +19,8 @@ constexpr AssumptionRow kAssumptionRows[] = {
      CORE_TEXT("core", "To find out, add the output of kafka-configs.sh --describe for the topic.")},
     {&Assumptions::version, "version", CORE_TEXT("core", "Is the broker's Kafka version newer than {lastSpared}?"),
      CORE_TEXT("core", "To find out, add the broker's server log. You can also state the version.")},
+    {&Assumptions::acksOne, "acks-one", CORE_TEXT("core", "Do producers use acks=1?"),
+     CORE_TEXT("core", "Only the producers' settings tell. With acks=all, these records were never acknowledged.")},
 };
 
 } // namespace

@@ -16,6 +16,7 @@ struct Assumptions {
     bool completeCopy = false;   // what is absent here is absent on the broker too
     bool neverCompacted = false; // the topic has always had the default cleanup.policy
     bool version = false;        // the broker runs the newest Kafka version that fits its files
+    bool acksOne = false;        // producers without a producer ID do not wait for the followers
 };
 
 struct AssumptionRow {

@@ -1,5 +1,5 @@
 #pragma once
-// The advice for what a leader has written after it was cut off from its followers. The logs have diverged already, so
+// The advice for what a leader has written after its followers' last fetch. Another replica has been elected since, so
 // keeping its broker stopped saves nothing once that tail is exported.
 
 #include "core/health/catalogue/check_row.h"
@@ -18,7 +18,7 @@ inline constexpr StepSpec kProduceExported{
 
 /// For replica-diverged. The start names no broker, because one serves all incidents.
 inline constexpr FindingText kOwnTailAdvice{
-    .cause = CORE_TEXT("core", "The leader was cut off from its followers, and went on taking writes with acks=1."),
+    .cause = CORE_TEXT("core", "The leader stopped or was cut off before its followers had fetched these records."),
     .fix = {RepairVerb::Propose, false,
             CORE_TEXT("core", "Export the records from offset {offset} on before {broker} runs again.")},
     .steps = {
@@ -27,7 +27,9 @@ inline constexpr FindingText kOwnTailAdvice{
         {.text = CORE_TEXT(
              "core", "Start the stopped brokers. Until they have run, a check still reports the exported records."),
          .kind = StepSpec::Start},
-        kProduceExported}};
+        {.text = CORE_TEXT("core", "If producers use acks=1, produce the exported records again with seglens-replay. "
+                                   "Producers with acks=all have sent theirs again, so a replay can duplicate those."),
+         .kind = StepSpec::OnCluster}}};
 
 inline bool needsOnlyExport(const Finding& finding)
 {

@@ -206,9 +206,6 @@ void judgeReplica(BrokerPermission& permission, const ReplicaAtStart& replica)
     if (replica.hasDiverged) {
         objectTo(permission.ownStartup, StartState::Unsafe, [&] { return reasonOfDivergence(replica); });
     }
-    if (replica.hasUntimedTail) {
-        objectTo(permission.ownStartup, StartState::Unknown, [&] { return reasonOfUntimedTail(replica); });
-    }
     if (replica.mayLoseTombstones) {
         objectTo(permission.ownStartup, StartState::Unknown, [&] { return reasonOfLostTombstones(replica); });
     }

@@ -53,13 +53,6 @@ Text reasonOfAbsence(const ReplicaAtStart& replica)
                     {arg::path(replica.partition)});
 }
 
-Text reasonOfUntimedTail(const ReplicaAtStart& replica)
-{
-    return sentence(CORE_TEXT("core", "The start truncates the end of %1, which can have acknowledged records. Check "
-                                      "that host again with this version of Seglens."),
-                    {arg::path(replica.partition)});
-}
-
 Text reasonOfLostTombstones(const ReplicaAtStart& replica)
 {
     return sentence(CORE_TEXT("core", "Repair %1 first. Log recovery can truncate tombstones that the other replicas "

@@ -68,11 +68,8 @@ ReplicaAtStart comparedReplicaAtStart(const PartitionReplicas& partition, const 
         facts.hasDiverged = *needs.divergedAt < std::min(state.highWatermark.value_or(state.end), state.end) ||
                             hasDivergedAcksOneRecords(partition, comparison, replica);
         facts.lacksAcknowledged = facts.lacksAcknowledged || *needs.divergedAt < comparison.committed;
-        facts.hasUntimedTail = hasUntimedDivergedTail(partition, comparison, replica);
-        if (hasLongDivergedTail(partition, comparison, replica)) {
-            facts.recordsOfOwnTail = state.end - *needs.divergedAt;
-        }
     }
+    facts.recordsOfOwnTail = acksOneTailOf(partition, comparison, replica).size();
     return facts;
 }
 

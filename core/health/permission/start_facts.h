@@ -38,9 +38,7 @@ struct ReplicaAtStart {
     bool mayLoseTombstones = false;
     /// It has acknowledged records that it would discard to follow the others.
     bool hasDiverged = false;
-    /// It would discard a tail above its high watermark, and an older result does not say how long that is.
-    bool hasUntimedTail = false;
-    /// The records of a long tail above its high watermark, which it would discard likewise (acks_one.h).
+    /// The records above its high watermark that it would discard likewise, if acks=1 may have written them.
     std::int64_t recordsOfOwnTail = 0;
 
     friend bool operator==(const ReplicaAtStart&, const ReplicaAtStart&) = default;

@@ -40,6 +40,14 @@ bool isDivergenceSettled(const ComparedPartition& compared, const ReplicaState& 
     return referenceIsSettled && replicaIsSettled;
 }
 
+/// Returns the replica with the highest leader epoch, even if that epoch has no records.
+std::size_t lastElectedOf(const PartitionReplicas& partition)
+{
+    const auto lastEpoch = [](const ReplicaState& each) { return each.epochs.empty() ? -1 : each.epochs.back().epoch; };
+    const auto last = std::ranges::max_element(partition.replicas, {}, lastEpoch);
+    return static_cast<std::size_t>(last - partition.replicas.begin());
+}
+
 FindingDraft draftOfDivergence(const ComparedPartition& compared, std::size_t replica, std::size_t otherReplica)
 {
     FindingDraft draft = compared.draftAbout(replica, "replica-diverged", Severity::Wrong);
@@ -88,8 +96,9 @@ void judgeDivergedRecords(FindingDraft& draft, const ComparedPartition& compared
     } else if (isAboveHighWatermark && hasDivergedAcksOneRecords(partition, compared.comparison(), replica)) {
         draft.severity = Severity::Loss;
         draft.variant("only-copy").variant("only-copy-unconfirmed").variant("acks-one").plural(state.end - divergedAt);
-    } else if (isAboveHighWatermark && hasLongDivergedTail(partition, compared.comparison(), replica)) {
+    } else if (!acksOneTailOf(partition, compared.comparison(), replica).empty()) {
         draft.severity = Severity::Loss;
+        draft.assumes.acksOne = true;
         draft.variant("only-copy")
             .variant("only-copy-unconfirmed")
             .advise(kOwnTailAdvice)
@@ -128,15 +137,16 @@ std::optional<FindingDraft> divergedReplicaFinding(const ComparedPartition& comp
         return otherTopicIdFinding(compared, replica);
     }
 
-    // The comparison only sets `divergedAt` below the log end, so the second test is a precaution.
-    const bool hasDivergedRecords = needs.divergedAt && *needs.divergedAt < state.end;
-    if (!hasDivergedRecords || !isDivergenceSettled(compared, state, *needs.divergedAt)) {
+    const OffsetSpan tail = acksOneTailOf(compared.partition(), compared.comparison(), replica);
+    const Offset divergedAt = tail.empty() ? needs.divergedAt.value_or(state.end) : tail.from;
+    if (divergedAt >= state.end || (tail.empty() && !isDivergenceSettled(compared, state, divergedAt))) {
         return std::nullopt;
     }
 
-    FindingDraft draft = draftOfDivergence(compared, replica, compared.comparison().reference);
-    draft.fact("offset", *needs.divergedAt).fact("logEnd", state.end);
-    judgeDivergedRecords(draft, compared, replica, *needs.divergedAt);
+    const std::size_t other = needs.divergedAt ? compared.comparison().reference : lastElectedOf(compared.partition());
+    FindingDraft draft = draftOfDivergence(compared, replica, other);
+    draft.fact("offset", divergedAt).fact("logEnd", state.end);
+    judgeDivergedRecords(draft, compared, replica, divergedAt);
     return draft;
 }
 

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cstdlib>
-#include <deque>
 #include <functional>
 
 #include "core/health/replicas/partition_assignment.h"
@@ -91,32 +90,22 @@ HeadersOfEnd readHeadersOfEnd(const PartitionDir& files, Offset highWatermark)
     return headers;
 }
 
-/// Returns UncommittedEnd::longTailFrom. The checkpoint of a crashed broker is seconds old, so the time since the high
-/// watermark says nothing. What counts is the time since the logs diverged, and only a comparison finds that offset.
-std::optional<Offset> lastStartOfLongTail(const PartitionDir& files, Offset highWatermark)
+/// Returns UncommittedEnd::idempotentFrom.
+std::optional<Offset> startOfIdempotentEnd(const PartitionDir& files, Offset highWatermark, Offset logEnd)
 {
-    // An ordinary crash leaves the unreplicated writes of some milliseconds.
-    constexpr std::int64_t kLongTailMs = 5'000;
-    struct Write {
-        Offset offset;
-        TimestampMs time;
-    };
-
-    std::optional<Offset> start;
-    std::deque<Write> recent;
+    Offset start = highWatermark;
+    Offset readUntil = highWatermark;
     visitBatchesOfEnd(files, highWatermark, [&](const BatchHeader& batch, const Segment& /*segment*/) {
-        const bool mayBeAcknowledged = batch.producerId < 0 && batch.nextOffset() > highWatermark;
-        if (!mayBeAcknowledged || batch.maxTimestamp.value < 0) {
-            return true;
+        const bool followsUnreadBatches = batch.baseOffset > readUntil;
+        if (batch.producerId < 0) {
+            start = batch.nextOffset();
+        } else if (followsUnreadBatches) {
+            start = batch.baseOffset;
         }
-        while (!recent.empty() && std::abs(batch.maxTimestamp.value - recent.front().time.value) > kLongTailMs) {
-            start = recent.front().offset;
-            recent.pop_front();
-        }
-        recent.push_back({batch.baseOffset, batch.maxTimestamp});
+        readUntil = batch.nextOffset();
         return true;
     });
-    return start;
+    return readUntil >= logEnd ? std::optional(start) : std::nullopt;
 }
 
 /// Brokers that are stopped under load leave the ISR one by one, so the last one keeps the requests of that moment.
@@ -152,7 +141,7 @@ UncommittedEnd uncommittedEndOf(const ReplicaState& state, const PartitionDir& f
         uncommitted.outlastsLag = headers.durationMs() > kReplicaLagTimeMaxMs;
     }
     if (getsCompared && !broker.wasRunning()) {
-        uncommitted.longTailFrom = lastStartOfLongTail(files, *state.highWatermark);
+        uncommitted.idempotentFrom = startOfIdempotentEnd(files, *state.highWatermark, state.end);
     }
     if (const auto own =
             broker.cluster ? assignmentOf(*broker.cluster, files.dir, broker.settingsOf(files)) : std::nullopt) {

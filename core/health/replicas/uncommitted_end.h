@@ -7,7 +7,7 @@
 namespace core {
 
 /// `state` has the ends of `files`, which are a replica on `broker`. At most the headers of those batches are read.
-/// The length of a tail matters only where another replica can show that it has diverged.
+/// The producers of a tail matter only where another replica can show that it has diverged.
 UncommittedEnd uncommittedEndOf(const ReplicaState& state, const PartitionDir& files, const Broker& broker,
                                 bool getsCompared = true);
 

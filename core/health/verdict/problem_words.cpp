@@ -15,6 +15,7 @@
 #include "core/health/affected/crashed_end.h"
 #include "core/health/catalogue/finding_draft.h"
 #include "core/health/catalogue/finding_sets.h"
+#include "core/health/catalogue/own_tail_advice.h"
 #include "core/health/harm_of_finding.h"
 #include "core/health/incident_text.h"
 #include "core/health/model/loss_words.h"
@@ -54,6 +55,9 @@ public:
         const Text discard = discardSentence(discarded_);
         if (hasProblemWith(Trait::MayBeHeldOpen)) {
             return aboutRescue(title);
+        }
+        if (needsOnlyExport(cause_)) { // its title has the total of all partitions
+            return {title};
         }
         // The broker discards nothing before it starts, and vanishing topics outweigh any count of records.
         const bool losesTopics = endangersWholeTopics(cause_) && !cause_.has(Trait::CorruptLog);
@@ -263,14 +267,6 @@ CaseIncident incidentOfRepeats(const Repeats& repeats, const Assessment& assessm
     return incident;
 }
 
-Text asQuestionIfAssumed(const Text& title, const Finding& cause)
-{
-    const AssumptionRow* const assumed = questionAbout(cause.assumes);
-    const std::optional<Text> question = assumed != nullptr ? boundText({assumed->question}, cause) : std::nullopt;
-    return question ? sentence(CORE_TEXT("core", "%1 If so, %2"), {arg::text(*question), arg::afterComma(title)})
-                    : title;
-}
-
 void wordProblem(CaseIncident& incident, const Assessment& assessment, const AffectedRecords& own)
 {
     const Finding& cause = assessment.findings[incident.first.cause];
@@ -346,6 +342,14 @@ void countUnreadableRecords(Assessment& assessment)
 }
 
 } // namespace
+
+Text asQuestionIfAssumed(const Text& title, const Finding& cause)
+{
+    const AssumptionRow* const assumed = questionAbout(cause.assumes);
+    const std::optional<Text> question = assumed != nullptr ? boundText({assumed->question}, cause) : std::nullopt;
+    return question ? sentence(CORE_TEXT("core", "%1 If so, %2"), {arg::text(*question), arg::afterComma(title)})
+                    : title;
+}
 
 void describeIncidents(Assessment& assessment)
 {

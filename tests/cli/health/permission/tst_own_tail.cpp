@@ -1,5 +1,8 @@
 // What a leader has written after it was cut off. The real broker 1 took offsets 500 to 3339 with acks=1, 20 records
 // every half second, and truncated them all at its next start. Broker 2 had been elected at 500.
+//
+// In `crashed-leader`, broker 1 was killed within a second of its followers' last fetch. tests/data/README.md has the
+// offsets, which are those that the producers were told.
 
 #include <QTest>
 
@@ -77,38 +80,54 @@ private Q_SLOTS:
         }
     }
 
-    void aResultOfAnEarlierVersionProvesNoStart()
+    /// The real start erased offsets 5710 to 5999, which span 3 seconds.
+    void aResultOfAnEarlierVersionGetsTheQuestionToo()
     {
-        const IsolatedLeader bench;
-        const std::string merge = bench.merge();
-        QByteArray result = QByteArray::fromStdString(bench.run("check --jsonl case/kafka-1/data").out);
-        QVERIFY(result.contains("longTailFrom"));
-        writeFile("kafka-1.jsonl", ofText(result.replace("longTailFrom", "unknownMember").toStdString()));
-
-        const Json permission = bench.permissionOfFirst(merge);
-        QVERIFY2(permission.at("state") == "unknown" && mentions(permission.at("reason"), "Check that host again"),
-                 permission.dump().c_str());
+        const StepBench bench;
+        copyTree(fixture("known/short-tail-results"), "case");
+        const CliRun merged = bench.run("report --from case/kafka-1.jsonl case/kafka-2.jsonl case/kafka-3.jsonl");
+        QVERIFY2(mentions(merged.out, "QUESTION  Do producers use acks=1?") && mentions(merged.out, " 290 records") &&
+                     mentions(merged.out, "orders-0 --from 5710 ") && !mentions(merged.out, "can be started"),
+                 merged.out.c_str());
     }
 
-    /// Twelve batches span about 6 seconds, and eight about 4.
-    void aTailOfUnderFiveSecondsStaysANote()
-    {
-        const IsolatedLeader bench;
-        bench.endTailAt(740);
-        QCOMPARE(bench.problems("case").size(), 1U);
-        bench.endTailAt(660);
-        QVERIFY(bench.problems("case").empty());
-        QCOMPARE(bench.permissionOfFirst("preview case").at("state"), "safe");
-    }
-
-    /// The first 500 records are 25 seconds older than the tail, but both replicas have them.
-    void theAgeOfTheCheckpointDoesNotCount()
+    void oneBatchIsEnough()
     {
         const IsolatedLeader bench;
         bench.endTailAt(520);
-        writeFile("case/kafka-1/data/replication-offset-checkpoint", ofText("0\n1\norders 0 0\n"));
-        QVERIFY(bench.problems("case").empty());
-        QCOMPARE(bench.permissionOfFirst(bench.merge()).at("state"), "safe");
+        for (const std::string& command : {std::string("check case"), std::string("preview case"), bench.merge()}) {
+            const Json permission = bench.permissionOfFirst(command);
+            QVERIFY2(permission.at("state") == "unknown" && mentions(permission.at("reason"), " 20 records"),
+                     (command + permission.dump()).c_str());
+        }
+    }
+
+    /// `idle-0` has had no write since the election, and the tail of `safe-0` has a producer ID.
+    void oneQuestionCoversAllPartitionsThatAcksOneCanHaveWritten()
+    {
+        const StepBench bench;
+        copyTree(fixture("known/crashed-leader"), "case");
+        std::string merge = "report --from";
+        for (const std::string host : {"kafka-1", "kafka-2", "kafka-3"}) {
+            writeFile(host + ".jsonl", ofText(bench.run("check --jsonl case/" + host).out));
+            merge += ' ' + host + ".jsonl";
+        }
+
+        for (const std::string& command : {std::string("check case"), merge}) {
+            const std::string answer = bench.run(command).out;
+            QCOMPARE(QByteArray::fromStdString(answer).count("acks=1?"), 1);
+            QVERIFY2(mentions(answer, "discards 70 records of idle-0, tail-0 and tail-1") &&
+                         mentions(answer, "a replay can duplicate"),
+                     answer.c_str());
+
+            const Json steps = bench.run(command + " --json").json().at("steps");
+            const std::size_t start = stepWith(steps, "Start the stopped brokers");
+            for (const std::string partition : {"idle-0", "tail-0", "tail-1"}) {
+                QVERIFY2(stepWith(steps, partition + " --from 110 ") < start, steps.dump(1).c_str());
+            }
+            QVERIFY2(start < steps.size() && !mentions(steps.dump(), "safe-0") && !mentions(stepKinds(steps), "hold"),
+                     steps.dump(1).c_str());
+        }
     }
 
     void aTailIsExportedBeforeTheRepairOfAnotherReplica()
