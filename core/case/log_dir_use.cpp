@@ -94,6 +94,15 @@ std::optional<std::int64_t> timeInMetaProperties(const Directory& logDir)
     return std::nullopt;
 }
 
+/// With KRaft, meta.properties is written before the first start in a log dir, and with ZooKeeper during it.
+bool predates(const Directory& logDir, bool kraft, const PrintedLogDirs& own, const PrintedLogDirs& next)
+{
+    constexpr std::int64_t kPrecisionMs = 1000;
+    const std::int64_t latest = kraft ? own.last.time : next.first.time - kPrecisionMs;
+    const std::optional<std::int64_t> written = timeInMetaProperties(logDir);
+    return written && *written <= latest;
+}
+
 /// Whether `one` has a later last record in this partition than `other`.
 bool wasWrittenLater(const CaseLogDir& one, const CaseLogDir& other, const std::string& dir)
 {
@@ -260,19 +269,11 @@ private:
             former = {.path = claims.at(logDir), .isProven = failureOfLastStart("not-formatted") != nullptr};
             if (!former.isProven && i + 1 < periods.size()) {
                 former.isProven =
-                    folder.fit(former.path) == kIsOriginal || predates(logDir, periods[i], periods[i + 1]);
+                    folder.fit(former.path) == kIsOriginal ||
+                    predates(directoryOf(logDir), groupOfLogDir_.at(logDir)->kraft, periods[i], periods[i + 1]);
             }
         }
         return former;
-    }
-
-    /// With KRaft, meta.properties is written before the first start in a log dir, and with ZooKeeper during it.
-    bool predates(std::size_t logDir, const PrintedLogDirs& own, const PrintedLogDirs& next) const
-    {
-        constexpr std::int64_t kPrecisionMs = 1000;
-        const std::int64_t latest = groupOfLogDir_.at(logDir)->kraft ? own.last.time : next.first.time - kPrecisionMs;
-        const std::optional<std::int64_t> written = timeInMetaProperties(directoryOf(logDir));
-        return written && *written <= latest;
     }
 
     const LogMatch* failureOfLastStart(const char* message) const
@@ -502,6 +503,25 @@ bool separateUnusedLogDirs(std::vector<BrokerDirs>& groups, const std::vector<Ca
 bool isUnusedLogDir(const Case& subject, const Broker& broker)
 {
     return broker.successor && subject.logDirs()[broker.logDirs.front()].isUnused();
+}
+
+bool isBackInUseSince(const Case& subject, std::size_t logDir, const LogStory& story, const LogMoment& moment)
+{
+    const CaseLogDir& own = subject.logDirs()[logDir];
+    const auto opensIt = [&own](const PrintedLogDirs& period) {
+        return std::ranges::count(period.paths, own.use.path) > 0;
+    };
+    const auto hasBegun = [&moment](const PrintedLogDirs& period) { return !(moment < period.first); };
+    const std::vector<PrintedLogDirs>& periods = story.logDirs;
+    const auto then = std::find_if(periods.rbegin(), periods.rend(), hasBegun);
+    if (own.use.state != UseState::InUse || then == periods.rend() || opensIt(*then)) {
+        return false;
+    }
+
+    // Until the broker has started there again, a copy of the other log dir may merely have been given this name.
+    const auto before = std::find_if(then, periods.rend(), opensIt);
+    return before != periods.rend() &&
+           (opensIt(periods.back()) || predates(*own.directory, subject.brokerOf(logDir).kraft, *before, *then));
 }
 
 std::size_t currentLogDirFor(const Case& subject, std::size_t logDir)

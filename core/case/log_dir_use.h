@@ -5,6 +5,7 @@
 
 namespace core {
 
+struct LogMoment;
 struct LogStory;
 
 /// Returns the server log of the node. A broker that does not find its meta.properties can generate another ID, so the
@@ -21,6 +22,9 @@ bool separateUnusedLogDirs(std::vector<BrokerDirs>& groups, const std::vector<Ca
 
 /// Whether the broker only stands for log dirs that are not in use, beside those that have replaced them.
 bool isUnusedLogDir(const Case& subject, const Broker& broker);
+
+/// Whether the broker had left this log dir at that moment of its server log, and log.dirs names it again.
+bool isBackInUseSince(const Case& subject, std::size_t logDir, const LogStory& story, const LogMoment& moment);
 
 /// The log dir that has replaced this one, or else this one itself.
 std::size_t currentLogDirFor(const Case& subject, std::size_t logDir);

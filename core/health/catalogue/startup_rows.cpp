@@ -713,6 +713,14 @@ CORE_TABLE CheckRow kStartupRows[] = {
                                                "the records of %n partitions behind in {earlier}."),
                            "A new container started with an empty log directory, and left the records of %n "
                            "partition behind in {earlier}."}},
+          // Without settings, if the earlier directory has more data than the newer.
+          {.variant = "larger",
+           .fix = {.how = CORE_TEXT("core", "If you still need those records, keep {earlier}, and check again with the "
+                                            "broker's server.properties for the steps. Never list both in log.dirs.")},
+           .consequence = {CORE_TEXT_N("core", "The broker began anew in {current}, and left the records of %n "
+                                               "partitions behind in {earlier}."),
+                           "The broker began anew in {current}, and left the records of %n partition behind in "
+                           "{earlier}."}},
           // Added to "container" if the node ID of the earlier directory is known.
           {.variant = "container-with-id",
            .fix = fixByRemoval(

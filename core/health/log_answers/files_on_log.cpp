@@ -10,7 +10,10 @@
 #include <algorithm>
 #include <array>
 
+#include "core/case/log_dir_use.h"
 #include "core/health/copies/files_read.h"
+#include "core/health/replicas/stranded_records.h"
+#include "core/health/replicas/unique_records.h"
 #include "core/segment/lookup.h"
 #include "core/server_log/messages/message_rows.h"
 
@@ -34,16 +37,27 @@ std::optional<PartitionDir> replicaOn(const Broker& broker, const std::string& d
     return std::nullopt;
 }
 
+/// Whether the partition is in a log dir that the broker did not open when it created that partition anew.
+bool isInLogDirThatCameBack(const LogQuote& creation, const Case& subject, const Broker& broker)
+{
+    return std::ranges::any_of(broker.logDirs, [&](std::size_t logDir) {
+        const LogStory* const story = storyOfLogDir(subject, logDir);
+        return story != nullptr && listsPartitionDir(subject.logDirs()[logDir], creation.values.place.dir) &&
+               isBackInUseSince(subject, logDir, *story, creation.at);
+    });
+}
+
 /// The server log shows partitions that came back empty. Those that have reached their old log end offset again are
 /// taken out of the match.
 void dropLogsThatCameBack(LogMatch& match, const Case& subject, const Broker& broker)
 {
     std::vector<LogQuote> lost = match.byPartition;
     std::erase_if(lost, [&](const LogQuote& quote) {
-        // Without `oldEndProvesReturn`, producers may have written new records at the same offsets.
+        // Producers may have written new records at the same offsets.
         const LostLog& log = *quote.values.lostLog;
+        const bool hasOnlyOldRecords = log.oldEndProvesReturn || isInLogDirThatCameBack(quote, subject, broker);
         const std::optional<PartitionDir> replica =
-            log.oldEndProvesReturn ? replicaOn(broker, quote.values.place.dir, subject) : std::nullopt;
+            hasOnlyOldRecords ? replicaOn(broker, quote.values.place.dir, subject) : std::nullopt;
         return replica && glanceLogEnd(*replica) >= log.endOffset;
     });
     if (lost.empty()) {

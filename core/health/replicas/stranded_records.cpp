@@ -99,6 +99,38 @@ bool keepsMetadataLog(const Case& subject, std::size_t logDir)
     return static_cast<bool>(subject.logDirs()[logDir].directory->names(kClusterMetadataDir));
 }
 
+struct MetadataLogStart {
+    Offset offset = {};
+    TimestampMs time = {};
+};
+
+std::optional<MetadataLogStart> startOfMetadataLog(const Case& subject, std::size_t logDir)
+{
+    const auto log =
+        glancePartition(subject.logDirs()[logDir].directory, kClusterMetadataDir, std::make_shared<const RootState>());
+    if (!log || log.value().segments.empty()) {
+        return std::nullopt;
+    }
+    const Segment& first = log.value().segments.front();
+    const std::optional<TimestampMs> time = glanceSegment(log.value(), first).firstTimestamp;
+    return time ? std::optional(MetadataLogStart{.offset = first.base, .time = *time}) : std::nullopt;
+}
+
+/// Whether the node was formatted again in other log dirs, as an image does that finds none at its log.dirs. Its new
+/// metadata has then never known the old topics, so nobody has deleted or reassigned them.
+bool wasFormattedAgainSince(const Case& subject, std::size_t logDir)
+{
+    const Broker& old = subject.brokerOf(logDir);
+    const auto oldStart = old.successor ? startOfMetadataLog(subject, logDir) : std::nullopt;
+    if (!oldStart) {
+        return false;
+    }
+    return std::ranges::any_of(subject.brokerOf(*old.successor).logDirs, [&](std::size_t current) {
+        const auto newStart = startOfMetadataLog(subject, current);
+        return newStart && newStart->offset == Offset{0} && newStart->time > oldStart->time;
+    });
+}
+
 bool shareAnyPartition(const Case& subject, std::size_t logDir, std::size_t other)
 {
     const Result<LogDirListing> listing = listLogDir(*subject.logDirs()[logDir].directory);
@@ -146,9 +178,13 @@ std::int64_t partitionsWithRecordsIn(const std::shared_ptr<const Directory>& log
 }
 
 /// Without settings, only names and times suggest that the log dir has a successor.
-void describeSuspectedSuccession(FindingDraft& finding, const Broker& broker, bool hasRecords)
+void describeSuspectedSuccession(FindingDraft& finding, const Case& subject, const Broker& broker, bool hasRecords)
 {
     if (!broker.inContainer) {
+        // A cluster that has outgrown the earlier one was set up on purpose.
+        if (userBytesIn(subject, broker.logDirs) > userBytesIn(subject, subject.brokerOf(*broker.successor).logDirs)) {
+            finding.variant("larger").severity = Severity::Degraded;
+        }
         return;
     }
     finding.variant("container").severity = hasRecords ? Severity::Degraded : Severity::Info;
@@ -222,8 +258,9 @@ Stranding strandingOf(const Case& subject, std::size_t logDir)
     }
     stranding.isLossShown |=
         story != nullptr && std::ranges::count(story->matches, &kRestartedEmpty, &LogMatch::message) > 0;
+    stranding.isLossShown |= wasFormattedAgainSince(subject, logDir);
 
-    // A metadata log of its own that knows other topics is what a cluster leaves that was set up anew.
+    // A copy of the metadata log may be from before its topics were deleted.
     const bool mayBeIntended = keepsMetadataLog(subject, logDir) || stranding.current.empty();
     if (stranding.isLossShown) {
         stranding.severity = Severity::Loss;
@@ -255,7 +292,7 @@ std::optional<Finding> checkUseOfLogDir(const Case& subject, std::size_t logDir)
     if (checked.isUnused()) {
         describeStranding(finding, subject, logDir);
     } else if (broker.successor) {
-        describeSuspectedSuccession(finding, broker, withRecords > 0);
+        describeSuspectedSuccession(finding, subject, broker, withRecords > 0);
     } else {
         finding.variant("maybe-nested").fact("inner", escapeName(folderNameOf(checked.directory->displayPath(""))));
     }

@@ -302,6 +302,28 @@ private Q_SLOTS:
         }
     }
 
+    /// A new container has formatted another log.dirs with the same cluster ID, and has a server log of its own.
+    void aNodeThatWasFormattedAgainHasStrandedItsOldRecords()
+    {
+        const TicketBench bench("stranded-volume");
+        for (const std::string evidence : {"server.properties logs", "server.properties", "logs"}) {
+            const CheckAnswer answer = answerAbout("data kafka-logs " + evidence);
+            QCOMPARE(problemsOf(answer), "loss dir-left-behind");
+            QVERIFY(stepsSay(answer, "kafka-logs/orders-0 --from 0") && stepsSay(answer, "Set log.dirs to "));
+        }
+        QCOMPARE(problemsOf(answerAbout("data kafka-logs")), "degraded dir-left-behind");
+    }
+
+    void theLossIsOverOnceLogDirsIsSetBack()
+    {
+        const TicketBench bench("stranded-volume");
+        QVERIFY(!mentions(problemsOf(answerAbout("data fixed.properties both-runs.log")), "loss"));
+
+        fs::remove_all("data");
+        fs::rename("kafka-logs", "data");
+        QVERIFY(mentions(problemsOf(answerAbout("data fixed.properties both-runs.log")), "loss logged-error"));
+    }
+
     void theSmallerSideIsExported()
     {
         const TicketBench bench("log-dirs-changed");
