@@ -13,6 +13,7 @@
 
 #include "app/cli/cli.h"
 #include "app/cli/frame/cli_language.h"
+#include "core/base/clock.h"
 #include "core/base/escape.h"
 #include "core/io/heap.h"
 #include "core/io/process.h"
@@ -112,6 +113,7 @@ int main(int argc, char** argv)
     streams.dumbTerminal = terminal != nullptr && std::string_view(terminal) == "dumb";
     streams.chineseLocale = app::isChineseLocale([](const char* name) { return std::getenv(name); });
     streams.stop = interrupts.token();
+    streams.todayMs = core::systemTime().value;
     std::optional<core::ReadCounter> reads;
     if (std::getenv("SEGLENS_COUNT_READS") != nullptr) {
         reads.emplace();

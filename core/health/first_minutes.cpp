@@ -9,10 +9,13 @@
 #include "core/health/first_minutes.h"
 
 #include <algorithm>
+#include <set>
 
 #include "core/base/kafka_names.h"
+#include "core/base/paragraph.h"
 #include "core/base/release_rules.h"
 #include "core/health/frame/forecast_time.h"
+#include "core/health/replicas/replica_phrases.h"
 #include "core/insight/remote_uploads.h"
 #include "core/insight/retention.h"
 #include "core/payload/transaction_log.h"
@@ -21,7 +24,7 @@ namespace core {
 
 namespace {
 
-/// The retention forecast reads the active segment again. If that is larger than this, it is left out.
+/// The retention forecast reads the active segment again. If that is larger than this, its time index stands for it.
 constexpr std::uint64_t kMostForecastBytes = std::uint64_t{4} << 20;
 
 bool hasTransactionToAbort(const PartitionStart& start, const PartitionDirName& name, TransactionLog& coordinator)
@@ -33,22 +36,33 @@ bool hasTransactionToAbort(const PartitionStart& start, const PartitionDirName& 
 
 } // namespace
 
-void addRetention(StartOutlook& outlook, PartitionDir partition, const Settings& settings, TimestampMs now,
+bool addRetention(StartOutlook& outlook, PartitionDir partition, const Settings& settings, TimestampMs now,
                   RemoteUploads* uploads, const RunContext& context)
 {
-    if (partition.logBytes() == 0) {
-        return;
+    const std::uint64_t logBytes = partition.logBytes();
+    if (logBytes == 0) {
+        return false;
     }
+
+    std::optional<ActiveSegmentEnd> active;
     if (partition.segments.back().log.size > kMostForecastBytes) {
-        partition.segments.pop_back();
+        if (const std::optional<TimestampMs> last = glanceSegment(partition, partition.segments.back()).lastTimestamp) {
+            active = ActiveSegmentEnd{.maxTimestamp = *last, .nextOffset = glanceLogEnd(partition)};
+        } else {
+            partition.segments.pop_back();
+        }
     }
 
     RunContext onThisThread = context.withoutProgress();
     onThisThread.threads = 1;
-    if (const auto forecast = retentionForecast(partition, settings, now, onThisThread, uploads)) {
-        outlook.expiredSegments += forecast.value().going;
-        outlook.expiredBytes += forecast.value().goingBytes;
+    const auto forecast =
+        retentionForecast(partition, settings, now, onThisThread, uploads, active ? &*active : nullptr);
+    if (!forecast) {
+        return false;
     }
+    outlook.expiredSegments += forecast.value().going;
+    outlook.expiredBytes += forecast.value().goingBytes;
+    return forecast.value().goingBytes == logBytes && !forecast.value().tiered;
 }
 
 std::vector<Text> firstMinutesNotes(const StartOutlook& outlook)
@@ -79,7 +93,7 @@ std::vector<Text> firstMinutesNotes(const StartOutlook& outlook)
 }
 
 FirstMinutes predictFirstMinutes(const Case& subject, std::size_t index, const std::shared_ptr<const Directory>& logDir,
-                                 const StartPrediction& prediction, const RunContext& context)
+                                 const StartPrediction& prediction, TimestampMs today, const RunContext& context)
 {
     const auto root = readRoot(*logDir);
     if (!root || prediction.failure) {
@@ -94,7 +108,10 @@ FirstMinutes predictFirstMinutes(const Case& subject, std::size_t index, const s
     TransactionLog coordinator(logDirs, broker.cluster.get(), context);
     RemoteUploads uploads(logDirs);
 
+    // A broker that was copied while it ran has gone on applying retention by itself.
+    const bool startsToday = !broker.timeGiven && !broker.wasRunning();
     StartOutlook outlook;
+    std::set<std::string> emptied;
     for (const PartitionStart& start : prediction.partitions) {
         const std::optional<PartitionDirName> name = parsePartitionDirName(start.dirAfter);
         if (!start.result || !name || name->state != PartitionDirState::Live || context.stopRequested()) {
@@ -104,13 +121,23 @@ FirstMinutes predictFirstMinutes(const Case& subject, std::size_t index, const s
         // The forecast reads the files as they are now, which does not hold for a log that startup truncates.
         const bool loses = std::ranges::any_of(start.lost, [](const LostRange& lost) { return lost.to > lost.from; });
         if (const auto partition = glancePartition(logDir, start.dir, root.value()); partition && !loses) {
-            const TimestampMs now = forecastTimeOf(broker, partition.value(), context);
-            addRetention(outlook, partition.value(), start.settings, now, &uploads, context);
+            const TimestampMs ownTime = forecastTimeOf(broker, partition.value(), context);
+            const TimestampMs now = startsToday ? std::max(ownTime, today) : ownTime;
+            if (addRetention(outlook, partition.value(), start.settings, now, &uploads, context)) {
+                emptied.insert(start.dirAfter);
+            }
         }
     }
 
-    // The broker reads these two checkpoints only after it has loaded the logs, so the prediction does not meet them.
     std::vector<Text> notes = firstMinutesNotes(outlook);
+    if (!emptied.empty()) {
+        const Text whole = sentence(
+            CORE_TEXT("core", "That includes all records of %1. If you still need them, export them before the start."),
+            {arg::text(partitionDirsPhrase(emptied))});
+        notes.front() = followedBy(notes.front(), whole);
+    }
+
+    // The broker reads these two checkpoints only after it has loaded the logs, so the prediction does not meet them.
     for (const auto& [file, checkpoint] : {std::pair(kHighWatermarkFile, &root.value()->highWatermarks),
                                            std::pair(kCleanerPointFile, &root.value()->cleanerPoints)}) {
         if (checkpoint->fault && rulesOf(prediction.release).ioTakesDirOffline) {

@@ -6,8 +6,8 @@
 
 namespace core {
 
-/// Adds what the first retention check deletes. `uploads` may be null.
-void addRetention(StartOutlook& outlook, PartitionDir partition, const Settings& settings, TimestampMs now,
+/// Adds what the first retention check deletes, and returns whether that is the whole log. `uploads` may be null.
+bool addRetention(StartOutlook& outlook, PartitionDir partition, const Settings& settings, TimestampMs now,
                   RemoteUploads* uploads, const RunContext& context);
 
 std::vector<Text> firstMinutesNotes(const StartOutlook& outlook);
@@ -17,8 +17,9 @@ struct FirstMinutes {
     std::vector<Text> routine = {}; // those of `notes` that tell of no failure and delete nothing
 };
 /// firstMinutesNotes() for a prediction alone, without the full read that a check needs. `logDir` is the one that it
-/// was made for, with the number `index` in the case.
+/// was made for, with the number `index` in the case. A stopped broker is taken to start `today`, unless the user has
+/// given a time.
 FirstMinutes predictFirstMinutes(const Case& subject, std::size_t index, const std::shared_ptr<const Directory>& logDir,
-                                 const StartPrediction& prediction, const RunContext& context);
+                                 const StartPrediction& prediction, TimestampMs today, const RunContext& context);
 
 } // namespace core

@@ -55,6 +55,7 @@ private Q_SLOTS:
     void severalLogDirsOfOneBroker();
     void onePartitionOfALogDir();
     void producersExpireByNow();
+    void retentionGoesByTodaysClock();
     void jsonLines();
     void refusals();
     void aProblemOfTheCheckIsNotDenied();
@@ -311,6 +312,32 @@ void TestPreview::producersExpireByNow()
     };
     QCOMPARE(producersInSnapshot("2026-11-30T13:18:00Z"), 1); // the real broker wrote 10 + 46 bytes at that time
     QCOMPARE(producersInSnapshot("2026-12-03T00:00:00Z"), 0); // producer.id.expiration.ms is one day
+}
+
+/// The topic keeps its records for 7 days, and the last one is of 2026-12-11.
+void TestPreview::retentionGoesByTodaysClock()
+{
+    const auto previewOn = [](std::int64_t todayMs, std::vector<std::string> args = {}) {
+        QString out;
+        app::CliStreams streams;
+        streams.out = [&out](std::string_view text) {
+            out += QString::fromStdString(std::string(text));
+            return 0;
+        };
+        streams.err = [](std::string_view) {};
+        streams.todayMs = todayMs;
+        args.insert(args.begin(), {"preview", test::fixture("ticket/down-for-weeks") + "/down-for-weeks/data"});
+        app::runCli(args, streams);
+        return out;
+    };
+    constexpr std::int64_t kDecember12 = 1'797'033'600'000;
+    constexpr std::int64_t kJanuary5 = 1'799'107'200'000;
+
+    const QString late = previewOn(kJanuary5);
+    QVERIFY2(late.contains(u"retention deletes at least 2 segments") && late.contains(u"all records of orders-0"),
+             qPrintable(late));
+    QVERIFY(!previewOn(kDecember12).contains(u"retention"));
+    QVERIFY(!previewOn(kJanuary5, {"--now", "2026-12-12T00:00Z"}).contains(u"retention"));
 }
 
 void TestPreview::jsonLines()

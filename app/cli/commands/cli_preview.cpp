@@ -457,8 +457,9 @@ private:
         if (preview.prediction.failure && core::isOfUnfinishedChange(*preview.prediction.failure)) {
             preview.note(core::sentence(CORE_TEXT("core", "Run seglens check for the steps that fix this.")));
         }
+        const core::TimestampMs today{session_.streams().todayMs};
         const core::FirstMinutes soon =
-            core::predictFirstMinutes(case_, index, logDir.value(), preview.prediction, context);
+            core::predictFirstMinutes(case_, index, logDir.value(), preview.prediction, today, context);
         std::ranges::copy(soon.notes, std::back_inserter(preview.notes));
         std::ranges::copy(soon.routine, std::back_inserter(preview.routineNotes));
         previews_.push_back(std::move(preview));

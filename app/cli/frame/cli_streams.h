@@ -1,6 +1,7 @@
 #pragma once
 // The standard streams of a command, and its exit codes.
 
+#include <cstdint>
 #include <functional>
 #include <optional>
 #include <stop_token>
@@ -30,6 +31,8 @@ struct CliStreams {
     bool chineseLocale = false; // see isChineseLocale()
     /// From now on the command answers an interrupt with what it knows, and gets a few seconds for that.
     std::function<void()> answersInterrupt = [] {};
+    /// The time of a start that a preview predicts, in ms since 1970. The files' own time counts if it is later.
+    std::int64_t todayMs = 0;
 };
 
 enum ExitCode : int {
