@@ -347,6 +347,7 @@ private:
 
     /// A finding with Trait::ComesFirst takes in all problems of its log dir, because their steps would fail or do harm
     /// before its own. The next check lists them. Several log dirs with the same such finding share one incident.
+    /// Only the question whether the log dirs belong together stays apart, because that finding can rest on it.
     void joinToWhatComesFirst()
     {
         std::map<std::size_t, std::size_t> leaders; // by log dir
@@ -357,8 +358,8 @@ private:
             }
         }
         for (const std::size_t i : order_) {
-            if (const auto leader = leaders.find(findings_[i].logDir);
-                leader != leaders.end() && isProblem(findings_[i])) {
+            const bool mustWait = isProblem(findings_[i]) && !findings_[i].assumes.oneBroker;
+            if (const auto leader = leaders.find(findings_[i].logDir); leader != leaders.end() && mustWait) {
                 causes_[i] = leader->second;
             }
         }

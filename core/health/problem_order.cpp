@@ -13,6 +13,8 @@ namespace {
 /// The members are compared one after the other, and the lesser rank comes first.
 struct ProblemRank {
     Incident::Kind kind = Incident::Kind::Problem;
+    /// False for the question which log dirs belong together. The other problems were found by assuming that they do.
+    bool followsQuestionOfLogDirs = false;
     ProblemHarm harm = ProblemHarm::Other;
     bool isStoredEffect = false; // a merge lacks the facts that join it to its cause
     bool isQuestion = false;
@@ -37,7 +39,10 @@ ProblemRank problemRankOf(const Incident& incident, std::span<const Finding> fin
     const bool isOfProblem = incident.kind == Incident::Kind::Problem;
     const bool isLikelyComplaint =
         isOfProblem ? cause.has(Trait::CorruptLog | Trait::CorruptHeader) : cause.has(Trait::Symptom);
+    // A running broker can hold the last copy of deleted files, and that cannot wait for an answer.
+    const bool asksAboutLogDirs = cause.assumes.oneBroker && !cause.isOfRunningBroker;
     return {.kind = incident.kind,
+            .followsQuestionOfLogDirs = !asksAboutLogDirs,
             .harm = incident.harm.kind,
             .isStoredEffect = cause.isStoredEffect,
             .isQuestion = incident.isQuestion,

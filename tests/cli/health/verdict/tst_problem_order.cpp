@@ -132,6 +132,23 @@ private Q_SLOTS:
         QVERIFY2(!mentions(running.at("incidents").at(0).dump(), "next startup"), titleAt(running, 0).c_str());
     }
 
+    /// The old partitions are strays only if a broker opens them beside the new metadata log.
+    void whatRestsOnThatQuestionStandsBelowIt()
+    {
+        const test::ScratchCopy copy(test::fixture("ticket/stranded-volume") + "/stranded-volume");
+        for (const auto& entry : std::filesystem::directory_iterator(copy.path + "/data")) {
+            const std::string name = entry.path().filename();
+            if (name.starts_with("__") || name.starts_with("orders-")) {
+                std::filesystem::remove_all(entry.path());
+            }
+        }
+        copy.write("data/meta.properties", "version=1\nnode.id=1\ncluster.id=AAAAAAAAAAAAAAAAAAAAQQ\n");
+
+        const std::string answer = runCli({"check", copy.path + "/data", copy.path + "/kafka-logs"}).out;
+        QVERIFY2(mentions(answer, "DATA LOSS") && answer.find("QUESTION  Are ") < answer.find("DATA LOSS"),
+                 answer.c_str());
+    }
+
     void foldersSideBySideAreAQuestion()
     {
         const test::ScratchCopy copy(knownCase("other-cluster-beside"));
