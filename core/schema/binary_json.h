@@ -10,8 +10,12 @@ namespace core {
 std::optional<SchemaFormat> guessBinaryJson(Bytes bytes);
 
 struct BinaryJsonOutcome {
+    /// Only the first says that the bytes break the rules of the format.
+    enum class Obstacle : std::uint8_t { Invalid, TypeWithoutJson, NotUtf8 };
+
     bool isWhole = false; // all bytes are one object
     // If it is not.
+    Obstacle obstacle = Obstacle::Invalid;
     std::size_t stoppedAt = 0;
     bool hasNames = false; // of members, which other binary data is unlikely to have by chance
 };

@@ -159,6 +159,22 @@ bool mayBeLatin1Sentence(std::string_view text)
            std::ranges::none_of(text, [](unsigned char c) { return isControlOtherThanSpace(c); });
 }
 
+Text obstacleNote(SchemaFormat format, const BinaryJsonOutcome& outcome)
+{
+    const TextArgs args = {arg::name(std::string(schemaFormatName(format))),
+                           arg::byte(static_cast<std::int64_t>(outcome.stoppedAt))};
+    switch (outcome.obstacle) {
+    case BinaryJsonOutcome::Obstacle::TypeWithoutJson:
+        return sentence(
+            CORE_TEXT("core", "This looks like %1, but Seglens cannot show the item at position %2 as JSON."), args);
+    case BinaryJsonOutcome::Obstacle::NotUtf8:
+        return sentence(CORE_TEXT("core", "This looks like %1, but the string at position %2 is not UTF-8."), args);
+    case BinaryJsonOutcome::Obstacle::Invalid:
+        break;
+    }
+    return sentence(CORE_TEXT("core", "This looks like %1, but it is corrupt or incomplete at position %2."), args);
+}
+
 Decoding readBinaryObject(ValueWriter& writer, Bytes bytes, SchemaFormat format)
 {
     const BinaryJsonOutcome outcome =
@@ -172,9 +188,7 @@ Decoding readBinaryObject(ValueWriter& writer, Bytes bytes, SchemaFormat format)
     if (!outcome.hasNames || mayBeLatin1Sentence(textOf(bytes))) {
         return {};
     }
-    return {.state = Decoding::State::Unknown,
-            .format = format,
-            .why = unreadableFormatNote(schemaFormatName(format), outcome.stoppedAt)};
+    return {.state = Decoding::State::Unknown, .format = format, .why = obstacleNote(format, outcome)};
 }
 
 Decoding readUncompressedBinary(ValueWriter& writer, Bytes bytes)

@@ -77,6 +77,8 @@ private Q_SLOTS:
     void randomBytesAreNoFormat();
     void otherValuesAreNoFormat();
     void aDamagedValueStaysBytes();
+    void rareTypesAreShownRight();
+    void aValidValueIsNotCalledCorrupt();
     void forgedLengthsReserveNothing();
     void nestingEndsAtTheLimit();
     void gzipEndsAtTheLimit();
@@ -157,6 +159,39 @@ void TestSelfDescribed::aDamagedValueStaysBytes()
     QVERIFY(staysBytesWithNote(wrongCrc, "corrupt"));
 }
 
+// From Python's msgpack 1.2.4, cbor2 6.4.1 and pymongo 4.20.3. The bigfloat is an example of RFC 8949.
+void TestSelfDescribed::rareTypesAreShownRight()
+{
+    QCOMPARE(shownAs(bytesOfHex("81a573746f636b840105fe07c000cb3ff800000000000002")),
+             R"({"stock":{"1":5,"-2":7,"null":0,"1.5":2}})");
+    QCOMPARE(shownAs(bytesOfHex("81a36c6f7794d0dfd1ff7fd2ffff7fffd3ffffffff7fffffff")),
+             R"({"low":[-33,-129,-32769,-2147483649]})");
+    QCOMPARE(shownAs(bytesOfHex("a16573746f636ba201052107")), R"({"stock":{"1":5,"-2":7}})");
+    QCOMPARE(shownAs(bytesOfHex("a1646e616d65c5822003")), R"({"name":1.5})");
+    QCOMPARE(shownAs(bytesOfHex("a16468616c6683f93e00f98000f90001")), R"({"half":[1.5,-0,5.960464477539063e-08]})");
+    QCOMPARE(shownAs(bytesOfHex("a163646179d864195021")), R"({"day":"2026-03-01"})");
+    QCOMPARE(shownAs(bytesOfHex("a16470617274d81e820103")), R"({"part":{"@tag":30,"@value":[1,3]}})");
+    QCOMPARE(
+        shownAs(bytesOfHex("d90100a363626967c249010000000000000000646e616d656473616d6562696482d81903a1d81902c2d81901")),
+        R"({"big":"18446744073709551616","name":"same","id":["same",{"name":"18446744073709551616"}]})");
+    QCOMPARE(shownAs(bytesOfHex("d81ca1646c697374d81c820102")), R"({"list":[1,2]})");
+    QCOMPARE(shownAs(bytesOfHex("1b0000000b6e616d65005e610069000d6600040000006628290000")),
+             R"-({"name":"/^a/i","f":"f()"})-");
+    QCOMPARE(shownAs(bytesOfHex("1f000000056f6c64000600000002020000006162ff66726f6d007f746f0000")),
+             R"({"old":"YWI=","from":"MinKey","to":"MaxKey"})");
+}
+
+// From the same serializers: bytes as a string, an array as a key, a shared value, and code with a scope.
+void TestSelfDescribed::aValidValueIsNotCalledCorrupt()
+{
+    QVERIFY(staysBytesWithNote(bytesOfHex("81a46e616d65a2fffe"), "position 6 is not UTF-8"));
+    QVERIFY(staysBytesWithNote(bytesOfHex("81a46e616d658192010203"), "cannot show the item at position 7"));
+    QVERIFY(staysBytesWithNote(bytesOfHex("d81ca2646e616d65d81c81016473616d65d81d01"),
+                               "cannot show the item at position 17"));
+    QVERIFY(staysBytesWithNote(bytesOfHex("1a0000000f6e616d65000f000000020000006600050000000000"),
+                               "cannot show the item at position 4"));
+}
+
 void TestSelfDescribed::forgedLengthsReserveNothing()
 {
     for (const char* const hex : {"81 a4 63697479 db ffffffff 41", "81 a4 63697479 c6 ffffffff 41",
@@ -179,8 +214,10 @@ void TestSelfDescribed::nestingEndsAtTheLimit()
         QVERIFY(staysBytesWithNote(value, "too deeply"));
     }
 
-    // nlohmann's parser would recurse into each of these tags and chunks.
-    QCOMPARE(shownAs(cborStart + std::string(kLevels, '\xc6') + '\x07'), R"({"city":7})");
+    // CBOR's tags and the chunks of its strings can nest too.
+    QCOMPARE(shownAs(cborStart + timesOver(bytesOfHex("d90100"), kLevels) + '\x07'), R"({"city":7})");
+    QVERIFY(staysBytesWithNote(cborStart + std::string(kLevels, '\xc6') + '\x07', "too deeply"));
+    QVERIFY(staysBytesWithNote(cborStart + std::string(kLevels, '\xa1') + '\x07', "cannot show"));
     QVERIFY(staysBytesWithNote(cborStart + timesOver("\x7f\x60", kLevels), "corrupt"));
     QVERIFY(staysBytesWithNote(cborStart + '\x01' + std::string(kLevels, '\x5f'), "corrupt"));
     QVERIFY(staysBytesWithNote(bytesOfHex("a2 64 63697479 01") + std::string(kLevels, '\x7f'), "corrupt"));
