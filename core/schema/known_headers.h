@@ -1,6 +1,6 @@
 #pragma once
-// Headers whose name tells that their bytes are a binary number. Spring for Apache Kafka adds them to the records that
-// it sends to a retry topic or a dead letter topic.
+// Headers whose name tells that their bytes are a binary number. Spring for Apache Kafka and Spring Cloud Stream add
+// them to the records that they send to a retry topic or a dead letter topic.
 
 #include <optional>
 #include <string>

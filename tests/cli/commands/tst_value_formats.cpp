@@ -69,6 +69,7 @@ class TestValueFormats : public QObject {
 private Q_SLOTS:
     void showsWhatTheSerializersWereGiven();
     void rowsShowKeysAndHeaders();
+    void deadLettersOfSpringCloudStreamShowTheirOrigin();
     void filtersMatchBothForms();
     void aRangeComparesLikeWithLike();
     void timesAreComparedAsTimes();
@@ -112,6 +113,23 @@ void TestValueFormats::rowsShowKeysAndHeaders()
     const std::string table = runCli({"records", formatsPartition("changes"), "--payload", "decoded"}).out;
     QVERIFY(mentions(table, "kafka_dlt-original-offset=535419 kafka_dlt-original-timestamp=2025-03-04T08:00:00.000Z"));
     QVERIFY(mentions(table, R"({"id":25248})") && mentions(table, "109.21") && !mentions(table, "schema"));
+}
+
+void TestValueFormats::deadLettersOfSpringCloudStreamShowTheirOrigin()
+{
+    const auto header = [](const char* name, std::string_view hex) { return BuiltHeader{name, asText(fromHex(hex))}; };
+    const WrittenPartition partition(
+        {{.value = "{}",
+          .headers = {header("x-original-partition", "00000003"), header("x-original-offset", "0000000000082b7b"),
+                      header("x-original-timestamp", "00000195602b3800"), header("kafka_replyPartition", "00000002"),
+                      header("retry_topic-attempts", "02")}},
+         {.value = "{}", .headers = {header("x-original-offset", "0001000000000000")}}}); // 256, little-endian
+
+    const std::string table = runCli({"records", partition.path, "--payload", "decoded"}).out;
+    QVERIFY(mentions(table, "x-original-partition=3 x-original-offset=535419 x-original-timestamp=2025-03-04T08:00:00"
+                            ".000Z kafka_replyPartition=2 retry_topic-attempts=2"));
+    QVERIFY(mentions(table, "x-original-offset=\\x00\\x01"));
+    QCOMPARE(offsetsPassing(partition.path, "x-original-offset = 535419"), "0");
 }
 
 void TestValueFormats::filtersMatchBothForms()
