@@ -13,6 +13,8 @@
 #include <map>
 
 #include "core/base/escape.h"
+#include "core/schema/avro_json.h"
+#include "core/schema/avro_types.h"
 #include "core/schema/json_value.h"
 #include "core/schema/logical_types.h"
 #include "core/schema/value_schema.h"
@@ -20,29 +22,6 @@
 namespace core {
 
 namespace {
-
-/// The names that a schema has for the kinds from Null to Map, in the order of AvroKind.
-constexpr auto kAvroKinds = std::to_array<const char*>({"null", "boolean", "int", "long", "float", "double", "bytes",
-                                                        "string", "record", "enum", "fixed", "array", "map"});
-enum class AvroKind : std::uint8_t {
-    // The primitive types.
-    Null,
-    Boolean,
-    Int,
-    Long,
-    Float,
-    Double,
-    Binary, // "bytes"
-    String,
-    // The complex types.
-    Fields, // "record"
-    Enum,
-    Fixed,
-    Array,
-    Map,
-    Union,
-    Named // a reference to a record, an enum or a fixed by its name
-};
 
 constexpr std::size_t kLongestAvroName = 1024;
 constexpr std::size_t kMostBytesOfAvroInt = 5;
@@ -52,24 +31,6 @@ bool isPrimitive(AvroKind kind)
 {
     return kind <= AvroKind::String;
 }
-
-struct AvroType {
-    struct Part {
-        std::string json; // the name of a field, or the symbol of an enum
-        const AvroType* type;
-    };
-    AvroKind kind = AvroKind::Null;
-    const LogicalType* logical = nullptr;
-    std::int32_t scale = 0;       // of a decimal
-    std::size_t size = 0;         // in bytes, of a boolean, a float, a double or a fixed
-    std::vector<Part> parts = {}; // fields, symbols, branches, the item type, or what a name refers to
-    std::string name = {};
-    std::size_t source = 0;   // the index of the SchemaSource that it stands in
-    bool namesBranch = false; // a union with several named types, so the JSON must say which one a record is
-
-    const AvroType& resolved() const { return kind == AvroKind::Named && !parts.empty() ? *parts[0].type : *this; }
-    bool hasName() const { return !name.empty(); }
-};
 
 /// Debezium's VariableScaleDecimal.
 bool hasFieldsOfScaledDecimal(const AvroType& type)
@@ -487,6 +448,11 @@ public:
     bool read(ValueWriter& writer, Bytes bytes, const Reading& reading) const override
     {
         return AvroReader(writer, bytes, reading.pos).readAll(types_.front(), reading);
+    }
+
+    std::optional<std::vector<std::byte>> binaryOfJson(std::string_view json) const override
+    {
+        return binaryOfAvroJson(types_.front(), json);
     }
 
     /// Confluent's serializers write a value of the type "bytes" without its length, whatever its logical type.

@@ -122,7 +122,14 @@ public:
         if (framing_.packed) {
             return readUnpacked(schema, unpack(framing_));
         }
+        if (std::optional<std::vector<std::byte>> binary = binaryOfJsonEncoding(schema, registered)) {
+            return readUnpacked(schema, {.bytes = std::move(*binary)});
+        }
         Decoding result = readBehind(framing_.json ? anyJson() : schema, payload_, framing_.length, registered);
+        if (framing_.json && schema.format() == SchemaFormat::Avro && result.hasValue()) {
+            addDoubt(result, sentence(CORE_TEXT("core", "This JSON does not match the Avro schema, and is shown as "
+                                                        "stored.")));
+        }
 
         // A mismatch with another schema than the writer's says nothing about the data.
         const std::optional<std::uint64_t> own = schema.fingerprint();
@@ -220,6 +227,16 @@ public:
 private:
     /// Nothing in the data contradicts the schema.
     static bool fits(const Decoding& result) { return result.hasValue() && !result.position; }
+
+    /// Without headers, Apicurio's prefix does not tell the encoding, and looks like Confluent's. Confluent has no JSON
+    /// encoding, so JSON behind the ID of a schema from its registry stays a mismatch.
+    std::optional<std::vector<std::byte>> binaryOfJsonEncoding(const ValueSchema& schema, bool registered) const
+    {
+        const Bytes rest = payload_.subspan(framing_.inHeader ? 0 : framing_.length);
+        const bool mayBeApicurios = framing_.id && !framing_.inHeader && !registered;
+        const bool mayBeJson = framing_.json || (mayBeApicurios && formatOfValue(rest) == ValueFormat::Json);
+        return mayBeJson ? schema.binaryOfJson(textOf(rest)) : std::nullopt;
+    }
 
     /// One attempt. `hasMessage` is false if the framing names a Protobuf message that the schema lacks.
     Decoding read(const ValueSchema& schema, Bytes bytes, const Reading& reading, bool hasMessage = true)

@@ -37,6 +37,8 @@ public:
     {
         return true;
     }
+    /// For a format that has a JSON encoding besides the one that read() takes. Nothing unless `json` fits the schema.
+    virtual std::optional<std::vector<std::byte>> binaryOfJson(std::string_view /*json*/) const { return std::nullopt; }
     /// CRC-64-AVRO of the parsing canonical form.
     virtual std::optional<std::uint64_t> fingerprint() const { return std::nullopt; }
 

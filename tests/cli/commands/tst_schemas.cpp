@@ -227,6 +227,7 @@ private Q_SLOTS:
     void knowsTheTypesThatNeedNoReference();
     void followsPublicImports();
     void readsOtherFramings();
+    void readsTheJsonEncodingOfAvro();
     void readsContainerFiles();
     void takesSchemaFilesAsPeopleSaveThem();
     void loadingTheRegistryCanBeCancelled();
@@ -626,6 +627,34 @@ void TestSchemas::readsOtherFramings()
     const std::string fixed = R"({"type":"fixed","name":"F","size":18})";
     QCOMPARE(outcomeBySchema(fixed, hexValue("0305" + glue)), R"(decoded "AwUfLj1MW2pJeIeWpbTD0uHw")");
     QVERIFY(isOutcome(outcomeBySchema(kPaySchema, hexValue("7f7f7f 044131e807")), "unknown null", {"position 3"}));
+}
+
+// From the serializer of Apicurio 3, and from the JsonEncoder of Apache Avro 1.12.0.
+void TestSchemas::readsTheJsonEncodingOfAvro()
+{
+    const std::string prefix = hexValue("0000000009");
+    const std::vector<BuiltHeader> headers = {{"apicurio.value.contentId", hexValue("0000000000000009")},
+                                              {"apicurio.value.encoding", "JSON"}};
+    const std::string row = R"({"id":7,"fixed_total":{"bytes":"\bÄ"},"total":{"io.debezium.data.VariableScaleDecimal":)"
+                            R"({"scale":2,"value":"\bÄ"}},"wait":{"long":90500000},"at":{"long":1772353800123456},)"
+                            R"("day":{"int":20513},"cday":{"int":20513},"cts":1772353800123})";
+    QCOMPARE(outcomeBySchema(kDebeziumRowSchema, prefix + row), kDebeziumRowOutcome);
+    QCOMPARE(outcomeBySchema(kDebeziumRowSchema, row, headers), kDebeziumRowOutcome);
+
+    QCOMPARE(outcomeBySchema(R"({"type":"record","name":"R","namespace":"n","fields":[{"name":"e","type":{"type":)"
+                             R"("enum","name":"E","symbols":["a","b"]}},{"name":"f","type":{"type":"fixed","name":)"
+                             R"("F","size":2}},{"name":"m","type":{"type":"map","values":{"type":"array","items":)"
+                             R"("float"}}},{"name":"u","type":{"type":"array","items":["null","boolean","double",)"
+                             R"("string","E"]}}]})",
+                             prefix + R"({"e":"b","f":"\u0000ÿ","m":{"k\n":[0.10000000149011612,"NaN"]},"u":[null,)"
+                                      R"({"boolean":true},{"double":-1.5},{"string":"é"},{"n.E":"a"}]})"),
+             R"(decoded {"e":"b","f":"AP8=","m":{"k\n":[0.1,"NaN"]},"u":[null,true,-1.5,"é","a"]})");
+
+    // The consumers of these fail.
+    QVERIFY(isOutcome(outcomeBySchema(kDebeziumRowSchema, R"({"id":7})", headers), R"(tolerated {"id":7})", {"Avro"}));
+    QVERIFY(outcomeBySchema(kDebeziumRowSchema, row).starts_with("mismatch"));
+    QVERIFY(outcomeByRegistry({registryEntry("t-value", 9, kDebeziumRowSchema)}, toHex(ofText(prefix + row)))
+                .starts_with("mismatch"));
 }
 
 // As fastavro 1.14 writes them.
