@@ -29,6 +29,18 @@ bool areDifferentNodes(std::optional<std::int32_t> a, std::optional<std::int32_t
     return a && b && *a != *b;
 }
 
+/// What a file for several brokers sets for this one only, as lines of a server.properties.
+std::string ownLinesOfNode(const SettingsFile& file, std::optional<std::int32_t> nodeId)
+{
+    std::string lines;
+    for (const auto& [name, byNode] : file.valuesByNode) {
+        if (nodeId && byNode.contains(*nodeId)) {
+            lines.append("\n").append(name).append("=").append(byNode.at(*nodeId));
+        }
+    }
+    return lines;
+}
+
 /// Adds the settings that the broker printed at startup, where no option or file has set them.
 void addPrintedSettings(Settings& stated, const LogStory& story)
 {
@@ -105,8 +117,8 @@ void CaseEvidence::addSettings(Settings& stated, std::optional<std::int32_t> nod
     // The files come before the log, because neither replaces a value that is already known.
     const SettingsFile* const properties = propertiesOf(nodeId, alone);
     for (const SettingsFile& file : settings) {
-        if (file.describesCluster || &file == properties) {
-            static_cast<void>(readConfigFile(stated, file.text)); // invalid lines were reported when the file was added
+        if (file.describesCluster || &file == properties) { // its invalid lines were reported when it was added
+            static_cast<void>(readConfigFile(stated, file.text + ownLinesOfNode(file, nodeId)));
         }
     }
 

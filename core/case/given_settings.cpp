@@ -32,6 +32,9 @@ Result<GivenSettingsFile> readGivenSettings(Settings& settings, const std::strin
             return used.error();
         }
         given.used += used.value();
+        for (const auto& [name, byNode] : file.valuesByNode) {
+            given.unread.push_back(makeError(Errc::Unsupported, "%1", {arg::text(differingSettingNote(file, name))}));
+        }
     }
     return given;
 }

@@ -1,4 +1,4 @@
-// No YAML or shell syntax is parsed, since people also give fragments. Each line is taken for a key and a value:
+// Finds the settings among the keys and values of deployment_lines.h. They come in these forms:
 //
 //   export KAFKA_LOG_DIRS=/data        an environment file
 //   -e KAFKA_LOG_DIRS=/data            a line of `docker run`
@@ -16,65 +16,19 @@
 #include <algorithm>
 #include <fmt/format.h>
 #include <map>
+#include <set>
 #include <vector>
 
-#include "core/format/java_text.h"
+#include "core/segment/setting_value.h"
 #include "core/segment/settings.h"
 #include "core/settings/broker_settings.h"
+#include "core/settings/deployment_lines.h"
 #include "core/settings/describe_output.h"
 #include "core/settings/properties_file.h"
 
 namespace core {
 
 namespace {
-
-/// Removes blanks, quotes and the backslash of a continued line from both ends.
-std::string_view withoutQuotes(std::string_view text)
-{
-    constexpr std::string_view kAround = " \t\r\"'\\";
-    text.remove_prefix(std::min(text.find_first_not_of(kAround), text.size()));
-    return text.substr(0, text.find_last_not_of(kAround) + 1);
-}
-
-/// A command line goes on with other variables, and those can be secrets. So a value ends at the first blank, quote or
-/// semicolon, except that a list may have blanks after its commas.
-std::string_view firstValueIn(std::string_view text)
-{
-    constexpr std::string_view kEnds = " \t\"';";
-    const auto isBlankAfterComma = [text](std::size_t at) { return at > 0 && text.substr(at - 1, 2) == ", "; };
-
-    std::size_t end = text.find_first_of(kEnds);
-    while (end != std::string_view::npos && isBlankAfterComma(end)) {
-        end = text.find_first_of(kEnds, end + 1);
-    }
-    return text.substr(0, end);
-}
-
-struct DeploymentLine {
-    std::string_view key;
-    std::string_view value;
-};
-
-DeploymentLine splitDeploymentLine(std::string_view line)
-{
-    const std::size_t comment = line.find(" #");
-    line = withoutQuotes(line.substr(0, comment));
-    for (const std::string_view lead : {"- ", "export ", "-e "}) {
-        if (line.starts_with(lead)) {
-            line = withoutQuotes(line.substr(lead.size()));
-        }
-    }
-
-    const std::size_t separator = line.find_first_of("=:");
-    if (separator == std::string_view::npos) {
-        return {.key = line, .value = {}};
-    }
-    std::string_view value = withoutQuotes(line.substr(separator + 1));
-    if (value.starts_with('&') || value.starts_with("!!")) { // an anchor or a tag of YAML
-        value = withoutQuotes(value.substr(firstValueIn(value).size()));
-    }
-    return {.key = withoutQuotes(line.substr(0, separator)), .value = firstValueIn(value)};
-}
 
 /// Returns the name of the setting that a key stands for. The result is empty unless Seglens uses that setting, or the
 /// name is a mistaken one of such a setting.
@@ -115,6 +69,11 @@ bool isValueFromElsewhere(std::string_view value)
     return value.find_first_of("${}") != std::string_view::npos || value.find_first_of("*>|") == 0;
 }
 
+bool isSettingOfLogs(const std::string& name)
+{
+    return name.starts_with("log.") && !name.starts_with("log.dir");
+}
+
 /// Returns the value that counts for a setting. An empty one means that the setting is left out.
 std::string_view deployedValue(const std::string& name, std::string_view written)
 {
@@ -122,159 +81,179 @@ std::string_view deployedValue(const std::string& name, std::string_view written
         return written;
     }
     // IDs, roles, paths and addresses are variables because each node has its own, so their defaults prove nothing.
-    const bool isOfLogs = name.starts_with("log.") && !name.starts_with("log.dir");
-    if (!isOfLogs && name != "unclean.leader.election.enable" && name != "offsets.retention.minutes") {
+    if (!isSettingOfLogs(name) && name != "unclean.leader.election.enable" && name != "offsets.retention.minutes") {
         return {};
     }
     const std::string_view value = defaultOfVariable(written);
     return value.empty() || isValueFromElsewhere(value) ? kValueFromElsewhere : value;
 }
 
-/// A value becomes empty for good once another line gives a different one.
-void noteValue(std::map<std::string, std::string_view>& values, const std::string& name, std::string_view value)
+bool isTopicResource(const DeployedResource& resource)
 {
-    const bool contradicts = values.contains(name) && values.at(name) != value;
-    values[name] = contradicts ? std::string_view() : value;
-}
-
-/// One of the resources that a file has between lines of "---", or as the items of a list.
-struct Resource {
-    std::vector<std::string_view> lines = {};
-    bool isTopic = false;
-};
-
-/// Reads only the first MiB, which is far more than such a file has.
-std::vector<Resource> resourcesIn(std::string_view text)
-{
-    constexpr std::size_t kMostBytes = std::size_t{1} << 20;
-
-    std::vector<Resource> resources(1);
-    bool isInList = false;
-    std::optional<std::size_t> indentOfItems;
-    LineReader lines(text.substr(0, kMostBytes));
-    while (const std::optional<TextLine> line = lines.next()) {
-        const auto [key, value] = splitDeploymentLine(line->text);
-        const std::size_t indent = line->text.find(key);
-        // An owner of a resource has an apiVersion and a kind too, further in.
-        const bool beginsItem =
-            key == "apiVersion" && line->text.find('-') < indent && (!indentOfItems || indent <= *indentOfItems);
-        isInList = isInList || key == "items";
-        if (line->text.starts_with("---") || (isInList && beginsItem)) {
-            resources.emplace_back();
-            indentOfItems = beginsItem ? std::optional(indent) : std::nullopt;
-            isInList = beginsItem;
-        }
-        resources.back().lines.push_back(line->text);
-        resources.back().isTopic = resources.back().isTopic || (key == "kind" && value == "KafkaTopic");
-    }
-    return resources;
+    return std::ranges::any_of(
+        resource, [](const DeploymentLine& line) { return line.key == "kind" && line.value == "KafkaTopic"; });
 }
 
 /// spec.topicName, or else metadata.name. Labels and owners have names too, which are indented further.
-std::string_view nameOfTopic(const Resource& topic)
+std::string_view nameOfTopic(const DeployedResource& topic)
 {
     std::string_view name;
     std::size_t indentOfName = std::string_view::npos;
-    for (const std::string_view line : topic.lines) {
-        const auto [key, value] = splitDeploymentLine(line);
-        const std::size_t indent = line.find(key);
-        if (key == "topicName") {
-            return value;
+    for (const DeploymentLine& line : topic) {
+        if (line.key == "topicName") {
+            return line.value;
         }
-        if (key == "name" && indent < indentOfName) {
-            name = value;
-            indentOfName = indent;
+        if (line.key == "name" && line.indent < indentOfName) {
+            name = line.value;
+            indentOfName = line.indent;
         }
     }
     return name;
 }
 
-/// Returns the settings of the topics as kafka-configs.sh prints them, each on its line. Empty if there are none.
-std::string describedTopicsIn(const std::vector<Resource>& resources)
+/// A text whose lines keep their numbers where they can, so that messages about it hold for the user's file.
+class NumberedLines {
+public:
+    void add(std::size_t number, std::string_view line)
+    {
+        const std::size_t skipped = number > lines_ + 1 ? number - lines_ - 1 : 0;
+        text_.append(skipped, '\n').append(line) += '\n';
+        lines_ += skipped + 1;
+    }
+    const std::string& text() const { return text_; }
+
+private:
+    std::string text_;
+    std::size_t lines_ = 0;
+};
+
+/// Returns the settings of the topics as kafka-configs.sh prints them. Empty if there are none.
+std::string describedTopicsIn(const std::vector<DeployedResource>& resources)
 {
-    std::string described;
-    bool hasSetting = false;
-    for (const Resource& resource : resources) {
-        const std::string_view topic = resource.isTopic ? nameOfTopic(resource) : "";
-        const bool hasName = !topic.empty() && !isValueFromElsewhere(topic);
-        for (const std::string_view line : resource.lines) {
-            const auto [key, value] = splitDeploymentLine(line);
-            const bool isTopicSetting = hasName && isSettingName(key) && !isBrokerSettingName(key);
-            if (isTopicSetting && !value.empty() && !isValueFromElsewhere(value)) {
-                described += fmt::format("Dynamic configs for topic {} are {}={}", topic, key, value);
-                hasSetting = true;
+    NumberedLines described;
+    for (const DeployedResource& resource : resources) {
+        const std::string_view topic = isTopicResource(resource) ? nameOfTopic(resource) : "";
+        if (topic.empty() || isValueFromElsewhere(topic)) {
+            continue;
+        }
+        for (const DeploymentLine& line : resource) {
+            const bool isTopicSetting = isSettingName(line.key) && !isBrokerSettingName(line.key);
+            if (isTopicSetting && !line.value.empty() && !isValueFromElsewhere(line.value)) {
+                described.add(line.number,
+                              fmt::format("Dynamic configs for topic {} are {}={}", topic, line.key, line.value));
             }
-            described += '\n';
         }
     }
-    return hasSetting ? described : "";
+    return described.text();
 }
 
-/// Returns the settings of the broker as a server.properties. Each stays on its line, so that line numbers hold for the
-/// user's file. Empty if there are none.
-std::string propertiesIn(const std::vector<Resource>& resources)
+struct DeployedSetting {
+    std::string name;
+    std::string_view value;
+    std::size_t line;
+    std::size_t container; // counts the lists of variables in the file
+};
+
+std::vector<DeployedSetting> brokerSettingsIn(const std::vector<DeployedResource>& resources)
 {
-    // Whether a setting has a single value is only known at the end, so the lines are written in a second pass.
-    std::vector<std::string> settingByLine; // empty for a line without one
-    std::map<std::string, std::string_view> values;
+    std::vector<DeployedSetting> settings;
+    std::size_t container = 0;
     std::string_view podVariable; // what the previous line has named
-    for (const Resource& resource : resources) {
-        for (const std::string_view line : resource.lines) {
-            const auto [key, value] = splitDeploymentLine(resource.isTopic ? "" : line);
-            const bool isOfPod = key == "value" || key == "valueFrom";
-            const std::string& name = settingByLine.emplace_back(settingOfKey(isOfPod ? podVariable : key));
-            noteValue(values, name, deployedValue(name, key == "valueFrom" ? kValueFromElsewhere : value));
-            podVariable = key == "name" ? value : std::string_view();
+    for (const DeployedResource& resource : resources) {
+        if (isTopicResource(resource)) {
+            continue;
+        }
+        ++container;
+        for (const DeploymentLine& line : resource) {
+            const bool beginsVariables =
+                line.key == "environment" || line.key == "env" || line.key == "Env" || line.key.starts_with("docker ");
+            container += beginsVariables ? 1 : 0;
+
+            const bool isOfPod = line.key == "value" || line.key == "valueFrom";
+            if (const std::string name = settingOfKey(isOfPod ? podVariable : line.key); !name.empty()) {
+                const std::string_view written = line.key == "valueFrom" ? kValueFromElsewhere : line.value;
+                settings.push_back({name, deployedValue(name, written), line.number, container});
+            }
+            podVariable = line.key == "name" ? line.value : std::string_view();
+        }
+    }
+    return settings;
+}
+
+/// Sets `text` to a server.properties with the settings that have one value, and `valuesByNode` to the others.
+void takeBrokerSettings(SettingsFile& file, const std::vector<DeployedSetting>& settings)
+{
+    std::map<std::string, std::set<std::string_view>> values;
+    std::map<std::size_t, std::optional<std::int64_t>> nodeOfContainer;
+    for (const DeployedSetting& setting : settings) {
+        values[setting.name].insert(setting.value);
+        if (setting.name == "node.id" || setting.name == "broker.id") {
+            nodeOfContainer[setting.container] = settingNumber(setting.value);
         }
     }
 
-    std::string properties;
-    bool hasSetting = false;
-    for (const std::string& name : settingByLine) {
-        if (!name.empty() && !values.at(name).empty()) {
-            properties.append(name).append("=").append(values.at(name));
-            hasSetting = true;
+    NumberedLines properties;
+    for (const DeployedSetting& setting : settings) {
+        const bool differs = values.at(setting.name).size() > 1;
+        if (!differs && !setting.value.empty()) {
+            properties.add(setting.line, fmt::format("{}={}", setting.name, setting.value));
+        } else if (differs && isSettingOfLogs(setting.name) && isUsedSetting(setting.name)) {
+            std::map<std::int64_t, std::string>& byNode = file.valuesByNode[setting.name];
+            const std::optional<std::int64_t> node = nodeOfContainer[setting.container];
+            if (node && !setting.value.empty() && expectedInsteadOf(setting.name, std::string(setting.value)).empty()) {
+                byNode[*node] = setting.value;
+            }
         }
-        properties += '\n';
     }
-    return hasSetting ? properties : "";
+    file.text = properties.text();
+}
+
+bool hasBrokerSettings(const SettingsFile& file)
+{
+    return !file.text.empty() || !file.valuesByNode.empty();
 }
 
 } // namespace
 
 bool hasDeployedSettings(std::string_view text)
 {
-    const std::vector<Resource> resources = resourcesIn(text);
-    return !propertiesIn(resources).empty() || !describedTopicsIn(resources).empty();
+    const std::vector<DeployedResource> resources = deployedResourcesIn(text);
+    SettingsFile ofBrokers;
+    takeBrokerSettings(ofBrokers, brokerSettingsIn(resources));
+    return hasBrokerSettings(ofBrokers) || std::ranges::any_of(resources, isTopicResource);
 }
 
 bool hasDeploymentSyntax(std::string_view text)
 {
-    LineReader lines(text);
-    while (const std::optional<TextLine> line = lines.next()) {
-        const auto [key, value] = splitDeploymentLine(line->text);
-        if (key.starts_with("KAFKA_") || (key == "kind" && value == "KafkaTopic")) {
-            return true;
-        }
-    }
-    return false;
+    const auto isVariable = [](const DeploymentLine& line) { return line.key.starts_with("KAFKA_"); };
+    return std::ranges::any_of(deployedResourcesIn(text), [&isVariable](const DeployedResource& resource) {
+        return isTopicResource(resource) || std::ranges::any_of(resource, isVariable);
+    });
 }
 
 std::vector<Error> addDeploymentFile(SettingsEvidence& evidence, SettingsFile file)
 {
     const std::string text = std::move(file.text);
-    const std::vector<Resource> resources = resourcesIn(text);
+    const std::vector<DeployedResource> resources = deployedResourcesIn(text);
+    file.text = describedTopicsIn(resources);
 
     std::vector<Error> unread;
-    file.text = propertiesIn(resources);
-    if (!file.text.empty()) {
-        unread = addPropertiesFile(evidence, file);
+    SettingsFile ofBrokers = file;
+    takeBrokerSettings(ofBrokers, brokerSettingsIn(resources));
+    if (hasBrokerSettings(ofBrokers)) {
+        unread = addPropertiesFile(evidence, std::move(ofBrokers));
     }
-    file.text = describedTopicsIn(resources);
     if (!file.text.empty()) {
         std::ranges::copy(addDescribeOutput(evidence, std::move(file)), std::back_inserter(unread));
     }
     return unread;
+}
+
+Text differingSettingNote(const SettingsFile& file, const std::string& name)
+{
+    return sentence(CORE_TEXT("core", "%1 has different values of %2 for several brokers, and it is unknown which one "
+                                      "applies."),
+                    {arg::path(file.source), arg::name(name)});
 }
 
 } // namespace core

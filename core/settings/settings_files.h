@@ -32,6 +32,9 @@ struct SettingsFile {
     std::set<std::string> repeated = {};                // of those, the ones that are set to several values
     std::set<std::string> mistaken = {};                // names that the broker ignores, see settingMeantBy()
     std::map<std::string, InvalidSetting> invalid = {}; // by name
+    /// The log settings that differ between the brokers of a deployment file, each with its values by node ID, as far
+    /// as those are known. They are not in `text`.
+    std::map<std::string, std::map<std::int64_t, std::string>> valuesByNode = {};
 
     /// Kafka reads its settings as Latin-1, so a byte order mark becomes a part of the first name.
     enum class Encoding : std::uint8_t { Readable, Utf16, MarkHidesSetting, MarkHidesRequiredSetting };

@@ -33,6 +33,9 @@ public:
 
     void run()
     {
+        if (session_.namedEvidence() != nullptr) {
+            case_.get(); // tells what is wrong with the settings, also if no partition needs them
+        }
         document_.beginRows("rows");
         for (const std::string& path : session_.arguments().paths) {
             if (session_.mustEnd()) {

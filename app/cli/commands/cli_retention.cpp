@@ -1,6 +1,7 @@
 #include "app/cli/commands/cli_commands.h"
 #include "app/cli/frame/cli_answers.h"
 #include "app/cli/frame/cli_start_options.h"
+#include "app/cli/frame/unused_settings.h"
 #include "core/insight/remote_uploads.h"
 #include "core/report/sheets/answers.h"
 #include "core/report/sheets/retention_summary.h"
@@ -9,6 +10,16 @@
 namespace app {
 
 namespace {
+
+/// The topic's setting whose default the broker's setting gives, if it decides what retention deletes. Otherwise empty.
+std::string retentionSettingOf(const std::string& ofBroker)
+{
+    if (ofBroker == "log.retention.hours" || ofBroker == "log.retention.minutes" || ofBroker == "log.retention.ms") {
+        return "retention.ms";
+    }
+    const bool decides = ofBroker == "log.retention.bytes" || ofBroker == "log.cleanup.policy";
+    return decides ? ofBroker.substr(std::string_view("log.").size()) : "";
+}
 
 class RetentionRun {
 public:
@@ -38,6 +49,14 @@ private:
         }
         const core::Broker& broker = case_.brokerOf(target.partition);
         const core::Settings settings = broker.settingsOf(target.partition);
+        if (!uploads_.contains(&broker)) {
+            noteIgnoredSettings(session_, case_.get(), broker);
+        }
+        refused_ = refuseDefaultAgainstFile(broker, settings);
+        if (refused_) {
+            return std::nullopt;
+        }
+
         std::vector<std::size_t> logDirs = broker.logDirs; // any of them can hold the state of tiered storage
         std::ranges::copy(broker.peerLogDirs, std::back_inserter(logDirs));
         core::RemoteUploads& uploads = uploads_.try_emplace(&broker, case_.get().directoriesOf(logDirs)).first->second;
@@ -85,8 +104,25 @@ private:
         return std::nullopt;
     }
 
+    /// A forecast by Kafka's default would be wrong if the user's file means another value. True after that failure.
+    bool refuseDefaultAgainstFile(const core::Broker& broker, const core::Settings& settings)
+    {
+        for (const std::string& name : settingsWithoutValue(case_.get(), broker)) {
+            const std::string ofTopic = retentionSettingOf(name);
+            if (!ofTopic.empty() && settings.sourceOf(ofTopic) == core::SettingSource::Default) {
+                session_.failUsage(CORE_TEXT("core", "retention needs the broker's value of %1; add --config %1=VALUE"),
+                                   {core::arg::name(name)});
+                return true;
+            }
+        }
+        return false;
+    }
+
     void summarise()
     {
+        if (refused_) {
+            return;
+        }
         core::DocumentWriter& document = session_.document();
         if (summarised_ > 0 && named_) {
             document.line();

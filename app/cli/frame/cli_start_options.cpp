@@ -4,6 +4,7 @@
 #include <sstream>
 
 #include "app/cli/frame/cli_settings.h"
+#include "app/cli/frame/unused_settings.h"
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
 #include "core/case/option_words.h"
@@ -289,6 +290,7 @@ const core::Case& LazyCase::get()
             core::sortPaths(session_.arguments().paths, choices, session_.context(), namedEvidenceOf(session_));
         case_ = core::openCase(std::move(sorted), given_, backupRootOf(session_.arguments()), session_.context());
         noteUnreadMetadata(session_, *case_);
+        noteInvalidSettings(session_, case_->evidence());
     }
     return *case_;
 }

@@ -20,6 +20,7 @@
 #include "app/cli/frame/cli_settings.h"
 #include "app/cli/frame/cli_start_options.h"
 #include "app/cli/frame/cli_targets.h"
+#include "app/cli/frame/unused_settings.h"
 #include "core/base/escape.h"
 #include "core/report/operate/operate_report.h"
 #include "core/report/ticket/report_file.h"
@@ -48,6 +49,7 @@ public:
         }
         core::SortedPaths sorted = sortPaths(session, session.arguments().paths, {.takesEvidence = false});
         rest_ = std::move(sorted.evidence);
+        noteInvalidSettings(session, rest_);
         for (core::CaseInput& input : sorted.inputs) {
             if (input.opened.what == core::Opened::What::File) {
                 session.fail(core::makeError(core::Errc::Unsupported,

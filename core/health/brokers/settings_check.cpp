@@ -95,6 +95,12 @@ public:
         return std::move(found_);
     }
 
+    std::vector<Finding> runOnFile() &&
+    {
+        checkFile();
+        return std::move(found_);
+    }
+
 private:
     /// The value that the broker printed, else that of its file, else Kafka's default.
     std::string value(const std::string& name) const
@@ -378,6 +384,11 @@ Finding findingOfEncoding(const SettingsFile& file)
 std::vector<Finding> checkBrokerSettings(const LogStory* story, const SettingsFile* file, bool hasData)
 {
     return BrokerSettingsCheck(story, file).run(hasData);
+}
+
+std::vector<Finding> checkIgnoredSettings(const LogStory* story, const SettingsFile& file)
+{
+    return BrokerSettingsCheck(story, &file).runOnFile();
 }
 
 std::vector<Finding> checkInvalidSettings(const SettingsFile& file)

@@ -11,6 +11,8 @@ struct SettingsFile;
 
 /// What the broker printed wins over its file. Either may be null.
 std::vector<Finding> checkBrokerSettings(const LogStory* story, const SettingsFile* file, bool hasData);
+/// Of those findings, the ones about lines of the file that have no effect.
+std::vector<Finding> checkIgnoredSettings(const LogStory* story, const SettingsFile& file);
 
 /// Of the topics that a tool described, or that the metadata log or else the story knows.
 std::vector<Finding> checkTopicSettings(const Broker& broker, const LogStory* story);

@@ -57,6 +57,32 @@ constexpr const char* kCompose = R"(services:
       KAFKA_RETENTION_MS: 5
 )";
 
+constexpr const char* kTopicInFlowStyle = R"(kind: KafkaTopic
+metadata:
+  annotations:
+    kubectl.kubernetes.io/last-applied-configuration: |
+      {"kind":"KafkaTopic","metadata":{"name":"orders"},"spec":{"config":{"retention.ms":5}}}
+  labels: {name: other}
+  name: orders
+spec:
+  config: {cleanup.policy: "compact,delete",
+           retention.ms: 86400000}
+)";
+
+constexpr const char* kTopicsAsJson =
+    R"({"apiVersion":"v1","items":[{"kind":"KafkaTopic","metadata":{"labels":{"name":"a"},"name":"orders"},)"
+    R"("spec":{"config":{"retention.ms":86400000,"segment.ms":9}}},{"kind":"KafkaTopic","metadata":{"annotations":)"
+    R"({"a":"{b},[c]"},"name":"other"},"spec":{"config":{"retention.ms":5}}}],"kind":"List"})";
+
+constexpr const char* kComposeOfTwoBrokers = R"(services:
+  one:
+    environment:
+      KAFKA_LOG_RETENTION_HOURS: 720
+      KAFKA_NODE_ID: 1
+  two:
+    environment: [KAFKA_NODE_ID=2, KAFKA_LOG_RETENTION_HOURS=1]
+)";
+
 struct KnownCase : StepBench {
     explicit KnownCase(const std::string& name) { copyTree(fixture("known/" + name), "case"); }
 };
@@ -101,12 +127,48 @@ private Q_SLOTS:
     void settingsAreTheSameAsPathAndAsOption()
     {
         const KnownCase bench("first-timestamp");
-        for (const char* const text : {kTwoTopics, kListOfResources, kCompose}) {
+        for (const std::string& text :
+             std::initializer_list<std::string>{kTwoTopics, kListOfResources, kCompose, kTopicInFlowStyle,
+                                                kTopicsAsJson, Json::parse(kTopicsAsJson).dump(4)}) {
             writeFile("deployed.yaml", ofText(text));
             for (const std::string given : {"deployed.yaml", "--config-file deployed.yaml"}) {
                 const Json answer = bench.run("retention case/orders-0 --json " + given).json();
                 QCOMPARE(memberNamed(answer, "retention.ms"), Json(86'400'000));
             }
+        }
+    }
+
+    void anInvalidSettingIsToldAsByCheck()
+    {
+        const KnownCase bench("first-timestamp");
+        writeFile("server.properties", ofText("log.retention.hours=720 # 30 days\n"));
+        const std::string message = R"(sets log.retention.hours to "720 # 30 days", but Kafka expects an integer)";
+        QVERIFY(mentions(bench.run("check case/orders-0 server.properties").out, message));
+        QVERIFY(mentions(bench.run("info case/orders-0 server.properties").err, message));
+
+        const CliRun refused = bench.run("retention case/orders-0 server.properties");
+        QVERIFY(refused.exitCode == 2 && refused.out.empty() && mentions(refused.err, message));
+        const CliRun given = bench.run("retention case/orders-0 server.properties --config log.retention.hours=720");
+        QVERIFY(given.exitCode == 0 && mentions(given.out, "30 d"));
+
+        writeFile("server.properties", ofText("log.dirs=/data\nlog.retention.days=30\n"));
+        QVERIFY(mentions(bench.run("retention case/orders-0 server.properties").err, "log.retention.days"));
+    }
+
+    void eachBrokerOfAComposeFileHasItsOwnValue()
+    {
+        const KnownCase bench("first-timestamp");
+        writeFile("compose.yaml", ofText(kComposeOfTwoBrokers));
+        std::filesystem::create_directory("data");
+        copyTree("case/orders-0", "data/orders-0");
+        const std::string command = "retention data/orders-0 compose.yaml --json";
+        const CliRun ofUnknownNode = bench.run(command);
+        QVERIFY(ofUnknownNode.exitCode == 2 && mentions(ofUnknownNode.err, "different values of log.retention.hours"));
+
+        for (const auto& [node, hours] : {std::pair("1", 720LL), std::pair("2", 1LL)}) {
+            writeFile("data/meta.properties",
+                      ofText("version=1\ncluster.id=MkU3OEVBNTcwNTJENDM2Qg\nnode.id=" + std::string(node) + '\n'));
+            QCOMPARE(memberNamed(bench.run(command).json(), "retention.ms"), Json(hours * 3'600'000));
         }
     }
 
