@@ -15,7 +15,7 @@
 #include "core/change/unfinished_mark.h"
 #include "core/io/atomic_file.h"
 #include "core/io/copy_tree.h"
-#include "core/io/deleted_files.h"
+#include "core/segment/open_segments.h"
 #include "core/io/existing_part.h"
 #include "core/io/lock.h"
 #include "core/io/new_owner.h"

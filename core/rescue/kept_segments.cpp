@@ -64,6 +64,20 @@ bool updateCopyOfSegment(const OpenFile& source, const std::string& path, std::u
     return hasZeros;
 }
 
+/// A renamed file or directory can have any name, also one that the folder needs for itself.
+std::string nameInRescueFolder(const std::string& path)
+{
+    const std::set<std::string> reserved = {"",
+                                            RescueFolder::kProcess,
+                                            RescueFolder::kNode,
+                                            RescueFolder::kComplete,
+                                            RescueFolder::kHome,
+                                            kPartitionMetadataFile,
+                                            kLeaderEpochFile};
+    const std::string name = lastName(path);
+    return reserved.contains(name) ? name + "_" : name;
+}
+
 } // namespace
 
 KeptSegments::KeptSegments(OtherProcess broker, std::vector<std::string> logDirs)
@@ -76,34 +90,35 @@ KeptSegments::KeptSegments(OtherProcess broker, std::vector<std::string> logDirs
 void KeptSegments::look()
 {
     std::set<std::string> dirs;
-    for (const OpenSegment& segment :
-         isProcessRunning(broker_.identity) ? openSegmentsOf(broker_.id) : std::vector<OpenSegment>()) {
+    for (const HeldFile& segment :
+         isProcessRunning(broker_.identity) ? openSegmentsOf(broker_.id) : std::vector<HeldFile>()) {
         if (openIfNew(segment) && dirs.insert(parentPath(segment.path)).second) {
             readSmallFiles(parentPath(segment.path));
         }
     }
 
     for (auto each = named_.begin(); each != named_.end();) {
-        auto& [inode, file] = *each;
-        const std::optional<OpenSegment> segment = segmentBehind(pathOfOpenFile(file));
-        if (segment && !segment->vanishesWhenClosed()) {
+        auto& [inode, segment] = *each;
+        const std::optional<HeldFile> now = fileBehind(pathOfOpenFile(segment.file));
+        const bool isKept = now && !isKafkasToDelete(*now);
+        if (isKept && !vanishesWhenClosed(*now)) {
             ++each;
             continue;
         }
-        if (segment) {
-            const std::string dir = parentPath(segment->path);
-            std::string copy = joinPath(lastName(dir), lastName(segment->path));
-            // Compaction and a new topic use a name again, and a cleanup job can then delete that file too.
+        if (isKept) {
+            const std::string dir = parentPath(segment.path);
+            std::string copy = joinPath(nameInRescueFolder(dir), nameInRescueFolder(segment.path));
+            // Compaction and a new topic use a name again, and so does someone who renames one file after another.
             if (!copies_.insert(copy).second) {
                 copy += '.' + std::to_string(inode.second);
             }
-            deleted_.emplace(inode, Deleted{std::move(file), dir, copy});
+            deleted_.emplace(inode, Deleted{std::move(segment.file), dir, copy});
         }
         each = named_.erase(each);
     }
 }
 
-bool KeptSegments::openIfNew(const OpenSegment& segment)
+bool KeptSegments::openIfNew(const HeldFile& segment)
 {
     const std::optional<PathStatus> seen = statusOf(segment.descriptor);
     if (!seen || named_.contains({seen->device, seen->inode}) || deleted_.contains({seen->device, seen->inode})) {
@@ -113,7 +128,7 @@ bool KeptSegments::openIfNew(const OpenSegment& segment)
     // The deleted segments must always find a descriptor, and so must our own work.
     constexpr std::size_t kForOwnWork = 32;
     const std::size_t inUse = named_.size() + deleted_.size();
-    if (!segment.vanishesWhenClosed() && inUse >= mostOpen_ / 2) {
+    if (!vanishesWhenClosed(segment) && inUse >= mostOpen_ / 2) {
         return false;
     }
     if (inUse + kForOwnWork >= mostOpen_) {
@@ -123,9 +138,9 @@ bool KeptSegments::openIfNew(const OpenSegment& segment)
     // Meanwhile the broker may have closed the descriptor, or given its number to another file.
     OpenFile file = sys::open(segment.descriptor, sys::Open::Read);
     if (const std::optional<PathStatus> opened = file ? statusOfOpen(file.fd()) : std::nullopt) {
-        return named_.emplace(Inode{opened->device, opened->inode}, std::move(file)).second;
+        return named_.emplace(Inode{opened->device, opened->inode}, Named{std::move(file), segment.path}).second;
     }
-    if (const int failure = errno; segment.vanishesWhenClosed() && segmentBehind(segment.descriptor)) {
+    if (const int failure = errno; vanishesWhenClosed(segment) && fileBehind(segment.descriptor)) {
         throw ioError("open", segment.path, failure);
     }
     return false;
@@ -211,7 +226,7 @@ void KeptSegments::readSmallFiles(const std::string& dir)
 
 void KeptSegments::copySmallFiles(const std::string& dir, const RescueFolder& folder)
 {
-    const std::string partition = lastName(dir);
+    const std::string partition = nameInRescueFolder(dir);
     if (const std::string home = joinPath(partition, RescueFolder::kHome); folder.read(home).empty()) {
         folder.makeDirectory(partition);
         folder.write(home, logDirOf(dir));

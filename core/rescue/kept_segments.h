@@ -8,10 +8,10 @@
 #include <set>
 
 #include "core/base/run_context.h"
-#include "core/io/deleted_files.h"
 #include "core/io/other_process.h"
 #include "core/io/path_status.h"
 #include "core/rescue/rescue_folder.h"
+#include "core/segment/open_segments.h"
 
 namespace core {
 
@@ -36,6 +36,10 @@ public:
     void copyFinally(const RescueFolder& folder, const RunContext& context);
 
 private:
+    struct Named {
+        OpenFile file;
+        std::string path; // the first that was seen, because a later one may not tell the partition and base offset
+    };
     struct Deleted {
         OpenFile file;
         std::string dir;         // as the broker names it
@@ -46,7 +50,7 @@ private:
     using SmallFiles = std::map<std::string, std::string>; // the contents by name
     using Inode = std::pair<std::uint64_t, std::uint64_t>; // with its device
 
-    bool openIfNew(const OpenSegment& segment);
+    bool openIfNew(const HeldFile& segment);
     void readSmallFiles(const std::string& dir);
     void copySmallFiles(const std::string& dir, const RescueFolder& folder);
     std::string logDirOf(const std::string& dir) const;
@@ -54,7 +58,7 @@ private:
     OtherProcess broker_;
     std::vector<std::string> logDirs_;
     std::size_t mostOpen_;
-    std::map<Inode, OpenFile> named_;
+    std::map<Inode, Named> named_;
     std::map<Inode, Deleted> deleted_;
     std::set<std::string> incomplete_;
     std::set<std::string> copies_;                 // the names that deleted segments have taken

@@ -8,10 +8,8 @@
 #include "core/io/system.h"
 #include "core/repair/plan_changes.h"
 #include "core/repair/repair_steps.h"
-#include "core/rescue/rescue_folder.h"
+#include "core/rescue/copy_places.h"
 #include "core/segment/file_roles.h"
-#include "core/segment/log_copies.h"
-#include "core/segment/nfs_files.h"
 
 namespace core {
 
@@ -53,60 +51,24 @@ void requireSameNode(const RescueFolder& folder, const std::string& logDir)
     }
 }
 
-/// Root may be given the folder of the broker's user, who must not get at other files that way.
-void requireNoLinksIn(const std::string& dir)
-{
-    if (const std::vector<std::string> links = sys::linksIn(dir); !links.empty()) {
-        refuse(sentence(CORE_TEXT("core", "%1 is a link, and not a copy from seglens rescue."),
-                        {arg::path(joinPath(dir, links.front()))}));
-    }
-}
-
-std::string logDirForRescued(const std::string& partition, const RescueFolder& folder,
-                             const std::vector<std::string>& given)
-{
-    std::string home = folder.read(joinPath(partition, RescueFolder::kHome));
-    const auto hasPartition = [&partition](const std::string& logDir) {
-        return isOfKind(joinPath(logDir, partition), PathKind::Directory);
-    };
-    const auto isHome = [&home](const std::string& logDir) { return isSameFile(logDir, home); };
-
-    if (const auto found = std::ranges::find_if(given, hasPartition); found != given.end()) {
-        return realPath(*found).value_or(*found);
-    }
-    // A log dir that the user has not named gets no new directory, because the broker may be leaving that disk.
-    if (home.empty() || (!hasPartition(home) && std::ranges::none_of(given, isHome))) {
-        refuse(sentence(CORE_TEXT("core", "%1 was in the log directory %2. Name that one too, or create the empty "
-                                          "directory %1 in the one that takes its place."),
-                        {arg::path(partition), arg::path(home)}));
-    }
-    return home;
-}
-
 /// Puts the files of one partition back. It throws Error.
 class PartitionPutBack {
 public:
-    PartitionPutBack(RepairWork& work, PartitionDir copies)
+    PartitionPutBack(RepairWork& work, const PartitionCopies& copies)
         : work_(work)
-        , copies_(std::move(copies))
+        , copies_(copies)
         , before_(work.partition())
     {
     }
 
     void run()
     {
-        const auto hasTopicId = [](const PartitionDir& each) { return each.metadata && !each.metadata->fault; };
-        if (hasTopicId(copies_) && hasTopicId(before_) && copies_.metadata->topicId != before_.metadata->topicId) {
-            refuseCopy("");
+        for (const auto& dir : copies_.ownDirs) {
+            putSmallFilesBack(dir);
         }
-
-        for (const NamedFile& copy : copies_.files) {
-            const std::string& name = copy.entry.name;
-            const bool isSmallFile = name == kPartitionMetadataFile || name == kLeaderEpochFile;
-            if (isSmallFile && !work_.exists(work_.in(name))) {
-                write(name, copy.entry);
-            } else if (const std::optional<Offset> base = baseOfSegment(copy)) {
-                putSegmentBack(*base, copy.entry);
+        for (const RescuedFile& copy : copies_.segments) {
+            if (const std::optional<Offset> base = copy.base ? copy.base : baseByFirstBatch(copy)) {
+                putSegmentBack(*base, copy);
             }
         }
         if (!written_.empty()) {
@@ -115,15 +77,24 @@ public:
     }
 
 private:
-    /// Nothing for other files. On NFS, those include indexes.
-    std::optional<Offset> baseOfSegment(const NamedFile& copy) const
+    void putSmallFilesBack(const std::shared_ptr<const PartitionDir>& dir)
     {
-        if (!isNfsName(copy.entry.name)) {
-            const std::optional<Offset> base = liveBase(copy.name, FileKind::Log);
-            return base ? base : segmentNamedBy(copy.entry.name); // log rotation adds to the name
+        const auto hasTopicId = [](const PartitionDir& each) { return each.metadata && !each.metadata->fault; };
+        if (hasTopicId(*dir) && hasTopicId(before_) && dir->metadata->topicId != before_.metadata->topicId) {
+            refuseCopy({.dir = dir});
         }
+        for (const NamedFile& file : dir->files) {
+            const std::string& name = file.entry.name;
+            const bool isSmallFile = name == kPartitionMetadataFile || name == kLeaderEpochFile;
+            if (isSmallFile && !work_.exists(work_.in(name))) {
+                write(name, {.dir = dir, .entry = file.entry});
+            }
+        }
+    }
 
-        const FileContent content = orThrow(openFile(copies_, copy.entry.name));
+    std::optional<Offset> baseByFirstBatch(const RescuedFile& copy) const
+    {
+        const FileContent content = orThrow(openFile(*copy.dir, copy.entry.name));
         const std::optional<BatchHeader> first = validBatchAt(content.bytes(), 0);
         if (!first) {
             return std::nullopt;
@@ -140,29 +111,29 @@ private:
     }
 
     /// A file of that name can be an empty one from log rotation or a startup, or a copy that someone has put there.
-    void putSegmentBack(Offset base, const DirEntry& copy)
+    void putSegmentBack(Offset base, const RescuedFile& copy)
     {
         const std::string name = segmentFileName(base, ".log");
         if (work_.exists(work_.in(name))) {
             const FileContent present = work_.open(work_.in(name));
-            const FileContent rescued = orThrow(openFile(copies_, copy.name));
+            const FileContent rescued = orThrow(openFile(*copy.dir, copy.entry.name));
             if (!haveSameBytes(present.prefix(rescued.size()), rescued.prefix(present.size()))) {
-                refuseCopy(copy.name);
+                refuseCopy(copy);
             }
             if (present.size() >= rescued.size()) {
                 return;
             }
         }
         write(name, copy);
-        written_.emplace(base, copy.name);
+        written_.emplace(base, copy);
     }
 
-    void write(const std::string& name, const DirEntry& copy)
+    void write(const std::string& name, const RescuedFile& copy)
     {
-        work_.write(work_.in(name), orThrow(openFile(copies_, copy.name)),
+        work_.write(work_.in(name), orThrow(openFile(*copy.dir, copy.entry.name)),
                     sentence(CORE_TEXT("core", "Put the rescued file back")),
                     sentence(CORE_TEXT("core", "It was deleted while the broker was running.")));
-        orThrow(work_.overlay()->setTime(work_.in(name), copy.mtimeMs));
+        orThrow(work_.overlay()->setTime(work_.in(name), copy.entry.mtimeMs));
     }
 
     void rebuildDerivedFiles()
@@ -203,29 +174,29 @@ private:
         }
     }
 
-    [[noreturn]] void refuseCopy(const std::string& name) const
+    [[noreturn]] void refuseCopy(const RescuedFile& copy) const
     {
-        const std::string copy = name.empty() ? copies_.dir : joinPath(copies_.dir, name);
+        const std::string path = copy.entry.name.empty() ? copy.dir->dir : joinPath(copy.dir->dir, copy.entry.name);
         refuse(sentence(CORE_TEXT("core", "%1 does not fit the records that %2 has now. The broker may have started "
                                           "since the rescue. To put the others back, move that copy elsewhere."),
-                        {arg::path(copies_.directory->displayPath(copy)), arg::path(work_.dir())}));
+                        {arg::path(copy.dir->directory->displayPath(path)), arg::path(work_.dir())}));
     }
 
     RepairWork& work_;
-    const PartitionDir copies_;
+    const PartitionCopies& copies_;
     const PartitionDir before_;
-    std::map<Offset, std::string> written_; // the names of their copies
+    std::map<Offset, RescuedFile> written_;
 };
 
-RepairOutcome putBackInto(const std::string& logDir, const std::vector<PartitionDir>& partitions,
+RepairOutcome putBackInto(const std::string& logDir, const CopyPlaces::ByPartition& partitions,
                           const RunContext& context)
 {
     const auto putBack = [&partitions](RepairWork& work) {
-        for (const PartitionDir& copies : partitions) {
-            if (!orThrow(work.overlay()->find(copies.dir))) {
-                orThrow(work.overlay()->makeDirectory(copies.dir));
+        for (const auto& [partition, copies] : partitions) {
+            if (!orThrow(work.overlay()->find(partition))) {
+                orThrow(work.overlay()->makeDirectory(partition));
             }
-            work.enter(copies.dir);
+            work.enter(partition);
             PartitionPutBack(work, copies).run();
         }
     };
@@ -234,8 +205,8 @@ RepairOutcome putBackInto(const std::string& logDir, const std::vector<Partition
 
 } // namespace
 
-Result<std::vector<RepairPlan>> planPutBack(const RescueRequest& request, const RunContext& context,
-                                            const std::function<void(const Text&)>& say)
+Result<PutBack> planPutBack(const RescueRequest& request, const RunContext& context,
+                            const std::function<void(const Text&)>& say)
 {
     try {
         RescueFolder folder(request.folder, request.logDirs.front());
@@ -250,24 +221,16 @@ Result<std::vector<RepairPlan>> planPutBack(const RescueRequest& request, const 
         }
         command += " -o " + shellPath(request.folder) + " --put-back";
 
-        requireNoLinksIn(folder.path());
-        const auto saved = diskDirectory(folder.path(), /*hasRootFiles=*/false);
-        std::map<std::string, std::vector<PartitionDir>> byLogDir;
-        for (const std::string& partition : orThrow(listLogDir(*saved)).partitionDirs) {
-            requireNoLinksIn(folder.pathOf(partition));
-            byLogDir[logDirForRescued(partition, folder, request.logDirs)].push_back(
-                orThrow(glancePartition(saved, partition, std::make_shared<const RootState>())));
-        }
-
+        const CopyPlaces places = placeRescuedFiles(folder, request.logDirs);
         std::vector<RepairPlan> plans;
-        for (const auto& [logDir, partitions] : byLogDir) {
+        for (const auto& [logDir, partitions] : places.byLogDir) {
             requireSameNode(folder, logDir);
             plans.push_back(orThrow(planChanges(putBackInto(logDir, partitions, context), "rescue", command, context)));
         }
         if (plans.size() > 1) {
             undoTogether(plans);
         }
-        return plans;
+        return PutBack{.plans = std::move(plans), .unplaced = places.unplaced};
     } catch (const Error& error) {
         return error;
     }

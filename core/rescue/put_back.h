@@ -1,7 +1,7 @@
 #pragma once
 // Plans the return of rescued segments (rescue.h) to their partitions. It
 //   1. waits for the last copy,
-//   2. finds each partition's log dir,
+//   2. finds each file's partition and log dir (copy_places.h),
 //   3. writes the segments there, and the small files that are missing,
 //   4. rebuilds the indexes of those segments. A clean startup trusts them, and a broker that closes a deleted index
 //      leaves one of zeros.
@@ -14,9 +14,13 @@
 
 namespace core {
 
-/// Returns one plan for each log dir. A partition goes to that one of `request.logDirs` which has it, so they can also
-/// be copies of the broker's log dirs.
-Result<std::vector<RepairPlan>> planPutBack(const RescueRequest& request, const RunContext& context,
-                                            const std::function<void(const Text&)>& say);
+struct PutBack {
+    std::vector<RepairPlan> plans = {};     // one for each log dir
+    std::vector<std::string> unplaced = {}; // the paths of the copies whose partition nothing proves
+};
+
+/// A partition goes to that one of `request.logDirs` which has it, so they can also be copies of the broker's log dirs.
+Result<PutBack> planPutBack(const RescueRequest& request, const RunContext& context,
+                            const std::function<void(const Text&)>& say);
 
 } // namespace core

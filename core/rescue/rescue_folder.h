@@ -7,6 +7,7 @@
 //     orders-0/log-dir     the path of the partition's log dir
 //     orders-0/...         the segments, partition.metadata and leader-epoch-checkpoint
 //
+// Directories and segments have the names under which they were found, which may not be Kafka's.
 // A running rescue has the folder locked. The functions throw Error.
 
 #include <string>

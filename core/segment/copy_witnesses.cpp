@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/segment/walk.h"
+
 namespace core {
 
 namespace {
@@ -43,6 +45,23 @@ CopyWitnesses::CopyWitnesses(const PartitionDir& partition, const Segment& segme
 bool CopyWitnesses::contradict(const BatchHeader& batch) const
 {
     return contradictByOffsetIndex(batch) || contradictByTimeIndex(batch) || contradictByEpochs(batch);
+}
+
+bool CopyWitnesses::confirm(const FileContent& log) const
+{
+    bool hasIndexedBatch = false;
+    bool isContradicted = false;
+    const auto takeBlock = [&](const WalkBlock& block) {
+        for (const WalkedBatch& batch : block.batches) {
+            if (batch.crcValid()) {
+                const auto entry = std::ranges::lower_bound(times_, batch.header.baseOffset, {}, &TimeEntry::offset);
+                hasIndexedBatch |= entry != times_.end() && entry->offset <= batch.header.lastOffset;
+                isContradicted |= contradict(batch.header);
+            }
+        }
+        return !isContradicted;
+    };
+    return !times_.empty() && walkLog(log, {}, {.threads = 1}, takeBlock) && hasIndexedBatch && !isContradicted;
 }
 
 /// An entry has the position at which an append began, and an offset of that append. A follower appends several

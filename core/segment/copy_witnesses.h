@@ -13,6 +13,8 @@ public:
 
     /// Whether the segment cannot have had this batch at this position.
     bool contradict(const BatchHeader& batch) const;
+    /// Whether `log` has the batch of a time index entry, to the millisecond, and none that they contradict.
+    bool confirm(const FileContent& log) const;
 
 private:
     bool contradictByOffsetIndex(const BatchHeader& batch) const;

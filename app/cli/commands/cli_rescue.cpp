@@ -3,6 +3,7 @@
 #include "app/cli/commands/cli_change.h"
 #include "app/cli/commands/cli_commands.h"
 #include "core/base/escape.h"
+#include "core/io/path.h"
 #include "core/io/process.h"
 #include "core/report/text/readable.h"
 #include "core/rescue/put_back.h"
@@ -14,13 +15,24 @@ namespace {
 void putRescuedBack(Session& session, const core::RescueRequest& request,
                     const std::function<void(const core::Text&)>& say)
 {
-    core::Result<std::vector<core::RepairPlan>> plans = core::planPutBack(request, session.context(), say);
-    if (!plans) {
-        session.fail(plans.error());
+    core::Result<core::PutBack> planned = core::planPutBack(request, session.context(), say);
+    if (!planned) {
+        session.fail(planned.error());
         return;
     }
 
-    runPlans(session, request.logDirs.front(), std::move(plans).value());
+    core::PutBack& putBack = planned.value();
+    if (!putBack.plans.empty() || putBack.unplaced.empty()) {
+        runPlans(session, request.logDirs.front(), std::move(putBack.plans));
+    }
+    for (const std::string& copy : putBack.unplaced) {
+        session.fail(core::makeError(
+            core::Errc::Refused,
+            CORE_TEXT("core", "%1 was not put back, because nothing proves where it belongs. "
+                              "If its records tell you, make it the only copy of its segment "
+                              "in %2, and repeat this command before you start the broker"),
+            {core::arg::path(copy), core::arg::path(core::joinPath(request.folder, "TOPIC-PARTITION"))}));
+    }
     if (!session.failed() && !session.arguments().dryRun) {
         session.print(CORE_TEXT("core", "Run seglens check before you start the broker. Keep %1 until consumers can "
                                         "read the rescued records."),

@@ -8,10 +8,11 @@
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/incident.h"
 #include "core/health/replicas/replica_phrases.h"
-#include "core/io/deleted_files.h"
 #include "core/io/path_status.h"
+#include "core/segment/checkpointed_partitions.h"
 #include "core/segment/log_copies.h"
 #include "core/segment/nfs_files.h"
+#include "core/segment/open_segments.h"
 
 namespace core {
 
@@ -21,11 +22,16 @@ namespace {
 /// appending to the deleted file.
 bool isReplacedForGood(const DeletedLogFile& deleted)
 {
-    const std::optional<PathStatus> successor = statusOf(deleted.path);
-    if (deleted.isNfsFile || !successor || successor->size < deleted.size) {
+    const std::optional<Offset> base = baseInSegmentName(lastName(deleted.path));
+    if (!base) {
         return false;
     }
-    const auto isLaterSegment = [name = lastName(deleted.path)](const DirEntry& entry) {
+    const std::string name = segmentFileName(*base, ".log");
+    const std::optional<PathStatus> successor = statusOf(joinPath(parentPath(deleted.path), name));
+    if (!successor || successor->size < deleted.size) {
+        return false;
+    }
+    const auto isLaterSegment = [&name](const DirEntry& entry) {
         const FileName parsed = parseFileName(entry.name);
         return parsed.kind == FileKind::Log && parsed.state == FileState::Live && entry.name > name;
     };
@@ -52,12 +58,28 @@ void dropNfsFilesWithoutRecords(std::vector<DeletedLogFile>& files)
     });
 }
 
+/// Gives a file in orders-0.bak the path that it had in orders-0.
+void undoRenamesOfDirs(std::vector<DeletedLogFile>& files, const std::string& logDir)
+{
+    if (files.empty()) {
+        return;
+    }
+    const CheckpointedPartitions checkpointed({logDir});
+    for (DeletedLogFile& file : files) {
+        const std::string dir = lastName(parentPath(file.path));
+        if (const std::optional<std::string> partition = checkpointed.namedBy(dir); partition && *partition != dir) {
+            file.path = joinPath(joinPath(logDir, *partition), lastName(file.path));
+        }
+    }
+}
+
 std::optional<std::vector<DeletedLogFile>> filesOnlyHeldBy(const Broker& broker, const Case& subject)
 {
     for (const auto& logDir : subject.directoriesOf(broker.logDirs)) {
         const std::optional<std::string> path = logDir->diskPath();
         if (auto files = path ? deletedLogFilesOfBroker(*path) : std::nullopt) {
             dropNfsFilesWithoutRecords(*files);
+            undoRenamesOfDirs(*files, *path);
             std::erase_if(*files, isReplacedForGood);
             return files;
         }

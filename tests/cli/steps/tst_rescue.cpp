@@ -312,6 +312,64 @@ private Q_SLOTS:
         QVERIFY(test::readFile(segment) == original);
     }
 
+    void renamedAndDeletedFilesGoBack_data()
+    {
+        QTest::addColumn<QString>("deletion");
+        QTest::newRow("suffix") << "f=$(ls orders-0/*1178.log); mv $f $f.bak; rm $f.bak";
+        QTest::newRow("any name") << "mv orders-0/*1178.log orders-0/log-dir; rm orders-0/log-dir";
+        QTest::newRow("any name, without indexes")
+            << "mv orders-0/*1178.log orders-0/x; rm orders-0/x orders-0/*1178.*";
+        QTest::newRow("into the log dir") << "mv orders-0/*1178.log .; rm *.log";
+        QTest::newRow("two files of one path") << "for f in */*0000.log; do mv $f ../x; rm ../x; done";
+        QTest::newRow("directory with a suffix") << "mv orders-0 orders-0.bak; rm -r orders-0.bak";
+        QTest::newRow("directory with a date") << "mv orders-0 orders-0-20250304; rm -r orders-0-20250304";
+        QTest::newRow("like Kafka's suffix") << "mv orders-0 orders-0.to-delete; rm -r orders-0.to-delete";
+        QTest::newRow("directory of any name") << "mv orders-0 complete; rm -r complete";
+        QTest::newRow("directory moved out") << "mv orders-0 ..; rm -r ../orders-0";
+        QTest::newRow("a topic named delete") << "mv orders-0 user-delete-0; rm user-delete-0/*1178.log";
+    }
+
+    void renamedAndDeletedFilesGoBack()
+    {
+        QFETCH(QString, deletion);
+        const RescueBench bench;
+        const auto allSegments = [] {
+            std::map<std::string, std::string> contents;
+            for (const auto& entry : std::filesystem::recursive_directory_iterator("data")) {
+                if (entry.path().extension() == ".log") {
+                    contents[QString::fromStdString(entry.path())
+                                 .replace(QStringLiteral("user-delete"), QStringLiteral("orders"))
+                                 .toStdString()] = contentOf(entry.path());
+                }
+            }
+            return contents;
+        };
+        const auto before = allSegments();
+        BrokerWithOpenFiles broker("data");
+        QCOMPARE(std::system(("cd data || exit; " + deletion.toStdString()).c_str()), 0);
+        QVERIFY(RescueBench::forbidsStop(RescueBench::run("check data --json --depth glance").json()));
+
+        QVERIFY(rescueAndStop(broker));
+        QCOMPARE(RescueBench::run(kPutBack).err, "");
+        QVERIFY(allSegments() == before);
+    }
+
+    void aCopyWithoutProofStaysInTheFolder()
+    {
+        const RescueBench bench;
+        const std::string middle = contentOf(kMiddle);
+        BrokerWithOpenFiles broker("data");
+        QCOMPARE(std::system("mkdir old; mv data/orders-0/*1178.* old; rm -r old data/orders-0/*0000.log"), 0);
+        QVERIFY(rescueAndStop(broker));
+
+        QVERIFY(refuses(kPutBack, "saved/old/00000000000000001178.log was not put back"));
+        QVERIFY(std::filesystem::exists(kOldest) && !std::filesystem::exists(kMiddle));
+
+        QCOMPARE(std::system("mv saved/old/*.log saved/orders-0"), 0);
+        QCOMPARE(RescueBench::run(kPutBack).err, "");
+        QVERIFY(contentOf(kMiddle) == middle);
+    }
+
     void onlyDeletionsByOthersAreReported_data()
     {
         QTest::addColumn<QString>("deletion");
@@ -325,6 +383,13 @@ private Q_SLOTS:
         QTest::newRow("directory") << "rm -r ../orders-0" << 6;
         QTest::newRow("active replaced") << "cp *2793.log x; mv x *2793.log" << 1;
         QTest::newRow("closed replaced") << "cp *1178.log x; mv x *1178.log" << 0;
+        QTest::newRow("renamed") << "mv *1178.log old; rm old" << 1;
+        QTest::newRow("with a suffix") << "f=$(ls *1178.log); mv $f $f.bak; rm $f.bak" << 1;
+        QTest::newRow("closed replaced by way of .bak")
+            << "f=$(ls *1178.log); mv $f $f.bak; cp $f.bak $f; rm $f.bak" << 0;
+        QTest::newRow("directory renamed") << "cd ..; mv orders-0 orders-0.bak; rm -r orders-0.bak" << 6;
+        QTest::newRow("cleaner") << "f=$(ls *1178.log); mv $f $f.cleaned; rm $f.cleaned" << 0;
+        QTest::newRow("no batch") << "f=$(ls *2793.log); echo text > $f; mv $f ../server.log; rm ../server.log" << 0;
         QTest::newRow("retention") << "for f in *0000.*; do mv $f $f.deleted; done; rm *.deleted" << 0;
         QTest::newRow("deleted topic") << "cd ..; mv orders-0 orders-0.0123abcd-delete; rm -r *-delete" << 0;
     }
@@ -540,7 +605,8 @@ private Q_SLOTS:
     void twoSegmentsOfOneNameGetTwoCopies()
     {
         const RescueBench bench;
-        const std::set<std::string> both = {contentOf(kMiddle), contentOf(kOldest)};
+        const std::string middle = contentOf(kMiddle);
+        const std::string oldest = contentOf(kOldest);
         BrokerWithOpenFiles broker("data");
         std::filesystem::rename(kOldest, kMiddle);
         std::filesystem::remove(kMiddle);
@@ -552,8 +618,15 @@ private Q_SLOTS:
                 copies.insert(contentOf(file.path()));
             }
         }
-        QVERIFY(copies == both);
-        QVERIFY(refuses(kPutBack, "does not fit"));
+        QVERIFY(copies == std::set({middle, oldest}));
+
+        // Only the time indexes tell them apart.
+        QCOMPARE(std::system("mkdir aside; mv data/orders-0/*.timeindex aside"), 0);
+        QVERIFY(refuses(kPutBack, "nothing proves where it belongs"));
+        QVERIFY(!std::filesystem::exists(kMiddle));
+        QCOMPARE(std::system("mv aside/* data/orders-0"), 0);
+        QCOMPARE(RescueBench::run(kPutBack).err, "");
+        QVERIFY(contentOf(kMiddle) == middle && contentOf(kOldest) == oldest);
     }
 
     void theCopiesStayOutOfANewTopicOfTheSameName()
