@@ -8,6 +8,7 @@
 
 #include "core/base/clock.h"
 #include "core/base/escape.h"
+#include "core/base/stray_text.h"
 
 namespace core {
 
@@ -290,7 +291,9 @@ std::string fillIn(std::string_view pattern, const Text& text, const std::functi
     const auto fill = [&](const TextArg& arg, std::size_t placeholderLength) {
         const std::string_view placeholder = pattern.substr(0, placeholderLength);
         pattern.remove_prefix(placeholderLength);
-        if (arg.kind == TextArg::Kind::LogOffset && standsForSegment(text.sentence.many, placeholder)) {
+        if (spellsText(arg)) {
+            out += "***";
+        } else if (arg.kind == TextArg::Kind::LogOffset && standsForSegment(text.sentence.many, placeholder)) {
             out += format(arg::number(arg.number)); // without separators, so that it matches the name of its file
         } else if (arg.nested != nullptr && !isEnglish) {
             appendTranslatedPhrase(out, shown(arg), pattern);

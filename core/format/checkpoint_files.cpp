@@ -20,8 +20,7 @@ TextFileFault faultAt(const TextLine& line, std::size_t at, Text what)
 
 TextFileFault numberFault(const TextLine& line, const TextPart& part)
 {
-    TextFileFault fault = faultAt(
-        line, part.at, {{CORE_TEXT("core", "Not a number, or out of range: %1")}, {arg::words(excerpt(part.text))}});
+    TextFileFault fault = faultAt(line, part.at, sentence(CORE_TEXT("core", "A field is not a number, or out of range.")));
     fault.numberFormat = true;
     return fault;
 }
@@ -34,8 +33,7 @@ TextFileFault numberLineFault(const TextLine& line, const char* otherwise)
                         parts.back().text != line.text && parseJavaInteger<std::int32_t>(parts.back().text);
     return faultAt(
         line, 0,
-        sentence(padded ? CORE_TEXT("core", "The number has a space or tab before or after it: %1") : otherwise,
-                 {arg::words(excerpt(line.text))}));
+        sentence(padded ? CORE_TEXT("core", "The number has a space or tab before or after it.") : otherwise));
 }
 
 // The frame that all checkpoints share (files 4.1). `readEntry(line)` takes an entry or returns its fault.
@@ -67,7 +65,7 @@ std::optional<TextFileFault> readCheckpoint(Bytes file, ReadEntry readEntry)
     }
     const auto version = parseJavaInteger<std::int32_t>(versionLine->text);
     if (version != 0) {
-        return numberLineFault(*versionLine, CORE_TEXT("core", "Expected version 0, found: %1"));
+        return numberLineFault(*versionLine, CORE_TEXT("core", "The line is not the version number 0."));
     }
 
     const std::optional<TextLine> countLine = lines.next();
@@ -79,7 +77,7 @@ std::optional<TextFileFault> readCheckpoint(Bytes file, ReadEntry readEntry)
     }
     const auto count = parseJavaInteger<std::int32_t>(countLine->text);
     if (!count) {
-        return numberLineFault(*countLine, CORE_TEXT("core", "The entry count is not a number: %1"));
+        return numberLineFault(*countLine, CORE_TEXT("core", "The entry count is not a number."));
     }
     if (*count < 0) {
         TextFileFault fault =
@@ -114,8 +112,8 @@ std::optional<TextFileFault> splitEntry(const TextLine& line, std::size_t wanted
         return std::nullopt;
     }
     return faultAt(line, 0,
-                   {{CORE_TEXT("core", "Expected %1 fields, but the line is: %2")},
-                    {arg::count(static_cast<std::int64_t>(wanted)), arg::words(excerpt(line.text))}});
+                   {{CORE_TEXT("core", "The line does not consist of %1 fields.")},
+                    {arg::count(static_cast<std::int64_t>(wanted))}});
 }
 
 std::string frameOf(std::size_t entries)

@@ -58,19 +58,6 @@ std::optional<Text> encodingProblem(std::string_view file)
     return std::nullopt;
 }
 
-std::string excerpt(std::string_view text)
-{
-    constexpr std::size_t kMost = 80;
-    std::string shown;
-    while (!text.empty() && shown.size() < kMost) {
-        const std::size_t bytes = std::max<std::size_t>(1, utf8SequenceLength(text));
-        const bool unseen = text.front() == ' ' && (shown.empty() || text.size() == 1);
-        shown += unseen ? "\\x20" : escapeName(text.substr(0, bytes));
-        text.remove_prefix(std::min(bytes, text.size()));
-    }
-    return text.empty() ? shown : shown + "...";
-}
-
 void appendUtf8(std::string& out, std::uint32_t codePoint)
 {
     const auto add = [&](std::uint32_t byte) { out += static_cast<char>(byte); };

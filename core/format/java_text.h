@@ -75,8 +75,6 @@ std::vector<std::byte> bytesOf(std::string_view text);
 /// Says so if a file begins with a byte order mark or is in UTF-16, neither of which a broker decodes.
 std::optional<Text> encodingProblem(std::string_view file);
 
-/// Text out of a file for a sentence: escaped, as are spaces at its ends, and cut after 80 bytes.
-std::string excerpt(std::string_view text);
 
 /// Appends a code point as UTF-8; what is none (surrogates) becomes U+FFFD.
 void appendUtf8(std::string& out, std::uint32_t codePoint);

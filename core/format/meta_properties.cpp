@@ -168,15 +168,14 @@ public:
         const std::string* const version = meta_.find("version");
         const auto number = version ? parseJavaInteger<std::int32_t>(*version) : 0;
         if (number != 0 && number != 1) {
-            return faultAt("version", {{CORE_TEXT("core", "The version is neither 0 nor 1: %1")},
-                                       {arg::words(excerpt(*version))}});
+            return faultAt("version", {{CORE_TEXT("core", "The version is neither 0 nor 1.")}});
         }
         const bool first = number == 0;
         const std::string id = first ? "broker.id" : "node.id";
         const std::string* const value = meta_.find(id);
         if (value && !parseJavaInteger<std::int32_t>(*value)) {
             return faultAt(
-                id, {{CORE_TEXT("core", "%1 is not a number: %2")}, {arg::name(id), arg::words(excerpt(*value))}});
+                id, {{CORE_TEXT("core", "%1 is not a number.")}, {arg::name(id)}});
         }
         for (const char* required : {"node.id", "cluster.id"}) {
             if (!first && !meta_.find(required)) {
@@ -229,8 +228,7 @@ MetaProperties readMetaProperties(Bytes file)
         if (!key || !value) {
             out.fault = TextFileFault{line->first.number,
                                       line->first.pos,
-                                      {{CORE_TEXT("core", "\\u is not followed by four hexadecimal digits: %1")},
-                                       {arg::words(excerpt(line->text))}}};
+                                      {{CORE_TEXT("core", "\\u is not followed by four hexadecimal digits.")}}};
             return out;
         }
         out.properties.emplace_back(std::move(*key), std::move(*value));

@@ -1,6 +1,5 @@
 #include <fmt/format.h>
 
-#include "core/base/escape.h"
 #include "core/format/java_text.h"
 #include "core/format/text_files.h"
 
@@ -56,9 +55,9 @@ IdState stateOfId(std::string_view id)
     return zero ? IdState::Zero : IdState::Valid;
 }
 
-TextFileFault faultAt(const TextLine& line, std::size_t at, Sentence sentence, std::string_view words)
+TextFileFault metadataFaultAt(const TextLine& line, std::size_t at, Sentence sentence)
 {
-    return {line.number, line.pos + at, {sentence, {arg::words(excerpt(words))}}};
+    return {line.number, line.pos + at, {sentence}};
 }
 
 TextFileFault missingLine(const LineReader& lines)
@@ -68,7 +67,7 @@ TextFileFault missingLine(const LineReader& lines)
     return fault;
 }
 
-constexpr Sentence kNoTwoParts{CORE_TEXT("core", "Expected NAME: VALUE, found: %1")};
+constexpr Sentence kNoTwoParts{CORE_TEXT("core", "The line does not have the form NAME: VALUE.")};
 
 } // namespace
 
@@ -88,14 +87,14 @@ PartitionMetadata readPartitionMetadata(Bytes file)
     }
     const std::optional<TextPart> versionText = valuePart(versionLine->text);
     if (!versionText) {
-        out.fault = faultAt(*versionLine, 0, kNoTwoParts, versionLine->text);
+        out.fault = metadataFaultAt(*versionLine, 0, kNoTwoParts);
         out.fault->what = encodingProblem(textOf(file)).value_or(out.fault->what);
         return out;
     }
     const auto version = parseJavaInteger<std::int32_t>(versionText->text);
     if (!version || *version < 0) {
-        out.fault = faultAt(*versionLine, versionText->at,
-                            {CORE_TEXT("core", "The version is not a non-negative integer: %1")}, versionText->text);
+        out.fault = metadataFaultAt(*versionLine, versionText->at,
+                            {CORE_TEXT("core", "The version is not a non-negative integer.")});
         return out;
     }
     out.version = *version;
@@ -107,7 +106,7 @@ PartitionMetadata readPartitionMetadata(Bytes file)
     }
     const std::optional<TextPart> id = valuePart(idLine->text);
     if (!id) {
-        out.fault = faultAt(*idLine, 0, kNoTwoParts, idLine->text);
+        out.fault = metadataFaultAt(*idLine, 0, kNoTwoParts);
         return out;
     }
     switch (stateOfId(id->text)) {
@@ -115,11 +114,11 @@ PartitionMetadata readPartitionMetadata(Bytes file)
         out.topicId = id->text;
         break;
     case IdState::Zero:
-        out.fault = faultAt(*idLine, id->at, {CORE_TEXT("core", "The topic ID is all zeros: %1")}, id->text);
+        out.fault = metadataFaultAt(*idLine, id->at, {CORE_TEXT("core", "The topic ID is all zeros.")});
         break;
     case IdState::Malformed:
         out.fault =
-            faultAt(*idLine, id->at, {CORE_TEXT("core", "The topic ID is not 22 characters of base64: %1")}, id->text);
+            metadataFaultAt(*idLine, id->at, {CORE_TEXT("core", "The topic ID is not 22 characters of base64.")});
         out.fault->badId = true;
         break;
     }

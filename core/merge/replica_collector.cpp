@@ -12,6 +12,7 @@
 
 #include "core/base/escape.h"
 #include "core/base/shell_word.h"
+#include "core/base/stray_text.h"
 #include "core/case/broker_disks.h"
 #include "core/case/case_evidence.h"
 #include "core/case/option_words.h"
@@ -240,7 +241,8 @@ HostMetadata hostMetadataOf(const ClusterState& cluster)
 {
     // The merge uses the newest copy of the metadata. With an unknown epoch, an incomplete copy loses to any whole one.
     const std::int64_t epoch = cluster.isWhole() ? cluster.lastEpoch : MetadataProgress::kUnknown;
-    return {.progress = {.epoch = epoch, .offset = cluster.asOf.value},
+    return {.progress = {.epoch = epoch,
+                         .offset = spellsText(cluster.asOf.value) ? MetadataProgress::kUnknown : cluster.asOf.value},
             .rules = std::make_shared<const ElectionRules>(electionRulesOf(cluster)),
             .dynamicQuorum = hasDynamicQuorum(cluster)};
 }
@@ -430,7 +432,7 @@ ResultLogDir& ReplicaCollector::entryOf(std::size_t logDir, const RootState& roo
 
     LogDirInfo& info = entry.info;
     if (const std::string* const clusterId = root.meta ? root.meta->find("cluster.id") : nullptr) {
-        info.clusterId = escapeName(*clusterId);
+        info.clusterId = shownIdentifier(*clusterId);
     }
     info.path = escapeName(case_.logDirs()[logDir].directory->diskPath().value_or(""));
     info.broker = brokerStateOf(case_, logDir, root);

@@ -7,6 +7,7 @@
 #include "core/base/release_rules.h"
 #include "core/format/java_text.h"
 #include "core/format/unfinished_line.h"
+#include "core/base/stray_text.h"
 #include "core/payload/cluster_settings.h"
 
 namespace core {
@@ -141,7 +142,7 @@ std::optional<StartFailure> identityFailure(const StartIdentity& own, const std:
         }
         if (!clusterId.empty() && each.clusterId != clusterId) {
             return stops({{CORE_TEXT("core", "meta.properties has cluster.id %1, not %2.")},
-                          {arg::words(each.clusterId), arg::words(clusterId)}});
+                          {arg::words(shownIdentifier(each.clusterId)), arg::words(shownIdentifier(clusterId))}});
         }
         if (nodeId && *each.nodeId != *nodeId) {
             return stops({{CORE_TEXT("core", "meta.properties has node.id %1, not %2.")},
@@ -159,12 +160,12 @@ std::optional<StartFailure> identityFailure(const StartIdentity& own, const std:
         }
         if (isReserved(each.directoryId)) {
             return stops({{CORE_TEXT("core", "meta.properties has the reserved directory.id %1.")},
-                          {arg::words(each.directoryId)}});
+                          {arg::words(shownIdentifier(each.directoryId))}});
         }
         if (std::any_of(all.begin(), all.begin() + static_cast<std::ptrdiff_t>(i),
                         [&](const StartIdentity& other) { return other.directoryId == each.directoryId; })) {
             return stops(
-                {{CORE_TEXT("core", "Two log directories have the directory.id %1.")}, {arg::words(each.directoryId)}});
+                {{CORE_TEXT("core", "Two log directories have the directory.id %1.")}, {arg::words(shownIdentifier(each.directoryId))}});
         }
     }
     if (own.file == File::Unreadable) {

@@ -82,7 +82,7 @@ public:
     bool endsInIncompleteBatch() const
     {
         return hasCorruptEnd() && corruptEnd_->has(Trait::CorruptTail) &&
-               !kUnreadableLogEnd.contains(corruptEnd_->id) && !corruptEnd_->evidence.find("text");
+               !kUnreadableLogEnd.contains(corruptEnd_->id) && !corruptEnd_->evidence.find("plainTextBytes");
     }
 
     /// Corrupt bytes can follow them, since a page rarely ends with a batch.
@@ -94,7 +94,8 @@ private:
     /// Text was appended by another program.
     bool hasLostPages() const
     {
-        return hasCorruptEnd() && kUnreadableLogEnd.contains(corruptEnd_->id) && !corruptEnd_->evidence.find("text");
+        return hasCorruptEnd() && kUnreadableLogEnd.contains(corruptEnd_->id) &&
+               !corruptEnd_->evidence.find("plainTextBytes");
     }
 
     const PartitionDir& files_;

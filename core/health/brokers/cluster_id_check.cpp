@@ -13,6 +13,7 @@
 
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
+#include "core/base/stray_text.h"
 #include "core/case/expected_replicas.h"
 #include "core/case/wrong_cluster_id.h"
 #include "core/commands/command_fact.h"
@@ -85,7 +86,7 @@ FindingDraft draftWithCommonSteps(const Case& subject, const WrongClusterId& wro
         }
     }
 
-    FindingDraft finding = draftWrongClusterId(*wrong.node->nodeId, escapeName(wrong.node->clusterId),
+    FindingDraft finding = draftWrongClusterId(*wrong.node->nodeId, shownIdentifier(wrong.node->clusterId),
                                                escapeName(wrong.rightId), nodes, commands);
     if (std::optional<Text> legend = legendOfPlaceholders(subject, changed)) {
         finding.phrase("placeholders", std::move(*legend));

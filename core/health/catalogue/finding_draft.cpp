@@ -13,6 +13,8 @@
 #include <array>
 #include <cassert>
 
+#include "core/base/stray_text.h"
+
 namespace core {
 
 const char* expectedAtStartup(BrokerEffect effect)
@@ -44,6 +46,14 @@ const FactSpec* factSpec(const CheckRow& row, std::string_view key)
     return spec == row.facts.end() ? nullptr : spec;
 }
 
+/// An index stores 4 bytes relative to the base offset, so the places of many entries would repeat half of a text.
+bool isOffsetOfStrayText(Offset offset, const Finding& finding)
+{
+    constexpr std::int64_t kFourBlanks = 0x20202020; // the lowest number that 4 characters make
+    const bool isIndexEntry = finding.segment && finding.file.ends_with("index");
+    return spellsText(offset.value) || (isIndexEntry && offset >= *finding.segment + kFourBlanks);
+}
+
 } // namespace
 
 std::vector<Evidence> labelledEvidence(const Finding& finding)
@@ -52,7 +62,9 @@ std::vector<Evidence> labelledEvidence(const Finding& finding)
     for (const TextArg& value : finding.evidence.list()) {
         const FactSpec* const spec = factSpec(checkRow(finding.id), value.key);
         assert(spec != nullptr && "only a draft adds evidence");
-        labelled.push_back({{{spec->label}}, value, spec->key});
+        if (!spellsText(value)) {
+            labelled.push_back({{{spec->label}}, value, spec->key});
+        }
     }
     return labelled;
 }
@@ -228,6 +240,11 @@ void FindingDraft::keepIncidentFacts()
 Finding FindingDraft::finish() &&
 {
     keepIncidentFacts();
+    for (FindingPlace& place : places) {
+        if (place.offset && isOffsetOfStrayText(*place.offset, *this)) {
+            place.offset.reset();
+        }
+    }
     if (broker.empty()) {
         broker = {{expectedAtStartup(effect)}};
     }

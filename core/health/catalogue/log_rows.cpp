@@ -100,16 +100,12 @@ constexpr FindingText kDamageInSeveralPlaces{
         "Segment {segment} has unreadable data in %n place, from position {from} to {end}."}};
 
 // Bytes that are text. One of the next two variants can follow this one.
-constexpr FactSpec kDamageText{"text", FactKind::Words, CORE_TEXT("core", "First line of the text")};
+constexpr FactSpec kDamageText{"plainTextBytes", FactKind::Count, CORE_TEXT("core", "Bytes of plain text")};
 constexpr FindingText kDamageIsText{
     .variant = "text",
     .title = CORE_TEXT("core", "Text in a segment"),
     .message = {CORE_TEXT("core", "Segment {segment} has {bytes} of text at position {from}, which is no batch.")},
     .cause = CORE_TEXT("core", "Another program wrote to the file, for example through a shell redirection.")};
-constexpr FindingText kDamageQuotedText{
-    .variant = "quoted-text",
-    .message = {
-        CORE_TEXT("core", "Segment {segment} has {bytes} of text at position {from}, which is no batch: \"{text}\".")}};
 constexpr FindingText kDamageDumpOutput{
     .variant = "dump-output",
     .message = {CORE_TEXT("core", "Segment {segment} has {bytes} of text at position {from}. It is the output of "
@@ -332,7 +328,6 @@ CORE_TABLE CheckRow kLogRows[] = {
               .cause = CORE_TEXT("core", "Corrupt bytes in a batch header."),
               .fix = kDamageSalvage},
      .variants = {kDamageIsText,
-                  kDamageQuotedText,
                   kDamageDumpOutput,
                   // No offset is missing.
                   {.variant = "only-text",
@@ -426,7 +421,6 @@ CORE_TABLE CheckRow kLogRows[] = {
                   kLogStopsStartup,
                   kDamageGapFollows,
                   kDamageIsText,
-                  kDamageQuotedText,
                   kDamageDumpOutput,
                   // No offset is known to be missing.
                   {.variant = "only-text",

@@ -11,6 +11,7 @@
 #include "core/health/dirs/root_check.h"
 #include "core/input/frozen_dir.h"
 #include "core/payload/cluster_state.h"
+#include "core/base/stray_text.h"
 #include "core/start/start_identity.h"
 
 namespace core {
@@ -138,7 +139,7 @@ private:
                     continue;
                 }
                 FindingDraft finding = draftOfLogDir("meta-mismatch", Severity::Fatal, {}, kMetaPropertiesFile);
-                finding.fact("key", key).fact("here", escapeName(*value)).fact("there", escapeName(expected));
+                finding.fact("key", key).fact("here", shownIdentifier(*value)).fact("there", shownIdentifier(expected));
                 finding.fact("other", logDirs_[*first].shownPath());
                 if (std::string_view(key) == "cluster.id") {
                     finding.variant("cluster");

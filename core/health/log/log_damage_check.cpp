@@ -17,7 +17,6 @@
 #include "core/segment/proven_zeros.h"
 #include "core/segment/setting_value.h"
 #include "core/segment/valid_sample.h"
-#include "core/server_log/lines/safe_quote.h"
 
 namespace core {
 
@@ -496,7 +495,6 @@ bool LogDamageCheck::displacesOffsets(const RangeFault& fault) const
 
 void LogDamageCheck::reportText(const char* id, RangeFault& fault)
 {
-    constexpr std::size_t kQuotedBytes = 60;
     if (fault.places.empty()) {
         return;
     }
@@ -504,14 +502,13 @@ void LogDamageCheck::reportText(const char* id, RangeFault& fault)
     FindingDraft finding = rangeFinding(id, displaces ? Severity::Loss : Severity::Wrong, fault);
     addLost(fault, finding);
 
-    // JSON is not quoted, because it is probably the content of records.
+    // Any text can be the content of records, so none is quoted. JSON probably is, and not another program's output.
     const std::string_view text = withoutBlanks(textOf(bytesOf(fault.first)));
-    const std::string_view firstLine = text.substr(0, std::min(text.find_first_of("\r\n{"), kQuotedBytes));
     finding.variant("text");
     if (text.starts_with("Dumping ")) {
         finding.variant("dump-output");
-    } else if (!firstLine.empty()) {
-        finding.variant("quoted-text").fact("text", safeQuote(firstLine));
+    } else if (!text.empty() && !text.starts_with('{')) {
+        finding.fact("plainTextBytes", fault.first.bytes);
     }
 
     if (!displaces) {

@@ -8,6 +8,7 @@
 #include "core/fetch/fetch_effect.h"
 #include "core/health/log_answers/recent_deletions.h"
 #include "core/offsets/affected_json.h"
+#include "core/base/stray_text.h"
 #include "core/offsets/loss_figures.h"
 
 namespace core {
@@ -99,7 +100,7 @@ void writeConsumerEffects(JsonWriter& json, const ConsumerEffects& effects)
         json.member("firstOffset", each.from.value);
         json.member("lastOffset", (each.to + -1).value);
         json.member("exact", each.isExact);
-        json.memberIf(each.kind == FetchEffect::Kind::Skips, "resumesAt", each.resumesAt.value);
+        json.memberIf(each.kind == FetchEffect::Kind::Skips && !spellsText(each.resumesAt.value), "resumesAt", each.resumesAt.value);
         json.memberIf(each.records > 0, "records", each.records - each.emptyOffsets);
         if (each.emptyOffsets > 0) {
             json.member("emptyOffsets", each.emptyOffsets);

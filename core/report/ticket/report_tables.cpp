@@ -13,6 +13,7 @@
 #include <set>
 
 #include "core/base/escape.h"
+#include "core/base/stray_text.h"
 
 namespace core {
 
@@ -58,7 +59,7 @@ bool isEmptyAndHealthy(const ReportPartition& partition)
 std::optional<std::string> metaValue(const ReportLogDir& logDir, const std::string& key)
 {
     if (const std::string* value = logDir.root->meta ? logDir.root->meta->find(key) : nullptr) {
-        return escapeName(*value);
+        return shownIdentifier(*value);
     }
     // In ZooKeeper mode, the file has broker.id instead of node.id.
     return key == "node.id" ? metaValue(logDir, "broker.id") : std::nullopt;

@@ -115,9 +115,20 @@ void maskRecordContent(std::string& text)
          R"(\1***)"},
         // The wordings that put no "=" or ":" before the content.
         {R"((\brecord \(key |\bfor key |\bwith key |deserialize data |Unrecognized token |\[Source: ).+)", R"(\1***)"},
+        // Kafka repeats what it cannot parse in a checkpoint or partition.metadata, which a record may have
+        // overwritten.
+        {R"((Malformed line in [\w ]*file(?: [(\[].*?[)\]])?: ).+)", R"(\1***)"},
+        {R"((Input string (?:with prefix )?`)[^`]*)", R"(\1***)"},
     };
     for (const QuoteMask& mask : masks) {
         RE2::GlobalReplace(&text, mask.pattern, mask.rewrite);
+    }
+
+    // The same for a number. Kubernetes' tcp://HOST:PORT and the mark of an unfinished repair explain the error.
+    static const RE2 knownInput(R"(For input string: "(?:tcp://|Seglens ))");
+    static const RE2 input(R"((For input string: ").+)", RE2::Latin1);
+    if (!RE2::PartialMatch(text, knownInput)) {
+        RE2::Replace(&text, input, R"(\1***)");
     }
 }
 

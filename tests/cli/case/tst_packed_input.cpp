@@ -175,7 +175,7 @@ private Q_SLOTS:
             for (const auto& [edited, cause] : {std::pair("\xef\xbb\xbf" + text, "begins with a byte order mark"),
                                                 {"\xff\xfe" + utf16(text), "UTF-16"},
                                                 {utf16(text), "UTF-16"},
-                                                {"0 " + text.substr(1), "space or tab before or after it: 0\\x20"}}) {
+                                                {"0 " + text.substr(1), "space or tab before or after it."}}) {
                 demo_->write(file, edited);
                 QVERIFY2(test::mentions(said(demo_->path), cause), cause);
             }

@@ -435,9 +435,9 @@ void TestFormatTextFiles::checkpointTrees()
     COMPARE(valueAt(epochs, "line 4/startOffset"), "1042");
     const Field wrong = checkpointFields(ofText("0\n2\na 0 1\nb 0\n"));
     COMPARE(treeFault(wrong, 0, 14), "");
-    COMPARE(noteAt(wrong, "damaged"), "Expected 3 fields, but the line is: b 0");
+    COMPARE(noteAt(wrong, "damaged"), "The line does not consist of 3 fields.");
     const Field number = checkpointFields(ofText("0\n1\na 0 x\n"));
-    COMPARE(noteAt(number, "line 3/offset"), "Not a number, or out of range: x");
+    COMPARE(noteAt(number, "line 3/offset"), "A field is not a number, or out of range.");
     COMPARE(treeFault(checkpointFields({}), 0, 0), "");
     std::string many = "0\n100000\n";
     for (int i = 0; i < 100'000; ++i) {

@@ -1,0 +1,44 @@
+#include "core/base/stray_text.h"
+
+#include <algorithm>
+#include <array>
+#include <bit>
+#include <fmt/format.h>
+#include <span>
+
+#include "core/base/checksum.h"
+#include "core/base/escape.h"
+
+namespace core {
+
+bool spellsText(std::int64_t number)
+{
+    constexpr int kFewestCharacters = 6; // a time in milliseconds has up to five by chance
+    const auto bytes = std::bit_cast<std::array<unsigned char, sizeof number>>(number);
+    return std::ranges::count_if(bytes, [](unsigned char each) { return each >= ' ' && each <= '~'; }) >=
+           kFewestCharacters;
+}
+
+bool spellsText(const TextArg& value)
+{
+    constexpr std::int64_t kNanosecondsIn2043 = std::int64_t{1} << 61;
+    const bool mayBeTime =
+        value.kind != TextArg::Kind::LogOffset && value.number >= 0 && value.number < kNanosecondsIn2043;
+    return !mayBeTime && spellsText(value.number);
+}
+
+std::string shownIdentifier(std::string_view id)
+{
+    constexpr std::size_t kLengthOfUuid = 36;
+    constexpr int kDigitsOfShortestCardNumber = 13;
+    const auto areDigits = [](char each, char /*any*/) { return each >= '0' && each <= '9'; };
+    const bool hasLongNumber = !std::ranges::search_n(id, kDigitsOfShortestCardNumber, '0', areDigits).empty();
+    const bool hasSeparator = id.find_first_of(",:;|@") != std::string_view::npos;
+
+    if (id.size() > kLengthOfUuid || hasLongNumber || hasSeparator) {
+        return fmt::format("***{:08x}", crc32c(std::as_bytes(std::span(id))));
+    }
+    return escapeName(id);
+}
+
+} // namespace core
