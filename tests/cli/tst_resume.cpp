@@ -263,8 +263,8 @@ void TestResume::aDryRunTellsOfARefusal()
     QVERIFY(run({"undo", dir_, "--dry-run"}).out.find("refused") == std::string::npos);
     fs::resize_file(broken_, 3);
     const CliRun dry = run({"undo", dir_, "--dry-run"});
-    QCOMPARE(dry.exitCode, 0);
-    QVERIFY2(dry.out.find("This would be refused. " + broken_) != std::string::npos, dry.out.c_str());
+    QCOMPARE(dry.exitCode, 4);
+    QVERIFY2(dry.err.find(broken_) != std::string::npos, dry.err.c_str());
     const CliRun refused = run({"undo", dir_, "--yes"});
     QCOMPARE(refused.exitCode, 4);
     QVERIFY((dry.out + refused.out).find("will be restored") == std::string::npos);

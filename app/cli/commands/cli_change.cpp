@@ -1,6 +1,7 @@
 #include "app/cli/commands/cli_change.h"
 
 #include <cctype>
+#include <set>
 #include <strings.h>
 #include <utility>
 
@@ -10,6 +11,7 @@
 #include "core/change/executor.h"
 #include "core/change/failing_disk_guard.h"
 #include "core/change/planned_content.h"
+#include "core/change/preflight.h"
 #include "core/change/write_copy.h"
 #include "core/health/permission/permission_words.h"
 #include "core/io/copy_tree.h"
@@ -303,6 +305,9 @@ void PlanRun::show(core::RepairPlan plan, const std::string& dir)
 {
     const std::vector<core::PreflightLine> checks =
         outputDir_.empty() && !plan.isEmpty() ? core::preflight(plan, backupRoot_) : std::vector<core::PreflightLine>();
+    if (const auto failed = std::ranges::find(checks, false, &core::PreflightLine::ok); failed != checks.end() && !refusal_) {
+        refusal_ = core::refusalOf(*failed);
+    }
     document_.object([&](core::JsonWriter& json) {
         if (!dir.empty()) {
             json.member("dir", dir);
@@ -378,6 +383,46 @@ void PlanRun::end()
     if (session_.mustEnd()) {
         return;
     }
+
+    // A refusal decides the exit code, so what was not read comes last. But it must keep an empty plan from passing for
+    // an all-clear.
+    if (steps() == 0) {
+        failIfUnread();
+    }
+    carryOut();
+    if (refusal_ && session_.arguments().dryRun) {
+        session_.fail(*refusal_);
+    }
+    failIfUnread();
+}
+
+void PlanRun::noteUnread(const core::Error& error)
+{
+    session_.noteOnce(error);
+    unread_.push_back(error);
+}
+
+/// A file whose permissions the plan corrects is the subject of the repair, and nothing that it leaves out.
+void PlanRun::failIfUnread()
+{
+    std::set<std::string> madeReadable;
+    for (const core::RepairPlan& plan : plans_) {
+        for (const core::PlanStep& step : plan.steps) {
+            if (step.kind == core::StepKind::Attributes) {
+                madeReadable.insert(core::escapeName(plan.pathOf(step)));
+            }
+        }
+    }
+    const auto isMadeReadable = [&](const core::TextArg& path) { return madeReadable.contains(path.text); };
+    for (const core::Error& error : std::exchange(unread_, {})) {
+        if (std::ranges::none_of(error.message().args.list(), isMadeReadable)) {
+            session_.fail(error);
+        }
+    }
+}
+
+void PlanRun::carryOut()
+{
     const std::size_t count = steps();
     const bool empty = outputDir_.empty() ? std::ranges::all_of(plans_, &core::RepairPlan::isEmpty) : count == 0;
     if (empty && session_.failed()) {
@@ -526,6 +571,8 @@ void PlanRun::executeAll()
 
 void PlanRun::listenTo(core::RepairEvents& events, const core::RepairRequest& request)
 {
+    events.unread = [this](const core::Error& error) { noteUnread(error); };
+
     // With --output, the broker's own files stay as they are.
     if (outputDir_.empty()) {
         core::listenForPermission(permission_, events, request, session_.context());

@@ -61,8 +61,11 @@ public:
 
     /// False: the path is an archive, or --output cannot be used, which has been told.
     bool begin();
-    /// Learns from the planner whether the brokers can be started after the repair, which end() then tells.
+    /// Learns from the planner what it cannot read, and whether the brokers can be started after the repair, which
+    /// end() then tells.
     void listenTo(core::RepairEvents& events, const core::RepairRequest& request);
+    /// The plans leave out what cannot be read. They are carried out, and the command then fails.
+    void noteUnread(const core::Error& error);
     /// Shows a plan. `dir`: the partition dir's name, escaped, where the path is a log dir and the plan is of one.
     void add(core::RepairPlan plan, const std::string& dir = {});
     /// Shows the plans of one request, after what they do to the records of `subject`.
@@ -90,6 +93,8 @@ private:
     std::size_t steps() const;
     void tellWhyNothingChanges();
     std::string question(std::size_t steps) const;
+    void carryOut();
+    void failIfUnread();
     bool mayExecute();
     void executeAll();
     void writeCopy();
@@ -102,6 +107,8 @@ private:
     std::string backupRoot_;
     std::string outputDir_;
     std::vector<core::RepairPlan> plans_;
+    std::vector<core::Error> unread_;
+    std::optional<core::Error> refusal_; // by the first precondition that has failed
     core::StartPermission permission_; // after the plans
     bool foundNoProblem_ = false; // in the check before the plans
     bool hasAdvised_ = false;     // the text above the files says what stays wrong, and what helps

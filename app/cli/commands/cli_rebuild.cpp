@@ -1,3 +1,5 @@
+#include <algorithm>
+
 #include "app/cli/commands/cli_change.h"
 #include "app/cli/commands/cli_commands.h"
 #include "app/cli/frame/cli_settings.h"
@@ -110,8 +112,19 @@ private:
                 .rebuild = request_, .output = arguments.outputDir, .start = {.settings = request_.settings}};
             plan.value().command = core::commandLineOf(copy, arguments.paths.front());
         }
+        noteUnreadFiles(target.partition, plan.value());
         plans_.add(std::move(plan).value(), target.dir);
         return !session_.mustEnd();
+    }
+
+    void noteUnreadFiles(const core::PartitionDir& partition, const core::RepairPlan& plan)
+    {
+        for (const core::NamedFile& file : partition.files) {
+            const bool isSkipped = !file.entry.readable && std::ranges::count(plan.omissions, file.entry.name, &core::PlanOmission::file) > 0;
+            if (const auto content = isSkipped ? core::openFile(partition, file.entry.name) : core::FileContent(); !content) {
+                plans_.noteUnread(content.error());
+            }
+        }
     }
 
     Session& session_;

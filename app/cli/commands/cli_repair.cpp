@@ -118,7 +118,6 @@ core::RepairEvents eventsFor(Session& session, std::optional<std::string>& repor
         session.fail(error);
         reported = error.detail;
     };
-    events.unread = [&](const core::Error& error) { session.noteOnce(error); };
     events.partitionRead = [&](const core::PartitionDir& partition) {
         session.progress().pieceDone(partition.logBytes());
     };

@@ -66,7 +66,7 @@ void writeMember(Session& session, const char* name, const core::ChangeRecord& c
     });
 }
 
-/// Lists what happens to the files, or else says why nothing will. Like that of a repair, a dry run does not fail.
+/// Lists what happens to the files, or else says why nothing will.
 bool showUnlessRefused(Session& session, const core::ChangeRecord& change, const char* what,
                        std::optional<core::Text> core::ChangeOutlook::*objection)
 {
@@ -79,8 +79,6 @@ bool showUnlessRefused(Session& session, const core::ChangeRecord& change, const
     const std::optional<core::Text> reason = outlook ? outlook.value().*objection : std::nullopt;
     if (!reason) {
         showChange(session, change, what);
-    } else if (dryRun) {
-        session.print(CORE_TEXT("core", "This would be refused. %1"), {core::arg::text(*reason)}, core::Tone::Strong);
     } else {
         session.fail(core::makeError(core::Errc::Refused, "%1", {core::arg::text(*reason)}));
     }
