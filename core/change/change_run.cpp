@@ -57,10 +57,11 @@ Status markAllAsUnfinished(std::vector<OpenChange>& changes, ChangeRecord::State
         return change.journal.state != ended && needsUnfinishedMark(change.journal);
     });
 
+    const UnfinishedWork work = ended == ChangeRecord::State::Undone ? UnfinishedWork::Undo : UnfinishedWork::Resume;
     std::vector<UnfinishedMark> newMarks;
     for (OpenChange& change : changes) {
         const std::size_t touched = touchedSteps(change.journal);
-        UnfinishedMark mark(change.journal, change.path);
+        UnfinishedMark mark(change.journal, change.path, work);
         if (isNeededSomewhere) {
             mark.requireForGroup();
         }
@@ -86,7 +87,7 @@ Result<ChangeRecord> takeSteps(OpenChange& change, const RunContext& context)
     const std::string& journalPath = change.path;
     Journal& journal = change.journal;
     const StepWork work(journal, journalPath);
-    UnfinishedMark mark(journal, journalPath);
+    UnfinishedMark mark(journal, journalPath, UnfinishedWork::Resume);
     if (journal.onlyMarkIsLeft) {
         return endChangeAs(ChangeRecord::State::Done, change, mark);
     }
@@ -159,7 +160,7 @@ Result<ChangeRecord> takeBackSteps(OpenChange& change, const RunContext& context
     const std::string& journalPath = change.path;
     Journal& journal = change.journal;
     const StepWork work(journal, journalPath);
-    UnfinishedMark mark(journal, journalPath);
+    UnfinishedMark mark(journal, journalPath, UnfinishedWork::Undo);
     const std::size_t touched = touchedSteps(journal);
     if (journal.state != ChangeRecord::State::Undoing) {
         journal.state = ChangeRecord::State::Undoing;

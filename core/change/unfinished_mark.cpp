@@ -17,7 +17,6 @@
 #include "core/base/checksum.h"
 #include "core/base/kafka_names.h"
 #include "core/format/file_name.h"
-#include "core/format/unfinished_line.h"
 #include "core/io/copy_data.h"
 #include "core/io/disk_file.h"
 #include "core/io/exchange_files.h"
@@ -184,9 +183,10 @@ std::string markRecordBeside(const std::string& journalPath)
     return joinPath(parentPath(journalPath), "mark");
 }
 
-UnfinishedMark::UnfinishedMark(Journal& journal, std::string journalPath)
+UnfinishedMark::UnfinishedMark(Journal& journal, std::string journalPath, UnfinishedWork work)
     : journal_(journal)
     , journalPath_(std::move(journalPath))
+    , work_(work)
     , file_(joinPath(journal.logDirPath, kMetaPropertiesFile))
     , setAside_(file_ + ".seglens-kept")
     , isNeeded_(journal.isMarked || needsUnfinishedMark(journal))
@@ -210,6 +210,9 @@ Status UnfinishedMark::set()
     }
 
     if (hasUnfinishedMark(journal_.logDirPath)) {
+        if (work_ == UnfinishedWork::Undo) {
+            nameUndoInLine();
+        }
         // A killed process may not have got to sync the line. It can also be that of another journal of the change.
         const OpenFile file = sys::open(file_, sys::Open::Read);
         if (!file || !sys::sync(file.fd(), sys::Sync::File, file_)) {
@@ -261,9 +264,23 @@ Status UnfinishedMark::setAnew()
     return appendLine(content.value());
 }
 
+/// The line must not be absent for a moment, so the word is overwritten in place. If that fails, the line still stops
+/// the broker, and `resume` refuses and names `undo`.
+void UnfinishedMark::nameUndoInLine() const
+{
+    const Result<std::string> content = readMarkText(file_);
+    const std::optional<std::uint64_t> position = content ? positionOfResumeIn(content.value()) : std::nullopt;
+    const FileStamp before = stampOf(file_);
+    const OpenFile file = position ? sys::open(file_, sys::Open::WriteNoLink) : OpenFile();
+    if (file && sys::seek(file.fd(), *position) && writeAll(file.fd(), textAsBytes(kUndoForResume), file_)) {
+        [[maybe_unused]] const Status elseRestoredWithTheFile = settleMarkedFile(
+            file, file_, {.mtimeSeconds = before.mtimeSeconds, .mtimeNanoseconds = before.mtimeNanoseconds});
+    }
+}
+
 Status UnfinishedMark::createFile() const
 {
-    const std::string line = unfinishedLineAfter({}, journalPath_);
+    const std::string line = unfinishedLineAfter({}, journalPath_, work_);
     const Status written = writeTemporary(file_, FileContent(textAsBytes(line), nullptr),
                                           {kModeOfMarkedCopy, sys::userId(), sys::groupId()}, /*keepTime=*/false);
     return written ? syncDirectory(journal_.logDirPath) : written;
@@ -276,7 +293,7 @@ Status UnfinishedMark::appendLine(const std::string& content) const
     if (!file || !sys::seek(file.fd(), content.size())) {
         return ioError("open", file_, errno);
     }
-    const std::string line = unfinishedLineAfter(content, journalPath_);
+    const std::string line = unfinishedLineAfter(content, journalPath_, work_);
     if (Status written = writeAll(file.fd(), textAsBytes(line), file_); !written) {
         return written;
     }
@@ -287,7 +304,7 @@ Status UnfinishedMark::appendLine(const std::string& content) const
 
 Status UnfinishedMark::putMarkedCopyInPlace(const std::string& content, const PathStatus& original) const
 {
-    const std::string marked = content + unfinishedLineAfter(content, journalPath_);
+    const std::string marked = content + unfinishedLineAfter(content, journalPath_, work_);
     FileAttributes attributes{original.mode, original.uid, original.gid, original.mtimeSeconds,
                               original.mtimeNanoseconds};
     if (!mayKeepOwner(original.uid, original.gid)) {

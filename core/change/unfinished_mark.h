@@ -6,6 +6,7 @@
 #include <string>
 
 #include "core/change/journal.h"
+#include "core/format/unfinished_line.h"
 
 namespace core {
 
@@ -23,7 +24,7 @@ std::string markRecordBeside(const std::string& journalPath);
 class UnfinishedMark {
 public:
     /// `journal` outlives it, and its `isMarked` is kept true to the disk.
-    UnfinishedMark(Journal& journal, std::string journalPath);
+    UnfinishedMark(Journal& journal, std::string journalPath, UnfinishedWork work);
 
     /// Another log dir of the change needs the mark. If a broker ran on this one meanwhile, the change could be neither
     /// resumed nor undone, and the other would stay half changed.
@@ -42,6 +43,7 @@ public:
 
 private:
     Status setAnew();
+    void nameUndoInLine() const;
     Status createFile() const;
     Status appendLine(const std::string& content) const;
     Status putMarkedCopyInPlace(const std::string& content, const PathStatus& original) const;
@@ -50,6 +52,7 @@ private:
 
     Journal& journal_;
     std::string journalPath_;
+    UnfinishedWork work_;
     std::string file_;     // meta.properties
     std::string setAside_; // its name while a marked copy stands in for it
     bool isNeeded_ = false;

@@ -1,6 +1,8 @@
 #include "core/format/unfinished_line.h"
 
 #include "core/base/escape.h"
+#include "core/base/pieces.h"
+#include "core/base/shell_word.h"
 #include "core/format/java_text.h"
 
 namespace core {
@@ -9,7 +11,9 @@ namespace {
 
 constexpr std::string_view kUnfinishedKey = "version";
 constexpr std::string_view kUnfinishedStart = "version=Seglens repair unfinished";
-constexpr std::string_view kBeforeJournal = ". Run seglens resume ";
+constexpr std::string_view kBeforeCommand = ". Run seglens ";
+constexpr std::string_view kResumeWord = "resume";
+constexpr std::string_view kUndoWord = "undo";
 constexpr std::string_view kAfterJournal = ". Do not delete this file";
 
 std::optional<TextLine> findUnfinishedLine(std::string_view file)
@@ -24,18 +28,44 @@ std::optional<TextLine> findUnfinishedLine(std::string_view file)
     return std::nullopt;
 }
 
+/// The reverse of shellWord(), except that \xNN and \\ stay. Seglens up to 0.9.0 did not quote the path.
+std::string withoutShellQuotes(std::string_view word)
+{
+    const bool hasEscapes = word.starts_with("$'");
+    const std::size_t opening = hasEscapes ? 2 : 1;
+    if (word.size() <= opening || word[opening - 1] != '\'' || !word.ends_with('\'')) {
+        return std::string(word);
+    }
+
+    const std::string_view innerQuote = hasEscapes ? "\\'" : "'\\''";
+    std::string path(word.substr(opening, word.size() - opening - 1));
+    for (std::size_t at = path.find(innerQuote); at != std::string::npos; at = path.find(innerQuote, at + 1)) {
+        path.replace(at, innerQuote.size(), "'");
+    }
+    return path;
+}
+
 } // namespace
 
-std::string unfinishedLineAfter(std::string_view file, const std::string& journalPath)
+std::string unfinishedLineAfter(std::string_view file, const std::string& journalPath, UnfinishedWork work)
 {
     // A backslash at the end of a line continues the property in the next one, and an empty line ends it.
     const bool isContinued = file.ends_with("\\\n") || file.ends_with("\\\r\n");
     const bool endsProperty = file.empty() || (file.ends_with('\n') && !isContinued);
     std::string text = endsProperty ? "" : "\n\n";
 
-    // The escaped path has no line break, and no backslash that Java could take for the start of a Unicode escape.
-    text.append(kUnfinishedStart).append(kBeforeJournal).append(escapeName(journalPath)).append(kAfterJournal);
+    // The quoted path has no line break, and no backslash that Java could take for the start of a Unicode escape.
+    text.append(kUnfinishedStart).append(kBeforeCommand).append(work == UnfinishedWork::Undo ? kUndoWord : kResumeWord);
+    text.append(" ").append(shellPath(journalPath)).append(kAfterJournal);
     return text + '\n';
+}
+
+std::optional<std::uint64_t> positionOfResumeIn(std::string_view file)
+{
+    const std::optional<TextLine> line = findUnfinishedLine(file);
+    const std::string before = std::string(kUnfinishedStart).append(kBeforeCommand);
+    const bool saysResume = line && line->text.starts_with(before + std::string(kResumeWord));
+    return saysResume ? std::optional<std::uint64_t>(line->pos + before.size()) : std::nullopt;
 }
 
 std::optional<std::string> journalInUnfinishedLine(std::string_view file)
@@ -46,11 +76,13 @@ std::optional<std::string> journalInUnfinishedLine(std::string_view file)
     }
 
     std::string_view journal = line->text.substr(kUnfinishedStart.size());
-    if (journal.starts_with(kBeforeJournal)) {
-        journal.remove_prefix(kBeforeJournal.size());
+    for (const std::string_view part : {kBeforeCommand, kResumeWord, kUndoWord}) {
+        journal.remove_prefix(journal.starts_with(part) ? part.size() : 0);
     }
     constexpr std::size_t kLongestJournal = 4096;
-    journal = journal.substr(0, journal.rfind(kAfterJournal)).substr(0, kLongestJournal);
+    const std::string path =
+        withoutShellQuotes(withoutBlanks(journal.substr(0, journal.rfind(kAfterJournal)).substr(0, kLongestJournal)));
+    journal = path;
 
     // Seglens has escaped the path already, but anybody can have written the line.
     std::string shown;

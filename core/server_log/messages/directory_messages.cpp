@@ -287,9 +287,8 @@ CORE_TABLE LogMessage kDirectoryMessages[] = {
      .title = CORE_TEXT("core", "A change by Seglens is unfinished"),
      .meaning = CORE_TEXT("core", "Seglens adds a line to meta.properties while it changes a log, so that no broker "
                                   "starts on half of the change and discards records. The change was interrupted."),
-     .fix = CORE_TEXT("core",
-                      "If the line is still in meta.properties, run seglens resume with the journal that it names, or "
-                      "else seglens undo. Do not delete meta.properties or format the log directory."),
+     .fix = CORE_TEXT("core", "If the line is still in meta.properties, run the command that it names, or "
+                              "else seglens undo. Do not delete meta.properties or format the log directory."),
      .impact = Impact::Problem},
 
     {.id = "not-formatted",

@@ -5,8 +5,10 @@
 
 #include <filesystem>
 
+#include "core/base/escape.h"
 #include "core/change/executor.h"
 #include "core/format/text_files.h"
+#include "core/format/unfinished_line.h"
 #include "core/io/log_dir_lock.h"
 #include "tests/support/bytes.h"
 #include "tests/support/change_bench.h"
@@ -83,7 +85,7 @@ class TestUnfinishedMark : public QObject {
     }
 
     /// As Java reads the file: the last version counts.
-    bool stopsBroker() const
+    bool stopsBroker(const std::string& command = "") const
     {
         std::string version;
         const core::MetaProperties meta =
@@ -91,8 +93,8 @@ class TestUnfinishedMark : public QObject {
         for (const auto& [key, value] : meta.properties) {
             version = key == "version" ? value : version;
         }
-        return version.starts_with("Seglens repair unfinished. Run seglens resume /") &&
-               version.ends_with("/journal.json. Do not delete this file");
+        return version.starts_with("Seglens repair unfinished. Run seglens " + command) &&
+               version.ends_with("/journal.json'. Do not delete this file");
     }
 
     bool hasHalfAChange() const
@@ -163,6 +165,37 @@ private Q_SLOTS:
             const std::string differences = test::differences(before, bench_.tree());
             QVERIFY2(differences.empty(), (where + differences).c_str());
         }
+    }
+
+    void anInterruptedUndoNamesUndo_data()
+    {
+        QTest::addColumn<bool>("wasComplete");
+        QTest::newRow("of a complete change") << true;
+        QTest::newRow("of an interrupted one") << false;
+    }
+
+    void anInterruptedUndoNamesUndo()
+    {
+        QFETCH(bool, wasComplete);
+        prepare({});
+        const test::FileOnDisk original = bench_.tree().at("meta.properties");
+        if (wasComplete) {
+            QVERIFY(core::execute(plan(), backups_, {}));
+        } else {
+            killAtRenameOf(".index", plan());
+            QVERIFY(stopsBroker("resume $'/"));
+        }
+
+        const int code = test::inChild([&] {
+            DiesAtRename dies(".log");
+            core::setStepObserver(&dies);
+            return core::undo(bench_.root, backups_, {}) ? 0 : 1;
+        });
+        QVERIFY(code == 9 && stopsBroker("undo "));
+        QCOMPARE(core::journalInUnfinishedLine(test::asText(test::readFile(meta_))).value(),
+                 core::escapeName(core::lastChange(bench_.root, backups_)->journal));
+        QVERIFY(core::undo(bench_.root, backups_, {}));
+        QVERIFY(bench_.tree().at("meta.properties") == original);
     }
 
     void indexesAloneNeedNoMark()
