@@ -5,6 +5,7 @@
 
 #include "core/input/foreign_layout.h"
 #include "core/input/lone_file.h"
+#include "core/io/codec_ending.h"
 
 namespace core {
 
@@ -108,8 +109,7 @@ FileName parseSavedName(const std::string& name)
 
 bool isNamedLikeCompressedFile(std::string_view name)
 {
-    constexpr std::string_view kEndings[] = {".gz", ".GZ", ".zst", ".xz", ".bz2", ".lz4"};
-    return std::ranges::any_of(kEndings, [name](std::string_view ending) { return name.ends_with(ending); });
+    return withoutCodecEnding(name) != name;
 }
 
 std::vector<std::vector<std::string>> savedSegmentsIn(const std::vector<DirEntry>& entries)

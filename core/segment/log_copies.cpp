@@ -1,10 +1,8 @@
 #include "core/segment/log_copies.h"
 
-#include <algorithm>
-#include <array>
-
 #include "core/base/text.h"
 #include "core/io/archive_signature.h"
+#include "core/io/codec_ending.h"
 #include "core/io/growing_content.h"
 #include "core/io/text_blocks.h"
 
@@ -13,13 +11,6 @@ namespace core {
 namespace {
 
 constexpr std::size_t kLogNameLength = kOffsetDigits + std::string_view(".log").size();
-
-std::string_view withoutCodecEnding(std::string_view name)
-{
-    constexpr std::array<std::string_view, 5> kEndings = {".gz", ".zst", ".xz", ".bz2", ".lz4"};
-    const auto* const ending = std::ranges::find_if(kEndings, [name](auto each) { return name.ends_with(each); });
-    return ending == kEndings.end() ? name : name.substr(0, name.size() - ending->size());
-}
 
 bool isPackedCopy(const Result<FileContent>& file)
 {

@@ -7,6 +7,8 @@
 #include <algorithm>
 #include <set>
 
+#include "core/io/codec_ending.h"
+
 namespace core {
 
 namespace {
@@ -24,10 +26,7 @@ RotatedName rotatedNameOf(std::string_view source)
     if (log == std::string_view::npos) {
         return {.stem = source};
     }
-    std::string_view suffix = source.substr(log + kLog.size());
-    if (suffix.ends_with(".gz")) {
-        suffix.remove_suffix(std::string_view(".gz").size());
-    }
+    const std::string_view suffix = withoutCodecEnding(source.substr(log + kLog.size()));
     if (suffix.find_first_not_of("0123456789.-_") != std::string_view::npos) {
         return {.stem = source};
     }

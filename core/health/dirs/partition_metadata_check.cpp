@@ -5,6 +5,7 @@
 #include "core/base/kafka_names.h"
 #include "core/format/java_text.h"
 #include "core/health/dirs/dir_glance.h"
+#include "core/io/codec_ending.h"
 #include "core/health/dirs/root_check.h"
 
 namespace core {
@@ -153,12 +154,11 @@ std::vector<std::string> compressedLogsOf(const PartitionDir& partition)
     std::vector<std::string> names;
     for (const NamedFile& file : partition.files) {
         const std::string& name = file.entry.name;
-        for (const char* const ending : {".gz", ".zst", ".xz", ".bz2", ".lz4", ".zip"}) {
-            if (file.name.kind == FileKind::Foreign && name.ends_with(ending)) {
-                const FileName log = parseFileName(name.substr(0, name.find(".log") + 4));
-                if (log.kind == FileKind::Log && log.base && log.canonical && partition.segment(*log.base) == nullptr) {
-                    names.push_back(name);
-                }
+        const bool isPacked = withoutCodecEnding(name) != name || name.ends_with(".zip") || name.ends_with(".ZIP");
+        if (file.name.kind == FileKind::Foreign && isPacked) {
+            const FileName log = parseFileName(name.substr(0, name.find(".log") + 4));
+            if (log.kind == FileKind::Log && log.base && log.canonical && partition.segment(*log.base) == nullptr) {
+                names.push_back(name);
             }
         }
     }

@@ -39,7 +39,7 @@ class TestRecordsAside : public QObject {
     static void write(const std::string& path, const std::string& bytes)
     {
         const std::vector<std::byte> plain = test::ofText(bytes);
-        if (path.ends_with(".gz")) {
+        if (path.ends_with(".gz") || path.ends_with(".GZ")) {
             test::writeFile(path, core::compress(core::CodecId::Gzip, 2, plain));
         } else if (path.ends_with(".zst")) {
             test::writeFile(path, core::compress(core::CodecId::Zstd, 2, plain));
@@ -144,7 +144,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("segment");
         QTest::addColumn<QString>("suffix");
-        for (const char* const suffix : {".1", ".1.gz", "-20270101", "-2027-01-01.zst", ".gz"}) {
+        for (const char* const suffix : {".1", ".1.gz", ".1.GZ", "-20270101", "-2027-01-01.zst", ".gz"}) {
             QTest::newRow(suffix) << QString::fromLatin1(kClosedLog) << QString::fromLatin1(suffix);
         }
         QTest::newRow("active") << QString::fromLatin1(kActiveLog) << QStringLiteral(".1.gz");
