@@ -73,8 +73,8 @@ inline constexpr const char* kFixRebuild = CORE_TEXT(
             "delete index files in bulk: that triggers log recovery, which truncates corrupt segments.");
 inline constexpr const char* kFixRefetch =
     CORE_TEXT("core", "Check the files of all replicas together, to restore the records from a replica that is "
-                      "intact. Replicate the partition again only while another in-sync replica is the running "
-                      "leader. Never salvage the metadata log.");
+                      "intact. Do not remove the partition to let Kafka copy it again: if the leader fails meanwhile, "
+                      "the emptied replica can be elected. Never salvage the metadata log.");
 inline constexpr const char* kFixRescue = CORE_TEXT(
     "core", "If this is the only replica, copy the .deleted files at once: they are removed after file.delete.delay.ms "
             "(60 seconds by default) or at the next startup. A follower fetches the records from its leader again.");
