@@ -128,10 +128,10 @@ constexpr FindingText kAskOthersVariant{
                       "Do not start any broker yet. Check again with the log directory of {others}, which may have "
                       "{lost}. Repair with --accept-loss only if it is gone.")}};
 
-constexpr StepSpec kExportTail{
-    .text = kExportBeforeTruncation.text,
-    .command = "seglens records {dirPath} --from {offset} --jsonl --payload base64 > {dir}-from-{offset}.jsonl",
-    .kind = StepSpec::Export};
+constexpr StepSpec kExportTail{.text = kExportBeforeTruncation.text,
+                               .command = "seglens records {dirPath} --from {offset} --jsonl --payload base64 "
+                                          "--include-deleted > {dir}-from-{offset}.jsonl",
+                               .kind = StepSpec::Export};
 constexpr StepSpec kProduceAgain{
     .text = CORE_TEXT(
         "core",
@@ -149,7 +149,8 @@ constexpr StepSpec kTruncateExportedTail{
 constexpr StepSpec kExportOverlap{
     .text = CORE_TEXT("core", "Export the overlapping segments of {broker}, because they may have records that no "
                               "other replica has."),
-    .command = "seglens records {dirPath} --from {offset} --jsonl --payload base64 > {dir}-from-{offset}.jsonl",
+    .command = "seglens records {dirPath} --from {offset} --jsonl --payload base64 --include-deleted > "
+               "{dir}-from-{offset}.jsonl",
     .kind = StepSpec::Export};
 constexpr StepSpec kProduceIntoCompactedTopic{
     .text = CORE_TEXT("core", "If you still need the exported records, produce them again with seglens-replay. They "

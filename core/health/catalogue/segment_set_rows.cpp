@@ -286,7 +286,7 @@ CORE_TABLE CheckRow kSegmentSetRows[] = {
                                         "of the log directory.")},
               .consequence = {CORE_TEXT("core", "A rotated copy in {dir} has records that the broker does not serve.")},
               .steps = {{.text = CORE_TEXT("core", "Export the records of {file}."),
-                         .command = "seglens records {filePath} --jsonl --payload base64 > {dir}-{file}.jsonl",
+                         .command = "seglens records {filePath} --jsonl --payload base64 --include-deleted > {dir}-{file}.jsonl",
                          .kind = StepSpec::Export},
                         {.text = CORE_TEXT("core", "Move {file} out of the log directory, and keep it. Produce those "
                                                    "of its records again that you still need.")},

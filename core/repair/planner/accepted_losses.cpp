@@ -187,7 +187,7 @@ Error refusalWithExport(const SurveyedPartition& surveyed, const FoundAgain& los
     const std::string from = std::to_string(loss.offsets.from.value);
     const std::string last = std::to_string(loss.offsets.to.value - 1);
     const std::string command = "seglens records " + shellPath(surveyed.files[loss.copy].shown) + " --from " + from +
-                                " --to " + last + " --jsonl --payload base64 > " +
+                                " --to " + last + " --jsonl --payload base64 --include-deleted > " +
                                 shellPath(surveyed.partition.name + "-from-" + from + ".jsonl");
     return makeError(Errc::Refused,
                      CORE_TEXT("core", "the loss of %1 was accepted earlier, and this copy cannot restore them. %2 To "

@@ -88,7 +88,8 @@ Text whatToDoAbout(const Finding& finding, const Directory& logDir)
     const std::string partition = lastName(finding.partition());
     const std::string offset = std::to_string(from->value);
     const std::string command = "seglens records " + shellPath(joinPath(*logDirPath, partition)) + " --from " + offset +
-                                " --jsonl --payload base64 > " + shellPath(partition + "-from-" + offset + ".jsonl");
+                                " --jsonl --payload base64 --include-deleted > " +
+                                shellPath(partition + "-from-" + offset + ".jsonl");
     return sentence(CORE_TEXT("core", "Before this broker starts, export the records that only it has: %1"),
                     {arg::name(command)});
 }

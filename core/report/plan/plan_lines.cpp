@@ -129,7 +129,7 @@ Text describeOtherLoss(const LostRange& lost)
 Text howToExport(const PlanSummary::ReadableLoss& readable)
 {
     const std::string command =
-        fmt::format("seglens records {} --filter corrupt --from {} --to {} --payload base64 --jsonl",
+        fmt::format("seglens records {} --filter corrupt --from {} --to {} --payload base64 --jsonl --include-deleted",
                     shellPath(readable.path), readable.offsets.from.value, readable.offsets.to.value - 1);
     if (readable.records == 0) {
         return sentence(

@@ -20,7 +20,7 @@ Text unverifiedExportText(std::int64_t records)
 
 Command unverifiedExportCommand(const std::string& logDir, const std::string& partition, OffsetSpan offsets)
 {
-    Command command("seglens records %1 --filter corrupt --from %2 --to %3 --payload base64 --jsonl",
+    Command command("seglens records %1 --filter corrupt --from %2 --to %3 --payload base64 --jsonl --include-deleted",
                     {word::path(joinPath(logDir, partition)), word::number(offsets.from.value),
                      word::number(offsets.to.value - 1)});
     command.outputFile = fmt::format("{}-{}.jsonl", partition, offsets.from.value);
@@ -30,7 +30,7 @@ Command unverifiedExportCommand(const std::string& logDir, const std::string& pa
 Command unverifiedExportCommand(const std::string& logDir, const std::set<std::string>& partitions, std::int64_t number)
 {
     const std::string& first = *partitions.begin();
-    Command command("seglens records %1 --filter corrupt --payload base64 --jsonl",
+    Command command("seglens records %1 --filter corrupt --payload base64 --jsonl --include-deleted",
                     {word::path(partitions.size() == 1 ? joinPath(logDir, first) : logDir)});
     command.outputFile = fmt::format("unverified-{}-{}.jsonl", number, lastName(first));
     return command;

@@ -136,7 +136,8 @@ Actions exportsOfOutdatedLogs(const OffsetsByPartition& removals, const Assessme
             const std::size_t broker = commands.subject().logDirs()[logDir].broker;
             const std::string path = commands.isForOrigin() ? logDirOnHost(commands.origins()[broker], logDir)
                                                             : commands.pathOfLogDir(logDir);
-            Command records("seglens records %1 --jsonl --payload base64", {word::path(joinPath(path, dir))});
+            Command records("seglens records %1 --jsonl --payload base64 --include-deleted",
+                            {word::path(joinPath(path, dir))});
             records.outputFile =
                 dir + "-outdated-" + std::to_string(exportNumberOf(commands.subject(), logDir)) + ".jsonl";
             byBroker[broker].andThen(std::move(records));

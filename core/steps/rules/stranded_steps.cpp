@@ -95,7 +95,7 @@ private:
         const std::string path = commands_.pathOfLogDir(logDir);
         const TextArgs names = {arg::text(partitionDirsPhrase(partitions)), nameOf(logDir)};
         if (partitions.size() > kMostCommands || commands_.isForOrigin()) {
-            Command whole("seglens records %1 --jsonl --payload base64", {word::path(path)});
+            Command whole("seglens records %1 --jsonl --payload base64 --include-deleted", {word::path(path)});
             whole.outputFile = "log-dir-" + std::to_string(logDir + 1) + ".jsonl";
             const Text text =
                 sentence(CORE_TEXT("core", "Export all of %2. Of that file, you need the records of %1."), names);
@@ -106,7 +106,7 @@ private:
         Command each;
         for (const std::string& dir : partitions) {
             each.andThen(
-                Command("seglens records %1 --from %2 --jsonl --payload base64 > %3",
+                Command("seglens records %1 --from %2 --jsonl --payload base64 --include-deleted > %3",
                         {word::path(joinPath(path, dir)), word::number(finder.in(logDir, dir).offsets.from.value),
                          word::value(dir + "-of-log-dir-" + std::to_string(logDir + 1) + ".jsonl")}));
         }

@@ -100,7 +100,7 @@ private:
 
     void exportAndMoveOut(std::size_t logDir, const std::string& dir, const std::string& partition)
     {
-        exports_.andThen(Command("seglens records %1 --jsonl --payload base64 > %2",
+        exports_.andThen(Command("seglens records %1 --jsonl --payload base64 --include-deleted > %2",
                                  {word::path(pathOf(logDir, dir)), word::value(dir + ".jsonl")}));
         moves_.andThen(commandToMoveOutOf(ofCase_, logDir, dir));
         exported_.insert(partition);
