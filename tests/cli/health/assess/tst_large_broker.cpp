@@ -2,12 +2,19 @@
 
 #include <QTest>
 
+#include <cstring>
+#include <fstream>
+#include <sstream>
+
 #include "core/case/open_case.h"
+#include "core/health/model/step_command.h"
 #include "core/steps/advise.h"
+#include "core/steps/procedure/render.h"
 #include "tests/cli/case_steps.h"
 #include "tests/support/faulty_broker.h"
 
 using namespace test;
+using core::Action;
 namespace fs = std::filesystem;
 
 namespace {
@@ -21,6 +28,55 @@ struct LargeBroker : FaultyBroker {
 
     StepBench bench;
 };
+
+/// Its one problem is a batch with a valid CRC that does not decode, at the offsets 20 to 22 of the partition that is
+/// read last.
+struct BrokerWithUndecodableBatch : LargeBroker {
+    BrokerWithUndecodableBatch()
+        : LargeBroker(BrokerFault::CorruptIndex)
+    {
+        StepBench::run("rebuild " + logDir() + "/orders-0 --yes");
+        StepBench::run("rebuild " + logDir() + "/orders-1 --yes");
+
+        PartitionBuilder builder("zebras");
+        builder.topicId("emVicmFzemVicmFzemVicg");
+        builder.segment().records(10);
+        BuiltBatch undecodable{
+            .records = {{"a", "x", 1'700'000'000'000}, {"b", "x", 1'700'000'000'000}, {"c", "x", 1'700'000'000'000}}};
+        undecodable.codec = core::CodecId::Zstd;
+        undecodable.payload = ByteVector(200, std::byte{0x55});
+        builder.segment().records(10).batch(undecodable).records(10);
+        builder.segment().records(10);
+
+        FileMap files = builder.files();
+        std::erase_if(files, [](const auto& file) { return !file.first.starts_with("zebras-0/"); });
+        writeFiles(logDir(), files);
+
+        for (const char* const name : {"/recovery-point-offset-checkpoint", "/replication-offset-checkpoint"}) {
+            const std::string lines = (std::ostringstream() << std::ifstream(logDir() + name).rdbuf()).str();
+            std::ofstream(logDir() + name) << "0\n68" << lines.substr(std::strlen("0\n67")) << "zebras 0 43\n";
+        }
+    }
+};
+
+/// Runs a command at a terminal, and presses Ctrl+C once the screen has `awaited`. Returns the screen.
+std::string screenUpTo(const std::vector<std::string>& arguments, const std::string& awaited)
+{
+    std::stop_source stop;
+    std::string screen;
+    app::CliStreams streams;
+    streams.out = [&](std::string_view text) {
+        screen += text;
+        if (screen.find(awaited) != std::string::npos) {
+            stop.request_stop();
+        }
+        return 0;
+    };
+    streams.err = [](std::string_view) {};
+    streams.outIsTerminal = streams.noColour = true;
+    streams.stop = stop.get_token();
+    return app::runCli(arguments, streams) == 130 ? screen : "Not interrupted: " + screen;
+}
 
 std::vector<Json> stepsUpToStart(const Json& answer)
 {
@@ -55,7 +111,7 @@ private Q_SLOTS:
         QFETCH(BrokerFault, fault);
         QFETCH(double, passesOfUndamaged);
         LargeBroker broker(fault);
-        const Json answer = StepBench::run("check --json --depth walk " + broker.logDir()).json();
+        const Json answer = StepBench::run("check --json " + broker.logDir()).json();
         std::vector<Json> beforeStart = stepsUpToStart(answer);
         QVERIFY2(beforeStart.back().at("command") == "seglens preview " + broker.logDir(),
                  answer.at("steps").dump().c_str());
@@ -73,7 +129,7 @@ private Q_SLOTS:
         QCOMPARE(excessOf(broker.passes(), {.undamaged = 1, .otherActive = 1}), QString());
 
         const Json& fullCheck = answer.at("steps").back();
-        QVERIFY(fullCheck.at("command") == "seglens check " + broker.logDir() + " --depth walk");
+        QVERIFY(fullCheck.at("command") == "seglens check " + broker.logDir());
         QCOMPARE(StepBench::follow({{"steps", Json::array({fullCheck})}}), "");
     }
 
@@ -84,7 +140,7 @@ private Q_SLOTS:
         putOffsetEntry(beyondLog, 9, 100'000'000);
         writeFile(broker.logDir() + "/orders-0/00000000000000035000.index", beyondLog);
 
-        const Json answer = StepBench::run("check --json --depth walk " + broker.logDir()).json();
+        const Json answer = StepBench::run("check --json " + broker.logDir()).json();
         QCOMPARE(StepBench::follow({{"steps", stepsUpToStart(answer)}}), "");
         QVERIFY(!fs::exists(broker.logDir() + "/.kafka_cleanshutdown"));
     }
@@ -92,21 +148,7 @@ private Q_SLOTS:
     void theGlanceComesFirstAndSurvivesAnInterrupt()
     {
         LargeBroker broker(BrokerFault::CorruptIndex);
-        std::stop_source stop;
-        std::string screen;
-        app::CliStreams streams;
-        streams.out = [&](std::string_view text) {
-            screen += text;
-            if (outputHas(screen, "Press Ctrl+C")) {
-                stop.request_stop();
-            }
-            return 0;
-        };
-        streams.err = [](std::string_view) {};
-        streams.outIsTerminal = streams.noColour = true;
-        streams.stop = stop.get_token();
-
-        QCOMPARE(app::runCli({"check", broker.logDir()}, streams), 130);
+        const std::string screen = screenUpTo({"check", broker.logDir()}, "Press Ctrl+C");
         QCOMPARE(excessOf(broker.passes(), {}), QString());
         QVERIFY2(screen.starts_with("PRELIMINARY  orders-0: "), screen.c_str());
 
@@ -116,6 +158,60 @@ private Q_SLOTS:
         QVERIFY(outputHas(screen.substr(interrupt), "seglens check " + broker.logDir() + " --partition orders-1\n"));
 
         QVERIFY(!outputHas(StepBench::run("check --depth walk " + broker.logDir()).out, "PRELIMINARY"));
+    }
+
+    void theDefaultDecodesEverythingInOneRead()
+    {
+        BrokerWithUndecodableBatch broker;
+        broker.passes();
+        const Json answer = StepBench::run("check --json " + broker.logDir()).json();
+        QVERIFY(broker.passes().third < 1 + Passes::kGlances);
+        QVERIFY2(outputHas(answer.at("incidents").dump(), "zebras-0"), answer.at("incidents").dump().c_str());
+
+        std::vector<Json> repairs = stepsUpToStart(answer);
+        std::erase_if(repairs, [](const Json& step) { return step.at("kind") != "repair"; });
+        QVERIFY2(outputHas(Json(repairs).dump(), "--only-offsets 20-22"), answer.at("steps").dump().c_str());
+        QCOMPARE(StepBench::follow({{"steps", repairs}}), "");
+        QVERIFY(!outputHas(StepBench::run("check " + broker.logDir() + "/zebras-0").out, "batch-undecodable"));
+    }
+
+    void aCorruptBatchShowsWhileTheCheckReads()
+    {
+        const BrokerWithUndecodableBatch broker;
+        const std::string screen = screenUpTo({"check", broker.logDir()}, "PRELIMINARY  zebras-0: Records cannot");
+        QVERIFY2(screen.starts_with("PRELIMINARY  zebras-0: "), screen.c_str());
+    }
+
+    void aRepairDecodesWhatItMayLose()
+    {
+        const BrokerWithUndecodableBatch broker;
+        const auto planOf = [&broker](const std::string& options) {
+            return StepBench::run("repair " + broker.logDir() + " --partition zebras-0 -n --accept-loss " + options)
+                .out;
+        };
+        QVERIFY(outputHas(planOf(""), "20 to 22"));
+        QVERIFY(outputHas(planOf("--only-offsets 20-22"), "20 to 22"));
+
+        // These offsets lie in the first segment, so the second is only walked. A plan that had seen the batch would be
+        // refused for losing it.
+        const CliRun elsewhere =
+            StepBench::run("repair " + broker.logDir() + " --partition zebras-0 -n --accept-loss --only-offsets 0-5");
+        QVERIFY2(!outputHas(elsewhere.out + elsewhere.err, "20-22"), elsewhere.err.c_str());
+    }
+
+    void aCheckBeforeTheStartOnlyWalks()
+    {
+        const Action check = core::withCommand({.kind = core::StepSpec::Check}, core::Command("seglens check logs"));
+        core::Procedure procedure{.places = {{.running = true}}, .hasLargeLogs = true};
+        procedure.confirmations = procedure.gate = procedure.closing = {check};
+        procedure.turns = {{.stop = Action{.kind = core::StepSpec::Stop, .brokers = {0}}}};
+        procedure.starts = {{{.brokers = {0}}, core::UsersDecision{}}};
+
+        std::string commands;
+        for (const core::Step& step : core::renderSteps(procedure, core::Addressee::User)) {
+            commands += step.command.empty() ? "" : step.command + "; ";
+        }
+        QCOMPARE(commands, "seglens check logs; seglens check logs --depth walk; seglens check logs; ");
     }
 
     void theProgressKnowsItsTotalFromTheStart()
