@@ -540,7 +540,7 @@ CommandSpec repairSpec()
          .value = "DEPTH",
          .target = &Arguments::depth,
          .help = CORE_TEXT(
-             "core", "How much to read when checking: glance, walk or decode. The default is the same as for check"),
+             "core", "How much to read when checking: glance, walk or decode. A walk decodes only the segments that change or that --only-offsets names. Default: walk if other options limit the repair, else decode"),
          .choices = {"glance", "walk", "decode"}},
     };
     return {

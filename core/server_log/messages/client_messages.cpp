@@ -208,7 +208,7 @@ CORE_TABLE LogMessage kClientMessages[] = {
      .meaning = CORE_TEXT(
          "core", "The consumer or follower retries the same offset and makes no progress. A segment or its index "
                  "may be corrupt."),
-     .fix = CORE_TEXT("core", "Check the leader's files with the option --depth decode."),
+     .fix = CORE_TEXT("core", "Run seglens check on the leader's files."),
      .impact = Impact::Wrapper},
 
     {.id = "broker-internal-error",

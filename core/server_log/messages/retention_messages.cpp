@@ -305,9 +305,8 @@ CORE_TABLE LogMessage kRetentionMessages[] = {
      .meaning = CORE_TEXT(
          "core",
          "No topic is compacted until the broker restarts, so compacted topics and __consumer_offsets keep growing."),
-     .fix =
-         CORE_TEXT("core", "Check the partition that the lines before this error name, with the option --depth decode. "
-                           "Fix it, and restart the broker."),
+     .fix = CORE_TEXT("core", "Run seglens check on the partition that the lines before this error name. "
+                              "Fix it, and restart the broker."),
      .fixEffect = FixEffect::StartsBroker,
      .impact = Impact::Wrapper},
 

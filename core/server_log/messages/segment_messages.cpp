@@ -345,9 +345,8 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
      .meaning = CORE_TEXT(
          "core", "The records do not match the batch header or cannot be decompressed. If the CRC is valid, the "
                  "batch was written this way and every replica has it."),
-     .fix =
-         CORE_TEXT("core", "Find the batch by a check with the option --depth decode, and move the consumer past its "
-                           "last offset."),
+     .fix = CORE_TEXT("core", "Find the batch with seglens check, and move the consumer past its "
+                              "last offset."),
      .impact = Impact::Reads},
 
     {.id = "corrupt-fetch",
