@@ -438,6 +438,11 @@ void Navigator::goToStart()
         place.segment = core::parseFileName(opened.file).base;
     } else if (!partition->segments.empty()) {
         place = startOf(*partition, partition->segments.back());
+        // The list leaves out the deleted records at the start of that segment.
+        const std::optional<core::Offset>& logStart = partition->logStartCheckpoint;
+        if (logStart > place.offset && logStart < document_.glance().logEnd) {
+            place = {.dir = place.dir, .offset = logStart};
+        }
     }
     selection_.replace(place, this);
 }
