@@ -15,6 +15,7 @@
 #include "core/offsets/tally_segments.h"
 #include "core/offsets/witnesses.h"
 #include "core/query/record_list.h"
+#include "core/segment/batch_row.h"
 #include "core/segment/possibly_deleted.h"
 #include "core/server_log/quote_text.h"
 
@@ -36,6 +37,19 @@ bool isLostWithoutBytes(const AccountRange& range)
 bool mayBeWorkOfCleaner(const AccountRange& range)
 {
     return range.unless == AccountRange::Unless::Compacted;
+}
+
+/// A renamed segment leaves a gap where it belongs, although its records are listed where it is.
+Account unlessSegmentIsMisnamed(Account account, const PartitionDir& partition)
+{
+    const auto isMisnamed = [&partition](const Segment& segment) {
+        const std::optional<BatchHeader> first = glanceSegment(partition, segment).firstBatch;
+        return first &&
+               (first->baseOffset < segment.base || (segment.nextBase && first->lastOffset >= *segment.nextBase)) &&
+               checkedBatchRow(openFileOrEmpty(partition, segment.log.name).bytes(), *first).crcValid;
+    };
+    const bool claimsLoss = std::ranges::any_of(account.ranges, isLostWithoutBytes);
+    return claimsLoss && std::ranges::any_of(partition.segments, isMisnamed) ? Account() : std::move(account);
 }
 
 } // namespace
@@ -108,7 +122,7 @@ MissingOffsets::MissingOffsets(const PartitionDir& partition, CaseSource caseSou
 std::vector<MissingRange> MissingOffsets::in(OffsetSpan span)
 {
     if (!account_ && !span.empty() && hasGapAtSegmentEnds(span)) {
-        account_ = quickAccount();
+        account_ = unlessSegmentIsMisnamed(quickAccount(), partition_);
     }
     if (!account_) {
         return {};
@@ -135,7 +149,7 @@ void MissingOffsets::lookInside(const std::set<Offset>& segments)
         return;
     }
     if (const GapCauses& causes = allCauses(); causes.compacted() != Tri::Yes && causes.unsent.empty()) {
-        account_ = exactAccount(causes);
+        account_ = unlessSegmentIsMisnamed(exactAccount(causes), partition_);
     }
 }
 

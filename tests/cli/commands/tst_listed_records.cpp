@@ -89,7 +89,7 @@ private Q_SLOTS:
         for (const char* const options : {"", " --threads 1", " --order time", " --filter offset>=0", " --last 70",
                                           " --last 70 --order time", " --last 70 --filter offset>=0", " --from 10"}) {
             QCOMPARE(listedOffsets(records + options), offsetsBetween(60, 99));
-            QVERIFY2(hasWords(runListing(records + options).err, "(0 to 59)") || hasWords(options, "--from"), options);
+            QVERIFY2(hasWords(runListing(records + options).err, " to 59) lie below"), options);
         }
         QCOMPARE(runListing(records + " --count").out, "40\n");
         QCOMPARE(std::ranges::count(runListing(records + " --csv").out, '\r'), 1 + 40);
@@ -202,6 +202,12 @@ private Q_SLOTS:
         }
     }
 
+    void aRenamedSegmentIsNotMissing()
+    {
+        const std::string data = test::fixture("account/renamed-segment");
+        QVERIFY(!hasWords(runListing("records --count " + data).err, "no records at"));
+    }
+
     void compactionLeavesNothingMissing()
     {
         const std::string data = test::fixture("known/latest-per-key") + "/data";
@@ -210,6 +216,13 @@ private Q_SLOTS:
         for (const std::string& path : {data, home.path("profiles-0")}) {
             QVERIFY(!hasWords(runListing("records --count " + path).err, "no records at"));
         }
+    }
+
+    /// The steps of `check` export the end of a diverged replica before a start discards it.
+    void aPrintedExportKeepsDeletedRecords()
+    {
+        const std::string steps = runListing("check " + test::fixture("known/diverged-longest-replica")).out;
+        QVERIFY2(hasWords(steps, "seglens records ") && hasWords(steps, " --include-deleted"), steps.c_str());
     }
 
     /// After an unclean election, broker 2 wrote 20 records from offset 150 on. Broker 1 still has its 300 from there.
