@@ -17,7 +17,7 @@ constexpr std::size_t kKeysInChunk = 4096;
 constexpr std::size_t kFirstKeySlots = 1024;
 constexpr std::size_t kKeysAhead = 16; // so many cache misses are under way at once
 constexpr std::size_t kKeysInBucket = 8;
-constexpr std::uint32_t kMostEarlier = INT32_MAX;
+constexpr std::uint32_t kMostEarlier = (1U << 30U) - 1;
 
 // A slot is 0 if free. Else it has the number of its entry, counted from 1, below a few bits of the hash. Those save
 // most visits to the entries of other keys.
@@ -85,6 +85,9 @@ bool KeyTable::add(std::span<const KeyedRecord> records, std::size_t mostKeys)
             continue;
         }
 
+        if (record.onlyReplaces != 0) {
+            continue;
+        }
         if (keys_ >= std::min(mostKeys, kMostKeys)) {
             return false;
         }

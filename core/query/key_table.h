@@ -16,9 +16,10 @@ namespace core {
 struct KeyedRecord {
     std::uint64_t hashHigh = 0;
     std::uint32_t hashLow = 0;
-    std::uint32_t earlier : 31 = 0; // records of the same key
+    std::uint32_t earlier : 30 = 0; // records of the same key
     std::uint32_t isTombstone : 1 = 0;
-    std::uint64_t place = 0; // rises along the log
+    std::uint32_t onlyReplaces : 1 = 0; // it is dropped unless the table has its key already
+    std::uint64_t place = 0;            // rises along the log
 };
 
 struct LatestRecord {
@@ -58,7 +59,7 @@ public:
             std::memcpy(&word, key.data() + last, sizeof(word));
         }
         absorb(word);
-        return {high, static_cast<std::uint32_t>(low), 0, isTombstone ? 1U : 0U, place};
+        return {high, static_cast<std::uint32_t>(low), 0, isTombstone ? 1U : 0U, 0, place};
     }
 
     /// The records must come in log order. Returns false at the first key beyond `mostKeys`, or beyond kMostKeys.

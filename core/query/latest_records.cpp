@@ -3,6 +3,9 @@
 //  2. Threads decode them and hash the keys.
 //  3. The KeyTable takes the hashes in log order, so the last record of a key replaces the earlier ones.
 //
+// In a search for keys, a key enters the table only with a record that matches. Its later records replace that one
+// whether they match or not, so the search brings no older value back.
+//
 // A consumer stops at corrupt data, but most keys have a newer record behind it, and that is their value whatever was
 // lost. So the walk goes on, and the last place where records are hidden divides the certain keys from the others.
 
@@ -37,7 +40,6 @@ struct HashedPiece {
     std::vector<KeyedRecord> records;
     std::int64_t keyless = 0;
     std::int64_t untimed = 0;
-    std::int64_t belowStart = 0;
     std::optional<HiddenRecords> hidden;
     bool hasHugeBatch = false;
 };
@@ -48,6 +50,7 @@ public:
         : partition_(partition)
         , options_(options)
         , context_(context)
+        , search_(seeksKeys(options.search) ? partition.adapted(options.search) : BatchFilter())
         , consumer_(partition.dir, partition.outcomes, std::nullopt, context)
     {
     }
@@ -140,18 +143,10 @@ private:
             if (header.lastOffset >= consumer_.start()) {
                 hidden_ = hiddenAt(header.pos, header.baseOffset);
             }
-        } else if (consumer_.delivers(batch, outcome) || isCommittedBelowStart(batch, outcome)) {
+        } else if (consumer_.delivers(batch, outcome)) {
             picked_.push_back(&header);
         }
         return !consumer_.ended();
-    }
-
-    /// The records of such a batch are only counted.
-    bool isCommittedBelowStart(const WalkedBatch& batch, TxnOutcome outcome) const
-    {
-        const bool isCommitted = outcome == TxnOutcome::None || outcome == TxnOutcome::Committed;
-        return batch.header.lastOffset < consumer_.start() && batch.crcValid() && isCommitted &&
-               !batch.header.isControl();
     }
 
     bool takeDamage(const Segment& segment, const DamagedRange& range)
@@ -198,11 +193,30 @@ private:
 
         // run() notices a stop.
         std::ignore = parallelOrdered<HashedPiece>(
-            pieces.size(), context_, [&](std::size_t i) { return hashPiece(log, pieces[i]); },
+            pieces.size(), context_,
+            [&](std::size_t i) {
+                return search_.empty() ? hashPiece<false>(log, pieces[i]) : hashPiece<true>(log, pieces[i]);
+            },
             [this](std::size_t, const HashedPiece& piece) { return addPiece(piece); });
         picked_.clear();
     }
 
+    /// As the list will show it.
+    static BatchRow committedRowOf(Bytes log, const BatchHeader& header)
+    {
+        BatchRow row = batchRow(log, header, /*crcValid=*/true);
+        row.transaction = header.isTransactional() ? TxnOutcome::Committed : TxnOutcome::None;
+        return row;
+    }
+
+    bool isSought(const BatchRow& row, const Record& record, Bytes log) const
+    {
+        const BatchFilter::Verdict verdict = search_.judge(row, record, log);
+        return verdict.matches || verdict.unsearched;
+    }
+
+    /// Without a search, no call needs a record's address, and the compiler keeps it in registers.
+    template <bool Searches>
     [[gnu::flatten]] HashedPiece hashPiece(Bytes log, std::span<const BatchHeader* const> batches) const
     {
         const Offset from = consumer_.start();
@@ -215,21 +229,23 @@ private:
         for (const BatchHeader* const header : batches) {
             const std::uint64_t firstPlace = part_.placeOf(static_cast<std::uint64_t>(header->pos.value), 0);
             const bool isWrapped = isWrapper(*header);
+            const BatchRow row = Searches ? committedRowOf(log, *header) : BatchRow();
+            const bool mayBeSought = Searches && search_.mayMatch(log, row);
             std::uint64_t index = 0;
             const DecodeOutcome outcome = decoder.decodeInline(
                 log, *header, [&](const Record& record) __attribute__((always_inline)) {
-                    const bool exists = record.offset <= upTo && record.timestamp <= until;
-                    const bool counts = exists && record.offset >= from;
+                    const bool counts = record.offset >= from && record.offset <= upTo && record.timestamp <= until;
                     // The copy lets the compiler keep all other records in registers.
                     if (counts && isWrapped && failsInnerCrc(*header, decoder.stream(), Record(record))) {
                         piece.hidden = hiddenAt(header->pos, record.offset, index);
                     } else if (counts && record.key) {
                         piece.records.push_back(table_.hashed(*record.key, firstPlace + index, !record.value));
+                        if (Searches && !(mayBeSought && isSought(row, record, log))) {
+                            piece.records.back().onlyReplaces = 1;
+                        }
                         piece.untimed += record.timestamp.value < 0 ? 1 : 0;
                     } else if (counts) {
                         ++piece.keyless;
-                    } else if (exists) {
-                        ++piece.belowStart;
                     }
                     return ++index < kMostRecordsInBatch;
                 });
@@ -249,15 +265,15 @@ private:
     {
         found_.keyless += piece.keyless;
         untimed_ += piece.untimed;
-        belowStart_ += piece.belowStart;
         hidden_ = std::max(hidden_, piece.hidden);
         if (piece.hasHugeBatch) {
             refuseSize();
         } else if (!table_.add(piece.records, options_.mostKeys)) {
-            refusal_ = makeError(Errc::Refused,
-                                 CORE_TEXT("core", "%1 exceeds the limit of %2 keys in memory. Choose fewer "
-                                                   "partitions, or search for one key"),
-                                 {arg::path(partition_.dir.dir), arg::count(KeyTable::kMostKeys)});
+            refusal_ =
+                makeError(Errc::Refused,
+                          CORE_TEXT("core", "%1 exceeds the limit of %2 keys in memory. Choose fewer "
+                                            "partitions, or one key with seglens records --latest-per-key --key"),
+                          {arg::path(partition_.dir.dir), arg::count(KeyTable::kMostKeys)});
         }
         return !refusal_;
     }
@@ -301,20 +317,11 @@ private:
     {
         std::vector<Text>& notes = found_.notes;
         const bool isPastState = options_.until || options_.upTo;
-        const TextArgs start = {arg::offset(consumer_.start().value)};
-        if (belowStart_ > 0) {
-            notes.push_back(
-                {{CORE_TEXT_N("core", "%n committed records below the log start offset are left out. In the list of "
-                                      "all records, the filter “offset < %1” finds them."),
-                  "%n committed record below the log start offset is left out. In the list of all records, the "
-                  "filter “offset < %1” finds it."},
-                 start,
-                 belowStart_});
-        } else if (isPastState && consumer_.start() > Offset{0}) {
+        if (isPastState && consumer_.start() > Offset{0}) {
             notes.push_back(sentence(
                 CORE_TEXT("core",
                           "The records below the log start offset %1 have been deleted, so keys may be missing."),
-                start));
+                {arg::offset(consumer_.start().value)}));
         }
 
         // Without the cleaner checkpoint, gaps show compaction, unless they come from corrupt data.
@@ -329,6 +336,7 @@ private:
     const ListedPartition& partition_;
     const LatestOptions& options_;
     const RunContext& context_;
+    const BatchFilter search_; // empty if all keys are wanted
     CommittedReader consumer_;
     OffsetDoubts doubts_;
     KeyTable table_;
@@ -339,7 +347,6 @@ private:
     std::optional<Offset> nextOffset_;       // after the last batch
     bool hasSeenCompaction_ = false;
     std::int64_t untimed_ = 0;
-    std::int64_t belowStart_ = 0; // committed records that are still on disk
     std::optional<Error> refusal_;
 };
 
@@ -350,6 +357,13 @@ std::int64_t sumOverPartitions(const LatestRecords& latest, std::int64_t LatestO
 }
 
 } // namespace
+
+bool seeksKeys(const BatchFilter& filter)
+{
+    const std::vector<BatchFilter::ContentTest> tests = filter.soughtContent();
+    return !tests.empty() &&
+           std::ranges::all_of(tests, [](const auto& test) { return test.part == RecordField::Part::Key; });
+}
 
 const LatestOfPartition::Part* LatestOfPartition::partOf(Offset segment) const
 {

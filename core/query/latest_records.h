@@ -12,7 +12,12 @@ struct LatestOptions {
     std::optional<Offset> upTo = {};       // likewise
     bool stopsAtCorruption = false;        // as a consumer does; otherwise the records behind corrupt data count too
     std::size_t mostKeys = KeyTable::kMostKeys;
+    /// The list's filter, or a part that all its matches pass. If that seeks keys, the others are left out.
+    BatchFilter search = {};
 };
+
+/// Whether the filter tests the content of keys, and no other content. That is cheap enough to try on each record.
+bool seeksKeys(const BatchFilter& filter);
 
 struct LatestOfPartition {
     /// A place is the position of the batch, counted through all segments, and in these low bits the record's index.

@@ -338,7 +338,8 @@ private:
         const core::LatestOptions options{.until = look_.listing.times.until,
                                           .upTo = to ? std::optional(core::Offset{*to}) : std::nullopt,
                                           .stopsAtCorruption = arguments_.readCommitted,
-                                          .mostKeys = core::KeyTable::kMostKeys - keysInMemory};
+                                          .mostKeys = core::KeyTable::kMostKeys - keysInMemory,
+                                          .search = look_.listing.search};
         auto found = core::findLatestRecords(*partitions_[number], options, session_.context());
         session_.progress().pieceDone(targets_[number].logBytes());
         if (!found) {
@@ -531,8 +532,11 @@ private:
                              latest_->keyless()});
         }
         if (latest_ != nullptr && partitionsRead_ == targets_.size() && !session_.failed()) {
-            notes.push_back(latest_->summary());
-            if (latest_->keys() > 0 && listed_.records == 0 && look_.listing.raw == nullptr) {
+            const bool hasAllKeys = !core::seeksKeys(look_.listing.search);
+            if (hasAllKeys) {
+                notes.push_back(latest_->summary());
+            }
+            if ((latest_->keys() > 0 || !hasAllKeys) && listed_.records == 0 && look_.listing.raw == nullptr) {
                 notes.push_back(core::sentence(CORE_TEXT("core", "No key's latest record matches.")));
             }
         }

@@ -108,7 +108,7 @@ private Q_SLOTS:
             const auto deleted =
                 std::ranges::count_if(consumed, [](const Json& row) { return row["value"].is_null(); });
             QCOMPARE(count.out, std::to_string(consumed.size()) + '\n');
-            QVERIFY(count.err.ends_with(" keys, " + std::to_string(deleted) + " of them deleted.\n"));
+            QVERIFY(count.err.find(" keys, " + std::to_string(deleted) + " of them deleted.\n") != std::string::npos);
             QVERIFY(count.err.find("accounts-2: read_committed consumers stop at offset 421") != std::string::npos);
         }
     }
@@ -200,6 +200,8 @@ private Q_SLOTS:
 
         QCOMPARE(stateOf(dir), "=old a=new b=deleted ");
         QCOMPARE(stateOf(dir + " --filter value=old"), "=old ");
+        QCOMPARE(stateOf(dir + " --key a"), "a=new ");
+        QCOMPARE(stateOf(dir + " --key a --to 3"), "a=old ");
         QCOMPARE(stateOf(dir + " --offset 0"), "");
         QCOMPARE(stateOf(dir + " --since 1000000000003"), "a=new b=deleted ");
         QCOMPARE(stateOf(dir + " --last 1"), "b=deleted ");
@@ -258,8 +260,9 @@ private Q_SLOTS:
         const auto says = [](const std::string& line, const std::string& words) {
             return runRecordsOf(consumedLogDir() + line + " --latest-per-key").err.find(words) != std::string::npos;
         };
-        QVERIFY(says("/accounts-0", "226 committed records below the log start offset"));
-        QVERIFY(says("/accounts-0 --until 2025-03-03T11:15Z --key user-57", "“offset < 301”"));
+        QVERIFY(says("/accounts-0", "deleted records of"));
+        QVERIFY(says("/accounts-0 --until 2025-03-03T11:15Z --key user-57",
+                     "offset 301 have been deleted, so keys may be missing"));
         QVERIFY(!says("/accounts-1 --to 100", "log start offset") && !says("/accounts-1 --to 100", "compaction"));
         QVERIFY(says("/profiles-0 --to 100", "compaction") && !says("/profiles-0", "compaction"));
         QVERIFY(says("/profiles-0 --key nobody", "No key's latest") && !says("/profiles-0", "No key's latest"));
