@@ -22,6 +22,7 @@ enum class OffsetState : std::uint8_t {
     Present,    // in a file that was not read
     Tiered,     // only in tiered storage
     Compacted,  // removed by the log cleaner
+    Skipped,    // never used: the offsets of the batches jump over them
     GivenUp,    // a repair announced their loss
     NotSent,    // in a .log file that the broker has, and that this copy of its files leaves out
     Corrupt,    // the bytes in their place hold no valid batch
@@ -30,9 +31,10 @@ enum class OffsetState : std::uint8_t {
 };
 
 /// All states, from the least to the most serious. Summaries list them in this order.
-inline constexpr std::array kOffsetStates{
-    OffsetState::Deleted, OffsetState::Readable, OffsetState::Present, OffsetState::Tiered,     OffsetState::Compacted,
-    OffsetState::GivenUp, OffsetState::NotSent,  OffsetState::Corrupt, OffsetState::Unreadable, OffsetState::Missing};
+inline constexpr std::array kOffsetStates{OffsetState::Deleted,    OffsetState::Readable,  OffsetState::Present,
+                                          OffsetState::Tiered,     OffsetState::Compacted, OffsetState::Skipped,
+                                          OffsetState::GivenUp,    OffsetState::NotSent,   OffsetState::Corrupt,
+                                          OffsetState::Unreadable, OffsetState::Missing};
 
 /// Whether `a` comes before `b` in kOffsetStates.
 bool isLessSerious(OffsetState a, OffsetState b);

@@ -36,6 +36,8 @@ constexpr auto kStateWords = std::to_array<StateWords>({
     {"compacted", CORE_TEXT("core", "%1 removed by compaction"),
      // A segment that was deleted by hand leaves the same gap.
      CORE_TEXT("core", "Offset %1 is absent, probably because log compaction removed it.")},
+    {"skipped", CORE_TEXT("core", "%1 never used"),
+     CORE_TEXT("core", "Offset %1 was never used: the batches jump over offsets %2 to %3.")},
     {"given-up", CORE_TEXT("core", "%1 accepted as lost in a repair"),
      CORE_TEXT("core", "Offset %1 is gone: a repair accepted the loss of offsets %2 to %3.")},
     {"not-sent", CORE_TEXT("core", "%1 not sent"),

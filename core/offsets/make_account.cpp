@@ -23,6 +23,7 @@
 #include "core/offsets/gap_explainer.h"
 #include "core/offsets/journaled_gaps.h"
 #include "core/offsets/log_beginning.h"
+#include "core/offsets/offset_jumps.h"
 #include "core/offsets/partial_copy.h"
 #include "core/offsets/replica_facts.h"
 #include "core/offsets/restored_losses.h"
@@ -309,6 +310,9 @@ private:
             AccountRange range = part.gapsHoldBytes ? AccountRange{.offsets = gap.offsets,
                                                                    .state = stateOfInvalidBytes(gap.offsets, tally_)}
                                                     : explainer_.explain(gap.offsets, Location::InSegment);
+            if (range.state == OffsetState::Missing && gap.offsets.size() >= kLeastOffsetJump) {
+                range = {.offsets = gap.offsets, .state = OffsetState::Skipped};
+            }
             if (range.state == OffsetState::Compacted) {
                 compactionIsInferred = compactionIsInferred || range.inferred;
                 compacted.addGap(gap.offsets);
@@ -405,7 +409,9 @@ private:
         }
 
         AccountRange rest = explainer_.explain({end(), to}, Location::BetweenSegments);
-        if (rest.state == OffsetState::Compacted) {
+        if (isJumpBetweenSegments(rest, *before)) {
+            rest = {.offsets = rest.offsets, .state = OffsetState::Skipped, .location = Location::BetweenSegments};
+        } else if (rest.state == OffsetState::Compacted) {
             // The cleaner empties and joins segments, so the gap alone shows no loss. Two things still can: indexes
             // or a journal that name records in the gap, and a cleaner point below the gap. Both calls may move end().
             // `rest` still spans the whole gap, and appendGap() takes only what they have left of it.
@@ -427,6 +433,22 @@ private:
             rest.witnesses.push_back({next != nullptr ? Witness::Kind::NextBatch : Witness::Kind::SegmentName, to});
         }
         account_.appendGap(std::move(rest), nextBatchTime);
+    }
+
+    /// Whether a gap that seems missing is only a jump in the offsets. `before` is the segment that it follows.
+    bool isJumpBetweenSegments(const AccountRange& gap, const Segment& before) const
+    {
+        // A producer snapshot can be left from before the jump, but an index shows a segment that had records.
+        const auto isIndex = [](const Witness& each) {
+            return each.isOrphan() && each.kind != Witness::Kind::Snapshot;
+        };
+        const bool isHugeGap = gap.state == OffsetState::Missing && gap.offsets.size() >= kLeastOffsetJump;
+        if (!isHugeGap || std::ranges::any_of(gap.witnesses, isIndex)) {
+            return false;
+        }
+        const Segment& after = *partition_.segmentOf(gap.offsets.to);
+        return isOffsetJump(gap.offsets, glanceSegment(partition_, before).lastTimestamp,
+                            glanceSegment(partition_, after).firstTimestamp);
     }
 
     /// Takes the doubt from a gap that is inferred or "missing unless compacted", if a repair has replaced its proof.
@@ -549,6 +571,13 @@ private:
 
     // Step 4: the offsets after the last batch.
 
+    /// A broker that has loaded a last batch with a corrupt base offset writes the end of that batch into its files.
+    bool repeatsCorruptEnd(const Witness& witness) const
+    {
+        return tally_.endsInCorruption() && witness.offset - end() >= kLeastOffsetJump &&
+               witness.offset == glanceLogEnd(partition_);
+    }
+
     /// The offsets from end() on that other files name, as a missing range with those files as its witnesses.
     AccountRange witnessedEnd() const
     {
@@ -582,6 +611,9 @@ private:
             // The checkpoints come first, and then the snapshots by offset. Those beyond the limit do not extend the
             // range either, so after the loss of so many segments only the checkpoints give its full length.
             if (!isPlausibleEnd(witness.offset) || range.witnesses.size() >= kMostWitnesses) {
+                continue;
+            }
+            if (repeatsCorruptEnd(witness)) {
                 continue;
             }
             // A producer snapshot is named after the log end offset at which it was taken. To be cautious, its name

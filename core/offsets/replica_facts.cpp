@@ -121,11 +121,12 @@ std::vector<AccountRange> explainMissingOffsets(const PartitionDir& replica, con
 {
     const Account account = accountOf(replica, intact, gapCausesIn(openedCase, replica, context), context);
 
-    // These three states are the gaps that are no new loss. OffsetState::Compacted is left out on purpose, because the
+    // These states are the gaps that are no new loss. OffsetState::Compacted is left out on purpose, because the
     // account gives it to nearly every gap of a compacted log. A gap is only among `missing` if the survey has found
     // something that speaks against the cleaner, such as index entries in the gap, and that must not be undone here.
     std::vector<AccountRange> explained;
-    for (const OffsetState state : {OffsetState::Tiered, OffsetState::GivenUp, OffsetState::NotSent}) {
+    for (const OffsetState state :
+         {OffsetState::Tiered, OffsetState::Skipped, OffsetState::GivenUp, OffsetState::NotSent}) {
         const OffsetSet offsets = commonOffsets(missing, offsetsIn(account, state));
         for (const OffsetSpan& span : offsets.spans()) {
             explained.push_back({.offsets = span, .state = state, .uploaded = state == OffsetState::Tiered});

@@ -136,6 +136,8 @@ QString fateHeadline(const core::AccountRange& range, bool byRetention)
         return AbsenceText::tr("In tiered storage.");
     case State::Compacted:
         return AbsenceText::tr("Removed by compaction.");
+    case State::Skipped:
+        return AbsenceText::tr("Never used.");
     case State::GivenUp:
         return AbsenceText::tr("Accepted as lost in a repair.");
     case State::NotSent:
@@ -157,6 +159,9 @@ QString wayBack(const core::AccountRange& range, bool isOnlyReplica)
     }
     if (range.state == State::NotSent || range.unless == core::AccountRange::Unless::NotCopied) {
         return AbsenceText::tr("Ask for the other .log files of this partition.");
+    }
+    if (range.state == State::Skipped) {
+        return AbsenceText::tr("No records are lost.");
     }
     if (range.state == State::Deleted || range.state == State::Compacted) {
         return AbsenceText::tr("Kafka removed the records on purpose. Only an older backup can still have them.");

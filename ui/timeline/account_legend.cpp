@@ -58,6 +58,7 @@ FateStyle undamagedStyle(core::OffsetState state)
         return {Tint::SegmentActive, Tint::SegmentOutline, Qt::DashLine};
     case core::OffsetState::Deleted:
     case core::OffsetState::Compacted:
+    case core::OffsetState::Skipped:
         return {Tint::Window, Tint::LineStrong, Qt::SolidLine};
     // Left are offsets in a file that was not sent, and missing ones that may yet be explained.
     default:

@@ -263,7 +263,7 @@ private:
         // The lost entries count the damage that an account has too much of to list.
         const auto needsNoEntry = [](const AccountRange& range) {
             return range.state == OffsetState::Deleted || range.state == OffsetState::Compacted ||
-                   (range.holes > 0 && isDamage(range.holeState));
+                   range.state == OffsetState::Skipped || (range.holes > 0 && isDamage(range.holeState));
         };
         AffectedEntry rest{.state = RecordState::Unproven,
                            .offsets = unlisted - before_.onAnyReplica(needsNoEntry),

@@ -163,7 +163,8 @@ FindingDraft draftOfHole(CheckContext& context, const AccountRange& range)
 /// A hole is left out if problems that were found before any batch was read have already named all of its offsets.
 bool isHoleToReport(const CheckContext& context, const AccountRange& range)
 {
-    const bool explained = range.state == OffsetState::Compacted || range.state == OffsetState::Readable;
+    const bool explained = range.state == OffsetState::Compacted || range.state == OffsetState::Skipped ||
+                           range.state == OffsetState::Readable;
     return range.location == AccountRange::Location::BetweenSegments && !explained &&
            !(OffsetSet({range.offsets}) - context.reportedMissing()).empty();
 }

@@ -91,6 +91,7 @@ private:
         bool any = false;                      // a good batch was there
         bool misnamed = false;                 // its first batches lie below the base offset
         bool lastOverflows = false;
+        bool isInterrupted = false; // by corrupt bytes, or by lower offsets after an overflow
     };
     struct Before { // the last segment with batches
         const Segment* segment = nullptr;
@@ -105,6 +106,7 @@ private:
     void breakOff(OffsetSpan claimed)
     {
         at_.previous.reset();
+        at_.isInterrupted = true;
         context_.tally().addCorruptBytes(claimed);
     }
     void checkOverlap();
@@ -176,6 +178,9 @@ void OffsetLedgerCheck::batch(const WalkedBatch& batch, bool inSequence)
         at_.lastOverflows = false;
         at_.untallied = {header, header.baseOffset, header.maxTimestamp};
         return;
+    }
+    if (at_.lastOverflows && at_.previous && header.baseOffset <= at_.previous->lastOffset) {
+        at_.isInterrupted = true;
     }
     at_.odd = judge(header);
     if (isReadable(header, inSequence)) {
@@ -254,11 +259,15 @@ void OffsetLedgerCheck::endSegment(const WalkSummary& /*summary*/)
     if (!at_.belowBase.places.empty()) {
         reportBelowBase(context_, *at_.segment, std::move(at_.belowBase));
     }
+    // A broker serves overflowing batches at their high offsets, and log recovery keeps them. They were tallied as
+    // corrupt, because only the end of the file shows that they are neither foreign nor followed by lower offsets.
+    const bool endsWithJump = at_.lastOverflows && at_.segment->isActive() && at_.last && !at_.isInterrupted;
     if (!at_.overflow.places.empty()) {
         reportOverflow(context_, *at_.segment, std::move(at_.overflow), at_.lastOverflows);
     }
     context_.tally().endSegment();
-    if (context_.isReported("batch-misdirected", at_.segment->log.name)) { // those were taken for the log's own
+    const bool hasMisdirected = context_.isReported("batch-misdirected", at_.segment->log.name); // tallied as its own
+    if (hasMisdirected || endsWithJump) {
         context_.tally().dropSegment();
         tallyBatches(context_.tally(), context_.partition(), *at_.segment, run_);
     }

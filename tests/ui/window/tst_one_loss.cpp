@@ -9,6 +9,7 @@
 #include <map>
 #include <set>
 
+#include "core/health/verdict/source_question.h"
 #include "core/io/path.h"
 #include "core/segment/open_input.h"
 #include "tests/cli/scratch_copy.h"
