@@ -126,13 +126,16 @@ bool keepsItsFirstOffset(const GapCauses& causes)
 
 /// Whether the leader epochs can lag behind a deletion. Retention renames segments to .deleted, trims the epochs
 /// moments later, and removes the renamed files after a minute. A broker that crashed before it trimmed the epochs has
-/// therefore left .deleted files. Without such files, the epochs of a stopped broker are up to date.
+/// therefore left .deleted files below `firstBase`. Without those, the epochs of a stopped broker are up to date. Later
+/// ones are from the cleaner or from a truncation.
 /// This rule is only relied on for live data partitions. For other directories and the metadata log, the answer is a
 /// cautious yes, so that no loss is claimed.
-bool mayBeDeleting(const PartitionDir& partition, const GapCauses& causes)
+bool mayBeDeleting(const PartitionDir& partition, const GapCauses& causes, Offset firstBase)
 {
     const bool isLiveDataPartition = liveKeyOf(partition.name) && partition.dir != kClusterMetadataDir;
-    const auto isRenamedForDeletion = [](const NamedFile& file) { return file.name.state == FileState::Deleted; };
+    const auto isRenamedForDeletion = [firstBase](const NamedFile& file) {
+        return file.name.state == FileState::Deleted && file.name.base < firstBase;
+    };
     if (!isLiveDataPartition || std::ranges::any_of(partition.files, isRenamedForDeletion)) {
         return true;
     }
@@ -165,7 +168,7 @@ Beginning beginningByEpochs(const PartitionDir& partition, const GapCauses& caus
         missing.unless = AccountRange::Unless::NotCopied;
     } else if (causes.brokerStop != BrokerStop::Clean && !keepsItsFirstOffset(causes)) {
         // The last two rows of the table. The third row takes none of the branches, and leaves `missing` as it is.
-        if (mayBeTiered || mayBeDeleting(partition, causes)) {
+        if (mayBeTiered || mayBeDeleting(partition, causes, absent.to)) {
             return {.logStart = absent.to, .claimedStart = claimedStart};
         }
         missing.inferred = true; // with file.delete.delay.ms=0, a deletion leaves no .deleted files

@@ -193,6 +193,19 @@ private Q_SLOTS:
         QVERIFY(!firstAccount("case/back-0").contains("possiblyDeleted"));
     }
 
+    /// The broker was killed. Retention would have left its own .deleted files, or have trimmed the leader epochs.
+    void aLeftoverOfALaterSegmentExcusesNoLostBeginning()
+    {
+        take(original("cleaned-and-purged") + "/data");
+        fs::remove("case/.kafka_cleanshutdown");
+        removeSegment("case/hand-0", 0);
+        writeFile("case/hand-0/" + segmentName(540, ".index.deleted"), {});
+        QCOMPARE(ranges("case/hand-0"), u"missing 0-179, readable 180-799");
+
+        writeFile("case/hand-0/" + segmentName(0, ".index.deleted"), {});
+        QCOMPARE(ranges("case/hand-0"), u"deleted 0-179, readable 180-799");
+    }
+
     void nullKeysRuleOutCompaction()
     {
         const std::string data = original("deleted-segment");
