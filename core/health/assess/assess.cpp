@@ -58,6 +58,7 @@
 #include "core/health/verdict/problem_words.h"
 #include "core/health/verdict/sound_partitions.h"
 #include "core/health/verdict/source_question.h"
+#include "core/health/verdict/unverified_parts.h"
 #include "core/input/log_dir_set.h"
 #include "core/input/lone_file.h"
 #include "core/insight/local_replicas.h"
@@ -677,6 +678,9 @@ private:
     void writeSummary()
     {
         result_.summary = summaryOf(case_, result_);
+        if (const Text gaps = unverifiedGapsClause(result_); !gaps.empty()) {
+            result_.summary = sentence(CORE_TEXT("core", "%1 %2"), {arg::text(result_.summary), arg::text(gaps)});
+        }
         if (const Text evidence = evidenceSummary(case_); !evidence.empty()) {
             result_.summary = case_.hasData() ? sentence(CORE_TEXT("core", "%1 %2"),
                                                          {arg::text(result_.summary), arg::text(evidence)})
@@ -704,6 +708,7 @@ private:
 
         // From here on, the findings are referred to by their indexes.
         result_.verdict = verdictOf(result_.findings, outlook_, result_.coverage);
+        nameUnverifiedParts(result_, case_);
         writeSummary();
         if (options_.discards) {
             outlook_.discards = *options_.discards;
