@@ -38,19 +38,24 @@ std::vector<ByteLine> linesOfBinaryFields(const MarkedPlace& place, PayloadForm 
     return lines;
 }
 
-/// A line of a checkpoint file has one or two numbers, or a topic and two numbers.
+/// A line of a checkpoint file has a version or count, two numbers, or a topic and two numbers.
 bool isCheckpointLine(std::span<const PlaceCell> fields)
 {
+    constexpr std::size_t kLongestCount = 7;
+    if (fields.size() == 1 && fields.front().field.length > kLongestCount) {
+        return false;
+    }
     const auto isNumber = [](const PlaceCell& field) {
         return textOf(field.bytes).find_first_not_of("-0123456789 \r") == std::string_view::npos;
     };
     return std::ranges::all_of(fields.subspan(fields.size() == 3 ? 1 : 0), isNumber);
 }
 
-/// After a crash, a file can contain blocks of any other file. So a line of another form is masked like a record.
-ByteCell cellOfTextLine(std::span<const PlaceCell> fields, PayloadForm payload)
+/// After a crash, a file can contain blocks of any other file. So a line of another form is masked like a record, and
+/// so is every line of a malformed file, in which a record can have the right form by chance.
+ByteCell cellOfTextLine(std::span<const PlaceCell> fields, bool isMalformed, PayloadForm payload)
 {
-    if (!isCheckpointLine(fields)) {
+    if (!isCheckpointLine(fields) || (isMalformed && payload == PayloadForm::Hidden)) {
         return unexplainedCell(firstLineOf(fields.front()), payload);
     }
 
@@ -64,11 +69,12 @@ ByteCell cellOfTextLine(std::span<const PlaceCell> fields, PayloadForm payload)
 
 std::vector<ByteLine> linesOfText(const MarkedPlace& place, PayloadForm payload)
 {
+    const bool isMalformed = std::ranges::any_of(place.cells, [](const PlaceCell& each) { return each.field.damaged; });
     std::vector<ByteLine> lines;
     for (auto first = place.cells.begin(); first != place.cells.end();) {
         const auto end = std::ranges::find_if(first + 1, place.cells.end(), &PlaceCell::startsRow);
         ByteLine line{.position = cell::asText(cell::position(first->field.pos)),
-                      .cells = {cellOfTextLine({first, end}, payload)}};
+                      .cells = {cellOfTextLine({first, end}, isMalformed, payload)}};
         line.cells.front().width = kBytesPerLine;
         if (first->field.pos == place.pos) {
             line.cells.front().isWrong = true;

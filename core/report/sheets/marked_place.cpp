@@ -260,7 +260,7 @@ private:
             const std::uint64_t end = std::max(from + 1, std::min(leaf->end(), lineEnd(from)));
             const bool isBlank = end == from + 1 && (isBreak(from) || text[from] == std::byte{' '});
             if (!isBlank) {
-                add({.spec = leaf->spec, .pos = from, .length = end - from}, kLineBytes,
+                add({.spec = leaf->spec, .pos = from, .length = end - from, .damaged = leaf->damaged}, kLineBytes,
                     from == 0 || isBreak(from - 1));
             }
             from = end;
