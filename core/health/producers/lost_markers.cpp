@@ -372,7 +372,8 @@ Text markerProofText(MarkerProof proof)
     case MarkerProof::Coordinator:
         return sentence(CORE_TEXT("core", "The coordinator's log in __transaction_state proves the outcome."));
     case MarkerProof::NoAbortEntry:
-        return sentence(CORE_TEXT("core", "The transaction ended there, and no .txnindex file lists it as aborted."));
+        return sentence(CORE_TEXT(
+            "core", "The transaction ended there, and the transaction index lists later aborts but not this one."));
     case MarkerProof::None:
         break;
     }

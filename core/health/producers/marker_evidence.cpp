@@ -3,7 +3,7 @@
 //   2. An entry of a transaction index proves an ABORT, and gives the offset of its marker.
 //   3. The bytes that the copy has in the holes may be the marker itself. A corrupt marker can be restored by trying
 //      likely values until they give its stored CRC. Data batches show which offsets were no markers.
-//   4. If a transaction index is reliable and has no entry, the transaction was not aborted in the holes.
+//   4. If a transaction index goes on behind the holes and has no entry in them, the transaction was not aborted there.
 //
 // The coordinator's log has each producer's decisions in order, but no offsets. So the markers on both sides of the
 // cut are looked up in it, and the decision between them is the lost one.
@@ -293,8 +293,7 @@ private:
         slot_ = 0;
         explainedEntries_ = 0;
 
-        // Kafka creates a transaction index with its first entry, so an empty one may have lost its content.
-        visit_->indexIsSound = segment.index && index_.surplusBytes() == 0 && (!segment.txnIndex || index_.slots() > 0);
+        visit_->indexIsSound = segment.index && index_.surplusBytes() == 0;
         for (std::size_t slot = 0; slot < index_.slots(); ++slot) {
             const TxnEntry entry = index_.at(slot);
             visit_->indexIsSound = visit_->indexIsSound && txnEntryFault(entry, segment) == TxnEntryFault::None &&
@@ -510,17 +509,9 @@ private:
         });
     }
 
-    /// The offset below which the copy's files count as flushed. Without root files, that is all closed segments.
-    Offset flushedBelow() const
-    {
-        if (copy_.root->cleanMarker) {
-            return kNoEnd;
-        }
-        return copy_.root->known ? copy_.recoveryPoint.value_or(Offset{0}) : copy_.segments.back().base;
-    }
-
     /// Whether an ABORT marker in the hole would have an entry: the index dates from before the loss, agrees with the
-    /// rest of its segment, and had reached the disk. `hole` is a part of `whole`.
+    /// rest of its segment, and has a later entry. Without that one, the file may be an older or shortened version, and
+    /// an absent file may have been deleted. `hole` is a part of `whole`.
     bool indexesAllAborts(const LogHole& hole, const LogHole& whole) const
     {
         const std::span<const Segment> segments = segmentsOf(hole);
@@ -528,7 +519,6 @@ private:
             return false;
         }
 
-        const Offset flushed = flushedBelow();
         return std::ranges::all_of(segments, [&](const Segment& segment) {
             const auto visit = visited_.find(segment.base);
             if (visit == visited_.end() || !visit->second.indexIsSound) {
@@ -537,43 +527,8 @@ private:
             const Visit& seen = visit->second;
             const Offset end = std::min(hole.to, segment.nextBase.value_or(kNoEnd));
             const bool predatesLoss = seen.filled.contains(&whole) || isIndexedIn(segment, whole);
-            return predatesLoss && (end <= flushed || end <= seen.lastIndexed + 1) &&
-                   (segment.txnIndex || !lacksTxnIndexes());
+            return predatesLoss && end <= seen.lastIndexed + 1;
         });
-    }
-
-    /// Some segment has an ABORT marker and no transaction index. Then the absence of another one proves nothing.
-    bool lacksTxnIndexes() const
-    {
-        if (!lacksTxnIndexes_) {
-            lacksTxnIndexes_ = std::ranges::any_of(
-                copy_.segments, [this](const Segment& segment) { return !segment.txnIndex && abortsRecords(segment); });
-        }
-        return *lacksTxnIndexes_;
-    }
-
-    /// Whether the segment aborts a transaction that has records in it. True also if it cannot be read.
-    bool abortsRecords(const Segment& segment) const
-    {
-        const Result<FileContent> content = openFile(copy_, segment.log.name);
-        std::set<std::int64_t> open;
-        BatchDecoder decoder;
-        bool aborts = false;
-        const auto take = [&](const WalkBlock& block) {
-            for (const WalkedBatch& batch : block.batches) {
-                if (!batch.crcValid() || !batch.header.isTransactional()) {
-                    continue;
-                }
-                const BatchInBytes located = locateBatch(block, batch.header);
-                if (const std::optional<TxnMarker> marker = readTxnMarker(decoder, located.bytes, located.header)) {
-                    aborts = (open.erase(marker->producerId) > 0 && marker->abort) || aborts;
-                } else if (batch.header.count > 0 && open.size() < kMostWithRecords) {
-                    open.insert(batch.header.producerId);
-                }
-            }
-            return !aborts;
-        };
-        return !content || !walkLogOnce(content.value(), context_, take) || aborts;
     }
 
     static constexpr std::size_t kMostWithRecords = 100'000;
@@ -587,7 +542,6 @@ private:
     std::map<Offset, Visit> visited_;                                 // by base offset
     std::map<const LogHole*, std::int64_t> dataOffsets_;              // the offsets of data batches read in each hole
     std::map<const LogHole*, std::int64_t> markers_;                  // the markers read in each hole
-    mutable std::optional<bool> lacksTxnIndexes_;
     BatchDecoder decoder_;
 
     // Of the segment that is being read.

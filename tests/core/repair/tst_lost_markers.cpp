@@ -268,6 +268,45 @@ private Q_SLOTS:
         QCOMPARE(salvaged(files, kOrders, {{partitionIn(other, kOrders)}}).transactions.size(), 1U);
     }
 
+    void anAbsentOrShortenedIndexProvesNoCommit_data()
+    {
+        QTest::addColumn<bool>("isAbsent");
+        QTest::newRow("absent") << true;
+        QTest::newRow("without its last entry") << false;
+    }
+
+    void anAbsentOrShortenedIndexProvesNoCommit()
+    {
+        QFETCH(bool, isAbsent);
+        // Producer 7 aborts 0-4 at 5 and 6-10 at 11. The snapshot at 17 shows that both have ended.
+        PartitionBuilder builder;
+        builder.segment()
+            .producer(7, 0, true)
+            .records(5)
+            .marker(kAbortType, 7, 0)
+            .records(5)
+            .marker(kAbortType, 7, 0)
+            .noProducer()
+            .records(5);
+        builder.segment().records(5);
+        const FileMap whole = builder.files();
+
+        FileMap files = without(whole, 11, 11);
+        if (isAbsent) { // an intact ABORT marker without an entry would show that the file is missing
+            files = withoutFiles(files, {".txnindex"});
+            const std::vector<Located> batches = batchesIn(whole, kOrders);
+            zeroBatches(files, std::span(batches).first(2));
+        } else {
+            auto& index = files.at(kOrders + "/" + segmentName(0, ".txnindex"));
+            index.resize(index.size() / 2);
+        }
+
+        QVERIFY(onlyLost(files).ended && !onlyLost(files).marker);
+        const core::RepairOutcome outcome = salvaged(files);
+        QCOMPARE(outcome.transactions.size(), 1U);
+        QCOMPARE(consumed(filesOf(*outcome.after), kOrders).at(Offset{6}), TxnEnd::Unknown);
+    }
+
     void anUnflushedIndexProvesNoCommit()
     {
         FileMap files = withoutFiles(without(alternating(), 32, 32), {"44.snapshot"});
@@ -354,7 +393,12 @@ private Q_SLOTS:
             }
             const core::RepairOutcome outcome = salvaged(files);
             QCOMPARE(std::pair(seed, silentChange(whole, outcome, kOrders)), std::pair(seed, std::int64_t{-1}));
-            undecided += seed % 4 >= 2 && !outcome.transactions.empty() ? 1 : 0;
+            // Nothing proves a COMMIT behind the last entry of an index, but an ABORT has its entry.
+            const std::map<Offset, TxnEnd> ends = consumed(whole, kOrders);
+            const auto wasAborted = [&](const core::ChangedTransaction& each) {
+                return ends.at(each.firstOffset) == TxnEnd::Abort;
+            };
+            undecided += seed % 4 >= 2 && std::ranges::any_of(outcome.transactions, wasAborted) ? 1 : 0;
             QVERIFY2(!outcome.transactions.empty() || !checked(filesOf(*outcome.after), kOrders).has("txn-marker-lost"),
                      qPrintable(QString::number(seed)));
         }
