@@ -20,7 +20,8 @@ constexpr AssumptionRow kAssumptionRows[] = {
     {&Assumptions::version, "version", CORE_TEXT("core", "Is the broker's Kafka version newer than {lastSpared}?"),
      CORE_TEXT("core", "To find out, add the broker's server log. You can also state the version.")},
     {&Assumptions::acksOne, "acks-one", CORE_TEXT("core", "Do producers use acks=1?"),
-     CORE_TEXT("core", "Only the producers' settings tell. With acks=all, these records were never acknowledged.")},
+     CORE_TEXT("core",
+               "To find out, look at the producers' settings. With acks=all, these records were never acknowledged.")},
 };
 
 } // namespace

@@ -9,7 +9,8 @@ namespace core {
 /// The file is named after both ends, so that the export of a shorter tail does not overwrite it.
 inline constexpr StepSpec kExportBeforeTruncation{
     .text = CORE_TEXT("core", "Export the records that only {broker} has, starting at offset {offset}."),
-    .command = "seglens records {dirPath} --from {offset} --jsonl --payload base64 > {dir}-{offset}-{logEnd}.jsonl",
+    .command = "seglens records {dirPath} --from {offset} --jsonl --payload base64 --include-deleted > "
+               "{dir}-{offset}-{logEnd}.jsonl",
     .kind = StepSpec::Export};
 inline constexpr StepSpec kProduceExported{
     .text = CORE_TEXT(
