@@ -170,6 +170,7 @@ std::optional<Purge> readPurge(const JsonNode& json)
 RetentionFacts readRetention(const JsonNode& json)
 {
     return {.logStart = offsetOf(json["logStart"]).value_or(Offset{}),
+            .putBackBelow = offsetOf(json["putBackBelow"]),
             .retentionMs = naturalOf(json["ms"]).value_or(-1),
             .onlyCompacts = isTrue(json["onlyCompacts"]),
             .mayDeleteBySize = isTrue(json["bySize"]),

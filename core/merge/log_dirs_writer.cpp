@@ -147,6 +147,9 @@ void writeRetention(JsonWriter& json, const ReplicaState& state)
         json.member("purgedBefore", facts.purge->dueBefore.value);
         json.member("purgeChangedAt", facts.purge->changedAt.value);
     }
+    if (facts.putBackBelow) {
+        json.member("putBackBelow", facts.putBackBelow->value);
+    }
     if (facts.firstUnpurged) {
         json.member("firstUnpurged", facts.firstUnpurged->value);
     }

@@ -44,7 +44,7 @@ void eachPackedMember(Struct& value, Visitor& visit)
     } else if constexpr (std::is_same_v<Type, RetentionFacts>) {
         visitAll(value.logStart, value.retentionMs, value.onlyCompacts, value.mayDeleteBySize, value.knowsTimeLimit,
                  value.knowsSizeLimit, value.firstKept, value.firstKeptTime, value.lastRun, value.startUnchangedSince,
-                 value.metadataTime, value.purge, value.firstUnpurged);
+                 value.metadataTime, value.purge, value.firstUnpurged, value.putBackBelow);
     } else if constexpr (std::is_same_v<Type, Purge>) {
         visitAll(value.dueBefore, value.changedAt);
     } else if constexpr (std::is_same_v<Type, Assignment>) {

@@ -20,6 +20,8 @@ struct Purge {
 struct RetentionFacts {
     /// The broker serves nothing below this offset. The leader epochs follow it sooner than the checkpoint does.
     Offset logStart = {};
+    /// The broker seems to have last run without the segments below this offset, which were put back since.
+    std::optional<Offset> putBackBelow = {};
 
     // The topic's settings on this broker:
     std::int64_t retentionMs = -1; // -1 if records never expire

@@ -6,6 +6,7 @@
 #include "core/health/replicas/surveyed_partition.h"
 #include "core/io/path.h"
 #include "core/replicas/acks_one.h"
+#include "core/replicas/put_back_records.h"
 
 namespace core {
 
@@ -50,12 +51,11 @@ OffsetSet PartitionEvidence::divergedIn(std::size_t logDir) const
         const ReplicaState& replica = compared->partition.replicas[i];
         const ReplicaNeeds& needs = compared->comparison.needs[i];
         if (replica.logDir == logDir) {
-            if (const OffsetSpan tail = acksOneTailOf(compared->partition, compared->comparison, i); !tail.empty()) {
-                return OffsetSet({tail});
-            }
             // A replica with another topic ID, as after the topic was created again, differs from its start.
             const Offset from = needs.otherTopic ? replica.start : needs.divergedAt.value_or(replica.end);
-            return OffsetSet({{from, replica.end}});
+            return OffsetSet({{from, replica.end},
+                              acksOneTailOf(compared->partition, compared->comparison, i),
+                              putBackOffsetsOf(compared->partition, i)});
         }
     }
 

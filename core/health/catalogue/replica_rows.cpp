@@ -7,6 +7,7 @@
 //   replica-log-dir-empty   empty_log_dir.cpp, core/health/brokers/host_check.cpp
 //   replica-behind          lagging_replica.cpp
 //   replica-starts-later    missing_beginning.cpp
+//   replica-starts-earlier  missing_beginning.cpp
 //   replica-diverged        diverged_replica.cpp
 // compared_partition.cpp applies the variants that several rows share.
 
@@ -151,6 +152,11 @@ constexpr StepSpec kExportOverlap{
                               "other replica has."),
     .command = "seglens records {dirPath} --from {offset} --jsonl --payload base64 --include-deleted > "
                "{dir}-from-{offset}.jsonl",
+    .kind = StepSpec::Export};
+constexpr StepSpec kExportPutBack{
+    .text = CORE_TEXT("core", "Export offsets {offset} to {lastOffset} of {dir}, which {broker} deletes once it runs."),
+    .command = "seglens records {dirPath} --from {offset} --to {lastOffset} --jsonl --payload base64 "
+               "--include-deleted > {dir}-{offset}-{otherLogStart}.jsonl",
     .kind = StepSpec::Export};
 constexpr StepSpec kProduceIntoCompactedTopic{
     .text = CORE_TEXT("core", "If you still need the exported records, produce them again with seglens-replay. They "
@@ -827,6 +833,34 @@ CORE_TABLE CheckRow kReplicaRows[] = {
                   {.variant = "common", .traits = Trait::Routine},
                   // The replica is empty, or the retention settings are known.
                   {.variant = "rare", .traits = Trait::Symptom}}},
+    {.info = {"replica-starts-earlier", Depth::Walk, CORE_TEXT("core", "Old segments were put back too late"),
+              CORE_TEXT("core", "Once a broker has led without its oldest segments, the other replicas have its log "
+                                "start offset. If the files are put back, it deletes them as a follower."),
+              "health checks 12"},
+     .traits = Trait::DiscardsOwnRecords,
+     .explains = {{Explains::AllReplicas, {.ids = "replica-starts-later"}}},
+     .facts = {kReplicaBroker,
+               {"offset", FactKind::LogOffset, CORE_TEXT("core", "First offset")},
+               {"lastOffset", FactKind::LogOffset, CORE_TEXT("core", "Last offset")},
+               {"otherLogStart", FactKind::LogOffset, CORE_TEXT("core", "Log start offset of the other replica")}},
+     .text = {.message = {CORE_TEXT("core", "Offsets {offset} to {lastOffset} seem to have been put back on {broker} "
+                                            "by hand, and another replica already starts at offset {otherLogStart}.")},
+              .cause = CORE_TEXT("core", "The broker has led while these segments were moved away."),
+              .effect = BrokerEffect::LeavesIt,
+              .inService = CORE_TEXT(
+                  "core", "A follower adopts its leader's log start offset, and deletes the segments below it."),
+              .fix = {RepairVerb::Propose, false,
+                      CORE_TEXT("core", "Export offsets {offset} to {lastOffset} before {broker} runs again.")},
+              .consequence = {CORE_TEXT_N("core", "Starting {broker} deletes the %n oldest records of {dir}, which the "
+                                                  "other replicas no longer serve."),
+                              "Starting {broker} deletes the %n oldest record of {dir}, which the other replicas no "
+                              "longer serve."},
+              .steps = {kStopStep, kExportPutBack, kProduceAgain}},
+     .variants = {{.variant = "put-back-at-most",
+                   .consequence = {CORE_TEXT_N("core", "Starting {broker} deletes up to %n old records of {dir}, which "
+                                                       "the other replicas no longer serve."),
+                                   "Starting {broker} deletes up to %n old record of {dir}, which the other replicas "
+                                   "no longer serve."}}}},
     {.info = {"replica-diverged", Depth::Walk, CORE_TEXT("core", "Replicas have diverged"),
               CORE_TEXT("core", "Two brokers have different data for the same partition. What consumers read depends "
                                 "on which of them is the leader."),

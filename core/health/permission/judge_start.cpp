@@ -206,6 +206,9 @@ void judgeReplica(BrokerPermission& permission, const ReplicaAtStart& replica)
     if (replica.hasDiverged) {
         objectTo(permission.ownStartup, StartState::Unsafe, [&] { return reasonOfDivergence(replica); });
     }
+    if (replica.hasPutBackSegments) {
+        objectTo(permission.ownStartup, StartState::Unsafe, [&] { return reasonOfPutBackSegments(replica); });
+    }
     if (replica.mayLoseTombstones) {
         objectTo(permission.ownStartup, StartState::Unknown, [&] { return reasonOfLostTombstones(replica); });
     }

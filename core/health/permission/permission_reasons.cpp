@@ -53,6 +53,12 @@ Text reasonOfAbsence(const ReplicaAtStart& replica)
                     {arg::path(replica.partition)});
 }
 
+Text reasonOfPutBackSegments(const ReplicaAtStart& replica)
+{
+    return sentence(CORE_TEXT("core", "As a follower, the replica of %1 deletes the segments that were put back."),
+                    {arg::path(replica.partition)});
+}
+
 Text reasonOfLostTombstones(const ReplicaAtStart& replica)
 {
     return sentence(CORE_TEXT("core", "Repair %1 first. Log recovery can truncate tombstones that the other replicas "

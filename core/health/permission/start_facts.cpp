@@ -6,6 +6,7 @@
 #include "core/health/incident_text.h"
 #include "core/replicas/acks_one.h"
 #include "core/replicas/partition_outcome.h"
+#include "core/replicas/put_back_records.h"
 
 namespace core {
 
@@ -69,6 +70,7 @@ ReplicaAtStart comparedReplicaAtStart(const PartitionReplicas& partition, const 
                             hasDivergedAcksOneRecords(partition, comparison, replica);
         facts.lacksAcknowledged = facts.lacksAcknowledged || *needs.divergedAt < comparison.committed;
     }
+    facts.hasPutBackSegments = !needs.otherTopic && !putBackOffsetsOf(partition, replica).empty();
     facts.recordsOfOwnTail = acksOneTailOf(partition, comparison, replica).size();
     return facts;
 }

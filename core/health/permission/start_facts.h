@@ -38,6 +38,8 @@ struct ReplicaAtStart {
     bool mayLoseTombstones = false;
     /// It has acknowledged records that it would discard to follow the others.
     bool hasDiverged = false;
+    /// As a follower it would delete segments that were put back by hand (put_back_records.h).
+    bool hasPutBackSegments = false;
     /// The records above its high watermark that it would discard likewise, if acks=1 may have written them.
     std::int64_t recordsOfOwnTail = 0;
 

@@ -31,6 +31,7 @@
 #include "core/health/replicas/uncommitted_end.h"
 #include "core/offsets/gap_causes.h"
 #include "core/offsets/journaled_gaps.h"
+#include "core/offsets/put_back_segments.h"
 #include "core/payload/cluster_settings.h"
 #include "core/replicas/early_deletion.h"
 #include "core/segment/scrubbed.h"
@@ -277,7 +278,9 @@ void ClusterSurvey::readReplicas(SurveyedPartition& surveyed, OpenedReplicas ope
 void ClusterSurvey::judgeBeginnings(SurveyedPartition& surveyed, const std::string& topic) const
 {
     PartitionReplicas& partition = surveyed.partition;
-    if (!startAtDifferentOffsets(partition.replicas)) {
+    // Replicas that have adopted a later log start offset keep their segments until their next retention check.
+    const auto mayHavePutBack = [](const ReplicaFiles& each) { return endOfPutBackSegments(each.files).has_value(); };
+    if (!startAtDifferentOffsets(partition.replicas) && std::ranges::none_of(surveyed.files, mayHavePutBack)) {
         return;
     }
 

@@ -9,6 +9,7 @@
 #include <algorithm>
 
 #include "core/health/catalogue/named_facts.h"
+#include "core/replicas/put_back_records.h"
 
 namespace core {
 
@@ -96,6 +97,28 @@ std::optional<FindingDraft> laterStartFinding(const ComparedPartition& compared,
     // Healthy replicas often differ by a segment. It is rare that one is empty while another is not.
     const ReplicaState& state = compared.state(replica);
     draft.variant("unknown-settings").variant(state.end > state.start ? "common" : "rare");
+    return draft;
+}
+
+std::optional<FindingDraft> earlierStartFinding(const ComparedPartition& compared, std::size_t replica)
+{
+    // If the others are proven to lack these records, their own findings lead to a restore, which keeps the offsets.
+    const auto getsThemBack = [](const ReplicaState& each) {
+        return each.earlyDeletion && each.earlyDeletion->isProven();
+    };
+    const OffsetSpan offsets = putBackOffsetsOf(compared.partition(), replica);
+    if (offsets.empty() || compared.needs(replica).otherTopic ||
+        std::ranges::any_of(compared.partition().replicas, getsThemBack)) {
+        return std::nullopt;
+    }
+
+    const ComparedPartition::RecordCount records = compared.recordsAt(replica, offsets);
+    FindingDraft draft = compared.draftAbout(replica, "replica-starts-earlier", Severity::Loss);
+    draft.fact("offset", offsets.from).fact("lastOffset", offsets.to + -1).fact("otherLogStart", offsets.to);
+    draft.plural(records.count);
+    if (!records.isExact || !compared.state(replica).holes.empty()) {
+        draft.variant("put-back-at-most");
+    }
     return draft;
 }
 

@@ -11,6 +11,9 @@ bool lacksOldestSegments(const ReplicaState& state);
 /// Gives the finding replica-incomplete of such a replica its cause, and says what becomes of the other copies.
 void describeMissingBeginning(FindingDraft& draft, const ComparedPartition& compared, std::size_t replica);
 
+/// The problem replica-starts-earlier, if the replica's start deletes segments that were put back by hand.
+std::optional<FindingDraft> earlierStartFinding(const ComparedPartition& compared, std::size_t replica);
+
 /// The note replica-starts-later, if the replica lacks unexpired records that may have been deleted by right.
 std::optional<FindingDraft> laterStartFinding(const ComparedPartition& compared, std::size_t replica);
 

@@ -25,6 +25,7 @@
 #include "core/health/replicas/replica_findings.h"
 #include "core/health/replicas/unknown_assignment.h"
 #include "core/insight/group_table.h"
+#include "core/replicas/put_back_records.h"
 
 namespace core {
 
@@ -34,9 +35,15 @@ namespace {
 constexpr std::uint64_t kMostGroupBytes = std::uint64_t{64} << 20;
 
 /// Tells whether a replica lacks offsets, has diverged, has the ID of another topic of this name, has overlapping
-/// segments, or still holds keys whose tombstones it has missed.
+/// or put-back segments, or still holds keys whose tombstones it has missed.
 bool hasReplicaThatDiffers(const SurveyedPartition& surveyed)
 {
+    for (std::size_t i = 0; i < surveyed.partition.replicas.size(); ++i) {
+        if (!putBackOffsetsOf(surveyed.partition, i).empty()) {
+            return true;
+        }
+    }
+
     const auto differs = [](const ReplicaNeeds& needs) {
         return needs.lacksAny() || needs.divergedAt || needs.otherTopic || needs.mustReplaceOverlappingLog;
     };

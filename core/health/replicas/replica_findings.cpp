@@ -1,4 +1,4 @@
-// Asks four questions about each replica of a compared partition, each of which gives at most one finding:
+// Asks five questions about each replica of a compared partition, each of which gives at most one finding:
 //   1. Does it have records that are not in the partition's history?   replica-diverged (diverged_replica.h)
 //   2. Does it lack records? Then it is one of these:
 //        its segments overlap, and hide each other's records           replica-incomplete (overlapping_replica.h)
@@ -7,6 +7,7 @@
 //        it is intact, but shorter than another                        replica-behind (lagging_replica.h)
 //   3. Does it have keys that another replica has deleted?             replica-diverged (diverged_replica.h)
 //   4. Does it start later for a reason that the files cannot tell?    replica-starts-later (missing_beginning.h)
+//   5. Were segments put back that the others have given up?           replica-starts-earlier (missing_beginning.h)
 
 #include "core/health/replicas/replica_findings.h"
 
@@ -62,6 +63,7 @@ void reportReplicas(const PartitionReplicas& partition, const ReplicaComparison&
         report(lackedRecordsFinding(compared, replica));
         report(extraKeysFinding(compared, replica));
         report(laterStartFinding(compared, replica));
+        report(earlierStartFinding(compared, replica));
     }
 }
 

@@ -17,6 +17,7 @@
 #include "core/health/replicas/replica_survey.h"
 #include "core/io/path.h"
 #include "core/replicas/compare_replicas.h"
+#include "core/replicas/put_back_records.h"
 #include "core/report/plan/damaged_records.h"
 #include "core/report/sheets/sheet.h"
 
@@ -293,6 +294,8 @@ std::vector<TimelineRow> comparedRows(const PartitionReplicas& partition, const 
         // (`discardable`), or its own log recovery truncates it (`recoveryCut`).
         const Offset truncatedAt = std::min(firstDiscardable.value_or(end), replica.recoveryCut.value_or(end));
         add(Harm::AtRisk, std::max(start, truncatedAt), end);
+        const OffsetSpan putBack = putBackOffsetsOf(partition, i);
+        add(Harm::AtRisk, putBack.from, putBack.to);
         // A replica with another topic ID, as after the topic was created again, differs from its start.
         add(Harm::Diverged, needs.otherTopic ? start : needs.divergedAt.value_or(end), end);
         for (const SurveyedHole& hole : replica.holes) {

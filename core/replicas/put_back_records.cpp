@@ -1,0 +1,27 @@
+#include "core/replicas/put_back_records.h"
+
+#include <algorithm>
+
+namespace core {
+
+OffsetSpan putBackOffsetsOf(const PartitionReplicas& partition, std::size_t replica)
+{
+    // The copy of a running broker can lack the indexes of segments that retention was just deleting.
+    const ReplicaState& holder = partition.replicas[replica];
+    if (holder.running || holder.segments.empty() || !holder.retention || !holder.retention->putBackBelow) {
+        return {};
+    }
+
+    const RetentionFacts& facts = *holder.retention;
+    const Offset end = *facts.putBackBelow;
+    const bool isDue = !facts.firstKept || *facts.firstKept >= end || facts.mayDeleteBySize;
+    const auto startsThere = [&](const ReplicaState& peer) {
+        return &peer != &holder && peer.topicId == holder.topicId && peer.retention && peer.retention->logStart == end;
+    };
+    if (isDue || std::ranges::none_of(partition.replicas, startsThere)) {
+        return {};
+    }
+    return {holder.segments.front(), end};
+}
+
+} // namespace core
