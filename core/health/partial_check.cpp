@@ -145,6 +145,8 @@ Segments loggedSegments(const PartitionDir& whole, const LogStory& story)
     return logged;
 }
 
+constexpr std::string_view kProvenIndexFault = "wrong-index";
+
 /// The segments that can settle an open question, by the variant of `segments-needed` that says why.
 std::map<std::string_view, std::set<Offset>> neededSegments(const PartitionDir& whole, const GapCauses& known,
                                                             const LogStory* story)
@@ -166,9 +168,12 @@ std::map<std::string_view, std::set<Offset>> neededSegments(const PartitionDir& 
     for (const Segment& segment : whole.segments) {
         const OffsetIndexView index(openFileOrEmpty(whole, segment.index), segment.base);
         if (isUnfitIndex(index, segment)) {
-            ask("index", &segment);
+            // An active index keeps the entries that a truncation has removed, and the cleaner replaces closed ones.
+            const bool mayBeReplaced = known.brokerStop == BrokerStop::StillRunning && known.compacted() != Tri::No;
+            const std::string_view why = segment.nextBase && !mayBeReplaced ? kProvenIndexFault : "index";
+            ask(why, &segment);
             if (segment.nextBase && indexedEnd(whole, segment) > *segment.nextBase) {
-                ask("index", whole.segment(*segment.nextBase)); // which may be the one with a wrong name
+                ask(why, whole.segment(*segment.nextBase)); // which may be the one with a wrong name
             }
             continue;
         }
@@ -234,8 +239,9 @@ void reportNeededSegments(const PartitionDir& partition, const GapCauses& known,
             files += " … " + segmentFileName(*bases.rbegin(), ".log");
             finding.places.clear();
         }
-        if (why == "index") { // the fault is certain, and its repair is simulated on all segments
+        if (why == "index" || why == kProvenIndexFault) { // its repair is simulated on all segments
             finding.places.clear();
+            finding.variant("index").severity = why == kProvenIndexFault ? Severity::Wrong : Severity::Info;
         }
         finding.fact("files", std::move(files)).variant(why).segment = *bases.begin();
         sink(std::move(finding).finish());

@@ -351,6 +351,10 @@ CORE_TABLE CheckRow kOffsetRows[] = {
            .message = {CORE_TEXT(
                "core",
                "The check needs {files}, because the offset index is corrupt or does not match the size of the log.")}},
+          // Added to "index" if no work of a running broker explains it.
+          {.variant = "wrong-index",
+           .consequence = {CORE_TEXT(
+               "core", "Segment {segment} of {dir} has a wrong offset index, with unknown effects on consumers.")}},
           {.variant = "gap",
            .message = {CORE_TEXT("core", "The check needs {files}, because the other files suggest that offsets are "
                                          "missing before the following segment.")}},

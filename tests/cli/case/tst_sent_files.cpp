@@ -214,10 +214,10 @@ private Q_SLOTS:
     void theFileListTellsWhatWasNotSent()
     {
         const std::string copy = firstArchive();
-        QCOMPARE(problemsOf(at("ticket")), "0");
         // The demo's corrupt index belongs to segment 1700.
-        QVERIFY(!requestFor(checked({at("ticket")}, 0), "00000000000000001700.log").is_null());
-        QCOMPARE(offsetsIn(checked({copy + "/orders-0"}, 0)).dump(), R"({"not-sent":3369})");
+        QCOMPARE(problemsOf(at("ticket")), "1 segments-needed");
+        QVERIFY(!requestFor(checked({at("ticket")}, 1), "00000000000000001700.log").is_null());
+        QCOMPARE(offsetsIn(checked({copy + "/orders-0"}, 1)).dump(), R"({"not-sent":3369})");
         says({"preview", copy}, 0, "4 partitions");
 
         fs::copy(demo_->path + "/orders-0/00000000000000001700.log", copy + "/orders-0");
@@ -251,7 +251,7 @@ private Q_SLOTS:
             fs::remove(fs::path(demo_->path + "/" + kSegment).replace_extension(suffix));
         }
         firstArchive();
-        const test::Json request = requestFor(checked({at("ticket")}, 0), "00000000000000000554.log");
+        const test::Json request = requestFor(checked({at("ticket")}, 1), "00000000000000000554.log");
         QVERIFY2(test::mentions(request.at("sentence"), "missing"), request.dump().c_str());
     }
 
