@@ -21,6 +21,7 @@
 #include "core/repair/planner/case_dir.h"
 #include "core/steps/command_lines/cluster_hosts.h"
 #include "core/steps/command_lines/unverified_export.h"
+#include "core/steps/procedure/wording.h"
 #include "core/steps/rehearsal/affected_after_steps.h"
 #include "core/steps/rehearsal/host_repairs.h"
 #include "core/steps/rehearsal/loss_text.h"
@@ -286,8 +287,9 @@ void RepairTrials::addStep(Action step, const std::set<ProblemKey>& before, cons
         tried.before = &*repaired_;
         tried.after = &*after;
     }
+    AccountedLoss accounted;
     if (!after && step.repair->acceptLoss) {
-        const AccountedLoss accounted = lossByAccounts(assessment_, tried.problems);
+        accounted = lossByAccounts(assessment_, tried.problems);
         step.lost = accounted.isAll ? accounted.losses.lost : std::vector<LostRange>();
     }
 
@@ -296,14 +298,23 @@ void RepairTrials::addStep(Action step, const std::set<ProblemKey>& before, cons
         return;
     }
 
-    // The window plans Action::repair and shows what it loses, so only the command needs the bound.
+    // The window plans Action::repair and shows what it loses, so only the command needs the bound. If the accounts do
+    // not show all of the loss, the command refuses, and names the other offsets.
     RepairRequest bounded = *step.repair;
     if (!bounded.lossless) {
         RepairPlan losses = after ? lossesBetween(*repaired_, *after) : RepairPlan();
-        losses.lost = step.lost;
+        losses.lost = after ? step.lost : accounted.losses.lost;
         boundRequest(bounded, losses);
     }
-    steps_.push_back(withCommand(std::move(step), commands_.repair(bounded)));
+
+    Command command = commands_.repair(bounded);
+    if (!after && bounded.acceptLoss && bounded.onlyOffsets.empty()) {
+        command.add("--dry-run");
+        step.caveats.emplace_back(caveat::Quoted{
+            sentence(CORE_TEXT("core", "This only prints the plan, because its loss is unknown. To accept that, run it "
+                                       "again without --dry-run."))});
+    }
+    steps_.push_back(withCommand(std::move(step), std::move(command)));
 }
 
 /// Returns the state after the request, or nothing if the planner refuses all of it. It also sets each candidate's

@@ -553,6 +553,27 @@ private Q_SLOTS:
         QVERIFY(logBytes(replicaOf(3, "plain-2")) != healthyBytes(3, "plain-2"));
     }
 
+    /// The log has transactions, and nothing is rehearsed while its broker runs.
+    void aLossThatWasNotRehearsedIsBounded()
+    {
+        const test::StepBench bench;
+        test::copyTree(test::sourceDir() + "/resources/demo", "data");
+        const std::string log = logOf("data/orders-0", 1178);
+        overwrite(log, 12'288, std::string(512, '\0')); // in the batch of offsets 1347 to 1406
+        std::string repair;
+        {
+            const auto running = core::HeldLock::take("data/.lock", true);
+            const Json steps = ClusterBench::steps("data");
+            for (const Json& step : steps) {
+                repair = step.at("kind") == "repair" ? step.value("command", "") : repair;
+            }
+        }
+        QVERIFY2(mentions(repair, "--accept-loss --only-offsets 1347-1406"), repair.c_str());
+
+        overwrite(log, 24'576, std::string(512, '\0'));
+        QCOMPARE(bench.run(repair.substr(repair.find(' ')) + " --yes").exitCode, 4);
+    }
+
     void manyPartitionsGetOneIncidentAndOneCommand()
     {
         const std::set<std::string> partitions{"plain-0", "plain-1", "plain-2", "plain-3", "plain-4", "plain-5"};
