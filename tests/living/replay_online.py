@@ -252,10 +252,16 @@ class Replay(unittest.TestCase):
 
         self.assertIn("no partition 2", self.send(self.broker.create("two", 2), exit_code=REFUSED))
         self.export("logs/odd-2", "--payload", "base64")
-        self.assertIn("Add --partition N", self.send("two", exit_code=REFUSED))
+        self.assertIn("no partition 2", self.send("two", exit_code=REFUSED))
         self.assertIn("add --yes", self.finish(self.start("two", "--partition", "1")))
         self.send("two", "--partition", "1")
         self.assert_holds("two", [], ODD_RECORDS[::-1])
+        self.send(self.broker.create("one"))
+        self.assert_holds("one", ODD_RECORDS[::-1])
+
+        own = [sys.executable, str(REPLAY), "export.jsonl", "--bootstrap-server", self.broker.address, "--yes"]
+        subprocess.run(own, cwd=self.work, check=True, capture_output=True)
+        self.assert_holds("odd", ODD_RECORDS, [], ODD_RECORDS[::-1] * 2)
 
     def test_only_committed_records_are_sent_by_default(self) -> None:
         self.broker.create("transactions")

@@ -121,7 +121,7 @@ class Choice(WithFiles):
     def test_deleted_records_are_left_out(self) -> None:
         partition = shutil.copytree(DEMO / "prices-0", self.work / "prices-0")
         (self.work / "log-start-offset-checkpoint").write_text("0\n1\nprices 0 13\n")
-        text = export(partition, "--to", "19")
+        text = export(partition, "--to", "19", "--include-deleted")
         self.assertRegex(self.replay(text), r"(?s)\A7 records.*Left out: 13 deleted.*add --include-below-log-start")
         self.assertTrue(self.replay(text, "--include-below-log-start").startswith("20 records"))
 
@@ -152,6 +152,17 @@ class Choice(WithFiles):
         self.assertRegex(self.replay(text), r"Partition 2 gets 2 .*\n  Partition 3 gets 1 .*\n  Partition 7 gets 1 ")
         self.assertEqual(self.replay(text, "--partition", "1").count("Partition 1 gets"), 3)
         self.assertIn("Partition 2 gets 1 from a-1-2, offsets 6 to 6", self.replay(text, "--resume", "2:1"))
+
+    def test_the_export_of_one_directory_names_its_topic_and_partition(self) -> None:
+        def plan(content: str) -> str:
+            return subprocess.run([sys.executable, "-IS", REPLAY, self.saved(content)], stdout=subprocess.PIPE,
+                                  stderr=subprocess.STDOUT, encoding="utf-8").stdout
+
+        partition = Path(shutil.copytree(DEMO / "prices-0", self.work / "prices-7"))
+        for path in partition, partition / "00000000000000000000.log":
+            self.assertRegex(plan(export(path, "--limit", "3")), r"\A3 records for topic prices\n  Partition 7 gets 3 ")
+        self.assertIn("Add --topic NAME", plan(lines(row(0))))
+        self.assertIn("internal topic", plan(export(DEMO / "__consumer_offsets-0")))
 
     def test_no_offset_is_sent_twice(self) -> None:
         replicas = lines(row(0, dir="one/a-0"), row(1, dir="one/a-0"), row(1, dir="two/a-0"))

@@ -414,6 +414,11 @@ std::string filePathOf(const core::Opened& opened)
     return core::joinPath(opened.partitionDir, opened.file);
 }
 
+core::RowOrigin Target::origin(core::Offset segment) const
+{
+    return {path, dir, segment.value, partition.name ? core::escapeName(partition.dir) : ""};
+}
+
 void Target::writeOrigin(core::JsonWriter& json) const
 {
     if (!path.empty()) {

@@ -54,7 +54,7 @@ struct Target {
     std::string dir = {};                // under a log dir: the partition dir's name, escaped
 
     /// The beginning of a row.
-    core::RowOrigin origin(core::Offset segment) const { return {path, dir, segment.value}; }
+    core::RowOrigin origin(core::Offset segment) const;
     /// The JSON members `path` and `dir`, where they apply.
     void writeOrigin(core::JsonWriter& json) const;
     /// For people: what stands above the rows of this target; empty where there is only one.

@@ -16,6 +16,7 @@ struct RowOrigin {
     std::string path = {}; // escaped
     std::string dir = {};  // escaped
     std::int64_t segment = 0;
+    std::string partitionDir = {}; // escaped; empty unless it is named TOPIC-PARTITION
 };
 
 /// Clears the row and fills the first three columns of many tables: path, dir, segment.

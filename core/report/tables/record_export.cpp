@@ -181,7 +181,8 @@ std::string exportListedRecord(ExportFormat format, const SearchHit& hit, const 
                                const std::string& dir, std::span<const RecordField> fields, bool marksDeleted)
 {
     if (format != ExportFormat::Csv) {
-        return jsonRecordLine(format, hit, partition.decoder, dir, partition.logStart);
+        const std::string& named = dir.empty() && partition.dir.name ? partition.dir.dir : dir; // for seglens-replay
+        return jsonRecordLine(format, hit, partition.decoder, named, partition.logStart);
     }
     const bool isDeleted = hit.record->offset < partition.logStart;
     return csvRecordLine(hit, partition.decoder, dir, fields, marksDeleted ? std::optional(isDeleted) : std::nullopt);

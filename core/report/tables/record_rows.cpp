@@ -49,6 +49,15 @@ std::int64_t sizeOf(const std::optional<Bytes>& bytes)
     return bytes ? static_cast<std::int64_t>(bytes->size()) : -1;
 }
 
+/// seglens-replay must know to which partition the records belong, also if the export has no other.
+RowOrigin originInExport(RowOrigin origin, PayloadForm payload)
+{
+    if (payload != PayloadForm::Hidden && origin.path.empty() && origin.dir.empty()) {
+        origin.dir = origin.partitionDir;
+    }
+    return origin;
+}
+
 void fillPlace(Row& row, const RowOrigin& origin, std::int64_t pos)
 {
     fillOriginCells(row, origin);
@@ -260,7 +269,7 @@ RecordRowWriter::RecordRowWriter(Bytes log, RowOrigin origin, const RowFormat& f
     , internal_(internal)
     , look_(look)
     , row_(format.newRow())
-    , json_(origin_, internal, look.payload)
+    , json_(originInExport(origin_, look.payload), internal, look.payload)
 {
 }
 
