@@ -200,7 +200,9 @@ private:
             leaveOut(header.size, Offset{0});
             return;
         }
-        if (hasZeroedBaseOffset(header)) {
+        zeroedBaseAt_ = hasZeroedBaseOffset(header) ? std::optional(header.pos) : std::nullopt;
+        if (zeroedBaseAt_ && checkpointedEnd_ > header.nextOffset()) {
+            zeroedBaseAt_.reset();
             leaveOut(header.size, checkpointedEnd_);
             keepWhole(0, 0); // the segment stays, since it is the only one
             anyBatch_ = true;
@@ -308,7 +310,7 @@ private:
             header.isLegacy() || !segment_->isActive()) {
             return false;
         }
-        return header.end() == log_->size() && checkpointedEnd_ > header.nextOffset();
+        return header.end() == log_->size();
     }
 
     void countRepeated(const BatchHeader& header)
@@ -449,6 +451,12 @@ private:
         const std::string path = work_.in(segment.log.name);
         Text what = removeCorruptDataAction();
         Text why{{CORE_TEXT("core", "Valid batches before and after the corrupt data keep their offsets.")}};
+        if (zeroedBaseAt_) {
+            why = sentence(CORE_TEXT("core", "The corrupt data has probably overwritten the base offset of the batch at "
+                                             "position %1 too, and no file shows the right one. Its records get offsets "
+                                             "from 0 on, and an unknown number of earlier records are lost."),
+                           {arg::byte(zeroedBaseAt_->value)});
+        }
         if (anyBackwards_) {
             why = sentence(CORE_TEXT(
                 "core", "Where offsets are repeated, the first batch is kept and the later ones are left out."));
@@ -509,6 +517,7 @@ private:
     RepeatFinder repeats_{FileContent()}; // in this segment
     bool followsCopy_ = false;
     std::set<std::int64_t> ahead_;
+    std::optional<FilePos> zeroedBaseAt_; // of such a batch, if it is kept
     std::int64_t unverified_ = 0; // records of corrupt batches that are kept, in this segment
     Offset kept_ = {0}; // after the last batch that is kept
     bool anyBatch_ = false;

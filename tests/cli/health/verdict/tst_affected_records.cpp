@@ -4,6 +4,7 @@
 
 #include "core/offsets/affected_json.h"
 #include "tests/cli/case_steps.h"
+#include "tests/support/paths.h"
 
 class TestAffectedRecords : public QObject {
     Q_OBJECT
@@ -146,8 +147,20 @@ private Q_SLOTS:
         test::writeFile(log, bytes);
         std::filesystem::remove("data/.kafka_cleanshutdown");
 
-        StepBench::run("repair data --partition orders-0 --accept-loss --yes");
+        const std::string repair = "repair data --partition orders-0 --accept-loss --yes";
+        StepBench::run(repair);
         QVERIFY(test::readFile(log).empty());
+
+        // Without a checkpoint that shows later offsets, the batch is all that is left. The plan must not vouch for it.
+        std::filesystem::remove_all("data/orders-0");
+        std::filesystem::create_directory("data/orders-0");
+        test::writeFile(log, bytes);
+        for (const char* const name : {"data/recovery-point-offset-checkpoint", "data/replication-offset-checkpoint"}) {
+            test::writeFile(name, test::ofText("0\n1\norders 0 0\n"));
+        }
+        const std::string plan = StepBench::run(repair).out;
+        QVERIFY2(test::mentions(plan, "base offset of the batch at position 49250"), plan.c_str());
+        QVERIFY(!test::mentions(plan, "keep their offsets") && !test::readFile(log).empty());
     }
 
     void malformedJsonGivesNoEntries()
@@ -160,5 +173,4 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestAffectedRecords)
-#include "tests/support/paths.h"
 #include "tst_affected_records.moc"
