@@ -108,6 +108,17 @@ std::string switchOfUser(const Command& command)
 
 std::string render(const Command& command)
 {
+    // One redirection at the end would put only the last output into the first file.
+    if (std::ranges::any_of(command.then, [](const Command& next) { return !next.outputFile.empty(); })) {
+        std::string chain;
+        for (Command& link : command.links()) {
+            link.user = command.user;
+            link.place = command.place;
+            chain += (chain.empty() ? "" : " && ") + render(link);
+        }
+        return chain;
+    }
+
     std::string line = renderLink(command, command.place);
     for (const Command& next : command.then) {
         line += " && " + renderLink(next, command.place);
