@@ -20,6 +20,7 @@ install(DIRECTORY ${PROJECT_SOURCE_DIR}/resources/demo-cluster DESTINATION ${CMA
 install(FILES ${PROJECT_SOURCE_DIR}/resources/output.schema.json check-cluster.yml
   DESTINATION ${CMAKE_INSTALL_DATADIR}/seglens COMPONENT cli)
 install(PROGRAMS seglens-collect seglens-replay DESTINATION ${CMAKE_INSTALL_DATADIR}/seglens COMPONENT cli)
+install(PROGRAMS seglens-replay DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT cli) # the steps print it by its name
 
 if(TARGET seglens-gui)
   install(TARGETS seglens-gui RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT gui)

@@ -108,6 +108,9 @@ private:
                                             act::kExportFromHost.with({act::logsOfCluster(partitions)}),
                                             unverifiedExportCommand(logDirs_.all[logDir].commandPath(), partitions,
                                                                     host_.origin.nodeId.value_or(0))));
+            if (partitions.size() > 1) {
+                actions_.back().exportedDirs.assign(partitions.begin(), partitions.end());
+            }
         }
     }
 

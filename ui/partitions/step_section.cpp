@@ -264,6 +264,7 @@ private:
                 commands << QString::fromStdString(place.command);
             }
             offerToCopy(commands, number);
+            addReplays(listed);
             return;
         }
 
@@ -273,6 +274,16 @@ private:
         for (const core::Step& place : listed.places) {
             addBelowStep(localized(listed.labelOf(place)), SectionLine::Style::Plain);
             addBelowStep(QString::fromStdString(place.command), SectionLine::Style::Command);
+        }
+        addReplays(listed);
+    }
+
+    void addReplays(const core::ListedStep& listed)
+    {
+        const std::vector<std::string> replays = listed.replays();
+        addBelowStep(replays.empty() ? QString() : localized(core::replayLabel()), SectionLine::Style::SmallPrint);
+        for (const std::string& replay : replays) {
+            addBelowStep(QString::fromStdString(replay), SectionLine::Style::Command);
         }
     }
 

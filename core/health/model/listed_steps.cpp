@@ -143,6 +143,15 @@ Text ListedStep::labelOf(const Step& place) const
     return hasOneHost ? Text() : sentence(CORE_TEXT("core", "%1:"), {arg::path(place.host)});
 }
 
+std::vector<std::string> ListedStep::replays() const
+{
+    std::vector<std::string> all;
+    for (const Step& place : places) {
+        all.insert(all.end(), place.replays.begin(), place.replays.end());
+    }
+    return all;
+}
+
 Text StepListing::title() const
 {
     return withCondition(host.empty() ? sentence(CORE_TEXT("core", "What to do"))

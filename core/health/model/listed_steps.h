@@ -19,6 +19,8 @@ struct ListedStep {
     const Step& step() const { return places.front(); }
     /// "kafka-2:", above the command of that place. Empty if the heading or the title tells.
     Text labelOf(const Step& place) const;
+    /// Step::replays of all places.
+    std::vector<std::string> replays() const;
 };
 
 struct StepListing {

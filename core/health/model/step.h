@@ -57,6 +57,8 @@ struct Action {
     std::vector<Removal> removes = {}; // by hand; only_copy.h says what that costs
     MovedOut movesOut = {};            // the same for a step of the catalogue, which knows no names
 
+    std::vector<std::string> exportedDirs = {}; // of an export of a whole log dir: the partitions that it is made for
+
     /// Whether the step belongs to the procedure as a whole, rather than to the advice of one incident.
     bool isShared() const
     {
@@ -79,12 +81,20 @@ struct Step : Action {
     Text text;               // one instruction
     Text note;               // the caveats that would make it too long; shown below it
     std::vector<Text> setUp; // what its command needs; a list says each once, above its steps (listed_steps.h)
+    /// Of an export: the commands that produce its records again.
+    std::vector<std::string> replays;
 
     // For people, who get a shorter list than JSON has.
     Text inHeading; // of a step that only keeps brokers stopped: "broker 1 is stopped"
     /// Of a check and start: the start alone, if the repair before it ends with the permission.
     std::shared_ptr<const Step> withoutCheck;
 };
+
+/// Stands above Step::replays.
+inline Text replayLabel()
+{
+    return sentence(CORE_TEXT("core", "To produce them again once the brokers run, use this with --yes:"));
+}
 
 /// Makes a sentence of what a step or a repair loses, such as "The incomplete batch."
 inline Text lossSentence(const Text& loses)

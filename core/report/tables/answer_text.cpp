@@ -936,6 +936,12 @@ private:
                 out.push_back(commandParagraph(commandOf(place), "       "));
             }
         }
+        if (const std::vector<std::string> replays = listed.replays(); !replays.empty()) {
+            out.push_back({.text = say(replayLabel()), .lead = "     ", .indent = 5});
+            for (const std::string& replay : replays) {
+                out.push_back(commandParagraph(say("%1", {arg::words(replay)}), "       "));
+            }
+        }
         if (noteHasCommand) {
             out.push_back({.text = note, .lead = "     ", .indent = 5, .wraps = false});
         }

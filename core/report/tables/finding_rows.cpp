@@ -269,6 +269,13 @@ static void writeStep(JsonWriter& json, const Step& step)
     json.member("note", englishOrNothing(step.note));
     writeSentences(json, "setUp", step.setUp);
     json.member("command", step.command.empty() ? std::nullopt : std::optional(step.command));
+    if (!step.replays.empty()) {
+        json.key("replayCommands").beginArray();
+        for (const std::string& replay : step.replays) {
+            json.value(replay);
+        }
+        json.endArray();
+    }
     json.member("loses", englishOrNothing(step.loses));
     json.member("kind", std::string_view(kKinds.at(step.kind)));
     json.member("needsCluster", step.needsCluster);

@@ -1,6 +1,7 @@
 #include "core/report/ticket/steps_section.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "core/base/whole_name.h"
 #include "core/health/model/listed_steps.h"
@@ -100,6 +101,12 @@ std::vector<ReportBlock> stepsBlocks(const FrontPage& page, const ReportLanguage
             blocks.push_back({.kind = Kind::Step,
                               .text = label.empty() ? "" : language.text(label),
                               .rows = {{commandOnPage(place, page, language), "", ""}}});
+        }
+        Text label = replayLabel();
+        for (const std::string& replay : listed.replays()) {
+            blocks.push_back({.kind = Kind::Step,
+                              .text = label.empty() ? "" : language.text(std::exchange(label, {})),
+                              .rows = {{language.text(sentence("%1", {arg::words(replay)})), "", ""}}});
         }
     }
 

@@ -16,6 +16,7 @@
 #include "core/health/model/step_command.h"
 #include "core/steps/procedure/frame_words.h"
 #include "core/steps/procedure/repair_words.h"
+#include "core/steps/procedure/replay_command.h"
 #include "core/steps/procedure/start_words.h"
 
 namespace core {
@@ -137,6 +138,9 @@ private:
         }
         setCommand(step, withAccess(command, accessFor(action)));
         step.setUp = setUpFor(commandOfStep(step));
+        for (const Command& replay : replayCommandsOf(action)) {
+            step.replays.push_back(render(withAccess(replay, procedure_.access)));
+        }
         return step;
     }
 

@@ -110,6 +110,9 @@ Actions exportsOfRemoved(const CaseFacts& ofCase, const RemovedByLogDir& removed
                                      .brokers = {subject.logDirs()[logDir].broker},
                                      .incidents = {ofLogDir.incidents.begin(), ofLogDir.incidents.end()}},
                                     command));
+        if (readable.size() > 1) {
+            steps.back().exportedDirs.assign(readable.begin(), readable.end());
+        }
     }
     return steps;
 }

@@ -99,7 +99,9 @@ private:
             whole.outputFile = "log-dir-" + std::to_string(logDir + 1) + ".jsonl";
             const Text text =
                 sentence(CORE_TEXT("core", "Export all of %2. Of that file, you need the records of %1."), names);
-            return withCommand({.advice = text, .kind = StepSpec::Export}, whole);
+            return withCommand(
+                {.advice = text, .kind = StepSpec::Export, .exportedDirs = {partitions.begin(), partitions.end()}},
+                whole);
         }
 
         UniqueRecordsFinder finder(case_);

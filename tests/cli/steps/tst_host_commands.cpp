@@ -6,6 +6,8 @@
 
 #include "core/commands/command_fact.h"
 #include "core/health/catalogue/stored_wording.h"
+#include "core/health/model/step_command.h"
+#include "core/steps/procedure/replay_command.h"
 #include "tests/cli/case_steps.h"
 #include "tests/cli/check_answer.h"
 #include "tests/support/paths.h"
@@ -99,6 +101,38 @@ private Q_SLOTS:
     }
 
     /// If this fails after a rewording, add the new words to stored_wording.cpp.
+    void eachExportOfAChainGetsItsOwnFile()
+    {
+        core::Command chain;
+        for (const std::string dir : {"a-0", "b-0"}) {
+            core::Command records("seglens records %1", {core::word::path(dir)});
+            records.outputFile = dir + ".jsonl";
+            chain.andThen(records);
+        }
+        chain.place = {.kind = core::CommandPlace::Kind::Host, .user = "kafka"};
+        QCOMPARE(core::render(chain), "sudo -u kafka seglens records a-0 > a-0.jsonl && "
+                                      "sudo -u kafka seglens records b-0 > b-0.jsonl");
+    }
+
+    void anExportIsReplayedTopicByTopic()
+    {
+        const auto replaysOf = [](const std::string& path, const std::vector<std::string>& dirs) {
+            const core::Command records("seglens records %1 --jsonl > %2-7.jsonl",
+                                        {core::word::path(path), core::word::value("a b")});
+            Commands rendered;
+            for (const core::Command& each :
+                 core::replayCommandsOf(core::withCommand({.exportedDirs = dirs}, records))) {
+                rendered.push_back(core::render(each));
+            }
+            return rendered;
+        };
+        const std::string replay = "seglens-replay 'a b'-7.jsonl --bootstrap-server HOST:PORT";
+        QCOMPARE(replaysOf("data/a-0", {}), Commands{replay});
+        QCOMPARE(replaysOf("data/__consumer_offsets-3", {}), Commands());
+        QCOMPARE(replaysOf("data", {"__consumer_offsets-3", "a-0", "a-2", "b-1"}),
+                 (Commands{replay + " --only a-0 --only a-2", replay + " --only b-1"}));
+    }
+
     void aMergeKnowsTheCurrentWording()
     {
         for (const core::CheckInfo& check : core::allChecks()) {

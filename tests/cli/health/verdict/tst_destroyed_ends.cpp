@@ -5,6 +5,7 @@
 #include <QTest>
 
 #include "tests/cli/case_steps.h"
+#include "tests/support/failing_pages.h"
 
 using namespace test;
 namespace fs = std::filesystem;
@@ -87,6 +88,11 @@ private Q_SLOTS:
         }
         QVERIFY2(report.find("--filter corrupt --from 6880 --to 6882") < report.find("Start the broker"),
                  report.c_str());
+        for (const std::string& text : {StepBench::run("check" + paths).out, report}) {
+            QVERIFY2(mentions(text, "seglens-replay orders-0-6880.jsonl --bootstrap-server ") &&
+                         mentions(text, " --include-unverified"),
+                     text.c_str());
+        }
     }
 
     void anUnreadableEndIsListedButNotDestroyed()
@@ -147,5 +153,4 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestDestroyedEnds)
-#include "tests/support/failing_pages.h"
 #include "tst_destroyed_ends.moc"
