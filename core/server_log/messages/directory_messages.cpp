@@ -448,9 +448,8 @@ CORE_TABLE LogMessage kDirectoryMessages[] = {
      .title = CORE_TEXT("core", "Log compaction gave up on a partition"),
      .meaning = CORE_TEXT(
          "core", "The log cleaner failed and skips this partition from now on, so the partition keeps growing."),
-     .fix = CORE_TEXT(
-         "core", "Find the cause in log-cleaner.log, and by a check with the option --depth decode. Fix it and restart "
-                 "the broker."),
+     .fix = CORE_TEXT("core", "Find the cause in log-cleaner.log, and with seglens check. Fix it and restart "
+                              "the broker."),
      .fixEffect = FixEffect::StartsBroker,
      .impact = Impact::Compaction,
      .endedBy = EndedBy::SoundBytes},
