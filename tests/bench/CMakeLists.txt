@@ -6,8 +6,9 @@ find_library(SNAPPY_LIBRARY snappy REQUIRED)
 find_library(SIMDJSON_LIBRARY simdjson REQUIRED)
 
 file(GLOB BENCH_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/*.h)
-add_executable(seglens_bench ${BENCH_SOURCES} ${PROJECT_SOURCE_DIR}/tests/support/batch_builder.cpp
-  ${PROJECT_SOURCE_DIR}/tests/living/living_broker.cpp)
+set(BENCH_BUILDERS batch_builder.cpp bytes.cpp partition_builder.cpp segment_builder.cpp)
+list(TRANSFORM BENCH_BUILDERS PREPEND ${PROJECT_SOURCE_DIR}/tests/support/)
+add_executable(seglens_bench ${BENCH_SOURCES} ${BENCH_BUILDERS} ${PROJECT_SOURCE_DIR}/tests/living/living_broker.cpp)
 seglens_unit_per_folder(seglens_bench)
 target_link_libraries(seglens_bench PRIVATE
   seglens_core seglens_test_paths CLI11::CLI11 fmt::fmt PkgConfig::BENCH_CODECS ${SNAPPY_LIBRARY} ${SIMDJSON_LIBRARY})

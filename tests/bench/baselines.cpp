@@ -199,6 +199,22 @@ core::Bytes BareDecoder::decompressed(core::CodecId codec, core::Bytes payload)
     }
 }
 
+std::uint64_t BareDecoder::checksumAndDecode(const std::string& path, core::CodecId codec)
+{
+    std::uint64_t right = 0;
+    const Mapping log(path);
+    for (core::Bytes rest = log.bytes(); rest.size() >= kHeaderBytes;) {
+        const auto size = static_cast<std::size_t>(core::loadBe<std::int32_t>(rest.data() + 8)) + 12;
+        const core::Bytes batch = rest.first(size);
+        const bool isValid = core::crc32c(batch.subspan(kCoveredPos)) == core::loadBe<std::uint32_t>(batch.data() + 17);
+        const std::uint64_t sum = walkRecords(decompressed(codec, batch.subspan(kHeaderBytes)),
+                                              core::loadBe<std::int32_t>(batch.data() + kHeaderBytes - 4));
+        right += isValid && sum > 0 ? 1U : 0U;
+        rest = rest.subspan(size);
+    }
+    return right;
+}
+
 std::uint64_t BareDecoder::decode(core::Bytes log, const std::vector<core::BatchHeader>& batches)
 {
     std::uint64_t sum = 0;

@@ -34,6 +34,9 @@ public:
     BareDecoder(const BareDecoder&) = delete;
     BareDecoder& operator=(const BareDecoder&) = delete;
     std::uint64_t decode(core::Bytes log, const std::vector<core::BatchHeader>& batches);
+    /// The same for all batches of a file, which it maps, and whose checksums it computes on the way. Returns how many
+    /// of those are right.
+    std::uint64_t checksumAndDecode(const std::string& path, core::CodecId codec);
 
 private:
     core::Bytes decompressed(core::CodecId codec, core::Bytes payload);

@@ -62,6 +62,7 @@ void run(const bench::Options& options, const std::string& parent, const std::se
     section("walk", bench::measureWalk, workloads);
     section("decode", bench::measureDecode, workloads);
     section("check", bench::measureCheck, workloads);
+    section("default-check", bench::measureDefaultCheck, dir.path());
     section("recovery", bench::measureRecovery, logs, workloads);
     section("kafka", bench::measureKafka, dir.path());
 }
@@ -91,7 +92,7 @@ int main(int argc, char** argv)
     std::set<std::string> only;
     app.add_option("--only", only, "Sections to run")
         ->check(CLI::IsMember({"memory", "scale", "logs", "lessons", "merge", "restore", "static", "walk", "decode",
-                               "check", "recovery", "kafka", "commands", "rehearsal", "filter", "builds", "production",
+                               "check", "default-check", "recovery", "kafka", "commands", "rehearsal", "filter", "builds", "production",
                                "bad-page", "damage", "latest", "order"}));
     CLI11_PARSE(app, argc, argv);
     options.bytes = size << 20U;

@@ -20,12 +20,12 @@ namespace {
 
 using StartKind = core::StartOptions::Kind;
 
-void check(const Workload& workload, unsigned threads, core::Depth depth = core::Depth::Walk)
+void check(const Workload& workload, unsigned threads)
 {
     const core::PartitionDir partition = opened(workload);
     std::uint64_t damage = 0;
     const core::CheckScanned scanned = value(
-        core::checkPartition(partition, {.depth = depth}, {.threads = threads}, [&](const core::Finding& finding) {
+        core::checkPartition(partition, {.depth = core::Depth::Walk}, {.threads = threads}, [&](const core::Finding& finding) {
             damage += finding.severity == core::Severity::Fatal ? 1U : 0U;
         }));
     expect(scanned.batches == workload.batches && damage == 0, "the check of " + workload.name + " found damage");
@@ -68,12 +68,6 @@ void measureCheck(const Options& options, const std::vector<Workload>& workloads
                         options.repeats);
             }
         }
-    }
-    printHeading("Check with records, two threads over one");
-    for (const Workload& workload : workloads) {
-        compare({workload.name, 0.55, workload.bytes, [&] { check(workload, 2, core::Depth::Decode); },
-                 [&] { check(workload, 1, core::Depth::Decode); }},
-                options.repeats);
     }
     printHeading("Cold cache: check without records, over a sequential read");
     for (const Workload& workload : std::span(workloads).first(2)) {

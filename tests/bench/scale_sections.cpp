@@ -5,6 +5,7 @@
 #include <fstream>
 #include <map>
 
+#include "tests/bench/damaged_brokers.h"
 #include "tests/bench/measure.h"
 #include "tests/bench/reading.h"
 #include "tests/bench/sections.h"
@@ -95,25 +96,6 @@ void measureGrowth(const Options& options, const std::string& root)
     }
 }
 
-/// Every second segment is gone.
-void writeGaps(const std::string& dir, std::uint64_t count)
-{
-    const std::vector<std::string> logs = writeSegments(dir, "orders", 2 * count + 1, kSegmentBytes).logs;
-    for (std::size_t i = 1; i < logs.size(); i += 2) {
-        for (const char* const extension : {".log", ".index", ".timeindex"}) {
-            std::filesystem::remove(std::filesystem::path(logs[i]).replace_extension(extension));
-        }
-    }
-}
-
-void writeCorruptSegments(const std::string& dir, std::uint64_t count)
-{
-    for (const std::string& log : writeSegments(dir, "orders", count, kSegmentBytes).logs) {
-        constexpr int kInFirstRecord = 100;
-        std::fstream(log, std::ios::in | std::ios::out).seekp(kInFirstRecord) << "corrupt!";
-    }
-}
-
 /// The middle of each segment is the base offset of a batch.
 void writeWrongOffsets(const std::string& dir, std::uint64_t count)
 {
@@ -132,7 +114,9 @@ struct ScaledDamage {
     void (*write)(const std::string& dir, std::uint64_t count);
 };
 
-constexpr ScaledDamage kScaledDamages[] = {{"gaps", writeGaps},
+constexpr ScaledDamage kScaledDamages[] = {{"zeroed places", writeZeroedPlaces},
+                                           {"flipped batches", writeFlippedBatches},
+                                           {"gaps", writeGaps},
                                            {"corrupt segments", writeCorruptSegments},
                                            {"wrong offsets", writeWrongOffsets},
                                            {"cut segments", writeCutSegments}};
@@ -187,9 +171,18 @@ void measureDamage(const Options& options, const std::string& root)
     if (options.seglens.empty()) {
         return;
     }
-    const std::uint64_t count = scaled(options, 1000);
     const std::string few = root + "/few";
     const std::string many = root + "/many";
+
+    // This comes first, while this process is small: see runChild().
+    printHeading(fmt::format("check of a segment of {} that needs corrections", mib(2 * options.bytes)));
+    for (const std::uint64_t flips : {2U, 2000U}) {
+        writeCorrectableSegment(few, 2 * options.bytes, flips);
+        printPeak(fmt::format("{} flipped bits", flips), runCommand(options, "check DIR", few), kMemoryGoal);
+        std::filesystem::remove_all(few);
+    }
+
+    const std::uint64_t count = scaled(options, 3000);
     printHeading(fmt::format("{} damaged places in one partition, over {}", count * 10, count));
     for (const ScaledDamage& damage : kScaledDamages) {
         damage.write(few, count);

@@ -33,12 +33,14 @@ void measureWalk(const Options& options, const std::vector<Workload>& workloads)
 void measureDecode(const Options& options, const std::vector<Workload>& workloads);
 /// The checks of one walk against the walk.
 void measureCheck(const Options& options, const std::vector<Workload>& workloads);
+/// The whole default `check` against a bare loop that decodes, and two threads against one.
+void measureDefaultCheck(const Options& options, const std::string& root);
 /// Rebuilding and the predicted start against the walk, and the latter against a broker. Writes into `root`, the log
 /// dir of the workloads.
 void measureRecovery(const Options& options, const std::string& root, const std::vector<Workload>& workloads);
 /// Commands on ten times the segments, partitions, producers and findings, and on very large directories.
 void measureScale(const Options& options, const std::string& root);
-/// `check` and `report` on ten times the gaps or damaged segments.
+/// `check` and `report` on ten times the damaged places, and the memory of `check` with many corrections.
 void measureDamage(const Options& options, const std::string& root);
 /// Each built-in lesson from start to end.
 void measureLessons(const Options& options);
