@@ -434,7 +434,7 @@ CORE_TABLE CheckRow kLogRows[] = {
               CORE_TEXT("core",
                         "Some valid batches next to corrupt bytes are misplaced. Either they are exact copies of "
                         "batches from another segment in the log directory, or their offsets are inconsistent with the "
-                        "end of their own segment. Log recovery can keep these batches, and consumers then read them."),
+                        "rest of their own segment. Log recovery can keep these batches, and consumers then read them."),
               "health checks 4"},
      .traits = Trait::CorruptLog | Trait::Misdirected,
      .explains = {{Explains::SameSegment,
@@ -466,7 +466,7 @@ CORE_TABLE CheckRow kLogRows[] = {
                    .message = {CORE_TEXT(
                        "core",
                        "The valid batches at position {position} of segment {segment} do not belong there. The batches "
-                       "after them have lower offsets and end exactly where the segment should end.")}}}},
+                       "after them have lower offsets, and continue the log.")}}}},
     {.info = {"log-size-limit", Depth::Glance, CORE_TEXT("core", "Segment larger than 2 GiB"),
               CORE_TEXT("core", "Positions in a segment are 32-bit integers. The broker cannot open a .log file larger "
                                 "than 2147483647 bytes and fails to start."),
