@@ -132,7 +132,9 @@ private Q_SLOTS:
 
     void aFewOldValuesInACompactedTopicAreNoNote()
     {
-        QVERIFY(answerOn({fixture("drills/healthy")}).filter(u"compacted"_s).isEmpty()); // 110 records for 50 keys
+        // It has 110 records for 50 keys. Only the line of what was read may speak of compaction.
+        const QStringList healthy = answerOn({fixture("drills/healthy")}).mid(1);
+        QVERIFY2(healthy.filter(u"compacted"_s).isEmpty(), qPrintable(healthy.join(u'\n')));
         QCOMPARE(answerOn({fixture("situations/09-not-compacted")})
                      .filter(QRegularExpression(u"180 records.* 8 keys"_s))
                      .size(),
