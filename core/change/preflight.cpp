@@ -247,8 +247,9 @@ std::optional<FileAttributes> attributesToKeep(const RepairPlan& plan, const Pla
     return attributes;
 }
 
-/// Where new contents would stand for a while, and something does already: the first such place. The names are those of
-/// StepWork::temporaryOf().
+/// Where new contents would stand for a while, and something is in the way: the first such place. The names are those
+/// of StepWork::temporaryOf(). In a log dir, a file that a killed change has left there is overwritten: a change that
+/// must be ended first shows by its journal or its mark. A partition elsewhere has no mark, so the file is its only sign.
 std::optional<std::string> firstLeftover(const RepairPlan& plan)
 {
     std::set<std::string> newDirs;
@@ -263,7 +264,8 @@ std::optional<std::string> firstLeftover(const RepairPlan& plan)
         }
         const std::string name = newDirs.contains(step.dir) ? step.dir + "." + step.file : step.path();
         std::string temporary = joinPath(plan.rootPath, name) + kTemporarySuffix;
-        if (linkStatusOf(temporary)) {
+        const std::optional<PathStatus> leftover = linkStatusOf(temporary);
+        if (leftover && (plan.logDirPath.empty() || leftover->kind != PathKind::File)) {
             return temporary;
         }
     }

@@ -36,7 +36,8 @@ std::vector<DirEntry> watchFilesIn(const std::string& dir, WatchedFiles& watched
 void WatchedFiles::addFile(const std::string& dir, const DirEntry& file)
 {
     const bool hasIdentity = file.identity != 0; // not in a directory that may be listed, but not searched
-    if (file.kind == EntryKind::File && hasIdentity && file.name != kLockFile) {
+    const bool isWrittenByChange = file.name == kLockFile || file.name.ends_with(kTemporarySuffix);
+    if (file.kind == EntryKind::File && hasIdentity && !isWrittenByChange) {
         identities.emplace(joinPath(dir, file.name), file.identity);
     }
 }

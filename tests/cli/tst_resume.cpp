@@ -26,6 +26,7 @@ private Q_SLOTS:
     void anInterruptedChangeIsEnded();
     void anInterruptedChangeIsTakenBack();
     void anotherChangeWaitsForTheInterruptedOne();
+    void theLeftoverOfAnUnknownRebuildBlocksNothing();
     void aFailureOnTheWaySaysWhatToDo();
     void aChangeThatCannotBeEndedBlocksNothing();
     void aRepairOfTheFirstReleaseIsUndone();
@@ -126,15 +127,20 @@ void TestResume::anotherChangeWaitsForTheInterruptedOne()
     QCOMPARE(again.exitCode, 4);
     QVERIFY2(again.err.find("An earlier change was interrupted: " + backup_) != std::string::npos, again.err.c_str());
     QCOMPARE(test::differences(half, test::treeOf(dir_)), std::string());
-    // Its new files are not swept away when nobody knows whose they are either.
-    const CliRun elsewhere = test::runCli({"rebuild", dir_, "--yes", "--backup", backup_ + "-other"});
-    QCOMPARE(elsewhere.exitCode, 4);
-    QVERIFY2(elsewhere.err.find(broken_ + ".seglens-tmp is left over from an interrupted change") != std::string::npos,
-             elsewhere.err.c_str());
-    QCOMPARE(test::differences(half, test::treeOf(dir_)), std::string());
     QCOMPARE(run({"undo", dir_, "--yes"}).exitCode, 0);
     QCOMPARE(test::differences(before, test::treeOf(dir_)), std::string());
     QCOMPARE(run({"rebuild", dir_, "--yes"}).exitCode, 0);
+}
+
+// The mark in meta.properties would show a change that must be ended first. One of indexes alone has none.
+void TestResume::theLeftoverOfAnUnknownRebuildBlocksNothing()
+{
+    interrupt();
+    QVERIFY(fs::exists(broken_ + ".seglens-tmp"));
+    const CliRun elsewhere = test::runCli({"rebuild", dir_, "--yes", "--backup", backup_ + "-other"});
+    QVERIFY2(elsewhere.exitCode == 0, elsewhere.err.c_str());
+    QCOMPARE(test::asText(test::readFile(broken_)), original_);
+    QVERIFY(!fs::exists(broken_ + ".seglens-tmp"));
 }
 
 void TestResume::aFailureOnTheWaySaysWhatToDo()
@@ -163,7 +169,6 @@ void TestResume::aFailureOnTheWaySaysWhatToDo()
 void TestResume::aChangeThatCannotBeEndedBlocksNothing()
 {
     interrupt();
-    fs::remove(broken_ + ".seglens-tmp");
     test::writeFile(broken_, test::ofText("written later"));
     QCOMPARE(run({"resume", dir_, "--yes"}).exitCode, 4);
     QCOMPARE(run({"undo", dir_, "--yes"}).exitCode, 4);
