@@ -5,13 +5,14 @@
 //   3. warns if the loss may have had the marker of a transaction whose records are in tiered storage,
 //   4. inserts the markers into their segments.
 //
-// Three other functions write no marker. They only announce ("state") changed transactions in the plan:
+// Four other functions write no marker. They only announce ("state") changed transactions in the plan:
 //   function                       called for          announces the transactions
 //   transactionsCutOff()           log recovery        that lack a marker anywhere; no other step of that plan does
 //   stateCutOffTransactionsStep()  a truncation        whose marker was at the log end, the only part that it changes
-//   whyProducerFilesStay()         a rebuild of files  that provably ended, because the rebuild erases that proof
+//   stateTransactionsOfGapsStep()  an accepted gap     whose marker may have been in that gap
+//   whyProducerFilesStay()         a rebuild of files  that provably ended, or whose outcome a new index decides
 //
-// The search reads the whole log. restoreMarkersStep() and stateCutOffTransactionsStep() skip it for Kafka before 0.11.
+// The search reads the whole log. The functions named ...Step() skip it for Kafka before 0.11.
 // The other two search in any case, which does no harm: a log of such a version has no transaction to find.
 //
 // A LostMarker describes one transaction whose marker may have been in a gap, from `holeFrom` to `holeTo`:
@@ -37,6 +38,7 @@
 #include "core/io/growing_content.h"
 #include "core/offsets/lost_offsets.h"
 #include "core/offsets/replica_facts.h"
+#include "core/segment/cleanup_policy.h"
 #include "core/segment/file_roles.h"
 #include "core/segment/walk_once.h"
 
@@ -76,6 +78,18 @@ bool isStated(const RepairWork& work, const LostMarker& lost)
     return std::ranges::any_of(work.outcome().transactions, [&](const ChangedTransaction& each) {
         return each.producerId == lost.producerId && each.lastOffset == lost.lastOffset;
     });
+}
+
+/// A new transaction index gives a transaction whose marker was in a gap the outcome of its producer's next marker.
+void stateTransactionsDecidedByIndex(RepairWork& work, const PartitionDir& partition)
+{
+    const bool wasNeverCompacted = partition.root->known && !cleanupPolicyOf(partition, work.settings()).everCompacted;
+    for (const LostMarker& lost :
+         orThrow(findLostMarkers(partition, {.gapsAreLosses = wasNeverCompacted}, work.run()))) {
+        if (!lost.atEnd && lost.otherwise != TxnEnd::Unknown && !isStated(work, lost)) {
+            work.change(changeOf(lost, work.dir()));
+        }
+    }
 }
 
 /// A marker beyond the log end and the lost ranges shows that the offsets before it existed too, so they are lost.
@@ -331,6 +345,25 @@ void stateCutOffTransactionsStep(RepairWork& work)
     }
 }
 
+void stateTransactionsOfGapsStep(RepairWork& work)
+{
+    const PartitionDir partition = work.partition();
+    if (!rulesOf(work.settings().release).producerStates || partition.segments.empty()) {
+        return;
+    }
+    const OffsetSet gaps = offsetsGivenUpBy(work);
+    for (const LostMarker& lost : orThrow(findLostMarkers(partition, {.givenUp = work.outcome().lost}, work.run()))) {
+        if (!commonOffsets(gaps, OffsetSet({OffsetSpan{lost.holeFrom, lost.holeTo}})).empty()) {
+            work.change(changeOf(lost, work.dir()));
+        }
+    }
+
+    // What was open in tiered storage is unknown. The warning is for topics whose producers are seen to abort.
+    if (std::ranges::any_of(partition.segments, [](const Segment& segment) { return segment.txnIndex.has_value(); })) {
+        stateTieredTransactions(work, partition);
+    }
+}
+
 void stateTransactionsOfLostLocalLog(RepairWork& work, Offset lostFrom)
 {
     const std::optional<PartitionDir> before = partitionBefore(*work.overlay(), work.partition());
@@ -367,7 +400,7 @@ Result<std::optional<Text>> whyRecoveryBlocksConsumers(const PartitionDir& parti
     return std::optional(lostMarkerText(*hanging, partition.dir));
 }
 
-std::optional<Text> whyProducerFilesStay(RepairWork& work)
+std::optional<Text> whyProducerFilesStay(RepairWork& work, bool changesTxnIndexes)
 {
     if (work.markersAreSettled()) { // restoreMarkersStep() has already used what these files show
         return std::nullopt;
@@ -375,9 +408,10 @@ std::optional<Text> whyProducerFilesStay(RepairWork& work)
 
     // The files that are about to be replaced are still in place, and a rebuild removes no offsets. So the search needs
     // neither `before` nor `givenUp`.
-    const std::vector<LostMarker> found = orThrow(findLostMarkers(work.partition(), {.beyondEnd = true}, work.run()));
+    const PartitionDir partition = work.partition();
+    const std::vector<LostMarker> found = orThrow(findLostMarkers(partition, {.beyondEnd = true}, work.run()));
 
-    // Only a transaction that has provably ended counts here. Any other may as well have gone on after the gap.
+    // Only a transaction that has provably ended keeps the files. Any other may as well have gone on after the gap.
     const auto inside = std::ranges::find_if(found, [](const LostMarker& lost) { return lost.ended && !lost.atEnd; });
     if (inside != found.end()) {
         return sentence(CORE_TEXT("core", "%1 The transaction indexes and producer snapshots are the evidence of this, "
@@ -390,6 +424,9 @@ std::optional<Text> whyProducerFilesStay(RepairWork& work)
         if (lost.ended && !isStated(work, lost)) {
             work.change(changeOf(lost, work.dir()));
         }
+    }
+    if (changesTxnIndexes) {
+        stateTransactionsDecidedByIndex(work, partition);
     }
     return std::nullopt;
 }

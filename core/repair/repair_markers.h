@@ -34,6 +34,9 @@ Text removeCorruptDataAction();
 /// Records in `work` the transactions whose markers were in the end that it has cut off its partition.
 void stateCutOffTransactionsStep(RepairWork& work);
 
+/// Records in `work` the transactions whose markers can have been in the gaps that it has given up.
+void stateTransactionsOfGapsStep(RepairWork& work);
+
 /// Warns if a tiered log has lost all its local records, together with the snapshot that showed which transactions were
 /// open before them.
 void stateTransactionsOfLostLocalLog(RepairWork& work, Offset lostFrom);
@@ -48,7 +51,8 @@ Result<std::optional<Text>> whyRecoveryBlocksConsumers(const PartitionDir& parti
 ///
 /// Otherwise it changes `work`: transactions whose markers were after the log end are recorded as changed. The files
 /// need not stay for those. The replica can fetch such a marker from its leader again, but only once its own
-/// transaction index and snapshots no longer have entries for offsets beyond its log.
-std::optional<Text> whyProducerFilesStay(RepairWork& work);
+/// transaction index and snapshots no longer have entries for offsets beyond its log. With `changesTxnIndexes`, so are
+/// those that may have ended in a gap, because the new index gives them the outcome of their producer's next marker.
+std::optional<Text> whyProducerFilesStay(RepairWork& work, bool changesTxnIndexes);
 
 } // namespace core

@@ -174,7 +174,11 @@ private:
         if (recovered.obstacle) {
             work_.omit(recovered.obstacle, segmentFileName(*recovered.obstacle, ".log"), recovered.obstacleWhy);
         }
-        if (const std::optional<Text> why = changesWitnesses(recovered) ? whyProducerFilesStay(work_) : std::nullopt) {
+
+        // A file that is there can be the last trace of a transaction marker, and a new index would pass for one.
+        const bool changesTxnIndexes = wants(IndexKind::TxnIndex) && (addsTxnIndex(recovered) || replaces(FileKind::TxnIndex, recovered));
+        const bool changesSnapshots = wants(IndexKind::Snapshot) && replaces(FileKind::ProducerSnapshot, recovered);
+        if (const std::optional<Text> why = changesTxnIndexes || changesSnapshots ? whyProducerFilesStay(work_, changesTxnIndexes) : std::nullopt) {
             work_.omit({}, {}, *why);
             return;
         }
@@ -186,20 +190,17 @@ private:
         }
     }
 
-    /// A file that is there can be the last trace of a transaction marker, and a new index would pass for one.
-    bool changesWitnesses(const RecoveredAlone& recovered) const
+    bool addsTxnIndex(const RecoveredAlone& recovered) const
     {
-        const auto getsTxnIndex = [&](const Segment& segment) {
+        return std::ranges::any_of(partition_.segments, [&](const Segment& segment) {
             return !segment.txnIndex && recovered.after->open(recovered.in(segmentFileName(segment.base, ".txnindex")));
-        };
-        if (wants(IndexKind::TxnIndex) && std::ranges::any_of(partition_.segments, getsTxnIndex)) {
-            return true;
-        }
+        });
+    }
+
+    bool replaces(FileKind kind, const RecoveredAlone& recovered) const
+    {
         return std::ranges::any_of(partition_.files, [&](const NamedFile& file) {
-            const bool wanted = liveBase(file.name, FileKind::TxnIndex)
-                                    ? wants(IndexKind::TxnIndex)
-                                    : liveBase(file.name, FileKind::ProducerSnapshot) && wants(IndexKind::Snapshot);
-            if (!wanted || (recovered.obstacle && file.name.base > recovered.obstacle)) {
+            if (!liveBase(file.name, kind) || (recovered.obstacle && file.name.base > recovered.obstacle)) {
                 return false;
             }
             const Result<FileContent> now = openFile(partition_, file.entry.name);

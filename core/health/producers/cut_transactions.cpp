@@ -123,7 +123,7 @@ private:
 
     void addHoleBefore(const BatchHeader& header)
     {
-        const bool certain = corrupt_ || isGivenUp(next_, header.baseOffset);
+        const bool certain = corrupt_ || search_.gapsAreLosses || isGivenUp(next_, header.baseOffset);
         ++gaps_;
         if (certain || found_.holes.size() < kMostCuts) {
             found_.holes.push_back({.from = next_,

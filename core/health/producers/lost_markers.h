@@ -24,6 +24,8 @@ struct MarkerSearch {
     /// Offsets that were there and are given up. Corrupt bytes count without being named. Any other gap may be the
     /// work of compaction, so it counts only where a file shows that a transaction ended in it.
     std::vector<LostRange> givenUp = {};
+    /// The log was never compacted, so every gap between its batches counts.
+    bool gapsAreLosses = false;
     /// Also look beyond the log end and `givenUp`. A replica that is merely behind fetches those markers.
     bool beyondEnd = false;
     /// The same replica before its logs were changed, if they were.

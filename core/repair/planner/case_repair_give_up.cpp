@@ -15,6 +15,7 @@
 #include "core/repair/planner/finding_classes.h"
 #include "core/repair/planner/unproven_loss.h"
 #include "core/repair/planner/vanished_partitions.h"
+#include "core/repair/repair_markers.h"
 #include "core/repair/repair_verbs.h"
 
 namespace core {
@@ -48,6 +49,29 @@ std::set<Offset> segmentsWithProblems(std::span<const Finding> findings, const C
         }
     }
     return segments;
+}
+
+/// Lists the gaps as lost, and with them the transactions that no earlier repair of the plan has named.
+Status giveUpGapsOf(const std::string& dir, const std::vector<LostRange>& gaps, const Settings& settings,
+                    LogDirWork& work, const RunContext& context)
+{
+    Result<RepairOutcome> outcome = makeRepair(work.stage(), dir, settings, context, [&gaps](RepairWork& repair) {
+        std::ranges::for_each(gaps, [&repair](const LostRange& gap) { repair.lose(gap); });
+        stateTransactionsOfGapsStep(repair);
+    });
+    if (!outcome) {
+        return outcome.error();
+    }
+
+    std::erase_if(outcome.value().transactions, [&work](const ChangedTransaction& each) {
+        return std::ranges::any_of(work.made().transactions, [&each](const ChangedTransaction& named) {
+            return named.dir == each.dir && named.producerId == each.producerId && named.lastOffset == each.lastOffset;
+        });
+    });
+    outcome.value().lost.clear();
+    work.add(dir, std::move(outcome).value());
+    std::ranges::copy(gaps, std::back_inserter(work.lost()));
+    return Done{};
 }
 
 } // namespace
@@ -138,14 +162,21 @@ Result<CaseRepair::DirSet> CaseRepair::giveUpGaps()
             continue;
         }
 
-        const Account& account = found->second;
-        for (const AccountRange& range : account.ranges) {
+        std::vector<LostRange> gaps;
+        for (const AccountRange& range : found->second.ranges) {
             if (isGapToGiveUp(range, finding)) {
-                const LostRange lost{.from = range.offsets.from, .to = range.offsets.to, .dir = replica.name};
-                workOf(replica.logDir).lost().push_back(lost);
-                changed.insert(replica);
+                gaps.push_back({.from = range.offsets.from, .to = range.offsets.to, .dir = replica.name});
             }
         }
+        if (gaps.empty()) {
+            continue;
+        }
+        if (const Status listed =
+                giveUpGapsOf(replica.name, gaps, settingsOf(replica), workOf(replica.logDir), context_);
+            !listed) {
+            return listed.error();
+        }
+        changed.insert(replica);
     }
     return changed;
 }
