@@ -13,6 +13,20 @@ constexpr FactSpec kPsnapProducerId = {"producerId", FactKind::Number, CORE_TEXT
 constexpr FixSpec kPsnapRebuild = {RepairVerb::RebuildSnapshots, true,
                                    CORE_TEXT("core", "Rebuild the producer snapshot from the log.")};
 
+/// The first local segment of a tiered log is about to be recovered without its snapshot.
+constexpr FindingText withoutTieredSnapshot(Sentence message)
+{
+    return {.variant = "tiered",
+            .message = message,
+            .effect = BrokerEffect::MakesWorse,
+            .inService = CORE_TEXT(
+                "core", "Without this snapshot, log recovery loses track of transactions that began in tiered segments."),
+            .fix = {.how = CORE_TEXT("core", "Before the broker starts, replace the file with a copy from "
+                                             "another replica, or with the producer snapshot of the previous "
+                                             "segment in tiered storage.")},
+            .consequence = {CORE_TEXT("core", "read_committed consumers of {dir} can get aborted records.")}};
+}
+
 CORE_TABLE CheckRow kSnapshotRows[] = {
     {.info = {"psnap-corrupt", Depth::Glance, CORE_TEXT("core", "Corrupt producer snapshot"),
               CORE_TEXT("core", "The broker cannot load producer state from a corrupt snapshot. It falls back to an "
@@ -35,15 +49,7 @@ CORE_TABLE CheckRow kSnapshotRows[] = {
          {{.variant = "too-short",
            .message = {CORE_TEXT(
                "core", "Incomplete producer snapshot: the size of {file} is {fileSize}; the minimum is {minimum}.")}},
-          {.variant = "tiered",
-           .effect = BrokerEffect::MakesWorse,
-           .inService = CORE_TEXT(
-               "core",
-               "Without this snapshot, log recovery loses track of transactions that began in tiered segments."),
-           .fix = {.how = CORE_TEXT("core", "Before the broker starts, replace the file with a copy from "
-                                            "another replica, or with the producer snapshot of the previous "
-                                            "segment in tiered storage.")},
-           .consequence = {CORE_TEXT("core", "read_committed consumers of {dir} can get aborted records.")}},
+          withoutTieredSnapshot({}),
           {.variant = "version",
            .message = {CORE_TEXT("core", "Corrupt producer snapshot: {file} has version {version} instead of 1.")}},
           {.variant = "entry-count",
@@ -97,7 +103,8 @@ CORE_TABLE CheckRow kSnapshotRows[] = {
                                            "snapshot. Kafka versions before 2.8 kept only the newest snapshots."),
                                "Normal: segment {segment} has no producer snapshot. Kafka versions before 2.8 kept "
                                "only the newest snapshots."},
-                   .effect = BrokerEffect::Normal}}},
+                   .effect = BrokerEffect::Normal},
+withoutTieredSnapshot({CORE_TEXT("core", "Missing producer snapshot: segment {segment}, the first after tiered storage, has none.")})}},
     {.info = {"psnap-none-clean", Depth::Walk, CORE_TEXT("core", "No producer snapshot after a clean shutdown"),
               CORE_TEXT("core", "After a clean shutdown the broker restores producer state from snapshots. If there "
                                 "are none, it assumes that the log has no producers."),

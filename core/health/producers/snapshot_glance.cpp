@@ -119,6 +119,21 @@ void checkMissing(CheckContext& context, const std::vector<SnapshotFile>& files,
     context.report(std::move(finding));
 }
 
+/// Returns whether the first local segment lacks the snapshot that its log recovery needs.
+bool checkMissingOfTiered(CheckContext& context)
+{
+    const PartitionDir& partition = context.partition();
+    const Segment* const first = partition.segments.empty() ? nullptr : &partition.segments.front();
+    if (first == nullptr || first->snapshot || !standsForTieredRecords(context, first->base)) {
+        return false;
+    }
+    FindingDraft finding =
+        context.draft("psnap-missing-for-segment", Severity::Wrong, first, segmentFileName(first->base, ".snapshot"));
+    finding.variant("tiered");
+    context.report(std::move(finding));
+    return true;
+}
+
 void checkNames(CheckContext& context)
 {
     for (const NamedFile& file : context.partition().files) {
@@ -183,7 +198,9 @@ void glanceSnapshots(CheckContext& context)
             checkContent(context, file);
         }
     }
-    checkMissing(context, files, logStart);
+    if (!checkMissingOfTiered(context)) {
+        checkMissing(context, files, logStart);
+    }
 }
 
 } // namespace core
