@@ -32,6 +32,7 @@
 #include "core/repair/planner/hidden_losses.h"
 #include "core/repair/planner/log_dir_work.h"
 #include "core/repair/planner/plan_guard.h"
+#include "core/repair/planner/tiered_losses.h"
 #include "core/repair/planner/unproven_loss.h"
 #include "core/repair/repair_unreadable.h"
 #include "core/repair/repair_verbs.h"
@@ -359,6 +360,12 @@ private:
         const Result<Case> after = caseAfter(plan);
         if (!after) {
             return after.error();
+        }
+        if (verb() == Verb::Truncate && !job_.request.isCopy()) {
+            if (Status kept = refuseLossOfTieredOffsets(job_.subject, after.value(), job_.logDir, work_, job_.context);
+                !kept) {
+                return kept;
+            }
         }
         const Result<std::vector<Text>> warnings =
             guardPlan({.files = job_.subject}, {.files = after.value()}, guarded, job_.context);

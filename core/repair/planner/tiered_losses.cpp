@@ -72,21 +72,30 @@ Status refuseLossOfTieredOffsets(const Case& before, const Case& after, const st
                                  const RunContext& context)
 {
     for (const auto& [logDir, ofLogDir] : work) {
-        const std::map<std::string, OffsetSet> gapsByDir = gapsLeftBy(ofLogDir);
-        if (gapsByDir.empty()) {
-            continue;
+        if (Status kept = refuseLossOfTieredOffsets(before, after, logDir, ofLogDir, context); !kept) {
+            return kept;
         }
+    }
+    return Done{};
+}
 
-        const std::shared_ptr<RemoteUploads> uploads = uploadsIn(before, before.brokerOf(logDir));
-        const TieredOffsets tieredBefore(before, logDir);
-        const TieredOffsets tieredAfter(after, logDir);
-        for (const auto& [dir, gaps] : gapsByDir) {
-            // A wrong leader-epoch-checkpoint hides the uploads before the plan, and a shortened one after it.
-            const OffsetSet stored = tieredBefore.of(dir, *uploads, context) | tieredAfter.of(dir, *uploads, context);
-            if (const OffsetSet tiered = commonOffsets(gaps, stored); !tiered.empty()) {
-                return makeError(Errc::Refused, CORE_TEXT("core", "%1 Nothing was changed"),
-                                 {arg::text(whyTieredOffsetsStay(dir, tiered))});
-            }
+Status refuseLossOfTieredOffsets(const Case& before, const Case& after, std::size_t logDir, const LogDirWork& work,
+                                 const RunContext& context)
+{
+    const std::map<std::string, OffsetSet> gapsByDir = gapsLeftBy(work);
+    if (gapsByDir.empty()) {
+        return Done{};
+    }
+
+    const std::shared_ptr<RemoteUploads> uploads = uploadsIn(before, before.brokerOf(logDir));
+    const TieredOffsets tieredBefore(before, logDir);
+    const TieredOffsets tieredAfter(after, logDir);
+    for (const auto& [dir, gaps] : gapsByDir) {
+        // A wrong leader-epoch-checkpoint hides the uploads before the plan, and a shortened one after it.
+        const OffsetSet stored = tieredBefore.of(dir, *uploads, context) | tieredAfter.of(dir, *uploads, context);
+        if (const OffsetSet tiered = commonOffsets(gaps, stored); !tiered.empty()) {
+            return makeError(Errc::Refused, CORE_TEXT("core", "%1 Nothing was changed"),
+                             {arg::text(whyTieredOffsetsStay(dir, tiered))});
         }
     }
     return Done{};

@@ -9,5 +9,8 @@ namespace core {
 /// Returns a refusal if `work` gives up such offsets. `before` and `after` are the case without and with its changes.
 Status refuseLossOfTieredOffsets(const Case& before, const Case& after, const std::map<std::size_t, LogDirWork>& work,
                                  const RunContext& context);
+/// The same for the work on one log dir.
+Status refuseLossOfTieredOffsets(const Case& before, const Case& after, std::size_t logDir, const LogDirWork& work,
+                                 const RunContext& context);
 
 } // namespace core

@@ -51,6 +51,30 @@ private Q_SLOTS:
         QVERIFY(!mentions(RecordedCase::run("check case/data/p1-0").out, caveat));
     }
 
+    void aTruncationKeepsUploadedOffsets()
+    {
+        const RecordedCase bench("tiered-healthy");
+        fs::rename("case/data1/__remote_log_metadata-0", "case/data/__remote_log_metadata-0");
+        const CliRun uploaded = RecordedCase::run("truncate case/data/tier-0 --to-offset 9500 --dry-run");
+        QVERIFY2(uploaded.exitCode == 4 && mentions(uploaded.err, "Tiered storage has"), uploaded.err.c_str());
+        QCOMPARE(RecordedCase::run("truncate case/data/tier-0 --to-offset 11400 --dry-run").exitCode, 0);
+    }
+
+    void logRecoveryNeedsTheSnapshotAfterTieredStorage()
+    {
+        const RecordedCase bench("tiered-healthy");
+        fs::remove("case/data/tier-0/00000000000000008210.snapshot");
+        fs::remove("case/data/.kafka_cleanshutdown");
+        fs::remove("case/data/recovery-point-offset-checkpoint");
+        const auto warns = [] {
+            return mentions(RecordedCase::run("check case --json").out, "first after tiered storage");
+        };
+        QVERIFY(!warns()); // nothing was aborted
+
+        fs::copy("case/data/tx0-0/00000000000000000000.txnindex", "case/data/tier-0/00000000000000008210.txnindex");
+        QVERIFY(warns());
+    }
+
     void deletedRemoteSegmentsAreNotInTieredStorage()
     {
         const RecordedCase bench("tiered-off-on");
