@@ -1,10 +1,8 @@
 // Taking the earliest of the partitions' next rows, again and again, gives the same order as sorting by TimePlace. So
 // a merge can start anywhere, and run in either direction.
 //
-// Forwards, each partition is a Lane, which holds the finished text of its next rows. Between two fills a lane keeps
-// neither a file nor a decompressed batch, so thousands of partitions cost no more than their share of kAllLanesBytes.
-// A tournament tree picks the next row. When a lane runs dry, all lanes that are nearly so are filled at once, on all
-// threads.
+// Forwards, each partition is a MergeLane, which holds the finished text of its next rows. A tournament tree picks the
+// next row. When a lane runs dry, all lanes that are nearly so are filled at once, on all threads.
 
 #include "core/query/time_order.h"
 
@@ -14,20 +12,15 @@
 #include <map>
 
 #include "core/base/parallel.h"
+#include "core/query/merge_lane.h"
 #include "core/query/timed_partition.h"
 
 namespace core {
 
 namespace {
 
-// A lane first reads little, for a quick first screen, and then twice as much each time.
-constexpr std::uint64_t kFirstLaneBytes = std::uint64_t{4} << 10;
-constexpr std::uint64_t kLargestLaneBytes = std::uint64_t{256} << 10;
-// With more text the lanes leave the cache before it is taken, and with less the files are opened too often.
-constexpr std::size_t kEnoughLaneText = std::size_t{128} << 10;
-// A fill ends within a batch only if it must, because the next one has to decompress that batch again.
-constexpr std::size_t kAllLanesBytes = std::size_t{96} << 20;
-constexpr std::size_t kLeastLaneText = std::size_t{16} << 10;
+constexpr std::uint64_t kNeighbourBytes = std::uint64_t{256} << 10;
+constexpr std::size_t kLanesForRow = 4; // so many can be looked at in the time that a row takes
 constexpr std::size_t kFirstRowsBack = 16;
 constexpr std::size_t kMostRowsBack = 2048;
 
@@ -52,11 +45,11 @@ public:
     {
         for (std::size_t node = leaves_ + lane; node > 1; node /= 2) {
             nodes_[node] = {time, lane};
-            const std::int64_t rivalTime = nodes_[node ^ 1U].time;
+            const Node rival = nodes_[node ^ 1U];
             const bool rivalWinsTies = node % 2 == 1;
-            const bool rivalWins = rivalTime < time + static_cast<std::int64_t>(rivalWinsTies);
-            lane = nodes_[node ^ static_cast<std::size_t>(rivalWins)].lane;
-            time = std::min(time, rivalTime);
+            const bool rivalWins = rival.time < time + static_cast<std::int64_t>(rivalWinsTies);
+            lane += (rival.lane - lane) * static_cast<std::size_t>(rivalWins);
+            time = std::min(time, rival.time);
         }
         nodes_[1] = {time, lane};
     }
@@ -71,98 +64,17 @@ private:
     std::vector<Node> nodes_; // node n has the winner of 2n and 2n + 1
 };
 
-class Lane {
-public:
-    Lane(TimedPartition& partition, std::size_t mostText)
-        : partition_(&partition)
-        , mostText_(mostText)
-    {
-    }
-
-    void seek(const TimePlace& from, const RunContext& context) { cursor_ = partition_->seek(from, context); }
-    const TimedPartition::Cursor& cursor() const { return cursor_; }
-    std::uint64_t bytesRead() const { return partition_->bytesBefore(cursor_.next); }
-
-    bool isDry() const { return taken_ == rows_.size() && !cursor_.hasEnded; }
-    bool isLow() const { return 4 * taken_ >= 3 * rows_.size() && !cursor_.hasEnded; }
-    std::int64_t nextTime() const { return taken_ < rows_.size() ? rows_[taken_].time : Tournament::kOut; }
-
-    /// The text is valid until the next fill.
-    MergedRow take(std::size_t number)
-    {
-        const Row& row = rows_[taken_++];
-        const std::string_view text(text_.data() + takenBytes_, row.bytes);
-        takenBytes_ += row.bytes;
-
-        // The processor cannot follow a hundred lanes by itself.
-        constexpr std::size_t kCacheLine = 64;
-        const std::size_t soon = std::min(takenBytes_ + std::min(row.bytes, 8 * kCacheLine) + kCacheLine, text_.size());
-        for (std::size_t at = takenBytes_ + kCacheLine; at < soon; at += kCacheLine) {
-            __builtin_prefetch(text_.data() + at);
-        }
-        __builtin_prefetch(&rows_[std::min(taken_ + 3, rows_.size() - 1)]);
-        return {text, row.time, row.olderByMs, number};
-    }
-
-    /// Reads the next part of the log, in which there may be no row.
-    void fill(const TimeOrder::Render& render, const RunContext& context)
-    {
-        rows_.erase(rows_.begin(), rows_.begin() + static_cast<std::ptrdiff_t>(std::exchange(taken_, 0)));
-        text_.erase(0, std::exchange(takenBytes_, 0));
-
-        // Pages count only once they are written, whereas growing step by step would write each of them twice.
-        if (bytesToRead_ > 4 * kFirstLaneBytes) {
-            text_.reserve(std::min<std::uint64_t>(mostText_, 4 * kLargestLaneBytes));
-        }
-
-        partition_->read(cursor_, bytesToRead_, context, [&](const ListEntry& entry, std::int64_t time) {
-            const std::size_t start = text_.size();
-            render(entry, text_);
-            if (text_.size() > start) {
-                const std::int64_t own = entry.record != nullptr ? entry.record->timestamp.value : -1;
-                rows_.push_back({time, own >= 0 && own < time ? time - own : 0, text_.size() - start});
-            }
-            return text_.size() + rows_.size() * sizeof(Row) < mostText_;
-        });
-
-        // Text can be many times the size of the log, above all of a compressed one.
-        const bool hasRoom = text_.size() < std::min(kEnoughLaneText, mostText_ / 4);
-        if (hasRoom && (bytesToRead_ < kLargestLaneBytes || rows_.empty())) {
-            bytesToRead_ = std::min(2 * bytesToRead_, 16 * kLargestLaneBytes);
-        } else if (bytesToRead_ > kLargestLaneBytes) {
-            bytesToRead_ = kLargestLaneBytes;
-        }
-    }
-
-private:
-    struct Row {
-        std::int64_t time = 0;
-        std::int64_t olderByMs = 0;
-        std::size_t bytes = 0;
-    };
-
-    std::vector<Row> rows_;
-    std::size_t taken_ = 0;
-    std::string text_;
-    std::size_t takenBytes_ = 0;
-    TimedPartition* partition_;
-    TimedPartition::Cursor cursor_;
-    std::uint64_t bytesToRead_ = kFirstLaneBytes;
-    std::size_t mostText_;
-};
-
 class ForwardMerge {
 public:
     ForwardMerge(std::span<const std::unique_ptr<TimedPartition>> partitions, const TimeOrder::Render& render,
                  const RunContext& context)
-        : render_(render)
-        , context_(context)
+        : context_(context)
         , hasThreads_(threadCount(context) > 1)
+        , budget_(partitions.size())
         , next_(partitions.size())
     {
-        const std::size_t share = kAllLanesBytes / std::max<std::size_t>(partitions.size(), 16);
         for (const std::unique_ptr<TimedPartition>& partition : partitions) {
-            lanes_.emplace_back(*partition, std::max(share, kLeastLaneText));
+            lanes_.emplace_back(*partition, render, budget_);
             totalBytes_ += partition->bytes();
         }
     }
@@ -172,11 +84,11 @@ public:
         const auto begin = [&](std::size_t number) {
             lanes_[number].seek(from, context_);
             while (lanes_[number].isDry()) {
-                lanes_[number].fill(render_, context_);
+                lanes_[number].fill(context_);
             }
         };
         std::ignore = parallelOrdered(lanes_.size(), context_, begin, [this](std::size_t number) {
-            next_.set(number, lanes_[number].nextTime());
+            next_.set(number, lanes_[number].nextTime().value_or(Tournament::kOut));
             doneBytes_ += lanes_[number].bytesRead();
             context_.report(doneBytes_, totalBytes_);
             return true;
@@ -186,31 +98,40 @@ public:
         bool goOn = !context_.stopRequested();
         while (goOn && !next_.isOver()) {
             const std::size_t number = next_.winner();
-            Lane& lane = lanes_[number];
-            goOn = take(lane.take(number));
-            while (goOn && lane.isDry()) {
-                fillAround(number);
-                goOn = !context_.stopRequested();
+            MergeLane& lane = lanes_[number];
+            const bool isDeferred = !lane.hasRow();
+            goOn = isDeferred ? fillAround(number) : take(lane.take(number));
+            ++rowsSinceRound_;
+
+            if (!lane.hasRow()) {
+                lane.dropTakenRows();
             }
-            next_.set(number, lane.nextTime());
+            while (goOn && lane.isDry()) {
+                goOn = fillAround(number);
+            }
+            next_.set(number, lane.nextTime().value_or(Tournament::kOut));
         }
 
         if (context_.stopRequested()) {
             return kMergeStopped;
         }
         std::int64_t unsearched = 0;
-        for (const Lane& lane : lanes_) {
-            unsearched += lane.cursor().unsearched;
+        for (const MergeLane& lane : lanes_) {
+            unsearched += lane.unsearched();
         }
         return unsearched;
     }
 
 private:
-    /// The other lanes are not dry, so their next times stay as they are.
-    void fillAround(std::size_t dry)
+    /// The other lanes are not dry, so their next times stay as they are. Returns false if stopped.
+    bool fillAround(std::size_t dry)
     {
-        std::vector<Lane*> low = {&lanes_[dry]};
-        for (std::size_t number = 0; hasThreads_ && number < lanes_.size(); ++number) {
+        // Looking at all lanes for the few rows of one would take longer than the rows.
+        const bool isRoundDue = hasThreads_ && rowsSinceRound_ >= lanes_.size() / kLanesForRow;
+        rowsSinceRound_ = isRoundDue ? 0 : rowsSinceRound_;
+
+        std::vector<MergeLane*> low = {&lanes_[dry]};
+        for (std::size_t number = 0; isRoundDue && number < lanes_.size(); ++number) {
             if (number != dry && lanes_[number].isLow()) {
                 low.push_back(&lanes_[number]);
             }
@@ -218,22 +139,28 @@ private:
 
         const auto fill = [&](std::size_t i) {
             const std::uint64_t before = low[i]->bytesRead();
-            low[i]->fill(render_, context_);
+            low[i]->fill(context_);
             return low[i]->bytesRead() - before;
         };
         const auto count = [this](std::size_t, std::uint64_t bytes) {
             doneBytes_ += bytes;
             return true;
         };
-        std::ignore = parallelOrdered<std::uint64_t>(low.size(), context_, fill, count, low.size());
+        if (low.size() == 1) {
+            count(0, fill(0));
+        } else {
+            std::ignore = parallelOrdered<std::uint64_t>(low.size(), context_, fill, count, low.size());
+        }
         context_.report(std::min(doneBytes_, totalBytes_), totalBytes_);
+        return !context_.stopRequested();
     }
 
-    const TimeOrder::Render& render_;
     const RunContext& context_;
     const bool hasThreads_;
-    std::vector<Lane> lanes_;
+    LaneBudget budget_;
+    std::vector<MergeLane> lanes_;
     Tournament next_;
+    std::size_t rowsSinceRound_ = 0; // of fills on all threads
     std::uint64_t doneBytes_ = 0;
     std::uint64_t totalBytes_ = 0;
 };
@@ -384,7 +311,7 @@ Status TimeOrder::read(std::span<const TimePlace> places, const RunContext& cont
     };
     // Neighbours are read at once. Between the matches of a rare filter, the log is not searched again.
     const auto areNear = [](const ListPlace& a, const ListPlace& b) {
-        return a.partition == b.partition && a.segment == b.segment && b.pos - a.pos <= kLargestLaneBytes;
+        return a.partition == b.partition && a.segment == b.segment && b.pos - a.pos <= kNeighbourBytes;
     };
     for (auto next = rows.begin(); next != rows.end();) {
         const ListPlace from = next->first;

@@ -47,7 +47,7 @@ struct MergedRow {
 class TimeOrder {
 public:
     /// Appends what is to become MergedRow::text. A row without text is left out. It is called ahead of the merge, and
-    /// by several threads, but for each partition in order and by one at a time.
+    /// by several threads, but for each partition in order and by one at a time. A record's entry may lack its `log`.
     using Render = std::function<void(const ListEntry&, std::string& out)>;
     using Take = std::function<bool(const MergedRow&)>; // false: enough
 

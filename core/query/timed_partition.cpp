@@ -33,6 +33,12 @@ TimedPartition::Landmark landmarkOf(const ListPlace& place, const FileContent& l
     return {log.size(), hashOf(batchAt(place.walkFrom), isInBatch ? batchAt(place.pos) : 0)};
 }
 
+bool isUnsearched(const ListEntry& entry, const ListQuery& query)
+{
+    return entry.record != nullptr && query.filter.needsSchemas() &&
+           entry.partition->adapted(query.filter).judge(entry.batch, *entry.record, entry.log).unsearched;
+}
+
 bool isStillAt(const TimedPartition::Landmark& before, const TimedPartition::Landmark& now, const Segment& segment)
 {
     const bool hasGrown = segment.isActive() && now.logBytes > before.logBytes;
@@ -179,10 +185,16 @@ void TimedPartition::readRows(Cursor& cursor, std::uint64_t bytes, const RunCont
     }
 
     bool hasRow = false;
+    std::optional<ListPlace> putOff;
     const auto take = [&](const ListEntry& entry) {
         hasRow = true;
         cursor.time = std::max(cursor.time, timeOf(entry, context));
-        return cursor.time < cursor.skipBelow || sink(entry, cursor.time);
+        const Wish wish = cursor.time < cursor.skipBelow ? Wish::More : sink(entry, cursor.time);
+        if (wish == Wish::NotYet) {
+            putOff = entry.place;
+            cursor.unsearched -= isUnsearched(entry, query_) ? 1 : 0; // the next read counts it again
+        }
+        return wish == Wish::More;
     };
     const Result<ListEdge> edge = list_.read(query_, cursor.next, end(), context, take, bytes);
     if (!edge) {
@@ -191,7 +203,7 @@ void TimedPartition::readRows(Cursor& cursor, std::uint64_t bytes, const RunCont
     }
 
     cursor.hasEnded = edge.value().endsPartition || cursor.next == end();
-    const ListPlace next = cursor.hasEnded ? end() : edge.value().place;
+    const ListPlace next = cursor.hasEnded ? end() : putOff.value_or(edge.value().place);
     if (!hasRow) {
         rememberGap(cursor.next, next);
     }
@@ -214,7 +226,7 @@ ListPlace TimedPartition::firstAt(const TimePlace& from, const RunContext& conte
          bytes *= bytes < kLargestSeekBytes ? 2 : 1) {
         read(cursor, bytes, context, [&first](const ListEntry& entry, std::int64_t) {
             first = entry.place;
-            return false;
+            return Wish::Enough;
         });
     }
     return first.value_or(end());

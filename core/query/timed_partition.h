@@ -27,8 +27,13 @@ public:
         TimePlace place = {};
         bool isRecord = false;
     };
-    /// `time` is that of TimePlace. Returns false if it has enough.
-    using Sink = std::function<bool(const ListEntry&, std::int64_t time)>;
+    enum class Wish : std::uint8_t {
+        More,
+        Enough,
+        NotYet // the next read begins with this row again
+    };
+    /// `time` is that of TimePlace.
+    using Sink = std::function<Wish(const ListEntry&, std::int64_t time)>;
 
     /// `list` and `query` must outlive it. `files` is null if the partition cannot be opened.
     TimedPartition(const RecordList& list, const ListQuery& query, std::size_t number, const PartitionDir* files,

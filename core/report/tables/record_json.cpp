@@ -94,7 +94,6 @@ public:
         , out_(out)
     {
         storage_[0] = 0; // or GCC warns of appending none of its bytes
-        std::memcpy(start_.data(), json.start_.data(), std::min(start_.size(), json.start_.size()));
     }
 
     char* begin() { return storage_; }
@@ -111,8 +110,8 @@ public:
     template <bool Plain>
     [[gnu::always_inline]] char* record(char* at, const Record& record)
     {
-        if (json_.start_.size() <= start_.size() && fits(at, start_.size())) [[likely]] {
-            std::memcpy(at, start_.data(), start_.size());
+        if (json_.start_.size() <= json_.shortStart_.size() && fits(at, json_.shortStart_.size())) [[likely]] {
+            std::memcpy(at, json_.shortStart_.data(), json_.shortStart_.size());
             at += json_.start_.size();
         } else {
             at = flush(at);
@@ -250,7 +249,6 @@ private:
 
     RecordJson& json_;
     std::string& out_;
-    std::array<char, 96> start_ = {}; // RecordJson::start_, if it fits here: a copy of a fixed size is no call
     char storage_[kGathered + kSpare];
 };
 
@@ -285,14 +283,15 @@ void RecordJson::beginBatch(const BatchHeader& batch, TxnOutcome outcome, bool c
     start_.resize(originBytes_);
     appendNumber(start_, batch.pos.value);
     start_ += crcValid ? R"(,"offset":)" : R"(,"crcValid":false,"offset":)";
+    start_.copy(shortStart_.data(), shortStart_.size());
 }
 
 void RecordJson::append(std::string& out, const Record& record, std::string_view ending)
 {
     Lines lines(*this, out);
-    char* const end =
-        isPlain() ? lines.record<true>(lines.begin(), record) : lines.record<false>(lines.begin(), record);
-    lines.flush(std::ranges::copy(ending, end).out);
+    char* end = isPlain() ? lines.record<true>(lines.begin(), record) : lines.record<false>(lines.begin(), record);
+    end = ending == "}\n" ? writePiece(end, "}\n") : writePiece(end, ending); // the usual one needs no call
+    lines.flush(end);
 }
 
 DecodeOutcome RecordJson::appendAll(TextOut& out, BatchDecoder& decoder, Bytes log, const OffsetRange& range,

@@ -51,8 +51,9 @@ private:
     BatchHeader batch_;
     TxnOutcome outcome_ = TxnOutcome::None;
     bool crcValid_ = true;
-    std::string start_;       // the members that all records of the batch share
-    std::size_t originBytes_; // of start_
+    std::string start_;                    // the members that all records of the batch share
+    std::size_t originBytes_;              // of start_
+    std::array<char, 96> shortStart_ = {}; // start_, if it fits here: a copy of a fixed size is no call
     RunningNumber offset_;
     RunningNumber timestamp_;
     RunningNumber sequence_;

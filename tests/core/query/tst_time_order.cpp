@@ -172,6 +172,58 @@ void compareBetweenTimes(const std::shared_ptr<const core::RecordList>& list, st
     QVERIFY(order.before(core::TimePlace::end(), SIZE_MAX, contextIn2025()).value() == expected);
 }
 
+/// With empty partitions up to 6,000, so that each has little memory in a merge.
+std::shared_ptr<const core::RecordList> widened(const std::shared_ptr<const core::RecordList>& list)
+{
+    const std::size_t withRecords = list->names().size();
+    const auto empty =
+        std::make_shared<const core::ListedPartition>("", core::PartitionDir(), core::InternalDecoder("t"));
+    return std::make_shared<const core::RecordList>(
+        std::vector<std::string>(6000), [=](std::size_t number, const core::RunContext& context) {
+            return number < withRecords ? list->open(number, context) : core::Result<core::RecordList::Shared>(empty);
+        });
+}
+
+/// All that an entry tells of its record.
+void describeEntry(const core::ListEntry& entry, std::string& out)
+{
+    const auto text = [](const std::optional<core::Bytes>& bytes) { return bytes ? core::textOf(*bytes) : "null"; };
+    out += fmt::format("{} {} {} {}", entry.place.partition, entry.place.pos, entry.place.index,
+                       static_cast<int>(entry.kind));
+    if (const core::Record* const record = entry.record) {
+        out += fmt::format(" {} {} {} {} {} {} {} {}", record->offset.value, record->timestamp.value, record->sequence,
+                           record->pos, record->length, record->headersCount, text(record->key), text(record->value));
+        for (const core::RecordHeader& header : record->headers) {
+            out += fmt::format(" {}={}", text(header.key), text(header.value));
+        }
+    }
+}
+
+std::vector<std::string> mergedText(const std::shared_ptr<const core::RecordList>& list, const core::ListQuery& query,
+                                    unsigned threads)
+{
+    std::vector<std::string> rows;
+    std::ignore = core::TimeOrder(list, query).merge({}, contextIn2025(threads), describeEntry, [&](const auto& row) {
+        rows.push_back(fmt::format("{} {}", row.time, row.text));
+        return true;
+    });
+    return rows;
+}
+
+std::vector<std::string> plainlyMergedText(const core::RecordList& list, const core::ListQuery& query)
+{
+    std::map<core::ListPlace, std::string> texts;
+    std::ignore = list.read(query, {}, list.end(), {}, [&](const core::ListEntry& entry) {
+        describeEntry(entry, texts[entry.place]);
+        return true;
+    });
+    std::vector<std::string> rows;
+    for (const core::TimePlace& row : plainMerge(list, query)) {
+        rows.push_back(fmt::format("{} {}", row.time, texts.at(row.place)));
+    }
+    return rows;
+}
+
 std::string partitionsInOrder(const std::vector<std::vector<std::int64_t>>& times)
 {
     test::FileMap files;
@@ -374,6 +426,90 @@ private Q_SLOTS:
         QVERIFY(std::abs(order.placeAt(0.65, contextIn2025()).value().time - time.time) <= 10);
     }
 
+    void largeBatchesKeepAllTheirRecords()
+    {
+        std::mt19937 random(7);
+        const auto maybe = [&random](std::string text) {
+            return random() % 9 == 0 ? std::nullopt : std::optional(text);
+        };
+        test::FileMap files;
+        for (std::int32_t partition = 0; partition < 3; ++partition) {
+            test::PartitionBuilder builder("t", partition);
+            test::SegmentBuilder& log = builder.rootFiles(false).segment();
+            std::int64_t time = kFirstTime;
+            for (const std::int32_t records : {5000, 3, 1500, 1500}) {
+                test::BuiltBatch batch{.codec = partition == 0 ? core::CodecId::None : core::CodecId::Zstd,
+                                       .producerId = 7,
+                                       .producerEpoch = 0,
+                                       .baseSequence = INT32_MAX - 900};
+                for (std::int32_t number = 0; number < records; ++number) {
+                    const std::size_t valueBytes = random() % 700 == 0 ? 20'000 : random() % 40;
+                    time += static_cast<std::int64_t>(random() % 9) - 3;
+                    batch.records.push_back({maybe(fmt::format("k{}", random() % 3)),
+                                             maybe(fmt::format("{:{}}", random(), valueBytes + 1)), time, 2 * number,
+                                             std::vector<test::BuiltHeader>(random() % 3, {"h", maybe("")})});
+                }
+                batch.count = partition == 2 ? records + 1 : records; // a row says that one cannot be decoded
+                log.batch(batch);
+            }
+            files.merge(builder.files());
+        }
+
+        const auto list = widened(topicIn(core::memoryDirectory(files), 3));
+        for (const char* const filter : {"", "key = k1"}) {
+            const core::ListQuery query{core::parseBatchFilter(filter).filter};
+            const std::vector<std::string> expected = plainlyMergedText(*list, query);
+            QVERIFY(expected.size() > 5000);
+            QVERIFY(mergedText(list, query, 1) == expected);
+            QVERIFY(mergedText(list, query, 3) == expected);
+        }
+    }
+
+    void aLargeBatchIsNotReadAgainForEachFewRows()
+    {
+        test::PartitionBuilder builder("t");
+        builder.rootFiles(false).segment().codec(core::CodecId::Zstd).records(10'000, 80);
+        const QTemporaryDir home;
+        test::writeFiles(home.path().toStdString(), builder.files());
+        const auto one = topicIn(core::openPath(home.path().toStdString()).value().directory, 1);
+        const auto list = widened(one);
+
+        // Once for the first rows and once for the rest. The list and its cursor each open the file.
+        core::ReadCounter counter;
+        QCOMPARE(mergedText(list, {}, 1).size(), 10'000U);
+        const std::uint64_t logBytes = one->open(0, {}).value()->dir.logBytes();
+        for (const auto& [path, bytes] : counter.take()) {
+            QVERIFY(!path.ends_with(".log") || bytes <= 4 * logBytes);
+        }
+    }
+
+    void largeRecordsAreRenderedInTheirTurn()
+    {
+        constexpr std::size_t kPartitions = 120;
+        constexpr std::size_t kValueBytes = 1'000'000;
+        test::PartitionBuilder builder("t");
+        builder.rootFiles(false).segment().codec(core::CodecId::Lz4).records(1, kValueBytes).records(1, kValueBytes);
+        const auto one = topicIn(core::memoryDirectory(builder.files()), 1);
+        const auto list = std::make_shared<const core::RecordList>(
+            std::vector<std::string>(kPartitions),
+            [one](std::size_t, const core::RunContext& context) { return one->open(0, context); });
+
+        std::size_t rendered = 0;
+        std::size_t taken = 0;
+        std::size_t mostAhead = 0;
+        const auto render = [&](const core::ListEntry& entry, std::string& out) {
+            out += core::textOf(entry.record->value.value_or(core::Bytes()));
+            ++rendered;
+        };
+        QVERIFY(core::TimeOrder(list, {}).merge({}, contextIn2025(), render, [&](const core::MergedRow& row) {
+            mostAhead = std::max(mostAhead, rendered - taken);
+            return row.text.size() == kValueBytes && row.partition == taken++ % kPartitions;
+        }));
+        QCOMPARE(taken, 2 * kPartitions);
+        QCOMPARE(rendered, taken);
+        QVERIFY(mostAhead < 50);
+    }
+
     void aSegmentThatChangesDuringTheMergeLosesNoRowSilently_data()
     {
         // The new log has batches of the same size, so the merge would find one where it left off.
@@ -473,6 +609,21 @@ private Q_SLOTS:
             const auto found = std::ranges::lower_bound(latest, record.place, {}, &core::LatestRecord::place);
             QVERIFY(found != latest.end() && found->place == record.place);
             QVERIFY(found->earlier == record.earlier && found->isTombstone == record.isTombstone);
+        }
+    }
+
+    void aSearchForOneKeyHoldsOnlyThatKey()
+    {
+        const auto list = topicIn(core::memoryDirectory(randomTopic(6, 2, /*goesBack=*/false)), 2);
+        const auto all = core::findLatestRecords(*list, {}, {}).value();
+
+        // Under the second filter, early records of the key match, and its latest ones do not.
+        for (const char* const text : {"key = k7", "key = k7 and offset < 120"}) {
+            const core::BatchFilter search = core::parseBatchFilter(text).filter;
+            const auto sought = core::findLatestRecords(*list, {.mostKeys = 2, .search = search}, {});
+            QVERIFY(sought && sought.value()->keys() > 0);
+            QVERIFY(plainMerge(*list, {.filter = search, .latest = sought.value()}) ==
+                    plainMerge(*list, {.filter = search, .latest = all}));
         }
     }
 
