@@ -24,7 +24,6 @@ void measureCommands(const Options& options, const std::string& root)
     const std::string archive = home + "/orders.tar.gz";
     const Workload written = writeOrders(home + "/written", options.bytes);
     running({"cp", "-r", written.dir, copy})();
-    std::filesystem::remove_all(written.dir);
     running({"tar", "czf", archive, "-C", home, "orders-0"})();
     const std::vector logs = {copy + written.logs.front().substr(written.dir.size())};
     running({"sync", logs.front(), archive})();
@@ -43,9 +42,15 @@ void measureCommands(const Options& options, const std::string& root)
                              "checksum, a bare decode loop (twice), and gzip -t",
                              mib(written.bytes)));
     row("check --depth walk", 1.1, {"check", copy, "--depth", "walk"}, checksums);
-    row("records --jsonl, as text", 5, {"records", copy, "--jsonl", "--payload", "text"}, decoding(logs));
+    row("records --jsonl, as text", 2.5, {"records", copy, "--jsonl", "--payload", "text"}, decoding(logs));
     row("stats", 2, {"stats", copy}, decoding(logs));
     row("check of a .tar.gz", 0.35, {"check", archive}, running({"gzip", "-t", archive}));
+
+    printHeading("The same on the file that was appended to, as a broker leaves it, over a bare decode loop");
+    row("records --jsonl, as text", 2.5, {"records", written.dir, "--jsonl", "--payload", "text"},
+        decoding(written.logs));
+    row("records --jsonl", 2.5, {"records", written.dir, "--jsonl"}, decoding(written.logs));
+    std::filesystem::remove_all(written.dir);
 
     const Workload small = writeEvents(home + "/written", options.bytes);
     const std::string events = home + "/events-0";

@@ -58,6 +58,38 @@ void measureScreens(const std::vector<Workload>& topic)
     printReadSegments("jump, and a screen each way", counter, topic);
 }
 
+void measureLargeRecords(const Options& options, const std::string& home)
+{
+    const std::uint64_t partitions = scaled(options, 500);
+    writeLargeBatches(home, partitions, /*hasOneValue=*/true);
+    printHeading(fmt::format("records --order time --limit 1 of {} partitions with a value of 1 MB", partitions));
+    const Words firstRow = {"records", home, "--order", "time", "--limit", "1", "--payload", "text"};
+    printPeak("table", runSeglens(options, firstRow), std::uint64_t{100} << 20);
+    printPeak("--jsonl", runSeglens(options, firstRow, {"--jsonl"}), std::uint64_t{100} << 20);
+    std::filesystem::remove_all(home);
+}
+
+void measureLargeBatches(const Options& options, const std::string& home)
+{
+    const std::uint64_t partitions = scaled(options, 1000);
+    const std::uint64_t bytes = writeLargeBatches(home, partitions, /*hasOneValue=*/false);
+    printHeading(fmt::format("records --order time of {} partitions with a zstd batch of 1 MB, over the plain listing",
+                             partitions));
+    const Words plain = {"records", home, "--threads", "1"};
+    const auto row = [&](const char* name, const Words& form) {
+        Words byTime = form;
+        byTime.insert(byTime.end(), {"--order", "time"});
+        compare(
+            {name, 2, bytes, [&] { runSeglens(options, plain, byTime); }, [&] { runSeglens(options, plain, form); }},
+            options.repeats);
+    };
+    row("table, 1 thread", {});
+    row("--jsonl, 1 thread", {"--jsonl"});
+    row("--jsonl as text, 1 thread", {"--jsonl", "--payload", "text"});
+    printPeak("peak memory", runSeglens(options, plain, {"--order", "time", "--jsonl"}), std::uint64_t{640} << 20);
+    std::filesystem::remove_all(home);
+}
+
 } // namespace
 
 void measureTimeOrder(const Options& options, const std::string& root)
@@ -66,6 +98,9 @@ void measureTimeOrder(const Options& options, const std::string& root)
         return;
     }
     const std::string home = root + "/order";
+    measureLargeRecords(options, home); // first, while this process is small: see runChild()
+    measureLargeBatches(options, home);
+
     const std::uint64_t bytes = options.bytes / 2; // a table takes its time
     for (const bool wholeOrders : {true, false}) {
         const std::vector<Workload> topic = writeTopic(home, wholeOrders, kTopicPartitions, bytes);

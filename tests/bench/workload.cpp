@@ -372,6 +372,19 @@ std::vector<Workload> writeTopic(const std::string& root, bool wholeOrders, std:
     return topic;
 }
 
+std::uint64_t writeLargeBatches(const std::string& root, std::uint64_t partitions, bool hasOneValue)
+{
+    Shape shape{"large", core::CodecId::Zstd, 10'000};
+    const test::ByteVector batch =
+        hasOneValue ? test::encodeBatch({.codec = shape.codec,
+                                         .records = {{"k", std::string(1'000'000, 'v'), kFirstTimestamp}}})
+                    : templates(shape).front();
+    for (; shape.partition < partitions; ++shape.partition) {
+        Writer(root, shape, batch.size(), {batch}).writeSegments(1);
+    }
+    return partitions * batch.size();
+}
+
 Workload writeChangelog(const std::string& root, bool wholeOrders, std::uint64_t keys, std::uint64_t bytes)
 {
     Shape shape = wholeOrders ? kOrders : kEvents;

@@ -44,6 +44,10 @@ Workload writeEvents(const std::string& root, std::uint64_t bytes);
 std::vector<Workload> writeTopic(const std::string& root, bool wholeOrders, std::uint64_t partitions,
                                  std::uint64_t bytes);
 
+/// A topic whose partitions were all written at the same time, and have one zstd batch of about 1 MB each: 10,000
+/// records of writeEvents(), or one value. Returns the size of all logs.
+std::uint64_t writeLargeBatches(const std::string& root, std::uint64_t partitions, bool hasOneValue);
+
 /// The records of writeOrders() or writeEvents(), with keys that are drawn at random from so many. With 0, all differ.
 Workload writeChangelog(const std::string& root, bool wholeOrders, std::uint64_t keys, std::uint64_t bytes);
 
