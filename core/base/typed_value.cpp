@@ -148,20 +148,6 @@ std::optional<std::chrono::minutes> readTypedZone(TypedReader& reader)
     return west ? -offset : offset;
 }
 
-/// Reads 20250304, which hours, minutes, seconds and milliseconds may follow, as UTC.
-std::optional<TimestampMs> timeOfCompactDate(std::int64_t number)
-{
-    constexpr std::string_view kLayout = "####-##-##T##:##:##.###";
-    const std::string digits = std::to_string(number);
-    std::string spelled;
-    for (std::size_t taken = 0; taken < digits.size() && spelled.size() < kLayout.size();) {
-        spelled += kLayout[spelled.size()] == '#' ? digits[taken++] : kLayout[spelled.size()];
-    }
-    const bool hasWholeDate = digits.size() >= std::string_view("20250304").size();
-    const bool fitsLayout = std::ssize(digits) <= std::ranges::count(kLayout, '#');
-    return hasWholeDate && fitsLayout ? parseTypedTime(spelled).time : std::nullopt;
-}
-
 /// The Kafka version in a Confluent Platform version: 4.x has 1.x, 5.x has 2.0 to 2.5, 6.x has 2.6 to 2.8, 7.x has 3.x,
 /// and so on. Patch numbers of the two products do not correspond, so the result is a release line.
 std::optional<Release> kafkaOfConfluent(const Release& platform)
@@ -261,30 +247,6 @@ TypedTime parseTypedTime(std::string_view text)
     }
     const auto time = date->time_since_epoch() + clock - zone.value_or(std::chrono::minutes(0));
     return {zone ? Form::Exact : Form::NoZone, TimestampMs{time.count()}};
-}
-
-std::optional<UnlikelyTime> unlikelyTimeIn(std::string_view text)
-{
-    constexpr std::int64_t kYear2000 = 946'684'800'000;
-    constexpr std::int64_t kYear2300 = 10'413'792'000'000;
-    const auto isOfThisAge = [](std::int64_t ms) { return ms >= kYear2000 && ms < kYear2300; };
-
-    // 0 and 1 stand for the beginning, and Kafka gives negative times a meaning.
-    const TypedTime typed = parseTypedTime(text);
-    const bool isNumber = typed.form == TypedTime::Form::Milliseconds || text.find("Time:") != std::string_view::npos;
-    const std::int64_t number = isNumber ? valueOf(typed.time).value_or(0) : 0;
-    if (number <= 1 || isOfThisAge(number)) {
-        return std::nullopt;
-    }
-
-    const std::int64_t asDate = valueOf(timeOfCompactDate(number)).value_or(0);
-    const std::int64_t asSeconds = number < kYear2000 ? number * 1000 : 0;
-    for (const std::int64_t ms : {asDate, asSeconds, number / 1000, number / 1'000'000}) {
-        if (isOfThisAge(ms)) {
-            return UnlikelyTime{.read = {number}, .meant = TimestampMs{ms}};
-        }
-    }
-    return UnlikelyTime{.read = {number}};
 }
 
 std::optional<TypedRelease> parseTypedRelease(std::string_view text)

@@ -31,13 +31,6 @@ struct TypedTime {
 /// Milliseconds since 1970, ISO 8601, "2025/03/04 10:00", or a line of server.log.
 TypedTime parseTypedTime(std::string_view text);
 
-/// A number that parseTypedTime() reads as milliseconds, although that gives a time long ago or far ahead.
-struct UnlikelyTime {
-    TimestampMs read = {};
-    std::optional<TimestampMs> meant = {}; // if it fits as a date without separators, or as s, µs or ns
-};
-std::optional<UnlikelyTime> unlikelyTimeIn(std::string_view text);
-
 struct TypedRelease {
     Release release = kNewestRelease;
     bool confluent = false; // mapped from a Confluent Platform version

@@ -82,20 +82,42 @@ BatchFilter::Facts BatchFilter::factsOf(const BatchRow& row)
     return {&header, static_cast<std::uint64_t>(header.pos.value), header.size, flags, row.transaction, nullptr, {}, row.control};
 }
 
+BatchFilter::BatchFilter(std::vector<Step> steps)
+    : steps_(std::move(steps))
+{
+    // In postfix order, an operand reaches from its first test up to its operator.
+    std::vector<std::size_t> operandStarts;
+    for (std::size_t at = 0; at < steps_.size(); ++at) {
+        Step& step = steps_[at];
+        if (step.kind == Step::Kind::Test) {
+            step.isNegated = false;
+            step.operatorAt = 0;
+            operandStarts.push_back(at);
+        } else if (step.kind == Step::Kind::Not) {
+            for (Step& inside : std::span(steps_).first(at).subspan(operandStarts.back())) {
+                inside.isNegated = !inside.isNegated;
+            }
+        } else {
+            steps_[operandStarts.back()].operatorAt = at;
+            operandStarts.pop_back(); // two operands become one
+        }
+    }
+}
+
 BatchFilter BatchFilter::ofTimes(TimestampMs from, TimestampMs to)
 {
-    BatchFilter filter;
-    filter.steps_.push_back({.field = Field::Time, .low = from.value, .high = to.value});
-    return filter;
+    return BatchFilter({Step{.field = Field::Time, .low = from.value, .high = to.value}});
 }
 
 BatchFilter BatchFilter::narrowedBy(const BatchFilter& other) const
 {
-    BatchFilter both = *this;
-    both.steps_.insert(both.steps_.end(), other.steps_.begin(), other.steps_.end());
+    std::vector<Step> steps = steps_;
+    steps.insert(steps.end(), other.steps_.begin(), other.steps_.end());
     if (!empty() && !other.empty()) {
-        both.steps_.push_back({.kind = Step::Kind::And});
+        steps.push_back({.kind = Step::Kind::And});
     }
+    BatchFilter both(std::move(steps));
+    both.shown_ = shown_;
     return both;
 }
 
@@ -142,8 +164,14 @@ BatchFilter::Outcome BatchFilter::evaluate(const Facts& facts) const
     // At each depth one outcome of "or" and one of "and" wait for their second half.
     std::array<Outcome, 4 * kDeepestFilter> outcomes{};
     std::size_t count = 0;
-    for (const Step& step : steps_) {
-        if (step.kind == Step::Kind::Test) {
+    const auto settles = [](Outcome first, const Step& joining) {
+        return first == (joining.kind == Step::Kind::And ? Outcome::No : Outcome::Yes);
+    };
+    for (std::size_t at = 0; at < steps_.size(); ++at) {
+        const Step& step = steps_[at];
+        if (step.operatorAt != 0 && settles(outcomes[count - 1], steps_[step.operatorAt])) {
+            at = step.operatorAt;
+        } else if (step.kind == Step::Kind::Test) {
             outcomes[count++] = decide(step, facts);
         } else if (step.kind == Step::Kind::Not) {
             Outcome& last = outcomes[count - 1];
@@ -173,6 +201,15 @@ BatchFilter::Outcome BatchFilter::decide(const Step& step, const Facts& facts) c
             return beginsInBatch(*step.pattern, facts.log, *facts.header) ? Outcome::Maybe : Outcome::No;
         }
         return beginsInRecord(*step.pattern, facts.logOfRecord, *facts.header, *facts.record) ? Outcome::Yes : Outcome::No;
+    }
+
+    // A marker has no content, so it meets neither `state: placed` nor `not state: placed`. But the other control
+    // records have names, which a search for text finds.
+    if ((facts.flags & kControl) != 0 && step.field >= Field::KeySize) {
+        const bool isSearchable = step.field == Field::AnyText && (facts.flags & kTxn) == 0;
+        if (!isSearchable) {
+            return step.isNegated ? Outcome::Yes : Outcome::No;
+        }
     }
 
     const bool ofRecord = step.field == Field::LogOffset || step.field == Field::Time ||
@@ -229,7 +266,7 @@ bool BatchFilter::test(const Step& step, const Facts& facts)
     case Field::Time:
         return step.time != nullptr ? step.time->holdsAt(header.maxTimestamp) : is(header.maxTimestamp.value);
     case Field::AnyText: // rows of the metadata log show the names of its control records, such as LEADER_CHANGE
-        return facts.control && !header.isTransactional() && step.pattern->kind() != Pattern::Kind::ContainsBytes &&
+        return facts.control && step.pattern->kind() != Pattern::Kind::ContainsBytes &&
                step.pattern->matches(std::as_bytes(std::span(controlTypeName(*facts.control))));
     case Field::Codec:
         return is(static_cast<std::int64_t>(header.codec()));

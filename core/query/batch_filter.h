@@ -22,6 +22,7 @@ namespace core {
 
 class BatchFilter {
 public:
+    BatchFilter() = default;
     /// Matches the records whose timestamp lies in this range. Both ends count.
     static BatchFilter ofTimes(TimestampMs from, TimestampMs to);
     /// Matches what both match.
@@ -101,7 +102,12 @@ private:
         std::shared_ptr<const Pattern> pattern = {};
         std::shared_ptr<const FieldTest> decoded = {};
         std::shared_ptr<const TimeCondition> time = {}; // instead of `low` and `high`
+        bool isNegated = false;                         // a test below an odd number of nots
+        std::size_t operatorAt = 0;                     // of the And or Or whose second operand begins here; or 0
     };
+    /// Sets `isNegated` and `operatorAt`.
+    explicit BatchFilter(std::vector<Step> steps);
+
     struct Facts;
     enum class Outcome : std::uint8_t { No, Maybe, Yes };
     static Facts factsOf(const BatchRow& row);
@@ -123,20 +129,20 @@ inline constexpr int kDeepestFilter = 64; // levels of parentheses and nots
 /// The bit of a kind or a state, such as "txn" and "crc-mismatch".
 std::optional<std::uint32_t> batchFlagNamed(const std::string& word);
 
-/// A part of a filter that is valid, but may have been meant otherwise.
+/// What the parser had to assume, and only the records can confirm. checkSearch() asks them.
 struct FilterGuess {
     enum class Kind : std::uint8_t {
-        Name,   // a word that the language does not have is taken to come from the records; or it is a typing error
-        Path,   // the same for key.PATH and value.PATH, which are valid whether or not a record has them
-        Value,  // signs that mean something elsewhere are taken literally, or a field is compared as text
-        Warning // the records cannot tell, so the user always hears of it
+        Name,    // a word that the language does not have is a field of the records, and no typing error
+        Value,   // signs that mean something elsewhere are literal, or a field holds text
+        Text,    // the whole search is plain text
+        OneSense // a word of the language, such as `size`, is not also one of the records
     };
     Kind kind = Kind::Name;
-    BatchFilter evidence = {}; // the guess is right if any record matches this
-    Text fault = {};           // if none does
-    std::string typed = {};    // the condition that it is about
-    std::string meant = {};    // the whole filter as it was probably meant; may be empty
-    std::string_view example = {}; // a valid filter like it, to show if there is none
+    BatchFilter evidence = {};     // a record that matches this confirms the guess, but refutes one of OneSense
+    Text fault = {};               // if it is wrong
+    std::string typed = {};        // the condition that it is about
+    std::string meant = {};        // of OneSense: the whole filter in the sense of the records
+    std::string_view example = {}; // a valid filter like it, to show if there is none to suggest
 };
 
 struct ParsedBatchFilter {
@@ -151,9 +157,9 @@ struct ParsedBatchFilter {
 };
 
 std::vector<std::string_view> filterFieldNames();
-/// Knows only the fields of the language, and paths that begin with key or value.
+/// For filters that the programs write. Knows only the fields of the language, and paths that begin with key or value.
 ParsedBatchFilter parseBatchFilter(std::string_view text, ShownZone zone = ShownZone::Utc);
-/// Also takes any other name, in a comparison or as `name: content`, for a field of the value, key or headers.
+/// For typed filters. Also takes any other name, in a comparison or as `name: content`, for a field of the value, key or headers.
 ParsedBatchFilter parseRecordFilter(std::string_view text, ShownZone zone = ShownZone::Utc);
 
 } // namespace core

@@ -39,6 +39,7 @@ std::optional<int> compareNumbers(std::string_view a, std::string_view b)
 /// A date with a time of day. As text, 08:00:00.000Z would differ from 08:00Z, and from 09:00+01:00.
 struct FieldTime {
     std::chrono::sys_seconds onClock;
+    bool hasSeconds = false;
     std::string_view fraction = {};                // the digits behind the point, without zeros at the end
     std::optional<std::chrono::minutes> zone = {}; // ahead of UTC
 };
@@ -96,6 +97,7 @@ std::optional<FieldTime> readFieldTime(std::string_view text)
                               std::chrono::minutes(twoDigitsAt(*clock, 3))};
     if (const std::optional<std::string_view> seconds = takeShaped(text, ":00")) {
         time.onClock += std::chrono::seconds(twoDigitsAt(*seconds, 1));
+        time.hasSeconds = true;
     }
     if (takeShaped(text, ".")) {
         const std::string_view digits = text.substr(0, text.find_first_not_of("0123456789"));
@@ -107,8 +109,8 @@ std::optional<FieldTime> readFieldTime(std::string_view text)
 }
 
 /// Two times are compared as such, and all else as text. A bound without a zone means the clock that the field shows,
-/// and a field without one counts as UTC.
-int compareTextsOrTimes(std::string_view field, std::string_view bound)
+/// and a field without one counts as UTC. With `isWholeMinute`, a bound without seconds equals all of its minute.
+int compareTextsOrTimes(std::string_view field, std::string_view bound, bool isWholeMinute)
 {
     const std::optional<FieldTime> boundTime = readFieldTime(bound);
     const std::optional<FieldTime> fieldTime = boundTime ? readFieldTime(field) : std::nullopt;
@@ -120,6 +122,9 @@ int compareTextsOrTimes(std::string_view field, std::string_view bound)
     if (boundTime->zone) {
         lead += *boundTime->zone - fieldTime->zone.value_or(std::chrono::minutes(0));
     }
+    if (isWholeMinute && !boundTime->hasSeconds && lead.count() >= 0 && lead < std::chrono::minutes(1)) {
+        return 0;
+    }
     if (lead.count() == 0) {
         return fieldTime->fraction.compare(boundTime->fraction);
     }
@@ -127,6 +132,13 @@ int compareTextsOrTimes(std::string_view field, std::string_view bound)
 }
 
 } // namespace
+
+FieldCondition FieldCondition::anyButNull()
+{
+    FieldCondition condition;
+    condition.takesNull_ = false;
+    return condition;
+}
 
 FieldCondition::FieldCondition(std::shared_ptr<const Pattern> pattern)
     : pattern_(std::move(pattern))
@@ -139,6 +151,7 @@ FieldCondition::FieldCondition(std::string_view sign, const std::string& operand
         (sign[0] == '<' ? high_ : low_) = boundOf(operand, quoted);
         exclusive_ = sign.size() == 1; // < and >, but not <= and >=
         isRange_ = true;
+        takesNull_ = false;
         return;
     }
 
@@ -147,6 +160,7 @@ FieldCondition::FieldCondition(std::string_view sign, const std::string& operand
     high_ = dots == std::string::npos ? low_ : boundOf(operand.substr(dots + 2), quoted);
     // A time has many spellings, so it is the range from itself to itself.
     isRange_ = low_->text != high_->text || (!quoted && readFieldTime(operand).has_value());
+    takesNull_ = !isRange_;                          // as text, it would sort between other words
     if (low_->text.empty() != high_->text.empty()) { // open on that side
         (low_->text.empty() ? low_ : high_).reset();
     }
@@ -156,6 +170,9 @@ FieldCondition::Bound FieldCondition::boundOf(std::string text, bool quoted)
 {
     Bound bound{.text = std::move(text)};
     bound.isNumber = !quoted && isOrderedNumber(bound.text);
+    std::string_view rest = bound.text;
+    bound.isDate = takeShaped(rest, "0000-00-00") && rest.empty();
+
     double rounded = 0;
     const char* const digits = bound.text.data();
     if (bound.isNumber && std::from_chars(digits, digits + bound.text.size(), rounded).ec == std::errc{}) {
@@ -169,7 +186,7 @@ bool FieldCondition::accepts(std::string_view text) const
     if (pattern_ != nullptr) {
         return pattern_->matches(std::as_bytes(std::span(text)));
     }
-    if (text == "null" && isRange_) { // as text, it would sort between other words
+    if (!takesNull_ && text == "null") {
         return false;
     }
 
@@ -185,10 +202,15 @@ bool FieldCondition::accepts(std::string_view text) const
     constexpr int kBelow = -1;
     const auto isOn = [&](int side, const Bound& bound) {
         const auto orderOfOthers = [&] {
-            return std::clamp(isRange_ ? compareTextsOrTimes(text, bound.text) : text.compare(bound.text), -1, 1);
+            const bool isWholeUnit = side == kBelow && !exclusive_;
+            if (isWholeUnit && bound.isDate && text.starts_with(bound.text) && readFieldTime(text)) {
+                return 0;
+            }
+            const int order = isRange_ ? compareTextsOrTimes(text, bound.text, isWholeUnit) : text.compare(bound.text);
+            return std::clamp(order, -1, 1);
         };
-        const std::optional<int> order = bound.isNumber ? compareNumbers(text, bound.text) : orderOfOthers();
-        return order && (*order * side > 0 || (*order == 0 && !exclusive_));
+        const std::optional<int> found = bound.isNumber ? compareNumbers(text, bound.text) : orderOfOthers();
+        return found && (*found * side > 0 || (*found == 0 && !exclusive_));
     };
     return (!low_ || isOn(kAbove, *low_)) && (!high_ || isOn(kBelow, *high_));
 }
@@ -203,6 +225,9 @@ bool FieldCondition::acceptsStored(std::string_view json) const
 
 bool FieldCondition::mayAcceptConverted() const
 {
+    if (asksOnlyForPresence()) { // the stored field is there too
+        return false;
+    }
     return mayAcceptContainers() || onlyText().find_first_not_of("0123456789+-.:EPSTZ") == std::string_view::npos;
 }
 

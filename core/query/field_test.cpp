@@ -85,6 +85,7 @@ bool FieldTest::namesPart(std::string_view name)
 
 FieldTest::FieldTest(std::string_view name, FieldCondition condition)
     : name_(name)
+    , headerName_(name.starts_with("header.") || name.starts_with("headers.") ? name.substr(name.find('.') + 1) : name)
     , condition_(std::move(condition))
     , hasPlainName_(ValueWriter::memberName(name) == '"' + name_ + "\":")
     , mayAcceptConverted_(condition_.mayAcceptConverted())
@@ -116,6 +117,7 @@ FieldTest::FieldTest(std::string_view name, FieldCondition condition)
         requiredText_ = path.back();
         if (paths_.size() == 1) {
             requiredMember_ = '"' + path.back() + '"';
+            isMemberEnough_ = !part_ && path.size() == 1 && condition_.asksOnlyForPresence();
         }
     }
 }
@@ -135,7 +137,7 @@ FieldTest::Result FieldTest::test(const SchemaDecoder& schemas, const Record& re
 bool FieldTest::holdsFor(const RecordField& field, std::string_view content) const
 {
     if (field.part == RecordField::Part::Header) {
-        return !part_ && field.path == Path{name_} && condition_.accepts(content);
+        return !part_ && field.path.size() == 1 && namesHeader(field.path.front()) && condition_.accepts(content);
     }
     const RecordPart part = field.part == RecordField::Part::Key ? RecordPart::Key : RecordPart::Value;
     if (part_.value_or(part) != part) {
@@ -156,7 +158,7 @@ bool FieldTest::holdsFor(const RecordField& field, std::string_view content) con
 bool FieldTest::passesInHeaders(const Record& record) const
 {
     return std::ranges::any_of(record.headers, [this](const RecordHeader& header) {
-        if (textOf(header.key) != name_) {
+        if (!namesHeader(textOf(header.key))) {
             return false;
         }
         const std::optional<KnownHeader> known = readKnownHeader(header);
@@ -190,6 +192,10 @@ FieldTest::Result FieldTest::testPart(RecordPart part, const SchemaDecoder& sche
         return Result::Fails;
     }
     if (!mayBeConnectJson(json)) {
+        // Each != asks whether the field is there, and nearly every record has it. So that must not take a parse.
+        if (isMemberEnough_ && json.ends_with('}') && json.find('\\') == std::string_view::npos) {
+            return mayHaveAcceptedMember(json, requiredMember_, condition_) ? Result::Passes : Result::Fails;
+        }
         return mayPassIn(json) ? testJson(part, schemas, record, paths_) : Result::Fails;
     }
 

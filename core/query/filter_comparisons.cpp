@@ -1,8 +1,8 @@
 // Turns one comparison into tests. What it means depends on the kind of its field:
 //   - A field of the language holds a whole number, a time, a word such as lz4, or the bytes of a key, value or header.
 //   - A field of the records can hold anything, so the operand decides: a number, a range, a pattern or text.
-// An operand that could have been meant otherwise keeps its plain meaning, and gets a guess. Where the records can
-// tell, as for `state = a,b`, the guess has a test for that. Otherwise it is a warning, as for `total > 1,000`.
+// An operand that could have been meant otherwise keeps its plain meaning, and gets a guess, if the records can tell,
+// as for `state = a,b`. If they cannot, as for `total > 1.000`, it is a fault.
 
 #include <algorithm>
 #include <cmath>
@@ -11,6 +11,7 @@
 
 #include "core/base/escape.h"
 #include "core/base/typed_value.h"
+#include "core/query/filter_habits.h"
 #include "core/query/filter_parser.h"
 #include "core/schema/json_value.h"
 #include "core/segment/txn_outcomes.h"
@@ -21,6 +22,10 @@ namespace {
 
 constexpr std::int64_t kLowest = std::numeric_limits<std::int64_t>::min();
 constexpr std::int64_t kHighest = std::numeric_limits<std::int64_t>::max();
+
+/// A pasted list can have thousands of doubtful values. Each would take a search, and the first few say it all.
+constexpr std::size_t kEnoughGuesses = 32;
+constexpr std::string_view kExampleOfValues = "state in (paid, refund*) and note = \"any text, literally\"";
 
 /// All of ASCII that ids, dates, paths and wildcards do without, and the blocks of Unicode that hold punctuation.
 constexpr const char* kForeignSigns =
@@ -122,9 +127,17 @@ std::optional<std::int64_t> numberWithUnit(std::string_view text)
     return isWhole && number < kLargestExact ? std::optional(std::llround(number)) : std::nullopt;
 }
 
-Text emptyRange(std::string_view typed)
+/// The other spelling in which the records may have an operand: 75.70 for 75,70, and true for Python's True.
+std::optional<std::string> asSpelledInJson(const std::string& text)
 {
-    return sentence(CORE_TEXT("core", "The range “%1” ends before it begins."), {asTyped(typed)});
+    const std::string lowered = inLowerCase(text);
+    const std::optional<std::string> spelled = lowered == "true" || lowered == "false" ? lowered : plainNumber(text);
+    return spelled == text ? std::nullopt : spelled;
+}
+
+bool isNullWord(std::string_view text, bool quoted)
+{
+    return !quoted && inLowerCase(text) == "null";
 }
 
 } // namespace
@@ -137,8 +150,9 @@ bool isWildcardWord(std::string_view text)
 
 bool mayBeForeignSyntax(std::string_view text)
 {
-    static const re2::RE2 kSyntax(std::string(kForeignSigns) +
-                                  R"(|[*?]|\.\.|^:|^\d+-\d+$|^/.+/i?$|^(?i:null|nil|undefined|not)$|^None$)");
+    static const re2::RE2 kSyntax(
+        std::string(kForeignSigns) +
+        R"(|[*?]|\.\.|^:|^\d+-\d+$|^/.+/i?$|^(?:key|value|@)?\.[a-z]|^(?i:null|nil|undefined|not)$|^(?:key|value)$|^None$)");
     // Among wildcards, only .* is in doubt: it may come from a regular expression.
     return isWildcardWord(text) ? text.find(".*") != std::string_view::npos : occursIn(kSyntax, text);
 }
@@ -146,7 +160,8 @@ bool mayBeForeignSyntax(std::string_view text)
 std::string pathOfTypedName(std::string_view name)
 {
     std::string path(name);
-    if (path.find_first_of("\"'`*?$@") == std::string::npos && path.find("..") == std::string::npos) {
+    if (path.find_first_of("\"'`*?$@") == std::string::npos && !path.starts_with('.') &&
+        path.find("..") == std::string::npos) {
         return path;
     }
 
@@ -164,7 +179,11 @@ std::string pathOfTypedName(std::string_view name)
     re2::RE2::GlobalReplace(&path, kWithoutEffect, R"(\1\2)");
     re2::RE2::Replace(&path, kAnyDepth, "");
     re2::RE2::Replace(&path, kRoot, R"(value\1)");
-    return path;
+
+    // jq's .a.b starts at the root, which is that of the value unless the path names another part of the export.
+    static const re2::RE2 kPartOfExport(R"(^\.((?:key|value|headers)[.\[]))");
+    const bool namesPart = re2::RE2::Replace(&path, kPartOfExport, R"(\1)");
+    return !namesPart && name.starts_with('.') && !name.starts_with("..") ? "value" + path : path;
 }
 
 std::span<const BatchFilterParser::FieldWord> BatchFilterParser::fieldWords()
@@ -207,7 +226,8 @@ std::vector<std::string_view> BatchFilterParser::fieldNames()
 
 const BatchFilterParser::FieldWord* BatchFilterParser::fieldNamed(const FilterToken& name)
 {
-    const auto found = std::ranges::find(fieldWords(), inLowerCase(name.text), &FieldWord::word);
+    const std::string word = inLowerCase(name.text.substr(name.text.starts_with('@') ? 1 : 0));
+    const auto found = std::ranges::find(fieldWords(), word, &FieldWord::word);
     return found == fieldWords().end() ? nullptr : &*found;
 }
 
@@ -236,10 +256,24 @@ std::optional<BatchFilter::Step> BatchFilterParser::testOfWord(Field field, std:
     return std::nullopt;
 }
 
+std::optional<BatchFilter::Step> BatchFilterParser::testOfKeyword(const FilterToken& word)
+{
+    if (word.is("tombstone")) {
+        return Step{.field = Field::ValueSize, .low = -1, .high = -1};
+    }
+    for (const Field field : {Field::Flag, Field::Codec, Field::Transaction}) {
+        if (std::optional<Step> step = testOfWord(field, word.text)) {
+            return step;
+        }
+    }
+    return std::nullopt;
+}
+
 std::optional<std::int64_t> BatchFilterParser::wholeNumberOf(Field field, std::string_view text)
 {
-    if (field == Field::Time) {
-        return valueOf(parseTypedTime(text).time);
+    if (field == Field::Time) { // also CreateTime:1741082400000
+        const bool isNumber = parseTypedNumber(text.substr(text.find(':') + 1)).has_value();
+        return isNumber ? valueOf(parseTypedTime(text).time) : std::nullopt;
     }
     if (field == Field::Crc) {
         return parseTypedNumber((inLowerCase(text).starts_with("0x") ? "" : "0x") + std::string(text));
@@ -251,9 +285,11 @@ std::optional<std::int64_t> BatchFilterParser::wholeNumberOf(Field field, std::s
 void BatchFilterParser::compare(const Comparison& asked)
 {
     const FieldWord* const known = fieldNamed(asked.name);
+    const std::size_t firstStep = steps_.size();
     const bool isEquality = asked.relation.kind == Relation::Kind::Equal || asked.relation.kind == Relation::Kind::In;
     if (known != nullptr && !takesWords(known->field)) {
         compareBuiltIn(asked, known->field);
+        guessNoSuchField(asked, known->field, firstStep);
         return;
     }
 
@@ -261,6 +297,7 @@ void BatchFilterParser::compare(const Comparison& asked)
     if (known != nullptr && isEquality && !asked.operand.quoted) {
         if (const std::optional<Step> step = testOfWord(known->field, asked.operand.text)) {
             steps_.push_back(*step);
+            guessNoSuchField(asked, known->field, firstStep);
             return;
         }
     }
@@ -269,10 +306,8 @@ void BatchFilterParser::compare(const Comparison& asked)
     const std::string path = quoted ? asked.name.content : pathOfTypedName(asked.name.text);
     if (!quoted && std::ranges::count(path, '[') != std::ranges::count(path, ']')) {
         failAtCondition(asked.name);
-    } else if (FieldTest::namesPart(path)) {
-        guessName(path, FilterGuess::Kind::Path);
-    } else if (syntax_.anyNames) {
-        guessName(path, FilterGuess::Kind::Name);
+    } else if (FieldTest::namesPart(path) || syntax_.anyNames) {
+        guessName(path);
     } else {
         fail(sentence(CORE_TEXT("core", "Unknown field “%1”."), {asTyped(path)}), asked.name.at);
     }
@@ -283,13 +318,16 @@ void BatchFilterParser::compareBuiltIn(const Comparison& asked, Field field)
 {
     using Kind = Relation::Kind;
     const Kind kind = asked.relation.kind;
-    if (kind == Kind::IsNull && (field == Field::Key || field == Field::Value)) {
+    const bool isEquality = kind == Kind::Equal || kind == Kind::In;
+    const bool asksForNull =
+        kind == Kind::IsNull || (isEquality && isNullWord(asked.operand.text, asked.operand.quoted));
+    if (asksForNull && (field == Field::Key || field == Field::Value)) {
         steps_.push_back({.field = field == Field::Key ? Field::KeySize : Field::ValueSize, .low = -1, .high = -1});
         return;
     }
 
     const bool holdsBytes = field >= Field::Key;
-    const bool suitsNumbers = kind == Kind::Equal || kind == Kind::In || kind == Kind::Order || kind == Kind::Between;
+    const bool suitsNumbers = isEquality || kind == Kind::Order || kind == Kind::Between;
     const bool suitsBytes = kind != Kind::Order && kind != Kind::Between && kind != Kind::IsNull;
     const bool suitsField = holdsBytes ? suitsBytes : suitsNumbers;
     if (!suitsField || (field == Field::StoredBytes && kind != Kind::Contains)) {
@@ -299,42 +337,70 @@ void BatchFilterParser::compareBuiltIn(const Comparison& asked, Field field)
              asked.relation.at);
         return;
     }
+
     if (holdsBytes) {
         addPattern(field, kind, asked.operand);
-        return;
-    }
-
-    // A time as rows show it stands for its whole minute or second. The other forms, and a date with a time in quotes,
-    // stand for one millisecond in UTC.
-    const TypedRange range(asked.operand.text);
-    const std::optional<std::int64_t> low = range.low.empty() ? kLowest : wholeNumberOf(field, range.low);
-    const std::optional<std::int64_t> high = range.high.empty() ? kHighest : wholeNumberOf(field, range.high);
-    const bool hasNumbers = low && high && !(range.low.empty() && range.high.empty());
-    const bool isAsInRows = !asked.operand.quoted && asked.operand.text.find(' ') != std::string::npos;
-    const std::optional<TimeCondition> shown = field == Field::Time && (isAsInRows || !hasNumbers)
-                                                   ? parseShownTime(asked.operand.text, syntax_.zone)
-                                                   : std::nullopt;
-
-    if ((!shown && !hasNumbers) || (kind == Kind::Order && range.isRange)) {
+    } else if (kind == Kind::Order && TypedRange(asked.operand.text).isRange) {
         failAtOperand(asked);
-    } else if (shown) {
-        const TimeCondition time = kind == Kind::Order ? shown->onSide(asked.relation.sign) : *shown;
-        steps_.push_back({.field = Field::Time, .time = std::make_shared<const TimeCondition>(time)});
-        doubtWesternZone(asked);
+    } else if (field == Field::Time) {
+        compareTime(asked);
     } else {
-        addRange(asked, field, low.value_or(0), high.value_or(0));
+        addRange(asked, field);
     }
 }
 
-void BatchFilterParser::addRange(const Comparison& asked, Field field, std::int64_t low, std::int64_t high)
+void BatchFilterParser::compareTime(const Comparison& asked)
+{
+    // 22:00-06:00 is a time in Chicago, but can also mean a night.
+    static const re2::RE2 kZoneOrEnd(R"((?:^| )\d\d?:\d\d-\d\d:\d\d$)");
+    const std::string& operand = asked.operand.text;
+    const bool isOrder = asked.relation.kind == Relation::Kind::Order;
+    if (!isOrder && occursIn(kZoneOrEnd, operand) && parseShownTime(operand, syntax_.zone)) {
+        const auto withDashAs = [&](const char* sign) {
+            return std::string(operand).replace(operand.rfind('-'), 1, sign);
+        };
+        failBetween(asked, withDashAs(".."), withDashAs(" -"));
+        return;
+    }
+
+    // The programs write only milliseconds, however few.
+    const TypedRange typed(operand);
+    const std::optional<std::string> low = syntax_.isTyped ? plainTime(typed.low) : typed.low;
+    const std::optional<std::string> high = syntax_.isTyped ? plainTime(typed.high) : typed.high;
+    if (!low || !high) {
+        failAtOperand(asked);
+        return;
+    }
+
+    const bool hasBothEnds = typed.isRange && !low->empty() && !high->empty();
+    const std::string& onlyEnd = low->empty() ? *high : *low;
+    std::optional<TimeCondition> time = parseShownTime(hasBothEnds ? *low + ".." + *high : onlyEnd, syntax_.zone);
+    if (!time) {
+        const bool isRespelled = low != typed.low || high != typed.high; // so one end is a date, or no time at all
+        isRespelled ? failAtOperand(asked) : addRange(asked, Field::Time);
+        return;
+    }
+    if (isOrder) {
+        time = time->onSide(asked.relation.sign);
+    } else if (typed.isRange && !hasBothEnds) {
+        time = time->onSide(low->empty() ? "<=" : ">=");
+    }
+    steps_.push_back({.field = Field::Time, .time = std::make_shared<const TimeCondition>(*time)});
+}
+
+void BatchFilterParser::addRange(const Comparison& asked, Field field)
 {
     const TypedRange typed(asked.operand.text);
+    const std::optional<std::int64_t> first = typed.low.empty() ? kLowest : wholeNumberOf(field, typed.low);
+    const std::optional<std::int64_t> last = typed.high.empty() ? kHighest : wholeNumberOf(field, typed.high);
+    if (!first || !last || (typed.low.empty() && typed.high.empty())) {
+        failAtOperand(asked);
+        return;
+    }
+    const std::int64_t low = *first;
+    const std::int64_t high = *last;
     if (low > high) {
-        warn(emptyRange(asked.operand.text), withOperand(asked, typed.high + ".." + typed.low));
-    } else if (field == Field::Time) {
-        doubtInstants(asked);
-    } else if (!typed.isRange && typed.low.find(' ') != std::string::npos) { // or a number and then an offset
-        warnOfNumber(typed.low, std::to_string(low));
+        failAtEmptyRange(asked);
     }
 
     Step step{.field = field, .low = low, .high = high};
@@ -349,56 +415,6 @@ void BatchFilterParser::addRange(const Comparison& asked, Field field, std::int6
     steps_.push_back(step);
 }
 
-/// 22:00-06:00 is a time in Chicago, but can also mean a night.
-void BatchFilterParser::doubtWesternZone(const Comparison& asked)
-{
-    static const re2::RE2 kClockAndZone(R"((?:^| )\d\d?:\d\d(-\d\d:\d\d)$)");
-    std::string zone;
-    if (asked.relation.kind != Relation::Kind::Order &&
-        re2::RE2::PartialMatch(asked.operand.text, kClockAndZone, &zone)) {
-        warn(
-            sentence(CORE_TEXT("core", "“%1” is read as a time zone, and not as the end of a range."), {asTyped(zone)}),
-            std::string(), "time = 22:00..06:00");
-    }
-}
-
-/// For a time, or a range of times, that is read as single milliseconds.
-void BatchFilterParser::doubtInstants(const Comparison& asked)
-{
-    const TypedRange typed(asked.operand.text);
-    const auto asMeant = [](const std::string& end) {
-        const std::optional<TimestampMs> meant = unlikelyTimeIn(end).value_or(UnlikelyTime()).meant;
-        if (!meant) {
-            return end;
-        }
-        const bool isDate = end.size() == std::string_view("20250304").size();
-        return isDate ? englishTime(meant->value).substr(0, std::string_view("2025-03-04").size())
-                      : std::to_string(meant->value);
-    };
-    for (const std::string& end : {typed.low, typed.high}) {
-        if (const std::optional<UnlikelyTime> time = unlikelyTimeIn(end)) {
-            const std::string meant = typed.isRange ? asMeant(typed.low) + ".." + asMeant(typed.high) : asMeant(end);
-            warn(sentence(CORE_TEXT("core", "“%1” is read as milliseconds since 1970 (%2)."),
-                          {asTyped(end), arg::time(time->read.value)}),
-                 time->meant ? withOperand(asked, meant) : std::string(), fieldNamed(asked.name)->example);
-            return;
-        }
-    }
-
-    // Who asks for a day, or for the time up to or after a day, does not mean its first millisecond.
-    static const re2::RE2 kHasMilliseconds(R"(:\d\d[.,]\d)");
-    const bool isDate = typed.high.find(':') == std::string::npos;
-    const bool asksForOneTime = asked.relation.kind != Relation::Kind::Order && !typed.isRange;
-    const bool splitsAtEnd = asked.relation.sign == "<=" || asked.relation.sign == ">";
-    const bool endsWithDate = isDate && (typed.isRange || splitsAtEnd);
-    const bool isNumber = typed.high.empty() || parseTypedTime(typed.high).form == TypedTime::Form::Milliseconds;
-    if ((asksForOneTime || endsWithDate) && !isNumber && !occursIn(kHasMilliseconds, typed.high)) {
-        const std::optional<std::string> whole = splitsAtEnd ? typed.high + " 23:59" : timeAsInRows(asked.operand.text);
-        warn(sentence(CORE_TEXT("core", "“%1” is read as only its first millisecond."), {asTyped(typed.high)}),
-             whole ? withOperand(asked, *whole) : std::string());
-    }
-}
-
 void BatchFilterParser::compareField(const Comparison& asked, const std::string& path)
 {
     using Kind = Relation::Kind;
@@ -406,11 +422,8 @@ void BatchFilterParser::compareField(const Comparison& asked, const std::string&
     const std::size_t firstStep = steps_.size();
 
     switch (asked.relation.kind) {
-    case Kind::IsNull: // as in SQL on JSON, a field that is absent is null too
-        addFieldTest(path, FieldCondition());
-        add(Step::Kind::Not);
-        addFieldTest(path, FieldCondition("=", "null", false));
-        add(Step::Kind::Or);
+    case Kind::IsNull:
+        addIsNull(path, nullptr);
         break;
     case Kind::Order:
     case Kind::Between:
@@ -430,6 +443,30 @@ void BatchFilterParser::compareField(const Comparison& asked, const std::string&
     }
 }
 
+/// As in SQL on JSON, a field that is absent is null too.
+void BatchFilterParser::addIsNull(const std::string& path, const std::shared_ptr<const Pattern>& literal)
+{
+    addFieldTest(path, FieldCondition());
+    add(Step::Kind::Not);
+    addFieldTest(path, FieldCondition("=", "null", false), literal);
+    add(Step::Kind::Or);
+}
+
+/// After a negated comparison. As in SQL, `method != card` does not hold for a record that has no method.
+void BatchFilterParser::requirePresence(Field field, const std::string& path)
+{
+    if (field == Field::Decoded) {
+        addFieldTest(path, FieldCondition::anyButNull());
+    } else if (field == Field::Key || field == Field::Value) {
+        steps_.push_back({.field = field == Field::Key ? Field::KeySize : Field::ValueSize, .high = kHighest});
+    } else if (field == Field::Time) {
+        steps_.push_back({.field = Field::Time, .high = kHighest});
+    } else {
+        return;
+    }
+    add(Step::Kind::And);
+}
+
 /// One end of what orderField() compares with, as FieldCondition reads it.
 std::string BatchFilterParser::boundOf(const Comparison& asked, const std::string& end)
 {
@@ -439,11 +476,11 @@ std::string BatchFilterParser::boundOf(const Comparison& asked, const std::strin
 
     if (!number && (isNumberWithExtras(end) || FieldTest::namesPart(end))) {
         failAtOperand(asked);
-    } else if (number && end.find_first_of(", ") != std::string::npos) {
-        warnOfNumber(end, *number);
-    } else if (occursIn(kMayBeThousands, end)) {
-        warn(sentence(CORE_TEXT("core", "The point in “%1” is read as a decimal point."), {asTyped(end)}),
-             end == asked.operand.text ? withOperand(asked, plainDecimal(end)) : std::string());
+    } else if (occursIn(kMayBeThousands, end) && syntax_.isTyped) {
+        const auto withEndAs = [&](const std::string& other) {
+            return std::string(asked.operand.text).replace(asked.operand.text.find(end), end.size(), other);
+        };
+        failBetween(asked, withEndAs(plainDecimal(end)), withEndAs(end.substr(0, end.size() - 1)));
     }
     return number.value_or(end);
 }
@@ -455,12 +492,8 @@ void BatchFilterParser::orderField(const Comparison& asked, const std::string& p
     const TypedRange typed(operand.text);
     const std::string_view sign = asked.relation.sign;
 
-    if (operand.quoted) {
-        addFieldTest(path, FieldCondition(sign, operand.text, true));
-        if (const std::optional<std::string> number = plainNumber(operand.text)) {
-            warn(sentence(CORE_TEXT("core", "“%1” is in quotes, so it is compared as text."), {asTyped(operand.text)}),
-                 withOperand(asked, *number));
-        }
+    if (operand.quoted) { // SQL and KQL take '50' for a number
+        addFieldTest(path, FieldCondition(sign, operand.text, !compareDecimals(operand.text, "0")));
     } else if (!typed.isRange) {
         addFieldTest(path, FieldCondition(sign, boundOf(asked, operand.text), false));
     } else if (asked.relation.kind == Relation::Kind::Order) {
@@ -470,12 +503,13 @@ void BatchFilterParser::orderField(const Comparison& asked, const std::string& p
         const std::string high = boundOf(asked, typed.high);
         addFieldTest(path, FieldCondition("=", low + ".." + high, false));
         if (compareDecimals(low, high) > 0) {
-            warn(emptyRange(operand.text), withOperand(asked, high + ".." + low));
+            failAtEmptyRange(asked);
         }
     }
 
-    const auto isText = [](const std::string& end) {
-        return !end.empty() && !plainNumber(end) && !end.ends_with("Infinity");
+    const auto isText = [&operand](const std::string& end) {
+        const bool isNumber = operand.quoted ? compareDecimals(end, "0").has_value() : plainNumber(end).has_value();
+        return !end.empty() && !isNumber && !end.ends_with("Infinity");
     };
     // As text, 9 comes after 100. So the field has to hold something other than numbers, such as dates or ids.
     if (isText(typed.low) || isText(typed.high)) {
@@ -491,26 +525,27 @@ void BatchFilterParser::orderField(const Comparison& asked, const std::string& p
 void BatchFilterParser::addEquality(const std::string& path, const Operand& operand,
                                     const std::shared_ptr<const Pattern>& literal)
 {
-    const std::size_t firstStep = steps_.size();
-    const std::optional<std::string> number = operand.quoted ? std::nullopt : plainNumber(operand.text);
+    if (isNullWord(operand.text, operand.quoted)) {
+        addIsNull(path, literal);
+        return;
+    }
 
-    if (!operand.quoted && isWildcardWord(operand.text)) {
-        const bool takesAnything = operand.text == "*";
-        addFieldTest(path, takesAnything ? FieldCondition() : FieldCondition(patternOf(Relation::Kind::Equal, operand)),
-                     literal);
+    const std::size_t firstStep = steps_.size();
+    if (!operand.quoted && operand.text == "*") {
+        addFieldTest(path, FieldCondition::anyButNull(), literal);
+    } else if (!operand.quoted && isWildcardWord(operand.text)) {
+        addFieldTest(path, FieldCondition(patternOf(Relation::Kind::Equal, operand)), literal);
     } else {
         const bool isText = operand.quoted || TypedRange(operand.text).isRange;
         addFieldTest(path, FieldCondition("=", operand.text, isText), literal);
     }
 
-    // The records may spell 75,70 just so, or as a number.
-    if (number && number != operand.text) {
-        addFieldTest(path, FieldCondition("=", *number, false));
+    const std::optional<std::string> inJson = operand.quoted ? std::nullopt : asSpelledInJson(operand.text);
+    if (inJson) {
+        addFieldTest(path, FieldCondition("=", *inJson, false));
         add(Step::Kind::Or);
-        if (operand.text.find_first_of(", ") != std::string::npos) {
-            warnOfNumber(operand.text, *number);
-        }
-    } else {
+    }
+    if (!inJson || operand.text.find(',') != std::string::npos) { // 1,2 can be a list too
         guessLiteral(Relation::Kind::Equal, operand, firstStep);
     }
 }
@@ -519,7 +554,7 @@ void BatchFilterParser::addEquality(const std::string& path, const Operand& oper
 void BatchFilterParser::addNamedContent(const std::string& path, const Operand& content, const std::string& typed)
 {
     const std::shared_ptr<const Pattern> literal = checkedPattern(Pattern::Kind::ContainsText, typed);
-    guessName(path, FilterGuess::Kind::Name, literal);
+    guessName(path, literal);
 
     Operand compared = content;
     if (!content.quoted && (content.text.starts_with('{') || content.text.starts_with('['))) {
@@ -603,47 +638,95 @@ void BatchFilterParser::failAtOperand(const Comparison& asked)
     fail(sentence(what, {asTyped(asked.operand.text)}), asked.operand.at);
 }
 
-/// A pasted list can have thousands of doubtful values. Each would take a search, and the first few say it all.
-bool BatchFilterParser::hasEnoughGuesses() const
+/// For an operand that has two meanings, which these spell out.
+void BatchFilterParser::failBetween(const Comparison& asked, const std::string& likelier, const std::string& other)
 {
-    constexpr std::size_t kEnough = 32;
-    return parsed_.guesses.size() >= kEnough;
+    if (!parsed_.fault) {
+        parsed_.meant = withOperand(asked, likelier);
+    }
+    fail(sentence(CORE_TEXT("core", "“%1” can mean “%2” or “%3”."),
+                  {asTyped(asked.operand.text), asTyped(likelier), asTyped(other)}),
+         asked.operand.at);
+}
+
+/// The programs write such a range when they have no offset to ask for.
+void BatchFilterParser::failAtEmptyRange(const Comparison& asked)
+{
+    if (syntax_.isTyped && !parsed_.fault) {
+        const TypedRange typed(asked.operand.text);
+        parsed_.meant = withOperand(asked, typed.high + ".." + typed.low);
+        fail(sentence(CORE_TEXT("core", "The range “%1” ends before it begins."), {asTyped(asked.operand.text)}),
+             asked.operand.at);
+    }
 }
 
 void BatchFilterParser::guess(FilterGuess::Kind kind, std::vector<Step> evidence, Text fault)
 {
-    if (kind != FilterGuess::Kind::Value || !hasEnoughGuesses()) {
-        parsed_.guesses.push_back({.kind = kind, .fault = std::move(fault)});
-        parsed_.guesses.back().evidence.steps_ = std::move(evidence);
+    if (kind == FilterGuess::Kind::Name || parsed_.guesses.size() < kEnoughGuesses) {
+        parsed_.guesses.push_back({.kind = kind,
+                                   .evidence = BatchFilter(std::move(evidence)),
+                                   .fault = std::move(fault),
+                                   .example = kind == FilterGuess::Kind::Value ? kExampleOfValues : ""});
     }
 }
 
-void BatchFilterParser::warn(Text what, std::string meant, std::string_view example)
+/// That a name of the language does not hide a field of the records. The steps from `firstStep` on test the former.
+void BatchFilterParser::guessNoSuchField(const Comparison& asked, Field field, std::size_t firstStep)
 {
-    if (!hasEnoughGuesses()) {
-        parsed_.guesses.push_back({.kind = FilterGuess::Kind::Warning,
-                                   .fault = std::move(what),
-                                   .meant = std::move(meant),
-                                   .example = example});
+    const Relation::Kind kind = asked.relation.kind;
+    const bool searchesValue =
+        field == Field::Value && (kind == Relation::Kind::Contains || kind == Relation::Kind::Matches);
+    if (!syntax_.isTyped || parsed_.fault || asked.name.text.starts_with('@') || searchesValue) {
+        return;
+    }
+
+    const std::string name(asked.name.text);
+    const auto evidenceOf = [&](const std::string& path) -> std::vector<Step> {
+        if ((field < Field::Key && !takesWords(field)) || field == Field::AnyText) {
+            return {fieldStep(path, FieldCondition::anyButNull(), nullptr)};
+        }
+        // Many records have a `state`, or a copy of their key. It takes their content to cast doubt.
+        if (kind == Relation::Kind::IsNull || isNullWord(asked.operand.text, asked.operand.quoted)) {
+            return {};
+        }
+        std::vector<Step> steps = {fieldStep(path, FieldCondition(patternOf(kind, asked.operand)), nullptr)};
+        if (field >= Field::Key) {
+            steps.insert(steps.end(), {steps_[firstStep], {.kind = Step::Kind::Not}, {.kind = Step::Kind::And}});
+        }
+        return steps;
+    };
+
+    // Far inside a value, such names are too common to be meant in place of the record's own key, offset or time.
+    guessOneSense(asked.name, evidenceOf("value." + name), "value." + name, '@' + name);
+    if (field != Field::LogOffset && field != Field::Time && field < Field::Key) {
+        guessOneSense(asked.name, evidenceOf(name), '"' + name + '"', '@' + name);
     }
 }
 
-/// For a number that has just been read, and has commas or blanks in it.
-void BatchFilterParser::warnOfNumber(const std::string& typed, const std::string& number)
+/// `ofRecords` and `ofLanguage` can take the place of `word`, and have only one sense.
+void BatchFilterParser::guessOneSense(const FilterToken& word, std::vector<Step> evidence, const std::string& ofRecords,
+                                      const std::string& ofLanguage)
 {
-    const std::size_t at = text_.substr(0, consumedTo_).rfind(typed);
-    warn(sentence(CORE_TEXT("core", "“%1” is read as the number %2."), {asTyped(typed), arg::words(number)}),
-         at == std::string_view::npos ? std::string() : std::string(text_).replace(at, typed.size(), number));
+    if (evidence.empty() || parsed_.guesses.size() >= kEnoughGuesses) {
+        return;
+    }
+    const auto filterWith = [&](const std::string& other) {
+        return std::string(text_).replace(word.at, word.text.size(), other);
+    };
+    guess(FilterGuess::Kind::OneSense, std::move(evidence),
+          sentence(CORE_TEXT("core", "“%1” has two meanings here. Type “%2” for the content of the records, or “%3” "
+                                     "for what Kafka stores about them."),
+                   {asTyped(word.text), asTyped(filterWith(ofRecords)), asTyped(filterWith(ofLanguage))}));
+    parsed_.guesses.back().meant = filterWith(ofRecords);
 }
 
-void BatchFilterParser::guessName(const std::string& path, FilterGuess::Kind kind,
-                                  std::shared_ptr<const Pattern> literal)
+void BatchFilterParser::guessName(const std::string& path, std::shared_ptr<const Pattern> literal)
 {
     if (std::exchange(hasGuessedName_, true)) {
         return;
     }
     const bool namesPlace = path == "partition" || path == "topic";
-    guess(kind, {fieldStep(path, FieldCondition(), std::move(literal))},
+    guess(FilterGuess::Kind::Name, {fieldStep(path, FieldCondition(), std::move(literal))},
           sentence(namesPlace
                        ? CORE_TEXT("core", "No record has the field “%1”; open the one that you want, or use --%1.")
                        : CORE_TEXT("core", "No record has the field “%1”."),
@@ -657,16 +740,16 @@ void BatchFilterParser::guessName(const std::string& path, FilterGuess::Kind kin
 void BatchFilterParser::guessLiteral(Relation::Kind kind, const Operand& operand, std::size_t firstStep)
 {
     static const re2::RE2 kForeignInRegex(R"(^/.+/i?$|%|\\\\[dswb.])");
-    static const re2::RE2 kWildcardAtAnEnd(R"(^[*%]|[*%]$)");
+    static const re2::RE2 kForeignInQuotes(R"(^[*%]|[*%]$|\\['"u])");
     const bool namesHeaderByColon = steps_.back().field == Field::Header && colonAfterName(operand.text);
 
     bool isInDoubt = false;
     if (kind == Relation::Kind::Matches) {
         isInDoubt = occursIn(kForeignInRegex, operand.text);
     } else if (kind == Relation::Kind::Like || kind == Relation::Kind::LikeInAnyCase) {
-        isInDoubt = operand.text.find('*') != std::string::npos;
+        isInDoubt = operand.text.find_first_of("*?[") != std::string::npos;
     } else if (operand.quoted) {
-        isInDoubt = occursIn(kWildcardAtAnEnd, operand.text);
+        isInDoubt = occursIn(kForeignInQuotes, operand.text);
     } else if (kind == Relation::Kind::Contains && isWildcardWord(operand.text)) {
         isInDoubt = true;
     } else {

@@ -10,6 +10,7 @@
 #include <span>
 
 #include "core/base/escape.h"
+#include "core/base/typed_value.h"
 #include "core/query/filter_tokens.h"
 #include "core/query/time_condition.h"
 
@@ -18,18 +19,26 @@ namespace core {
 namespace {
 
 struct FilterHabit {
-    enum class Reach : std::uint8_t { Once, AlsoItsResult, AlsoInQuotes, UnlessZone };
+    enum class Reach : std::uint8_t { Once, AlsoInQuotes, UnlessZone };
     const char* theirs;
     const char* ours;
+    HabitCertainty certainty = HabitCertainty::Certain;
     Reach reach = Reach::Once;
 };
 
-/// Short forms in the regular expressions. Only START, END and ARGUMENT are groups that \N counts.
+constexpr HabitCertainty kSure = HabitCertainty::Certain;
+constexpr HabitCertainty kUnlessLiteral = HabitCertainty::UnlessLiteral;
+constexpr HabitCertainty kLikely = HabitCertainty::Likely;
+
+/// Short forms in the regular expressions. Only START, END, ARGUMENT and LIMIT are groups that \N counts.
 constexpr std::pair<const char*, const char*> kHabitParts[] = {
-    {"VALUE", R"((?:QUOTED|[\wOTHERS*][\wOTHERS.@*-]*))"},
+    {"VALUE", R"((?:QUOTED|\*?[\wOTHERS][\wOTHERS.@*-]*))"},
     {"ARGUMENT", R"((?:\(["']([^"']*)["']\)|\s+["']?(WORD)["']?))"},
     {"START", R"((^|[\s(!]))"},
     {"END", R"((\s*(?:$|\)|&&|\|\|)|\s+(?:and|or)\b))"},
+    {"LABEL", R"((?:QUOTED|[a-zOTHERS][\wOTHERS.@*-]*))"},
+    {"UNTIL", R"(\s+(?-i:TO)\s+)"},
+    {"LIMIT", R"(["']?([^\]}"']+)["']?)"},
     {"NAME", R"([a-z_OTHERS$@.][\wOTHERS$@.\[\]-]*)"},
     {"WORD", R"([\wOTHERS][\wOTHERS.@-]*)"},
     {"OTHERS", R"(\x{c0}-\x{10ffff})"}, // stands for letters, because \pL is slow to compile
@@ -46,59 +55,64 @@ constexpr FilterHabit kFilterHabits[] = {
     {R"([\x{a0}\x{3000}])", " "},
     {R"([「『”]([^」』”]*)[」』”]|`([^`]*)`)", R"("\1\2")"},
     {R"(START\\"([^"\\]*)\\")", R"(\1"\2")"},
-    {R"(\\")", R"("")", FilterHabit::Reach::AlsoInQuotes},
+    {R"(\\")", R"("")", kSure, FilterHabit::Reach::AlsoInQuotes},
+    {R"(\\')", "''", kSure, FilterHabit::Reach::AlsoInQuotes},
     {R"(、)", ", "},
-    {R"(\\\\([dswb.]))", R"(\\\1)", FilterHabit::Reach::AlsoInQuotes},
+    {R"(\\\\([dswb.]))", R"(\\\1)", kUnlessLiteral, FilterHabit::Reach::AlsoInQuotes},
     {R"(\s*[;,。]\s*$)", ""},
-    {R"(\s(?:且|并且|和|&)\s|\s*;\s*)", " and "},
+    {R"(\s(?:且|并且|和|&)\s|\s*;\s+)", " and "},
     {R"(,\s*((?:QUOTED|NAME)\s*[:=<>!]))", R"( and \1)"},
-    {R"((\w)&(NAME=))", R"(\1 and \2)"},
-    {R"((\w)\\-)", R"(\1-)"},
-    {R"((QUOTED)\s+:)", R"(\1:)"},
+    {R"((\w)[&;](NAME[=<>]))", R"(\1 and \2)"},
+    {R"((\w)\\-)", R"(\1-)", kUnlessLiteral},
 
     // What surrounds a filter in other tools.
     {R"(^\s*(?:(?:select\s.*?\s)?where|return)\s+)", ""},
-    {R"(\s+(?:limit\s+\d+|order\s+by\s.*|emit\s+changes.*)$)", ""},
-    {R"(^(?:[.\w]*\s*\|\s*)*select\((.*)\)$)", R"(\1)"},
+    {R"(\s+(?:limit\s+\d+|order\s+by\s.*|emit\s+changes.*)$)", "", kLikely},
+    {R"(^(?:(?:\.value|\.payload|fromjson|\.)\s*\|\s*)*select\((.*)\)$)", R"(\1)"},
     {R"(^(NAME)\s*\|\s*select\((\.\w+\s*[<>=!]+\s*VALUE)\)$)", R"(\1\2)"},
     {R"(^\$\.([\w.]+)\[\?\(@\.([^@]*)\)\]$)", R"(value.\1.\2)"},
     {R"(^\$\.*\[\?\((.*)\)\]$|^\{(.*)\}$)", R"(\1\2)"},
-    {R"(^(?:grep\s+)?(?:-[iF]\s+)*-v\s+["']?(WORD)["']?$|^(?:not\s+|[-!])([a-zOTHERS][\w-]*)$)", R"(not "\1\2")"},
-    {R"(^(?:grep\s+(?:-[ieF]\s+)*|(?:-[ieF]\s+)+)["']?(WORD)["']?$|^\*(WORD)\*?$|^(WORD)\*$)", R"("\1\2\3")"},
-    {R"(\\\|)", "|"},
-    {R"(^/(.+)/i$)", R"(re:(?i)\1)"},
-    {R"(^/(.+)/$|^(?:grep\s+)?-E\s+["']?(.*?)["']?$|^([^\s:=<>"]*(?:\.\*|[|^$\\\[])[^\s:=<>"]*)$)", R"(re:\1\2\3)"},
-    {R"(^re:(\S+)(\s+(?:and|or|&&|\|\|)\s))", R"(text matches "\1"\2)"},
+    {R"(^(?:grep\s+)?(?:-[iF]\s+)*-v\s+["']?(WORD)["']?$|^(?:not\s+|[-!])([a-zOTHERS][\w-]*)$)", R"(not "\1\2")",
+     kLikely},
+    {R"(^(?:grep\s+(?:-[ieF]\s+)*|(?:-[ieF]\s+)+)["']?(WORD)["']?$|^\*(WORD)\*?$|^(WORD)\*$)", R"("\1\2\3")", kLikely},
+    {R"(\\\|)", "|", kLikely},
+    {R"(^/(.+)/i$)", R"(re:(?i)\1)", kLikely},
+    {R"(^/(.+)/$|^(?:grep\s+)?-E\s+["']?(.*?)["']?$|^([^\s:=<>"]*(?:\.\*|[|^$\\\[])[^\s:=<>"]*)$)", R"(re:\1\2\3)",
+     kLikely},
+    {R"(^re:(\S+)(\s+(?:and|or|&&|\|\|)\s))", R"(text matches "\1"\2)", kUnlessLiteral},
 
     // The names of the JSON export, also as jq spells them.
     {R"(START\.value\s*\|\s*fromjson\s*\|?\s*\.)", R"(\1value.)"},
-    {R"(START\.(key|value|headers|offset|timestamp|transaction|control|sequence|pos|producerId|(?:key|value)Size)\b)",
-     R"(\1\2)"},
-    {R"(START(key|value|record)_?size\b)", R"(\1\2-size)"},
-    {R"(STARTproducer_?id(\s*[:=<>!]))", R"(\1producer\2)"},
-    {R"(STARTpos(\s*[=<>!]))", R"(\1position\2)"},
-    {R"(STARTcontrol\s*!=\s*null\b)", R"(\1control)"},
-    {R"(STARTcontrolEQUALSnull\b)", R"(\1not control)"},
-    {R"(STARTcontrolEQUALS["']?(commit|abort)\b["']?)", R"(\1kind = \2)"},
-    {R"(START(transaction\s*[!=]?=\s*)null\b)", R"(\1\2none)"},
+    {R"(START[$@]?\.(key|value|headers|offset|timestamp|transaction|control|pos|producerId|(?:key|value)Size)\b)",
+     R"(\1\2)", kUnlessLiteral},
+    {R"(START(key|value|record)_?size\b)", R"(\1\2-size)", kUnlessLiteral},
+    {R"(STARTproducer_?id(\s*[:=<>!]))", R"(\1producer\2)", kUnlessLiteral},
+    {R"(STARTpos(\s*[=<>!]))", R"(\1position\2)", kLikely},
+    {R"(STARTcontrol\s*!=\s*null\b)", R"(\1control)", kUnlessLiteral},
+    {R"(STARTcontrolEQUALSnull\b)", R"(\1not control)", kUnlessLiteral},
+    {R"(STARTcontrolEQUALS["']?(commit|abort)\b["']?)", R"(\1kind = \2)", kUnlessLiteral},
+    {R"(START(transaction\s*[!=]?=\s*)null\b)", R"(\1\2none)", kUnlessLiteral},
 
     // Other names.
-    {R"((\w)\.keyword(\s*[:=<>!]))", R"(\1\2)"},
-    {R"(START(?:record|message|msg|kafka)\.(key|value|offset|header|timestamp|partition))", R"(\1\2)"},
-    {R"(START(?:value(?:AsText|AsJson)?)\b)", R"(\1value)"},
-    {R"(START(?:key(?:AsText|AsJson)?)\b)", R"(\1key)"},
-    {R"(START(?:\.?payload\.|/)(NAME\s*[:=<>!]))", R"(\1\2)"},
-    {R"(\b(key|value)(?:->>?|/)'?(\w+)'?)", R"(\1.\2)"},
-    {R"(\w*json\w*\((key|value),\s*'\$([^']*)'\))", R"(\1\2)"},
+    {R"((\w)\.keyword(\s*[:=<>!]))", R"(\1\2)", kUnlessLiteral},
+    {R"(START(?:record|message|msg|kafka)\.(key|value|offset|header|timestamp|partition))", R"(\1\2)", kUnlessLiteral},
+    {R"(START(key|value)As(?:Text|Json)\b)", R"(\1\2)", kUnlessLiteral},
+    {R"(START(?:\.?payload\.|/)(NAME\s*[:=<>!]))", R"(\1\2)", kUnlessLiteral},
+    {R"(\b(key|value)->>?'?(\w+)'?)", R"(\1.\2)"},
+    {R"(START(key|value)/(\w+\s*[:=<>!]))", R"(\1\2.\3)", kUnlessLiteral},
+    {R"(\w*json_?(?:value|extract|object|field)\w*\((key|value),\s*'\$([^']*)'\))", R"(\1\2)"},
     {R"(STARTheaders?EQUALS([\w.-]+)[:=]\s*(WORD))", R"(\1header = "\2=\3")"},
-    {R"(STARTheaders?(?:\.([\w.-]+)|\[["']([\w.-]+)["']\]|\s+([\w.-]+)\b)(\s*[:=!]))", R"(\1\2\3\4\5)"},
-    {R"(STARTheaders\b)", R"(\1header)"},
-    {R"(START(?:@?timestamp|ts|date|datetime|rowtime|createtime)(\s*(?:[:=<>!]|\sbetween\b)))", R"(\1time\2)"},
-    {R"(START(?:since|after)[:\s]\s*(\d))", R"(\1time >= \2)"},
-    {R"(START(?:until|before)[:\s]\s*(\d))", R"(\1time < \2)"},
-    {R"(STARTcompression(EQUALS))", R"(\1codec\2)"},
-    {R"(START(?:frame|payload|data)\s+(contains|matches)\b)", R"(\1text \2)"},
-    {R"(START(codec|kind|transaction)(EQUALS|\s*!=\s*)["'](\w+)["'])", R"(\1\2\3\4)"},
+    {R"(STARTheaders?\s+([\w.-]+\s*[:=!]))", R"(\1header.\2)"},
+    {R"(STARTheaders(\s|[:=!]))", R"(\1header\2)", kUnlessLiteral},
+    {R"(START(?:@?timestamp|ts|date|datetime|rowtime|createtime)(\s*(?:[:=<>!]|\sbetween\b)))", R"(\1time\2)",
+     kUnlessLiteral},
+    {R"(START(?:since|after)[:\s]\s*(\d))", R"(\1time >= \2)", kLikely},
+    {R"(START(?:until|before)[:\s]\s*(\d))", R"(\1time < \2)", kLikely},
+    {R"(STARTcompression(EQUALS))", R"(\1codec\2)", kUnlessLiteral},
+    {R"(START(?:frame|payload|data)\s+(contains|matches)\b)", R"(\1text \2)", kUnlessLiteral},
+    {R"(START(codec|kind|transaction)(EQUALS|\s*!=\s*)["'](\w+)["'])", R"(\1\2\3\4)", kUnlessLiteral},
+    {R"(START(value|text)(\s*[<>]))", R"(\1value.\2\3)", kLikely},
+    {R"(START(size|position|records|producer|epoch|sequence)(\s*[!=]?=\s*["']?[a-z]))", R"(\1"\2"\3)", kLikely},
 
     // Operators.
     {R"(\s*(?:=>|>\s+=|≥|\s-?(?:ge|gte)\s)\s*)", " >= "},
@@ -112,72 +126,82 @@ constexpr FilterHabit kFilterHabits[] = {
     {R"(START(NUMBER)\s*<(=?)\s*(NAME))", R"(\1\4 >\3 \2)"},
     {R"(START(NUMBER)\s*>(=?)\s*(NAME))", R"(\1\4 <\3 \2)"},
     {R"((NAME)(\s*[<>][^<>()]*?\s(?:and|or)\s+)([<>]))", R"(\1\2\1 \3)"},
-    {R"((^|[\s(])\+([a-zOTHERS]))", R"(\1\2)"},
-    {R"((^|[\s(])-([a-zOTHERS]))", R"(\1not \2)"},
+    {R"((^|[\s(])\+([a-zOTHERS]))", R"(\1\2)", kUnlessLiteral},
+    {R"((^|[\s(])-([a-zOTHERS]))", R"(\1not \2)", kUnlessLiteral},
 
-    // Functions.
+    // Functions. Ours ignore case for `contains`, and search a whole list for it.
     {R"((?:lower|upper|lcase|ucase)\((NAME)\)\s*(?:==?|like)\s*(QUOTED))", R"(\1 ilike \2)"},
-    {R"((?:\.|\s+|\s*\|\s*)(?:starts?|begins)[ _]?withARGUMENT)", R"( like "\1\2%")"},
-    {R"((?:\.|\s+|\s*\|\s*)ends?[ _]?withARGUMENT)", R"( like "%\1\2")"},
-    {R"((?:\.|\s*\|\s*)(?:includes|contains)\((QUOTED)\))", R"( contains \1)"},
-    {R"((?:\.|\s*\|\s*)(?:matches|match|test)\((QUOTED|/.+?/i?)\))", R"( matches \1)"},
+    {R"((?:\.|\s+|\s*\|\s*)(?:starts?|begins)[ _]?withARGUMENT)", R"( matches "^\\Q\1\2\\E")"},
+    {R"((?:\.|\s+|\s*\|\s*)ends?[ _]?withARGUMENT)", R"( matches "\\Q\1\2\\E$")"},
+    {R"((?:\.|\s*\|\s*)(?:includes|contains)\((QUOTED)\))", R"( contains \1)", kLikely},
+    {R"((?:\.|\s*\|\s*)test\((QUOTED)\))", R"( matches \1)"},
+    {R"((?:\.|\s*\|\s*)(?:matches|match)\((QUOTED|/.+?/i?)\))", R"( matches \1)", kLikely},
     {R"(\.equals\((QUOTED)\))", R"( = \1)"},
     {R"(\s+(?:does\s+not\s+contain|!contains)\s)", " not contains "},
-    {R"((NAME)\s+(?:includes|has|like)\s+(WORD)END)", R"(\1 contains \2\3)"},
-    {R"(\b(?:has|exists)\((NAME)\)|_exists_:\s*(NAME)|(NAME)\s+exists\b)", R"(\1\2\3 != null)"},
-    {R"((?:\bnot\s+|!)(value\.NAME)END)", R"(\1 = null\2)"},
-    {R"((^|&&\s*|\sand\s+)(value\.NAME)END)", R"(\1\2 != null\3)"},
-    {R"(\s*(?:!==?|<>)\s*(?:null|nil|undefined|(?-i:None))END)", R"( IS NOT NULL\1)"},
-    {R"(EQUALS(?:null|nil|undefined|(?-i:None))END)", R"( IS NULL\1)"},
-    {R"(\s(?:或|或者|\|)\s)", " or "}, // jq's pipes are gone by now
+    {R"((NAME)\s+(?:includes|has|like)\s+(WORD)END)", R"(\1 contains \2\3)", kLikely},
+    {R"(START(?:(?:has|exists)\((NAME|QUOTED)\)|_exists_:\s*(NAME)|(NAME)\s+exists\b))", R"(\1\2\3\4 != null)"},
+    {R"((?:\bnot\s+|!)(value\.NAME)END)", R"(\1 = null\2)", kLikely},
+    {R"((^|&&\s*|\sand\s+)(value\.NAME)END)", R"(\1\2 != null\3)", kLikely},
+    {R"(([:=>]\s*)(?:nil|undefined|(?-i:None))END)", R"(\1null\2)", kUnlessLiteral},
+    {R"(\s(?:或|或者)\s)", " or "},
+    {R"(\s\|\s)", " or ", kLikely}, // or it is a pipe
 
-    // Numbers and ranges.
-    {R"(([<>=:]\s*)\p{Sc}\s*(\d))", R"(\1\2)"},
-    {R"(([<>=:]\s*[\d.,]+)(?:\s*(?:[\p{Sc}元%]|eur|usd|cny|rmb|gbp)|(?-i:[Lfn]))END)", R"(\1\2)"},
-    {R"(([<>=:]\s*NUMBER)kEND)", R"(\1e3\2)"},
-    {R"(([<>=:]\s*NUMBER)万END)", R"(\1e4\2)"},
-    {R"(([<>=:]\s*NUMBER)(?-i:M)END)", R"(\1e6\2)"},
+    // Numbers and ranges. Lucene's TO is in capitals, which tells it from `[failed to connect]`.
+    {R"(([<>=:]\s*)\p{Sc}\s*(\d))", R"(\1\2)", kLikely},
+    {R"(([<>=:]\s*[\d.,]+)(?:\s*(?:[\p{Sc}元%]|eur|usd|cny|rmb|gbp)|(?-i:[Lfn]))END)", R"(\1\2)", kLikely},
+    {R"(([<>]=?\s*NUMBER)kEND)", R"(\1e3\2)"},
+    {R"(([<>]=?\s*NUMBER)万END)", R"(\1e4\2)"},
+    {R"(([<>]=?\s*NUMBER)(?-i:M)END)", R"(\1e6\2)"},
     {R"(START(offset|producer|epoch)EQUALS(\d+(?:,\d\d?)+)END)", R"(\1\2 in (\3)\4)"},
-    {R"(([<>=]\s*|:\s+|[a-z]:|\.\.)([1-9]\d?\d?),(\d{3})(?:END|(\.\.)))", R"(\1\2\3\4\5)",
-     FilterHabit::Reach::AlsoItsResult},
-    {R"(([<>=]\s*|:\s+|[a-z]:|\.\.)(\d+),(\d\d?)(?:END|(\.\.)))", R"(\1\2.\3\4\5)", FilterHabit::Reach::AlsoItsResult},
-    {R"(EQUALS\[([^\]]+) to \*[\]}])", R"( >= \1)"},
-    {R"(EQUALS[\[{]\* to ([^\]]+)\])", R"( <= \1)"},
-    {R"(EQUALS\[([^\]]+) to ([^\]]+)\])", R"( = \1..\2)"},
-    {R"((NAME)EQUALS\{([^}]+) to ([^}]+)\})", R"((\1 > \2 and \1 < \3))"},
-    {R"(START(NAME)EQUALS(NUMBER)\s*(?:[-–~]|\.{2,3}|\sto\s)\s*(NUMBER)END)", R"(\1\2 = \3..\4\5)"},
-    {R"(^(\d+)(?:-|\.\.)(\d+)$)", R"(offset = \1..\2)"},
+    {R"((:\s*[\[{][\d*][^\s\]}]*) to ([\d*]))", R"(\1 TO \2)", kUnlessLiteral},
+    {R"(EQUALS[\[{]\*UNTIL\*[\]}])", " != null"},
+    {R"(EQUALS\[LIMITUNTIL\*[\]}])", R"( >= "\1")"},
+    {R"(EQUALS\{LIMITUNTIL\*[\]}])", R"( > "\1")"},
+    {R"(EQUALS[\[{]\*UNTILLIMIT\])", R"( <= "\1")"},
+    {R"(EQUALS[\[{]\*UNTILLIMIT\})", R"( < "\1")"},
+    {R"(EQUALS\[LIMITUNTILLIMIT\])", R"( between "\1" and "\2")"},
+    {R"((NAME)EQUALS\[LIMITUNTILLIMIT\})", R"((\1 >= "\2" and \1 < "\3"))"},
+    {R"((NAME)EQUALS\{LIMITUNTILLIMIT\])", R"((\1 > "\2" and \1 <= "\3"))"},
+    {R"((NAME)EQUALS\{LIMITUNTILLIMIT\})", R"((\1 > "\2" and \1 < "\3"))"},
+    {R"(START(NAME)EQUALS(NUMBER)\s*(?:[-–~]|\.{2,3}|\sto\s)\s*(NUMBER)END)", R"(\1\2 = \3..\4\5)", kUnlessLiteral},
+    {R"(^(\d+)(?:-|\.\.)(\d+)$)", R"(offset = \1..\2)", kLikely},
 
-    // Patterns.
-    {R"((\w)(?:~\d?|\^[\d.]+)END)", R"(\1\2)"},
-    {R"(\s*!~\s*)", " not matches "},
-    {R"((NAME)\s*~\*?\s*(["']))", R"(\1 matches \2(?i))"}, // Wireshark ignores case
-    {R"((NAME)\s*(?:=~|~=?|\s(?:rlike|regexp|regex)\s)\s*)", R"(\1 matches )"},
-    {R"((?:EQUALS|\s+matches\s+)/(.+?)/iEND)", R"( matches "(?i)\1"\2)"},
-    {R"((?:EQUALS|\s+matches\s+)/(.+?)/END)", R"( matches "\1"\2)"},
-    {R"(START(NAME)\s*=\s*([\w-]*\.\*[\w.*-]*)END)", R"(\1\2 matches "^\3$"\4)"},
-    {R"(\s+contains\s+([\w-]+(?:(?:\||\.\*)[\w-]+)+)END)", R"( matches "(?i)\1"\2)"},
-    {R"(\s+contains\s+["']?[*%]?(WORD)[*%]["']?END)", R"( contains \1\2)"},
-    {R"((?:EQUALS|\s+matches\s+)["']?([\wOTHERS.@-]*%[\wOTHERS.@%-]*)["']?END)", R"( like "\1"\2)"},
-    {R"((?:EQUALS|\s+like\s+)["']([\wOTHERS.@-]*\*[\wOTHERS.@*-]*)["'])", R"( = \1)"},
+    // Patterns. The tools disagree on whether they ignore case, and whether they match a part or the whole.
+    {R"((\w)(?:~\d?|\^[\d.]+)END)", R"(\1\2)", kLikely},
+    {R"(\s*!~\s*/)", " not matches /"},
+    {R"(\s*=~\s*/)", " matches /"},
+    {R"(\s*!~\s*)", " not matches ", kLikely},
+    {R"((NAME)\s*~\*?\s*(["']))", R"(\1 matches \2(?i))", kLikely}, // Wireshark ignores case
+    {R"((NAME)\s*(?:=~|~=?|\s(?:rlike|regexp|regex)\s)\s*)", R"(\1 matches )", kLikely},
+    {R"(EQUALS(/.+?/i?)END)", R"( matches \1\2)", kLikely},
+    {R"(\s+matches\s+/(.+?)/iEND)", R"( matches "(?i)\1"\2)"},
+    {R"(\s+matches\s+/(.+?)/END)", R"( matches "\1"\2)"},
+    {R"(START(NAME)\s*=\s*([\w-]*\.\*[\w.*-]*)END)", R"(\1\2 matches "^\3$"\4)", kLikely},
+    {R"(\s+contains\s+([\w-]+(?:(?:\||\.\*)[\w-]+)+)END)", R"( matches "(?i)\1"\2)", kUnlessLiteral},
+    {R"(\s+contains\s+["']?[*%]?(WORD)[*%]["']?END)", R"( contains \1\2)", kLikely},
+    {R"((?:EQUALS|\s+matches\s+)["']?([\wOTHERS.@-]*%[\wOTHERS.@%-]*)["']?END)", R"( like "\1"\2)", kLikely},
+    {R"((?:EQUALS|\s+like\s+)["']([\wOTHERS.@-]*\*[\wOTHERS.@*-]*)["'])", R"( = \1)", kLikely},
 
-    // Lists.
-    {R"(\s*(?:!=|<>)\s*[(\[{](VALUE(?:[\s,|]+VALUE)*)[)\]}])", R"( not in (\1))"},
-    {R"((?:EQUALS|\s+in\s*)[(\[{](VALUE(?:[\s,|]+VALUE)*)[)\]}])", R"( in (\1))"},
-    {R"(START(NAME)\s*(?:!=|<>)\s*(VALUE(?:(?:\s*[,|]\s*|\s+or\s+)VALUE)+)END)", R"(\1\2 not in (\3)\4)"},
-    {R"(START(NAME)EQUALS(VALUE(?:(?:\s*[,|]\s*|\s+or\s+)VALUE)+)END)", R"(\1\2 in (\3)\4)"},
+    // Lists. Brackets can also be an array, and commas between digits can be in a number.
+    {R"(([=:>]\s*|\sin\s*)[\[{](VALUE(?:[\s,|]+VALUE)*)[\]}])", R"(\1(\2))", kLikely},
+    {R"(\s*(?:!=|<>)\s*\((VALUE(?:[\s,|]+VALUE)*)\))", R"( not in (\1))"},
+    {R"(EQUALS\((VALUE(?:[\s,|]+VALUE)*)\))", R"( in (\1))"},
+    {R"(START(NAME)\s*(?:!=|<>)\s*(LABEL(?:\s*[,|]\s*LABEL)+)END)", R"(\1\2 not in (\3)\4)", kUnlessLiteral},
+    {R"(START(NAME)EQUALS(LABEL(?:\s*[,|]\s*LABEL)+)END)", R"(\1\2 in (\3)\4)", kUnlessLiteral},
+    {R"(START(NAME)EQUALS(VALUE(?:(?:\s*[,|]\s*|\s+or\s+)VALUE)+)END)", R"(\1\2 in (\3)\4)", kLikely},
     {R"(\s+in\s+(VALUE(?:,\s*VALUE)+|NUMBER\.\.NUMBER)END)", R"( in (\1)\2)"},
-    {R"(( in \(VALUE(?:, VALUE)*)(?:\s+or\s+|\s*\|\s*))", R"(\1, )", FilterHabit::Reach::AlsoItsResult},
 
-    // After a colon, the names of the language are fields of the records, and a prefix takes all that follows.
-    {R"(START(key|header|offset|time|position|producer|epoch|codec|kind|transaction|\w+-size)\s*:\s*)", R"(\1\2 = )"},
-    {R"(STARTstate\s*:\s*(corrupt|damaged|crc-mismatch|no-batch|good)END)", R"(\1state = \2\3)"},
-    {R"(START(value|text)\s*:\s*)", R"(\1\2 contains )"},
-    {R"((=\s*|\scontains\s+)([a-z]+ [a-z]+)END)", R"(\1"\2"\3)"},
-    {R"(^(key|offset|time|producer)\s+(VALUE|CLOCK)$)", R"(\1 = \2)"},
-    {R"(^([a-zOTHERS]+) ([a-zOTHERS]+)$)", R"("\1" and "\2")"},
-    {R"(START(tombstone|committed|aborted|txn|transactional|control|corrupt)EQUALStrue\b)", R"(\1\2)"},
-    {R"(START(tombstone|committed|aborted|txn|transactional|control|corrupt)EQUALSfalse\b)", R"(\1not \2)"},
+    // After a colon, the names of the language are fields of the records.
+    {R"(START(key|header|offset|time|position|producer|epoch|codec|kind|transaction|\w+-size)\s*:\s*)", R"(\1\2 = )",
+     kUnlessLiteral},
+    {R"(STARTstate\s*:\s*(corrupt|damaged|crc-mismatch|no-batch|good)END)", R"(\1state = \2\3)", kLikely},
+    {R"(START(value|text)\s*:\s*)", R"(\1\2 contains )", kUnlessLiteral},
+    {R"((=\s*|\scontains\s+)([a-z]+ [a-z]+)END)", R"(\1"\2"\3)", kLikely},
+    {R"(^(key|offset|time|producer)\s+(VALUE|CLOCK)$)", R"(\1 = \2)", kLikely},
+    {R"(^([a-zOTHERS]+) ([a-zOTHERS]+)$)", R"("\1" and "\2")", kLikely},
+    {R"(START(tombstone|committed|aborted|txn|transactional|control|corrupt)EQUALStrue\b)", R"(\1\2)", kUnlessLiteral},
+    {R"(START(tombstone|committed|aborted|txn|transactional|control|corrupt)EQUALSfalse\b)", R"(\1not \2)",
+     kUnlessLiteral},
 };
 
 constexpr FilterHabit kTimeHabits[] = {
@@ -204,8 +228,7 @@ constexpr FilterHabit kTimeHabits[] = {
     {R"((\btime\s*[!=]?=\s*DATE)[ T_-](\d\d?)END)", R"(\1 \2:00..\2:59\3)"},
     {R"((DATE)[ _-](\d\d?)END)", R"(\1 \2:00\3)"},
     {R"((^|[\s<>=])(\d\d?)\s*([ap]m)\b)", R"(\1\2:00 \3)"},
-    {R"((CLOCK)\s*(?:[-–~]|\sto\s)\s*(CLOCK|DATE)END)", R"(\1..\2\3)", FilterHabit::Reach::UnlessZone},
-    {R"(( \d\d?:\d\d)(-\d\d:\d\d)END)", R"(\1 \2\3)"}, // a blank shows that this is a zone
+    {R"((CLOCK)\s*(?:[-–~]|\sto\s)\s*(CLOCK|DATE)END)", R"(\1..\2\3)", kSure, FilterHabit::Reach::UnlessZone},
     {R"((CLOCK|DATE)\s*(?:[–~]|\s-\s|\sto\s)\s*(DATE))", R"(\1..\2)"},
     {R"(\s+$)", ""},
 };
@@ -242,12 +265,14 @@ public:
         }
     }
 
-    void apply(std::string& text) const
+    void apply(std::string& text, HabitCertainty upTo) const
     {
         // What follows re: is a regular expression, whatever it looks like.
         const bool wasRegex = text.starts_with("re:");
         for (std::size_t row = 0; row < rows_.size() && (wasRegex || !text.starts_with("re:")); ++row) {
-            applyRow(rows_[row], regexes_[row], text);
+            if (rows_[row].certainty <= upTo) {
+                applyRow(rows_[row], regexes_[row], text);
+            }
         }
     }
 
@@ -270,7 +295,7 @@ private:
             std::string ours;
             regex.Rewrite(&ours, row.ours, groups.data(), count);
             text.replace(at, groups[0].size(), ours);
-            from = row.reach == FilterHabit::Reach::AlsoItsResult ? at : at + ours.size();
+            from = at + ours.size();
         }
     }
 
@@ -302,22 +327,6 @@ bool mayHaveHabits(std::string_view typed)
     return typed.size() <= kLongestTyped && isUtf8(typed);
 }
 
-} // namespace
-
-std::string withoutFilterHabits(std::string_view typed)
-{
-    if (!mayHaveHabits(typed)) {
-        return std::string(typed);
-    }
-    static const HabitTable kTable(kFilterHabits);
-    std::string text = withoutFullWidth(typed);
-    kTable.apply(text);
-
-    // The dates in a field of the records are compared as they are spelled there.
-    static const re2::RE2 kTimeField(R"((?:^|[\s(!])time\b)");
-    return re2::RE2::PartialMatch(text, kTimeField) ? withoutTimeHabits(text) : text;
-}
-
 std::string withoutTimeHabits(std::string_view typed)
 {
     if (!mayHaveHabits(typed)) {
@@ -325,7 +334,7 @@ std::string withoutTimeHabits(std::string_view typed)
     }
     static const HabitTable kTable(kTimeHabits);
     std::string text = withoutFullWidth(typed);
-    kTable.apply(text);
+    kTable.apply(text, HabitCertainty::Certain);
 
     // The rows have put the name of a month between dashes.
     int number = 0;
@@ -342,6 +351,28 @@ std::string withoutTimeHabits(std::string_view typed)
     while (re2::RE2::Replace(&text, kOneDigit, R"(\10\2)")) {
     }
     return text;
+}
+
+} // namespace
+
+std::string withoutFilterHabits(std::string_view typed, HabitCertainty upTo)
+{
+    if (!mayHaveHabits(typed)) {
+        return std::string(typed);
+    }
+    static const HabitTable kTable(kFilterHabits);
+    std::string text = withoutFullWidth(typed);
+    kTable.apply(text, upTo);
+
+    // The dates in a field of the records are compared as they are spelled there.
+    static const re2::RE2 kTimeField(R"((?:^|[\s(!])@?time\b)");
+    return re2::RE2::PartialMatch(text, kTimeField) ? withoutTimeHabits(text) : text;
+}
+
+std::optional<std::string> plainTime(std::string_view typed)
+{
+    const bool isUnderstood = typed.empty() || parseShownTime(typed, ShownZone::Utc) || parseTypedNumber(typed);
+    return withoutOtherTimeUnits(isUnderstood ? std::string(typed) : withoutTimeHabits(typed));
 }
 
 } // namespace core

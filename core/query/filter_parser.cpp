@@ -94,9 +94,9 @@ ParsedBatchFilter BatchFilterParser::parseAsNamedContent(std::string_view name, 
 ParsedBatchFilter BatchFilterParser::result()
 {
     if (parsed_.fault) {
-        return {.fault = parsed_.fault, .faultAt = parsed_.faultAt, .example = parsed_.example};
+        return {.fault = parsed_.fault, .faultAt = parsed_.faultAt, .meant = parsed_.meant, .example = parsed_.example};
     }
-    parsed_.filter.steps_ = std::move(steps_);
+    parsed_.filter = BatchFilter(std::move(steps_));
     parsed_.reading = reading_.asSentence();
     return std::move(parsed_);
 }
@@ -196,8 +196,10 @@ void BatchFilterParser::condition()
     bool negated = false;
     bool isComparison = true;
 
-    if (syntax_.anyNames && quoted && text_.substr(first.end()).starts_with(':')) {
-        namedContent(first, first.end());
+    if (const std::optional<std::size_t> behind = colonBehind(first); behind && syntax_.anyNames && !hasColon) {
+        FilterToken name = first;
+        name.content = quoted ? first.content : pathOfTypedName(first.text);
+        namedContent(name, *behind);
     } else if (syntax_.anyNames && endsName) {
         const std::string_view name = first.text.substr(0, colon);
         namedContent({.kind = first.kind, .at = first.at, .text = name, .content = pathOfTypedName(name)},
@@ -218,14 +220,19 @@ void BatchFilterParser::condition()
     if (negated) {
         add(Step::Kind::Not);
     }
+    const std::string path = steps_[firstStep].decoded != nullptr ? steps_[firstStep].decoded->name() : std::string();
+    if (negated && relation && relation->kind != Relation::Kind::IsNull) {
+        requirePresence(steps_[firstStep].field, path);
+    }
+    if (!path.empty() && syntax_.isTyped) {
+        guessKeywordAfterOr(path);
+    }
     for (FilterGuess& guess : std::span(parsed_.guesses).subspan(firstGuess)) {
-        guess.typed = isComparison || !previous_ ? typed : typedBetween(previous_->at, consumedTo_);
+        guess.typed = typed;
     }
     previous_.reset();
     if (isComparison) {
-        const bool endsWithQuote = typed.ends_with('"') || typed.ends_with('\'');
-        previous_ = {
-            .field = steps_[firstStep].field, .at = first.at, .end = consumedTo_, .endsWithQuote = endsWithQuote};
+        previous_ = {.field = steps_[firstStep].field, .at = first.at, .end = consumedTo_};
     }
 }
 
@@ -258,44 +265,24 @@ void BatchFilterParser::describe(std::size_t firstStep, std::string_view typed, 
 /// Quoted text, an offset, or a keyword such as `lz4`.
 void BatchFilterParser::bareWord()
 {
-    const auto followsOrAfter = [this](Field field) {
-        return previous_ && previous_->field == field && previous_->isBeforeOr;
-    };
     const FilterToken word = token_;
     next();
     if (word.kind == FilterToken::Kind::Quoted) {
         addPattern(Field::AnyText, Relation::Kind::Contains, {.text = word.content, .quoted = true});
-        // As in `id = "1" or "2"`.
-        if ((followsOrAfter(Field::Decoded) || followsOrAfter(Field::Key)) && previous_->endsWithQuote) {
-            warn(sentence(CORE_TEXT("core", "“%1” is searched for anywhere in the record."), {asTyped(word.content)}));
-        }
+        return;
+    }
+    if (const std::optional<Step> step = testOfKeyword(word)) {
+        steps_.push_back(*step);
         return;
     }
 
+    // The numbers at the ends of `total > 10 or 20` and `time > 2025-03-04 16` are no offsets.
+    const bool mayBeOffset = !previous_ || (previous_->field == Field::LogOffset && previous_->isBeforeOr);
     std::string digits = word.content;
     dropSeparatingComma(digits);
-    if (const std::optional<std::int64_t> offset = parseTypedNumber(digits)) {
+    if (const std::optional<std::int64_t> offset = parseTypedNumber(digits); offset && mayBeOffset) {
         steps_.push_back({.field = Field::LogOffset, .low = *offset, .high = *offset});
-        // As in `total = 10 or 20` and `time > 2025-03-04 16`.
-        if (previous_ && !followsOrAfter(Field::LogOffset)) {
-            warn(sentence(CORE_TEXT("core", "“%1” is read as an offset."), {asTyped(word.text)}));
-        }
         return;
-    }
-    if (word.is("tombstone")) {
-        steps_.push_back({.field = Field::ValueSize, .low = -1, .high = -1});
-        return;
-    }
-
-    for (const Field field : {Field::Flag, Field::Codec, Field::Transaction}) {
-        if (const std::optional<Step> step = testOfWord(field, word.text)) {
-            steps_.push_back(*step);
-            // As in `status = closed or open`.
-            if (followsOrAfter(Field::Decoded) && !word.is("corrupt")) {
-                warn(sentence(CORE_TEXT("core", "“%1” is read as a property of the batch."), {asTyped(word.text)}));
-            }
-            return;
-        }
     }
 
     if (const FieldWord* const field = fieldNamed(word)) {
@@ -406,26 +393,73 @@ bool BatchFilterParser::isFollowedBySign(const FilterToken& word) const
            following.is("matches");
 }
 
+/// As in `"state": paid` and `state : paid`.
+std::optional<std::size_t> BatchFilterParser::colonBehind(const FilterToken& name) const
+{
+    const FilterToken following = tokenAt(name.end());
+    return following.text.starts_with(':') ? std::optional(following.at) : std::nullopt;
+}
+
 void BatchFilterParser::comparison(const FilterToken& name, const Relation& relation)
 {
+    using Kind = Relation::Kind;
     continueAt(relation.end);
-    if (relation.kind == Relation::Kind::IsNull) {
-        compare({name, relation, {}});
-    } else if (relation.kind == Relation::Kind::In) {
-        const std::vector<Operand> items = takeList();
-        for (const Operand& item : items) {
-            compare({name, relation, item});
-            if (&item != &items.front()) {
-                add(Step::Kind::Or);
-            }
-        }
-    } else if (auto operand = relation.kind == Relation::Kind::Between ? takeBounds(name) : takeOperand(name)) {
-        const bool isPattern = relation.kind == Relation::Kind::Contains || relation.kind == Relation::Kind::Matches;
-        if (!operand->quoted && !isPattern) {
+
+    std::vector<Operand> operands;
+    if (relation.kind == Kind::IsNull) {
+        operands.emplace_back();
+    } else if (relation.kind == Kind::In) {
+        operands = takeList();
+    } else if (auto operand = relation.kind == Kind::Between ? takeBounds(name) : takeOperand(name)) {
+        if (!operand->quoted && relation.kind != Kind::Contains && relation.kind != Kind::Matches) {
             dropSeparatingComma(operand->text);
         }
-        compare({name, relation, std::move(*operand)});
+        operands.push_back(std::move(*operand));
     }
+    while (relation.kind == Kind::Equal && !operands.empty() && isAtAlternativeTo(operands.front())) {
+        next();
+        operands.push_back(takeOperand(name).value_or(Operand()));
+    }
+
+    for (const Operand& operand : operands) {
+        compare({name, relation, operand});
+        if (&operand != &operands.front()) {
+            add(Step::Kind::Or);
+        }
+    }
+}
+
+/// That `open` in `status = closed or open` is no value of that field.
+void BatchFilterParser::guessKeywordAfterOr(const std::string& path)
+{
+    const std::optional<FilterToken> keyword = loneWordAfterOr();
+    if (keyword && testOfKeyword(*keyword)) {
+        guessOneSense(*keyword, {fieldStep(path, {"=", keyword->content, true}, nullptr)},
+                      path + " = " + keyword->content, '(' + keyword->content + ')');
+    }
+}
+
+/// If the current token is `or`, and one word or quoted text is all of the operand behind it.
+std::optional<FilterToken> BatchFilterParser::loneWordAfterOr() const
+{
+    const FilterToken word = tokenAt(token_.end());
+    const FilterToken after = tokenAt(word.end());
+    const bool endsOperand = after.kind == FilterToken::Kind::End || after.kind == FilterToken::Kind::Close ||
+                             isAndToken(after) || isOrToken(after);
+    return isOrToken(token_) && word.isValue() && endsOperand ? std::optional(word) : std::nullopt;
+}
+
+/// `state = paid or refunded` and `id = "1" or "2"` have two values of one field, but `key = a or "text"` has not.
+bool BatchFilterParser::isAtAlternativeTo(const Operand& first) const
+{
+    static const re2::RE2 kPlainWord(R"([\w\x{c0}-\x{10ffff}][^:]*$)");
+    const std::optional<FilterToken> word = loneWordAfterOr();
+    if (!word || first.quoted != (word->kind == FilterToken::Kind::Quoted)) {
+        return false;
+    }
+    const bool isAlike = parseTypedNumber(first.text).has_value() || !parseTypedNumber(word->text);
+    return first.quoted ||
+           (isAlike && lengthMatchedAtStart(kPlainWord, word->text) > 0 && !testOfKeyword(*word) && !isNotToken(*word));
 }
 
 /// One token, or a time or number that has blanks in it, such as 2025-03-04 14:32, 1 000 and 16 KiB.
@@ -440,7 +474,8 @@ std::optional<BatchFilterParser::Operand> BatchFilterParser::takeOperand(const F
 
     Operand operand{token_.content, token_.kind == FilterToken::Kind::Quoted, token_.at, token_.end()};
     const std::string_view rest = text_.substr(token_.at);
-    const std::optional<TimeInText> time = name.is("time") ? readTimeAtStart(rest, syntax_.zone) : std::nullopt;
+    const bool isTime = name.is("time") || name.is("@time");
+    const std::optional<TimeInText> time = isTime ? readTimeAtStart(rest, syntax_.zone) : std::nullopt;
     if (const std::size_t length = time ? time->length : lengthMatchedAtStart(kNumberWithBlanks, rest); length > 0) {
         operand.text = rest.substr(0, length);
         operand.end = operand.at + length;
@@ -504,9 +539,9 @@ void BatchFilterParser::namedContent(const FilterToken& name, std::size_t colon)
     if (name.text == "key" || name.text == "header") {
         comparison(name, {.at = colon, .end = colon + 1});
     } else if (name.text == "re") {
-        comparison({.text = "text"}, {.kind = Relation::Kind::Matches, .at = colon, .end = colon + 1});
+        comparison({.text = "@text"}, {.kind = Relation::Kind::Matches, .at = colon, .end = colon + 1});
     } else if (name.text == "pid") {
-        comparison({.text = "producer"}, {.at = colon, .end = colon + 1});
+        comparison({.text = "@producer"}, {.at = colon, .end = colon + 1});
     } else if (lengthMatchedAtStart(kAlternatives, text_.substr(token_.at)) > 0) {
         const std::string start(typedBetween(name.at, token_.at));
         const std::vector<Operand> items = takeList();
@@ -578,7 +613,8 @@ bool BatchFilterParser::startsCondition(const FilterToken& word) const
     const std::optional<Relation> relation = relationAfter(word);
     const bool isBeforeList =
         relation && relation->kind == Relation::Kind::In && tokenAt(relation->end).kind == FilterToken::Kind::Open;
-    return word.kind == FilterToken::Kind::Open || colonAfterName(word.text) || isFollowedBySign(word) || isBeforeList;
+    return word.kind == FilterToken::Kind::Open || colonAfterName(word.text) || colonBehind(word) ||
+           isFollowedBySign(word) || isBeforeList;
 }
 
 std::optional<std::size_t> colonAfterName(std::string_view text)
@@ -605,15 +641,17 @@ ParsedBatchFilter parseBatchFilter(std::string_view text, ShownZone zone)
 ParsedBatchFilter parseRecordFilter(std::string_view text, ShownZone zone)
 {
     // && and || end a word only if the filter is not valid otherwise, because `key = a&&b` asks for that very key.
-    if (ParsedBatchFilter parsed = parseBatchFilter(text, zone); !parsed.fault) {
+    if (ParsedBatchFilter parsed = BatchFilterParser(text, {.isTyped = true, .zone = zone}).parse(); !parsed.fault) {
         return parsed;
     }
-    ParsedBatchFilter split =
-        BatchFilterParser(text, {.anyNames = true, .wordEnds = WordEnds::AtDoubleSigns, .zone = zone}).parse();
+    const auto parseWith = [&](WordEnds ends) {
+        return BatchFilterParser(text, {.isTyped = true, .anyNames = true, .wordEnds = ends, .zone = zone}).parse();
+    };
+    ParsedBatchFilter split = parseWith(WordEnds::AtDoubleSigns);
     if (!split.fault) {
         return split;
     }
-    ParsedBatchFilter whole = BatchFilterParser(text, {.anyNames = true, .zone = zone}).parse();
+    ParsedBatchFilter whole = parseWith(WordEnds::Usual);
     return whole.fault ? std::move(split) : std::move(whole);
 }
 

@@ -4,7 +4,7 @@
 // filter_comparisons.cpp turns those into tests.
 //
 // Nothing that was typed may be lost in silence. Each token becomes part of a test, or the filter has a fault that
-// names it. Where a token could also have been meant otherwise, the filter has a guess (FilterGuess).
+// names it. Where only the records can tell what a token means, the filter has a guess (FilterGuess).
 
 #include "core/query/batch_filter.h"
 #include "core/query/filter_reading.h"
@@ -15,6 +15,7 @@ namespace core {
 class BatchFilterParser {
 public:
     struct Syntax {
+        bool isTyped = false;  // by a person, who can have meant something else
         bool anyNames = false; // a name that the language does not have is a field of the records
         WordEnds wordEnds = WordEnds::Usual;
         ShownZone zone = ShownZone::Utc;
@@ -61,7 +62,7 @@ private:
         std::string_view example;
     };
     static std::span<const FieldWord> fieldWords();
-    /// Null unless the language has that field.
+    /// Null unless the language has that field. @size is its `size` even if the records have one too.
     static const FieldWord* fieldNamed(const FilterToken& name);
     static bool takesWords(Field field) { return field >= Field::Codec && field <= Field::Flag; }
 
@@ -78,8 +79,11 @@ private:
     std::optional<Relation> relationAfter(const FilterToken& name) const;
     bool fitsOperand(Relation::Kind kind, const FilterToken& operand) const;
     bool isFollowedBySign(const FilterToken& word) const;
+    std::optional<std::size_t> colonBehind(const FilterToken& name) const;
     void comparison(const FilterToken& name, const Relation& relation);
     std::optional<Operand> takeOperand(const FilterToken& name);
+    std::optional<FilterToken> loneWordAfterOr() const;
+    bool isAtAlternativeTo(const Operand& first) const;
     std::optional<Operand> takeBounds(const FilterToken& name);
     std::vector<Operand> takeList();
     void namedContent(const FilterToken& name, std::size_t colon);
@@ -94,12 +98,13 @@ private:
     void add(Step::Kind kind) { steps_.push_back({.kind = kind}); }
     void compare(const Comparison& asked);
     void compareBuiltIn(const Comparison& asked, Field field);
+    void compareTime(const Comparison& asked);
     void compareField(const Comparison& asked, const std::string& path);
     void orderField(const Comparison& asked, const std::string& path);
     std::string boundOf(const Comparison& asked, const std::string& end);
-    void doubtWesternZone(const Comparison& asked);
-    void doubtInstants(const Comparison& asked);
-    void addRange(const Comparison& asked, Field field, std::int64_t low, std::int64_t high);
+    void addRange(const Comparison& asked, Field field);
+    void addIsNull(const std::string& path, const std::shared_ptr<const Pattern>& literal);
+    void requirePresence(Field field, const std::string& path);
     void addPattern(Field field, Relation::Kind kind, const Operand& operand);
     void addEquality(const std::string& path, const Operand& operand, const std::shared_ptr<const Pattern>& literal);
     void addFieldTest(const std::string& path, FieldCondition condition, std::shared_ptr<const Pattern> literal = {});
@@ -108,6 +113,8 @@ private:
     std::shared_ptr<const Pattern> checkedPattern(Pattern::Kind kind, std::string text);
     static Step fieldStep(const std::string& path, FieldCondition condition, std::shared_ptr<const Pattern> literal);
     static std::optional<Step> testOfWord(Field field, std::string_view typed);
+    /// For a word that is a condition by itself, such as `lz4`.
+    static std::optional<Step> testOfKeyword(const FilterToken& word);
     static std::optional<std::int64_t> wholeNumberOf(Field field, std::string_view text);
 
     // Faults and guesses.
@@ -115,12 +122,15 @@ private:
     void failAtToken();
     void failAtCondition(const FilterToken& first);
     void failAtOperand(const Comparison& asked);
+    void failBetween(const Comparison& asked, const std::string& likelier, const std::string& other);
+    void failAtEmptyRange(const Comparison& asked);
     void guess(FilterGuess::Kind kind, std::vector<Step> evidence, Text fault);
-    void guessName(const std::string& path, FilterGuess::Kind kind, std::shared_ptr<const Pattern> literal = {});
+    void guessName(const std::string& path, std::shared_ptr<const Pattern> literal = {});
     void guessLiteral(Relation::Kind kind, const Operand& operand, std::size_t firstStep);
-    bool hasEnoughGuesses() const;
-    void warn(Text what, std::string meant = {}, std::string_view example = {});
-    void warnOfNumber(const std::string& typed, const std::string& number);
+    void guessNoSuchField(const Comparison& asked, Field field, std::size_t firstStep);
+    void guessKeywordAfterOr(const std::string& path);
+    void guessOneSense(const FilterToken& word, std::vector<Step> evidence, const std::string& ofRecords,
+                       const std::string& ofLanguage);
     std::string withOperand(const Comparison& asked, std::string_view operand) const;
 
     std::string_view text_;
@@ -133,7 +143,6 @@ private:
         Field field;
         std::size_t at;
         std::size_t end;
-        bool endsWithQuote;
         bool isBeforeOr = false;
     };
     std::optional<Previous> previous_;

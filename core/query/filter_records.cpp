@@ -56,26 +56,10 @@ bool BatchFilter::searchesShownText() const
 /// does not search for an x.
 std::vector<BatchFilter::ContentTest> BatchFilter::soughtContent() const
 {
-    // In postfix order, the operand of a "not" reaches from the first step of that operand up to the "not".
-    std::vector<bool> negated(steps_.size());
-    std::vector<std::size_t> operandStarts;
-    for (std::size_t i = 0; i < steps_.size(); ++i) {
-        if (steps_[i].kind == Step::Kind::Test) {
-            operandStarts.push_back(i);
-        } else if (steps_[i].kind == Step::Kind::Not) {
-            for (std::size_t inside = operandStarts.back(); inside < i; ++inside) {
-                negated[inside].flip();
-            }
-        } else {
-            operandStarts.pop_back(); // two operands become one
-        }
-    }
-
     std::vector<ContentTest> tests;
-    for (std::size_t i = 0; i < steps_.size(); ++i) {
-        const Step& step = steps_[i];
+    for (const Step& step : steps_) {
         // A step without a pattern or a decoded field is no test of the content.
-        if (negated[i] || (step.pattern == nullptr && step.decoded == nullptr)) {
+        if (step.isNegated || (step.pattern == nullptr && step.decoded == nullptr)) {
             continue;
         }
         ContentTest sought{.pattern = step.pattern, .field = step.decoded};

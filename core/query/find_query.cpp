@@ -1,9 +1,9 @@
 // Turns what was typed into a filter. readSearch() takes the first of these readings that applies:
-//   1. a prefix such as `re:`, or text in quotes,
-//   2. an expression such as `size > 100 and tier = gold`,
+//   1. a prefix such as `re:`, or text in quotes, unless other conditions follow,
+//   2. an expression such as `size > 100 and tier = gold`, also with habits from other tools that have one meaning,
 //   3. one `name: content` (named content), which looks for a field or header of that name,
 //   4. plain text, unless it has an operator. Then it is taken for an expression with a mistake.
-// withAdvice() then ends each fault and warning with the filter that was probably meant, which it has seen to be valid.
+// withAdvice() then ends a fault with the filter that was probably meant, which it has seen to be valid.
 
 #include "core/query/find_query.h"
 
@@ -13,8 +13,8 @@
 #include <re2/re2.h>
 
 #include "core/base/escape.h"
-#include "core/base/paragraph.h"
 #include "core/base/pieces.h"
+#include "core/base/typed_value.h"
 #include "core/query/filter_habits.h"
 #include "core/query/filter_parser.h"
 
@@ -117,16 +117,46 @@ std::optional<ParsedBatchFilter> readNamedContent(std::string_view text)
     return parsed;
 }
 
-/// A prefix takes all that follows it, which is not what `key:A-1 and offset > 5` and `key:"A-1"` mean.
+/// Lucene's total:[50 TO 60], which could also pass for a name and its content.
+bool hasLuceneRange(std::string_view text)
+{
+    static const re2::RE2 kRange(R"(:\s*[\[{][^\]}]+ TO [^\]}]+[\]}])");
+    return containsAnyOf(text, {" TO "}) && re2::RE2::PartialMatch({text.data(), text.size()}, kRange);
+}
+
+/// With `mayTranslate`, also an expression in the syntax of other tools, as far as that has only one meaning.
+ParsedBatchFilter readExpression(std::string_view typed, ShownZone zone, bool mayTranslate)
+{
+    ParsedBatchFilter parsed = parseRecordFilter(typed, zone);
+    if ((parsed.fault && mayTranslate) || hasLuceneRange(typed)) {
+        ParsedBatchFilter translated = parseRecordFilter(withoutFilterHabits(typed, HabitCertainty::Certain), zone);
+        if (!translated.fault && !translated.filter.empty()) {
+            return translated;
+        }
+    }
+    return parsed;
+}
+
+/// A prefix takes all that follows it, unless that has other conditions or quotes, as in `key:A-1 and offset > 5`.
 ParsedBatchFilter readPrefixed(std::string_view typed, const FindQuery& query, ShownZone zone)
 {
     using Mode = FindQuery::Mode;
-    ParsedBatchFilter parsed = compileQuery(query, zone);
+    if (query.mode == Mode::Filter) {
+        return readExpression(query.text, zone, true);
+    }
+
     const bool isExact = query.mode == Mode::Key || query.mode == Mode::Header;
-    const bool mayHaveConditions =
-        query.mode == Mode::Regex && containsAnyOf(inLowerCase(typed), {" and ", " or ", "&&"});
+    const bool hasConjunction = containsAnyOf(inLowerCase(typed), {" and ", " or ", "&&", " || "});
+    const bool mayBeExpression = isExact ? mayBeForeignSyntax(query.text) : query.mode == Mode::Regex && hasConjunction;
+    if (mayBeExpression) {
+        if (ParsedBatchFilter parsed = readExpression(typed, zone, hasConjunction); !parsed.fault) {
+            return parsed;
+        }
+    }
+
+    ParsedBatchFilter parsed = compileQuery(query, zone);
     const bool namesHeaderByColon = query.mode == Mode::Header && colonAfterName(query.text);
-    if (!parsed.fault && ((isExact && mayBeForeignSyntax(query.text)) || namesHeaderByColon || mayHaveConditions)) {
+    if (!parsed.fault && (mayBeExpression || namesHeaderByColon)) {
         parsed.guesses = {{.kind = FilterGuess::Kind::Value,
                            .evidence = parsed.filter,
                            .fault = literalWithoutMatch(query.text),
@@ -140,11 +170,14 @@ ParsedBatchFilter readSearch(std::string_view typed, ShownZone zone)
     if (const std::optional<FindQuery> query = parseFindQuery(typed)) {
         return readPrefixed(typed, *query, zone);
     }
-    ParsedBatchFilter parsed = parseRecordFilter(typed, zone);
+
+    // Plain words and `name: content` can be just what a row shows, so they are not translated.
+    std::optional<ParsedBatchFilter> named = readNamedContent(typed);
+    ParsedBatchFilter parsed = readExpression(typed, zone, hasFilterOperator(typed) && !named);
     if (!parsed.fault && !isSentenceAboutNull(typed)) {
         return parsed;
     }
-    if (std::optional<ParsedBatchFilter> named = readNamedContent(typed)) {
+    if (named) {
         return std::move(*named);
     }
     if (hasFilterOperator(typed)) {
@@ -153,7 +186,8 @@ ParsedBatchFilter readSearch(std::string_view typed, ShownZone zone)
 
     // Plain words can also be a mistyped keyword, a time, or the syntax of another tool.
     ParsedBatchFilter asText = compileQuery({.text = std::string(typed)});
-    asText.guesses = {{.evidence = asText.filter,
+    asText.guesses = {{.kind = FilterGuess::Kind::Text,
+                       .evidence = asText.filter,
                        .fault = sentence(CORE_TEXT("core", "No record contains the text “%1”, and it is not a filter."),
                                          {asTyped(typed)})}};
     return asText;
@@ -181,23 +215,14 @@ std::string checkedSuggestion(std::string candidate, std::string_view typed, Sho
         return candidate == typed || readSearch(candidate, zone).fault ? std::string() : candidate;
     }
 
-    // The parser may find more to correct: a word that needs quotes, or a time in seconds.
-    constexpr int kMostCorrections = 16;
+    constexpr int kMostQuotedWords = 16;
     ParsedBatchFilter parsed = parseRecordFilter(candidate, zone);
-    for (int count = 0; count < kMostCorrections; ++count) {
-        const auto corrected =
-            std::ranges::find_if(parsed.guesses, [](const auto& guess) { return !guess.meant.empty(); });
-        if (corrected != parsed.guesses.end() && candidate != typed) {
-            candidate = corrected->meant;
-        } else if (!parsed.fault || !quoteLoneWord(candidate, parsed.faultAt)) {
-            break;
-        }
+    for (int count = 0; count < kMostQuotedWords && parsed.fault && quoteLoneWord(candidate, parsed.faultAt); ++count) {
         parsed = parseRecordFilter(candidate, zone);
     }
 
     const auto isNewDoubt = [typed](const FilterGuess& guess) {
-        const bool isAboutValue = guess.kind == FilterGuess::Kind::Value || guess.kind == FilterGuess::Kind::Warning;
-        return isAboutValue && typed.find(guess.typed) == std::string_view::npos;
+        return guess.kind == FilterGuess::Kind::Value && typed.find(guess.typed) == std::string_view::npos;
     };
     if (parsed.fault || parsed.filter.empty() || candidate == typed ||
         std::ranges::any_of(parsed.guesses, isNewDoubt)) {
@@ -214,11 +239,17 @@ std::string_view withoutFilterPrefix(std::string_view search)
     return withoutBlanks(search.substr(search.starts_with("filter:") ? search.find(':') + 1 : 0));
 }
 
-std::string translationOfSearch(std::string_view search, ShownZone zone)
+std::string translationOfSearch(std::string_view search, HabitCertainty upTo)
 {
     const std::string_view typed = withoutFilterPrefix(search);
-    const std::optional<std::string> byTime = timeFilterToOffer(withoutTimeHabits(typed));
-    return checkedSuggestion(byTime ? *byTime : withoutFilterHabits(typed), typed, zone);
+    const std::optional<std::string> byTime = timeFilterToOffer(plainTime(typed).value_or(""));
+    return byTime ? *byTime : withoutFilterHabits(typed, upTo);
+}
+
+/// Empty if no translation is valid.
+std::string suggestionFor(std::string_view search, ShownZone zone)
+{
+    return checkedSuggestion(translationOfSearch(search, HabitCertainty::Likely), withoutFilterPrefix(search), zone);
 }
 
 Text withFilterToType(const Text& fault, const std::string& meant, std::string_view example)
@@ -233,21 +264,12 @@ Text withFilterToType(const Text& fault, const std::string& meant, std::string_v
     return fault;
 }
 
-/// The other guesses are nearly always right, so they get their advice only after the records have refuted them.
 ParsedBatchFilter withAdvice(ParsedBatchFilter parsed, std::string_view search, ShownZone zone)
 {
     if (parsed.fault) {
-        parsed.meant = translationOfSearch(search, zone);
+        parsed.meant = parsed.meant.empty() ? suggestionFor(search, zone)
+                                            : checkedSuggestion(parsed.meant, withoutFilterPrefix(search), zone);
         parsed.fault = withFilterToType(*parsed.fault, parsed.meant, parsed.example);
-    }
-
-    constexpr int kMostAdvised = 8; // each takes another parse
-    int warnings = 0;
-    for (FilterGuess& guess : parsed.guesses) {
-        if (guess.kind == FilterGuess::Kind::Warning && ++warnings <= kMostAdvised) {
-            guess = advisedGuess(std::move(guess), search, zone);
-            parsed.reading = followedBy(parsed.reading, guess.fault);
-        }
     }
     return parsed;
 }
@@ -291,31 +313,44 @@ ParsedBatchFilter compileQuery(const FindQuery& query, ShownZone zone)
 ParsedBatchFilter parseSearch(std::string_view typed, ShownZone zone)
 {
     // Dates, and times with a T, are common in values, and so remain text.
-    const bool isTimeOfRow = typed.find(':') != std::string_view::npos && timeAsInRows(typed) == withoutBlanks(typed);
+    static const re2::RE2 kLetterBeforeClock(R"(\d[Tt]\d)");
+    const bool isTimeOfRow = containsAnyOf(typed, {":"}) && trimTyped(typed) == withoutBlanks(typed) &&
+                             parseShownTime(typed, zone) &&
+                             !re2::RE2::PartialMatch({typed.data(), typed.size()}, kLetterBeforeClock);
     if (isTimeOfRow) {
-        return parseBatchFilter("time = " + std::string(withoutBlanks(typed)), zone);
+        const std::string filter = "time = " + std::string(withoutBlanks(typed));
+        return withAdvice(parseBatchFilter(filter, zone), filter, zone);
     }
     return withAdvice(readSearch(typed, zone), typed, zone);
 }
 
-FilterGuess advisedGuess(FilterGuess guess, std::string_view search, ShownZone zone)
+std::optional<ParsedBatchFilter> parseAsTranslated(std::string_view search, ShownZone zone)
 {
-    if (guess.meant.empty()) {
-        // The translation is of no help for a condition that it leaves as it is, or if it has the same unknown name.
-        const std::string meant = translationOfSearch(search, zone);
-        const bool isUnchanged =
-            !guess.typed.empty() && containsAnyOf(meant + ' ', {guess.typed + ' ', guess.typed + ')'});
-        const auto hasSameFault = [&guess](const FilterGuess& each) {
-            return english(each.fault) == english(guess.fault);
-        };
-        const bool keepsName =
-            guess.kind == FilterGuess::Kind::Name && std::ranges::any_of(readSearch(meant, zone).guesses, hasSameFault);
-        guess.meant = isUnchanged || keepsName ? std::string() : meant;
-    } else {
-        guess.meant = checkedSuggestion(guess.meant, withoutFilterPrefix(search), zone);
+    const std::string translation = translationOfSearch(search, HabitCertainty::UnlessLiteral);
+    ParsedBatchFilter parsed = parseRecordFilter(translation, zone);
+    const bool isOtherFilter = !parsed.fault && !parsed.filter.empty() && translation != withoutFilterPrefix(search);
+    return isOtherFilter ? std::optional(std::move(parsed)) : std::nullopt;
+}
+
+ParsedBatchFilter refusalOf(const FilterGuess& guess, std::string_view search, ShownZone zone)
+{
+    if (guess.kind == FilterGuess::Kind::OneSense) {
+        return {.fault = guess.fault, .meant = guess.meant};
     }
-    guess.fault = withFilterToType(guess.fault, guess.meant, guess.example);
-    return guess;
+
+    // The translation is of no help for a condition that it leaves as it is, or if it has the same unknown name.
+    std::string meant = suggestionFor(search, zone);
+    const bool isUnchanged = !guess.typed.empty() && containsAnyOf(meant + ' ', {guess.typed + ' ', guess.typed + ')'});
+    if (isUnchanged || makesGuess(readSearch(meant, zone), guess)) {
+        meant.clear();
+    }
+    return {.fault = withFilterToType(guess.fault, meant, guess.example), .meant = meant};
+}
+
+bool makesGuess(const ParsedBatchFilter& parsed, const FilterGuess& guess)
+{
+    const std::string fault = english(guess.fault); // it names what was guessed
+    return std::ranges::any_of(parsed.guesses, [&](const FilterGuess& each) { return english(each.fault) == fault; });
 }
 
 ParsedBatchFilter parseSearchOfLog(std::string_view typed, ShownZone zone)
@@ -337,7 +372,8 @@ ParsedBatchFilter parseSearchOfLog(std::string_view typed, ShownZone zone)
 ParsedBatchFilter parseFilterOption(std::string_view typed)
 {
     const ShownZone zone = ShownZone::Utc;
-    return withAdvice(typed.starts_with('"') ? parseRecordFilter(typed) : readSearch(typed, zone), typed, zone);
+    return withAdvice(typed.starts_with('"') ? readExpression(typed, zone, true) : readSearch(typed, zone), typed,
+                      zone);
 }
 
 std::string searchAsOperandOfAnd(std::string_view typed)

@@ -20,10 +20,15 @@ struct FindQuery {
 std::optional<FindQuery> parseFindQuery(std::string_view typed);
 ParsedBatchFilter compileQuery(const FindQuery& query, ShownZone zone = ShownZone::Utc);
 /// Such a query, a time as rows show it, a filter, one `name: content`, or else plain words without an operator, which
-/// are searched for as text. `zone` is that of such times. Faults and warnings end with the filter to type instead.
+/// are searched for as text. `zone` is that of such times. A fault ends with the filter to type instead. The result is
+/// only right if its guesses are, which checkSearch() finds out.
 ParsedBatchFilter parseSearch(std::string_view typed, ShownZone zone = ShownZone::Utc);
-/// A guess of `search` that no record has confirmed, with the filter that was probably meant.
-FilterGuess advisedGuess(FilterGuess guess, std::string_view search, ShownZone zone = ShownZone::Utc);
+/// What `search` means in the syntax of other tools, given that the records have refuted its literal reading.
+std::optional<ParsedBatchFilter> parseAsTranslated(std::string_view search, ShownZone zone);
+/// The fault of a search whose guess the records have refuted, with the filter that was probably meant.
+ParsedBatchFilter refusalOf(const FilterGuess& guess, std::string_view search, ShownZone zone);
+/// Whether `parsed` assumes the same name or value.
+bool makesGuess(const ParsedBatchFilter& parsed, const FilterGuess& guess);
 /// As parseSearch(), where the bytes of the log are on view: x: also finds those of batch headers, framing and
 /// compressed data.
 ParsedBatchFilter parseSearchOfLog(std::string_view typed, ShownZone zone);

@@ -1,10 +1,6 @@
-// When a search finds nothing, both programs suggest a similar one that does. A reading is one way to understand the
-// typed text. otherReadings() rewrites the text into candidates in the search syntax (find_query.h), and
-// nearestReadingWithMatch() runs them in that order over the list of records. It first checks the guesses of the search
-// (FilterGuess), since a wrong one can also make a search match too much.
-//
-// The `reading` of a parsed search is a sentence that says how it was understood, so equal sentences mean equal
-// searches. The Go field is the window's input for jumping to a place or searching.
+// A reading is one way to understand the typed text. otherReadings() rewrites the text into candidates in the search
+// syntax (find_query.h). The `reading` of a parsed search is a sentence that says how it was understood, so equal
+// sentences mean equal searches. The Go field is the window's input for jumping to a place or searching.
 
 #include "core/query/other_readings.h"
 
@@ -16,19 +12,14 @@ namespace core {
 
 namespace {
 
-constexpr std::uint64_t kBytesSearchedPerReading = std::uint64_t{256} << 20;
-
 constexpr const char* kAsRegexText =
     CORE_TEXT("core", "There are matches if the query is read as a regular expression.");
 constexpr const char* kAsFieldText =
     CORE_TEXT("core", "There are matches if the name is read as a field of the value.");
 constexpr const char* kAsPartText =
     CORE_TEXT("core", "There are matches if the query is read as a substring and case is ignored.");
-constexpr const char* kAsFilterText =
-    CORE_TEXT("core", "There are matches if the query is read as several conditions.");
 constexpr const char* kWithoutQuotesText = CORE_TEXT("core", "There are matches without the quotes.");
 constexpr const char* kAsLiteralText = CORE_TEXT("core", "There are matches if the query is read as literal text.");
-constexpr const char* kElsewhereText = CORE_TEXT("core", "The content occurs elsewhere in the records.");
 constexpr const char* kAnyCaseText = CORE_TEXT("core", "There are matches if case is ignored.");
 constexpr const char* kAsBytesText = CORE_TEXT("core", "There are matches if the digits are read as bytes.");
 
@@ -64,7 +55,7 @@ void addRespellings(std::vector<OtherReading>& readings, const std::string& text
          kAnyCaseText},
         {R"((\w)\s*(?::|==?)\s*([\w-]+)\*($|[\s)]))", R"(\1 ilike "\2%"\3)", kAnyCaseText},
         {R"(^re:|\smatches\s+["'])", R"(\0(?i))", kAnyCaseText},
-        {R"((^|[\s(])(value|header|text)\s*==?\s*)", R"(\1\2 contains )", kAsPartText},
+        {R"((^|[\s(])(value|text)\s*==?\s*(["']?[a-z]))", R"(\1\2 contains \3)", kAsPartText},
     };
 
     readings.push_back({withHexLiteral(text), sentence(kAsBytesText)});
@@ -96,44 +87,8 @@ void addReadingsOfField(std::vector<OtherReading>& readings, const std::string& 
     if (hasRegexSyntax(content)) {
         readings.push_back({name + " matches " + literal, sentence(kAsRegexText)});
     }
-    readings.push_back({name + " contains " + literal, sentence(kAsPartText)});
-    readings.push_back({literal, sentence(kElsewhereText)});
-}
-
-/// Nothing if the read fails or is cancelled, or gives up before the end of the list.
-std::optional<bool> listHasMatch(const RecordList& list, const ListQuery& query, const RunContext& context)
-{
-    bool found = false;
-    const auto stopAtRecord = [&found](const ListEntry& entry) {
-        found = entry.record != nullptr; // corrupt parts are listed for any filter
-        return !found;
-    };
-    const Result<ListEdge> edge = list.read(query, {}, list.end(), context, stopAtRecord, kBytesSearchedPerReading);
-    const bool sawAll = edge && edge.value().last && edge.value().unsearched == 0;
-    return found || sawAll ? std::optional(found) : std::nullopt;
-}
-
-/// The first guess that no record confirms, or else the first warning with a correction.
-std::optional<OtherReading> doubtAboutSearch(std::string_view typed, ShownZone zone, const RecordList& list,
-                                             const RunContext& context)
-{
-    std::optional<OtherReading> correction;
-    for (const FilterGuess& guess : parseSearch(typed, zone).guesses) {
-        if (guess.kind == FilterGuess::Kind::Warning) {
-            if (!correction && !guess.meant.empty()) {
-                correction = {.search = guess.meant, .advice = {}}; // the reading of the search has its sentence
-            }
-            continue;
-        }
-
-        // Of plain text, "0 matches" says all, unless there is a filter to suggest.
-        const FilterGuess advised = advisedGuess(guess, typed, zone);
-        const bool isWorthTelling = !guess.typed.empty() || !advised.meant.empty();
-        if (isWorthTelling && listHasMatch(list, {.filter = guess.evidence}, context) == false) {
-            return OtherReading{advised.meant, advised.fault};
-        }
-    }
-    return correction;
+    // That the key A-1 is absent is a true answer, although A-10 is there.
+    readings.push_back({.search = name + " contains " + literal, .advice = sentence(kAsPartText), .isLikelier = false});
 }
 
 } // namespace
@@ -146,11 +101,8 @@ std::vector<OtherReading> otherReadings(std::string_view typed)
     const std::optional<FindQuery> prefixed = parseFindQuery(typed);
     std::vector<OtherReading> readings;
 
-    if (prefixed) { // a prefix, or quotes at both ends, take all of the text: key:A-1 && txn, "a" or "b"
-        readings.push_back({"filter:" + text, sentence(kAsFilterText)});
-    }
     if (prefixed && prefixed->mode == FindQuery::Mode::Substring) { // the Go field puts all words in quotes
-        readings.push_back({prefixed->text, sentence(kWithoutQuotesText)});
+        readings.push_back({.search = prefixed->text, .advice = sentence(kWithoutQuotesText), .isLikelier = false});
     }
 
     std::string name;
@@ -165,7 +117,9 @@ std::vector<OtherReading> otherReadings(std::string_view typed)
     if (!isRegex && hasRegexSyntax(searched)) {
         readings.push_back({"re:" + searched, sentence(kAsRegexText)});
     }
-    readings.push_back({'"' + searched + '"', sentence(kAsLiteralText)});
+    // A number alone is an offset, but who knows grep means an id.
+    const bool isNumber = text.find_first_not_of("0123456789") == std::string::npos;
+    readings.push_back({.search = '"' + searched + '"', .advice = sentence(kAsLiteralText), .isLikelier = isNumber});
 
     // Drop the readings that are invalid, and those that mean the same as the search that has just found nothing.
     const std::string understood = english(parseSearch(typed).reading);
@@ -174,23 +128,6 @@ std::vector<OtherReading> otherReadings(std::string_view typed)
         return parsed.fault || english(parsed.reading) == understood;
     });
     return readings;
-}
-
-std::optional<OtherReading> nearestReadingWithMatch(std::string_view typed, const RecordList& list,
-                                                    ListQuery::Rows rows, const RunContext& context, ShownZone zone,
-                                                    bool hasMatches)
-{
-    std::optional<OtherReading> doubt = doubtAboutSearch(typed, zone, list, context);
-    const std::vector<OtherReading> readings = hasMatches ? std::vector<OtherReading>() : otherReadings(typed);
-    if (doubt && !doubt->search.empty() && std::ranges::count(readings, doubt->search, &OtherReading::search) == 0) {
-        return doubt;
-    }
-    for (const OtherReading& reading : readings) {
-        if (listHasMatch(list, {.filter = parseSearch(reading.search, zone).filter, .rows = rows}, context) == true) {
-            return reading;
-        }
-    }
-    return doubt;
 }
 
 } // namespace core

@@ -3,6 +3,7 @@
 
 #include "core/query/time_condition.h"
 
+#include <algorithm>
 #include <fmt/format.h>
 #include <limits>
 #include <re2/re2.h>
@@ -16,7 +17,8 @@ namespace {
 
 constexpr std::int64_t kMsInSecond = 1000;
 constexpr std::int64_t kMsInMinute = 60 * kMsInSecond;
-constexpr std::int64_t kMsInDay = 1440 * kMsInMinute;
+constexpr std::int64_t kMsInHour = 60 * kMsInMinute;
+constexpr std::int64_t kMsInDay = 24 * kMsInHour;
 constexpr std::int64_t kOpenStart = std::numeric_limits<std::int64_t>::min();
 constexpr std::int64_t kOpenEnd = std::numeric_limits<std::int64_t>::max();
 constexpr std::int64_t kEndOfCalendar = 253'402'300'800'000; // the year 10000, from which rows show only a number
@@ -33,9 +35,12 @@ std::optional<std::int64_t> msOfTypedTime(const std::string& text)
     return valueOf(parseTypedTime(text).time);
 }
 
-/// Of H:MM, H:MM:SS, or that with a fraction.
+/// Of HH, H:MM, H:MM:SS, or that with a fraction.
 std::int64_t unitOfLastDigit(std::string_view clock)
 {
+    if (clock.find(':') == std::string_view::npos) {
+        return kMsInHour;
+    }
     const std::size_t point = clock.find_first_of(".,");
     if (point == std::string_view::npos) {
         const bool hasSeconds = clock.find(':') != clock.rfind(':');
@@ -53,6 +58,7 @@ std::optional<TypedMoment> takeMoment(re2::StringPiece& rest)
 {
     static const re2::RE2 kDate(R"((\d{1,4}[-/.]\d{1,2}[-/.]\d{1,4}))");
     static const re2::RE2 kClock(R"(( +|[Tt])?(\d{1,2}:\d\d(?::\d\d(?:[.,]\d{1,9})?)?)( ?[AaPp][Mm]\b)?)");
+    static const re2::RE2 kHour(R"(([Tt])(\d\d))");
     static const re2::RE2 kZone(R"(( ?(?i:(?:UTC|GMT)(?:[-+]\d{1,2}(?::?\d\d)?)?|Z|[-+]\d\d?(?::?\d\d)?))\b)");
 
     TypedMoment moment;
@@ -66,23 +72,26 @@ std::optional<TypedMoment> takeMoment(re2::StringPiece& rest)
     std::string separator;
     std::string clock;
     std::string halfOfDay;
-    if (!re2::RE2::Consume(&rest, kClock, &separator, &clock, &halfOfDay)) {
-        return moment.midnight ? std::optional(moment) : std::nullopt;
-    }
-    const std::string onFirstDay = "1970-01-01" + (separator.empty() ? " " : separator) + clock + halfOfDay;
-    const std::optional<std::int64_t> sinceMidnight = msOfTypedTime(onFirstDay);
-    if (!sinceMidnight || separator.empty() == moment.midnight.has_value()) {
+    std::string onFirstDay = "1970-01-01 00:00";
+    if (re2::RE2::Consume(&rest, kClock, &separator, &clock, &halfOfDay) ||
+        re2::RE2::Consume(&rest, kHour, &separator, &clock)) {
+        onFirstDay = "1970-01-01" + (separator.empty() ? " " : separator) + clock + halfOfDay;
+        const std::optional<std::int64_t> sinceMidnight = msOfTypedTime(onFirstDay);
+        if (!sinceMidnight || separator.empty() == moment.midnight.has_value()) {
+            return std::nullopt;
+        }
+        moment.clock = *sinceMidnight;
+        moment.lasts = unitOfLastDigit(clock);
+    } else if (!moment.midnight) {
         return std::nullopt;
     }
-    moment.clock = *sinceMidnight;
-    moment.lasts = unitOfLastDigit(clock);
 
     if (std::string zone; re2::RE2::Consume(&rest, kZone, &zone)) {
         const std::optional<std::int64_t> inUtc = msOfTypedTime(onFirstDay + zone);
         if (!inUtc) {
             return std::nullopt;
         }
-        moment.zoneOffsetMs = *sinceMidnight - *inUtc;
+        moment.zoneOffsetMs = moment.clock - *inUtc;
     }
     return moment;
 }
@@ -90,14 +99,15 @@ std::optional<TypedMoment> takeMoment(re2::StringPiece& rest)
 /// Nothing for a range that makes no sense, such as one from a time of day to a date.
 std::optional<TimeCondition> conditionBetween(const TypedMoment& first, const TypedMoment& last, ShownZone zone)
 {
-    const bool hasTwoZones = first.zoneOffsetMs && last.zoneOffsetMs && first.zoneOffsetMs != last.zoneOffsetMs;
-    if (hasTwoZones || (last.midnight && !first.midnight)) {
+    const std::int64_t zoneChange =
+        first.zoneOffsetMs && last.zoneOffsetMs ? *last.zoneOffsetMs - *first.zoneOffsetMs : 0;
+    if ((zoneChange != 0 && !last.midnight) || (last.midnight && !first.midnight)) {
         return std::nullopt;
     }
 
     const std::int64_t firstMidnight = first.midnight.value_or(0);
     TimeCondition condition{.from = firstMidnight + first.clock,
-                            .to = last.midnight.value_or(firstMidnight) + last.clock + last.lasts - 1,
+                            .to = last.midnight.value_or(firstMidnight) + last.clock + last.lasts - 1 - zoneChange,
                             .everyDay = !first.midnight,
                             .zoneOffsetMs = first.zoneOffsetMs ? first.zoneOffsetMs : last.zoneOffsetMs};
     if (!condition.zoneOffsetMs && zone == ShownZone::Utc) {
@@ -146,6 +156,20 @@ TextArg readingOfClock(std::int64_t clock, bool withDate, bool withMs)
     return arg::words(withDate ? text : text.substr(std::min(kDateLength, text.size())));
 }
 
+/// Spells out 20250304, which hours, minutes, seconds and milliseconds may follow. Empty for other lengths.
+std::string withDateSeparators(const std::string& digits)
+{
+    constexpr std::string_view kLayout = "####-##-##T##:##:##.###";
+    if (digits.size() < std::string_view("20250304").size() || std::ssize(digits) > std::ranges::count(kLayout, '#')) {
+        return {};
+    }
+    std::string spelled;
+    for (std::size_t taken = 0; taken < digits.size();) {
+        spelled += kLayout[spelled.size()] == '#' ? digits[taken++] : kLayout[spelled.size()];
+    }
+    return spelled;
+}
+
 } // namespace
 
 bool TimeCondition::holdsAt(TimestampMs time) const
@@ -181,7 +205,7 @@ TimeCondition TimeCondition::onSide(std::string_view sign) const
         side.from = kOpenStart;
         side.to = includesThis ? to : from - 1;
     } else {
-        side.from = includesThis ? from : to + 1;
+        side.from = includesThis ? from : from + 1;
         side.to = kOpenEnd;
     }
     return side;
@@ -233,26 +257,39 @@ std::optional<TimeCondition> parseShownTime(std::string_view typed, ShownZone zo
     return time && time->length == typed.size() ? std::optional(time->condition) : std::nullopt;
 }
 
-std::optional<std::string> timeAsInRows(std::string_view typed)
+std::optional<std::string> withoutOtherTimeUnits(std::string_view typed)
 {
-    if (!parseShownTime(typed, ShownZone::Utc)) {
-        return std::nullopt;
+    constexpr std::int64_t kYear1974 = 126'230'400'000;
+    constexpr std::int64_t kYear2000 = 946'684'800'000;
+    constexpr std::int64_t kYear2200 = 7'258'118'400'000;
+    const auto isOfThisAge = [](std::int64_t ms) { return ms >= kYear2000 && ms < kYear2200; };
+
+    // 0 and 1 stand for the beginning, and Kafka gives negative times a meaning.
+    const std::int64_t number = parseTypedNumber(typed).value_or(0);
+    if (number <= 1 || isOfThisAge(number)) {
+        return std::string(typed);
     }
 
-    // A filter reads a date alone, and a time after a T, as one millisecond. So these get the form that rows have.
-    static const re2::RE2 kLetterBeforeClock(R"((\d)[Tt](\d))");
-    std::string time(trimTyped(typed));
-    re2::RE2::GlobalReplace(&time, kLetterBeforeClock, R"(\1 \2)");
-    if (time.find(':') == std::string::npos) {
-        time += time.find("..") == std::string::npos ? " 00:00..23:59" : " 23:59";
+    if (std::string date = withDateSeparators(std::to_string(number)); isOfThisAge(msOfTypedTime(date).value_or(0))) {
+        return date;
     }
-    return time;
+    if (number < kYear2000 && isOfThisAge(number * kMsInSecond)) {
+        return englishTime(number * kMsInSecond).substr(0, std::string_view("2025-03-04 10:00:00").size()) + " UTC";
+    }
+    for (const std::int64_t ms : {number / 1000, number / 1'000'000}) {
+        if (isOfThisAge(ms)) {
+            return englishTime(ms);
+        }
+    }
+    return number < kYear1974 ? std::nullopt : std::optional(std::string(typed));
 }
 
 std::optional<std::string> timeFilterToOffer(std::string_view typed)
 {
-    const std::optional<std::string> time = timeAsInRows(typed);
-    return time ? std::optional("time = " + *time) : std::nullopt;
+    if (!parseShownTime(typed, ShownZone::Utc)) {
+        return std::nullopt;
+    }
+    return "time = " + std::string(trimTyped(typed));
 }
 
 } // namespace core

@@ -29,7 +29,8 @@ struct TimeCondition {
     bool holdsAt(TimestampMs time) const;
     /// When it begins; for `everyDay`, on the day of `time`. This is where the Go field goes.
     TimestampMs startOnDayOf(TimestampMs time) const;
-    /// All the time on one side of this one. `sign` is <, <=, > or >=.
+    /// All the time on one side of this one. `sign` is <, <=, > or >=. Only <= takes all of a day or minute. For the
+    /// others, that is its first instant.
     TimeCondition onSide(std::string_view sign) const;
     /// "from 14:32:00 to 14:32:59 UTC", or "from 2026-12-28 14:32:00 UTC onwards".
     Text words() const;
@@ -46,9 +47,11 @@ std::optional<TimeInText> readTimeAtStart(std::string_view text, ShownZone zone)
 /// All of `typed` as a date, a time of day, both, or a range of them.
 std::optional<TimeCondition> parseShownTime(std::string_view typed, ShownZone zone);
 
-/// The same time in a spelling that a filter reads as that whole day, minute or second.
-std::optional<std::string> timeAsInRows(std::string_view typed);
-/// The filter for a search that is only a time: `time = 2026-12-28 00:00..23:59` for `2026-12-28`.
+/// For a number that is a time of this age only as a date without separators, or as s, µs or ns since 1970: that time
+/// as rows show it. Nothing for a number that would be a time in the early 1970s. Any other text stays as it is.
+std::optional<std::string> withoutOtherTimeUnits(std::string_view typed);
+
+/// The filter for a search that is only a time: `time = 2026-12-28` for `2026-12-28`.
 std::optional<std::string> timeFilterToOffer(std::string_view typed);
 
 } // namespace core

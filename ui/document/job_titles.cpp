@@ -18,7 +18,7 @@ constexpr SlotTitle kSlotTitles[] = {
     {QT_TRANSLATE_NOOP("ui::JobsPanel", "Looking for changed files"), "changes watch follow"},
     {QT_TRANSLATE_NOOP("ui::JobsPanel", "Measuring the partitions"), "inventory"},
     {QT_TRANSLATE_NOOP("ui::JobsPanel", "Reading records"), "rows record row kept unit formats"},
-    {QT_TRANSLATE_NOOP("ui::JobsPanel", "Searching records"), "count otherReading"},
+    {QT_TRANSLATE_NOOP("ui::JobsPanel", "Searching records"), "count otherReading searchCheck"},
     {QT_TRANSLATE_NOOP("ui::JobsPanel", "Reading bytes"), "pages ranges place inspect"},
     {QT_TRANSLATE_NOOP("ui::JobsPanel", "Reading for the timeline"), "topic closeUp account traffic crosshair gauge"},
     {QT_TRANSLATE_NOOP("ui::JobsPanel", "Reading transactions"), "transactions outcomes outcome"},

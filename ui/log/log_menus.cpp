@@ -206,7 +206,7 @@ void LogView::showExportMenu()
                                    .latest = query.latest,
                                    .deleted = deletedAsListed(*model_),
                                    .tellsLeftOut = true});
-    listed->setEnabled(latest_->obstacle().isEmpty());
+    listed->setEnabled(!listsNothing());
     menu->setActiveAction(listed);
     addSelectionExport(*menu);
     if (hasUnverifiedRecords(*model_)) {

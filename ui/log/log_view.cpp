@@ -8,6 +8,7 @@
 #include <QPointer>
 #include <QScrollBar>
 
+#include "core/listing/search_check.h"
 #include "core/query/find_query.h"
 #include "core/query/unsearched_values.h"
 #include "core/segment/record_scan.h"
@@ -82,6 +83,21 @@ QIcon switchIcon(bool on, const QSize& size, qreal dpr)
     return {picture};
 }
 
+core::SearchedLogs logsOf(const core::RecordList& list, const core::RunContext& context)
+{
+    return {.selected = [&list, &context](const core::SearchedLogs::Visitor& visit) {
+        bool opensAll = true;
+        for (std::size_t number = 0; number < list.names().size() && !context.stopRequested(); ++number) {
+            const auto partition = list.open(number, context);
+            opensAll = opensAll && static_cast<bool>(partition);
+            if (partition && !visit(partition.value()->dir, partition.value()->decoder)) {
+                break;
+            }
+        }
+        return opensAll && !context.stopRequested();
+    }};
+}
+
 } // namespace
 
 LogView::LogView(const ViewContext& context, QWidget* parent)
@@ -135,10 +151,12 @@ LogView::LogView(const ViewContext& context, QWidget* parent)
     connect(&typing_, &QTimer::timeout, this, [this] { applyListing(filter_->text().isEmpty()); });
     connect(filter_, &QLineEdit::textChanged, &typing_, qOverload<>(&QTimer::start));
     connect(filter_, &QLineEdit::returnPressed, this, [this] {
+        checked_.reset(); // the log may have grown
         applyListing(filter_->text().isEmpty());
         setFocus();
     });
     connect(&context.pages, &Pages::filterRequested, this, [this](const QString& text) {
+        searchOfPage_ = text.toStdString();
         filter_->setText(text);
         applyListing(true);
     });
@@ -171,6 +189,10 @@ LogView::LogView(const ViewContext& context, QWidget* parent)
         },
         Qt::QueuedConnection);
     connect(&ScopeRecords::of(context.document), &ScopeRecords::decodingChanged, this, [this] {
+        if (std::exchange(checked_, std::nullopt)) { // a schema can bring the fields that were missing
+            applyListing(true);
+            return;
+        }
         model_->readAgain(0);
         matches_.countAgain();
     });
@@ -548,6 +570,7 @@ void LogView::find(const QString& query)
 void LogView::showChosen(const QString& filter, qint64 firstOffset, bool corrected)
 {
     correctedSearch_ = corrected ? filter.toStdString() : std::string();
+    searchOfPage_ = filter.toStdString();
     filter_->setText(filter);
     rows_->setChosen(kRecordsMode);
     showAllRecords();
@@ -605,7 +628,7 @@ bool LogView::isLoaded() const
 {
     return context_.document.hasGlance() && !unit_.isLoading() && !selectionMoved_ && !typing_.isActive() &&
            !later_.isActive() && matches_.state() != ShownMatches::State::Counting && !seeksOtherReading_ &&
-           !keeping_ && !latest_->isSearching() && !leftOut_->isLoading() && (showsBytes_ ? bytes_->isLoaded() && !model_->isReading() : table_->isLoaded());
+           !checksSearch_ &&           !keeping_ && !latest_->isSearching() && !leftOut_->isLoading() && (showsBytes_ ? bytes_->isLoaded() && !model_->isReading() : table_->isLoaded());
 }
 
 QString LogView::countText() const
@@ -621,6 +644,7 @@ QString LogView::readingText() const
 /// Another partition or scope, or the same one read anew.
 void LogView::restart()
 {
+    checked_.reset();
     if (const std::string topic = topicInView(context_.document); std::exchange(topic_, topic) != topic) {
         setFields(storedFieldColumns(topic));
         latestButton_->setChecked(false);
@@ -699,7 +723,11 @@ void LogView::applyListing(bool keepSelection)
     typing_.stop();
     const bool isNewSearch = std::exchange(search_, filter_->text().toStdString()) != filter_->text().toStdString();
     zone_ = zoneOfRows();
-    const core::ParsedBatchFilter parsed = core::parseSearchOfLog(search_, zone_);
+    if (isNewSearch) {
+        checked_.reset();
+    }
+    const core::ParsedBatchFilter parsed = checked_ ? *checked_ : core::parseSearchOfLog(search_, zone_);
+    checkSearch(parsed);
     const QString askedTime = timeAskedFor(parsed.expression, parsed.filter);
     if (isNewSearch) {
         searchTopic_ = topic_.value_or(std::string());
@@ -710,10 +738,9 @@ void LogView::applyListing(bool keepSelection)
     reading_ = parsed.reading;
     fault_ = parsed.fault.value_or(core::Text());
     meant_ = parsed.meant;
-    hasGuesses_ = !parsed.guesses.empty();
     // A valid filter gets no colour: green would promise matches.
     filter_->setState(parsed.fault ? FilterField::State::Faulty : FilterField::State::Empty);
-    context_.pages.setAppliedFilter(parsed.fault ? std::string() : search_);
+    context_.pages.setAppliedFilter(checked_ || parsed.fault ? parsed.expression : search_);
 
     applyCorrection();
     bytes_->setFilter(parsed.filter);
@@ -721,8 +748,9 @@ void LogView::applyListing(bool keepSelection)
     showSwitches();
     latest_->setWanted(latestButton_->isChecked(), committedButton_->isChecked());
 
+    const core::BatchFilter noRecords = core::BatchFilter::ofTimes({1}, {0});
     const bool hasOtherFields = model_->listing().fields != fields_;
-    model_->reset({.query = {.filter = parsed.filter, .rows = chosenRows(), .latest = latest_->records(), .hidesDeleted = !deletedButton_->isChecked()},
+    model_->reset({.query = {.filter = parsed.fault ? noRecords : parsed.filter, .rows = chosenRows(), .latest = latest_->records(), .hidesDeleted = !deletedButton_->isChecked()},
                    .form = form_,
                    .sortColumn = table_->sortColumn(),
                    .descending = table_->isDescending(),
@@ -735,7 +763,7 @@ void LogView::applyListing(bool keepSelection)
     selectionMoved_ = keepSelection;
     mustShow_ = choosesFirst_ = false;
     choosesMatch_ = !parsed.filter.empty() || latestButton_->isChecked();
-    matches_.countRows(latest_->obstacle().isEmpty() ? model_->listing().query : core::ListQuery());
+    matches_.countRows(listsNothing() ? core::ListQuery() : model_->listing().query);
     later_.start(); // after a move, the workspace has yet to set the selection
 }
 
@@ -783,12 +811,57 @@ void LogView::removeField(std::size_t field)
     applyListing(true);
 }
 
+bool LogView::listsNothing() const
+{
+    return !fault_.empty() || !latest_->obstacle().isEmpty();
+}
+
+/// Runs beside the listing, since nearly every guess is right. Without guesses, the empty job stops the one before it.
+void LogView::checkSearch(core::ParsedBatchFilter parsed)
+{
+    // The pages mean Kafka's `offset` and `time`, whatever fields the records have.
+    if (search_ == searchOfPage_) {
+        std::erase_if(parsed.guesses, [](const auto& guess) { return guess.kind == core::FilterGuess::Kind::OneSense; });
+    }
+    if (core::timeFilterToOffer(search_)) { // a date is searched as text, with a link to that time
+        parsed.guesses.clear();
+    }
+    if (parsed.guesses.empty() && !checksSearch_) {
+        return;
+    }
+
+    checksSearch_ = true;
+    context_.document.run<core::ParsedBatchFilter>(
+        this, QStringLiteral("searchCheck"), QString(),
+        [list = ScopeRecords::of(context_.document).list(), parsed, search = search_,
+         zone = zone_](const core::RunContext& context) -> core::Result<core::ParsedBatchFilter> {
+            return core::checkSearch(parsed, {.text = search, .zone = zone, .refusesAbsentText = false},
+                                     logsOf(*list, context), context);
+        },
+        [this, expression = parsed.expression](const core::Result<core::ParsedBatchFilter>& checked) {
+            checksSearch_ = false;
+            if (checked && checked.value().expression != expression) {
+                replaceSearch(checked.value());
+            } else {
+                takeCount();
+            }
+        });
+}
+
+/// The text stays as it was typed, and the list shows what `parsed` makes of it.
+void LogView::replaceSearch(core::ParsedBatchFilter parsed)
+{
+    checked_ = std::move(parsed);
+    applyListing(false);
+}
+
 void LogView::takeCount()
 {
-    const bool isCounted = matches_.state() == ShownMatches::State::Counted;
+    const bool hasNoMatch = matches_.state() == ShownMatches::State::Counted && matches_.count().rows == 0;
     const bool isAboutTime = model_->listing().query.filter.onlyTime() != nullptr || core::timeFilterToOffer(search_);
-    const bool isDoubtful = hasGuesses_ || (matches_.count().rows == 0 && !reading_.empty());
-    lookForOtherReading(isCounted && isDoubtful && !isAboutTime);
+    // Readings are tried on all records. A filter that misses the latest ones may well match others.
+    const bool isDoubtful = !reading_.empty() && !checksSearch_ && !isAboutTime && !latestButton_->isChecked();
+    lookForOtherReading(hasNoMatch && isDoubtful);
     showState();
 }
 
@@ -801,23 +874,29 @@ void LogView::lookForOtherReading(bool wanted)
         return;
     }
     seeksOtherReading_ = true;
-    // Readings are tried on all records. A filter that misses the latest ones may well match others.
-    const bool hasMatches = matches_.count().rows > 0 || latestButton_->isChecked();
     context_.document.run<Found>(
         this, QStringLiteral("otherReading"), QString(),
-        [list = ScopeRecords::of(context_.document).list(), search = search_, rows = model_->listing().query.rows,
-         zone = zone_, hasMatches, wanted](const core::RunContext& context) -> core::Result<Found> {
-            return wanted ? core::nearestReadingWithMatch(search, *list, rows, context, zone, hasMatches) : Found();
+        [list = ScopeRecords::of(context_.document).list(), filter = model_->listing().query.filter, search = search_,
+         zone = zone_, wanted](const core::RunContext& context) -> core::Result<Found> {
+            return wanted ? core::readingWithMatch(filter, {.text = search, .zone = zone}, logsOf(*list, context), context)
+                          : Found();
         },
         [this](const core::Result<Found>& found) {
             seeksOtherReading_ = false;
-            otherReading_ = found ? found.value() : Found();
-            showState();
+            const Found reading = found ? found.value() : Found();
+            // A log that is followed can yet get the records that were asked for.
+            if (reading && reading->isLikelier && !context_.document.isFollowing()) {
+                replaceSearch({.fault = reading->advice, .meant = reading->search});
+            } else {
+                otherReading_ = reading;
+                showState();
+            }
         });
 }
 
 void LogView::useSearch(const QString& search)
 {
+    searchOfPage_ = search.toStdString();
     filter_->setText(search);
     filter_->setFocus(); // the button that offered it is about to vanish
     applyListing(false);
@@ -916,8 +995,8 @@ QString LogView::countSentence() const
 
 QString LogView::placeholderText() const
 {
-    if (!latest_->obstacle().isEmpty()) {
-        return latest_->obstacle();
+    if (listsNothing()) {
+        return fault_.empty() ? latest_->obstacle() : tr("Correct or clear the filter to see records.");
     }
     if (model_->isStopped()) {
         return tr("Stopped before all records were read. Press Enter in the filter to start again.");
@@ -1021,7 +1100,12 @@ void LogView::followSelection()
     if (unit_.isLoading() || !context_.document.hasGlance()) {
         return;
     }
-    if (!latest_->obstacle().isEmpty()) {
+    if (!fault_.empty() && mustShow_) { // the user has gone to a record
+        filter_->clear();
+        applyListing(true);
+        return;
+    }
+    if (listsNothing()) {
         selectionMoved_ = false;
         showState();
         return;
@@ -1231,7 +1315,7 @@ void LogView::chooseAtTime(int firstRow)
 
 void LogView::goToEnd(int direction)
 {
-    if (!latest_->obstacle().isEmpty()) {
+    if (listsNothing()) {
         return;
     }
     followBar_->setPaused(true); // choosing the last row resumes

@@ -6,6 +6,7 @@
 
 #include <array>
 
+#include "core/query/batch_filter.h"
 #include "core/query/other_readings.h"
 #include "ui/document/selected_unit.h"
 #include "ui/document/view.h"
@@ -118,7 +119,11 @@ private:
     void removeField(std::size_t field);
     void takeCount();
     QString countSentence() const;
+    void checkSearch(core::ParsedBatchFilter parsed);
     void lookForOtherReading(bool wanted);
+    void replaceSearch(core::ParsedBatchFilter parsed);
+    /// The filter is refused, or the latest records cannot be found.
+    bool listsNothing() const;
     void showState();
     /// The time that the filter asks for, once the records of that time are counted. Otherwise null.
     const core::TimeCondition* countedTime() const;
@@ -190,6 +195,8 @@ private:
     std::optional<std::string> topic_; // that fields_ belong to
     std::vector<core::RecordField> fields_;
     std::string search_;                             // the text of the filter that the list shows
+    std::string searchOfPage_;                       // the last one that a page has written, and not the user
+    std::optional<core::ParsedBatchFilter> checked_; // what the records have made of `search_`
     core::Text fault_;                               // of the filter
     std::string meant_;                              // the filter to type instead of a faulty one
     core::Text reading_;                             // how it was understood
@@ -197,7 +204,7 @@ private:
     std::string searchTopic_;                        // in view when the filter was typed; empty: several
     core::ShownZone zone_ = core::ShownZone::Utc;    // in which the filter was read
     bool sortsForFilter_ = false;                    // the filter, and not the user, has sorted the list
-    bool hasGuesses_ = false;                        // the filter is valid, but may have been meant otherwise
+    bool checksSearch_ = false;
     bool followsTopic_ = false;
     bool hasOldTopicRows_ = false; // the followed topic has changed since they were read
     bool showsBytes_ = false;

@@ -81,10 +81,10 @@ public:
             std::ranges::copy(targets_.notes(), std::back_inserter(unsearched_));
         }
         document_.endRows();
-        writeAnswer();
-        if (!answer_) {
-            suggestOtherReading(session_, case_);
+        if (const auto* const filter = std::get_if<core::BatchFilter>(&wanted_); filter != nullptr && !answer_) {
+            suggestOtherReading(session_, case_, *filter);
         }
+        writeAnswer();
         if (marked_) {
             session_.note(core::unverifiedRecordsWarning());
         }

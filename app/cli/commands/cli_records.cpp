@@ -280,10 +280,14 @@ public:
                                                 "state at an earlier time, use --until."));
             }
         }
-        if (hasNoMatch && wanted_) {
-            suggestOtherReading(session_, case_);
+    }
+
+    /// Can refuse a search that has found nothing.
+    void doubtEmptyResult()
+    {
+        if (wanted_ && matches_ == 0 && !raw_) {
+            suggestOtherReading(session_, case_, *wanted_);
         }
-        noteCutOffUntil(session_, times_);
     }
 
     /// Why a consumer gets less than the logs hold, and what could not be searched.
@@ -740,6 +744,9 @@ void runRecords(Session& session)
         }
     }
     session.document().endRows();
+    if (wantsRows) {
+        records.doubtEmptyResult();
+    }
     // The count of a part would pass for the whole.
     if (session.arguments().count && !session.failed() && !session.mustEnd()) {
         records.printCount();

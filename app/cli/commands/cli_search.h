@@ -10,8 +10,9 @@ namespace app {
 /// --schema. Nothing after a failure, which has been told.
 std::optional<core::BatchFilter> searchFilterOf(Session& session, LazyCase& subject);
 
-/// After --key or --filter has matched nothing: names a similar filter that has matches near the start of the logs.
-void suggestOtherReading(Session& session, LazyCase& subject);
+/// After --key or --filter has matched nothing: names a similar filter that has matches near the ends of the logs. If
+/// that was probably meant, this is a failure.
+void suggestOtherReading(Session& session, LazyCase& subject, const core::BatchFilter& filter);
 
 /// What decodes the rows of the target for people. For an internal topic it reads the metadata log, to name topics.
 core::InternalDecoder rowDecoderOf(Session& session, LazyCase& subject, const Target& target, bool namesTopics = true);

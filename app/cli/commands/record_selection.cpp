@@ -82,21 +82,6 @@ void refuseTimeWithoutDate(Session& session, const char* option, const std::stri
                       {core::arg::name(option), core::arg::name(core::shellWord(filter))});
 }
 
-bool hasRecordBetween(Session& session, core::TimestampMs from, core::TimestampMs to)
-{
-    bool found = false;
-    PartitionSelection selection(session.arguments());
-    forEachTarget(session, true, [&](const Target& target) {
-        if (selection.takes(target)) { // the indexes are enough for a warning
-            const auto next =
-                core::findTimestamp(target.partition, from, session.context().withoutProgress(), {.withTruth = false});
-            found = next && next.value().broker && next.value().broker->timestamp <= to;
-        }
-        return !found;
-    });
-    return found;
-}
-
 /// Nothing if the option is absent, or after a failure that has been told.
 std::optional<std::int64_t> readTimeBound(Session& session, const char* option, const std::optional<std::string>& text,
                                           std::int64_t nowMs)
@@ -112,10 +97,10 @@ std::optional<std::int64_t> readTimeBound(Session& session, const char* option, 
     }
 
     // A time of day, or a range, is something that only a filter takes.
-    const std::string respelled = core::parseTypedTime(*text).time ? *text : core::withoutTimeHabits(*text);
+    const std::string respelled = core::plainTime(*text).value_or(*text);
     const core::TypedTime typed = core::parseTypedTime(respelled);
-    if (const std::optional<std::string> time = typed.time ? std::nullopt : core::timeAsInRows(respelled)) {
-        refuseTimeWithoutDate(session, option, *time);
+    if (!typed.time && core::parseShownTime(respelled, core::ShownZone::Utc)) {
+        refuseTimeWithoutDate(session, option, std::string(core::trimTyped(respelled)));
         return std::nullopt;
     }
     if (typed.form == core::TypedTime::Form::Invalid || (typed.time && typed.time->value < 0)) {
@@ -125,6 +110,13 @@ std::optional<std::int64_t> readTimeBound(Session& session, const char* option, 
         return std::nullopt;
     }
     return core::valueOf(readTimeOption(session, option, *text));
+}
+
+/// The last millisecond of the day, minute or second that --until names, given its first.
+std::int64_t endOfUnit(const std::string& typed, std::int64_t first)
+{
+    const auto unit = core::parseShownTime(core::plainTime(typed).value_or(""), core::ShownZone::Utc);
+    return unit ? first + unit->to - unit->from : first;
 }
 
 } // namespace
@@ -188,34 +180,22 @@ TimeBounds timeBoundsOf(Session& session)
     const std::int64_t nowMs = now.value_or(session.context().clock()).value;
     const std::optional<std::int64_t> since = readTimeBound(session, "--since", session.arguments().since, nowMs);
     const std::optional<std::int64_t> until = readTimeBound(session, "--until", session.arguments().until, nowMs);
+
+    // With --since D --until D, the range is one millisecond, but the whole day is meant.
+    const std::string typedUntil = session.arguments().until.value_or("");
+    const std::int64_t end = until ? endOfUnit(typedUntil, *until) : 0;
+    if (since && until && *since >= *until && *since < end) {
+        session.failUsage(
+            CORE_TEXT("core", "--until stops at the first millisecond of %1; to include all of it, use --until %2"),
+            {core::arg::path(typedUntil), core::arg::name(core::shellWord(core::englishTime(end)))});
+        return {};
+    }
     if (since && until && *since > *until) {
         session.failUsage(CORE_TEXT("core", "--since is later than --until"));
-        noteCutOffUntil(session, {core::TimestampMs{*since}, core::TimestampMs{*until}});
         return {};
     }
     return {since ? std::optional(core::TimestampMs{*since}) : std::nullopt,
             until ? std::optional(core::TimestampMs{*until}) : std::nullopt};
-}
-
-void noteCutOffUntil(Session& session, const TimeBounds& times)
-{
-    const std::string typed = session.arguments().until.value_or("");
-    const std::optional<core::TimeCondition> shown = core::parseShownTime(typed, core::ShownZone::Utc);
-    if (!times.until || !shown || shown->from == shown->to) {
-        return;
-    }
-    const core::TimestampMs end = *times.until + (shown->to - shown->from);
-
-    // A time with a T is how programs write an instant.
-    const bool isInstant = typed.find('T') < typed.find(':');
-    const bool isEmptyRange = times.since >= times.until;
-    const bool matters =
-        isEmptyRange ? times.since <= end : !isInstant && hasRecordBetween(session, *times.until + 1, end);
-    if (matters) {
-        session.note(
-            CORE_TEXT("core", "--until stops at the first millisecond of %1; to include all of it, use --until %2"),
-            {core::arg::path(typed), core::arg::name(core::shellWord(core::englishTime(end.value)))});
-    }
 }
 
 core::OffsetRange askedOffsetsOf(const Arguments& arguments)

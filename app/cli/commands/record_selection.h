@@ -36,9 +36,6 @@ struct TimeBounds {
 /// No bounds after a failure, which has been told.
 TimeBounds timeBoundsOf(Session& session);
 
-/// --until 11:15 ends at 11:15:00.000, whereas `time <= 11:15` includes the minute. Says so where that matters.
-void noteCutOffUntil(Session& session, const TimeBounds& times);
-
 /// What --from, --to and --offset leave.
 core::OffsetRange askedOffsetsOf(const Arguments& arguments);
 

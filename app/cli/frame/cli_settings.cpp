@@ -4,7 +4,6 @@
 
 #include "core/base/escape.h"
 #include "core/base/pieces.h"
-#include "core/base/shell_word.h"
 #include "core/base/typed_value.h"
 #include "core/case/given_settings.h"
 #include "core/format/java_text.h"
@@ -119,11 +118,12 @@ std::optional<core::Settings> settingsOf(Session& session)
 std::optional<core::TimestampMs> readTimeOption(Session& session, const std::string& option, const std::string& text)
 {
     using Form = core::TypedTime::Form;
-    const auto [form, time] = core::parseTypedTime(text);
-    const std::string respelled = time ? text : core::withoutTimeHabits(text);
-    if (!time && core::parseTypedTime(respelled).time) {
-        session.failUsage(CORE_TEXT("core", "%1: %2 is not understood; did you mean %1 %3?"),
-                          {core::arg::name(option), core::arg::path(text), core::arg::name(core::shellWord(respelled))});
+    const std::optional<std::string> plain = core::plainTime(text);
+    const auto [form, time] = core::parseTypedTime(plain.value_or(""));
+    if (!plain) {
+        session.failUsage(CORE_TEXT("core", "%1: %2 is no time of these years; use the form 2025-03-04T14:30Z, or "
+                                            "CreateTime:%2 for so many milliseconds since 1970"),
+                          {core::arg::name(option), core::arg::path(text)});
     } else if (form == Form::Ambiguous) {
         session.failUsage(CORE_TEXT("core", "%1: day and month are ambiguous in %2; use YYYY-MM-DD"),
                           {core::arg::name(option), core::arg::path(text)});
@@ -134,14 +134,6 @@ std::optional<core::TimestampMs> readTimeOption(Session& session, const std::str
         session.note(
             CORE_TEXT("core", "%1: no time zone given, assuming %2; for local time, append an offset such as +08:00"),
             {core::arg::name(option), core::arg::time(time->value)});
-    } else if (const auto unlikely = core::unlikelyTimeIn(text); unlikely && unlikely->meant) {
-        session.note(CORE_TEXT("core", "%1: the value is read as milliseconds since 1970 (%2); for %3, use %4"),
-                     {core::arg::name(option), core::arg::time(time->value), core::arg::time(unlikely->meant->value),
-                      core::arg::number(unlikely->meant->value)});
-    } else if (unlikely) {
-        session.note(CORE_TEXT("core", "%1: the value is read as milliseconds since 1970 (%2); for a date, use the form "
-                                       "2025-03-04T14:30Z"),
-                     {core::arg::name(option), core::arg::time(time->value)});
     }
     return time;
 }

@@ -27,6 +27,11 @@ std::vector<test::Json> recordsWith(std::vector<std::string> options)
     return test::runCli(options).json()["rows"];
 }
 
+test::CliRun countInOrders(const char* filter)
+{
+    return test::runCli({"records", demoPath("/orders-0"), "--count", "--filter", filter});
+}
+
 } // namespace
 
 class TestRecordFilters : public QObject {
@@ -109,7 +114,7 @@ private Q_SLOTS:
             {"records @/orders-0 --from 2025-03-04 --count", "records @/orders-0 --since 2025-03-04 --count"},
             {"dump --files @/orders-0 --print-data-log --key k", "records @/orders-0 --key k --payload decoded"},
             {"--files @/orders-0/00000000000000000000.log", "dump --files @/orders-0/00000000000000000000.log"},
-            {"-Q -t orders:0:5 @", "records @ --limit 1 --topic orders --partition 0 --timestamp 5 --payload decoded"},
+            {"-Q -t orders:0:1 @", "records @ --limit 1 --topic orders --partition 0 --timestamp 1 --payload decoded"},
             {"records @/prices-0 --sort size -n 5", "stats @/prices-0 --limit 5"},
             {"stats @ --topic orders --partition 0", "stats @/orders-0"},
             {"hexdump @/orders-0/00000000000000000000.log --offset 100",
@@ -181,22 +186,106 @@ private Q_SLOTS:
         QCOMPARE(test::runCli({"records", demoPath("/orders-0"), "--filter", "state: absent"}).exitCode, 0);
     }
 
-    void warnsOfWhatMayBeMisread()
+    /// Counted with Python over a JSON export. Of the 3,369 records, 60 are markers.
+    void understandsWhatIsTypedByHabit()
     {
-        const auto count = [](const char* filter) {
-            return test::runCli({"records", demoPath("/orders-0"), "--count", "--filter", filter});
+        const std::pair<const char*, int> cases[] = {
+            {"key:A-14054 and state:placed", 1},
+            {R"(key:"A-14054")", 1},
+            {"key:(A-14054 OR A-11001)", 2},
+            {R"(state : "refunded" AND method : "card")", 23},
+            {R"x(select(.state == "refunded" and .method == "card"))x", 23},
+            {"SELECT * FROM orders WHERE state = 'refunded' AND method = 'card'", 23},
+            {"total:[50 TO 60]", 316},
+            {"total:{50 TO 60}", 312},
+            {"total:[50 TO 60}", 312},
+            {"total:[100 TO *]", 118},
+            {"50 < total < 60", 312},
+            {"total >= '100'", 118},
+            {"total > 99,50", 123},
+            {"total = 9 or 60", 28},
+            {".method == null", 3030},
+            {"method is None", 3030},
+            {"NOT _exists_:method", 3030},
+            {"method !== undefined", 279},
+            {"method <> 'card'", 152},
+            {"method:* -method:card", 152},
+            {"NOT method:card", 3182},
+            {"city NOT LIKE 'G%'", 2664},
+            {"not state:placed", 279},
+            {"not tombstone", 3309},
+            {"state = paid,refunded", 279},
+            {R"(state == "paid" or "refunded")", 279},
+            {"state =~ /^ref/", 54},
+            {R"x(.state | startswith("ref"))x", 54},
+            {"state.keyword:refunded", 54},
+            {R"(city == 'Xi\'an')", 384},
+            {R"(headers["source"] == "shop-web")", 1291},
+            {"header:source=shop-web and city:Graz", 160},
+            {R"(re:A-140\d+ and state:placed)", 99},
+            {"$.items[?(@.qty > 2)]", 1761},
+            {R"(.transaction == "aborted")", 102},
+            {"offset:[100 TO 200]", 101},
+            {"time = 2025-03-04", 1117},
+            {"time <= 2025-03-04", 2295},
+            {"time > 2025-03-04 16:12", 1477},
+            {"@timestamp:[2025-03-04 TO 2025-03-05}", 1117},
+            {"timestamp < '2025-03-05'", 2295},
         };
-        QCOMPARE(count("value.total > 99,50").out, count("value.total > 99.50").out);
-        QCOMPARE(count("value.total > 99.50").err, "");
-
-        const std::pair<const char*, const char*> cases[] = {{"value.total > 1,000", "the number 1000"},
-                                                             {"value.stat = paid", "the field “value.stat”"},
-                                                             {"state = paid,refunded", "“state in (paid,refunded)”"},
-                                                             {"value.total > abc", "only numbers"}};
-        for (const auto& [filter, said] : cases) {
-            const test::CliRun run = count(filter);
-            QVERIFY2(run.exitCode == 0 && run.out == "0\n" && run.err.find(said) != std::string::npos, filter);
+        for (const auto& [filter, count] : cases) {
+            const test::CliRun run = countInOrders(filter);
+            QVERIFY2(run.out == std::to_string(count) + '\n' && run.err.find("--filter") == std::string::npos, filter);
         }
+    }
+
+    void refusesWhatMayBeMisread()
+    {
+        const std::pair<const char*, const char*> cases[] = {{"value.total > 1.000", "“value.total > 1000”"},
+                                                             {"value.stat = paid", "the field “value.stat”"},
+                                                             {"state = ref%", "“state like \"ref%\"”"},
+                                                             {"value.total > abc", "only numbers"},
+                                                             {"total = 60..50", "“total = 50..60”"},
+                                                             {"total > 10 or 20", "not understood"},
+                                                             {".order == .key", "literal value"},
+                                                             {"where state = 'paid' limit 5", "“state = 'paid'”"}};
+        for (const auto& [filter, said] : cases) {
+            const test::CliRun run = countInOrders(filter);
+            QVERIFY2(run.exitCode == 2 && run.out.empty() && run.err.find(said) != std::string::npos, filter);
+        }
+    }
+
+    void aBuiltInNameDoesNotHideAFieldOfTheRecords()
+    {
+        test::PartitionBuilder builder;
+        builder.segment().batch(
+            {.records = {{"a", R"({"size":36,"offset":7,"state":"good","key":"b","stock":{"position":1}})"},
+                         {"b", R"({"size":44,"offset":8,"state":"worn","key":"b","stock":{"position":2}})"}}});
+        const QTemporaryDir folder;
+        test::writeFiles(folder.path().toStdString(), builder.files());
+        const auto count = [&](const std::string& filter) {
+            return test::runCli({"records", folder.path().toStdString(), "--count", "--filter", filter});
+        };
+
+        struct Case {
+            std::string typed;
+            std::string ofRecords;
+            const char* countOfRecords;
+            const char* countOfKafka;
+        };
+        const Case cases[] = {{"size > 40", "value.size > 40", "1\n", "2\n"},
+                              {"offset = 7", "value.offset = 7", "1\n", "0\n"},
+                              {"state = good", "value.state = good", "1\n", "2\n"},
+                              {"key = b", "value.key = b", "2\n", "1\n"},
+                              {"position = 2", "\"position\" = 2", "1\n", "2\n"}};
+        for (const Case& each : cases) {
+            const test::CliRun refusal = count(each.typed);
+            QVERIFY2(refusal.exitCode == 2 && refusal.out.empty(), each.typed.c_str());
+            QVERIFY(refusal.err.find(each.ofRecords) != std::string::npos);
+            QVERIFY(refusal.err.find('@' + each.typed) != std::string::npos);
+            QCOMPARE(count(each.ofRecords).out, each.countOfRecords);
+            QCOMPARE(count('@' + each.typed).out, each.countOfKafka);
+        }
+        QCOMPARE(count("state = corrupt or epoch > 5").out, "0\n");
     }
 
     void namesAnotherReadingThatHasMatches()
@@ -208,19 +297,38 @@ private Q_SLOTS:
             {"state = 'PAID' and offset > 5", "state ilike \"PAID\" and offset > 5"},
             {"city:graz", "city ilike \"graz\""},
             {"key like \"a-110%\"", "key ilike \"a-110%\""},
-            {"value = paid", "value contains paid"},
-            {"header:shop", "header contains \"shop\""}};
+            {"value = paid", "value contains paid"}};
         for (const auto& [typed, meant] : cases) {
-            const test::CliRun run = test::runCli({"records", demoPath("/orders-0"), "--count", "--filter", typed});
-            QVERIFY2(run.out == "0\n" && run.err.ends_with("--filter '" + std::string(meant) + "'?\n"),
-                     run.err.c_str());
+            const test::CliRun run = countInOrders(typed);
+            QVERIFY2(run.exitCode == 2 && run.out.empty(), typed);
+            QVERIFY2(run.err.ends_with("--filter '" + std::string(meant) + "'?\n"), run.err.c_str());
             QVERIFY2(!recordsWith({"--filter", meant, "-n", "1"}).empty(), meant);
         }
+
+        const test::CliRun ofPart = countInOrders("header:shop");
+        QVERIFY(ofPart.out == "0\n" && ofPart.err.ends_with("--filter 'header contains \"shop\"'?\n"));
 
         const std::string ofKey = test::runCli({"find", demoPath("/orders-0"), "--key", "x:412d3131303031"}).err;
         QVERIFY2(ofKey.ends_with("--filter 'key = x:412d3131303031'?\n"), ofKey.c_str());
         QCOMPARE(test::runCli({"records", demoPath("/orders-0"), "--key", "A-11001", "--from", "3000"}).err,
                  "seglens: No records found.\n");
+    }
+
+    void timeOptionsTakeOtherUnits()
+    {
+        const auto count = [](std::vector<std::string> args) {
+            args.insert(args.begin(), {"records", demoPath("/orders-0"), "--count"});
+            return test::runCli(args);
+        };
+        for (const char* since : {"1741046400", "20250304", "1741046400000000", "Mar 4, 2025"}) {
+            QVERIFY2(count({"--since", since}).out == "2191\n", since);
+        }
+        QCOMPARE(count({"--since", "2025-03-04", "--until", "20250305"}).out, "1117\n");
+        for (const test::CliRun& run :
+             {count({"--since", "2025-03-04", "--until", "2025-03-04"}),
+              count({"--since", "20250304", "--until", "20250304"}), count({"--since", "30"})}) {
+            QVERIFY(run.exitCode == 2 && run.out.empty());
+        }
     }
 
     void saysWhereATimeOptionMeansSomethingElse()
@@ -229,9 +337,6 @@ private Q_SLOTS:
             args.insert(args.begin(), {"records", demoPath("/prices-0"), "--count"});
             return QString::fromStdString(test::runCli(args).err);
         };
-        // The first record is from 2025-03-03 08:02:17.383.
-        QVERIFY(said({"--until", "2025-03-03 08:02"}).contains(u"use --until '2025-03-03 08:02:59.999 UTC'"));
-        QVERIFY(!said({"--until", "2025-03-03 08:01"}).contains(u"first millisecond"));
         QVERIFY(said({"--since", "2025-03-01", "--until", "2025-03-01"}).contains(u"2025-03-01 23:59:59.999"));
         QVERIFY(said({"--latest-per-key", "--until", "08:35"}).contains(u"--until '2025-03-04 08:35'"));
         QVERIFY(said({"--latest-per-key", "--filter", "time <= 2025-03-04 08:35"}).contains(u"use --until"));

@@ -756,10 +756,10 @@ void TestSchemas::filtersReachDecodedFields()
     QCOMPARE(offsetsMatching(orders, "value.note = null"), "04");
     QCOMPARE(offsetsMatching(registryPath("logs/events-0"), "value.by_name.x.name = b and value.zag < -2"), "035");
     const ValuesDir unknown({hexValue("0000000007 02")});
-    QVERIFY(mentions(runCli({"find", unknown.path, "--filter", "value.a = 1"}).out, "Schema 7"));
+    QVERIFY(mentions(runCli({"find", unknown.path, "--filter", "value.a = 1"}).err, "Schema 7"));
     QCOMPARE(offsetsMatching(orders, "value.id = 9223372036854775807.."), "2");
     const ValuesDir bare({hexValue("02")});
-    QVERIFY(mentions(runCli({"find", bare.path, "--filter", "value.a = 1"}).out, "no fields"));
+    QVERIFY(mentions(runCli({"find", bare.path, "--filter", "value.a = 1"}).err, "no fields"));
     const ValuesDir plain({R"({"a":{"b":[1,2]}})", "text", R"({"a":{"b":3}})"});
     QCOMPARE(offsetsMatching(plain.path, "value.a.b = 2"), "0");
 }

@@ -75,14 +75,14 @@ void TestTypedInput::assumptionsAreReported()
     QCOMPARE(find("2026-12-25T03:17:46+08:00").err, "");
     QCOMPARE(find("2026-12-25T03:17:46+08:00").json().at("offset"), 28);
     QVERIFY(mentions(find("2025/03/04 10:00").err, "assuming 2025-03-04 10:00:00.000 UTC"));
+    // The same time, by `date -u -d 2026-12-24T19:17:46 +%s`.
     for (const char* text :
-         {"1741082400", "1741082400000000", "1741082400000000000", "202503041000", "20250304100000"}) {
-        QVERIFY2(mentions(find(text).err, "use 1741082400000"), text);
+         {"1798139866", "1798139866000000", "1798139866000000000", "20261224191746", "Thu Dec 24 19:17:46 UTC 2026"}) {
+        QVERIFY2(find(text).json().at("offset") == 28, text);
     }
-    QVERIFY(mentions(find("20250304").err, "use 1741046400000"));
-    QVERIFY(mentions(find("2025").err, "1970-01-01"));
-    QVERIFY(mentions(find("Tue Mar  4 10:00:00 UTC 2025").err, "--timestamp '2025-03-04 10:00:00 UTC'"));
-    QCOMPARE(find("1741082400").json().at("offset"), 0);
+    QVERIFY(mentions(find("20250304").err, "assuming 2025-03-04 00:00:00.000 UTC"));
+    QVERIFY(find("2025").exitCode == 2 && mentions(find("2025").err, "CreateTime:2025"));
+    QCOMPARE(find("CreateTime:1798139866").json().at("offset"), 0);
     QVERIFY(mentions(find("03/04/2025").err, "ambiguous"));
     QCOMPARE(find("03/04/2025").exitCode, 2);
     QVERIFY(mentions(onLittleLog("retention", {"--release", "7.6"}).err, "Kafka 3.6"));

@@ -1,5 +1,5 @@
-// No filter is misread in silence. Whatever syntax it has, it selects the records that its author meant, or a message
-// names what was not understood. A filter that such a message suggests selects those records.
+// No filter is misread in silence. Whatever syntax it has, it selects the records that its author meant, or it is
+// refused. A filter that a refusal suggests selects those records.
 
 #include <QRegularExpression>
 #include <QTest>
@@ -10,8 +10,10 @@
 #include <random>
 
 #include "core/base/pieces.h"
+#include "core/listing/search_check.h"
 #include "core/query/find_query.h"
 #include "tests/support/sample.h"
+#include "tests/support/segment_builder.h"
 
 namespace {
 
@@ -68,6 +70,16 @@ std::string ordersMatching(const core::BatchFilter& filter)
     });
 }
 
+core::PartitionDir partitionOfOrders()
+{
+    test::BuiltBatch batch;
+    for (const ModelOrder& order : makeModelOrders()) {
+        batch.records.push_back({.key = order.key, .value = order.json});
+    }
+    const auto directory = core::memoryDirectory({{"t-0/00000000000000000000.log", test::encodeBatch(batch)}});
+    return core::glancePartition(directory, "t-0", core::readRoot(*directory).value()).value();
+}
+
 /// What the user sees of a search.
 struct SearchOutcome {
     std::string matches = {}; // empty after a fault
@@ -77,20 +89,17 @@ struct SearchOutcome {
 
 SearchOutcome outcomeOfSearch(const std::string& typed)
 {
-    const core::ParsedBatchFilter parsed = core::parseSearch(typed);
+    static const core::PartitionDir kOrders = partitionOfOrders();
+    const core::SearchedLogs logs{.selected = [](const core::SearchedLogs::Visitor& visit) {
+        visit(kOrders, core::InternalDecoder("t"));
+        return true;
+    }};
+    const core::ParsedBatchFilter parsed =
+        core::checkSearch(core::parseSearch(typed), {.text = typed}, logs, {.threads = 1});
     if (parsed.fault) {
         return {.messages = core::english(*parsed.fault), .suggestion = parsed.meant};
     }
-    SearchOutcome outcome{.matches = ordersMatching(parsed.filter)};
-    for (const core::FilterGuess& guess : parsed.guesses) {
-        const bool isWarning = guess.kind == core::FilterGuess::Kind::Warning;
-        if (isWarning || ordersMatching(guess.evidence).find('1') == std::string::npos) {
-            const core::FilterGuess advised = isWarning ? guess : core::advisedGuess(guess, typed);
-            outcome.messages += core::english(advised.fault) + '\n';
-            outcome.suggestion = outcome.suggestion.empty() ? advised.meant : outcome.suggestion;
-        }
-    }
-    return outcome;
+    return {.matches = ordersMatching(parsed.filter)};
 }
 
 /// One question, and the ways in which people ask it.
@@ -154,9 +163,9 @@ const std::vector<OrderQuestion>& orderQuestions()
          {"key.startsWith('A-11')", "key = A-11%", "key ~ ^A-11", "key ~ \"^a-11\"", ".key | startswith(\"A-11\")"}},
         {[](const ModelOrder& o) { return o.hour == 16; },
          {},
-         {"time = 2025-03-04 11:00-05:00", "time = 2025-03-04 16", "time = 2025-03-04T16",
-          "timestamp = 2025-03-04 11:00-05:00"}},
-        {[](const ModelOrder& o) { return o.hour >= 24; }, {}, {"time > 2025-03-04", ".timestamp >= 1741132800000"}},
+         {"time = 2025-03-04 11:00 -05:00", "time = 2025-03-04 16", "time = 2025-03-04T16",
+          "timestamp = 2025-03-04 11:00 -05:00"}},
+        {[](const ModelOrder& o) { return o.hour >= 24; }, {}, {"time > 2025-03-05", ".timestamp >= 1741132800000"}},
         {[](const ModelOrder& o) { return o.json.size() > 40; }, {}, {"valueSize > 40", ".valueSize > 40"}},
         {[](const ModelOrder& o) { return o.hour >= 16; },
          {"time >= 2025-03-04T16:00Z", "time >= 2025-03-04 16:00", "time >= 1741104000000"},
@@ -278,9 +287,11 @@ private Q_SLOTS:
         QVERIFY(core::parseSearch("age: >65").filter.matches(core::BatchRow(), record));
     }
 
-    void aZoneThatCanEndARangeIsNamed()
+    void whatHasTwoMeaningsIsRefused()
     {
-        QVERIFY(outcomeOfSearch("time = 22:00-06:00").messages.starts_with("“-06:00” is read as a time zone"));
+        QVERIFY(outcomeOfSearch("total > 1.000").messages.starts_with("“1.000” can mean “1000” or “1.00”"));
+        QCOMPARE(outcomeOfSearch("state = paid or open").suggestion, "state = paid or state = open");
+        QVERIFY(outcomeOfSearch("time = 22:00-06:00").messages.starts_with("“22:00-06:00” can mean"));
         QCOMPARE(outcomeOfSearch("time = 22:00 -06:00").messages, "");
     }
 
@@ -309,7 +320,7 @@ private Q_SLOTS:
     void noSuggestionKeepsAnUnknownName()
     {
         QCOMPARE(outcomeOfSearch("colour = red,blue").messages.find("field “colour”; did"), std::string::npos);
-        QCOMPARE(outcomeOfSearch(".control != null").suggestion, "control");
+        QCOMPARE(outcomeOfSearch(".control != null").messages, "");
     }
 
     void conditionsKeepTheirMeaningTogether()
@@ -339,14 +350,17 @@ private Q_SLOTS:
             const std::string typed = std::string(valid).insert(end, isGlued ? stray : ' ' + stray);
 
             // The stray token can also change what a neighbour means. A message's suggestion does not count.
-            const std::string messages = outcomeOfSearch(typed).messages;
+            const auto [matches, messages, suggestion] = outcomeOfSearch(typed);
             const QString complaint = QString::fromStdString(messages).remove(kAdvice);
             const std::string after = valid.substr(end, valid.find(' ', end + 1) - end);
             const bool isNamed =
                 std::ranges::any_of(std::array{stray, std::string(before), after}, [&](const std::string& token) {
                     return !token.empty() && complaint.contains(QString::fromStdString(token).trimmed());
                 });
-            const bool isUsed = QString::fromStdString(typed).contains(kWordAsOperand);
+            // These signs end a statement, or join two, in other languages.
+            const bool isPunctuation = (stray == ";" || stray == "。" || stray == "&") && !matches.empty() &&
+                                       matches == outcomeOfSearch(valid).matches;
+            const bool isUsed = isPunctuation || QString::fromStdString(typed).contains(kWordAsOperand);
             QVERIFY2(isNamed || isUsed, std::string(typed).append(" ⇒ ").append(messages).c_str());
         }
     }

@@ -1,8 +1,8 @@
 #include <QTest>
 
+#include "core/listing/search_check.h"
 #include "core/query/find_query.h"
 #include "core/query/inspect.h"
-#include "core/query/other_readings.h"
 #include "core/report/tables/record_export.h"
 #include "tests/support/bytes.h"
 #include "tests/support/segment_builder.h"
@@ -84,7 +84,7 @@ private Q_SLOTS:
     {
         const std::pair<const char*, const char*> cases[] = {
             {"key = a", "0"},
-            {"key != a and data", "123"},
+            {"key != a", "13"},
             {"key contains A", "01"},
             {"\"äRGER\"", "0"},
             {"tombstone", "1"},
@@ -98,7 +98,7 @@ private Q_SLOTS:
             {"header:sour", ""},
             {"value contains \"\"\"hi\"\"\"", "3"},
             {"not (offset = 1..2 or commit)", "03"},
-            {"time = 2000..3000", "12"},
+            {"time = CreateTime:2000..CreateTime:3000", "12"},
             {"pid:7", "4"},
             {"position = 0 and not corrupt and not \"absent\"", "0123"}};
         for (const core::CodecId codec : {core::CodecId::None, core::CodecId::Zstd}) {
@@ -183,27 +183,27 @@ private Q_SLOTS:
     {
         const auto directory = core::memoryDirectory({{"t-0/00000000000000000000.log", orderLog()}});
         const auto partition = core::glancePartition(directory, "t-0", core::readRoot(*directory).value());
-        const core::RecordList list({"t-0"}, [&](std::size_t, const core::RunContext&) {
-            return std::make_shared<const core::ListedPartition>("t-0", partition.value(), core::InternalDecoder("t"));
-        });
-        const std::pair<const char*, const char*> cases[] = {
-            {"A-1[0-9]", "re:A-1[0-9]"},        {"city: osl", R"(city contains "osl")"},
-            {"key:A-", R"(key contains "A-")"}, {"state = corrupt", R"(value.state = "corrupt")"},
-            {"town = Oslo", R"("Oslo")"},       {"key:A-1 && data", "key = A-1 && data"},
-            {R"("tier: gold")", "tier: gold"},  {"absent", ""},
-            {"offset: 1", "offset = 1"}};
-        for (const auto& [typed, expected] : cases) {
-            const auto other = core::nearestReadingWithMatch(typed, list, core::ListQuery::Rows::Records, {});
-            QCOMPARE(other ? other->search.c_str() : "", expected);
-        }
-
-        const auto adviceDespiteMatches = [&list](const char* typed) {
-            const auto other = core::nearestReadingWithMatch(typed, list, core::ListQuery::Rows::Records, {},
-                                                             core::ShownZone::Utc, true);
-            return other ? core::english(other->advice) : std::string();
+        const core::SearchedLogs logs{.selected = [&](const core::SearchedLogs::Visitor& visit) {
+            visit(partition.value(), core::InternalDecoder("t"));
+            return true;
+        }};
+        struct Case {
+            const char* typed;
+            const char* other;
+            bool isLikelier;
         };
-        QCOMPARE(adviceDespiteMatches("stat != paid").c_str(), "No record has the field “stat”.");
-        QCOMPARE(adviceDespiteMatches("state != paid").c_str(), "");
+        const Case cases[] = {{"A-1[0-9]", "re:A-1[0-9]", true},
+                              {"city: oslo", R"(city ilike "oslo")", true},
+                              {"state = corrupt", R"(value.state = "corrupt")", true},
+                              {"city: osl", R"(city contains "osl")", false},
+                              {"key:A-", R"(key contains "A-")", false},
+                              {R"("tier: gold")", "tier: gold", false},
+                              {"absent", "", false}};
+        for (const auto& [typed, expected, isLikelier] : cases) {
+            const auto other = core::readingWithMatch(core::parseSearch(typed).filter, {.text = typed}, logs, {});
+            QCOMPARE(other ? other->search.c_str() : "", expected);
+            QVERIFY2((other && other->isLikelier) == isLikelier, typed);
+        }
     }
 
     void findsOffsetsInsideLegacyWrappers()

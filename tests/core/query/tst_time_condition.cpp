@@ -56,26 +56,27 @@ private Q_SLOTS:
                                                              {"time = 2026-12-28 14:32:01,142", "2"},
                                                              {"time = 2026-12-28 22:32 +08:00", "123"},
                                                              {"time >= 2026-12-28 14:32", "123456"},
-                                                             {"time > 2026-12-28 14:32", "456"},
+                                                             {"time > 2026-12-28 14:32", "23456"},
                                                              {"time <= 2026-12-28 14:32", "0123"},
                                                              {"time < 2026-12-28 14:32", "0"},
-                                                             {"time != 2026-12-28 14:32", "04567"},
+                                                             {"time != 2026-12-28 14:32", "0456"},
                                                              {"time = 14:32", "1235"},
                                                              {"14:32", "1235"},
                                                              {"2026-12-28 14:32", "123"},
                                                              {"time = 2:32 PM", "1235"},
-                                                             {"time = 09:00-10:00", "fault"},
-                                                             {"time = 23:50-00:10", "fault"},
-                                                             {"time = 09:32-05:00", "1235"},
+                                                             {"time = 14:31-14:32", "01235"},
+                                                             {"time = 23:50-00:10", "6"},
+                                                             {"time = 09:32-05:00", "fault"},
+                                                             {"time = 09:32 -05:00", "1235"},
                                                              {"time = \"14:32\"", "1235"},
-                                                             {"time > 14:32", "4"},
+                                                             {"time > 14:32", "234"},
                                                              {"time = 14:31..14:32", "01235"},
                                                              {"time = 23:50 .. 0:10", "6"},
                                                              {"time = 2026-12-28 14:33..00:00", "46"},
                                                              {"time = 2026-12-28 14:33..2026-12-29", "456"},
                                                              {"(time = 14:32) and offset > 2", "35"},
                                                              {"time=14:32&&offset>2", "35"},
-                                                             {"time = 14:32 3", "3"},
+                                                             {"time = 14:32 3", "fault"},
                                                              {"time = 24:00", "fault"},
                                                              {"time = 14:32x", "fault"},
                                                              {"time = 2026-02-30 14:32", "fault"},
@@ -87,18 +88,49 @@ private Q_SLOTS:
         }
     }
 
-    void olderFormsAreOneMillisecondOrText()
+    void everySpellingFollowsTheSameRule()
     {
-        const std::pair<const char*, const char*> cases[] = {{"time = 2026-12-28T14:32", "1"},
-                                                             {"time = \"2026-12-28 14:32\"", "1"},
-                                                             {"time > 2026-12-28T14:32", "23456"},
-                                                             {"time = 2026-12-29", "6"},
-                                                             {"time >= 2026-12-28 4", "4"},
-                                                             {"\"14:32\"", ""},
-                                                             {"2026-12-28", ""},
-                                                             {"2026-12-28T14:32", ""}};
+        const std::pair<const char*, const char*> cases[] = {
+            {"time = 2026-12-28T14:32", "123"},
+            {"time = \"2026-12-28 14:32\"", "123"},
+            {"time = 202612281432", "123"},
+            {"time = Dec 28, 2026 14:32", "123"},
+            {"time = 2026-12-28T14", "01234"},
+            {"time > 2026-12-28T14:32", "23456"},
+            {"time = 2026-12-29", "56"},
+            {"time = 20261229", "56"},
+            {"time <= 2026-12-28", "01234"},
+            {"time = ..2026-12-28", "01234"},
+            {"time > 2026-12-29", "5"},
+            {"time = 2026-12-29..", "56"},
+            {"time = 2026-12-29 +10:00", "012346"},
+            {"time = 2026-12-28T14:32Z..2026-12-28T22:32+08:00", "123"},
+            {"time = 1798468321", "2"},
+            {"time = 1798468321142", "2"},
+            {"time = 1798468321142000", "2"},
+            {"time = 1798468321142000000", "2"},
+            {"time = -1", "7"},
+            {"time > 2026", "fault"},
+            {"time >= 2026-12-28 15", "56"},
+            {"\"14:32\"", ""},
+            {"2026-12-28", ""},
+            {"2026-12-28T14:32", ""}};
         for (const auto& [typed, expected] : cases) {
             QVERIFY2(matchingAroundThatMinute(typed) == QLatin1String(expected), typed);
+        }
+    }
+
+    void aDayOrMinuteIsAlsoWholeInAFieldOfTheRecords()
+    {
+        const core::Record record{.value =
+                                      std::as_bytes(std::span(std::string_view(R"({"at":"2026-12-28T14:32:05Z"})")))};
+        const std::pair<const char*, bool> cases[] = {
+            {"at = 2026-12-28", true},       {"at = '2026-12-28'", true},       {"at <= 2026-12-28", true},
+            {"at > 2026-12-28", true},       {"at < 2026-12-28", false},        {"at = 2026-12-27..2026-12-28", true},
+            {"at = 2026-12-28T14:32", true}, {"at <= 2026-12-28T14:31", false}, {"at < 2026-12-28T14:32", false},
+            {"at != 2026-12-28", false},     {"at = 2026-12-27", false}};
+        for (const auto& [typed, expected] : cases) {
+            QVERIFY2(core::parseSearch(typed).filter.matches(core::BatchRow(), record) == expected, typed);
         }
     }
 
@@ -125,7 +157,7 @@ private Q_SLOTS:
         QCOMPARE(matching("time = 14:32", times, ShownZone::Local), u"12");
         QCOMPARE(matching("filter:time = 2026-12-28 14:32", times, ShownZone::Local), u"1");
         QCOMPARE(matching("time = 14:32 UTC", times, ShownZone::Local), u"0");
-        QCOMPARE(matching("time = 2026-12-28T14:32", times, ShownZone::Local), u"0");
+        QCOMPARE(matching("time = 2026-12-28T14:32", times, ShownZone::Local), u"1");
 
         // Clocks show 02:30 twice in that night.
         const std::int64_t first = kOctober25 + 30 * kMinute;
@@ -153,7 +185,7 @@ private Q_SLOTS:
         };
         QCOMPARE(reading("time = 14:32", ShownZone::Utc).c_str(),
                  "Understood as the time from 14:32:00 to 14:32:59 UTC, on every day.");
-        QCOMPARE(reading("time > 2026-12-28 14:32", ShownZone::Local).c_str(),
+        QCOMPARE(reading("time >= 2026-12-28 14:33", ShownZone::Local).c_str(),
                  "Understood as the time from 2026-12-28 14:33:00 local time onwards.");
     }
 };

@@ -71,8 +71,7 @@ private Q_SLOTS:
         QVERIFY(!useOther->isVisible());
 
         e.enter(Qt::Key_F, u"k[23]"_s);
-        QCOMPARE(e.countText(), u"0 matches"_s);
-        QVERIFY(view->readingText().endsWith(u"if the query is read as a regular expression."));
+        QVERIFY2(e.countText().endsWith(u"did you mean “re:k[23]”?"), qPrintable(e.countText()));
         QVERIFY(useOther->isVisible());
         e.click(useOther);
         QCOMPARE(view->filterField()->text(), u"re:k[23]"_s);

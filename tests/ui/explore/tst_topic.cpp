@@ -474,17 +474,20 @@ private Q_SLOTS:
     void offersTheFilterThatWasMeant()
     {
         TopicPage page(1);
-        page.enter(Qt::Key_F, u"amount < 99,50"_s);
+        page.enter(Qt::Key_F, u"amount < 1.000"_s);
+        QCOMPARE(page.view().model().rowCount(), 0);
         page.click(page.child<QWidget>(u"log.otherReading"_s));
-        QCOMPARE(page.view().filterField()->text(), u"amount < 99.50"_s);
+        QCOMPARE(page.view().filterField()->text(), u"amount < 1000"_s);
 
-        page.enter(Qt::Key_F, u"offset => 3"_s);
-        page.click(page.child<QWidget>(u"log.otherReading"_s));
-        QCOMPARE(page.view().model().rowCount(), 6);
+        // Only the records tell that the second has no field of that name.
+        for (const QString& typed : {u"offset => 3"_s, u".offset >= 3"_s}) {
+            page.enter(Qt::Key_F, typed);
+            QCOMPARE(page.view().model().rowCount(), 6);
+        }
 
-        page.enter(Qt::Key_F, u"amont != 5"_s); // every record matches, because none has that field
-        QVERIFY2(page.child<QWidget>(u"log.otherReading"_s)->parentWidget()->isVisible(),
-                 qPrintable(page.view().readingText()));
+        page.enter(Qt::Key_F, u"not amont = 5"_s); // every record would match, because none has that field
+        QCOMPARE(page.view().countText(), u"No record has the field “amont”."_s);
+        QCOMPARE(page.view().model().rowCount(), 0);
     }
 
     void theGoFieldTakesATimeAsRowsShowIt()
