@@ -13,6 +13,7 @@ inline constexpr FindingSet kWaitsForBrokers{.ids = "described-unavailable clust
 inline constexpr FindingSet kCorruptProducerSnapshot{.ids = "psnap-corrupt"};
 inline constexpr FindingSet kFailedStartup{.ids = "startup-fails"};
 inline constexpr FindingSet kDivergedReplica{.ids = "replica-diverged"};
+inline constexpr FindingSet kPutBackSegments{.ids = "replica-starts-earlier"};
 inline constexpr FindingSet kAbsentReplica{.ids = "replica-absent"};
 inline constexpr FindingSet kEmptyLogDir{.ids = "replica-log-dir-empty"};
 inline constexpr FindingSet kLogDirLeftBehind{.ids = "dir-left-behind"};

@@ -577,8 +577,9 @@ bool IncidentFacts::isEndedByOtherRepairs() const
     const bool areAllEnded = std::ranges::count_if(candidates_, isEndedByOthers) == std::ssize(occurrences());
 
     // A problem from a server log is excepted. It keeps the steps for its message, such as checking the new log that
-    // the broker writes once it has started again.
-    return areAllEnded && !fix().has(Trait::Logged);
+    // the broker writes once it has started again. And a rebuilt snapshot only hides that segments were put back, so
+    // they still need their export.
+    return areAllEnded && !fix().has(Trait::Logged) && !kPutBackSegments.contains(fix().id);
 }
 
 /// A problem from a server log is verified in the log that the broker writes at its next start. If the case has
