@@ -110,6 +110,8 @@ GapCauses gapCausesOf(const PartitionDir& partition, const Settings& settings, c
                      .policy = cleanupPolicyOf(partition, settings),
                      .tiered = tieringOf(settings, topicKnown)};
     causes.enablesConfluentTier = !isMetadataLog && givenFlag(settings, {"confluent.tier.enable"}).value_or(false);
+    const bool hasSizeLimit = givenNumber(settings, {"retention.bytes", "log.retention.bytes"}).value_or(-1) >= 0;
+    causes.keepsForever = causes.policy.retentionMs < 0 && !hasSizeLimit;
 
     // This is set even if the known policy is "compact". GapCauses::compacted() looks at the policy first.
     if (causes.policy.known || isMetadataLog) {

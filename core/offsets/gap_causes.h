@@ -55,6 +55,7 @@ struct GapCauses {
     bool notSent = false;
     std::vector<Segment> unsent = {};  // the segments that a file list shows and this copy lacks (partial_copy.h)
     bool enablesConfluentTier = false; // by the settings
+    bool keepsForever = false;         // the settings show no limit of time or size
 
     /// Whether compaction touches or touched the partition.
     Tri compacted() const;

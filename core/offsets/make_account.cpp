@@ -230,7 +230,7 @@ private:
 
     bool wasDeletedByRetention(const Beginning& beginning) const
     {
-        const bool expires = causes_.policy.deletes && partition_.dir != kClusterMetadataDir;
+        const bool expires = causes_.policy.deletes && !causes_.keepsForever && partition_.dir != kClusterMetadataDir;
 
         // Without the root files of the log dir (`known`) and the leader epochs, these may just be a few copied
         // segments.

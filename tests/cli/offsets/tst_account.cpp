@@ -135,6 +135,13 @@ private Q_SLOTS:
         VERIFY_HAS(run("info " + data + "/orders-0").out, "3,116 deleted by retention, 10,035 present, 1,566 missing.");
     }
 
+    void retentionIsNamedOnlyIfTheSettingsAllowIt()
+    {
+        const std::string forever = "check " + original("pictured") + "/data --config retention.ms=-1";
+        VERIFY_HAS(run(forever).out, "3,116 deleted, ");
+        VERIFY_HAS(run(forever + " --config retention.bytes=1000").out, "3,116 deleted by retention, ");
+    }
+
     void anAbsentOffsetIsExplained()
     {
         const std::string dir = original("pictured") + "/data/orders-0";
