@@ -192,7 +192,8 @@ CaseProcedures advise(const Case& subject, const AssessOptions& options, Assessm
     addRescues(procedure, rescuesOf(subject, options, assessment.findings, procedure.isForOrigin));
 
     procedure.access = clusterAccessOf(subject);
-    procedure.hasLargeLogs = checksLargeLogs(procedure, subject, context);
+    // Whoever asks for a walk takes the logs for too large to decode.
+    procedure.hasLargeLogs = options.depth == Depth::Walk || checksLargeLogs(procedure, subject, context);
     for (auto& [note, ofNote] : procedures.ofNotes) {
         ofNote.access = procedure.access;
     }

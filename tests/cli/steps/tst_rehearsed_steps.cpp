@@ -609,7 +609,7 @@ private Q_SLOTS:
         const std::string paths = fmt::format("{} {}", kPaths, evidence.toStdString());
         const Json steps = ClusterBench::steps(paths + " --depth walk --now 1798300000000");
         QCOMPARE(steps[1].value("command", ""), "seglens repair " + paths + " --lossless --depth walk");
-        QCOMPARE(steps[2].value("command", ""), "seglens check " + paths + " --depth walk --now 1798300000000");
+        QCOMPARE(steps[2].value("command", ""), "seglens check " + paths + " --now 1798300000000 --depth walk");
         VERIFY_SAYS(steps[2].value("text", ""), "start the brokers");
         QVERIFY(steps[3].at("needsCluster") == true);
         QCOMPARE(bench.follow({{"steps", {steps[1]}}}), "");
