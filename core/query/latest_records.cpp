@@ -230,7 +230,6 @@ private:
             const std::uint64_t firstPlace = part_.placeOf(static_cast<std::uint64_t>(header->pos.value), 0);
             const bool isWrapped = isWrapper(*header);
             const BatchRow row = Searches ? committedRowOf(log, *header) : BatchRow();
-            const bool mayBeSought = Searches && search_.mayMatch(log, row);
             std::uint64_t index = 0;
             const DecodeOutcome outcome = decoder.decodeInline(
                 log, *header, [&](const Record& record) __attribute__((always_inline)) {
@@ -240,7 +239,7 @@ private:
                         piece.hidden = hiddenAt(header->pos, record.offset, index);
                     } else if (counts && record.key) {
                         piece.records.push_back(table_.hashed(*record.key, firstPlace + index, !record.value));
-                        if (Searches && !(mayBeSought && isSought(row, record, log))) {
+                        if (Searches && !isSought(row, record, log)) {
                             piece.records.back().onlyReplaces = 1;
                         }
                         piece.untimed += record.timestamp.value < 0 ? 1 : 0;
