@@ -269,7 +269,7 @@ private Q_SLOTS:
             QByteArray::fromStdString(test::asText(test::readFile(at("ticket/files.txt")))).split('\n');
         lines.removeIf([](const QByteArray& line) { return line.contains("orders-0/00000000000000001178."); });
         saved("ticket/files.txt", lines.join('\n').toStdString());
-        QCOMPARE(problemsOf(at("ticket")), "0");
+        QCOMPARE(problemsOf(at("ticket")), "1 segments-needed"); // for the demo's corrupt index
     }
 
     void convertedFilesAreToBeCopiedAgain()

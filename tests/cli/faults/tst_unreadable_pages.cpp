@@ -319,7 +319,9 @@ private Q_SLOTS:
 
         const test::FailingPages failing(disk.file(0, ".log"), {1});
         verify({"stats", sick});
-        verify({"stats", sick, other});
+        const test::Json ofIntact = test::runCli({"stats", sick, other, "--json"}).json().at("rows");
+        QCOMPARE(ofIntact.size(), 1U);
+        QCOMPARE(ofIntact.at(0).at("path"), other);
         verify({"compare", sick, other});
         verify({"compare", other, sick});
         const test::FailingPages failingToo(disk.copy + '/' + disk.partition.path(0, ".log"), {1});

@@ -388,10 +388,10 @@ private Q_SLOTS:
 
     void oldLeaderDivergesWhereTheNewEpochStarts()
     {
-        // The real one had not committed these records, which makes it routine if they are those of a moment.
+        // The real one had not committed these records, so only producers with acks=1 can lose them.
         const test::ScratchCopy brief(diverged(3));
         test::runCli({"truncate", brief.path + "/orders-0", "--to-offset", "732", "--backup", at("unseen"), "--yes"});
-        QCOMPARE(merged({checked({brief.path}), checked({diverged(1)}), checked({diverged(2)})}).exitCode, 0);
+        QCOMPARE(merged({checked({brief.path}), checked({diverged(1)}), checked({diverged(2)})}).exitCode, 1);
         const test::ScratchCopy committed(diverged(3));
         committed.write("replication-offset-checkpoint", "0\n1\norders 0 730\n");
         const test::CliRun run = merged({checked({committed.path}), checked({diverged(1)}), checked({diverged(2)})});

@@ -525,7 +525,7 @@ private Q_SLOTS:
         const std::string breaksOff = "\"$real\" \"$@\" | head -c 5000; exit ;; esac; exec \"$real\" \"$@\"";
         mock("tar", "case $* in *00554.index*) mkdir once || exec \"$real\" \"$@\"; " + breaksOff);
         QCOMPARE(collect().exitCode, 0);
-        QCOMPARE(problems(), "0");
+        QCOMPARE(problems(), "1 segments-needed"); // for the demo's corrupt index
 
         mock("tar", "case $* in *00554.index*) " + breaksOff);
         QCOMPARE(collect().exitCode, 1);

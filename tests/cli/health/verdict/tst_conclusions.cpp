@@ -127,7 +127,7 @@ private Q_SLOTS:
 
         const CheckAnswer answer = checked(files);
         QCOMPARE(answer.json().at("verdict").at("severity"), "wrong");
-        QVERIFY(mentions(answer.finding("log-garbage-after-good").dump(), text.trimmed().toStdString()));
+        QVERIFY(!mentions(answer.finding("log-garbage-after-good").dump(), "rsync"));
         QVERIFY(mentions(run("records data/" + builder.dir()).out, "plain text"));
         QCOMPARE(followRepairs(answer.steps()), std::string());
         QVERIFY(readFile("data/" + log) == original);
@@ -141,7 +141,7 @@ private Q_SLOTS:
         builder.segment(10).records(5);
         const CheckAnswer answer = checked(builder.files());
         QCOMPARE(answer.finding("batch-length-huge").at("severity"), "wrong");
-        QVERIFY(mentions(answer.evidence("batch-length-huge").at("text"), "rsync"));
+        QVERIFY(answer.evidence("batch-length-huge").at("plainTextBytes") == std::string_view(kJunk).size());
     }
 
     void aDumpIsALossOnlyInThePlaceOfRecords()
