@@ -6,7 +6,7 @@ if("$ENV{CXXFLAGS} ${CMAKE_CXX_FLAGS}" MATCHES "(^| )-O")
   set(default_level "")
 endif()
 set(CMAKE_CXX_FLAGS_RELEASE "${default_level}-DNDEBUG" CACHE STRING "Flags of the Release build")
-project(seglens VERSION 0.9.0 LANGUAGES CXX)
+project(seglens VERSION 0.10.0 LANGUAGES CXX)
 
 # Without a build type, CMake would not optimize at all.
 if(PROJECT_IS_TOP_LEVEL AND NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES)
