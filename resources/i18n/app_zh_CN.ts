@@ -242,14 +242,6 @@
         <translation>位</translation>
     </message>
     <message>
-        <source>The version is neither 0 nor 1: %1</source>
-        <translation>版本既不是 0 也不是 1：%1</translation>
-    </message>
-    <message>
-        <source>\u is not followed by four hexadecimal digits: %1</source>
-        <translation>\u 后面不是四位十六进制数字：%1</translation>
-    </message>
-    <message>
         <source>The line is missing.</source>
         <translation>缺少这一行。</translation>
     </message>
@@ -2836,20 +2828,8 @@
         <translation>旧格式的消息。压缩的消息是外层消息：它的值中含有消息。</translation>
     </message>
     <message>
-        <source>Not a number, or out of range: %1</source>
-        <translation>不是数字或超出范围：%1</translation>
-    </message>
-    <message>
         <source>The line is not valid UTF-8.</source>
         <translation>该行含有非 UTF-8 字节。</translation>
-    </message>
-    <message>
-        <source>Expected version 0, found: %1</source>
-        <translation>版本必须是 0，这里是：%1</translation>
-    </message>
-    <message>
-        <source>The entry count is not a number: %1</source>
-        <translation>条目数不是数字：%1</translation>
     </message>
     <message>
         <source>The entry count is negative: %1</source>
@@ -3020,20 +3000,8 @@
         <translation>.log 文件中的物理位置</translation>
     </message>
     <message>
-        <source>%1 is not a number: %2</source>
-        <translation>%1 不是数字：%2</translation>
-    </message>
-    <message>
         <source>%1 is missing; version 1 requires it.</source>
         <translation>缺少 %1；版本 1 需要它。</translation>
-    </message>
-    <message>
-        <source>Expected NAME: VALUE, found: %1</source>
-        <translation>不是“名称、冒号、空格、值”的形式：%1</translation>
-    </message>
-    <message>
-        <source>The version is not a non-negative integer: %1</source>
-        <translation>版本不是非负整数：%1</translation>
     </message>
     <message>
         <source>The state of each idempotent or transactional producer up to the offset in the file name.</source>
@@ -7264,20 +7232,12 @@
         <translation>按部分内容匹配且不区分大小写时有匹配项。</translation>
     </message>
     <message>
-        <source>There are matches if the query is read as several conditions.</source>
-        <translation>按多个条件理解时有匹配项。</translation>
-    </message>
-    <message>
         <source>There are matches without the quotes.</source>
         <translation>去掉引号后有匹配项。</translation>
     </message>
     <message>
         <source>There are matches if the query is read as literal text.</source>
         <translation>按字面文本理解时有匹配项。</translation>
-    </message>
-    <message>
-        <source>The content occurs elsewhere in the records.</source>
-        <translation>该内容出现在消息的其他位置。</translation>
     </message>
     <message>
         <source>Expected pairs of hexadecimal digits, such as 00 0B FF.</source>
@@ -7622,10 +7582,6 @@
     <message>
         <source>The replacement gets the name, owner and permissions of the original.</source>
         <translation>替换后的目录沿用原目录的名称、所有者和权限。</translation>
-    </message>
-    <message>
-        <source>The number has a space or tab before or after it: %1</source>
-        <translation>数字前后有空格或制表符：%1</translation>
     </message>
     <message>
         <source>The file begins with a byte order mark. Save it as UTF-8 without one.</source>
@@ -8506,10 +8462,6 @@
     <message>
         <source>A DeleteRecords request, for example from kafka-delete-records.sh or an admin tool&apos;s purge.</source>
         <translation>DeleteRecords 请求，例如来自 kafka-delete-records.sh 或管理工具的清空操作。</translation>
-    </message>
-    <message>
-        <source>If the records are needed, copy {dir} now: the next retention check deletes its files. seglens records still lists them.</source>
-        <translation>如果需要这些消息，请立即复制 {dir}：下一次保留检查会删除其文件。seglens records 仍可列出它们。</translation>
     </message>
     <message>
         <source>Consumers see {dir} as empty because its records were deleted on request.</source>
@@ -13418,10 +13370,6 @@
         <translation>__transaction_state 中的协调器日志证明了事务结果。</translation>
     </message>
     <message>
-        <source>The transaction ended there, and no .txnindex file lists it as aborted.</source>
-        <translation>该事务在那里结束，且没有任何 .txnindex 文件将其列为已中止。</translation>
-    </message>
-    <message>
         <source>Not checked: %1.</source>
         <translation>未检查：%1。</translation>
     </message>
@@ -15210,10 +15158,6 @@
         <translation>%1：将按方案更改</translation>
     </message>
     <message>
-        <source>This would be refused. %1</source>
-        <translation>此操作会被拒绝。%1</translation>
-    </message>
-    <message>
         <source>%1 is not the journal of a change to this directory</source>
         <translation>%1 不是此目录某次更改的操作日志</translation>
     </message>
@@ -15840,10 +15784,6 @@
         <translation>使 meta.properties 适用于较旧的 --release</translation>
     </message>
     <message>
-        <source>How much to read when checking: glance, walk or decode. The default is the same as for check</source>
-        <translation>检查时读取多少：glance、walk 或 decode。默认与 check 相同</translation>
-    </message>
-    <message>
         <source>Repair the problems found by check</source>
         <translation>修复 check 发现的问题</translation>
     </message>
@@ -16170,10 +16110,6 @@
     <message>
         <source>Reference time for ages (default: the time of the newest file)</source>
         <translation>计算距今时间的参考时间（默认：最新文件的时间）</translation>
-    </message>
-    <message>
-        <source>How much to read: glance (no log scan), walk (batch headers and checksums) or decode (every record). Default: decode up to 256 MiB and walk the rest</source>
-        <translation>读取多少：glance（不扫描日志）、walk（批次头和校验和）或 decode（每条消息）。默认：解码 256 MiB 以内的数据，其余按 walk 读取</translation>
     </message>
     <message>
         <source>Reference time for ages (default: the latest time in the files, or now if the broker is running)</source>
@@ -20985,24 +20921,6 @@
             <numerusform>%1 末尾有 %n 条已确认的消息已损坏。</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>Records in %n partitions (%1) were not decoded, because the decoding limit is %2.</source>
-        <translation>
-            <numerusform>%n 个分区（%1）中的消息未解码，因为解码上限为 %2。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Use --depth decode to decode all records.</source>
-        <translation>使用 --depth decode 可解码全部消息。</translation>
-    </message>
-    <message>
-        <source>Some valid batches next to corrupt bytes are misplaced. Either they are exact copies of batches from another segment in the log directory, or their offsets are inconsistent with the end of their own segment. Log recovery can keep these batches, and consumers then read them.</source>
-        <translation>紧邻损坏字节的一些有效批次不属于此处：它们与日志目录中另一个日志段的批次完全相同，或者其偏移量与日志段的末尾相矛盾。日志恢复可能保留它们，消费者随后就会读到。</translation>
-    </message>
-    <message>
-        <source>The valid batches at position {position} of segment {segment} do not belong there. The batches after them have lower offsets and end exactly where the segment should end.</source>
-        <translation>日志段 {segment} 物理位置 {position} 处的有效批次不属于此处。其后批次的偏移量更小，且恰好延续到日志段末尾。</translation>
-    </message>
     <message>
         <source>%1 A repair can correct %2.</source>
         <translation>%1修复可以纠正%2。</translation>
@@ -21018,10 +20936,6 @@
     <message>
         <source>A disk of {broker} is empty. If that broker starts first, it can be elected and erase the other replicas.</source>
         <translation>{broker} 的一块磁盘是空的。如果它先启动，就可能当选 leader 并清空其他副本。</translation>
-    </message>
-    <message>
-        <source>Before this broker starts, copy the partition from a replica that has all acknowledged records. It is safe to let the broker fetch those records only while another in-sync replica is running as the leader.</source>
-        <translation>请在此 broker 启动前，从拥有全部已确认消息的副本复制该分区。只有当另一个同步副本正作为 leader 运行时，让此 broker 自行拉取才是安全的。</translation>
     </message>
     <message>
         <source>Confirm in the server log that the broker was not deleting these segments when it stopped.</source>
@@ -21050,10 +20964,6 @@
     <message>
         <source>After startup, the coordinator aborts the open transactions of %1 replicas once they have timed out.</source>
         <translation>启动后，%1 个副本中未结束的事务一旦超时，协调器就会中止它们。</translation>
-    </message>
-    <message>
-        <source>Expected %1 fields, but the line is: %2</source>
-        <translation>应有 %1 个字段，但该行是：%2</translation>
     </message>
     <message>
         <source>Number of the flipped bit</source>
@@ -22820,14 +22730,6 @@
     <message>
         <source>The topic IDs differ, %1 and %2: these are not replicas of one partition.</source>
         <translation>主题 ID 不同，分别是 %1 和 %2：它们不是同一分区的副本。</translation>
-    </message>
-    <message>
-        <source>The topic ID is all zeros: %1</source>
-        <translation>主题 ID 全为零：%1</translation>
-    </message>
-    <message>
-        <source>The topic ID is not 22 characters of base64: %1</source>
-        <translation>主题 ID 不是 22 个 base64 字符：%1</translation>
     </message>
     <message>
         <source>%1, %2, %3. No records to read.</source>
@@ -25306,10 +25208,6 @@
         <translation>你的日志中：“%1”（%2）</translation>
     </message>
     <message>
-        <source>First line of the text</source>
-        <translation>文本的第一行</translation>
-    </message>
-    <message>
         <source>Text in a segment</source>
         <translation>日志段中有文本</translation>
     </message>
@@ -25320,10 +25218,6 @@
     <message>
         <source>Another program wrote to the file, for example through a shell redirection.</source>
         <translation>其他程序写入了该文件，例如通过 shell 重定向。</translation>
-    </message>
-    <message>
-        <source>Segment {segment} has {bytes} of text at position {from}, which is no batch: &quot;{text}&quot;.</source>
-        <translation>日志段 {segment} 的物理位置 {from} 处有 {bytes} 的文本，它不是批次：“{text}”。</translation>
     </message>
     <message>
         <source>Segment {segment} has {bytes} of text at position {from}. It is the output of kafka-dump-log or seglens dump (&quot;Dumping ...&quot;), and no batch.</source>
@@ -28868,10 +28762,6 @@
         <translation>确认该内部主题的 leader 正在运行且可以访问，并且日志压实正常。如果集群只有一两个 broker 且该主题不存在，请调低 offsets.topic.replication.factor、transaction.state.log.replication.factor 和 transaction.state.log.min.isr。</translation>
     </message>
     <message>
-        <source>Check the leader&apos;s files with the option --depth decode.</source>
-        <translation>使用 --depth decode 选项检查 leader 的文件。</translation>
-    </message>
-    <message>
         <source>If the broker was OOMKilled, raise its memory limit. Otherwise give it more time (startupProbe or failureThreshold in Kubernetes, TimeoutStartSec with systemd), and raise num.recovery.threads.per.data.dir. Do not delete files.</source>
         <translation>如果 broker 是因 OOMKilled 终止的，请提高其内存限制。否则请给它更多时间（Kubernetes 的 startupProbe 或 failureThreshold，systemd 的 TimeoutStartSec），并调高 num.recovery.threads.per.data.dir。不要删除文件。</translation>
     </message>
@@ -28928,20 +28818,12 @@
         <translation>只出现一次时无需处理。如果反复出现，请停止 broker 并运行 seglens repair。</translation>
     </message>
     <message>
-        <source>Find the cause in log-cleaner.log, and by a check with the option --depth decode. Fix it and restart the broker.</source>
-        <translation>查看 log-cleaner.log，并使用 --depth decode 选项进行检查，找出原因。解决后重启 broker。</translation>
-    </message>
-    <message>
         <source>Back up the follower&apos;s partition directory, stop the leader, and check both brokers&apos; log directories together to get the repair. Deleting the directory or enabling unclean.leader.election.enable lets the follower start, but discards the records.</source>
         <translation>备份 follower 的分区目录，停止 leader，然后一起检查两个 broker 的日志目录以得到修复命令。删除该目录或启用 unclean.leader.election.enable 能让 follower 启动，但会丢弃这些消息。</translation>
     </message>
     <message>
         <source>No in-sync replica is running, so nobody can read from or write to the partition. kafka-topics --describe lists those that can be elected under Isr and, in Kafka 4, under Elr. Add that output to the check.</source>
         <translation>没有正在运行的同步副本，因此该分区既不能读也不能写。kafka-topics --describe 在 Isr（Kafka 4 中还有 Elr）下列出可当选的副本。请将该输出加入检查。</translation>
-    </message>
-    <message>
-        <source>Check the partition that the lines before this error name, with the option --depth decode. Fix it, and restart the broker.</source>
-        <translation>使用 --depth decode 选项检查此错误之前几行提到的分区。修复后重启 broker。</translation>
     </message>
     <message>
         <source>Usually the broker was killed, so its preallocated index still ends in zeros. Kafka mistakes these zeros for an entry at the base offset. The message says nothing about the records, and Kafka 2.3 and later no longer make this check. Only Kafka 0.8, or a closed segment for which kafka-dump-log reports this, needs a rebuild.</source>
@@ -28962,10 +28844,6 @@
     <message>
         <source>If only one producer is affected, update its client library. Otherwise update the broker&apos;s library for that codec. Until then, try another compression.type.</source>
         <translation>如果只有一个生产者受影响，请更新其客户端库。否则请更新 broker 中该压缩算法的库。在此之前可以尝试其他 compression.type。</translation>
-    </message>
-    <message>
-        <source>Find the batch by a check with the option --depth decode, and move the consumer past its last offset.</source>
-        <translation>使用 --depth decode 选项进行检查以找到该批次，并将消费者移到其最后一个偏移量之后。</translation>
     </message>
     <message>
         <source>Start or check the brokers that are missing from the partition&apos;s ISR. If the topic has too few replicas, add some or lower its min.insync.replicas, which makes acknowledged writes less durable.</source>
@@ -30092,10 +29970,6 @@
         <translation>副本同步不会填补空缺。请在 broker 停止时从备份恢复 .log 文件，或从这些偏移量及其后所有偏移量都完好的副本复制该分区。</translation>
     </message>
     <message>
-        <source>Check the files of all replicas together, to restore the records from a replica that is intact. Replicate the partition again only while another in-sync replica is the running leader. Never salvage the metadata log.</source>
-        <translation>一起检查所有副本的文件，以便从完好的副本恢复消息。只有在另一个同步副本作为 leader 运行时，才可重新同步该分区。切勿对元数据日志使用 salvage。</translation>
-    </message>
-    <message>
         <source>This copy</source>
         <translation>当前拷贝</translation>
     </message>
@@ -30658,10 +30532,6 @@
         <translation>{link} 是指向无法访问的目录的链接，因此其中的消息未被读取。</translation>
     </message>
     <message>
-        <source>The leader was cut off from its followers, and went on taking writes with acks=1.</source>
-        <translation>leader 与其 follower 失去联系后，仍在继续接受 acks=1 的写入。</translation>
-    </message>
-    <message>
         <source>Export the records from offset {offset} on before {broker} runs again.</source>
         <translation>在 {broker} 再次运行之前，导出从偏移量 {offset} 起的消息。</translation>
     </message>
@@ -30928,10 +30798,6 @@
         <translation>broker 上仍需执行处理步骤，见原始归档的报告。</translation>
     </message>
     <message>
-        <source>The start truncates the end of %1, which can have acknowledged records. Check that host again with this version of Seglens.</source>
-        <translation>启动会截断 %1 的末尾，其中可能有已确认的消息。请用当前版本的 Seglens 重新检查该主机。</translation>
-    </message>
-    <message>
         <source>The copy is unfinished: %1 is the temporary file of a transfer that did not complete. Do not rename or repair it. Copy the files again, into an empty folder</source>
         <translation>复制尚未完成：%1 是一次未完成的传输留下的临时文件。不要给它改名，也不要修复它。请在一个空文件夹中重新复制这些文件</translation>
     </message>
@@ -30962,10 +30828,6 @@
     <message>
         <source>There are too many such segments for one repair. Check again afterwards.</source>
         <translation>这类日志段太多，一次修复处理不完。请在修复后重新检查。</translation>
-    </message>
-    <message>
-        <source>If the line is still in meta.properties, run seglens resume with the journal that it names, or else seglens undo. Do not delete meta.properties or format the log directory.</source>
-        <translation>如果 meta.properties 中仍有这一行，请用其中写明的操作日志运行 seglens resume，或者运行 seglens undo。不要删除 meta.properties，也不要格式化日志目录。</translation>
     </message>
     <message>
         <source>A rotated copy such as .log.1 has records that the log lacks, and that cannot be put back into it. The broker ignores that copy.</source>
@@ -32466,22 +32328,6 @@
         <translation>“%1”不能用于“%2”。</translation>
     </message>
     <message>
-        <source>“%1” is read as milliseconds since 1970 (%2).</source>
-        <translation>“%1”被理解为自 1970 年起的毫秒数（%2）。</translation>
-    </message>
-    <message>
-        <source>“%1” is read as only its first millisecond.</source>
-        <translation>“%1”仅被理解为它的第一毫秒。</translation>
-    </message>
-    <message>
-        <source>The point in “%1” is read as a decimal point.</source>
-        <translation>“%1”中的点被理解为小数点。</translation>
-    </message>
-    <message>
-        <source>“%1” is in quotes, so it is compared as text.</source>
-        <translation>“%1”带有引号，因此按文本比较。</translation>
-    </message>
-    <message>
         <source>“%1” is compared as text, but “%2” holds only numbers.</source>
         <translation>“%1”按文本比较，但“%2”中只有数字。</translation>
     </message>
@@ -32492,10 +32338,6 @@
     <message>
         <source>Day and month are ambiguous in “%1”.</source>
         <translation>无法区分“%1”中的日和月。</translation>
-    </message>
-    <message>
-        <source>“%1” is read as the number %2.</source>
-        <translation>“%1”被理解为数字 %2。</translation>
     </message>
     <message>
         <source>No record has the field “%1”; open the one that you want, or use --%1.</source>
@@ -32518,18 +32360,6 @@
         <translation>“%1”缺少右引号。</translation>
     </message>
     <message>
-        <source>“%1” is searched for anywhere in the record.</source>
-        <translation>将在整条消息中搜索“%1”。</translation>
-    </message>
-    <message>
-        <source>“%1” is read as an offset.</source>
-        <translation>“%1”被理解为偏移量。</translation>
-    </message>
-    <message>
-        <source>“%1” is read as a property of the batch.</source>
-        <translation>“%1”被理解为批次的属性。</translation>
-    </message>
-    <message>
         <source>“%1” is not understood.</source>
         <translation>无法理解“%1”。</translation>
     </message>
@@ -32544,10 +32374,6 @@
     <message>
         <source>%1; a valid filter is, for example, “%2”.</source>
         <translation>%1；有效的筛选条件例如“%2”。</translation>
-    </message>
-    <message>
-        <source>%1 exceeds the limit of %2 keys in memory. Choose fewer partitions, or search for one key</source>
-        <translation>%1 超出了内存中最多 %2 个键的限制。请选择较少的分区，或只搜索一个键</translation>
     </message>
     <message>
         <source>%1 is too large for the latest record per key: the limits are 4 TiB in a partition and %2 records in a batch</source>
@@ -32658,10 +32484,6 @@
         <translation>已略过 -delete、-future 和 -stray 目录，例如 %1。要读取其中一个，请只传入它的路径。</translation>
     </message>
     <message>
-        <source>Of several replicas, only the one with the highest log end offset is read, such as %1. To read another one, pass only its path.</source>
-        <translation>有多个副本时，只读取日志末端偏移量最大的那个，例如 %1。要读取其他副本，请只传入它的路径。</translation>
-    </message>
-    <message>
         <source>%1 older</source>
         <translation>早 %1</translation>
     </message>
@@ -32726,18 +32548,6 @@
         <translation>以 text、hex、base64 或 decoded（解码）形式显示键、值和消息头（默认：只显示大小和哈希）；raw 只按存储的原样输出一条消息的值</translation>
     </message>
     <message>
-        <source>%1: %2 is not understood; did you mean %1 %3?</source>
-        <translation>%1：无法理解 %2；是否想输入 %1 %3？</translation>
-    </message>
-    <message>
-        <source>%1: the value is read as milliseconds since 1970 (%2); for %3, use %4</source>
-        <translation>%1：该值按自 1970 年起的毫秒数处理（%2）；如需 %3，请使用 %4</translation>
-    </message>
-    <message>
-        <source>%1: the value is read as milliseconds since 1970 (%2); for a date, use the form 2025-03-04T14:30Z</source>
-        <translation>%1：该值按自 1970 年起的毫秒数处理（%2）；如需日期，请使用 2025-03-04T14:30Z 的格式</translation>
-    </message>
-    <message>
         <source>%1 For a PDF, print the HTML report from a browser.</source>
         <translation>%1如需 PDF，请在浏览器中打印 HTML 报告。</translation>
     </message>
@@ -32764,16 +32574,6 @@
     <message>
         <source>%1 has records of %2. To put it back, rename it to %3.</source>
         <translation>%1 中有 %2 的消息。要放回该目录，请将其重命名为 %3。</translation>
-    </message>
-    <message>
-        <source>“%1” is read as a time zone, and not as the end of a range.</source>
-        <translation>“%1”被理解为时区，而不是范围的终点。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n committed records below the log start offset are left out. In the list of all records, the filter “offset &lt; %1” finds them.</source>
-        <translation>
-            <numerusform>低于日志起始偏移量的 %n 条已提交消息未计入。在全部消息的列表中，可用筛选条件“offset &lt; %1”找到它们。</numerusform>
-        </translation>
     </message>
     <message>
         <source>The records below the log start offset %1 have been deleted, so keys may be missing.</source>
@@ -32818,6 +32618,412 @@
     <message>
         <source>--until stops at the first millisecond of %1; to include all of it, use --until %2</source>
         <translation>--until 止于 %1 的第一毫秒；要包含整段时间，请使用 --until %2</translation>
+    </message>
+    <message>
+        <source>A field is not a number, or out of range.</source>
+        <translation>某个字段不是数字，或超出范围。</translation>
+    </message>
+    <message>
+        <source>The number has a space or tab before or after it.</source>
+        <translation>数字前后有空格或制表符。</translation>
+    </message>
+    <message>
+        <source>The line is not the version number 0.</source>
+        <translation>该行不是版本号 0。</translation>
+    </message>
+    <message>
+        <source>The entry count is not a number.</source>
+        <translation>条目数不是数字。</translation>
+    </message>
+    <message>
+        <source>The line does not consist of %1 fields.</source>
+        <translation>该行不是由 %1 个字段组成的。</translation>
+    </message>
+    <message>
+        <source>The version is neither 0 nor 1.</source>
+        <translation>版本号既不是 0 也不是 1。</translation>
+    </message>
+    <message>
+        <source>%1 is not a number.</source>
+        <translation>%1 不是数字。</translation>
+    </message>
+    <message>
+        <source>\u is not followed by four hexadecimal digits.</source>
+        <translation>\u 后面不是四位十六进制数字。</translation>
+    </message>
+    <message>
+        <source>The line does not have the form NAME: VALUE.</source>
+        <translation>该行不是 NAME: VALUE 的形式。</translation>
+    </message>
+    <message>
+        <source>The version is not a non-negative integer.</source>
+        <translation>版本号不是非负整数。</translation>
+    </message>
+    <message>
+        <source>The topic ID is all zeros.</source>
+        <translation>主题 ID 全为零。</translation>
+    </message>
+    <message>
+        <source>The topic ID is not 22 characters of base64.</source>
+        <translation>主题 ID 不是 22 个字符的 base64。</translation>
+    </message>
+    <message>
+        <source>Do producers use acks=1?</source>
+        <translation>生产者是否使用 acks=1？</translation>
+    </message>
+    <message>
+        <source>To find out, look at the producers&apos; settings. With acks=all, these records were never acknowledged.</source>
+        <translation>要确认这一点，请查看生产者的配置。如果是 acks=all，这些消息从未得到确认。</translation>
+    </message>
+    <message>
+        <source>Bytes of plain text</source>
+        <translation>纯文本的字节数</translation>
+    </message>
+    <message>
+        <source>Some valid batches next to corrupt bytes are misplaced. Either they are exact copies of batches from another segment in the log directory, or their offsets are inconsistent with the rest of their own segment. Log recovery can keep these batches, and consumers then read them.</source>
+        <translation>损坏字节旁的一些有效批次位置不对。它们或是日志目录中另一个日志段的批次的完整拷贝，或是偏移量与所在日志段的其余部分不一致。日志恢复可能保留这些批次，消费者随后就会读到它们。</translation>
+    </message>
+    <message>
+        <source>The valid batches at position {position} of segment {segment} do not belong there. The batches after them have lower offsets, and continue the log.</source>
+        <translation>日志段 {segment} 物理位置 {position} 处的有效批次不属于那里。其后的批次偏移量更小，并且与日志相接。</translation>
+    </message>
+    <message>
+        <source>The leader stopped or was cut off before its followers had fetched these records.</source>
+        <translation>follower 还没有拉取这些消息，leader 就停止或失去联系了。</translation>
+    </message>
+    <message>
+        <source>If producers use acks=1, produce the exported records again with seglens-replay. Producers with acks=all have sent theirs again, so a replay can duplicate those.</source>
+        <translation>如果生产者使用 acks=1，请用 seglens-replay 重新生产导出的消息。使用 acks=all 的生产者已经重新发送过，重放可能使这部分消息重复。</translation>
+    </message>
+    <message>
+        <source>Export offsets {offset} to {lastOffset} of {dir}, which {broker} deletes once it runs.</source>
+        <translation>导出 {dir} 的偏移量 {offset} 到 {lastOffset}，{broker} 运行后会删除它们。</translation>
+    </message>
+    <message>
+        <source>Old segments were put back too late</source>
+        <translation>旧日志段放回得太晚</translation>
+    </message>
+    <message>
+        <source>Once a broker has led without its oldest segments, the other replicas have its log start offset. If the files are put back, it deletes them as a follower.</source>
+        <translation>broker 在缺少最旧日志段时担任过 leader，其他副本就会采用它的日志起始偏移量。即使把文件放回去，它作为 follower 也会删除它们。</translation>
+    </message>
+    <message>
+        <source>Offsets {offset} to {lastOffset} seem to have been put back on {broker} by hand, and another replica already starts at offset {otherLogStart}.</source>
+        <translation>偏移量 {offset} 到 {lastOffset} 似乎是手工放回 {broker} 的，而另一个副本已经从偏移量 {otherLogStart} 开始。</translation>
+    </message>
+    <message>
+        <source>The broker has led while these segments were moved away.</source>
+        <translation>这些日志段被移走期间，该 broker 担任过 leader。</translation>
+    </message>
+    <message>
+        <source>A follower adopts its leader&apos;s log start offset, and deletes the segments below it.</source>
+        <translation>follower 会采用 leader 的日志起始偏移量，并删除它之前的日志段。</translation>
+    </message>
+    <message>
+        <source>Export offsets {offset} to {lastOffset} before {broker} runs again.</source>
+        <translation>在 {broker} 再次运行之前，导出偏移量 {offset} 到 {lastOffset}。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Starting {broker} deletes the %n oldest records of {dir}, which the other replicas no longer serve.</source>
+        <translation>
+            <numerusform>启动 {broker} 会删除 {dir} 最旧的 %n 条消息，其他副本已不再提供它们。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Starting {broker} deletes up to %n old records of {dir}, which the other replicas no longer serve.</source>
+        <translation>
+            <numerusform>启动 {broker} 会删除 {dir} 的最多 %n 条旧消息，其他副本已不再提供它们。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Before this broker starts, copy the partition from a replica that has all acknowledged records. Do not remove it to let Kafka copy it again: if the leader fails meanwhile, the emptied replica can be elected.</source>
+        <translation>在此 broker 启动之前，从拥有全部已确认消息的副本复制该分区。不要删除它来让 Kafka 重新复制：如果其间 leader 发生故障，被清空的副本可能当选。</translation>
+    </message>
+    <message>
+        <source>Missing producer snapshot: segment {segment}, the first after tiered storage, has none.</source>
+        <translation>缺少生产者快照：日志段 {segment} 是分层存储之后的第一个日志段，却没有快照。</translation>
+    </message>
+    <message>
+        <source>If you still need those records, keep {earlier}, and check again with the broker&apos;s server.properties for the steps. Never list both in log.dirs.</source>
+        <translation>如果仍需要这些消息，请保留 {earlier}，并带上 broker 的 server.properties 再次检查以获得步骤。切勿在 log.dirs 中同时列出两者。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The broker began anew in {current}, and left the records of %n partitions behind in {earlier}.</source>
+        <translation>
+            <numerusform>broker 在 {current} 中重新开始，把 %n 个分区的消息留在了 {earlier} 中。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>graylog2-committed-read-offset has offset {lastProcessed}, but the last message of {dir} has offset {lastOffset}.</source>
+        <translation>graylog2-committed-read-offset 中的偏移量是 {lastProcessed}，但 {dir} 最后一条消息的偏移量是 {lastOffset}。</translation>
+    </message>
+    <message>
+        <source>The journal lost its end in a crash, or its segments were deleted.</source>
+        <translation>journal 在崩溃中丢失了末尾，或其日志段被删除了。</translation>
+    </message>
+    <message>
+        <source>Graylog skips new messages up to that offset, without an error.</source>
+        <translation>Graylog 会跳过该偏移量及之前的新消息，且不报错。</translation>
+    </message>
+    <message>
+        <source>Stop Graylog, and write {lastOffset} into graylog2-committed-read-offset. If Graylog has run since, write the offset of the last message that it has processed.</source>
+        <translation>停止 Graylog，把 {lastOffset} 写入 graylog2-committed-read-offset。如果 Graylog 此后运行过，请写入它处理过的最后一条消息的偏移量。</translation>
+    </message>
+    <message>
+        <source>Graylog skips new messages until its journal has passed offset {lastProcessed}.</source>
+        <translation>在 journal 超过偏移量 {lastProcessed} 之前，Graylog 会跳过新消息。</translation>
+    </message>
+    <message>
+        <source>Graylog&apos;s next offset is {committedOffset}, but {dir} starts at {logStart}.</source>
+        <translation>Graylog 的下一个偏移量是 {committedOffset}，但 {dir} 从 {logStart} 开始。</translation>
+    </message>
+    <message>
+        <source>The journal&apos;s retention deleted messages before Graylog had processed them.</source>
+        <translation>journal 的保留策略在 Graylog 处理之前删除了消息。</translation>
+    </message>
+    <message>
+        <source>Graylog goes on with the first message of the journal.</source>
+        <translation>Graylog 会从 journal 的第一条消息继续。</translation>
+    </message>
+    <message>
+        <source>Raise message_journal_max_size or message_journal_max_age, and find out why Graylog fell behind.</source>
+        <translation>调高 message_journal_max_size 或 message_journal_max_age，并查明 Graylog 滞后的原因。</translation>
+    </message>
+    <message>
+        <source>Graylog missed offsets {committedOffset} to {lastMissed} of its journal, which have been deleted.</source>
+        <translation>Graylog 漏掉了 journal 中已被删除的偏移量 {committedOffset} 至 {lastMissed}。</translation>
+    </message>
+    <message>
+        <source>If the records are needed, copy {dir} now: the next retention check deletes its files. seglens records --include-deleted still lists them.</source>
+        <translation>如果需要这些消息，请立即复制 {dir}：下一次保留检查会删除其文件。seglens records --include-deleted 仍可列出它们。</translation>
+    </message>
+    <message>
+        <source>That includes all records of %1. If you still need them, export them before the start.</source>
+        <translation>其中包括 %1 的全部消息。如果仍需要它们，请在启动前导出。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The next start discards %n records of %1 that may have been acknowledged.</source>
+        <translation>
+            <numerusform>下次启动会丢弃 %1 的 %n 条可能已确认的消息。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>To produce them again once the brokers run, use this with --yes:</source>
+        <translation>broker 运行后，如需重新生产这些消息，请加上 --yes 运行：</translation>
+    </message>
+    <message>
+        <source>As a follower, the replica of %1 deletes the segments that were put back.</source>
+        <translation>作为 follower，%1 的这个副本会删除被放回的日志段。</translation>
+    </message>
+    <message>
+        <source>The transaction ended there, and the transaction index lists later aborts but not this one.</source>
+        <translation>该事务在此结束，且事务索引列出了之后中止的事务，却没有列出它。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The gaps in %n compacted partitions cannot be verified.</source>
+        <translation>
+            <numerusform>%n 个压实分区中的空缺无法验证。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>In %1, lost records can look like the gaps of compaction.</source>
+        <translation>在 %1 中，丢失的消息可能看起来与日志压实留下的空缺相同。</translation>
+    </message>
+    <message>
+        <source>The unknown file %1 was not checked.</source>
+        <translation>未检查未知文件 %1。</translation>
+    </message>
+    <message>
+        <source>The unknown files %1 were not checked.</source>
+        <translation>未检查未知文件 %1。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more partitions have such records.</source>
+        <translation>
+            <numerusform>另有 %n 个分区也有这类消息。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The deleted records of %1 are left out: %n offsets (%2 to %3) lie below its log start offset.</source>
+        <translation>
+            <numerusform>已略去 %1 中已删除的消息：%n 个偏移量（%2 至 %3）低于它的日志起始偏移量。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Offsets %2 to %3 of %1 are possibly deleted, because its first leader epoch starts after them. Their records are not left out.</source>
+        <translation>%1 的偏移量 %2 至 %3 可能已被删除，因为它的第一个 Leader Epoch 从其后才开始。这些消息未被略去。</translation>
+    </message>
+    <message>
+        <source>%1 has no records at offsets %2 to %3: %4.</source>
+        <translation>%1 在偏移量 %2 至 %3 处没有消息：%4。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more offsets up to %1 have none either.</source>
+        <translation>
+            <numerusform>到 %1 为止，另有 %n 个偏移量也没有消息。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 is read, and lacks them.</source>
+        <translation>读取的是 %1，它缺少这些消息。</translation>
+    </message>
+    <message>
+        <source>%1 is read, and has another topic ID.</source>
+        <translation>读取的是 %1，它的主题 ID 不同。</translation>
+    </message>
+    <message>
+        <source>It has diverged from %1, which is read.</source>
+        <translation>它与所读取的 %1 已分叉。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 has up to %n records that are left out (offsets %2 to %3).</source>
+        <translation>
+            <numerusform>%1 中最多有 %n 条消息被略去（偏移量 %2 至 %3）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 never used</source>
+        <translation>%1 个偏移量从未使用</translation>
+    </message>
+    <message>
+        <source>Offset %1 was never used: the batches jump over offsets %2 to %3.</source>
+        <translation>偏移量 %1 从未使用：批次跳过了偏移量 %2 至 %3。</translation>
+    </message>
+    <message>
+        <source>%1; offset %2 is possibly deleted</source>
+        <translation>%1；偏移量 %2 可能已删除</translation>
+    </message>
+    <message>
+        <source>%1; offsets %2 to %3 are possibly deleted</source>
+        <translation>%1；偏移量 %2 至 %3 可能已删除</translation>
+    </message>
+    <message>
+        <source>“%1” can mean “%2” or “%3”.</source>
+        <translation>“%1”可能表示“%2”，也可能表示“%3”。</translation>
+    </message>
+    <message>
+        <source>“%1” has two meanings here. Type “%2” for the content of the records, or “%3” for what Kafka stores about them.</source>
+        <translation>“%1”在这里有两种含义。指消息内容时请输入“%2”，指 Kafka 为消息保存的属性时请输入“%3”。</translation>
+    </message>
+    <message>
+        <source>%1 exceeds the limit of %2 keys in memory. Choose fewer partitions, or one key with seglens records --latest-per-key --key</source>
+        <translation>%1 超出了内存中最多 %2 个键的限制。请选择较少的分区，或用 seglens records --latest-per-key --key 只查一个键</translation>
+    </message>
+    <message>
+        <source>Not all of these records are committed: %1 aborted, %2 in an open transaction.</source>
+        <translation>这些消息并非都已提交：%1 条已中止，%2 条在未结束的事务中。</translation>
+    </message>
+    <message>
+        <source>The corrupt data has probably overwritten the base offset of the batch at position %1 too, and no file shows the right one. Its records get offsets from 0 on, and an unknown number of earlier records are lost.</source>
+        <translation>损坏的数据很可能也覆盖了物理位置 %1 处批次的基准偏移量，且没有任何文件能给出正确的值。该批次的消息将从偏移量 0 开始编号，此前的消息已丢失，数量未知。</translation>
+    </message>
+    <message>
+        <source>offsets %1 to %2: %3</source>
+        <translation>偏移量 %1 至 %2：%3</translation>
+    </message>
+    <message>
+        <source>deleted: below the log start offset</source>
+        <translation>已删除：低于日志起始偏移量</translation>
+    </message>
+    <message>
+        <source>This JSON does not match the Avro schema, and is shown as stored.</source>
+        <translation>此 JSON 与 Avro Schema 不匹配，按存储的原样显示。</translation>
+    </message>
+    <message>
+        <source>This looks like %1, but Seglens cannot show the item at position %2 as JSON.</source>
+        <translation>这看起来是 %1，但 Seglens 无法把位置 %2 处的数据项显示为 JSON。</translation>
+    </message>
+    <message>
+        <source>This looks like %1, but the string at position %2 is not UTF-8.</source>
+        <translation>这看起来是 %1，但位置 %2 处的字符串不是 UTF-8。</translation>
+    </message>
+    <message>
+        <source>This looks like %1, but it is corrupt or incomplete at position %2.</source>
+        <translation>这看起来是 %1，但在位置 %2 处已损坏或不完整。</translation>
+    </message>
+    <message>
+        <source>Run seglens check on the leader&apos;s files.</source>
+        <translation>对 leader 的文件运行 seglens check。</translation>
+    </message>
+    <message>
+        <source>If the line is still in meta.properties, run the command that it names, or else seglens undo. Do not delete meta.properties or format the log directory.</source>
+        <translation>如果 meta.properties 中仍有这一行，请运行其中给出的命令，或运行 seglens undo。不要删除 meta.properties，也不要格式化日志目录。</translation>
+    </message>
+    <message>
+        <source>Find the cause in log-cleaner.log, and with seglens check. Fix it and restart the broker.</source>
+        <translation>查看 log-cleaner.log 并运行 seglens check，找出原因。解决后重启 broker。</translation>
+    </message>
+    <message>
+        <source>Check the files of all replicas together, to restore the records from a replica that is intact. Do not remove the partition to let Kafka copy it again: if the leader fails meanwhile, the emptied replica can be elected. Never salvage the metadata log.</source>
+        <translation>把所有副本的文件放在一起检查，以便从完好的副本恢复消息。不要删除分区来让 Kafka 重新复制：如果其间 leader 发生故障，被清空的副本可能当选。切勿对元数据日志执行 salvage。</translation>
+    </message>
+    <message>
+        <source>Run seglens check on the partition that the lines before this error name. Fix it, and restart the broker.</source>
+        <translation>对此错误之前几行提到的分区运行 seglens check。修复后重启 broker。</translation>
+    </message>
+    <message>
+        <source>Find the batch with seglens check, and move the consumer past its last offset.</source>
+        <translation>用 seglens check 找到该批次，并将消费者移到其最后一个偏移量之后。</translation>
+    </message>
+    <message>
+        <source>%1 has different values of %2 for several brokers, and it is unknown which one applies.</source>
+        <translation>%1 为多个 broker 设置了不同的 %2，无法确定适用哪一个值。</translation>
+    </message>
+    <message>
+        <source>This only prints the plan, because its loss is unknown. To accept that, run it again without --dry-run.</source>
+        <translation>由于损失未知，此命令只打印计划。如果接受该损失，请去掉 --dry-run 再次运行。</translation>
+    </message>
+    <message>
+        <source>The record at offset %1 of %2 is deleted: it lies below the log start offset.</source>
+        <translation>%2 中偏移量 %1 处的消息已被删除：它低于日志起始偏移量。</translation>
+    </message>
+    <message>
+        <source>--include-deleted cannot be combined with --read-committed or --latest-per-key</source>
+        <translation>--include-deleted 不能与 --read-committed 或 --latest-per-key 同时使用</translation>
+    </message>
+    <message>
+        <source>To leave those out, add --read-committed.</source>
+        <translation>要略去它们，请加上 --read-committed。</translation>
+    </message>
+    <message>
+        <source>%1 was not put back, because nothing proves where it belongs. If its records tell you, make it the only copy of its segment in %2, and repeat this command before you start the broker</source>
+        <translation>%1 未被放回，因为没有证据表明它属于何处。如果你能从它的消息判断出来，请把它作为该日志段的唯一拷贝放入 %2，并在启动 broker 之前重复这条命令</translation>
+    </message>
+    <message>
+        <source>retention needs the broker&apos;s value of %1; add --config %1=VALUE</source>
+        <translation>retention 需要该 broker 的 %1 值；请添加 --config %1=VALUE</translation>
+    </message>
+    <message>
+        <source>Of several replicas, only one is read, such as %1. To read another one, pass only its path.</source>
+        <translation>有多个副本时只读取其中一个，例如 %1。要读取其他副本，请只传入它的路径。</translation>
+    </message>
+    <message>
+        <source>Run seglens check for details.</source>
+        <translation>运行 seglens check 查看详情。</translation>
+    </message>
+    <message>
+        <source>To include them, add --include-deleted.</source>
+        <translation>要包含它们，请加上 --include-deleted。</translation>
+    </message>
+    <message>
+        <source>A later record may be among the missing ones of %1.</source>
+        <translation>%1 缺失的消息中可能有更晚的消息。</translation>
+    </message>
+    <message>
+        <source>Also the deleted records that are still on disk, below the log start offset</source>
+        <translation>也包含低于日志起始偏移量、已删除但仍在磁盘上的消息</translation>
+    </message>
+    <message>
+        <source>How much to read when checking: glance, walk or decode. A walk decodes only the segments that change or that --only-offsets names. Default: walk if other options limit the repair, else decode</source>
+        <translation>检查时读取多少：glance、walk 或 decode。walk 只解码被修改的或 --only-offsets 指定的日志段。默认：其他选项限定了修复范围时为 walk，否则为 decode</translation>
+    </message>
+    <message>
+        <source>%1: %2 is no time of these years; use the form 2025-03-04T14:30Z, or CreateTime:%2 for so many milliseconds since 1970</source>
+        <translation>%1：%2 不是近年的时间；请使用 2025-03-04T14:30Z 的格式，若指自 1970 年起的毫秒数，请写 CreateTime:%2</translation>
+    </message>
+    <message>
+        <source>How much to read: glance (no log scan), walk (batch headers and checksums) or decode (every record, the default)</source>
+        <translation>读取多少：glance（不扫描日志）、walk（批次头和校验和）或 decode（每条消息，默认）</translation>
     </message>
 </context>
 <context>
@@ -33070,6 +33276,14 @@
     <message>
         <source>One of its indexes points past the end of its .log file.</source>
         <translation>它的某个索引指向了 .log 文件末尾之后。</translation>
+    </message>
+    <message>
+        <source>Never used.</source>
+        <translation>从未使用。</translation>
+    </message>
+    <message>
+        <source>No records are lost.</source>
+        <translation>没有消息丢失。</translation>
     </message>
 </context>
 <context>
@@ -34552,10 +34766,6 @@
         <translation>正在检查消息</translation>
     </message>
     <message>
-        <source>Checking batches</source>
-        <translation>正在检查批次</translation>
-    </message>
-    <message>
         <source>Listing batches of segment %1</source>
         <translation>正在列出日志段 %1 的批次</translation>
     </message>
@@ -35452,10 +35662,6 @@
         <translation>重试</translation>
     </message>
     <message>
-        <source>Check records</source>
-        <translation>检查消息</translation>
-    </message>
-    <message>
         <source>No finding matches the filter.</source>
         <translation>没有符合筛选条件的检查结果。</translation>
     </message>
@@ -35474,10 +35680,6 @@
     <message>
         <source>Markdown (*.md);;JSON (*.json);;CSV (*.csv)</source>
         <translation>Markdown (*.md);;JSON (*.json);;CSV (*.csv)</translation>
-    </message>
-    <message>
-        <source>Batch headers and checksums were checked; records have not been decoded yet.</source>
-        <translation>已检查批次头和校验和；尚未检查消息。</translation>
     </message>
     <message numerus="yes">
         <source>%Ln segment(s), %1 records read.</source>
@@ -36906,6 +37108,23 @@
         <source>All partitions, merged by time. Click a lane, or type a time into the Go field, to go there.</source>
         <translation>所有分区已按时间合并。单击轨道，或在跳转框中输入时间，即可跳转。</translation>
     </message>
+    <message>
+        <source>Deleted</source>
+        <extracomment>a switch that lists the deleted records too</extracomment>
+        <translation>已删除</translation>
+    </message>
+    <message>
+        <source>Also list the deleted records that are still on disk</source>
+        <translation>同时列出已删除但仍在磁盘上的消息</translation>
+    </message>
+    <message>
+        <source>Turn off the other switches first. No consumer gets deleted records.</source>
+        <translation>请先关闭其他开关。消费者收不到已删除的消息。</translation>
+    </message>
+    <message>
+        <source>Correct or clear the filter to see records.</source>
+        <translation>请更正或清除筛选条件以查看消息。</translation>
+    </message>
 </context>
 <context>
     <name>ui::MainWindow</name>
@@ -37488,10 +37707,6 @@ Uses Qt %1.</source>
     <message>
         <source>Filter by %1</source>
         <translation>按 %1 筛选</translation>
-    </message>
-    <message>
-        <source>Check All Records</source>
-        <translation>检查全部消息</translation>
     </message>
     <message>
         <source>Show Disk Use</source>
@@ -38947,6 +39162,11 @@ Uses Qt %1.</source>
         <source>deleted</source>
         <translation>已删除</translation>
     </message>
+    <message>
+        <source>[deleted] %1</source>
+        <extracomment>%1 is the value of a record below the log start offset</extracomment>
+        <translation>[已删除] %1</translation>
+    </message>
 </context>
 <context>
     <name>ui::RecordTable</name>
@@ -40203,10 +40423,6 @@ Uses Qt %1.</source>
         <translation>%1 · 已选 %2 字节</translation>
     </message>
     <message>
-        <source>Checking batches</source>
-        <translation>正在检查批次</translation>
-    </message>
-    <message>
         <source>Stop</source>
         <translation>停止</translation>
     </message>
@@ -40248,10 +40464,6 @@ Uses Qt %1.</source>
         <translation>搜索已停止</translation>
     </message>
     <message>
-        <source>All CRCs checked; decoding records</source>
-        <translation>所有 CRC 均已校验；正在解码消息</translation>
-    </message>
-    <message>
         <source>Writing</source>
         <extracomment>in the status bar: files are being changed</extracomment>
         <translation>正在写入</translation>
@@ -40271,10 +40483,6 @@ Uses Qt %1.</source>
     <message>
         <source>All records read</source>
         <translation>已读取全部消息</translation>
-    </message>
-    <message>
-        <source>All CRCs checked, records not decoded</source>
-        <translation>已校验全部 CRC，未解码消息</translation>
     </message>
     <message>
         <source>Shutdown unknown</source>
@@ -40303,6 +40511,10 @@ Uses Qt %1.</source>
     <message>
         <source>Opening files never modifies them. Only a repair does, and repairs can be undone.</source>
         <translation>打开从不修改文件。只有修复会修改文件，并且可以撤销。</translation>
+    </message>
+    <message>
+        <source>Checking records</source>
+        <translation>正在检查消息</translation>
     </message>
 </context>
 <context>
