@@ -72,7 +72,20 @@ bool haveSameBytes(const FileContent& a, const FileContent& b)
         return false;
     }
     const std::uint64_t used = a.usedBytes();
-    return textOf(a.bytes(0, used)) == textOf(b.bytes(0, used)) && b.usedBytes() == used;
+
+    // Two segments can first differ near their ends, and must not both be in memory by then.
+    constexpr std::uint64_t kComparedAtOnce = std::uint64_t{4} << 20;
+    for (std::uint64_t pos = 0; pos < used; pos += kComparedAtOnce) {
+        const std::uint64_t length = std::min(kComparedAtOnce, used - pos);
+        if (textOf(a.bytes(pos, length)) != textOf(b.bytes(pos, length))) {
+            return false;
+        }
+        if (length == kComparedAtOnce) {
+            a.giveBack(pos, pos + length);
+            b.giveBack(pos, pos + length);
+        }
+    }
+    return b.usedBytes() == used;
 }
 
 void FileContent::giveBack(std::uint64_t from, std::uint64_t to) const

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <array>
+#include <memory>
 
 #include "core/io/disk_file.h"
 #include "core/segment/header_patch.h"
@@ -26,6 +27,11 @@ std::vector<std::byte> withBothPatches(std::size_t size)
     bytes.resize(size);
     return bytes;
 }
+
+struct CountingBacking : core::FileContent::Backing {
+    void giveBack(std::uint64_t from, std::uint64_t to) const override { givenBack += to - from; }
+    mutable std::uint64_t givenBack = 0;
+};
 
 } // namespace
 
@@ -61,6 +67,19 @@ private Q_SLOTS:
         QVERIFY(std::ranges::equal(twice.bytes(), withBothPatches(truncatedTo)));
         QCOMPARE(once.bytes()[100], std::byte{7});
         QVERIFY(test::readFile(path) == stored);
+    }
+
+    // A repair compares what it writes with what is there.
+    void aComparisonKeepsNoPagesBehindIt()
+    {
+        const std::vector<std::byte> stored(kLogBytes, std::byte{7});
+        std::vector<std::byte> corrected = stored;
+        corrected[19'000'000] = std::byte{2};
+        const auto backing = std::make_shared<CountingBacking>();
+
+        QVERIFY(!core::haveSameBytes({stored, backing}, {corrected, backing}));
+        QVERIFY(backing->givenBack > std::uint64_t{2} * 14'000'000);
+        QVERIFY(core::haveSameBytes({stored, backing}, {stored, backing}));
     }
 };
 
