@@ -188,7 +188,8 @@ constexpr FilterHabit kFilterHabits[] = {
     {R"(EQUALS\((VALUE(?:[\s,|]+VALUE)*)\))", R"( in (\1))"},
     {R"(START(NAME)\s*(?:!=|<>)\s*(LABEL(?:\s*[,|]\s*LABEL)+)END)", R"(\1\2 not in (\3)\4)", kUnlessLiteral},
     {R"(START(NAME)EQUALS(LABEL(?:\s*[,|]\s*LABEL)+)END)", R"(\1\2 in (\3)\4)", kUnlessLiteral},
-    {R"(START(NAME)EQUALS(VALUE(?:(?:\s*[,|]\s*|\s+or\s+)VALUE)+)END)", R"(\1\2 in (\3)\4)", kLikely},
+    {R"(START(NAME)EQUALS(NUMBER(?:,\s*NUMBER)+|VALUE(?:(?:\s*\|\s*|\s+or\s+)VALUE)+)END)", R"(\1\2 in (\3)\4)",
+     kLikely},
     {R"(\s+in\s+(VALUE(?:,\s*VALUE)+|NUMBER\.\.NUMBER)END)", R"( in (\1)\2)"},
 
     // After a colon, the names of the language are fields of the records.

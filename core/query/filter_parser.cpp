@@ -309,7 +309,8 @@ void BatchFilterParser::failAtCondition(const FilterToken& first)
 
     // Any name passes for a field of the records, so a mistyped one shows only in what it leaves over, as does the
     // time of day in `tme > 2025-03-04 16:00`.
-    const bool isLeftOver = previous_ && previous_->field == Field::Decoded && tokenAt(previous_->end).at == first.at;
+    const bool isLeftOver = previous_ && previous_->field == Field::Decoded &&
+                            (tokenAt(previous_->end).at == first.at || parseTypedNumber(first.text).has_value());
     const std::size_t from = isLeftOver ? previous_->at : first.at;
     fail(sentence(CORE_TEXT("core", "“%1” is not understood."), {asTyped(typedBetween(from, end))}), first.at);
 }
@@ -467,7 +468,8 @@ std::optional<BatchFilterParser::Operand> BatchFilterParser::takeOperand(const F
 {
     static const re2::RE2 kNumberWithBlanks(
         R"(([-+]?\d{1,3}(?: \d{3})+(?:[.,]\d+)?|[\d.,]+ (?i:[kmg]i?b|bytes))(?:$|[\s)&|]))");
-    if (!token_.isValue()) {
+    const bool isLeftOut = token_.text == "and" && tokenAt(token_.end()).isValue(); // as in `state = and "text"`
+    if (!token_.isValue() || isLeftOut) {
         failAtToken();
         return std::nullopt;
     }

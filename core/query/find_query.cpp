@@ -215,9 +215,15 @@ std::string checkedSuggestion(std::string candidate, std::string_view typed, Sho
         return candidate == typed || readSearch(candidate, zone).fault ? std::string() : candidate;
     }
 
-    constexpr int kMostQuotedWords = 16;
+    // The parser may find more to correct: a word that needs quotes, or a range that runs backwards.
+    constexpr int kMostCorrections = 16;
     ParsedBatchFilter parsed = parseRecordFilter(candidate, zone);
-    for (int count = 0; count < kMostQuotedWords && parsed.fault && quoteLoneWord(candidate, parsed.faultAt); ++count) {
+    for (int count = 0; count < kMostCorrections && parsed.fault; ++count) {
+        if (!parsed.meant.empty()) {
+            candidate = parsed.meant;
+        } else if (!quoteLoneWord(candidate, parsed.faultAt)) {
+            break;
+        }
         parsed = parseRecordFilter(candidate, zone);
     }
 
@@ -267,8 +273,7 @@ Text withFilterToType(const Text& fault, const std::string& meant, std::string_v
 ParsedBatchFilter withAdvice(ParsedBatchFilter parsed, std::string_view search, ShownZone zone)
 {
     if (parsed.fault) {
-        parsed.meant = parsed.meant.empty() ? suggestionFor(search, zone)
-                                            : checkedSuggestion(parsed.meant, withoutFilterPrefix(search), zone);
+        parsed.meant = suggestionFor(search, zone);
         parsed.fault = withFilterToType(*parsed.fault, parsed.meant, parsed.example);
     }
     return parsed;

@@ -41,7 +41,7 @@ std::set<QDate> daysWithMatches(const core::TimeCondition& time, const core::Mat
 
 QString timeAskedFor(const std::string& expression, const core::BatchFilter& filter)
 {
-    static const QRegularExpression equality(QStringLiteral(R"(^\s*\w+\s*==?\s*(.*\S)\s*$)"));
+    static const QRegularExpression equality(QStringLiteral(R"(^\s*@?\w+\s*==?\s*(.*\S)\s*$)"));
     return filter.onlyTime() != nullptr ? equality.match(QString::fromStdString(expression)).captured(1) : QString();
 }
 

@@ -416,7 +416,7 @@ private Q_SLOTS:
     {
         TopicPage page(
             30, [](test::FileMap& files) { files.at("orders-7/00000000000000000003.log").back() ^= std::byte{0x11}; });
-        page.enter(Qt::Key_F, u"time = 2025-03-03 14:32"_s);
+        page.enter(Qt::Key_F, u"@time = 2025-03-03 14:32"_s); // these records have a `time` of their own
         const ui::TopicScene scene = page.canvas().scene();
         QCOMPARE(scene.lanes.count(), 15U);
         QCOMPARE(scene.matches.ofLane.at(3).size(), 1U);
