@@ -264,7 +264,7 @@ private:
                 commands << QString::fromStdString(place.command);
             }
             offerToCopy(commands, number);
-            addReplays(listed);
+            offerToCopyReplays(listed, number);
             return;
         }
 
@@ -349,6 +349,19 @@ private:
         if (!commands.isEmpty()) {
             section_.rareOffers.push_back({"step.copy", tr("Copy the Command of Step %1").arg(number),
                                            [text = commands.join(u'\n')] { copyText(text); }});
+        }
+    }
+
+    /// A step with a button keeps its commands in the menu, so that the next steps stay in view.
+    void offerToCopyReplays(const core::ListedStep& listed, const QString& number)
+    {
+        QStringList replays;
+        for (const std::string& replay : listed.replays()) {
+            replays << QString::fromStdString(replay);
+        }
+        if (!replays.isEmpty()) {
+            section_.rareOffers.push_back({"step.copyReplay", tr("Copy the Replay Command of Step %1").arg(number),
+                                           [text = replays.join(u'\n')] { copyText(text); }});
         }
     }
 

@@ -118,6 +118,8 @@ private Q_SLOTS:
         QCOMPARE(steps.count(u"Click <b>Plan repair</b> to repair orders-0."), 1);
         QVERIFY2(steps.contains(u"You lose the records at offsets 554 to %1"_s.arg(lastOffset)), qPrintable(steps));
         QVERIFY(shown(u"step.copy"_s) == nullptr);
+        test::chooseInMore(bench_->window(), u"Copy the Replay Command of Step"_s);
+        QVERIFY(QApplication::clipboard()->text().startsWith(u"seglens-replay orders-0-"));
 
         // The bar has the title of the first problem, so only the second has its own on the page.
         QVERIFY(!textsIn(page()).contains(ui::localized(result().incidents.at(0).title)));
