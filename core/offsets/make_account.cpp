@@ -310,7 +310,10 @@ private:
             AccountRange range = part.gapsHoldBytes ? AccountRange{.offsets = gap.offsets,
                                                                    .state = stateOfInvalidBytes(gap.offsets, tally_)}
                                                     : explainer_.explain(gap.offsets, Location::InSegment);
-            if (range.state == OffsetState::Missing && gap.offsets.size() >= kLeastOffsetJump) {
+            // The cleaner can leave a gap of that size too, but none that overflows the segment.
+            const bool overflows = gap.offsets.to - part.segment > INT32_MAX;
+            const bool mayBeCompacted = range.unless == AccountRange::Unless::Compacted && !overflows;
+            if (range.state == OffsetState::Missing && gap.offsets.size() >= kLeastOffsetJump && !mayBeCompacted) {
                 range = {.offsets = gap.offsets, .state = OffsetState::Skipped};
             }
             if (range.state == OffsetState::Compacted) {

@@ -677,6 +677,21 @@ private Q_SLOTS:
         QVERIFY(sight.right - sight.pixelOf(2'000'000'000) > (sight.right - sight.left) / 3);
     }
 
+    void aJumpInTheOffsetsLeavesRoomForTheSegments()
+    {
+        constexpr std::int64_t kAfterJump = (std::int64_t{1} << 31) + 6;
+        test::PartitionBuilder made;
+        made.segment(0).records(3, 500).records(3, 500);
+        made.segment(kAfterJump).records(3, 500).records(3, 500);
+
+        FileMap files = made.files();
+        std::erase_if(files, [](const auto& file) { return !file.first.starts_with("orders-0/"); });
+        const Folder folder(files);
+        const Page page(folder);
+        const ui::TimelineSight sight = page.workspace().selection().sight();
+        QVERIFY(sight.right - sight.pixelOf(kAfterJump) > (sight.right - sight.left) / 3);
+    }
+
     void lookupOfATimeGoesThroughBothIndexes()
     {
         const test::PartitionCopy copy;

@@ -23,7 +23,8 @@ std::vector<AbsentRange> absentRanges(const core::Account& account, std::int64_t
     std::vector<AbsentRange> absent;
     for (const core::AccountRange& range : account.ranges) {
         std::int64_t to = 0; // the end of the part that has no bytes
-        if (range.state == Tiered || range.state == GivenUp || range.state == NotSent || range.state == Missing) {
+        if (range.state == Tiered || range.state == Skipped || range.state == GivenUp || range.state == NotSent ||
+            range.state == Missing) {
             to = range.offsets.to.value;
         } else if (range.state == Deleted) {
             to = std::min(range.offsets.to.value, firstBase);

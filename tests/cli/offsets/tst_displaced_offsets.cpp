@@ -65,6 +65,15 @@ private Q_SLOTS:
         QCOMPARE(sumOf(after), Json({{"readable", 177}, {"corrupt", 4}}));
     }
 
+    void aHugeGapThatFitsItsSegmentMayBeCompaction()
+    {
+        const StepBench bench;
+        PartitionBuilder partition;
+        partition.segment(0).records(3).gap(1'500'000'000).records(3);
+        writePartition(partition.files());
+        QVERIFY2(!sumOf("orders-0").contains("skipped"), sumOf("orders-0").dump().c_str());
+    }
+
     void billionsOfRecordsCanStillBeMissing()
     {
         const StepBench bench;
