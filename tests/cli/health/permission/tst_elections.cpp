@@ -87,25 +87,28 @@ private Q_SLOTS:
     void allViewsHoldTheSameBroker_data()
     {
         QTest::addColumn<int>("node");
-        QTest::newRow("stopped") << 2;
-        QTest::newRow("combined") << 2;
-        QTest::newRow("diverged") << 1;
-        QTest::newRow("unclean-on-controller") << 3;
-        QTest::newRow("under-load") << 0;
+        QTest::addColumn<bool>("isUnsafe");
+        QTest::newRow("stopped") << 2 << true;
+        QTest::newRow("combined") << 2 << true;
+        QTest::newRow("diverged") << 1 << true;
+        QTest::newRow("unclean-on-controller") << 3 << true;
+        // Broker 2 discards offset 184 of all-1, which has no producer ID. No file shows that it had acks=all.
+        QTest::newRow("under-load") << 2 << false;
     }
 
     void allViewsHoldTheSameBroker()
     {
         QFETCH(int, node);
+        QFETCH(bool, isUnsafe);
         const ElectionBench bench(QTest::currentDataTag());
-        const std::string expected = node == 0 ? "" : std::to_string(node) + " unsafe;";
+        const std::string expected = std::to_string(node) + (isUnsafe ? " unsafe;" : " unknown;");
         QCOMPARE(bench.held("check case"), expected);
         QCOMPARE(bench.held(bench.merge()), expected);
 
         // This is all that `preview` reads of a large cluster.
         const core::Assessment glanced = core::assessForStart(core::openCase({"case"}, {}, {}), {});
         for (const core::BrokerPermission& broker : glanced.startPermission.brokers) {
-            QCOMPARE(broker.state() == core::StartState::Unsafe, broker.node == node);
+            QCOMPARE(broker.state() == core::StartState::Unsafe, isUnsafe && broker.node == node);
         }
     }
 

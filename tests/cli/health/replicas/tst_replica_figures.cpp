@@ -147,8 +147,9 @@ private Q_SLOTS:
         fillUpTo(log, 120, "b", /*leaderEpoch=*/1);
 
         {
+            // It fetches 30 to 99 again. Only its own ten records go, which a producer with acks=1 was told are stored.
             const TwoBrokers onlyFollower(files, newLeader.files(), "unclean.leader.election.enable=false");
-            QCOMPARE(TwoBrokers::check().loss().at("discarded").get<int>(), 0);
+            QCOMPARE(TwoBrokers::check().loss().at("discarded").get<int>(), 10);
         }
         {
             // Alone in the ISR, the new leader has acknowledged 100 to 119. So the ten records must go before an
