@@ -97,7 +97,11 @@ private Q_SLOTS:
                         {"3 brokers of one cluster", "broker-2/orders-0", "while the brokers are stopped"});
         QCOMPARE(problems({cluster()}), u"replica-behind broker-2/orders-0;"_s);
         QCOMPARE(problems({cluster() + "/broker-2", cluster() + "/broker-3"}), u"replica-behind orders-0;"_s);
-        QCOMPARE(test::runCli({"records", cluster(), "--json"}).json()["rows"].size(), std::size_t{36 + 26 + 36});
+
+        // The replicas have 36, 26 and 36 records, and a complete one is read.
+        const test::CliRun records = test::runCli({"records", cluster(), "--json"});
+        QCOMPARE(records.json()["rows"].size(), std::size_t{36});
+        QVERIFY(records.err.find("only one is read") != std::string::npos);
     }
 
     void realReplicas()

@@ -88,7 +88,9 @@ private Q_SLOTS:
         }
 
         QCOMPARE(run({"--count", "--limit", "0"}).exitCode, 2);
-        QVERIFY(run({demoPath("/prices-0"), "--topic", "prices", "--count"}).err.ends_with("of each partition.\n"));
+        const test::CliRun givenTwice = run({demoPath("/prices-0"), "--topic", "prices", "--count"});
+        QCOMPARE(givenTwice.out, run({"--topic", "prices", "--count"}).out);
+        QVERIFY(givenTwice.err.find("only one is read") != std::string::npos);
 
         const std::string csv = run({"--topic", "orders,prices", "--last", "2", "--csv"}).out;
         QVERIFY2(csv.starts_with("dir,offset,") && std::ranges::count(csv, '\n') == 5, csv.c_str());
