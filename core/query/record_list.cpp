@@ -19,6 +19,7 @@
 #include "core/query/latest_records.h"
 #include "core/segment/batch_finder.h"
 #include "core/segment/damage_parts.h"
+#include "core/segment/tail_of_zeros.h"
 #include "core/segment/unverified_records.h"
 #include "core/segment/walk_once.h"
 #include "core/segment/walk_order.h"
@@ -128,11 +129,6 @@ private:
 bool segmentEndsBefore(const Segment& segment, std::optional<Offset> offset)
 {
     return segment.nextBase && *segment.nextBase <= offset;
-}
-
-bool isTailOfZeros(const DamagedRange& range)
-{
-    return range.kind == DamageKind::ZeroTail && range.zeroBytes == range.bytes;
 }
 
 Text damageSentence(const DamagedRange& range)
@@ -293,7 +289,10 @@ public:
         };
         const auto endSegment = [this](const Segment& segment, const Result<WalkSummary>& summary) {
             enterSegment(segment);
-            return summary || giveUnreadable(summary.error());
+            if (summary) {
+                return true;
+            }
+            return entry_.place < from_ ? giveUnreadableRest(summary.error()) : giveUnreadable(summary.error());
         };
         if (onlyDamage) {
             return walkPartitionOnce(listed.dir, segments, run, scanBlock, endSegment);
@@ -353,6 +352,9 @@ private:
         }
 
         const Result<FileContent> log = openFile(entry_.partition->dir, segment.log.name);
+        if (!log && isFirst && beginsInside(segment)) {
+            return giveUnreadableRest(log.error());
+        }
         if (!log) {
             return giveUnreadable(log.error()) && pass(kCostOfOpening);
         }
@@ -419,8 +421,11 @@ private:
             const std::optional<BatchHeader> header = isSameFile ? wholeEntryAt(entry_.log, pos) : std::nullopt;
             if (!header) {
                 enter({.header = {.pos = {static_cast<std::int64_t>(pos)}}});
-                return giveUnreadable(makeError(Errc::Io, CORE_TEXT("core", "%1 changed while it was being read"),
-                                                {arg::path(entry_.segment->log.name)}));
+                const Error error = makeError(Errc::Io, CORE_TEXT("core", "%1 changed while it was being read"),
+                                              {arg::path(entry_.segment->log.name)});
+                const bool beginsInBatch = entry_.place.isInBatchOf(from_) && from_.index > 0;
+                return beginsInBatch && beginsInside(*entry_.segment) ? giveUnreadableRest(error)
+                                                                      : giveUnreadable(error);
             }
 
             previous_ = pos;
@@ -455,6 +460,24 @@ private:
         const bool goOn = give(ListEntry::Kind::Unreadable, ListPlace::kWholeBatch,
                                sentence(CORE_TEXT("core", "Not listed: %1."), {arg::error(error)}));
         entry_.error = nullptr;
+        return goOn;
+    }
+
+    /// `segment` is that of `from_`. Behind the row of an unreadable segment, nothing of it is left.
+    bool beginsInside(const Segment& segment) const
+    {
+        const bool isAtOwnRow = from_.pos == 0 && (from_.index <= 0 || from_.index == kPastBatch);
+        return !isAtOwnRow && from_.pos < segment.log.size && from_ < to_;
+    }
+
+    /// The segment of `from_` has vanished since an earlier read, and a row at its start would lie outside this one.
+    bool giveUnreadableRest(const Error& error)
+    {
+        entry_.place.pos = from_.pos + (from_.index == ListPlace::kWholeBatch ? 0U : 1U);
+        const bool goOn = giveUnreadable(error);
+
+        const std::uint64_t end = entry_.segment->log.size;
+        edge_ = std::min(to_, ListPlace{from_.partition, from_.segment, end, ListPlace::kWholeBatch, end});
         return goOn;
     }
 

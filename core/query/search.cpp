@@ -4,6 +4,7 @@
 
 #include "core/io/syscalls.h"
 #include "core/segment/record_scan.h"
+#include "core/segment/tail_of_zeros.h"
 
 namespace core {
 
@@ -64,8 +65,7 @@ private:
 
     bool takeDamage(const Segment& segment, const DamagedRange& range)
     {
-        const bool isOnlyZeros = range.kind == DamageKind::ZeroTail && range.zeroBytes == range.bytes;
-        gaps.undecodable += isOnlyZeros || range.kind == DamageKind::Unreadable ? 0 : 1;
+        gaps.undecodable += isTailOfZeros(range) || range.kind == DamageKind::Unreadable ? 0 : 1;
 
         // The range itself is a hit only of a filter that needs no records.
         if (filter_.needsRecords() || !filter_.matches(range)) {

@@ -569,6 +569,26 @@ private Q_SLOTS:
         QVERIFY(isActive || kinds.ends_with("rrrrrrrrrr")); // the next segment is still listed
     }
 
+    void thePlainListAlsoTellsOfASegmentThatVanishes()
+    {
+        test::PartitionBuilder builder("t");
+        builder.rootFiles(false).segment().records(5).records(5);
+        builder.segment().records(2);
+        const QTemporaryDir home;
+        test::writeFiles(home.path().toStdString(), builder.files());
+        const auto list = topicIn(core::openPath(home.path().toStdString()).value().directory, 1);
+
+        int left = 7;
+        const auto edge = list->read({}, {}, list->end(), {}, [&left](const core::ListEntry&) { return --left > 0; });
+        std::filesystem::remove(home.path().toStdString() + '/' + builder.path(0, ".log"));
+        std::string kinds;
+        QVERIFY(list->read({}, edge.value().place, list->end(), {}, [&kinds](const core::ListEntry& entry) {
+            kinds += entry.kind == core::ListEntry::Kind::Unreadable ? 'u' : 'r';
+            return true;
+        }));
+        QCOMPARE(kinds, "urr");
+    }
+
     void aStopEndsTheMerge()
     {
         const core::TimeOrder order(topicIn(core::memoryDirectory(randomTopic(5, 4, /*goesBack=*/false)), 4), {});
