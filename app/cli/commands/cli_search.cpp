@@ -9,6 +9,7 @@
 
 #include "app/cli/commands/record_selection.h"
 #include "core/base/shell_word.h"
+#include "core/insight/record_range.h"
 #include "core/listing/search_check.h"
 #include "core/payload/internal_record.h"
 #include "core/payload/topic_names.h"
@@ -76,6 +77,35 @@ std::optional<core::BatchFilter> filterAskedFor(Session& session, LazyCase& subj
     return parsed.filter;
 }
 
+/// Whether each field that the filter seeks is a header of a record at either end of the log. Headers need no schema.
+bool seeksOnlyHeaders(const core::BatchFilter& filter, const core::PartitionDir& partition,
+                      const core::RunContext& context)
+{
+    constexpr std::uint64_t kSampleBytes = 256 << 10;
+    std::vector<core::FieldTest> unseen;
+    for (const core::BatchFilter::ContentTest& sought : filter.soughtContent()) {
+        if (sought.field != nullptr) {
+            unseen.emplace_back(sought.field->name(), core::FieldCondition());
+        }
+    }
+    if (unseen.empty()) {
+        return false;
+    }
+
+    const core::SchemaDecoder noSchemas = {};
+    const auto dropSeen = [&](const core::BatchHeader&, const core::Record& record) {
+        const core::Record headersAlone{.headers = record.headers};
+        std::erase_if(unseen, [&](const core::FieldTest& each) {
+            return each.test(noSchemas, headersAlone) == core::FieldTest::Result::Passes;
+        });
+        return !unseen.empty();
+    };
+    for (const bool tail : {false, true}) {
+        core::readRecordRange(partition, {.maxBytes = kSampleBytes, .tail = tail}, context, dropSeen);
+    }
+    return unseen.empty();
+}
+
 } // namespace
 
 void suggestOtherReading(Session& session, LazyCase& subject, const core::BatchFilter& filter)
@@ -127,8 +157,14 @@ core::InternalDecoder rowDecoderOf(Session& session, LazyCase& subject, const Ta
 core::Text unsearchableFieldsNote(Session& session, const core::PartitionDir& partition,
                                   const core::BatchFilter& filter, const core::InternalDecoder& decoder)
 {
-    return filter.needsSchemas() ? core::missingSchemaNote(partition, decoder.schemas(), session.context())
-                                 : core::Text();
+    if (!filter.needsSchemas()) {
+        return {};
+    }
+    core::Text note = core::missingSchemaNote(partition, decoder.schemas(), session.context());
+    if (!note.empty() && seeksOnlyHeaders(filter, partition, session.context())) {
+        return {};
+    }
+    return note;
 }
 
 core::Text unsearchedCorruptionNote(const core::PartitionDir& partition)
