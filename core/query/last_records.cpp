@@ -40,7 +40,8 @@ Result<std::optional<TailStart>> findLastRecords(PartitionDir partition, std::sp
                           [&](std::size_t, const RunContext&) { return Result<RecordList::Shared>(listed); });
 
     const ListQuery rows{.filter = query.filter,
-                         .rows = query.readCommitted ? ListQuery::Rows::ReadCommitted : ListQuery::Rows::Records};
+                         .rows = query.readCommitted ? ListQuery::Rows::ReadCommitted : ListQuery::Rows::Records,
+                         .hidesDeleted = query.hidesDeleted};
 
     const Offset lastBase = std::min(segments.back().base, Offset{query.upToOffset.value_or(INT64_MAX)});
     ListEdge edge{.place = {.segment = lastBase, .pos = UINT64_MAX}};

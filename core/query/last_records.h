@@ -16,6 +16,7 @@ struct LastRecordsQuery {
     std::optional<std::int64_t> producerId = {};
     BatchFilter filter = {};
     bool readCommitted = false; // needs the whole log, since any open transaction holds back all that follows
+    bool hidesDeleted = false;  // as in ListQuery
 };
 
 /// The first of those records. Its offset alone would not do, because the offsets of a corrupt log can go back.

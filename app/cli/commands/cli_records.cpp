@@ -367,7 +367,8 @@ private:
                                            .upToOffset = arguments.to,
                                            .producerId = arguments.producer,
                                            .filter = listed_->adapted(wanted_.value_or(core::BatchFilter())),
-                                           .readCommitted = arguments.readCommitted};
+                                           .readCommitted = arguments.readCommitted,
+                                           .hidesDeleted = targets_.hidesDeleted(target)};
         const auto found =
             core::findLastRecords(target.partition, target.segments, query, listed_->decoder, session_.context());
         if (!found) {
