@@ -31,24 +31,6 @@ namespace {
 
 constexpr std::size_t kLeastTransactions = 2048; // that a partition remembers, however many share the memory
 
-bool isMarkedDirectory(const Target& target)
-{
-    return target.partition.name && target.partition.name->state != core::PartitionDirState::Live;
-}
-
-/// A -delete, -stray or -future directory would add records that the topic does not have, or has already.
-void dropMarkedDirectories(std::vector<Target>& targets, std::vector<core::Text>& notes)
-{
-    const auto marked = std::ranges::find_if(targets, isMarkedDirectory);
-    if (marked == targets.end() || std::ranges::all_of(targets, isMarkedDirectory)) {
-        return;
-    }
-    notes.push_back(core::sentence(CORE_TEXT("core", "-delete, -future and -stray directories such as %1 are left "
-                                                     "out. To read one, pass only its path."),
-                                   {core::arg::name(marked->heading())}));
-    std::erase_if(targets, isMarkedDirectory);
-}
-
 void sortByPartition(std::vector<Target>& targets)
 {
     std::ranges::stable_sort(targets, {}, [](const Target& target) {
@@ -214,7 +196,6 @@ public:
         , left_(arguments_.limit.value_or(UINT64_MAX))
     {
         look_.records.marksTombstones = arguments_.latestPerKey;
-        dropMarkedDirectories(targets, listed_.notes);
         sortByPartition(targets);
         targets_ = std::move(targets);
     }
@@ -279,6 +260,11 @@ private:
         // The latest record and the last stable offset depend on segments that are not listed.
         if (!arguments_.latestPerKey && !arguments_.readCommitted) {
             std::erase_if(segments, [&](const core::Segment& each) { return !asked.meets(each); });
+        }
+
+        // The query cannot hide deleted records if another target, such as a .log.deleted, must show its own.
+        if (!arguments_.latestPerKey && !arguments_.readCommitted && source_.hidesDeleted(target)) {
+            start = std::max(start, core::provenLogStart(target.partition));
         }
 
         if (look_.listing.start && !arguments_.latestPerKey) {

@@ -25,6 +25,14 @@ bool mayHaveOtherReplica(const Target& target)
     return !target.path.empty() || target.dir.find('/') != std::string::npos;
 }
 
+/// A -delete, -stray or -future directory would add records that the topic does not have, or has already. But whoever
+/// names it wants them, `find` and `stats` tell it apart, and an export with --include-deleted must keep everything.
+bool isBesideTheTopic(const Target& target, const Arguments& arguments)
+{
+    const bool isMarked = target.partition.name && target.partition.name->state != core::PartitionDirState::Live;
+    return isMarked && !target.dir.empty() && arguments.command == "records" && !arguments.includeDeleted;
+}
+
 /// A mirrored topic has the same name in another cluster.
 bool mayBeOfOneCluster(const Target& a, const Target& b)
 {
@@ -73,10 +81,18 @@ void ListedTargets::forEach(const std::function<bool(const Target&)>& action)
 {
     // The rows of a single log dir begin before its other partitions are opened.
     std::vector<Target> waiting;
+    std::vector<Target> marked;
+    bool hasOthers = false;
     forEachTarget(session_, true, [&](const Target& target) {
         if (!selection_.takes(target)) {
             return true;
         }
+        if (isBesideTheTopic(target, session_.arguments())) {
+            marked.push_back(target);
+            return true;
+        }
+
+        hasOthers = true;
         if (!mayHaveOtherReplica(target)) {
             return action(target);
         }
@@ -84,6 +100,13 @@ void ListedTargets::forEach(const std::function<bool(const Target&)>& action)
         return true;
     });
 
+    if (!hasOthers) {
+        waiting = std::move(marked);
+    } else if (!marked.empty()) {
+        notes_.push_back(core::sentence(CORE_TEXT("core", "-delete, -future and -stray directories such as %1 are left "
+                                                          "out. To read one, pass only its path."),
+                                        {core::arg::name(marked.front().heading())}));
+    }
     for (const Target& target : oneReplicaOfEach(std::move(waiting))) {
         if (session_.mustEnd() || !action(target)) {
             return;

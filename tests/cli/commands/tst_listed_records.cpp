@@ -100,6 +100,48 @@ private Q_SLOTS:
         QVERIFY(hasWords(runListing(records + " --offset 7").err, "--include-deleted"));
     }
 
+    void theLastRecordsCountNoDeletedOnes()
+    {
+        QVERIFY(hasWords(runListing("records " + purgedPartition() + " --last 50").err, "60 offsets (0 to 59)"));
+    }
+
+    void aFileBesideTheLogBringsNoDeletedRecordBack()
+    {
+        const ListedFolder home;
+        const std::string dir = home.write("data", segmentsOfTen(1).logStart(4).files()) + "/t-0";
+        const std::string log = home.write("old", segmentsOfTen(1).files()) + "/t-0/" + test::segmentName(0, ".log");
+        std::filesystem::rename(log, log + ".deleted");
+        for (const char* const options : {"", " --order time"}) {
+            QCOMPARE(listedOffsets("records " + dir + ' ' + log + ".deleted" + options).size(), 6U + 10U);
+        }
+    }
+
+    void aFutureCopyAddsNoRecordsInAnyOrder()
+    {
+        const ListedFolder home;
+        const std::string data = home.write("data", segmentsOfTen(1).files());
+        const std::string future = data + "/t-0." + std::string(32, 'a') + "-future";
+        test::copyTree(data + "/t-0", future);
+        for (const std::string options : {" --count", " --count --order time"}) {
+            const test::CliRun count = runListing("records " + data + options);
+            QCOMPARE(count.out, "10\n");
+            QVERIFY(hasWords(count.err, "-future are left out"));
+            QCOMPARE(runListing("records " + data + options + " --include-deleted").out, "20\n");
+            QCOMPARE(runListing("records " + future + options).out, "10\n");
+        }
+    }
+
+    void aSearchInHeadersMissesNoFields()
+    {
+        test::PartitionBuilder builder("t");
+        builder.segment().batch({.records = {{.value = "plain text", .headers = {{"source", "web"}}}}});
+        const ListedFolder home;
+        const test::CliRun count =
+            runListing("records " + home.write("data", builder.files()) + " --filter source=web --count");
+        QCOMPARE(count.out, "1\n");
+        QCOMPARE(count.err, "");
+    }
+
     void anOptionListsThemWithAMark()
     {
         const std::string records = "records " + purgedPartition() + " --include-deleted";
