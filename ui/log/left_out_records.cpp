@@ -33,7 +33,7 @@ std::set<std::string> topicsInScopeOf(const ScopeReader& reader)
 
 } // namespace
 
-core::Result<LeftOutNotes> findLeftOut(ScopeReader reader, const std::set<core::Offset>& segmentsWithGap,
+core::Result<LeftOutNotes> findLeftOut(ScopeReader reader, const SegmentsWithGap& segmentsWithGap,
                                        const core::RunContext& context)
 {
     LeftOutNotes notes;
@@ -52,7 +52,9 @@ core::Result<LeftOutNotes> findLeftOut(ScopeReader reader, const std::set<core::
             std::ranges::copy(partition.notes, std::back_inserter(notes.otherReplicas));
 
             core::MissingOffsets missing(*partition.files, reader.caseSource(), context);
-            missing.lookInside(segmentsWithGap);
+            if (const auto passed = segmentsWithGap.find(partition.files->dir); passed != segmentsWithGap.end()) {
+                missing.lookInside(passed->second);
+            }
             if (core::Text note = core::missingOffsetsNote(name, missing.in(core::kAllOffsets)); !note.empty()) {
                 notes.missing.push_back(std::move(note));
             }

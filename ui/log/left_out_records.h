@@ -2,7 +2,9 @@
 // What the record list of the partitions in view leaves out: deleted records, missing offsets, and the records that
 // only another replica has. The banner below the list warns of the last two.
 
+#include <map>
 #include <set>
+#include <string>
 
 #include "core/base/text.h"
 #include "ui/document/scope.h"
@@ -19,8 +21,11 @@ struct LeftOutNotes {
     std::vector<core::Text> otherReplicas = {};
 };
 
-/// For jobs. `segmentsWithGap` are those of the open replica in which a reader has passed a gap.
-core::Result<LeftOutNotes> findLeftOut(ScopeReader reader, const std::set<core::Offset>& segmentsWithGap,
+/// The segments in which a reader has passed a gap, by the name of their partition's directory.
+using SegmentsWithGap = std::map<std::string, std::set<core::Offset>>;
+
+/// For jobs.
+core::Result<LeftOutNotes> findLeftOut(ScopeReader reader, const SegmentsWithGap& segmentsWithGap,
                                        const core::RunContext& context);
 
 class LeftOutRecords : public Banner {

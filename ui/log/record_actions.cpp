@@ -134,7 +134,14 @@ struct Exported {
     std::int64_t records = 0;
     std::int64_t unverified = 0; // of these
     core::SearchGaps gaps = {};
+    SegmentsWithGap segmentsWithGap = {};
     std::vector<core::Text> leftOut = {};
+
+    /// After the partition was read. A list forgets this of all but the partitions that it has opened last.
+    void noteGapsOf(const core::ListedPartition& partition)
+    {
+        segmentsWithGap[partition.dir.dir] = partition.segmentsWithGap();
+    }
 };
 
 /// Nothing if the partition has no part in the export.
@@ -227,6 +234,9 @@ core::Result<Exported> writeByPartition(const core::RecordList& list, const Expo
             return gaps ? core::Error{core::Errc::Cancelled, {}} : gaps.error();
         }
 
+        if (opened) {
+            done.noteGapsOf(*opened.value());
+        }
         if (scope.places == nullptr) { // undecodable parts elsewhere are no gap in an export of chosen rows
             done.gaps.undecodable += gaps.value().undecodable;
         }
@@ -263,13 +273,25 @@ core::Result<Exported> writeMerged(const std::shared_ptr<const core::RecordList>
         }
     };
 
-    const core::TimeOrder order(list, {.filter = scope.filter,
-                                       .rows = scope.readCommitted ? Rows::ReadCommitted : Rows::Records,
-                                       .latest = scope.latest,
-                                       .hidesDeleted = scope.deleted == DeletedRecords::LeaveOut});
+    std::vector<core::RecordList::Shared> partitions;
+    const auto openAndKeep = [&](std::size_t number, const core::RunContext& run) {
+        core::Result<core::RecordList::Shared> opened = list->open(number, run);
+        if (opened) {
+            partitions.push_back(opened.value());
+        }
+        return opened;
+    };
+    const core::TimeOrder order(std::make_shared<const core::RecordList>(list->names(), openAndKeep),
+                                {.filter = scope.filter,
+                                 .rows = scope.readCommitted ? Rows::ReadCommitted : Rows::Records,
+                                 .latest = scope.latest,
+                                 .hidesDeleted = scope.deleted == DeletedRecords::LeaveOut});
     const auto merged = order.merge({}, context, render, [&](const auto& row) { return output.write(row.text); });
     if (!merged) {
         return merged.error();
+    }
+    for (const core::RecordList::Shared& partition : partitions) {
+        done.noteGapsOf(*partition);
     }
     return done;
 }
@@ -308,15 +330,10 @@ core::Result<Exported> writeRecords(const Glance& glance, const std::shared_ptr<
     return done;
 }
 
-/// After `list` was exported.
-std::vector<core::Text> leftOutOfExport(const ScopeReader& reader, const core::RecordList& list,
+std::vector<core::Text> leftOutOfExport(const ScopeReader& reader, const SegmentsWithGap& segmentsWithGap,
                                         const ExportScope& scope, const core::RunContext& context)
 {
     constexpr std::size_t kMostNotes = 3; // the banner of the page has all
-    std::set<core::Offset> segmentsWithGap;
-    if (const auto only = reader.open ? list.open(0, context) : core::Error{}) {
-        segmentsWithGap = only.value()->segmentsWithGap();
-    }
     const core::Result<LeftOutNotes> found = findLeftOut(reader, segmentsWithGap, context);
     if (!found) {
         return {};
@@ -505,7 +522,7 @@ void RecordActions::exportTo(const QString& file, const ExportScope& scope)
          reader = document.scopeReader()](const core::RunContext& context) {
             core::Result<Exported> done = writeRecords(*glance, list, scope, columns, file, context);
             if (done && scope.tellsLeftOut) {
-                done.value().leftOut = leftOutOfExport(reader, *list, scope, context);
+                done.value().leftOut = leftOutOfExport(reader, done.value().segmentsWithGap, scope, context);
             }
             return done;
         },
