@@ -6,8 +6,8 @@
 
 namespace core {
 
-/// As exportRecord(), but it also tells if the record lies below the log start offset. CSV does so only with
-/// `marksDeleted`, as in exportHeading().
+/// One line. `hit` must have a record. `dir` names its partition in an export of several. The line tells if the record
+/// lies below the log start offset, but in CSV only with `marksDeleted`, as in exportHeading().
 std::string exportListedRecord(ExportFormat format, const SearchHit& hit, const ListedPartition& partition,
                                const std::string& dir, std::span<const RecordField> fields, bool marksDeleted);
 

@@ -170,13 +170,6 @@ std::string exportHeading(ExportFormat format, bool withDir, std::span<const Rec
     return heading + "\r\n";
 }
 
-std::string exportRecord(ExportFormat format, const SearchHit& hit, const InternalDecoder& decoder,
-                         const std::string& dir, std::span<const RecordField> fields)
-{
-    return format == ExportFormat::Csv ? csvRecordLine(hit, decoder, dir, fields, /*isDeleted=*/std::nullopt)
-                                       : jsonRecordLine(format, hit, decoder, dir, /*logStart=*/std::nullopt);
-}
-
 std::string exportListedRecord(ExportFormat format, const SearchHit& hit, const ListedPartition& partition,
                                const std::string& dir, std::span<const RecordField> fields, bool marksDeleted)
 {

@@ -21,8 +21,5 @@ enum class ExportFormat : std::uint8_t {
 /// for what JSON always tells: that a record lies below the log start offset.
 std::string exportHeading(ExportFormat format, bool withDir = false, std::span<const RecordField> fields = {},
                           bool marksDeleted = false);
-/// One line. `hit` must have a record. `dir` names its partition in an export of several.
-std::string exportRecord(ExportFormat format, const SearchHit& hit, const InternalDecoder& decoder,
-                         const std::string& dir = {}, std::span<const RecordField> fields = {});
 
 } // namespace core

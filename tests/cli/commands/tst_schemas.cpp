@@ -10,6 +10,7 @@
 #include "core/schema/value_tree.h"
 #include "core/segment/field_tree.h"
 #include "tests/cli/scratch_copy.h"
+#include "tests/support/exported_record.h"
 #include "tests/support/field_trees.h"
 #include "tests/support/log_dirs.h"
 
@@ -819,14 +820,14 @@ void TestSchemas::exportsHaveDecodedValues()
     const auto value = fromHex("0000000003 0261");
     const core::Record record{.key = core::Bytes(value), .value = core::Bytes(value).first(6)};
     const core::InternalDecoder decoder("orders", {}, fixtureDecoder("orders-0"));
-    const Json line = Json::parse(core::exportRecord(core::ExportFormat::JsonLines, {.record = &record}, decoder));
+    const Json line = Json::parse(test::exportedRecord(core::ExportFormat::JsonLines, {.record = &record}, decoder));
     QCOMPARE(line.at("decoded").at("key"), "a");
     QCOMPARE(line.at("decoded").at("valueSchema").at("position"), 5);
 
     // The cells are the key, no value, and the reason.
     const std::string reason = line.at("decoded").at("valueSchema").at("reason");
-    QVERIFY(
-        mentions(core::exportRecord(core::ExportFormat::Csv, {.record = &record}, decoder), R"(,"""a""",,")" + reason));
+    QVERIFY(mentions(test::exportedRecord(core::ExportFormat::Csv, {.record = &record}, decoder),
+                     R"(,"""a""",,")" + reason));
 }
 
 void TestSchemas::decodedContentStaysPrivate()

@@ -5,6 +5,7 @@
 #include <filesystem>
 
 #include "core/report/tables/record_export.h"
+#include "tests/support/exported_record.h"
 #ifndef Q_MOC_RUN // moc miscounts the braces in its raw strings
 #include "core/schema/connect_json.h"
 #endif
@@ -240,9 +241,8 @@ void TestValueFormats::exportsKeepTheStoredForm()
     const std::string value = rowsOfFormats("changes").at(0).at("value");
     const core::Record record{.value = core::textAsBytes(value)};
     const core::RecordField total{.path = {"payload", "after", "total"}};
-    QVERIFY(
-        core::exportRecord(core::ExportFormat::Csv, {.record = &record}, core::InternalDecoder("t"), {}, {&total, 1})
-            .ends_with(",\"Kqk=\"\r\n"));
+    QVERIFY(test::exportedRecord(core::ExportFormat::Csv, {.record = &record}, core::InternalDecoder("t"), {&total, 1})
+                .ends_with(",\"Kqk=\"\r\n"));
 }
 
 void TestValueFormats::nothingIsShownUnasked()

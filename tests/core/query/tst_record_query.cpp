@@ -5,6 +5,7 @@
 #include "core/query/inspect.h"
 #include "core/report/tables/record_export.h"
 #include "tests/support/bytes.h"
+#include "tests/support/exported_record.h"
 #include "tests/support/segment_builder.h"
 
 namespace {
@@ -260,7 +261,7 @@ private Q_SLOTS:
     {
         std::string csv;
         search(sampleLog(core::CodecId::None), "offset = 2..3", [&](const core::SearchHit& hit) {
-            csv += core::exportRecord(core::ExportFormat::Csv, hit, core::InternalDecoder("t"));
+            csv += test::exportedRecord(core::ExportFormat::Csv, hit, core::InternalDecoder("t"));
         });
         QCOMPARE(csv.c_str(),
                  "2,3000,1970-01-01 00:00:03.000 UTC,,null,0xff006f726465722d3137,hex,\"[]\",-1,,0,0,true,,,,\r\n"
@@ -273,7 +274,7 @@ private Q_SLOTS:
         std::string csv;
         search(test::encodeBatch({.records = {{"\x1b[2J", "\xc2\x9bJ"}}}), "offset = 0",
                [&](const core::SearchHit& hit) {
-                   csv += core::exportRecord(core::ExportFormat::Csv, hit, core::InternalDecoder("t"));
+                   csv += test::exportedRecord(core::ExportFormat::Csv, hit, core::InternalDecoder("t"));
                });
         QVERIFY2(csv.find(",0x1b5b324a,hex,0xc29b4a,hex,") != std::string::npos, csv.c_str());
     }

@@ -9,6 +9,7 @@
 #include "core/report/tables/record_export.h"
 #include "core/segment/txn_outcomes.h"
 #include "tests/support/bytes.h"
+#include "tests/support/exported_record.h"
 #include "tests/support/segment_builder.h"
 
 namespace {
@@ -248,7 +249,7 @@ private Q_SLOTS:
         std::string exported;
         const auto add = [&](const core::SearchHit& hit) {
             for (const core::ExportFormat format : {core::ExportFormat::Csv, core::ExportFormat::JsonLines}) {
-                exported += core::exportRecord(format, hit, core::InternalDecoder("t"));
+                exported += test::exportedRecord(format, hit, core::InternalDecoder("t"));
             }
             return true;
         };
