@@ -1,11 +1,13 @@
 // Header fields that no checksum covers are put right (health checks 4 and 5: magic, length, base offset, epoch).
 
 #include <algorithm>
+#include <functional>
 #include <utility>
 
 #include "core/base/escape.h"
 #include "core/format/batch_layout.h"
 #include "core/format/file_name.h"
+#include "core/io/pages_behind.h"
 #include "core/offsets/offset_set.h"
 #include "core/offsets/witnesses.h"
 #include "core/repair/corrected_log.h"
@@ -21,6 +23,19 @@ namespace core {
 namespace {
 
 constexpr std::size_t kEpochBytes = fixedSize(FieldType::Int32);
+
+/// The system can map 2 MiB for each place that `holds` reads, so the pages behind it are given back.
+bool holdsForAllPatches(const FileContent& log, std::span<const HeaderPatch> patches,
+                        const std::function<bool(const HeaderPatch&)>& holds)
+{
+    PagesBehind pages(log);
+    const bool holdsForAll = std::ranges::all_of(patches, [&](const HeaderPatch& patch) {
+        pages.reached(patch.filePos);
+        return holds(patch);
+    });
+    log.giveBack(0, log.size());
+    return holdsForAll;
+}
 
 /// Whether the patch lies in a batch with a right checksum. The magic byte is the last field that none covers.
 bool isInGoodBatch(const HeaderPatch& patch, Bytes log)
@@ -65,8 +80,8 @@ bool misleadsBroker(const RepairWork& work, Offset segment, std::span<const Head
         const auto batch = patch.filePos >= fieldAt ? batchAt(log.bytes(), patch.filePos - fieldAt) : std::nullopt;
         return batch && checkedBatchRow(log.bytes(), *batch).crcValid;
     };
-    return std::ranges::any_of(patches, [&isOf](const HeaderPatch& patch) {
-        return !isOf(patch, at(kBatchV2, "batchLength")) && !isOf(patch, at(kBatchV2, "magic"));
+    return !holdsForAllPatches(log, patches, [&isOf](const HeaderPatch& patch) {
+        return isOf(patch, at(kBatchV2, "batchLength")) || isOf(patch, at(kBatchV2, "magic"));
     });
 }
 
@@ -122,11 +137,11 @@ void patchStep(RepairWork& work, const PartitionDir& partition, Offset segment, 
     const std::string path = work.in(at.log.name);
     const FileContent log = work.open(path);
     const TextArg name = arg::name(escapeName(at.log.name));
-    if (!canPatch(log.bytes(), patches)) {
+    if (!holdsForAllPatches(log, patches, [&log](const HeaderPatch& each) { return canPatch(log.bytes(), {&each, 1}); })) {
         refuse({{CORE_TEXT("core", "%1 has changed since it was checked.")}, {name}});
     }
     FileContent patched = orThrow(patchedLog(log, patches, work.fileBehind(path, log.size())));
-    if (!std::ranges::all_of(patches, [&](const HeaderPatch& each) { return isInGoodBatch(each, patched.bytes()); })) {
+    if (!holdsForAllPatches(patched, patches, [&](const HeaderPatch& each) { return isInGoodBatch(each, patched.bytes()); })) {
         refuse({{CORE_TEXT("core", "A batch in %1 still fails its checksum after the header fields are corrected.")},
                 {name}});
     }
@@ -204,11 +219,13 @@ bool restoreBitsStep(RepairWork& work, Offset segment)
     const FileContent log = work.open(path);
     std::vector<HeaderPatch> patches;
     std::uint64_t searchedBits = 0;
+    PagesBehind pages(log); // the replay of an outline gives none back
     const WalkSummary walked = orThrow(walkLogOnce(log, work.run(), [&](const WalkBlock& block) {
         for (const WalkedBatch& batch : block.batches) {
             if (batch.crcValid() || patches.size() == kMaxRestoredBits || work.run().stopRequested()) {
                 continue;
             }
+            pages.reached(static_cast<std::uint64_t>(batch.header.pos.value));
             searchedBits += batch.header.size * 8;
             if (const std::optional<HeaderPatch> patch = bitRestoration(log.bytes(), batch)) {
                 patches.push_back(*patch);
@@ -216,6 +233,7 @@ bool restoreBitsStep(RepairWork& work, Offset segment)
         }
         return true;
     }));
+    log.giveBack(0, log.size());
     if (patches.empty()) {
         refuse(sentence(CORE_TEXT("core", "No single bit was found that makes the CRC match and the records decode.")));
     }
