@@ -103,7 +103,7 @@ constexpr FindingText kDamageInSeveralPlaces{
 constexpr FactSpec kDamageText{"plainTextBytes", FactKind::Count, CORE_TEXT("core", "Bytes of plain text")};
 constexpr FindingText kDamageIsText{
     .variant = "text",
-    .title = CORE_TEXT("core", "Text in a segment"),
+    .title = CORE_TEXT("core", "Text instead of batches"),
     .message = {CORE_TEXT("core", "Segment {segment} has {bytes} of text at position {from}, which is no batch.")},
     .cause = CORE_TEXT("core", "Another program wrote to the file, for example through a shell redirection.")};
 constexpr FindingText kDamageDumpOutput{

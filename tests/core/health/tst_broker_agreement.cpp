@@ -8,6 +8,7 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "core/health/catalogue/check_row.h"
 #include "core/health/verdict.h"
 #include "core/payload/cluster_state.h"
 #include "tests/support/checked.h"
@@ -128,7 +129,7 @@ void compareVerdict(const CheckedBroker& result, std::vector<std::string>& lines
             expect(english(startup.lossSentence) != "No data is lost.", "no loss despite " + finding.id);
         }
         named |= finding.id == verdict.problem.id &&
-                 english(headlineOf(verdict.problem)).starts_with(core::findCheck(finding.id)->title);
+                 english(headlineOf(verdict.problem)).starts_with(english(core::findingTitle(finding)));
         fixable |= finding.repair.verb != core::RepairVerb::None;
         hasReason |= fails && finding.broker == startup.reason;
     }
