@@ -16,6 +16,7 @@
 #include "core/health/permission/permission_words.h"
 #include "core/io/copy_tree.h"
 #include "core/io/path.h"
+#include "core/repair/planner/assess_for_repair.h"
 #include "core/report/plan/file_change_words.h"
 #include "core/report/plan/permission_after_plan.h"
 #include "core/report/plan/remember_in_plans.h"
@@ -473,6 +474,10 @@ void PlanRun::tellWhyNothingChanges()
             "core", "This plan changes no file. Run seglens check to see the remaining problems and their fixes.");
     }
     document_.line(session_.say(why));
+    if (foundNoProblem_ && onlyWalks_ && command == "repair") {
+        document_.line(
+            session_.say(CORE_TEXT("core", "Only batch headers and checksums were read. Records were not decoded.")));
+    }
 }
 
 std::optional<core::RepairPlan> PlanRun::forCopy(const core::RepairPlan& plan) const
@@ -572,6 +577,7 @@ void PlanRun::executeAll()
 void PlanRun::listenTo(core::RepairEvents& events, const core::RepairRequest& request)
 {
     events.unread = [this](const core::Error& error) { noteUnread(error); };
+    onlyWalks_ = core::checkOptionsOf(request).depth == core::Depth::Walk;
 
     // With --output, the broker's own files stay as they are.
     if (outputDir_.empty()) {

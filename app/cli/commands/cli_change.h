@@ -111,6 +111,7 @@ private:
     std::optional<core::Error> refusal_; // by the first precondition that has failed
     core::StartPermission permission_; // after the plans
     bool foundNoProblem_ = false; // in the check before the plans
+    bool onlyWalks_ = false;      // so that check cannot find a batch that does not decode
     bool hasAdvised_ = false;     // the text above the files says what stays wrong, and what helps
 
     /// The worst problem, if the plans change nothing and no advice is given.

@@ -42,6 +42,16 @@ private Q_SLOTS:
         QVERIFY2(run.exitCode == 3 || isCorrected, (run.out + run.err).c_str());
     }
 
+    void anAllClearSaysIfRecordsWereNotDecoded()
+    {
+        const test::StepBench bench;
+        test::copyTree(test::sourceDir() + "/resources/demo/prices-0", "prices-0");
+        const std::string walked = test::StepBench::run("repair prices-0 --lossless --dry-run").out;
+        QVERIFY2(test::mentions(walked, "Nothing to repair") && test::mentions(walked, "not decoded"), walked.c_str());
+        QVERIFY(!test::mentions(test::StepBench::run("repair prices-0 --lossless --depth decode --dry-run").out,
+                                "not decoded"));
+    }
+
     void aDryRunFailsLikeTheRepair()
     {
         const test::StepBench bench;
