@@ -35,7 +35,12 @@ std::string shownIdentifier(std::string_view id)
     const bool hasLongNumber = !std::ranges::search_n(id, kDigitsOfShortestCardNumber, '0', areDigits).empty();
     const bool hasSeparator = id.find_first_of(",:;|@") != std::string_view::npos;
 
-    if (id.size() > kLengthOfUuid || hasLongNumber || hasSeparator) {
+    // Blanks or quotes around an ID are a common mistake in the settings, which the user must be able to see.
+    constexpr std::string_view kAroundWords = " \t\"";
+    const std::size_t endOfFirstWord = id.find_first_of(kAroundWords, id.find_first_not_of(kAroundWords));
+    const bool hasSecondWord = id.find_first_not_of(kAroundWords, endOfFirstWord) != std::string_view::npos;
+
+    if (id.size() > kLengthOfUuid || hasLongNumber || hasSeparator || hasSecondWord) {
         return fmt::format("***{:08x}", crc32c(std::as_bytes(std::span(id))));
     }
     return escapeName(id);

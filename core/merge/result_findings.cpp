@@ -225,7 +225,7 @@ void ResultFindings::addIncidentTexts(const JsonNode& incident)
     described.consequence = storedTextOf(incident[isPresent(incident["ifCrashed"]) ? "ifCrashed" : "title"]);
     for (const JsonNode& reason : elementsOf(incident["why"])) {
         if (described.why.size() < kMaxReasonsOfIncident) {
-            described.why.push_back(storedSentence(textOf(reason)));
+            described.why.push_back(storedTextOf(reason));
         }
     }
     // Earlier versions gave steps to a problem that ends by itself.

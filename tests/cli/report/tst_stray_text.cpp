@@ -40,6 +40,7 @@ private Q_SLOTS:
         row("lines like entries", "replication-offset-checkpoint", 4, "erika 7 " + card + "\nmax 7 " + card + "\n",
             card);
         row("cluster ID", "meta.properties", 116, "erika," + card, card);
+        row("cluster ID with words", "meta.properties", 116, " Erika Muster", "Erika");
         row("text in a segment", "prices-0/00000000000000000000.log", 3210, "erika;" + card + ";ok\nmax;none;ok\n",
             card);
 
@@ -60,6 +61,24 @@ private Q_SLOTS:
         test::copyTree(test::sourceDir() + "/resources/demo", "data");
         std::fstream("data/" + file.toStdString()).seekp(position) << text.toStdString();
         verifyNothingShows("data", secret);
+    }
+
+    void aMergeDropsTheQuoteOfAnEarlierVersion()
+    {
+        const test::StepBench bench;
+        test::copyTree(test::sourceDir() + "/resources/demo", "data");
+        std::ofstream("data/orders-0/leader-epoch-checkpoint") << "text\n";
+        QString result = QString::fromStdString(test::StepBench::run("check data --jsonl").out);
+        const QString sentence = QStringLiteral("The line is not the version number 0.");
+        QVERIFY(result.contains(sentence));
+        result.replace(sentence, QStringLiteral("Expected version 0, found: erika 4929718365029471")); // as in 0.9.0
+        std::ofstream("host.jsonl") << result.toStdString();
+
+        for (const char* const command :
+             {"report --from host.jsonl", "report --from host.jsonl --json", "report --from host.jsonl -o -"}) {
+            const std::string out = test::StepBench::run(command).out;
+            QVERIFY2(test::mentions(out, "malformed") && !test::mentions(out, "4929718365029471"), command);
+        }
     }
 
     void kafkasOwnQuoteOfSuchAFileIsMasked()
