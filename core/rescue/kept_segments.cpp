@@ -138,7 +138,10 @@ bool KeptSegments::openIfNew(const HeldFile& segment)
     // Meanwhile the broker may have closed the descriptor, or given its number to another file.
     OpenFile file = sys::open(segment.descriptor, sys::Open::Read);
     if (const std::optional<PathStatus> opened = file ? statusOfOpen(file.fd()) : std::nullopt) {
-        return named_.emplace(Inode{opened->device, opened->inode}, Named{std::move(file), segment.path}).second;
+        // The copy is named after this path, so it must be that of the file which was opened.
+        const std::optional<HeldFile> held = fileBehind(pathOfOpenFile(file));
+        const std::string path = held ? held->path : segment.path;
+        return named_.emplace(Inode{opened->device, opened->inode}, Named{std::move(file), path}).second;
     }
     if (const int failure = errno; vanishesWhenClosed(segment) && fileBehind(segment.descriptor)) {
         throw ioError("open", segment.path, failure);
