@@ -13,6 +13,7 @@
 #include "core/io/path.h"
 #include "core/segment/open_folder_archives.h"
 #include "core/segment/open_input.h"
+#include "core/io/codec_ending.h"
 #include "core/segment/open_saved.h"
 
 namespace core {
@@ -24,12 +25,14 @@ using PartitionPaths = std::map<std::string, std::string>; // of partition dirs 
 /// The archive's name without its endings: what a partition dir was called whose files alone were packed.
 std::string stemOf(const std::string& name)
 {
-    static constexpr std::array<std::string_view, 17> kEndings = {".gz",   ".zst",  ".xz",  ".bz2",  ".lz4", ".tar",
-                                                                  ".tgz",  ".tzst", ".txz", ".tbz2", ".tbz", ".zip",
-                                                                  ".tlz4", ".GZ",   ".ZIP", ".7z",   ".rar"};
+    static constexpr std::array<std::string_view, 11> kEndings = {".tar", ".tgz", ".tzst", ".txz", ".tbz2", ".tbz",
+                                                                  ".zip", ".tlz4", ".ZIP", ".7z", ".rar"};
     std::string stem = lastName(name);
     for (bool cut = true; cut;) {
-        cut = std::ranges::any_of(kEndings, [&](std::string_view ending) {
+        const std::size_t length = withoutCodecEnding(stem).size();
+        cut = length > 0 && length < stem.size();
+        stem.resize(cut ? length : stem.size());
+        cut = cut || std::ranges::any_of(kEndings, [&](std::string_view ending) {
             const bool ends = stem.size() > ending.size() && stem.ends_with(ending);
             stem.resize(stem.size() - (ends ? ending.size() : 0));
             return ends;

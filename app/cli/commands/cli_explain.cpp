@@ -17,6 +17,7 @@
 #include "core/case/read_evidence.h"
 #include "core/health/assess/assess.h"
 #include "core/health/model/repair_command.h"
+#include "core/io/codec_ending.h"
 #include "core/io/path_status.h"
 #include "core/manual/advice_in_case.h"
 #include "core/manual/diagnosis.h"
@@ -78,7 +79,7 @@ private:
             return false;
         }
         const std::string rest = text.substr(suffix + kSuffix.size());
-        return rest.empty() || rest == ".gz" || rest.find_first_of("0123456789") == 1;
+        return core::withoutCodecEnding(rest).empty() || rest.find_first_of("0123456789") == 1;
     }
 
     /// Also true for a path that does not exist, so that a mistyped one is not taken for an unknown message.

@@ -7,6 +7,7 @@
 #include "core/input/frozen_dir.h"
 #include "core/io/disk_file.h"
 #include "core/segment/file_roles.h"
+#include "core/io/codec_ending.h"
 #include "core/segment/open_input.h"
 
 namespace app {
@@ -54,9 +55,9 @@ const char* whyNoBatches(FileKind kind)
 /// What people call archives so. Only tells them why a file that is none is not opened.
 bool isArchiveName(const std::string& path)
 {
-    constexpr std::string_view kEndings[] = {".tar", ".gz",  ".tgz", ".zst", ".tzst", ".xz",
-                                             ".bz2", ".lz4", ".zip", ".7z",  ".rar"};
-    return std::ranges::any_of(kEndings, [&](std::string_view ending) { return path.ends_with(ending); });
+    constexpr std::string_view kEndings[] = {".tar", ".tgz", ".tzst", ".zip", ".7z", ".rar"};
+    return core::withoutCodecEnding(path) != path ||
+           std::ranges::any_of(kEndings, [&](std::string_view ending) { return path.ends_with(ending); });
 }
 
 core::Error noSegments(const OpenedPath& path, const core::PartitionDir& partition)
