@@ -141,8 +141,7 @@ CORE_TABLE CheckRow kRootRows[] = {
               .fix = orIfAlone(
                   {RepairVerb::Propose, false,
                    CORE_TEXT("core", "Before this broker starts, copy the partition from a replica that has all "
-                                     "acknowledged records. Do not remove it to let Kafka copy it again: if the leader fails "
-                                     "meanwhile, the emptied replica can be elected.")},
+                                     "acknowledged records. Do not remove it to let Kafka copy it again, because the emptied replica can be elected.")},
                   CORE_TEXT("core", "This is the only replica, so only a backup can have these records.")),
               .consequence = {CORE_TEXT_N("core", "%n acknowledged records of {dir} are missing from this replica."),
                               "%n acknowledged record of {dir} is missing from this replica."}}},

@@ -124,8 +124,7 @@ CORE_TABLE CheckRow kSegmentSetRows[] = {
           .fix = orIfAlone(
               {RepairVerb::Propose, false,
                CORE_TEXT("core", "Before this broker starts, copy the partition from a replica that has the missing "
-                                 "records. It is safe to let the broker fetch those records only while another "
-                                 "in-sync replica is running as the leader."),
+                                 "records. Do not remove it to let Kafka copy it again, because the emptied replica can be elected."),
                CORE_TEXT("core", "The missing records, but only if no replica or backup has them.")},
               CORE_TEXT("core", "This is the only replica, so only a backup can have these records.")),
           .consequence = {CORE_TEXT_N("core", "The last %n records of {dir} are missing from this replica."),

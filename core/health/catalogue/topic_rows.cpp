@@ -587,8 +587,10 @@ CORE_TABLE CheckRow kTopicRows[] = {
               "core", "{dir} has {bytes} on disk, but all its records are below the log start offset, {logStart}.")},
           .cause = CORE_TEXT(
               "core", "A DeleteRecords request, for example from kafka-delete-records.sh or an admin tool's purge."),
-          .fix = {.how = CORE_TEXT("core", "If the records are needed, copy {dir} now: the next retention check "
-                                           "deletes its files. seglens records --include-deleted still lists them.")},
+          .fix = {.how = CORE_TEXT(
+                      "core",
+                      "If the records are needed, copy {dir} now: the next retention check "
+                      "deletes its files. The option --include-deleted of seglens records still lists them.")},
           .consequence = {CORE_TEXT("core",
                                     "Consumers see {dir} as empty because its records were deleted on request.")}},
      .variants = {{.variant = "markers",

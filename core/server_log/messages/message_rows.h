@@ -72,9 +72,8 @@ inline constexpr const char* kFixRebuild = CORE_TEXT(
     "core", "Stop the broker and rebuild the index from the log with seglens rebuild. No records are lost. Do not "
             "delete index files in bulk: that triggers log recovery, which truncates corrupt segments.");
 inline constexpr const char* kFixRefetch =
-    CORE_TEXT("core", "Check the files of all replicas together, to restore the records from a replica that is "
-                      "intact. Do not remove the partition to let Kafka copy it again: if the leader fails meanwhile, "
-                      "the emptied replica can be elected. Never salvage the metadata log.");
+    CORE_TEXT("core", "Check the files of all replicas together, to restore the records from an intact one. Do not "
+                      "remove the partition to let Kafka copy it again. Never salvage the metadata log.");
 inline constexpr const char* kFixRescue = CORE_TEXT(
     "core", "If this is the only replica, copy the .deleted files at once: they are removed after file.delete.delay.ms "
             "(60 seconds by default) or at the next startup. A follower fetches the records from its leader again.");
