@@ -4,6 +4,7 @@
 #include "app/cli/frame/cli_account.h"
 #include "app/cli/frame/cli_start_options.h"
 #include "app/cli/frame/cli_targets.h"
+#include "core/case/case_evidence.h"
 #include "core/base/escape.h"
 #include "core/input/frozen_dir.h"
 #include "core/input/log_dir_set.h"
@@ -33,7 +34,7 @@ public:
 
     void run()
     {
-        if (session_.namedEvidence() != nullptr) {
+        if (session_.namedEvidence() != nullptr && !session_.namedEvidence()->settings.empty()) {
             case_.get(); // tells what is wrong with the settings, also if no partition needs them
         }
         document_.beginRows("rows");
