@@ -214,7 +214,7 @@ std::vector<Question> aboutDamage()
          garbageRecoveryPoints,
          check(),
          finding("degraded", "ck-malformed", "recovery-point-offset-checkpoint position "),
-         {"recovery-point-offset-checkpoint is malformed at line 3. ", "1#7"}},
+         {"recovery-point-offset-checkpoint is malformed at line 3. ", "A field is not a number"}},
         {{32},
          "partition.metadata is gone",
          missingTopicId,

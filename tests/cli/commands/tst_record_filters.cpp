@@ -8,6 +8,7 @@
 #include "app/cli/frame/suggested_command.h"
 #include "core/base/pieces.h"
 #include "tests/cli/cli_run.h"
+#include "tests/cli/scratch_copy.h"
 #include "tests/support/damage.h"
 #include "tests/support/partition_builder.h"
 #include "tests/support/paths.h"
@@ -128,11 +129,12 @@ private Q_SLOTS:
             {"retention --retention-hours=1 @/orders-0", "retention @/orders-0 --config log.retention.hours=1"},
             {"index @/orders-0", "index @/orders-0/00000000000000000000.index"},
         };
-        const auto run = [](const char* line) {
+        const test::ScratchCopy demo(demoPath()); // a dry run fails where the repair could not write
+        const auto run = [&demo](const char* line) {
             std::vector<std::string> args;
             for (QString word :
                  QString::fromUtf8(line).replace(QLatin1String("LOG_DIR"), QLatin1String("@")).split(u' ')) {
-                args.push_back(word.replace(u'@', QString::fromStdString(demoPath())).toStdString());
+                args.push_back(word.replace(u'@', QString::fromStdString(demo.path)).toStdString());
             }
             return test::runCli(args);
         };
@@ -140,7 +142,7 @@ private Q_SLOTS:
             const test::CliRun guess = run(typed);
             QVERIFY2(guess.exitCode >= 2 && guess.out.empty(), typed);
             QString said = QString::fromStdString(guess.err).remove(QChar(0x27)); // the path may be quoted
-            said.replace(QString::fromStdString(demoPath()), QStringLiteral("@"));
+            said.replace(QString::fromStdString(demo.path), QStringLiteral("@"));
             QCOMPARE(said.section(QStringLiteral("Try: seglens "), 1).trimmed(), QString::fromUtf8(right));
             QVERIFY2(run(right).exitCode == 0, right);
         }

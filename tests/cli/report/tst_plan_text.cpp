@@ -413,8 +413,14 @@ private Q_SLOTS:
 
     void aMarkerAtALostOffsetCountsAsLost()
     {
-        const std::string folder = test::fixture("account/emptied-segment");
-        verifyInOrder(test::runCli({"repair", folder, "--accept-loss", "--dry-run"}).out,
+        const test::ScratchCopy copy(test::fixture("account/emptied-segment"));
+        const std::vector<std::string> command{"repair", copy.path, "--accept-loss", "--dry-run"};
+        verifyInOrder(test::runCli(command).out, {"27 lost", "nothing shows whether it was COMMIT or ABORT"});
+
+        // An abort of producer 99 at the segment's last offset shows that its index lacks no earlier one.
+        test::writeFile(copy.path + "/emptied-segment/emptied-segment/kafka-1/orders-0/00000000000000000028.txnindex",
+                        test::fromHex("0000 0000000000000063 0000000000000032 0000000000000036 0000000000000037"));
+        verifyInOrder(test::runCli(command).out,
                       {"27 missing", "After:  12 readable", "27 lost", "at most 27 records", "again at offset 28"});
     }
 

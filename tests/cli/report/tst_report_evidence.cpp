@@ -156,8 +156,9 @@ private Q_SLOTS:
         test::FileMap files = PrivateLog(2, core::CodecId::None).builder.files();
         files.at("recovery-point-offset-checkpoint") = test::ofText("0\n3\norders 0 24\nbroken\nQQQQ QQQQ QQQQ\n");
         const QString text = evidencePage(files);
-        verifyPartsInOrder(text, {"| 4 | orders 0 24 |", "| Line 4 |", "| 23 | (not shown) |"});
+        verifyPartsInOrder(text, {"| 4 | (not shown) |", "| Line 4 |", "| 23 | (not shown) |"});
         QVERIFY(!showsPrivateBytes(text));
+        verifyPartsInOrder(evidencePage(files, "r.md", {"--payload", "text"}), {"| 4 | orders 0 24 |", "| Line 4 |"});
     }
 
     void textInAnIndexIsNotShown()
