@@ -17,6 +17,7 @@
 #include "core/repair/repair_steps.h"
 #include "core/repair/restore/write_restored_segments.h"
 #include "core/segment/file_roles.h"
+#include "core/segment/possibly_deleted.h"
 
 namespace core {
 
@@ -80,6 +81,13 @@ std::vector<EpochEntry> epochsOfRestoredLog(const RestoreTarget& target, const R
     if (const EarlyDeletion* const deletion = target.undoneDeletion(); deletion != nullptr && !epochs.empty()) {
         const Offset restoredStart = std::max(deletion->offsets.from, first.run.offsets.from);
         epochs.front().startOffset = std::min(epochs.front().startOffset, restoredStart);
+    }
+
+    // Segments that were moved back by hand lie before the source's first entry, although nothing was deleted.
+    const PartitionDir& source = target.dirOf(first.replica);
+    if (!epochs.empty() && source.root->known && !possiblyDeletedBelow(source)) {
+        const Offset start = std::max(source.logStart().value_or(first.run.offsets.from), first.run.offsets.from);
+        epochs.front().startOffset = std::min(epochs.front().startOffset, start);
     }
 
     for (const RestorePiece& piece : log.pieces) {
