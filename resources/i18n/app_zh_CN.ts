@@ -7698,10 +7698,6 @@
         <translation>如果空缺是 Seglens 的更改造成的，请撤销那次更改。否则，请在节点启动前用完好投票者的日志段替换这些日志段。</translation>
     </message>
     <message>
-        <source>Before this broker starts, copy the partition from a replica that has the missing records. It is safe to let the broker fetch those records only while another in-sync replica is running as the leader.</source>
-        <translation>请在此 broker 启动前，从拥有缺失消息的副本复制该分区。只有当另一个同步副本正作为 leader 运行时，让此 broker 自行拉取才是安全的。</translation>
-    </message>
-    <message>
         <source>Restore the segments from a backup, or copy the partition from a replica that has these offsets and all later ones intact.</source>
         <translation>请从备份恢复这些日志段，或从这些偏移量及其后所有偏移量都完好的副本复制该分区。</translation>
     </message>
@@ -25208,10 +25204,6 @@
         <translation>你的日志中：“%1”（%2）</translation>
     </message>
     <message>
-        <source>Text in a segment</source>
-        <translation>日志段中有文本</translation>
-    </message>
-    <message>
         <source>Segment {segment} has {bytes} of text at position {from}, which is no batch.</source>
         <translation>日志段 {segment} 的物理位置 {from} 处有 {bytes} 的文本，它不是批次。</translation>
     </message>
@@ -25519,7 +25511,7 @@
     </message>
     <message>
         <source>Text instead of batches</source>
-        <translation>文本而非批次</translation>
+        <translation>本应是批次的位置出现了文本</translation>
     </message>
     <message>
         <source>These %1 bytes are not a batch.</source>
@@ -32736,10 +32728,6 @@
         </translation>
     </message>
     <message>
-        <source>Before this broker starts, copy the partition from a replica that has all acknowledged records. Do not remove it to let Kafka copy it again: if the leader fails meanwhile, the emptied replica can be elected.</source>
-        <translation>在此 broker 启动之前，从拥有全部已确认消息的副本复制该分区。不要删除它来让 Kafka 重新复制：如果其间 leader 发生故障，被清空的副本可能当选。</translation>
-    </message>
-    <message>
         <source>Missing producer snapshot: segment {segment}, the first after tiered storage, has none.</source>
         <translation>缺少生产者快照：日志段 {segment} 是分层存储之后的第一个日志段，却没有快照。</translation>
     </message>
@@ -32792,10 +32780,6 @@
     <message>
         <source>Graylog missed offsets {committedOffset} to {lastMissed} of its journal, which have been deleted.</source>
         <translation>Graylog 漏掉了 journal 中已被删除的偏移量 {committedOffset} 至 {lastMissed}。</translation>
-    </message>
-    <message>
-        <source>If the records are needed, copy {dir} now: the next retention check deletes its files. seglens records --include-deleted still lists them.</source>
-        <translation>如果需要这些消息，请立即复制 {dir}：下一次保留检查会删除其文件。seglens records --include-deleted 仍可列出它们。</translation>
     </message>
     <message>
         <source>That includes all records of %1. If you still need them, export them before the start.</source>
@@ -32954,10 +32938,6 @@
         <translation>查看 log-cleaner.log 并运行 seglens check，找出原因。解决后重启 broker。</translation>
     </message>
     <message>
-        <source>Check the files of all replicas together, to restore the records from a replica that is intact. Do not remove the partition to let Kafka copy it again: if the leader fails meanwhile, the emptied replica can be elected. Never salvage the metadata log.</source>
-        <translation>把所有副本的文件放在一起检查，以便从完好的副本恢复消息。不要删除分区来让 Kafka 重新复制：如果其间 leader 发生故障，被清空的副本可能当选。切勿对元数据日志执行 salvage。</translation>
-    </message>
-    <message>
         <source>Run seglens check on the partition that the lines before this error name. Fix it, and restart the broker.</source>
         <translation>对此错误之前几行提到的分区运行 seglens check。修复后重启 broker。</translation>
     </message>
@@ -33024,6 +33004,22 @@
     <message>
         <source>How much to read: glance (no log scan), walk (batch headers and checksums) or decode (every record, the default)</source>
         <translation>读取多少：glance（不扫描日志）、walk（批次头和校验和）或 decode（每条消息，默认）</translation>
+    </message>
+    <message>
+        <source>Before this broker starts, copy the partition from a replica that has all acknowledged records. Do not remove it to let Kafka copy it again, because the emptied replica can be elected.</source>
+        <translation>在此 broker 启动之前，从拥有全部已确认消息的副本复制该分区。不要删除它来让 Kafka 重新复制，因为被清空的副本可能当选。</translation>
+    </message>
+    <message>
+        <source>Before this broker starts, copy the partition from a replica that has the missing records. Do not remove it to let Kafka copy it again, because the emptied replica can be elected.</source>
+        <translation>在此 broker 启动之前，从拥有这些缺失消息的副本复制该分区。不要删除它来让 Kafka 重新复制，因为被清空的副本可能当选。</translation>
+    </message>
+    <message>
+        <source>If the records are needed, copy {dir} now: the next retention check deletes its files. The option --include-deleted of seglens records still lists them.</source>
+        <translation>如果需要这些消息，请立即复制 {dir}：下一次保留检查会删除其文件。seglens records 的 --include-deleted 选项仍可列出它们。</translation>
+    </message>
+    <message>
+        <source>Check the files of all replicas together, to restore the records from an intact one. Do not remove the partition to let Kafka copy it again. Never salvage the metadata log.</source>
+        <translation>把所有副本的文件放在一起检查，以便从完好的副本恢复消息。不要删除分区来让 Kafka 重新复制。切勿对元数据日志执行 salvage。</translation>
     </message>
 </context>
 <context>
@@ -37685,6 +37681,10 @@ Uses Qt %1.</source>
     <message>
         <source>If another broker or a backup has these partitions, add copies of them to the plan.</source>
         <translation>如果其他 broker 或备份中有这些分区，请将其副本添加到计划中。</translation>
+    </message>
+    <message>
+        <source>Copy the Replay Command of Step %1</source>
+        <translation>复制第 %1 步的重新生产命令</translation>
     </message>
 </context>
 <context>
