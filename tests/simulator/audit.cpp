@@ -896,6 +896,14 @@ private:
                std::ranges::any_of(session_.reported, warnsOfMarkers) || truth.leftNoTrace(harm.cause);
     }
 
+    /// A transaction index lists only aborts and can have lost entries, so a repair may have no proof of a lost COMMIT.
+    /// It must not guess, and its plan must then name the transaction.
+    bool isAnnouncedLossOfCommit(const Harm& harm, const Truth& truth, const Partition& partition) const
+    {
+        return harm.outcome && !truth.survived(harm.cause) && !truth.entry(harm.cause).aborts &&
+               isAnnounced(harm, truth, partition, session_);
+    }
+
     void audit(const Partition& partition)
     {
         const Truth truth(healthy_, damaged_, partition);
@@ -926,7 +934,7 @@ private:
         };
         for (const Harm& harm : harms) {
             if (isDoneBySteps(harm, untreated) && (harm.outcome || truth.survived(harm.cause)) &&
-                !isPriceOfRescue(harm, truth, partition)) {
+                !isPriceOfRescue(harm, truth, partition) && !isAnnouncedLossOfCommit(harm, truth, partition)) {
                 violate("only after the steps, ", harm, partition);
             }
             if (!harm.outcome && session_.exported.contains(harm.cause)) {
