@@ -18,6 +18,7 @@
 #include "core/health/catalogue/named_facts.h"
 #include "core/health/replicas/surveyed_partition.h"
 #include "core/io/path.h"
+#include "core/replicas/put_back_records.h"
 
 namespace core {
 
@@ -62,6 +63,9 @@ public:
     void addDiscardable(const DiscardAtStart& discard)
     {
         listed_.discard = discard;
+        if (discard.isDiverged && arePutBackAndLacked(discard.offsets)) {
+            return;
+        }
 
         const OffsetSet& all = discard.offsets;
         const auto lost = std::clamp<std::int64_t>(commonOffsets(all, taken_).size(), 0, discard.count);
@@ -144,6 +148,19 @@ private:
             return commonOffsets(onDisk, offsetsPutInto(entry.state, problemsOn(replica)));
         }
         return evidence_.replicas.size() == 1 && evidence_.compared == nullptr ? entry.offsets : onDisk;
+    }
+
+    /// Segments that were put back by hand are not of another history. If a peer lacks their records, a restore saves
+    /// them, so they are listed as lacked and not as discarded.
+    bool arePutBackAndLacked(const OffsetSet& offsets) const
+    {
+        const SurveyedPartition* const compared = evidence_.compared;
+        OffsetSet putBack;
+        for (std::size_t i = 0; compared != nullptr && i < compared->partition.replicas.size(); ++i) {
+            putBack = putBack | OffsetSet({putBackOffsetsOf(compared->partition, i)});
+        }
+        const bool areAllPutBack = !offsets.empty() && (offsets - putBack).empty();
+        return areAllPutBack && (offsets - entryFor(RecordState::Lacked).offsets).empty();
     }
 
     /// The diverged ends that no restore replaces. Their brokers truncate them when they follow.

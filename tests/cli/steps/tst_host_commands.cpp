@@ -278,7 +278,9 @@ private Q_SLOTS:
             }
         }
         QVERIFY(succeeds("find case -path '*/kafka-2/users-0/00000000000000000000.log' | grep ."));
-        QCOMPARE(test::StepBench::run("check case").exitCode, 0);
+        const test::CliRun closing = test::StepBench::run("check case");
+        QCOMPARE(closing.exitCode, 0);
+        QVERIFY2(!test::mentions(closing.out, "Lost:"), closing.out.c_str());
     }
 };
 
