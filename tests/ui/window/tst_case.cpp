@@ -481,7 +481,7 @@ private Q_SLOTS:
         const auto work = [] { return QList{core::casesOpened.exchange(0), core::assessmentsMade.exchange(0)}; };
         work();
         open(bench_->orders());
-        QCOMPARE(work(), (QList<std::size_t>{1, 3})); // the batches, the records, and the rehearsal on its overlay
+        QCOMPARE(work(), (QList<std::size_t>{1, 2})); // the check, and the rehearsal on its overlay
         click(u"verdict.primary"_s);
         QTRY_VERIFY(window().isLoaded() && !bench_->document().verdict().problem.severity);
         // The plan on its overlay, the rebuilt segment for the follow-up, and the files as they are now.
