@@ -117,7 +117,8 @@ public:
     {
         writeLogDir(home_ + "/partitions", scaled(options_, 1000));
         writeSegments(home_ + "/segments", "orders", scaled(options_, 2000), 5000);
-        linkBrokers(home_ + "/partitions", home_ + "/brokers");
+        shell("cp -r partitions linked"); // `recover partitions` would refuse to change files with several hard links
+        linkBrokers(home_ + "/linked", home_ + "/brokers");
         shell(R"(for node in 1 2 3; do "$0" check brokers/$node --jsonl >$node.jsonl; done)");
         rows("many small partitions and segments", kManyFilesGoal,
              {"info partitions", "check partitions", "check partitions --jsonl", "preview partitions",
