@@ -12,7 +12,7 @@ int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
     if (const auto number = core::parseTypedNumber(text)) {
         fuzz::require(core::parseTypedNumber(std::to_string(*number)) == number, "a number reads the same again");
     }
-    core::unlikelyTimeIn(text); // also runs parseTypedTime()
+    core::parseTypedTime(text);
     core::parseTypedRelease(text);
     core::parseHexBytes(text);
     core::Settings settings;
