@@ -287,8 +287,8 @@ Text titleOfSeveralTails(const FindingAt& at, const Repeats& repeats)
         partitions.insert(partition);
         total += std::min(records, INT64_MAX - total);
     }
-    return {{CORE_TEXT_N("core", "The next start discards %n records of %1 that may have been acknowledged."),
-             "The next start discards %n record of %1 that may have been acknowledged."},
+    return {{CORE_TEXT_N("core", "The next startup discards %n records of %1 that may have been acknowledged."),
+             "The next startup discards %n record of %1 that may have been acknowledged."},
             {arg::text(partitionDirsPhrase(partitions))},
             total};
 }

@@ -32736,7 +32736,7 @@
         <translation>如果仍需要这些消息，请保留 {earlier}，并带上 broker 的 server.properties 再次检查以获得步骤。切勿在 log.dirs 中同时列出两者。</translation>
     </message>
     <message numerus="yes">
-        <source>The broker began anew in {current}, and left the records of %n partitions behind in {earlier}.</source>
+        <source>The broker started empty in {current}, and left the records of %n partitions behind in {earlier}.</source>
         <translation>
             <numerusform>broker 在 {current} 中重新开始，把 %n 个分区的消息留在了 {earlier} 中。</numerusform>
         </translation>
@@ -32786,7 +32786,7 @@
         <translation>其中包括 %1 的全部消息。如果仍需要它们，请在启动前导出。</translation>
     </message>
     <message numerus="yes">
-        <source>The next start discards %n records of %1 that may have been acknowledged.</source>
+        <source>The next startup discards %n records of %1 that may have been acknowledged.</source>
         <translation>
             <numerusform>下次启动会丢弃 %1 的 %n 条可能已确认的消息。</numerusform>
         </translation>

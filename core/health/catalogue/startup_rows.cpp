@@ -717,9 +717,9 @@ CORE_TABLE CheckRow kStartupRows[] = {
           {.variant = "larger",
            .fix = {.how = CORE_TEXT("core", "If you still need those records, keep {earlier}, and check again with the "
                                             "broker's server.properties for the steps. Never list both in log.dirs.")},
-           .consequence = {CORE_TEXT_N("core", "The broker began anew in {current}, and left the records of %n "
+           .consequence = {CORE_TEXT_N("core", "The broker started empty in {current}, and left the records of %n "
                                                "partitions behind in {earlier}."),
-                           "The broker began anew in {current}, and left the records of %n partition behind in "
+                           "The broker started empty in {current}, and left the records of %n partition behind in "
                            "{earlier}."}},
           // Added to "container" if the node ID of the earlier directory is known.
           {.variant = "container-with-id",
