@@ -147,8 +147,9 @@ void TestBatches::recordsOfGoldens()
     QFETCH(QString, golden);
     QFETCH(QString, logDir);
     for (const test::GoldenFile& file : goldenOf(golden)) {
-        const test::CliRun run =
-            runCli({"records", logDir.toStdString() + "/" + file.path, "--jsonl", "--payload=text"});
+        // Kafka's dump also has the records below the log start offset.
+        const test::CliRun run = runCli(
+            {"records", logDir.toStdString() + "/" + file.path, "--jsonl", "--payload=text", "--include-deleted"});
         QCOMPARE(run.exitCode, 0);
         const std::vector<Json> lines = run.jsonLines();
         std::size_t next = 1; // after the first line
