@@ -32,7 +32,8 @@ std::string shownIdentifier(std::string_view id)
     constexpr std::size_t kLengthOfUuid = 36;
     constexpr int kDigitsOfShortestCardNumber = 13;
     const auto areDigits = [](char each, char /*any*/) { return each >= '0' && each <= '9'; };
-    const bool hasLongNumber = !std::ranges::search_n(id, kDigitsOfShortestCardNumber, '0', areDigits).empty();
+    const bool hasLongNumber =
+        std::search_n(id.begin(), id.end(), kDigitsOfShortestCardNumber, '0', areDigits) != id.end();
     const bool hasSeparator = id.find_first_of(",:;|@") != std::string_view::npos;
 
     // Blanks or quotes around an ID are a common mistake in the settings, which the user must be able to see.

@@ -34,7 +34,7 @@ void writeDamagedSegment(const std::string& logDir, std::uint64_t count,
 
     test::FileMap files = builder.files();
     test::ByteVector& log = files.at(builder.path(0, ".log"));
-    const std::size_t batchBytes = log.size() / (4 * count);
+    const std::size_t batchBytes = log.size() / std::max<std::uint64_t>(4 * count, 1);
     for (std::size_t pos = batchBytes; pos < log.size(); pos += 4 * batchBytes) {
         damage(log, pos, batchBytes);
     }

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <fmt/format.h>
 #include <iterator>
 #include <numeric>
 #include <sstream>
@@ -112,7 +113,7 @@ private Q_SLOTS:
         const std::string log = home.write("old", segmentsOfTen(1).files()) + "/t-0/" + test::segmentName(0, ".log");
         std::filesystem::rename(log, log + ".deleted");
         for (const char* const options : {"", " --order time"}) {
-            QCOMPARE(listedOffsets("records " + dir + ' ' + log + ".deleted" + options).size(), 6U + 10U);
+            QCOMPARE(listedOffsets(fmt::format("records {} {}.deleted{}", dir, log, options)).size(), 6U + 10U);
         }
     }
 
@@ -123,11 +124,11 @@ private Q_SLOTS:
         const std::string future = data + "/t-0." + std::string(32, 'a') + "-future";
         test::copyTree(data + "/t-0", future);
         for (const std::string options : {" --count", " --count --order time"}) {
-            const test::CliRun count = runListing("records " + data + options);
+            const test::CliRun count = runListing(fmt::format("records {}{}", data, options));
             QCOMPARE(count.out, "10\n");
             QVERIFY(hasWords(count.err, "-future are left out"));
-            QCOMPARE(runListing("records " + data + options + " --include-deleted").out, "20\n");
-            QCOMPARE(runListing("records " + future + options).out, "10\n");
+            QCOMPARE(runListing(fmt::format("records {}{} --include-deleted", data, options)).out, "20\n");
+            QCOMPARE(runListing(fmt::format("records {}{}", future, options)).out, "10\n");
         }
     }
 
