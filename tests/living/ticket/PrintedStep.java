@@ -34,6 +34,10 @@ record PrintedStep(List<String> hosts, String text, String command) {
                     continue;
                 }
                 for (MatchResult each : COMMAND.matcher(step.group(2)).results().toList()) {
+                    // An export offers its replay for when the brokers run again. This customer only keeps the file.
+                    if (each.group(2).strip().startsWith("seglens-replay ")) {
+                        continue;
+                    }
                     steps.add(new PrintedStep(each.group(1) == null ? where : hostsIn(each.group(1)), words,
                         each.group(2).stripIndent()));
                 }
