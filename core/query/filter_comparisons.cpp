@@ -428,6 +428,7 @@ void BatchFilterParser::compareField(const Comparison& asked, const std::string&
     case Kind::Order:
     case Kind::Between:
         orderField(asked, path);
+        guessOperandIsNoField(asked, path);
         break;
     case Kind::Equal:
     case Kind::In:
@@ -435,6 +436,7 @@ void BatchFilterParser::compareField(const Comparison& asked, const std::string&
             orderField(asked, path);
         } else {
             addEquality(path, operand, nullptr);
+            guessOperandIsNoField(asked, path);
         }
         break;
     default:
@@ -544,6 +546,7 @@ void BatchFilterParser::addEquality(const std::string& path, const Operand& oper
     if (inJson) {
         addFieldTest(path, FieldCondition("=", *inJson, false));
         add(Step::Kind::Or);
+        guessDecimalComma(path, operand.text, *inJson);
     }
     if (!inJson || operand.text.find(',') != std::string::npos) { // 1,2 can be a list too
         guessLiteral(Relation::Kind::Equal, operand, firstStep);
@@ -734,6 +737,47 @@ void BatchFilterParser::guessName(const std::string& path, std::shared_ptr<const
     if (const FieldWord* const known = fieldNamed({.text = path})) {
         parsed_.guesses.back().example = known->example;
     }
+}
+
+/// In SQL, `total > limit` compares two fields. A record shows that the word is a value if it has that value, or if it
+/// has no field of that name.
+void BatchFilterParser::guessOperandIsNoField(const Comparison& asked, const std::string& path)
+{
+    static const re2::RE2 kName(R"(^[A-Za-z_][\w.]*$)");
+    const std::string& word = asked.operand.text;
+    const bool isSingleWord =
+        asked.relation.kind == Relation::Kind::Equal || asked.relation.kind == Relation::Kind::Order;
+    if (!syntax_.isTyped || !isSingleWord || asked.operand.quoted || word == path || !occursIn(kName, word) ||
+        isNullWord(word, /*quoted=*/false)) {
+        return;
+    }
+    guess(FilterGuess::Kind::Name,
+          {fieldStep(path, FieldCondition(), nullptr),
+           fieldStep(word, FieldCondition(), nullptr),
+           {.kind = Step::Kind::Not},
+           {.kind = Step::Kind::And},
+           fieldStep(path, FieldCondition("=", word, false), nullptr),
+           {.kind = Step::Kind::Or}},
+          sentence(CORE_TEXT("core", "“%1” is a field, and a filter cannot compare two fields. If you mean the text, "
+                                     "put it in quotes."),
+                   {asTyped(word)}));
+}
+
+/// 9,60 is a list too, if the field holds one of those two numbers.
+void BatchFilterParser::guessDecimalComma(const std::string& path, const std::string& typed, const std::string& number)
+{
+    const std::size_t comma = typed.find(',');
+    if (comma == std::string::npos || number != std::string(typed).replace(comma, 1, ".")) {
+        return;
+    }
+    const std::string first = typed.substr(0, comma);
+    const std::string second = typed.substr(comma + 1);
+    guess(FilterGuess::Kind::OneSense,
+          {fieldStep(path, FieldCondition("=", first, false), nullptr),
+           fieldStep(path, FieldCondition("=", second, false), nullptr),
+           {.kind = Step::Kind::Or}},
+          sentence(CORE_TEXT("core", "“%1” can mean “%2” or “%3”."),
+                   {asTyped(typed), asTyped(number), asTyped("in (" + first + ", " + second + ')')}));
 }
 
 /// For an operand with signs that are read as they stand. The steps from `firstStep` on test it.

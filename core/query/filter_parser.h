@@ -128,6 +128,8 @@ private:
     void guessName(const std::string& path, std::shared_ptr<const Pattern> literal = {});
     void guessLiteral(Relation::Kind kind, const Operand& operand, std::size_t firstStep);
     void guessNoSuchField(const Comparison& asked, Field field, std::size_t firstStep);
+    void guessOperandIsNoField(const Comparison& asked, const std::string& path);
+    void guessDecimalComma(const std::string& path, const std::string& typed, const std::string& number);
     void guessKeywordAfterOr(const std::string& path);
     void guessOneSense(const FilterToken& word, std::vector<Step> evidence, const std::string& ofRecords,
                        const std::string& ofLanguage);

@@ -208,6 +208,8 @@ private Q_SLOTS:
             {"total >= '100'", 118},
             {"total > 99,50", 123},
             {"total = 9 or 60", 28},
+            {R"(state = "city")", 0},
+            {"state = lost", 0},
             {".method == null", 3030},
             {"method is None", 3030},
             {"NOT _exists_:method", 3030},
@@ -250,6 +252,10 @@ private Q_SLOTS:
                                                              {"value.total > abc", "only numbers"},
                                                              {"total = 60..50", "“total = 50..60”"},
                                                              {"total > 10 or 20", "not understood"},
+                                                             {"total = 9,60", "“in (9, 60)”"},
+                                                             {"order = state", "two fields"},
+                                                             {"city != state", "two fields"},
+                                                             {"city < state", "two fields"},
                                                              {".order == .key", "literal value"},
                                                              {"where state = 'paid' limit 5", "“state = 'paid'”"}};
         for (const auto& [filter, said] : cases) {
