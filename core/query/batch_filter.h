@@ -48,6 +48,9 @@ public:
         bool unsearched = false; // the answer depends on fields that cannot be read, which count as absent
     };
     Verdict judge(const BatchRow& row, const Record& record, Bytes log = {}) const;
+    /// Whether the filter is one condition on the key as a whole. matchesKey() then decides, and sooner than judge().
+    bool testsOnlyKey() const { return steps_.size() == 1 && steps_.front().field == Field::Key; }
+    bool matchesKey(const Record& record) const { return testRecord(steps_.front(), record); }
     /// The time, if the filter is one condition on a time as rows show it. Otherwise null.
     const TimeCondition* onlyTime() const { return steps_.size() == 1 ? steps_.front().time.get() : nullptr; }
     /// A condition on keys, values or headers. `name: content` has both a pattern and a field.

@@ -211,6 +211,9 @@ private:
 
     bool isSought(const BatchRow& row, const Record& record, Bytes log) const
     {
+        if (search_.testsOnlyKey()) {
+            return search_.matchesKey(record);
+        }
         const BatchFilter::Verdict verdict = search_.judge(row, record, log);
         return verdict.matches || verdict.unsearched;
     }

@@ -143,6 +143,9 @@ std::optional<MatchedRange> Pattern::find(Bytes bytes) const
 bool Pattern::matches(Bytes bytes) const
 {
     const std::string_view chars = textOf(bytes);
+    if (kind_ == Kind::Equals) {
+        return chars == text_;
+    }
     if (!passesQuickTests(chars)) {
         return false;
     }
@@ -152,7 +155,7 @@ bool Pattern::matches(Bytes bytes) const
     if (regex_ != nullptr) {
         return hasMatch(*regex_, chars);
     }
-    return kind_ == Kind::Equals ? chars == text_ : find(bytes).has_value();
+    return find(bytes).has_value();
 }
 
 bool Pattern::mayOccurIn(Bytes bytes) const
