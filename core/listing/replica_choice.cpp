@@ -10,6 +10,7 @@
 
 #include <algorithm>
 #include <tuple>
+#include <unordered_map>
 
 #include "core/case/case.h"
 #include "core/health/replicas/partition_assignment.h"
@@ -71,33 +72,37 @@ public:
         , context_(context.withoutProgress())
         , partition_{.name = offered.front().files->dir}
     {
-    }
-
-    ReplicaChoice run()
-    {
         for (const OfferedReplica& replica : offered_) {
             addReplica(replica);
         }
         findHistory();
+    }
 
+    std::size_t choose()
+    {
         // A closer look can reveal holes. The others need none once a replica stays the best after it.
         std::size_t best = bestReplica();
         while (!logs_[best].isExamined && !context_.stopRequested()) {
             examine(best);
             best = bestReplica();
         }
+        return best;
+    }
 
-        ReplicaChoice choice{.chosen = best};
+    std::vector<Text> notesOnOthers(std::size_t chosen)
+    {
+        examine(chosen);
+        std::vector<Text> notes;
         for (std::size_t other = 0; other < offered_.size(); ++other) {
-            if (other == best || unlistedOffsetsOf(other, best).empty()) {
+            if (other == chosen || unlistedOffsetsOf(other, chosen).empty()) {
                 continue;
             }
             examine(other);
-            if (Text note = noteOn(other, best); !note.empty()) {
-                choice.notes.push_back(std::move(note));
+            if (Text note = noteOn(other, chosen); !note.empty()) {
+                notes.push_back(std::move(note));
             }
         }
-        return choice;
+        return notes;
     }
 
 private:
@@ -270,10 +275,46 @@ private:
 
 } // namespace
 
+std::vector<std::vector<std::size_t>> groupByPartition(std::span<const ReplicaIdentity> dirs)
+{
+    std::vector<std::vector<std::size_t>> partitions;
+    std::unordered_map<std::string_view, std::vector<std::size_t>> partitionsByName;
+    for (std::size_t number = 0; number < dirs.size(); ++number) {
+        const ReplicaIdentity& dir = dirs[number];
+        const auto mayBeItsCluster = [&](std::size_t partition) {
+            return std::ranges::all_of(partitions[partition], [&](std::size_t replica) {
+                const std::string& other = dirs[replica].clusterId;
+                return other.empty() || dir.clusterId.empty() || other == dir.clusterId;
+            });
+        };
+
+        std::vector<std::size_t>& namesakes = partitionsByName[dir.dirName];
+        const auto own = dir.dirName.empty() ? namesakes.end() : std::ranges::find_if(namesakes, mayBeItsCluster);
+        if (own != namesakes.end()) {
+            partitions[*own].push_back(number);
+        } else {
+            namesakes.push_back(partitions.size());
+            partitions.push_back({number});
+        }
+    }
+    return partitions;
+}
+
 ReplicaChoice chooseReplica(std::span<const OfferedReplica> replicas, ChoiceDepth depth, const CaseSource& caseSource,
                             const RunContext& context)
 {
-    return replicas.size() == 1 ? ReplicaChoice() : ReplicaChooser(replicas, depth, caseSource, context).run();
+    if (replicas.size() == 1) {
+        return {};
+    }
+    ReplicaChooser chooser(replicas, depth, caseSource, context);
+    const std::size_t chosen = chooser.choose();
+    return {chosen, chooser.notesOnOthers(chosen)};
+}
+
+std::vector<Text> notesOnOtherReplicas(std::span<const OfferedReplica> replicas, std::size_t chosen,
+                                       const CaseSource& caseSource, const RunContext& context)
+{
+    return ReplicaChooser(replicas, ChoiceDepth::Batches, caseSource, context).notesOnOthers(chosen);
 }
 
 } // namespace core

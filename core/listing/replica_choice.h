@@ -10,6 +10,15 @@
 
 namespace core {
 
+struct ReplicaIdentity {
+    std::string dirName = {};   // such as "orders-0"; empty for what is no replica, such as a single file
+    std::string clusterId = {}; // empty: unknown
+};
+
+/// The numbers in `dirs`, with the replicas of each partition together. A mirrored topic has the same name in another
+/// cluster, and is another topic.
+std::vector<std::vector<std::size_t>> groupByPartition(std::span<const ReplicaIdentity> dirs);
+
 struct OfferedReplica {
     std::string name = {}; // for the notes; escaped
     const PartitionDir* files = nullptr;
@@ -27,5 +36,9 @@ struct ReplicaChoice {
 /// `replicas` must not be empty. Among equals, the first one is chosen.
 ReplicaChoice chooseReplica(std::span<const OfferedReplica> replicas, ChoiceDepth depth, const CaseSource& caseSource,
                             const RunContext& context);
+
+/// ReplicaChoice::notes for a replica that is chosen already, from a read of all batches.
+std::vector<Text> notesOnOtherReplicas(std::span<const OfferedReplica> replicas, std::size_t chosen,
+                                       const CaseSource& caseSource, const RunContext& context);
 
 } // namespace core

@@ -585,6 +585,9 @@ private:
 
     void enter(const BatchRow& row)
     {
+        if (!row.crcValid) {
+            entry_.partition->noteCorruptData();
+        }
         entry_.batch = row;
         lacksOutcome_ = row.header.isTransactional();
         entry_.place.pos = static_cast<std::uint64_t>(row.header.pos.value);

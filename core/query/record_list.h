@@ -2,6 +2,7 @@
 // The records of several partitions as one list that is read from any place, in both directions. Rows have no numbers
 // and nothing is indexed, so neither the time to the first row nor the memory depends on the size of the logs.
 
+#include <atomic>
 #include <deque>
 #include <functional>
 #include <limits>
@@ -89,6 +90,8 @@ public:
     /// The segments in which a read has passed a gap between two batches, by their base offsets.
     std::set<Offset> segmentsWithGap() const;
     void noteGapIn(const Segment& segment) const;
+    bool hasMetCorruptData() const { return hasMetCorruptData_; }
+    void noteCorruptData() const { hasMetCorruptData_ = true; }
 
     const std::string path; // of the directory within the input
     const PartitionDir dir;
@@ -102,6 +105,7 @@ private:
     mutable std::optional<Stop> stop_;
     mutable std::mutex gapsMutex_; // the other one is held during a whole read
     mutable std::set<Offset> segmentsWithGap_;
+    mutable std::atomic<bool> hasMetCorruptData_ = false;
 };
 
 struct ListQuery {

@@ -36,7 +36,8 @@ std::vector<CaseBroker> brokersOf(const std::vector<core::LogDirSet::Member>& me
         // A broker is shown by its node ID, or by its path if that ID is unknown or another has it too.
         const bool named =
             !group.nodeId.empty() && std::ranges::count(groups, group.nodeId, &core::BrokerDirs::nodeId) == 1;
-        brokers.push_back({group.nodeId, named ? "" : members[group.logDirs.front()].path, group.logDirs});
+        brokers.push_back(
+            {group.nodeId, named ? "" : members[group.logDirs.front()].path, group.logDirs, group.clusterId});
     }
 
     // The IDs are text. With the shorter ones first, they are in numerical order.
@@ -76,7 +77,7 @@ public:
         std::vector<core::OfferedReplica> offered;
         for (const CaseReplica* const replica : replicas) {
             if (const std::shared_ptr<const core::PartitionDir> files = filesOf(*replica)) {
-                readable.push_back({replica->dir, replica->name, files});
+                readable.push_back({replica->dir, replica->listedAs, files});
                 offered.push_back({core::escapeName(replica->dir), files.get(), surveyedStateOf(*replica)});
             }
         }
@@ -127,6 +128,34 @@ CaseReplica replicaInDir(const std::string& dir, std::size_t broker, bool foreig
     return replica;
 }
 
+/// Sets CaseReplica::listedAs.
+void namePartitions(CaseMap& map)
+{
+    std::vector<core::ReplicaIdentity> dirs;
+    dirs.reserve(map.replicas.size());
+    for (CaseReplica& replica : map.replicas) {
+        replica.listedAs = replica.name;
+        dirs.push_back({replica.name, map.brokers[replica.broker].clusterId});
+    }
+
+    const std::vector<std::vector<std::size_t>> partitions = core::groupByPartition(dirs);
+    std::unordered_map<std::string_view, int> namesakes;
+    for (const std::vector<std::size_t>& replicas : partitions) {
+        ++namesakes[dirs[replicas.front()].dirName];
+    }
+    for (const std::vector<std::size_t>& replicas : partitions) {
+        // An unknown cluster ID is empty, and so the least.
+        const core::ReplicaIdentity& partition =
+            dirs[std::ranges::max(replicas, {}, [&dirs](std::size_t each) { return dirs[each].clusterId; })];
+        if (namesakes[partition.dirName] == 1) {
+            continue;
+        }
+        for (const std::size_t replica : replicas) {
+            map.replicas[replica].listedAs = partition.dirName + " (" + partition.clusterId + ')';
+        }
+    }
+}
+
 } // namespace
 
 QString placeOfScope(const Scope& scope)
@@ -166,10 +195,11 @@ CaseMap mapOf(const std::shared_ptr<const core::Directory>& directory, const cor
     map.byDir.reserve(map.replicas.capacity());
     addReplicas(listing.partitionDirs, /*foreign=*/false);
     addReplicas(listing.foreignDirs, /*foreign=*/true);
+    namePartitions(map);
 
     std::ranges::sort(map.replicas, {}, [](const CaseReplica& each) {
         return std::tuple(each.topic.starts_with("__"), std::string_view(each.topic), each.partition,
-                          std::string_view(each.name), each.broker, std::string_view(each.dir));
+                          std::string_view(each.listedAs), each.broker, std::string_view(each.dir));
     });
     for (std::size_t i = 0; i < map.replicas.size(); ++i) {
         map.byDir[map.replicas[i].dir] = i;
@@ -294,7 +324,7 @@ core::Result<ScopedPartitions> ScopeReader::read(const core::RunContext& context
         if (replica.foreign || !replica.isIn(scope)) {
             continue;
         }
-        if (partitions.empty() || partitions.back().front()->name != replica.name) {
+        if (partitions.empty() || partitions.back().front()->listedAs != replica.listedAs) {
             partitions.emplace_back();
         }
         partitions.back().push_back(&replica);

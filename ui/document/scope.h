@@ -27,12 +27,14 @@ struct CaseBroker {
     std::string nodeId = {};               // empty: unknown
     std::string path = {};                 // of its first log dir; empty unless it is needed to tell brokers apart
     std::vector<std::size_t> logDirs = {}; // as in core::Case
+    std::string clusterId = {};            // empty: unknown
 };
 
 struct CaseReplica {
-    std::string dir;        // within the input, as for Document::openPartition(): "kafka-1/orders-0"
-    std::string name;       // "orders-0"
-    std::string topic = {}; // the name, if that is not TOPIC-PARTITION
+    std::string dir;           // within the input, as for Document::openPartition(): "kafka-1/orders-0"
+    std::string name;          // "orders-0"
+    std::string topic = {};    // the name, if that is not TOPIC-PARTITION
+    std::string listedAs = {}; // its partition in a list of records: the name, and the cluster if two have that name
     std::int32_t partition = -1;
     std::size_t broker = 0;
     bool foreign = false; // a directory without segments, which cannot be opened
@@ -69,8 +71,8 @@ struct CaseMap {
 CaseMap mapOf(const std::shared_ptr<const core::Directory>& directory, const core::LogDirListing& listing);
 
 struct ScopedPartition {
-    std::string dir; // as CaseReplica
-    std::string name;
+    std::string dir;  // as CaseReplica
+    std::string name; // CaseReplica::listedAs
     std::shared_ptr<const core::PartitionDir> files;
     std::vector<core::Text> notes = {}; // on the records that only its other replicas have
 };

@@ -42,8 +42,8 @@ public:
             // The replicas of a partition are neighbours in the map, so comparing with the last name lists each once.
             // A foreign directory has no segments, and so no records.
             if (document.isLogDir() && !replica.foreign && replica.isIn(reader_.scope) &&
-                (names_.empty() || names_.back() != replica.name)) {
-                names_.push_back(replica.name);
+                (names_.empty() || names_.back() != replica.listedAs)) {
+                names_.push_back(replica.listedAs);
                 topics_.push_back(replica.topic);
             }
         }
@@ -221,7 +221,11 @@ void ScopeRecords::setSchemaFiles(std::shared_ptr<const core::SchemaFiles> files
 std::optional<std::size_t> ScopeRecords::partitionOf(const QString& dir)
 {
     // An open replica is the only partition in the list.
-    return document_.partition() != nullptr ? 0 : list()->indexOf(encodedName(dir.section(u'/', -1)));
+    if (document_.partition() != nullptr) {
+        return 0;
+    }
+    const CaseReplica* const replica = document_.hasGlance() ? document_.caseMap().find(encodedName(dir)) : nullptr;
+    return list()->indexOf(replica != nullptr ? replica->listedAs : encodedName(dir.section(u'/', -1)));
 }
 
 } // namespace ui

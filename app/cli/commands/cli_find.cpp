@@ -251,7 +251,7 @@ private:
         const std::vector<core::Text> notes = searchIn(session_, target, *listed, std::get<core::BatchFilter>(wanted_),
                                                        {.hidesDeleted = targets_.hidesDeleted(target)}, take);
         unsearched_.insert(unsearched_.end(), notes.begin(), notes.end());
-        targets_.noteLeftOut(target, searched, listed->segmentsWithGap());
+        targets_.noteLeftOut(target, searched, *listed);
     }
 
     void addLookedUp(const Target& target, core::RecordPlace place)

@@ -231,6 +231,9 @@ public:
             const core::Offset firstListed = std::max(reached_, listed_->logStart.value_or(reached_));
             targets_.noteLeftOut(target, {asked.from, goOn() ? asked.to : std::min(firstListed, asked.to)}, missing);
         }
+        if (!session_.mustEnd() && listed_->hasMetCorruptData()) {
+            targets_.noteIntactReplicas(target);
+        }
         return goOn();
     }
 
@@ -646,6 +649,10 @@ private:
         for (const Found& found : all) {
             if (out.stopped() || context.stopRequested()) {
                 return;
+            }
+
+            if (left > 0 && (found.batch == nullptr ? range_.meets(*found.damage) : !found.batch->crcValid())) {
+                listed_->noteCorruptData();
             }
 
             bool hasUnverified = false;

@@ -486,7 +486,7 @@ private:
         std::vector<core::Text>& notes = listed_.notes;
         for (std::size_t number = 0; number < targets_.size(); ++number) {
             std::ranges::copy(renderers_[number].doubts.takeWarnings(), std::back_inserter(notes));
-            source_.noteLeftOut(targets_[number], offsetsOfRows(number), partitions_[number]->segmentsWithGap());
+            source_.noteLeftOut(targets_[number], offsetsOfRows(number), *partitions_[number]);
             if (RawValue* const raw = look_.listing.raw) {
                 raw->lookForHiddenRecords(targets_[number], /*hasRecord=*/partitionOfRaw_ == number);
             }

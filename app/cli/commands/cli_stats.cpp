@@ -49,7 +49,8 @@ private:
             session_.fail(stats.error());
             return std::nullopt;
         }
-        targets_.noteLeftOut(target, core::kAllOffsets);
+        core::MissingOffsets missing = targets_.missingOffsetsOf(target);
+        targets_.noteLeftOut(target, core::kAllOffsets, missing);
         session_.progress().pieceDone(target.logBytes());
         if (document_.isText() && !target.dir.empty()) {
             return addToSummary(target, stats.value());

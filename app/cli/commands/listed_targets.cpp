@@ -1,8 +1,7 @@
 #include "app/cli/commands/listed_targets.h"
 
 #include <algorithm>
-#include <map>
-#include <tuple>
+#include <fmt/format.h>
 
 #include "core/base/escape.h"
 #include "core/server_log/quote_text.h"
@@ -33,39 +32,25 @@ bool isBesideTheTopic(const Target& target, const Arguments& arguments)
     return isMarked && !target.dir.empty() && arguments.command == "records" && !arguments.includeDeleted;
 }
 
-/// A mirrored topic has the same name in another cluster.
-bool mayBeOfOneCluster(const Target& a, const Target& b)
+core::ReplicaIdentity identityOf(const Target& target)
 {
-    const auto clusterOf = [](const Target& target) {
-        const std::optional<core::MetaProperties>& meta = target.partition.root->meta;
-        const std::string* const id = meta ? meta->find("cluster.id") : nullptr;
-        return id != nullptr ? *id : std::string();
-    };
-    return clusterOf(a).empty() || clusterOf(b).empty() || clusterOf(a) == clusterOf(b);
+    const std::optional<core::PartitionDirName>& name = target.partition.name;
+    if (!name || !target.file.empty()) {
+        return {};
+    }
+    const std::optional<core::MetaProperties>& meta = target.partition.root->meta;
+    const std::string* const clusterId = meta ? meta->find("cluster.id") : nullptr;
+    return {fmt::format("{}-{}.{}", name->topic, name->partition, name->uid), clusterId != nullptr ? *clusterId : ""};
 }
 
-/// The numbers of the targets, with the replicas of each partition together. A single file is no replica.
-std::vector<std::vector<std::size_t>> replicasAmong(const std::vector<Target>& targets)
+std::vector<core::OfferedReplica> offerOf(const std::vector<Target>& replicas)
 {
-    std::vector<std::vector<std::size_t>> partitions;
-    std::multimap<std::tuple<std::string, std::int32_t, std::string>, std::size_t> byName;
-    for (std::size_t number = 0; number < targets.size(); ++number) {
-        const Target& target = targets[number];
-        if (const auto& name = target.partition.name; name && target.file.empty()) {
-            const std::tuple key(name->topic, name->partition, name->uid);
-            const auto [first, end] = byName.equal_range(key);
-            const auto known = std::find_if(first, end, [&](const auto& each) {
-                return mayBeOfOneCluster(targets[partitions[each.second].front()], target);
-            });
-            if (known != end) {
-                partitions[known->second].push_back(number);
-                continue;
-            }
-            byName.emplace(key, partitions.size());
-        }
-        partitions.push_back({number});
+    std::vector<core::OfferedReplica> offered;
+    offered.reserve(replicas.size());
+    for (const Target& replica : replicas) {
+        offered.push_back({.name = shownNameOf(replica), .files = &replica.partition});
     }
-    return partitions;
+    return offered;
 }
 
 } // namespace
@@ -117,25 +102,49 @@ void ListedTargets::forEach(const std::function<bool(const Target&)>& action)
 std::vector<Target> ListedTargets::oneReplicaOfEach(std::vector<Target> targets)
 {
     const core::ChoiceDepth depth = depthFor(targets);
+    std::vector<core::ReplicaIdentity> identities;
+    std::ranges::transform(targets, std::back_inserter(identities), identityOf);
+
     std::vector<Target> chosen;
     bool hasNamedExample = false;
-    for (const std::vector<std::size_t>& numbers : replicasAmong(targets)) {
-        std::vector<core::OfferedReplica> replicas;
+    for (const std::vector<std::size_t>& numbers : core::groupByPartition(identities)) {
+        if (numbers.size() == 1) {
+            chosen.push_back(std::move(targets[numbers.front()]));
+            continue;
+        }
+        std::vector<Target> replicas;
         replicas.reserve(numbers.size());
         for (const std::size_t number : numbers) {
-            replicas.push_back({.name = shownNameOf(targets[number]), .files = &targets[number].partition});
+            replicas.push_back(std::move(targets[number]));
         }
-        const core::ReplicaChoice choice = core::chooseReplica(replicas, depth, caseSource(), session_.context());
 
-        if (numbers.size() > 1 && !std::exchange(hasNamedExample, true)) {
+        const core::ReplicaChoice choice =
+            core::chooseReplica(offerOf(replicas), depth, caseSource(), session_.context());
+        chosen.push_back(replicas[choice.chosen]);
+        const std::string name = shownNameOf(chosen.back());
+        if (!std::exchange(hasNamedExample, true)) {
             notes_.push_back(core::sentence(CORE_TEXT("core", "Of several replicas, only one is read, such as %1. To "
                                                               "read another one, pass only its path."),
-                                            {core::arg::name(replicas[choice.chosen].name)}));
+                                            {core::arg::name(name)}));
         }
         std::ranges::copy(choice.notes, std::back_inserter(notes_));
-        chosen.push_back(std::move(targets[numbers[choice.chosen]]));
+        if (depth == core::ChoiceDepth::SegmentEnds) {
+            quickChoices_.emplace(name, QuickChoice{std::move(replicas), choice});
+        }
     }
     return chosen;
+}
+
+void ListedTargets::noteIntactReplicas(const Target& target)
+{
+    const auto quick = quickChoices_.extract(shownNameOf(target));
+    if (!quick) {
+        return;
+    }
+    const auto& [replicas, choice] = quick.mapped();
+    std::erase_if(notes_, [&old = choice.notes](const core::Text& note) { return std::ranges::count(old, note) > 0; });
+    std::ranges::copy(core::notesOnOtherReplicas(offerOf(replicas), choice.chosen, caseSource(), session_.context()),
+                      std::back_inserter(notes_));
 }
 
 core::ChoiceDepth ListedTargets::depthFor(const std::vector<Target>& targets) const
@@ -186,14 +195,16 @@ void ListedTargets::noteLeftOut(const Target& target, core::OffsetSpan span, cor
     }
 }
 
-void ListedTargets::noteLeftOut(const Target& target, core::OffsetSpan span,
-                                const std::set<core::Offset>& segmentsWithGap)
+void ListedTargets::noteLeftOut(const Target& target, core::OffsetSpan span, const core::ListedPartition& listed)
 {
     core::MissingOffsets missing = missingOffsetsOf(target);
     if (target.file.empty()) {
-        missing.lookInside(segmentsWithGap);
+        missing.lookInside(listed.segmentsWithGap());
     }
     noteLeftOut(target, span, missing);
+    if (listed.hasMetCorruptData()) {
+        noteIntactReplicas(target);
+    }
 }
 
 std::vector<core::Text> ListedTargets::notes() const

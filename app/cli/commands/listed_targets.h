@@ -2,10 +2,13 @@
 // The partitions whose records `records`, `find` and `stats` read, and the notes on what these commands leave out.
 // core/listing makes the decisions, as it does for the window.
 
+#include <map>
+
 #include "app/cli/commands/record_selection.h"
 #include "app/cli/frame/cli_start_options.h"
 #include "core/listing/left_out_offsets.h"
 #include "core/listing/replica_choice.h"
+#include "core/query/record_list.h"
 
 namespace app {
 
@@ -24,12 +27,20 @@ public:
 
     /// After a target was read, of which the offsets in `span` were wanted.
     void noteLeftOut(const Target& target, core::OffsetSpan span, core::MissingOffsets& missing);
-    /// The same for a caller that has not asked about missing offsets before.
-    void noteLeftOut(const Target& target, core::OffsetSpan span, const std::set<core::Offset>& segmentsWithGap = {});
+    /// The same for a caller that has not asked about missing offsets before, and has read through `listed`.
+    void noteLeftOut(const Target& target, core::OffsetSpan span, const core::ListedPartition& listed);
+    /// After a read has met corrupt data, which the choice of the replica may not have known of.
+    void noteIntactReplicas(const Target& target);
     /// For all targets so far.
     std::vector<core::Text> notes() const;
 
 private:
+    /// A choice for which the batches were not read.
+    struct QuickChoice {
+        std::vector<Target> replicas;
+        core::ReplicaChoice choice;
+    };
+
     std::vector<Target> oneReplicaOfEach(std::vector<Target> targets);
     core::ChoiceDepth depthFor(const std::vector<Target>& targets) const;
     core::CaseSource caseSource() const;
@@ -38,6 +49,7 @@ private:
     LazyCase& case_;
     PartitionSelection selection_;
     core::DeletedOffsets deleted_;
+    std::map<std::string, QuickChoice> quickChoices_; // by the name of the chosen replica
     std::vector<core::Text> notes_;
 };
 

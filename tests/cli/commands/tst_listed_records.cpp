@@ -310,6 +310,26 @@ private Q_SLOTS:
         QVERIFY(hasWords(runListing(withBehind).err, "a/t-0 has up to 5 records that are left out (offsets 35 to 39)"));
     }
 
+    /// The other partition makes the logs so large that their batches are not read for the choice.
+    void aLookAtLargeLogsNamesTheReplicaThatHasTheCorruptRecords()
+    {
+        const test::PartitionBuilder whole = segmentsOfTen(2);
+        test::FileMap corrupt = whole.files();
+        corrupt.at(whole.path(0, ".log")).at(70) ^= std::byte{1}; // in the first batch
+        test::PartitionBuilder large("t", 1);
+        large.rootFiles(false).segment().records(1);
+
+        const ListedFolder home;
+        const std::string paths = home.write("a", corrupt) + ' ' + home.write("b", whole.files());
+        home.write("b", large.files());
+        std::filesystem::resize_file(home.path("b/" + large.path(0, ".log")), 300U << 20U);
+
+        const std::string note = "b/t-0 has up to 5 records that are left out (offsets 0 to 4)";
+        QVERIFY(hasWords(runListing("records --limit 8 " + paths).err, note));
+        QVERIFY(hasWords(runListing("records --limit 8 --csv " + paths).err, note));
+        QVERIFY(!hasWords(runListing("records --from 10 --limit 8 " + paths).err, "left out"));
+    }
+
     void aTopicThatWasCreatedAgainReplacesTheOldOne()
     {
         test::PartitionBuilder old("t");

@@ -64,6 +64,28 @@ private Q_SLOTS:
         QCOMPARE(page.countText(), u"170 matches"_s);
     }
 
+    /// The mirror has 3 records, and each replica of the original 10.
+    void aMirroredTopicIsNoReplica()
+    {
+        test::Explorer page;
+        const QString hosts = page.demo() + u"-mirrored"_s;
+        const auto writeBroker = [&hosts](const std::string& node, const std::string& clusterId, int records) {
+            test::PartitionBuilder builder("t");
+            builder.segment().records(records);
+            test::FileMap files = builder.files();
+            files["meta.properties"].clear();
+            test::putText(files["meta.properties"], "version=1\nnode.id=" + node + "\ncluster.id=" + clusterId + '\n');
+            test::writeFiles(hosts.toStdString() + "/kafka-" + node, files);
+        };
+        writeBroker("1", "AAAAAAAAAAAAAAAAAAAAAg", 10);
+        writeBroker("2", "AAAAAAAAAAAAAAAAAAAAAw", 3);
+        writeBroker("3", "AAAAAAAAAAAAAAAAAAAAAg", 10);
+
+        openRecords(page, hosts);
+        page.enter(Qt::Key_F, u"offset >= 0"_s);
+        QCOMPARE(page.countText(), u"13 matches"_s);
+    }
+
     void aTopicNamesItsMissingOffsets()
     {
         test::PartitionBuilder builder("t");
