@@ -34,6 +34,65 @@ std::vector<std::string> withDirsOfGaps(std::vector<std::string> dirs, const std
     return dirs;
 }
 
+struct ResizedFile {
+    std::string path;
+    std::optional<std::uint64_t> before; // nothing if it is new
+    std::uint64_t after = 0;
+};
+
+std::vector<ResizedFile> resizedFilesOf(const Journal& journal)
+{
+    std::vector<ResizedFile> files;
+    for (const JournalStep& step : journal.steps) {
+        const bool isNew = step.kind == StepKind::Write && !step.before;
+        if (step.kind == StepKind::Unlink || (step.after && !step.pos)) {
+            files.push_back(
+                {step.path, isNew ? std::nullopt : std::optional(step.size), step.after ? step.after->size : 0});
+        }
+    }
+    return files;
+}
+
+std::vector<ResizedFile> resizedFilesOf(const RepairPlan& plan)
+{
+    using enum StepKind;
+    std::vector<ResizedFile> files;
+    for (const PlanStep& step : plan.steps) {
+        if (step.kind == Unlink || step.kind == Truncate || step.kind == Extend || (step.kind == Write && !step.only)) {
+            files.push_back({step.path(), step.before.exists ? std::optional(step.before.size) : std::nullopt,
+                             step.kind == Unlink ? 0 : step.sizeAfter});
+        }
+    }
+    return files;
+}
+
+KnownChange withDerivedFiles(KnownChange change, const std::vector<ResizedFile>& files)
+{
+    struct Logs {
+        std::uint64_t bytesBefore = 0;
+        std::uint64_t bytesAfter = 0;
+    };
+    std::map<std::string, Logs> byDir;
+    for (const ResizedFile& file : files) {
+        if (file.path.ends_with(".log")) {
+            Logs& logs = byDir[parentPath(file.path)];
+            logs.bytesBefore += file.before.value_or(0);
+            logs.bytesAfter += file.after;
+        }
+    }
+
+    for (const ResizedFile& file : files) {
+        const Logs& logs = byDir[parentPath(file.path)];
+        if (logs.bytesAfter > logs.bytesBefore) {
+            continue;
+        }
+        if (!file.before) {
+            change.derivedFiles.insert(file.path);
+        }
+    }
+    return change;
+}
+
 struct FoundChange {
     ChangeRecord record;
     std::string group;
@@ -68,17 +127,18 @@ std::vector<FoundChange> findChanges(const std::vector<std::string>& logDirs, co
 
 KnownChange changeInJournal(const std::string& path, const Journal& journal)
 {
-    return {.journal = path,
-            .verb = journal.verb,
-            .logDir = logDirOfChange(journal.logDirPath, journal.rootPath),
-            .dirs = recordOf(path, journal).dirs,
-            .gaps = journal.gaps,
-            .openGaps = journal.openGaps,
-            .startedMs = journal.startedMs,
-            .memory = journal.memory ? std::make_shared<const RepairMemory>(*journal.memory) : nullptr,
-            .formerLogs = !journal.memory ? journal.formerLogs : std::vector<FormerLog>(),
-            .files = journal.steps.size(),
-            .firstFile = journal.steps.empty() ? "" : lastName(journal.steps.front().path)};
+    KnownChange change{.journal = path,
+                       .verb = journal.verb,
+                       .logDir = logDirOfChange(journal.logDirPath, journal.rootPath),
+                       .dirs = recordOf(path, journal).dirs,
+                       .gaps = journal.gaps,
+                       .openGaps = journal.openGaps,
+                       .startedMs = journal.startedMs,
+                       .memory = journal.memory ? std::make_shared<const RepairMemory>(*journal.memory) : nullptr,
+                       .formerLogs = !journal.memory ? journal.formerLogs : std::vector<FormerLog>(),
+                       .files = journal.steps.size(),
+                       .firstFile = journal.steps.empty() ? "" : lastName(journal.steps.front().path)};
+    return withDerivedFiles(std::move(change), resizedFilesOf(journal));
 }
 
 std::vector<KnownChange> knownChanges(const std::vector<std::string>& logDirs, const std::string& backupRoot,
@@ -131,13 +191,14 @@ KnownChange plannedChange(const RepairPlan& plan)
     std::ranges::transform(plan.steps, std::back_inserter(dirs), &PlanStep::dir);
     std::erase(dirs, "");
     const std::vector<LostRange> gaps = gapsOf(plan);
-    return {.verb = plan.verb,
-            .logDir = realPath(logDir).value_or(logDir),
-            .dirs = withDirsOfGaps(std::move(dirs), gaps),
-            .gaps = gaps,
-            .openGaps = plan.openGaps,
-            .startedMs = kAfterEverything,
-            .endedMs = kAfterEverything};
+    KnownChange change{.verb = plan.verb,
+                       .logDir = realPath(logDir).value_or(logDir),
+                       .dirs = withDirsOfGaps(std::move(dirs), gaps),
+                       .gaps = gaps,
+                       .openGaps = plan.openGaps,
+                       .startedMs = kAfterEverything,
+                       .endedMs = kAfterEverything};
+    return withDerivedFiles(std::move(change), resizedFilesOf(plan));
 }
 
 } // namespace core

@@ -26,6 +26,8 @@ struct KnownChange {
     std::vector<std::string> dirs = {}; // the partition dirs that it touches
     std::vector<LostRange> gaps = {};   // the offsets that it announced as lost, or found corrupt and removed
     std::vector<OpenGapsOfReplica> openGaps = {};
+    /// The paths of the files that it added to partitions whose logs did not grow, and so made from what was there.
+    std::set<std::string> derivedFiles = {};
     std::int64_t startedMs = 0;
     std::int64_t endedMs = 0;
     bool canResume = false; // of one that is not finished, as far as the files go

@@ -59,6 +59,11 @@ bool isClearedByPeers(const std::string& findingId, const GatheredPartition& par
         return !std::ranges::all_of(partition.replicas, &ReplicaState::absent);
     }
 
+    // The comparison has its own hold for that.
+    if (findingId == kPutBackSegments.ids) {
+        return partition.assignment ? partition.hasAllReplicas() : partition.replicas.size() > 1;
+    }
+
     // The host's copy of the metadata was too old to know the replica.
     if (!findingId.empty() && kNotAssignedHere.contains(findingId)) {
         return partition.knowsTopicId() && replica.topicId == partition.assignment->topicId &&

@@ -32,6 +32,7 @@
 #include "core/merge/result_startup.h"
 #include "core/offsets/gap_causes.h"
 #include "core/offsets/journaled_gaps.h"
+#include "core/offsets/put_back_segments.h"
 #include "core/segment/cleanup_policy.h"
 #include "core/segment/rotated_segments.h"
 
@@ -166,8 +167,10 @@ void addFactsOfBeginning(ResultReplica& replica, const PartitionChecked& checked
         return;
     }
 
-    // The merge has no time of its own, so one that the user has given takes the place of the broker's.
     RetentionFacts& facts = *state.retention;
+    facts.putBackBelow = putBackSignsOf(checked.files, checkedCase, checked.logDir).end;
+
+    // The merge has no time of its own, so one that the user has given takes the place of the broker's.
     if (checkedCase.given().now) {
         facts.lastRun = checkedCase.given().now;
         facts.startUnchangedSince.reset();

@@ -5,6 +5,7 @@
 #include "core/base/escape.h"
 #include "core/case/case_evidence.h"
 #include "core/case/local_origin.h"
+#include "core/health/catalogue/finding_sets.h"
 #include "core/health/permission/judge_start.h"
 #include "core/io/path.h"
 
@@ -26,6 +27,10 @@ std::vector<StartupDoubt> startupDoubtsOf(const Assessment& assessment, std::siz
     for (const ReplicaAtStart& replica : std::exchange(alone.brokers.front().replicas, {})) {
         if (replica.hasDiverged) {
             return {};
+        }
+        if (replica.mayBePutBackBelow) {
+            doubts.push_back(
+                {.partition = escapeName(replica.partition), .findingId = std::string(kPutBackSegments.ids)});
         }
         if (replica.isUnaccountedFor) {
             doubts.push_back({.partition = escapeName(replica.partition)});

@@ -11,7 +11,6 @@
 
 #include "core/base/kafka_names.h"
 #include "core/case/retention_history.h"
-#include "core/offsets/put_back_segments.h"
 #include "core/offsets/witnesses.h"
 #include "core/segment/cleanup_policy.h"
 #include "core/segment/lookup.h"
@@ -239,7 +238,6 @@ std::optional<RetentionFacts> retentionFactsOf(const PartitionDir& partition, co
     }
 
     RetentionFacts facts{.logStart = partition.logStart().value_or(Offset{}),
-                         .putBackBelow = endOfPutBackSegments(partition),
                          .lastRun = lastRunOfBroker(*partition.root),
                          .startUnchangedSince = lastWriteOfEpochs(partition),
                          .metadataTime = metadataTime};

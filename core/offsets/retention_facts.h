@@ -48,8 +48,8 @@ struct RetentionFacts {
     std::optional<TimestampMs> metadataTime = {};
 };
 
-/// Returns all facts but `firstKept`, and reads no segment. Nothing for a log whose first offsets can rightly be gone
-/// at any time: a tiered one, or the metadata log. Nothing either for a replica without segments.
+/// Returns all facts but `firstKept` and `putBackBelow`, and reads no segment. Nothing for a log whose first offsets
+/// can rightly be gone at any time: a tiered one, or the metadata log. Nothing either for a replica without segments.
 ///
 /// `topicKnown` says that `settings` has all the topic's own settings.
 std::optional<RetentionFacts> retentionFactsOf(const PartitionDir& partition, const Settings& settings, bool topicKnown,

@@ -32804,6 +32804,10 @@
         <translation>作为 follower，%1 的这个副本会删除被放回的日志段。</translation>
     </message>
     <message>
+        <source>The segments of %1 below offset %2 may have been put back by hand, and a follower can delete those. Export them first, or check all nodes together.</source>
+        <translation>%1 中偏移量 %2 之前的日志段可能是手工放回的，而 follower 可能删除它们。请先导出它们，或把所有节点放在一起检查。</translation>
+    </message>
+    <message>
         <source>The transaction ended there, and the transaction index lists later aborts but not this one.</source>
         <translation>该事务在此结束，且事务索引列出了之后中止的事务，却没有列出它。</translation>
     </message>

@@ -209,6 +209,9 @@ void judgeReplica(BrokerPermission& permission, const ReplicaAtStart& replica)
     if (replica.hasPutBackSegments) {
         objectTo(permission.ownStartup, StartState::Unsafe, [&] { return reasonOfPutBackSegments(replica); });
     }
+    if (replica.mayBePutBackBelow) {
+        objectTo(permission.ownStartup, StartState::Unknown, [&] { return reasonOfPutBackSigns(replica); });
+    }
     if (replica.mayLoseTombstones) {
         objectTo(permission.ownStartup, StartState::Unknown, [&] { return reasonOfLostTombstones(replica); });
     }

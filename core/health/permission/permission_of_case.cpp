@@ -12,6 +12,7 @@
 #include "core/health/replicas/listed_cluster.h"
 #include "core/health/replicas/stray_records.h"
 #include "core/io/path.h"
+#include "core/offsets/put_back_segments.h"
 
 namespace core {
 
@@ -149,6 +150,46 @@ void doubtStartOfBroker(StartFacts& facts, const Finding& finding)
     }
 }
 
+/// Only the partitions in `dirs` are listed.
+void notePutBackSigns(BrokerAtStart& broker, const Case& subject, std::size_t logDir, const std::set<std::string>& dirs)
+{
+    const std::shared_ptr<const Directory>& directory = subject.logDirs()[logDir].directory;
+    const auto root = dirs.empty() ? Error{} : readRoot(*directory);
+    for (ReplicaAtStart& replica : broker.replicas) {
+        const bool hasUnseenPeer = !replica.isOnlyReplica && !replica.wasCompared;
+        if (!root || !hasUnseenPeer || !dirs.contains(replica.partition) || replica.partition == kClusterMetadataDir) {
+            continue;
+        }
+        const Result<PartitionDir> files = glancePartition(directory, replica.partition, root.value());
+        const PutBackSigns signs = files ? putBackSignsOf(files.value(), subject, logDir) : PutBackSigns();
+        if (signs.areUnexplained) {
+            replica.mayBePutBackBelow = signs.end;
+        }
+    }
+}
+
+/// Such signs are a problem of their own, until a repair rebuilds the missing files.
+void notePutBackSigns(StartFacts& facts, const Case& subject, const FindingRefs& findings)
+{
+    std::map<std::size_t, std::set<std::string>> suspectDirs;
+    for (const Finding& finding : findings) {
+        if (isProblem(finding)) {
+            suspectDirs[finding.logDir].insert(lastName(finding.partition()));
+        }
+    }
+    for (BrokerAtStart& broker : facts.brokers) {
+        if (broker.isRunning || !broker.identity.broker) {
+            continue;
+        }
+        for (const std::size_t logDir : broker.logDirs) {
+            for (const KnownChange& change : subject.logDirs()[logDir].changes) {
+                suspectDirs[logDir].insert(change.dirs.begin(), change.dirs.end());
+            }
+            notePutBackSigns(broker, subject, logDir, suspectDirs[logDir]);
+        }
+    }
+}
+
 } // namespace
 
 StartFacts startFactsOf(const Case& subject, const Assessment& assessment,
@@ -180,6 +221,7 @@ StartFacts startFactsOf(const Case& subject, const Assessment& assessment,
     addBrokersWithoutFiles(facts, subject, assessment.findings);
     addReplicasAtStart(facts, subject,
                        {.differing = assessment.replicas, .depth = depthOfComparison(assessment.coverage)}, context);
+    notePutBackSigns(facts, subject, refsTo(assessment.findings));
     return facts;
 }
 
@@ -201,6 +243,7 @@ StartPermission permissionAfter(const Assessment& before, const RepairedCase& af
     }
     addReplicasAtStart(facts, after.files, {.differing = after.replicas, .depth = depthOfComparison(before.coverage)},
                        context);
+    notePutBackSigns(facts, after.files, after.findings);
     return judgeStart(facts, after.findings, LoggedFailures::Ignore);
 }
 

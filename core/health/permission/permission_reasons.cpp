@@ -59,6 +59,13 @@ Text reasonOfPutBackSegments(const ReplicaAtStart& replica)
                     {arg::path(replica.partition)});
 }
 
+Text reasonOfPutBackSigns(const ReplicaAtStart& replica)
+{
+    return sentence(CORE_TEXT("core", "The segments of %1 below offset %2 may have been put back by hand, and a "
+                                      "follower can delete those. Export them first, or check all nodes together."),
+                    {arg::path(replica.partition), arg::offset(replica.mayBePutBackBelow->value)});
+}
+
 Text reasonOfLostTombstones(const ReplicaAtStart& replica)
 {
     return sentence(CORE_TEXT("core", "Repair %1 first. Log recovery can truncate tombstones that the other replicas "

@@ -12,6 +12,7 @@ Text reasonOfDoubt(const Finding& finding);
 Text reasonOfAbsence(const ReplicaAtStart& replica);
 Text reasonOfDivergence(const ReplicaAtStart& replica);
 Text reasonOfPutBackSegments(const ReplicaAtStart& replica);
+Text reasonOfPutBackSigns(const ReplicaAtStart& replica);
 Text reasonOfLostTombstones(const ReplicaAtStart& replica);
 /// This one names its broker, since it stands beside the reasons of others. Empty if the broker has no such tail.
 Text reasonOfOwnTails(const BrokerAtStart& broker);

@@ -199,7 +199,13 @@ Text briefReasonOfHold(const Assessment& assessment)
 
 bool isAnythingWrongIn(const Assessment& assessment)
 {
+    // After a repair, no finding is left of the signs that segments were put back.
+    const auto mayHavePutBack = [](const BrokerAtStart& broker) {
+        return std::ranges::any_of(broker.replicas,
+                                   [](const auto& each) { return each.mayBePutBackBelow.has_value(); });
+    };
     return std::ranges::any_of(assessment.findings, isProblem) ||
+           (assessment.startFacts && std::ranges::any_of(assessment.startFacts->brokers, mayHavePutBack)) ||
            assessment.startPermission.state() == StartState::Unsafe;
 }
 

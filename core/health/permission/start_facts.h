@@ -40,6 +40,8 @@ struct ReplicaAtStart {
     bool hasDiverged = false;
     /// As a follower it would delete segments that were put back by hand (put_back_records.h).
     bool hasPutBackSegments = false;
+    /// Its own files suggest that of the segments below this offset, and it was not compared with all its peers.
+    std::optional<Offset> mayBePutBackBelow = {};
     /// The records above its high watermark that it would discard likewise, if acks=1 may have written them.
     std::int64_t recordsOfOwnTail = 0;
 

@@ -278,9 +278,13 @@ void ClusterSurvey::readReplicas(SurveyedPartition& surveyed, OpenedReplicas ope
 void ClusterSurvey::judgeBeginnings(SurveyedPartition& surveyed, const std::string& topic) const
 {
     PartitionReplicas& partition = surveyed.partition;
+    std::vector<std::optional<Offset>> putBackBelow(partition.replicas.size());
+    for (std::size_t i = 0; i < partition.replicas.size(); ++i) {
+        putBackBelow[i] = putBackSignsOf(surveyed.files[i].files, case_, partition.replicas[i].logDir).end;
+    }
     // Replicas that have adopted a later log start offset keep their segments until their next retention check.
-    const auto mayHavePutBack = [](const ReplicaFiles& each) { return endOfPutBackSegments(each.files).has_value(); };
-    if (!startAtDifferentOffsets(partition.replicas) && std::ranges::none_of(surveyed.files, mayHavePutBack)) {
+    const bool mayHavePutBack = std::ranges::any_of(putBackBelow, [](const auto& each) { return each.has_value(); });
+    if (!startAtDifferentOffsets(partition.replicas) && !mayHavePutBack) {
         return;
     }
 
@@ -309,6 +313,7 @@ void ClusterSurvey::judgeBeginnings(SurveyedPartition& surveyed, const std::stri
     const TimestampMs now = case_.given().now.value_or(lastRetentionTimeOf(partition));
     for (std::size_t i = 0; i < partition.replicas.size(); ++i) {
         if (std::optional<RetentionFacts>& facts = partition.replicas[i].retention) {
+            facts->putBackBelow = putBackBelow[i];
             facts->dueOnAnyBroker = dueOnAnyBroker;
             findFirstKeptRecord(*facts, surveyed.files[i].files, now, context_);
         }

@@ -38,9 +38,9 @@ struct MovedBack : StepBench {
         return "report --from 1.jsonl 2.jsonl 3.jsonl";
     }
 
-    static std::string stateOfFirst(const std::string& command)
+    static std::string stateOfFirst(const std::string& command, const std::string& condition = "state")
     {
-        return run(command + " --json").json().at("startPermission").at("brokers").at(0).at("state");
+        return run(command + " --json").json().at("startPermission").at("brokers").at(0).at(condition);
     }
 };
 
@@ -79,11 +79,45 @@ private Q_SLOTS:
         QCOMPARE(QByteArray::fromStdString(exported).count("\"timestamp\""), 4040);
     }
 
-    void rebuildingTheIndexesDoesNotLiftTheHold()
+    void oneHostDoubtsItsStartAndNoRepairHidesTheSigns()
+    {
+        for (const char* const ending : {".log", ""}) {
+            const MovedBack bench(ending);
+            const std::string doubt = "The segments of moved-0 below offset 4040 may have been put back by hand";
+            for (const bool isRepaired : {false, true}) {
+                if (isRepaired) {
+                    QCOMPARE(bench.run("repair all/kafka-1 --lossless --yes").exitCode, 0);
+                    QVERIFY(bench.problems("all/kafka-1").empty());
+                }
+                for (const std::string command : {"check", "preview"}) {
+                    const std::string answer = bench.run(command + " all/kafka-1").out;
+                    QVERIFY2(mentions(answer, doubt) && !mentions(answer, "Its own files will load"), answer.c_str());
+                }
+                QCOMPARE(bench.stateOfFirst(bench.check()), "unsafe");
+                QCOMPARE(bench.stateOfFirst(bench.merge()), "unsafe");
+            }
+        }
+    }
+
+    /// All replicas start at offset 0, and broker 1 has only lost a snapshot.
+    void theOtherReplicasEndTheDoubt()
+    {
+        const MovedBack bench("");
+        for (const std::string node : {"2", "3"}) {
+            fs::remove_all("all/kafka-" + node + "/moved-0");
+            copyTree("all/kafka-1/moved-0", "all/kafka-" + node + "/moved-0");
+            fs::remove("all/kafka-" + node + "/log-start-offset-checkpoint");
+        }
+        QCOMPARE(bench.stateOfFirst("check all/kafka-1", "ownStartup"), "unknown");
+        QCOMPARE(bench.stateOfFirst(bench.check(), "ownStartup"), "safe");
+        QCOMPARE(bench.stateOfFirst(bench.merge(), "ownStartup"), "safe");
+    }
+
+    void deletedIndexesAloneRaiseNoDoubt()
     {
         const MovedBack bench(".log");
-        QCOMPARE(bench.run("repair all/kafka-1 --lossless --yes").exitCode, 0);
-        QCOMPARE(bench.stateOfFirst(bench.check()), "unsafe");
+        fs::copy("all/kafka-2/moved-0/00000000000000004040.snapshot", "all/kafka-1/moved-0");
+        QCOMPARE(bench.stateOfFirst("check all/kafka-1", "ownStartup"), "safe");
     }
 
     /// The settings prove that retention has not deleted them, so the steps restore them to the others.
