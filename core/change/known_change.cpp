@@ -71,6 +71,7 @@ KnownChange withDerivedFiles(KnownChange change, const std::vector<ResizedFile>&
     struct Logs {
         std::uint64_t bytesBefore = 0;
         std::uint64_t bytesAfter = 0;
+        bool hasNewFile = false;
     };
     std::map<std::string, Logs> byDir;
     for (const ResizedFile& file : files) {
@@ -78,6 +79,7 @@ KnownChange withDerivedFiles(KnownChange change, const std::vector<ResizedFile>&
             Logs& logs = byDir[parentPath(file.path)];
             logs.bytesBefore += file.before.value_or(0);
             logs.bytesAfter += file.after;
+            logs.hasNewFile = logs.hasNewFile || !file.before;
         }
     }
 
@@ -88,6 +90,9 @@ KnownChange withDerivedFiles(KnownChange change, const std::vector<ResizedFile>&
         }
         if (!file.before) {
             change.derivedFiles.insert(file.path);
+        }
+        if (logs.hasNewFile && file.path.ends_with(".log")) {
+            change.splitLogs[file.path] = file.after;
         }
     }
     return change;

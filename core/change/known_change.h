@@ -1,6 +1,7 @@
 #pragma once
 // What a case needs to know of the changes that Seglens has made, or is about to make, to its log dirs.
 
+#include <map>
 #include <memory>
 #include <set>
 #include <string>
@@ -28,6 +29,8 @@ struct KnownChange {
     std::vector<OpenGapsOfReplica> openGaps = {};
     /// The paths of the files that it added to partitions whose logs did not grow, and so made from what was there.
     std::set<std::string> derivedFiles = {};
+    /// If .log files are among those, it has split a segment. These are the new sizes of all .log files involved.
+    std::map<std::string, std::uint64_t> splitLogs = {};
     std::int64_t startedMs = 0;
     std::int64_t endedMs = 0;
     bool canResume = false; // of one that is not finished, as far as the files go

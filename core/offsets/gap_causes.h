@@ -2,6 +2,8 @@
 // All that is known, apart from a replica's own segments, of what can explain offsets without a batch: the log cleaner,
 // tiered storage, retention, earlier repairs, and files that were left out of a copy.
 
+#include <map>
+
 #include "core/base/run_context.h"
 #include "core/base/tri.h"
 #include "core/change/open_gaps.h"
@@ -23,6 +25,8 @@ struct GivenUp {
     bool fresh = false;
     /// Those of `offsets` that have had records again since, or may have. A gap among them is a new loss.
     OffsetSet outdated = {};
+    /// KnownChange::splitLogs by file name. A split gives up nothing, but explains a jump (offset_jumps.h).
+    std::map<std::string, std::uint64_t> splitLogs = {};
 
     /// Whether these repairs explain `gap`. Suppose offsets 100 to 199 were given up. While `fresh`, any gap among them
     /// is explained. Later, the broker may have given those offsets to new records, and a gap from 120 to 149 would be

@@ -75,6 +75,12 @@ GivenUp givenUpByJournalsOf(const Case& openedCase, std::size_t logDir, const st
             givenUp.outdated = givenUp.outdated | commonOffsets(givenUp.offsets, offsetsSavedBy(change, dir));
         }
 
+        for (const auto& [path, size] : change.splitLogs) {
+            if (parentPath(path) == dir) {
+                givenUp.splitLogs[lastName(path)] = size;
+            }
+        }
+
         const OffsetSet accepted = offsetsAcceptedBy(change, dir);
         if (accepted.empty()) {
             continue;
@@ -138,6 +144,7 @@ GivenUp givenUpIn(const Case& openedCase, std::size_t logDir, const std::string&
         if (i != logDir && !openedCase.logDirs()[i].changes.empty() && openedCase.brokerOf(i).clusterId == clusterId) {
             const GivenUp ofPeer = givenUpByJournalsOf(openedCase, i, dir);
             all.offsets = all.offsets | ofPeer.offsets;
+            all.splitLogs.insert(ofPeer.splitLogs.begin(), ofPeer.splitLogs.end());
             current = current | (ofPeer.offsets - ofPeer.outdated);
         }
     }

@@ -100,6 +100,7 @@ public:
         : partition_(partition)
         , tally_(tally)
         , causes_(causes)
+        , context_(context)
         , explainer_(partition, tally, causes, context)
         , account_(causes.inTieredStorage())
     {
@@ -310,12 +311,7 @@ private:
             AccountRange range = part.gapsHoldBytes ? AccountRange{.offsets = gap.offsets,
                                                                    .state = stateOfInvalidBytes(gap.offsets, tally_)}
                                                     : explainer_.explain(gap.offsets, Location::InSegment);
-            // The cleaner can leave a gap of that size too, but none that overflows the segment.
-            const bool overflows = gap.offsets.to - part.segment > INT32_MAX;
-            const bool mayBeCompacted = range.unless == AccountRange::Unless::Compacted && !overflows;
-            if (range.state == OffsetState::Missing && gap.offsets.size() >= kLeastOffsetJump && !mayBeCompacted) {
-                range = {.offsets = gap.offsets, .state = OffsetState::Skipped};
-            }
+            range = withJumpConsidered(std::move(range), part.segment, partition_, causes_.givenUp, context_);
             if (range.state == OffsetState::Compacted) {
                 compactionIsInferred = compactionIsInferred || range.inferred;
                 compacted.addGap(gap.offsets);
@@ -411,10 +407,10 @@ private:
                                nextBatchTime);
         }
 
-        AccountRange rest = explainer_.explain({end(), to}, Location::BetweenSegments);
-        if (isJumpBetweenSegments(rest, *before)) {
-            rest = {.offsets = rest.offsets, .state = OffsetState::Skipped, .location = Location::BetweenSegments};
-        } else if (rest.state == OffsetState::Compacted) {
+        AccountRange rest =
+            withJumpConsidered(explainer_.explain({end(), to}, Location::BetweenSegments),
+                               next != nullptr ? next->segment : to, partition_, causes_.givenUp, context_);
+        if (rest.state == OffsetState::Compacted) {
             // The cleaner empties and joins segments, so the gap alone shows no loss. Two things still can: indexes
             // or a journal that name records in the gap, and a cleaner point below the gap. Both calls may move end().
             // `rest` still spans the whole gap, and appendGap() takes only what they have left of it.
@@ -426,7 +422,7 @@ private:
                                          .nextBatchTime = nextBatchTime};
             addWitnessedLosses(gap);
             addUncleanedLoss(gap);
-        } else {
+        } else if (rest.state != OffsetState::Skipped) {
             if (rest.unless != AccountRange::Unless::Nothing || rest.inferred) {
                 settleByOpenGap(rest);
             }
@@ -436,22 +432,6 @@ private:
             rest.witnesses.push_back({next != nullptr ? Witness::Kind::NextBatch : Witness::Kind::SegmentName, to});
         }
         account_.appendGap(std::move(rest), nextBatchTime);
-    }
-
-    /// Whether a gap that seems missing is only a jump in the offsets. `before` is the segment that it follows.
-    bool isJumpBetweenSegments(const AccountRange& gap, const Segment& before) const
-    {
-        // A producer snapshot can be left from before the jump, but an index shows a segment that had records.
-        const auto isIndex = [](const Witness& each) {
-            return each.isOrphan() && each.kind != Witness::Kind::Snapshot;
-        };
-        const bool isHugeGap = gap.state == OffsetState::Missing && gap.offsets.size() >= kLeastOffsetJump;
-        if (!isHugeGap || std::ranges::any_of(gap.witnesses, isIndex)) {
-            return false;
-        }
-        const Segment& after = *partition_.segmentOf(gap.offsets.to);
-        return isOffsetJump(gap.offsets, glanceSegment(partition_, before).lastTimestamp,
-                            glanceSegment(partition_, after).firstTimestamp);
     }
 
     /// Takes the doubt from a gap that is inferred or "missing unless compacted", if a repair has replaced its proof.
@@ -674,6 +654,7 @@ private:
     const PartitionDir& partition_;
     const OffsetTally& tally_;
     const GapCauses& causes_;
+    const RunContext& context_;
     std::vector<const SegmentPart*> partsByOffset_;
     bool allSegmentsRead_ = true;
     GapExplainer explainer_;

@@ -86,6 +86,60 @@ private Q_SLOTS:
         QCOMPARE(sumOf("orders-0"), Json({{"readable", 20}, {"missing", 3'000'000'000}}));
     }
 
+    void aHugeGapIsAJumpOnlyOnProof_data()
+    {
+        QTest::addColumn<qint64>("gap");
+        QTest::addColumn<bool>("isInSegment");
+        QTest::addColumn<bool>("hasOneProducer");
+        QTest::addColumn<qint64>("pauseMs");
+        QTest::addColumn<QString>("state");
+        constexpr qint64 kDayMs = 86'400'000;
+        QTest::newRow("a power of two") << (qint64{1} << 30) << false << false << kDayMs << "missing";
+        QTest::newRow("one timestamp for all") << qint64{3'000'000'000} << false << false << qint64{0} << "missing";
+        QTest::newRow("copied by a follower") << qint64{1'500'000'000} << true << false << kDayMs << "missing";
+        QTest::newRow("the sequence has wrapped") << (qint64{1} << 31) << false << true << kDayMs << "missing";
+        QTest::newRow("split by a broker") << (qint64{1} << 31) << false << true << qint64{50} << "skipped";
+    }
+
+    void aHugeGapIsAJumpOnlyOnProof()
+    {
+        QFETCH(qint64, gap);
+        QFETCH(bool, isInSegment);
+        QFETCH(bool, hasOneProducer);
+        QFETCH(qint64, pauseMs);
+        QFETCH(QString, state);
+        constexpr std::int64_t kStart = 1'790'000'000'000;
+
+        const StepBench bench;
+        PartitionBuilder partition;
+        SegmentBuilder& before = partition.segment(0).timestamps(kStart, 1).producer(1, 0, false).records(10);
+        SegmentBuilder& after = isInSegment ? before.gap(gap) : partition.segment(10 + gap).sequencesAfter(before);
+        after.timestamps(kStart + pauseMs, 1).producer(hasOneProducer ? 1 : 2, 0, false).records(10);
+        writePartition(partition.files());
+        QCOMPARE(sumOf("orders-0 --config cleanup.policy=delete"),
+                 Json({{"readable", 20}, {state.toStdString(), gap}}));
+    }
+
+    void theJournalOfASplitExplainsOnlyItsOwnGap()
+    {
+        constexpr std::int64_t kJump = 3'000'000'007;
+        const StepBench bench;
+        PartitionBuilder partition;
+        partition.segment(0).records(10);
+        partition.segment().records(10).gap(kJump).records(10);
+        writeFiles("data", partition.files());
+
+        const std::string path = "data/orders-0 --config cleanup.policy=delete";
+        const CliRun plan = StepBench::run("repair data --config cleanup.policy=delete --accept-loss --yes --json");
+        QVERIFY2(plan.exitCode == 0 && !mentions(plan.json().dump(), "\"lost\":[{"), plan.out.c_str());
+        QCOMPARE(sumOf(path), Json({{"readable", 30}, {"skipped", kJump}}));
+
+        for (const char* const suffix : {".log", ".index", ".timeindex"}) {
+            fs::remove("data/orders-0/" + segmentName(10, suffix));
+        }
+        QCOMPARE(sumOf(path), Json({{"readable", 20}, {"missing", kJump + 10}}));
+    }
+
     void aMisplacedPageCostsOnlyWhatItOverwrote_data()
     {
         QTest::addColumn<QList<int>>("zeroed");
