@@ -23,6 +23,7 @@ namespace core {
 namespace {
 
 constexpr std::uint64_t kPageBytes = 4096;
+constexpr std::uint64_t kSectorBytes = 512;
 // The next four bound the search on a badly damaged disk (limits.md).
 constexpr std::uint64_t kMostIslandBytes = std::uint64_t{64} << 10;
 constexpr std::size_t kMostCorruptSpans = 64; // of a segment
@@ -158,6 +159,26 @@ std::uint64_t endOfSameBatches(const FileContent& log, const BatchHeader& first,
         batch = validBatchAt(log.bytes(), end);
     }
     return end;
+}
+
+/// A misdirected write brings the original's bytes up to the end of a sector, and the log's own bytes follow. So it is
+/// not what has made `corrupt`, the span after an island, if that parts from `original` sooner, with zeros, or in only
+/// one byte. `original` is what follows the island's twin.
+bool hasOtherCauseThanWrite(const FileContent& log, ByteSpan corrupt, Bytes original)
+{
+    const Bytes ours = log.bytes(corrupt.from, std::min(corrupt.size(), kMostIslandBytes));
+    std::vector<std::byte> theirs(ours.size()); // a page has zeros after the end of its file
+    std::ranges::copy(original.first(std::min(original.size(), ours.size())), theirs.begin());
+    const auto same = static_cast<std::size_t>(std::ranges::mismatch(ours, theirs).in1 - ours.begin());
+    if (same == ours.size()) {
+        return false;
+    }
+
+    const std::uint64_t sector = (corrupt.from + same) / kSectorBytes * kSectorBytes;
+    const auto isZero = [](std::byte each) { return each == std::byte{0}; };
+    return sector < corrupt.from ||
+           std::ranges::all_of(log.bytes(sector, std::min(kSectorBytes, corrupt.to - sector)), isZero) ||
+           std::ranges::equal(ours.subspan(same + 1), Bytes(theirs).subspan(same + 1));
 }
 
 /// Whether the base offset of the corrupt batch that follows shows that one bit of the base offset of `batch` is wrong.
@@ -328,8 +349,9 @@ std::optional<PartitionDir> MisdirectedFinder::sourceFor(const std::string& dir,
 }
 
 /// `own` is a batch of the segment from outside the island. It shows whether the other log is a copy as a whole.
+/// `corruptEnd` is where the corrupt bytes after the island end.
 std::optional<MisdirectedBatches> MisdirectedFinder::proveByOriginal(const Segment& segment, const FileContent& log,
-                                                                     ByteSpan island,
+                                                                     ByteSpan island, std::uint64_t corruptEnd,
                                                                      const std::optional<BatchHeader>& own)
 {
     const std::optional<BatchHeader> first = validBatchAt(log.bytes(), island.from);
@@ -383,7 +405,13 @@ std::optional<MisdirectedBatches> MisdirectedFinder::proveByOriginal(const Segme
         // The whole island must be there. If corrupt bytes follow the original too, either side may be the copy.
         const auto twinPos = static_cast<std::uint64_t>(twin->batch.pos.value);
         const bool isWholeCopy = endOfSameBatches(log, *first, island.to, original.value(), twinPos) == island.to;
-        if (isWholeCopy && isIntactFrom(original.value(), twinPos + island.size())) {
+        if (!isWholeCopy || !isIntactFrom(original.value(), twinPos + island.size())) {
+            continue;
+        }
+
+        // Topics can also begin with the same batches, and differ later.
+        const Bytes afterTwin = original.value().bytes().subspan(twinPos + island.size());
+        if (sameLog || !fitsItsPlace || !hasOtherCauseThanWrite(log, {island.to, corruptEnd}, afterTwin)) {
             return MisdirectedBatches{
                 .pos = island.from, .end = island.to, .original = joinPath(other.dir, source->log.name)};
         }
@@ -400,7 +428,8 @@ std::optional<MisdirectedBatches> MisdirectedFinder::proveByLeap(const Segment& 
         return std::nullopt;
     }
     if (leap > island.from) {
-        if (auto found = proveByOriginal(segment, log, {leap, island.to}, validBatchAt(log.bytes(), island.from))) {
+        const std::optional<BatchHeader> own = validBatchAt(log.bytes(), island.from);
+        if (auto found = proveByOriginal(segment, log, {leap, island.to}, island.to, own)) {
             return found;
         }
     }
@@ -495,7 +524,8 @@ std::vector<MisdirectedBatches> MisdirectedFinder::endSegment(const Segment& seg
         const std::optional<BatchHeader> own =
             islands.size() > 1 ? validBatchAt(log.value().bytes(), another.from) : std::nullopt;
 
-        std::optional<MisdirectedBatches> found = proveByOriginal(segment, log.value(), island, own);
+        const std::uint64_t corruptEnd = i + 1 < islands.size() ? islands[i + 1].from : log.value().size();
+        std::optional<MisdirectedBatches> found = proveByOriginal(segment, log.value(), island, corruptEnd, own);
         if (!found && island.from <= leap && leap < island.to) {
             found = proveByLeap(segment, log.value(), island, leap);
         }

@@ -42,7 +42,7 @@ private:
     std::optional<PartitionDir> sourceFor(const std::string& dir, const Segment& segment, const BatchHeader& first,
                                           Bytes firstBytes) const;
     std::optional<MisdirectedBatches> proveByOriginal(const Segment& segment, const FileContent& log, ByteSpan island,
-                                                      const std::optional<BatchHeader>& own);
+                                                      std::uint64_t corruptEnd, const std::optional<BatchHeader>& own);
     std::optional<MisdirectedBatches> proveByLeap(const Segment& segment, const FileContent& log, ByteSpan island,
                                                   std::uint64_t leap);
     bool endsSegmentExactly(const Segment& segment, const FileContent& log, ByteSpan island) const;

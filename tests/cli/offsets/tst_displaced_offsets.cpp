@@ -140,6 +140,49 @@ private Q_SLOTS:
         QCOMPARE(sumOf(path), Json({{"readable", 20}, {"missing", kJump + 10}}));
     }
 
+    void theSameFirstBatchesInAnotherTopicAreNoMisplacedPage_data()
+    {
+        QTest::addColumn<int>("sharedBatches");
+        QTest::addColumn<bool>("zeroesWholePage");
+        QTest::newRow("a marker in the first page") << 2 << false;
+        QTest::newRow("a later marker") << 12 << false;
+        QTest::newRow("the page with the marker") << 12 << true;
+    }
+
+    /// One transaction has written the same to two topics, which differ from then on.
+    void theSameFirstBatchesInAnotherTopicAreNoMisplacedPage()
+    {
+        QFETCH(int, sharedBatches);
+        QFETCH(bool, zeroesWholePage);
+        constexpr std::size_t kPage = 4096;
+
+        const StepBench bench;
+        for (const std::string topic : {"users", "orders"}) {
+            const bool isDamaged = topic == "orders";
+            PartitionBuilder partition(topic);
+            SegmentBuilder& segment = partition.segment(0).producer(1, 0, true);
+            for (int batch = 0; batch < sharedBatches; ++batch) {
+                segment.records(10, 80);
+            }
+            const PlacedBatch marker = segment.marker(1, 1, 0).batches().back();
+            segment.noProducer().timestamps(segment.batches().back().maxTimestamp + (isDamaged ? 100 : 200), 1);
+            for (int batch = 0; batch < 20; ++batch) {
+                segment.records(10, isDamaged ? 80 : 90);
+            }
+
+            FileMap files = partition.files();
+            if (isDamaged) {
+                zeroRange(files.at(partition.path(0, ".log")),
+                          zeroesWholePage ? marker.pos / kPage * kPage : marker.pos,
+                          zeroesWholePage ? kPage : marker.size);
+            }
+            writeFiles("data", files);
+        }
+        writeFile("data/replication-offset-checkpoint", ofText("0\n2\norders 0 1\nusers 0 1\n"));
+        QVERIFY(!StepBench::problems("data").empty());
+        QVERIFY(!checked("data").has("batch-misdirected"));
+    }
+
     void aMisplacedPageCostsOnlyWhatItOverwrote_data()
     {
         QTest::addColumn<QList<int>>("zeroed");
