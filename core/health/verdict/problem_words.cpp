@@ -102,6 +102,19 @@ private:
         return isLossFinal() ? lostForGoodSentence(missing_, wording) : lostTotalSentence(lost_, assessment_.accounts);
     }
 
+    /// The figures are those of the gaps that deleted files have left. A file that was moved out of its partition
+    /// first, or whose partition shows no gap, can have further records.
+    bool areAllHeldFilesCounted() const
+    {
+        return std::ranges::all_of(incident_.findings, [this](std::size_t i) {
+            const Finding& finding = assessment_.findings[i];
+            const auto isItsPartition = [&finding](const AffectedPartition* each) {
+                return each->name == lastName(finding.partition());
+            };
+            return !kHeldSegments.contains(finding.id) || std::ranges::any_of(lost_.partitions, isItsPartition);
+        });
+    }
+
     ProblemWords aboutRescue(const Text& title) const
     {
         const bool isHeld = kHeldSegments.contains(cause_.id);
@@ -112,14 +125,15 @@ private:
         }
 
         const std::int64_t deleted = std::max(missing_.count, isHeld ? 0 : incident_.first.harm.records);
-        if (deleted == 0 && isHeld && lost_.count > 0) { // only the files beside the segments tell their offsets
+        const bool isCounted = areAllHeldFilesCounted();
+        if (isCounted && isHeld && lost_.count > deleted) { // only the files beside the segments tell their offsets
             return {{{CORE_TEXT_N("core", "Do not stop the broker: up to %n deleted records can probably be rescued."),
                       "Do not stop the broker: up to %n deleted record can probably be rescued."},
                      {},
                      lost_.count},
                     {title, discardSentence(discarded_)}};
         }
-        if (deleted == 0) {
+        if (deleted == 0 || !isCounted) {
             return {sentence(CORE_TEXT("core", "Do not stop the broker: deleted records can probably be rescued.")),
                     {title, discardSentence(discarded_)}};
         }

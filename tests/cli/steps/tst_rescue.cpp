@@ -682,6 +682,29 @@ private Q_SLOTS:
         QVERIFY(!test::mentions(answer, "not sent") && !test::mentions(answer, "seglens-collect"));
     }
 
+    void theHeadlineCountsAllDeletedFilesOrNone_data()
+    {
+        QTest::addColumn<QString>("deletion");
+        QTest::addColumn<QString>("headline");
+        QTest::newRow("one") << "rm *1178.log"
+                             << "broker: 522 deleted records";
+        QTest::newRow("one without its indexes") << "rm *0000.* *1178.log"
+                                                 << "broker: up to 1,076 deleted records";
+        QTest::newRow("one was moved away") << "mkdir ../../old; mv *1178.* ../../old; rm -r ../../old *0000.log"
+                                            << "broker: deleted records";
+    }
+
+    void theHeadlineCountsAllDeletedFilesOrNone()
+    {
+        QFETCH(QString, deletion);
+        QFETCH(QString, headline);
+        const RescueBench bench;
+        const BrokerWithOpenFiles broker("data");
+        QCOMPARE(std::system(("cd data/orders-0 || exit; " + deletion.toStdString()).c_str()), 0);
+        const std::string answer = RescueBench::run("check data").out;
+        QVERIFY2(test::mentions(answer, headline.toStdString()), answer.c_str());
+    }
+
     void refusalsComeBeforeAnyStop()
     {
         const RescueBench bench;
