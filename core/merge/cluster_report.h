@@ -28,6 +28,7 @@ struct ReplicaCounts {
     std::uint64_t unusable = 0;      // with a replica whose log end is unknown
     std::uint64_t withoutEpochs = 0; // with a replica that could be compared by its log end only
     std::uint64_t behindCleaner = 0; // with a replica that ends before what another one has compacted
+    std::uint64_t compacted = 0;     // with gaps that compaction explains
 
     bool hasComparedAny() const { return partitions > single; }
 };

@@ -147,6 +147,7 @@ private:
         partition.replicas.reserve(std::min(refs.size(), kMostReplicas));
         MetadataProgress progressOfAssignment;
         bool electsUncleanly = anyHostElectsUncleanly_;
+        bool hasCompactionGaps = false;
         std::vector<OffsetSpan> givenUp;
         for (const ReplicaRef& ref : refs) {
             HostedLogDir& logDir = logDirs_.all[ref.logDir];
@@ -155,6 +156,7 @@ private:
 
             // A replica that is left out below still counts, and its host may have the newest metadata.
             count(replica.state);
+            hasCompactionGaps |= replica.hasCompactionGaps;
             if (provesCheckpointFile(replica)) {
                 logDir.hasCheckpoints = true;
             }
@@ -186,6 +188,7 @@ private:
                 givenUp.push_back(gap.offsets);
             }
         }
+        counts_.compacted += hasCompactionGaps ? 1U : 0U;
 
         if (std::optional<Assignment>& assignment = partition.assignment; assignment && !partition.isMetadataLog()) {
             assignment->isQuorumDown = isQuorumDown_;

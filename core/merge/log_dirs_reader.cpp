@@ -205,6 +205,7 @@ ResultReplica readReplica(const JsonNode& json)
     ResultReplica replica{
         .partition = textOf(json["dir"]), .usable = logEnd || absent, .logStart = offsetOf(json["logStart"])};
     replica.bytes = static_cast<std::uint64_t>(naturalOf(json["bytes"]).value_or(0));
+    replica.hasCompactionGaps = isTrue(json["compactionGaps"]);
 
     ReplicaState& state = replica.state;
     state.absent = absent;

@@ -186,6 +186,7 @@ void writeReplica(JsonWriter& json, const ResultReplica& replica)
     if (state.facts.wasCleaned()) {
         json.member("cleanedTo", state.facts.cleanedBelow().value);
     }
+    writeFlagIfSet(json, "compactionGaps", replica.hasCompactionGaps);
     if (state.facts.tieredEnd > Offset{}) {
         json.member("tieredEnd", state.facts.tieredEnd.value);
     }

@@ -23,6 +23,7 @@
 #include "core/base/escape.h"
 #include "core/base/parallel.h"
 #include "core/health/verdict/source_question.h"
+#include "core/health/verdict/unverified_parts.h"
 #include "core/io/path.h"
 #include "core/merge/compare_gathered.h"
 #include "core/merge/earlier_losses.h"
@@ -143,6 +144,9 @@ void addVerdict(ClusterReport& report)
                                   {arg::count(checkedHosts), arg::count(std::ssize(report.hosts)),
                                    arg::count(static_cast<std::int64_t>(report.counts.partitions)),
                                    arg::count(static_cast<std::int64_t>(report.counts.replicas))});
+    if (const Text gaps = unverifiedGapsClause(report.counts.compacted); !gaps.empty()) {
+        assessment.summary = sentence(CORE_TEXT("core", "%1 %2"), {arg::text(assessment.summary), arg::text(gaps)});
+    }
 }
 
 QuestionedBrokers brokersOnHostsOf(const std::vector<const Finding*>& findings, const ClusterReport& report)

@@ -40,7 +40,7 @@ void eachPackedMember(Struct& value, Visitor& visit)
                  state.facts.tieredEnd, state.holes, state.segments, state.transactional, value.assignment,
                  value.logStart, value.provenMarkers, value.givenUp, state.possibleEarlierStart, state.retention,
                  state.uncommitted.wasInFlight, state.uncommitted.outlastsLag, state.uncommitted.idempotentFrom,
-                 value.bytes);
+                 value.bytes, value.hasCompactionGaps);
     } else if constexpr (std::is_same_v<Type, RetentionFacts>) {
         visitAll(value.logStart, value.retentionMs, value.onlyCompacts, value.mayDeleteBySize, value.knowsTimeLimit,
                  value.knowsSizeLimit, value.firstKept, value.firstKeptTime, value.lastRun, value.startUnchangedSince,

@@ -291,7 +291,8 @@ void ReplicaCollector::add(const PartitionChecked& checked)
                           .usable = checked.coverage.unreadable.empty(),
                           .state = glanceReplica(partition),
                           .logStart = partition.logStart(),
-                          .bytes = partition.logBytes()};
+                          .bytes = partition.logBytes(),
+                          .hasCompactionGaps = checked.account.count(OffsetState::Compacted) > 0};
     // An index that points beyond the log helps the merge to tell a log that was cut short from one that only lags. For
     // the quick state, the index is read only after a crash, when unflushed records can be gone. A replica that is
     // surveyed below has its index read in any case.

@@ -31,7 +31,8 @@ struct ResultReplica {
     std::vector<Offset> provenMarkers = {};
     /// The gaps that earlier repairs left in a compacted log. Such a gap need not show as a hole in `state`.
     std::vector<SurveyedHole> givenUp = {};
-    std::uint64_t bytes = 0; // of its .log files; 0 in the result of an older version
+    std::uint64_t bytes = 0;        // of its .log files; 0 in the result of an older version
+    bool hasCompactionGaps = false; // false in the result of an older version
 };
 
 /// How far a copy of the cluster metadata log has got. The greater of two is the newer copy.

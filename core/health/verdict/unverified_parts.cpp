@@ -87,13 +87,18 @@ Text unverifiedGapsClause(const Assessment& checked)
             partitions.insert(lastName(replica.name));
         }
     }
-    if (partitions.empty()) {
+    return unverifiedGapsClause(partitions.size());
+}
+
+Text unverifiedGapsClause(std::uint64_t partitions)
+{
+    if (partitions == 0) {
         return {};
     }
     return {{CORE_TEXT_N("core", "The gaps in %n compacted partitions cannot be verified."),
              "The gaps in %n compacted partition cannot be verified."},
             {},
-            std::ssize(partitions)};
+            static_cast<std::int64_t>(partitions)};
 }
 
 void nameUnverifiedParts(Assessment& checked, const Case& subject)

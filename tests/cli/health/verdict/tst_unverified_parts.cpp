@@ -14,6 +14,12 @@ class TestUnverifiedParts : public QObject {
     /// The cleaner has passed prefs-0, but has removed nothing from it or any other partition.
     static void takeBroker() { copyTree(fixture("account/cleaned-and-purged") + "/cleaned-and-purged/data", "data"); }
 
+    static std::string mergedAnswer()
+    {
+        writeFile("host.jsonl", ofText(StepBench::run("check data --jsonl").out));
+        return StepBench::run("report --from host.jsonl").out;
+    }
+
     static std::string firstLineOf(const CliRun& run) { return run.out.substr(0, run.out.find('\n')); }
 
 private Q_SLOTS:
@@ -24,6 +30,7 @@ private Q_SLOTS:
         const StepBench bench;
         takeBroker();
         QVERIFY(!mentions(StepBench::run("check data").out, clause));
+        QVERIFY(!mentions(mergedAnswer(), clause));
 
         for (const char* const suffix : {".log", ".index", ".timeindex", ".snapshot"}) {
             fs::remove("data/prefs-0/" + segmentName(180, suffix));
@@ -31,6 +38,7 @@ private Q_SLOTS:
         const CliRun broker = StepBench::run("check data");
         QCOMPARE(broker.exitCode, 0);
         QVERIFY2(mentions(firstLineOf(broker), clause) && !mentions(broker.out, named), broker.out.c_str());
+        QVERIFY2(mentions(mergedAnswer(), clause), mergedAnswer().c_str());
 
         const CliRun partition = StepBench::run("check data/prefs-0");
         QCOMPARE(partition.exitCode, 0);
