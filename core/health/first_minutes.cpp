@@ -36,12 +36,12 @@ bool hasTransactionToAbort(const PartitionStart& start, const PartitionDirName& 
 
 } // namespace
 
-bool addRetention(StartOutlook& outlook, PartitionDir partition, const Settings& settings, TimestampMs now,
-                  RemoteUploads* uploads, const RunContext& context)
+Tri addRetention(StartOutlook& outlook, PartitionDir partition, const Settings& settings, TimestampMs now,
+                 RemoteUploads* uploads, const RunContext& context)
 {
     const std::uint64_t logBytes = partition.logBytes();
     if (logBytes == 0) {
-        return false;
+        return Tri::No;
     }
 
     std::optional<ActiveSegmentEnd> active;
@@ -58,11 +58,11 @@ bool addRetention(StartOutlook& outlook, PartitionDir partition, const Settings&
     const auto forecast =
         retentionForecast(partition, settings, now, onThisThread, uploads, active ? &*active : nullptr);
     if (!forecast) {
-        return false;
+        return Tri::Unknown;
     }
     outlook.expiredSegments += forecast.value().going;
     outlook.expiredBytes += forecast.value().goingBytes;
-    return forecast.value().goingBytes == logBytes && !forecast.value().tiered;
+    return forecast.value().goingBytes == logBytes && !forecast.value().tiered ? Tri::Yes : Tri::No;
 }
 
 std::vector<Text> firstMinutesNotes(const StartOutlook& outlook)
@@ -112,6 +112,7 @@ FirstMinutes predictFirstMinutes(const Case& subject, std::size_t index, const s
     const bool startsToday = !broker.timeGiven && !broker.wasRunning();
     StartOutlook outlook;
     std::set<std::string> emptied;
+    std::set<std::string> unknown;
     for (const PartitionStart& start : prediction.partitions) {
         const std::optional<PartitionDirName> name = parsePartitionDirName(start.dirAfter);
         if (!start.result || !name || name->state != PartitionDirState::Live || context.stopRequested()) {
@@ -120,12 +121,17 @@ FirstMinutes predictFirstMinutes(const Case& subject, std::size_t index, const s
         outlook.timedOutTransactions += hasTransactionToAbort(start, *name, coordinator) ? 1U : 0U;
         // The forecast reads the files as they are now, which does not hold for a log that startup truncates.
         const bool loses = std::ranges::any_of(start.lost, [](const LostRange& lost) { return lost.to > lost.from; });
-        if (const auto partition = glancePartition(logDir, start.dir, root.value()); partition && !loses) {
+        if (loses) {
+            continue;
+        }
+        Tri isEmptied = Tri::Unknown;
+        if (const auto partition = glancePartition(logDir, start.dir, root.value())) {
             const TimestampMs ownTime = forecastTimeOf(broker, partition.value(), context);
             const TimestampMs now = startsToday ? std::max(ownTime, today) : ownTime;
-            if (addRetention(outlook, partition.value(), start.settings, now, &uploads, context)) {
-                emptied.insert(start.dirAfter);
-            }
+            isEmptied = addRetention(outlook, partition.value(), start.settings, now, &uploads, context);
+        }
+        if (isEmptied != Tri::No) {
+            (isEmptied == Tri::Yes ? emptied : unknown).insert(start.dirAfter);
         }
     }
 
@@ -135,6 +141,11 @@ FirstMinutes predictFirstMinutes(const Case& subject, std::size_t index, const s
             CORE_TEXT("core", "That includes all records of %1. If you still need them, export them before the start."),
             {arg::text(partitionDirsPhrase(emptied))});
         notes.front() = followedBy(notes.front(), whole);
+    }
+    if (!unknown.empty()) {
+        notes.push_back(sentence(CORE_TEXT("core", "Retention may delete records of %1 soon after startup. That could "
+                                                   "not be predicted, because a file cannot be read."),
+                                 {arg::text(partitionDirsPhrase(unknown))}));
     }
 
     // The broker reads these two checkpoints only after it has loaded the logs, so the prediction does not meet them.

@@ -1,14 +1,16 @@
 #pragma once
 // What retention and the transaction coordinator do soon after a startup.
 
+#include "core/base/tri.h"
 #include "core/case/case.h"
 #include "core/health/broker_agreement.h"
 
 namespace core {
 
-/// Adds what the first retention check deletes, and returns whether that is the whole log. `uploads` may be null.
-bool addRetention(StartOutlook& outlook, PartitionDir partition, const Settings& settings, TimestampMs now,
-                  RemoteUploads* uploads, const RunContext& context);
+/// Adds what the first retention check deletes, and returns whether that is the whole log. That is unknown if a file
+/// cannot be read. `uploads` may be null.
+Tri addRetention(StartOutlook& outlook, PartitionDir partition, const Settings& settings, TimestampMs now,
+                 RemoteUploads* uploads, const RunContext& context);
 
 std::vector<Text> firstMinutesNotes(const StartOutlook& outlook);
 

@@ -32789,6 +32789,10 @@
         <source>That includes all records of %1. If you still need them, export them before the start.</source>
         <translation>其中包括 %1 的全部消息。如果仍需要它们，请在启动前导出。</translation>
     </message>
+    <message>
+        <source>Retention may delete records of %1 soon after startup. That could not be predicted, because a file cannot be read.</source>
+        <translation>启动后不久，保留策略可能删除 %1 的消息。由于有文件无法读取，这一点无法预测。</translation>
+    </message>
     <message numerus="yes">
         <source>The next startup discards %n records of %1 that may have been acknowledged.</source>
         <translation>

@@ -7,6 +7,7 @@
 
 #include "tests/cli/cli_run.h"
 #include "tests/support/bytes.h"
+#include "tests/support/failing_pages.h"
 #include "tests/support/fixtures.h"
 
 using test::CliRun;
@@ -56,6 +57,7 @@ private Q_SLOTS:
     void onePartitionOfALogDir();
     void producersExpireByNow();
     void retentionGoesByTodaysClock();
+    void aFailedForecastIsNoAllClear();
     void jsonLines();
     void refusals();
     void aProblemOfTheCheckIsNotDenied();
@@ -338,6 +340,14 @@ void TestPreview::retentionGoesByTodaysClock()
              qPrintable(late));
     QVERIFY(!previewOn(kDecember12).contains(u"retention"));
     QVERIFY(!previewOn(kJanuary5, {"--now", "2026-12-12T00:00Z"}).contains(u"retention"));
+}
+
+void TestPreview::aFailedForecastIsNoAllClear()
+{
+    const std::string data = test::fixture("ticket/down-for-weeks") + "/down-for-weeks/data";
+    const test::FailingPages badSector(data + "/orders-0/00000000000000000000.timeindex", {0});
+    const std::string answer = runCli({"preview", data}).out;
+    QVERIFY2(answer.find("Retention may delete records of orders-0") != std::string::npos, answer.c_str());
 }
 
 void TestPreview::jsonLines()
