@@ -3,27 +3,9 @@
 #include <algorithm>
 
 #include "core/base/escape.h"
+#include "core/health/catalogue/stored_wording.h"
 
 namespace core::untrusted {
-
-namespace {
-
-/// Results up to 0.9.0 quote a malformed file after these words, and a record may have overwritten that file.
-std::string withoutQuoteOfFile(std::string sentence)
-{
-    for (const std::string_view lead :
-         {"which is no batch: ", "Expected version 0, found: ", "Expected NAME: VALUE, found: ",
-          "fields, but the line is: ", "Not a number, or out of range: ", "space or tab before or after it: ",
-          "The entry count is not a number: ", ".id is not a number: ", "neither 0 nor 1: ",
-          "four hexadecimal digits: ", "not a non-negative integer: ", "22 characters of base64: "}) {
-        if (const std::size_t at = sentence.find(lead); at != std::string::npos) {
-            sentence.replace(at + lead.size(), std::string::npos, "***.");
-        }
-    }
-    return sentence;
-}
-
-} // namespace
 
 bool isPresent(const JsonNode& node)
 {

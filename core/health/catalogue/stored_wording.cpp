@@ -41,4 +41,18 @@ bool isStoredFixByFetching(std::string_view how)
     return how == "Nothing to repair: the broker fetches the partition from the leader once it runs.";
 }
 
+std::string withoutQuoteOfFile(std::string sentence)
+{
+    for (const std::string_view lead :
+         {"which is no batch: ", "Expected version 0, found: ", "Expected NAME: VALUE, found: ",
+          "fields, but the line is: ", "Not a number, or out of range: ", "space or tab before or after it: ",
+          "The entry count is not a number: ", ".id is not a number: ", "neither 0 nor 1: ",
+          "four hexadecimal digits: ", "not a non-negative integer: ", "22 characters of base64: "}) {
+        if (const std::size_t at = sentence.find(lead); at != std::string::npos) {
+            sentence.replace(at + lead.size(), std::string::npos, "***.");
+        }
+    }
+    return sentence;
+}
+
 } // namespace core
