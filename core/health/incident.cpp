@@ -187,8 +187,7 @@ private:
     /// An answer shows the repeats of a problem as one, so the first of them takes over the records of all.
     std::vector<Incident> inOrder(std::vector<Incident> all) const
     {
-        const auto isEarlier = [this](const Incident& a, const Incident& b) { return comesBefore(a, b, findings_); };
-        std::ranges::stable_sort(all, isEarlier);
+        sortIncidents(all, findings_);
         const auto own = [&all](const Incident* each) -> Incident& {
             return all[static_cast<std::size_t>(each - all.data())];
         };
@@ -198,7 +197,7 @@ private:
                 own(repeat).harm.records = 0;
             }
         }
-        std::ranges::stable_sort(all, isEarlier);
+        sortIncidents(all, findings_);
         return all;
     }
 

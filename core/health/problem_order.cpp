@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/stable_order.h"
 #include "core/health/catalogue/manual_fixes.h"
 #include "core/health/catalogue/named_facts.h"
 #include "core/health/harm_of_finding.h"
@@ -66,6 +67,16 @@ ProblemLabel labelSaying(const char* banner, const char* badge)
 bool comesBefore(const Incident& one, const Incident& other, std::span<const Finding> findings)
 {
     return problemRankOf(one, findings) < problemRankOf(other, findings);
+}
+
+void sortIncidents(std::vector<Incident>& incidents, std::span<const Finding> findings)
+{
+    std::vector<ProblemRank> ranks;
+    ranks.reserve(incidents.size());
+    for (const Incident& incident : incidents) {
+        ranks.push_back(problemRankOf(incident, findings));
+    }
+    rearrange(incidents, stableOrder(ranks, std::less()));
 }
 
 void addHarmOfRepeat(Incident& first, const WeighedHarm& ofRepeat)

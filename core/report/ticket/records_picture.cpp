@@ -368,11 +368,14 @@ private:
     OffsetSpan spanToZoom(const std::vector<PaintedRange>& ranges) const
     {
         OffsetSpan best;
-        for (const OffsetSet lost = records_.worstOffsets(); const OffsetSpan& span : lost.spans()) {
-            const bool hasParts = std::ranges::any_of(ranges, [span](const PaintedRange& each) {
-                return each.state == RecordState::Unverified && span.contains(each.offsets.from) &&
-                       each.offsets != span;
-            });
+        const OffsetSet lost = records_.worstOffsets();
+        for (const PaintedRange& range : ranges) {
+            const auto around = std::ranges::upper_bound(lost.spans(), range.offsets.from, {}, &OffsetSpan::to);
+            if (range.state != RecordState::Unverified || around == lost.spans().end()) {
+                continue;
+            }
+            const OffsetSpan span = *around;
+            const bool hasParts = span.contains(range.offsets.from) && range.offsets != span;
             const bool isNarrow = scale_.x(span.to) - scale_.x(span.from) < kPictureWidth / 3;
             if (hasParts && isNarrow && span.size() > best.size()) {
                 best = span;
