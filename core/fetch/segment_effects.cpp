@@ -18,7 +18,7 @@ namespace core {
 namespace {
 
 constexpr std::size_t kMarginEntries = 2; // a search can read into the bytes of the next entry
-constexpr std::size_t kMostFarPlaces = 16;
+constexpr std::size_t kMostFarPlaces = 4; // the system can map 4 MiB around each
 constexpr std::uint64_t kNearBytes = std::uint64_t{1} << 20;
 constexpr std::uint64_t kSpareCheckedBytes = std::uint64_t{64} << 20;
 

@@ -37,16 +37,25 @@ bool holdsForAllPatches(const FileContent& log, std::span<const HeaderPatch> pat
     return holdsForAll;
 }
 
-/// Whether the patch lies in a batch with a right checksum. The magic byte is the last field that none covers.
+/// Whether the patch is of the field at `fieldAt` in a batch with a right checksum. A field of another size is not
+/// tried: the bytes before it would pass for a header of any length, and be summed up as far as that.
+bool patchesField(const HeaderPatch& patch, Bytes log, std::uint64_t fieldAt, FieldType type)
+{
+    const bool fits = patch.bytes == fixedSize(type) && patch.filePos >= fieldAt;
+    const std::optional<BatchHeader> batch = fits ? validBatchAt(log, patch.filePos - fieldAt) : std::nullopt;
+    return batch && batch->magic >= 0 && batch->magic <= 2;
+}
+
+bool patchesLengthOrMagic(const HeaderPatch& patch, Bytes log)
+{
+    return patchesField(patch, log, at(kBatchV2, "batchLength"), FieldType::Int32) ||
+           patchesField(patch, log, at(kBatchV2, "magic"), FieldType::Int8);
+}
+
 bool isInGoodBatch(const HeaderPatch& patch, Bytes log)
 {
-    for (std::uint64_t fieldAt = 0; fieldAt <= at(kBatchV2, "magic") && fieldAt <= patch.filePos; ++fieldAt) {
-        const std::optional<BatchHeader> batch = validBatchAt(log, patch.filePos - fieldAt);
-        if (batch && batch->magic >= 0 && batch->magic <= 2) {
-            return true;
-        }
-    }
-    return false;
+    return patchesLengthOrMagic(patch, log) || patchesField(patch, log, at(kBatchV2, "baseOffset"), FieldType::Int64) ||
+           patchesField(patch, log, at(kBatchV2, "partitionLeaderEpoch"), FieldType::Int32);
 }
 
 bool isKnownToEpochs(const PartitionDir& partition, std::span<const HeaderPatch> patches)
@@ -76,13 +85,8 @@ void writePatched(RepairWork& work, const std::string& path, FileContent patched
 bool misleadsBroker(const RepairWork& work, Offset segment, std::span<const HeaderPatch> patches)
 {
     const FileContent log = work.open(work.in(segmentFileName(segment, ".log")));
-    const auto isOf = [&log](const HeaderPatch& patch, std::uint64_t fieldAt) {
-        const auto batch = patch.filePos >= fieldAt ? batchAt(log.bytes(), patch.filePos - fieldAt) : std::nullopt;
-        return batch && checkedBatchRow(log.bytes(), *batch).crcValid;
-    };
-    return !holdsForAllPatches(log, patches, [&isOf](const HeaderPatch& patch) {
-        return isOf(patch, at(kBatchV2, "batchLength")) || isOf(patch, at(kBatchV2, "magic"));
-    });
+    return !holdsForAllPatches(log, patches,
+                               [&log](const HeaderPatch& patch) { return patchesLengthOrMagic(patch, log.bytes()); });
 }
 
 using PatchesBySegment = std::map<Offset, std::vector<HeaderPatch>>;
@@ -92,20 +96,21 @@ bool followsFromWrongBaseOffset(const RepairWork& work, const PatchesBySegment& 
 {
     for (const auto& [segment, patches] : patched) {
         const FileContent log = work.open(work.in(segmentFileName(segment, ".log")));
-        for (const HeaderPatch& patch : patches) {
+        const auto leadsElsewhere = [&](const HeaderPatch& patch) {
             const bool isOfBaseOffset = patch.bytes == fixedSize(FieldType::Int64);
             const std::optional<BatchHeader> batch =
                 isOfBaseOffset ? batchAt(log.bytes(), patch.filePos) : std::nullopt;
             if (!batch || end.value < patch.from) {
-                continue;
+                return true;
             }
             // A wrong base offset can have any value, so a signed difference could overflow.
             const std::uint64_t distance =
                 static_cast<std::uint64_t>(end.value) - static_cast<std::uint64_t>(patch.from);
             const OffsetSpan offsets{batch->baseOffset, batch->lastOffset + 1};
-            if (std::cmp_less_equal(distance, offsets.size())) {
-                return true;
-            }
+            return std::cmp_greater(distance, offsets.size());
+        };
+        if (!holdsForAllPatches(log, patches, leadsElsewhere)) {
+            return true;
         }
     }
     return false;

@@ -35,13 +35,18 @@ std::uint64_t holdsMagic(std::uint64_t bytes)
 }
 
 // A message of magic 0 or 1 is filled exactly by its key and its value.
-bool fillsItself(Bytes log, const BatchHeader& header)
+bool fillsItself(const FileContent& log, const BatchHeader& header)
 {
+    constexpr std::uint64_t kMappedAtOnce = std::uint64_t{2} << 20;
+    const auto pos = static_cast<std::uint64_t>(header.pos.value);
     const std::size_t lengthAt = header.magic == 0 ? at(kMessageV0, "keyLength") : at(kMessageV1, "keyLength");
-    ByteCursor cursor(log.subspan(static_cast<std::uint64_t>(header.pos.value), header.size));
+    ByteCursor cursor(log.bytes(pos, header.size));
     cursor.read(lengthAt);
     for (int part = 0; part < 2; ++part) {
         const std::optional<std::int32_t> length = cursor.readBe<std::int32_t>();
+        if (cursor.position() > 2 * kMappedAtOnce) { // a chance key length leads where no scan gives pages back
+            log.giveBack(pos + cursor.position() - kMappedAtOnce, pos + cursor.position() + kMappedAtOnce);
+        }
         if (!length || (*length > 0 && !cursor.read(static_cast<std::size_t>(*length)))) {
             return false;
         }
@@ -81,7 +86,7 @@ std::optional<FoundBatch> BatchFinder::tryAt(std::uint64_t pos, const Bounds& bo
 {
     const std::optional<BatchHeader> header = wholeEntryAt(log_->bytes(), pos);
     if (!header || !plausibleHeader(*header) || header->size > bounds.entryBytes ||
-        (header->isLegacy() && !fillsItself(log_->bytes(), *header))) {
+        (header->isLegacy() && !fillsItself(*log_, *header))) {
         return std::nullopt;
     }
     if (checksums_->wrongBytes() + header->size > bounds.bytesInVain) {

@@ -6,7 +6,6 @@
 #include "core/base/checksum.h"
 #include "core/format/batch.h"
 #include "core/format/batch_layout.h"
-#include "core/io/pages_behind.h"
 
 namespace core {
 
@@ -15,6 +14,8 @@ namespace {
 constexpr std::uint64_t kCheckpointBytes = 1024;
 constexpr std::uint64_t kChecksumPieceBytes = std::uint64_t{4} << 20; // between two questions whether to stop
 constexpr std::uint64_t kInVainBytes = std::uint64_t{64} << 20;       // from then on checkpoints are cheaper
+constexpr std::uint64_t kMappedBlockBytes = std::uint64_t{2} << 20;   // the system can map that for one byte
+constexpr std::size_t kMostMappedBlocks = 4;
 constexpr std::uint32_t kPolynomial32c = 0x82f63b78;                  // reflected, as spec: record batches 3 and 7.1
 constexpr std::uint32_t kPolynomial32 = 0xedb88320;
 constexpr std::size_t kPowers = 34; // x^8 to x^(8 * 2^33): entries are shorter than 2^32 bytes
@@ -67,11 +68,22 @@ std::uint32_t checksum(Bytes bytes, RunningChecksum::Kind kind)
 
 } // namespace
 
+/// Wrong headers point anywhere in the file, where no walk gives the pages back. The bytes lie within one block.
+Bytes RunningChecksum::read(std::uint64_t pos, std::uint64_t length)
+{
+    if (const std::uint64_t block = pos - pos % kMappedBlockBytes; std::ranges::count(mappedBlocks_, block) == 0) {
+        if (mappedBlocks_.size() == kMostMappedBlocks) {
+            log_->giveBack(mappedBlocks_.front(), mappedBlocks_.front() + kMappedBlockBytes);
+            mappedBlocks_.erase(mappedBlocks_.begin());
+        }
+        mappedBlocks_.push_back(block);
+    }
+    return log_->bytes().subspan(pos, length);
+}
+
 bool RunningChecksum::extendTo(std::uint64_t pos, const RunContext& context)
 {
-    const Bytes log = log_->bytes();
     std::uint64_t done = (checkpoints_.size() - 1) * kCheckpointBytes;
-    PagesBehind pages(*log_, done);
     std::uint64_t askAt = done;
     while (done + kCheckpointBytes <= pos) {
         if (done >= askAt) {
@@ -81,19 +93,17 @@ bool RunningChecksum::extendTo(std::uint64_t pos, const RunContext& context)
             askAt = done + kChecksumPieceBytes;
         }
         checkpoints_.push_back(shift(checkpoints_.back(), kCheckpointBytes, kind_) ^
-                               checksum(log.subspan(done, kCheckpointBytes), kind_));
+                               checksum(read(done, kCheckpointBytes), kind_));
         done += kCheckpointBytes;
-        pages.reached(done);
     }
     return true;
 }
 
-std::uint32_t RunningChecksum::upTo(std::uint64_t pos) const
+std::uint32_t RunningChecksum::upTo(std::uint64_t pos)
 {
     const std::uint64_t whole = pos / kCheckpointBytes;
     const std::uint64_t rest = pos % kCheckpointBytes;
-    return shift(checkpoints_[whole], rest, kind_) ^
-           checksum(log_->bytes().subspan(whole * kCheckpointBytes, rest), kind_);
+    return shift(checkpoints_[whole], rest, kind_) ^ checksum(read(whole * kCheckpointBytes, rest), kind_);
 }
 
 std::optional<std::uint32_t> RunningChecksum::range(std::uint64_t from, std::uint64_t to, const RunContext& context)
@@ -128,6 +138,9 @@ std::optional<std::uint32_t> EntryChecksums::computeLarge(std::uint64_t pos, std
         }
         const std::uint64_t length = std::min(kChecksumPieceBytes, to - at);
         crc = shift(crc, length, kind) ^ checksum(log_->bytes().subspan(at, length), kind);
+        if (size > kMostMappedBlocks * kMappedBlockBytes) {
+            log_->giveBack(at, at + length);
+        }
         at += length;
     }
     return crc;

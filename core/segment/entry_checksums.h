@@ -28,11 +28,13 @@ public:
 
 private:
     bool extendTo(std::uint64_t pos, const RunContext& context);
-    std::uint32_t upTo(std::uint64_t pos) const;
+    std::uint32_t upTo(std::uint64_t pos);
+    Bytes read(std::uint64_t pos, std::uint64_t length);
 
     const FileContent* log_;
     Kind kind_;
     std::vector<std::uint32_t> checkpoints_ = {0}; // [i]: of the first i KiB
+    std::vector<std::uint64_t> mappedBlocks_ = {}; // the positions of those that were read and not given back
 };
 
 class EntryChecksums {

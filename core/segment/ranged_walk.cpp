@@ -166,7 +166,8 @@ bool RangedWalk::deliver(WalkedBlock& block, std::uint64_t pos, const WalkSink& 
     const bool goOn = block.empty() || sink({block.batches(), block.damage(), &log_});
     block.clear();
     if (pos - givenBack_ >= kGiveBackWalkedBytes) {
-        log_.giveBack(givenBack_, pos);
+        // The sink may have looked back at a batch just before the last boundary, and so mapped its pages again.
+        log_.giveBack(givenBack_ - std::min(givenBack_ - from_, kGiveBackWalkedBytes), pos);
         givenBack_ = pos;
     }
     if (passed_) {
