@@ -315,17 +315,21 @@ private:
     {
         std::vector<Offset> limits(replicas_.size(), wanted.from);
         for (std::size_t i = 0; i < replicas_.size(); ++i) {
-            // A replica that has missed tombstones still has the deleted keys in the part of its log that is already
-            // compacted (below cleanedBelow()). Copying from there would bring those keys back on the target.
-            //
-            // A limit can only cut off the end of what a source gives, so such a source is left out for all of
-            // `wanted`. With a cleaner point of 500 and 400 to 599 wanted, it does not give 500 to 599 either. Its keys
-            // count as deleted only because two other replicas agree, so there is another source unless both of those
-            // are damaged at the same offsets.
-            const ReplicaState& source = replicas_[i];
-            const bool wouldReviveKeys = source.holdsKeysOthersDeleted() && wanted.from < source.facts.cleanedBelow();
-            if (isSource(i) && !wouldReviveKeys) {
-                limits[i] = std::min(firstEpochConflict(source, history).value_or(wanted.to), wanted.to);
+            if (isSource(i)) {
+                limits[i] = std::min(firstEpochConflict(replicas_[i], history).value_or(wanted.to), wanted.to);
+            }
+        }
+        return limits;
+    }
+
+    /// A replica that has missed tombstones still has the deleted keys in the part of its log that is already compacted
+    /// (below cleanedBelow()). Copying from there could bring those keys back on the target. A limit can only cut off
+    /// the end of what a source gives, so such a source is left out for all of `wanted`.
+    std::vector<Offset> withoutDeletedKeys(std::vector<Offset> limits, OffsetSpan wanted) const
+    {
+        for (std::size_t i = 0; i < replicas_.size(); ++i) {
+            if (replicas_[i].holdsKeysOthersDeleted() && wanted.from < replicas_[i].facts.cleanedBelow()) {
+                limits[i] = wanted.from;
             }
         }
         return limits;
@@ -366,10 +370,17 @@ private:
     std::vector<OffsetSpan> fill(OffsetSpan wanted, const ReplicaState& history)
     {
         const std::vector<Offset> limits = limitsOfSources(wanted, history);
+        const std::vector<Offset> safeLimits = withoutDeletedKeys(limits, wanted);
         std::vector<OffsetSpan> lost;
         Offset at = wanted.from;
         while (at < wanted.to) {
-            if (const ReplicaFill found = longestFillFrom(at, limits); found.offsets.size() > 0) {
+            ReplicaFill found = longestFillFrom(at, safeLimits);
+            // What only a replica with deleted keys has is not lost. The restore refuses if it may have such a key.
+            if (found.offsets.empty()) {
+                found = longestFillFrom(at, limits);
+                found.offsets.to = nextChanceAfter(at, found.offsets.to, safeLimits);
+            }
+            if (!found.offsets.empty()) {
                 needs_.fills.push_back(found);
                 at = found.offsets.to;
                 continue;

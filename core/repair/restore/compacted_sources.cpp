@@ -369,6 +369,16 @@ void CompactedSources::requireOneCompactionState(const std::vector<ReplicaFill>&
     }
 }
 
+void CompactedSources::requireNoDeletedKeys(const ReplicaFill& fill) const
+{
+    const bool hasMissedTombstones =
+        fill.source != target_.index && target_.stateOf(fill.source).holdsKeysOthersDeleted();
+    const Offset from = fill.offsets.from;
+    if (hasMissedTombstones && from < cleanedBelow_ && !hasEveryOffsetFrom(fill.source, from)) {
+        refuseDifferentCompaction();
+    }
+}
+
 void CompactedSources::requireUndisputedKeys(const std::vector<ReplicaFill>& fills) const
 {
     for (std::size_t replica = 0; replica < target_.replicaCount(); ++replica) {

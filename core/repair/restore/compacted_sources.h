@@ -43,6 +43,9 @@ public:
     /// would later count as a second vote.
     void requireUndisputedKeys(const std::vector<ReplicaFill>& fills) const;
 
+    /// Refuses if the fill may have a key whose tombstone its source has missed.
+    void requireNoDeletedKeys(const ReplicaFill& fill) const;
+
 private:
     bool hasIntact(std::size_t source, OffsetSpan offsets) const;
     bool hasEveryOffsetFrom(std::size_t replica, Offset offset) const;

@@ -163,6 +163,7 @@ private:
     void addPiecesOf(const ReplicaFill& fill)
     {
         requireUndisputedRecords(fill);
+        compacted_.requireNoDeletedKeys(fill);
         if (!log_.proofs.contains(fill.source)) {
             // A new log can take batches from the target itself. Its "proof" is only a sentence that says so.
             log_.proofs[fill.source] = proveSameLog(target_, fill.source, locator_);

@@ -68,6 +68,19 @@ private Q_SLOTS:
         QVERIFY(logsOfReplica("case/kafka-1/cd-0") == before);
     }
 
+    /// Broker 2 has missed the tombstone at offset 5, and is the only one that has the records at offsets 6 and 7.
+    void aMissedTombstoneDoesNotCostTheOnlyCopy()
+    {
+        const StepBench bench;
+        test::copyTree(test::fixture("account/missed-tombstone") + "/missed-tombstone/case", "case");
+        const auto before = logsOfReplica("case/kafka-2/orders-0");
+
+        const std::string answer = StepBench::run("check case").out;
+        QVERIFY2(mentions(answer, "intact on broker 2") && !mentions(answer, "--accept-loss"), answer.c_str());
+        QVERIFY(StepBench::run("repair case --accept-loss --yes").exitCode != 0);
+        QVERIFY(logsOfReplica("case/kafka-2/orders-0") == before);
+    }
+
     void overlappingSegmentsAreReplacedWithoutLoss()
     {
         const StepBench bench;
