@@ -395,7 +395,8 @@ std::optional<MisdirectedBatches> MisdirectedFinder::proveByOriginal(const Segme
         const bool endsSegment = endsSegmentExactly(segment, log, island);
         const bool standsLikeTwin = source->base == segment.base && twin->batch.pos == first->pos;
         const bool fitsItsPlace = beginsSegment || endsSegment || standsLikeTwin;
-        if (!sameLog && fitsItsPlace && !(own && differsAt(*own, other, context_))) {
+        const bool mayBeOwn = !sameLog && fitsItsPlace && !(own && differsAt(*own, other, context_));
+        if (mayBeOwn) {
             const bool exceedsPage = island.size() > kPageBytes;
             if (exceedsPage || timeIndexDescribes(partition_, segment, other, context_)) {
                 continue;
@@ -412,8 +413,10 @@ std::optional<MisdirectedBatches> MisdirectedFinder::proveByOriginal(const Segme
         // Topics can also begin with the same batches, and differ later.
         const Bytes afterTwin = original.value().bytes().subspan(twinPos + island.size());
         if (sameLog || !fitsItsPlace || !hasOtherCauseThanWrite(log, {island.to, corruptEnd}, afterTwin)) {
-            return MisdirectedBatches{
-                .pos = island.from, .end = island.to, .original = joinPath(other.dir, source->log.name)};
+            return MisdirectedBatches{.pos = island.from,
+                                      .end = island.to,
+                                      .original = joinPath(other.dir, source->log.name),
+                                      .mayBeOwn = mayBeOwn};
         }
     }
     return std::nullopt;

@@ -21,6 +21,7 @@ struct MisdirectedBatches {
     std::uint64_t end = 0;
     std::string original = {}; // the path of its segment in the log dir
     Proof proof = Proof::Original;
+    bool mayBeOwn = false; // they fit their place, so a producer may as well have written them to both logs
 };
 
 /// Follows the walk of one partition: pass it all that the walk finds in a segment, then call endSegment().

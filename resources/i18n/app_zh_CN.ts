@@ -16928,6 +16928,14 @@
         <translation>来自其他日志的磁盘页覆盖了 {dir} 的消息。</translation>
     </message>
     <message>
+        <source>The valid batches at position {position} of segment {segment} are also in {original}. They may belong to both logs, so look at their records before you accept the loss.</source>
+        <translation>日志段 {segment} 物理位置 {position} 处的有效批次也存在于 {original} 中。它们可能同时属于两份日志，请在接受丢失之前先查看其中的消息。</translation>
+    </message>
+    <message>
+        <source>A disk page from another log may have overwritten records in {dir}.</source>
+        <translation>来自其他日志的磁盘页可能覆盖了 {dir} 的消息。</translation>
+    </message>
+    <message>
         <source>Move the old topic&apos;s directory into the backup, so that the replica can be repopulated.</source>
         <translation>把旧主题的目录移入备份，以便该副本重新同步数据。</translation>
     </message>
@@ -24466,8 +24474,8 @@
         <translation>检查需要 {dir} 的第二份归档，因为它的日志比索引或检查点所表明的要短。要么有消息缺失，要么 broker 截断或压实了日志。</translation>
     </message>
     <message>
-        <source>Those files were written before the log was copied.</source>
-        <translation>这些文件在日志被拷贝之前就已写入。</translation>
+        <source>The collector read those files before the log.</source>
+        <translation>收集脚本先读取这些文件，之后才读取日志。</translation>
     </message>
     <message>
         <source>Collect the partition again. If only this note returns, the index has entries left from a truncation, and no acknowledged record is missing.</source>

@@ -457,7 +457,13 @@ CORE_TABLE CheckRow kLogRows[] = {
                    CORE_TEXT("core", "The records that the misplaced page overwrote. They leave an offset gap.")},
                   CORE_TEXT("core", "Remove these batches and the corrupt bytes.")),
               .consequence = {CORE_TEXT("core", "A disk page from another log has overwritten records in {dir}.")}},
-     .variants = {{.variant = "beyond-end",
+     .variants = {{.variant = "may-be-own",
+                   .message = {CORE_TEXT("core", "The valid batches at position {position} of segment {segment} are "
+                                                 "also in {original}. They may belong to both logs, so look at their "
+                                                 "records before you accept the loss.")},
+                   .consequence = {CORE_TEXT("core",
+                                             "A disk page from another log may have overwritten records in {dir}.")}},
+                  {.variant = "beyond-end",
                    .message = {CORE_TEXT(
                        "core",
                        "The valid batches at position {position} of segment {segment} are not from this log. They "

@@ -534,6 +534,9 @@ void LogDamageCheck::reportMisdirected()
     switch (all.front().proof) {
     case MisdirectedBatches::Proof::Original:
         finding.fact("original", escapeName(all.front().original));
+        if (all.front().mayBeOwn) {
+            finding.variant("may-be-own");
+        }
         break;
     case MisdirectedBatches::Proof::BeyondClosedLog:
         finding.variant("beyond-end").fact("logEnd", checkpointedEnd(context_.partition()));

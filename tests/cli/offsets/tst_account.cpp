@@ -520,6 +520,16 @@ private Q_SLOTS:
         QVERIFY(besideTwins == alone);
     }
 
+    /// A page of the twin would leave the very same files.
+    void withoutTimeIndexEntriesTheDoubtIsStated()
+    {
+        take(original("twin-topics"));
+        fs::resize_file("case/inside-first-0/" + segmentName(430, ".log"), 3000);
+        fs::resize_file("case/inside-first-0/" + segmentName(430, ".timeindex"), 0);
+        const std::string answer = run("check case/inside-first-0").out;
+        QVERIFY2(mentions(answer, "may have overwritten") && mentions(answer, "may belong to both"), answer.c_str());
+    }
+
     void theFirstPageOfAnotherLogIsForeignAlthoughItFits()
     {
         take(original("twin-topics"));
