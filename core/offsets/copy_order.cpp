@@ -37,6 +37,15 @@ bool doesIndexPointBeyondLog(const PartitionDir& partition, const Segment& segme
     return position > 0 && std::cmp_greater_equal(position, segment.log.size);
 }
 
+/// An empty .log file that was read before its first record is no newer than its index, in whatever order they were
+/// copied. The file times cannot tell a follower's truncation from a loss.
+bool wasEmptiedAfterIndexing(const PartitionDir& partition, const Segment& segment)
+{
+    return segment.log.size == 0 && segment.index &&
+           segment.log.mtimeMs - kCollectorTimeStepMs > segment.index->mtimeMs &&
+           doesIndexPointBeyondLog(partition, segment);
+}
+
 bool hasLoggedTruncation(const LogStory& story, const std::string& dir)
 {
     return std::ranges::any_of(story.matches, [&dir](const LogMatch& match) {
@@ -80,6 +89,11 @@ CopiedEnd CopyOrder::endByCheckpoints() const
 
 CopiedEnd CopyOrder::endByAllFiles(const LogStory* story) const
 {
+    if (manifest_ == nullptr && !partition_.segments.empty() &&
+        wasEmptiedAfterIndexing(partition_, partition_.segments.back())) {
+        return CopiedEnd::Doubtful;
+    }
+
     const CopiedEnd byCheckpoints = endByCheckpoints();
     if (byCheckpoints != CopiedEnd::Plausible || !showsEndOfLog() || partition_.segments.empty()) {
         return byCheckpoints;

@@ -24474,8 +24474,8 @@
         <translation>检查需要 {dir} 的第二份归档，因为它的日志比索引或检查点所表明的要短。要么有消息缺失，要么 broker 截断或压实了日志。</translation>
     </message>
     <message>
-        <source>The collector read those files before the log.</source>
-        <translation>收集脚本先读取这些文件，之后才读取日志。</translation>
+        <source>Those files were written before the log was copied.</source>
+        <translation>这些文件在日志被拷贝之前就已写入。</translation>
     </message>
     <message>
         <source>Collect the partition again. If only this note returns, the index has entries left from a truncation, and no acknowledged record is missing.</source>

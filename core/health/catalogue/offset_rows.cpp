@@ -366,7 +366,7 @@ CORE_TABLE CheckRow kOffsetRows[] = {
                "core",
                "The check needs a second archive of {dir}, because its log is shorter than its index or the "
                "checkpoints say. Either records are missing, or the broker has truncated or compacted the log.")},
-           .cause = CORE_TEXT("core", "The collector read those files before the log."),
+           .cause = CORE_TEXT("core", "Those files were written before the log was copied."),
            .fix = {.how = CORE_TEXT("core", "Collect the partition again. If only this note returns, the index has "
                                             "entries left from a truncation, and no acknowledged record is missing.")}},
           {.variant = "sizes-differ",

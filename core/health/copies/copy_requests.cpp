@@ -32,7 +32,8 @@ std::optional<Finding> requestForLogEnd(const PartitionChecked& checked, const C
     const Broker& broker = subject.brokerOf(checked.logDir);
     const PartitionDir& partition = checked.files;
     const bool isLive = partition.name && partition.name->state == PartitionDirState::Live;
-    if (broker.manifest == nullptr || !isLive || partition.dir == kClusterMetadataDir) {
+    const bool isKnownCopy = broker.manifest != nullptr || broker.source == BrokerSource::LiveCopy;
+    if (!isKnownCopy || !isLive || partition.dir == kClusterMetadataDir) {
         return std::nullopt;
     }
 

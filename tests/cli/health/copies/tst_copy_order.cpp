@@ -169,6 +169,22 @@ private Q_SLOTS:
                                         "LOGS emptied-0 < seglens-collect\n");
     }
 
+    void soIsAnEmptiedLogInACopyByHand()
+    {
+        const UnpackedArchive archive = cutLogs();
+        fs::remove(archive.path() + "/manifest.txt");
+        fs::remove(archive.path() + "/files.txt");
+        const auto requests = [&] {
+            return requestedCallsOf(checkAsJson({archive.at("emptied-0"), "--source", "live-copy"}));
+        };
+        QVERIFY(test::mentions(requests(), "emptied-0"));
+
+        // As if it had been read before its first record.
+        fs::last_write_time(archive.at(kEmptiedLog),
+                            fs::last_write_time(archive.at("emptied-0/00000000000000000000.index")));
+        QCOMPARE(requests(), "");
+    }
+
     void aSegmentThatVanishedExplainsTheCheckpoint()
     {
         const UnpackedArchive archive = cutLogs();
