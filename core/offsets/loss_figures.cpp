@@ -37,7 +37,7 @@ bool isInFigure(const AffectedEntry& entry, LossFigure figure)
         return false;
     }
     if (entry.isAboveWatermark) {
-        return figure == LossFigure::Destroyed;
+        return figure == LossFigure::Destroyed || (figure == LossFigure::Missing && !endsIntact(entry.after));
     }
 
     switch (entry.state) {

@@ -69,6 +69,14 @@ private Q_SLOTS:
         QVERIFY2(mentions(report, hasReadable ? "Gone: at least 117" : "Gone: at least 120"), report.c_str());
     }
 
+    void aScriptFindsThemAmongTheMissing()
+    {
+        const PowerFailure bench(kFlushedBytes, kWrittenBytes);
+        const Json loss = Json::parse(PowerFailure::check()).at("verdict").at("loss");
+        QCOMPARE(loss.at("missing"), 120);
+        QCOMPARE(loss.at("partitions").at(0).at("missing").at("ranges").at(0).at("from"), 6880);
+    }
+
     void theHeadlineCountsThem()
     {
         const StepBench bench;
