@@ -8,6 +8,8 @@
 #include "core/health/frame/walk_check.h"
 #include "core/health/log/log_damage.h"
 #include "core/health/log/offset_jump.h"
+#include "core/health/log/record_audit.h"
+#include "core/segment/decode.h"
 #include "core/segment/misnamed.h"
 #include "core/segment/repeated_batches.h"
 
@@ -86,6 +88,8 @@ private:
         std::int8_t before = 0;
     };
 
+    std::optional<OffsetSpan> offsetsOf(const BatchHeader& header) const;
+    std::optional<Offset> storedOffsetFor(const BatchHeader& header, Offset first) const;
     bool isExactCopy(const BatchHeader& header);
     void followEpoch(const BatchHeader& header);
     void followMagic(const BatchHeader& header);
@@ -159,7 +163,8 @@ void LogHeaderCheck::batch(const WalkedBatch& batch, bool inSequence)
         return;
     }
     if (suspect_) {
-        resolveSuspect(header.baseOffset);
+        const std::optional<OffsetSpan> offsets = offsetsOf(header);
+        resolveSuspect(offsets ? offsets->from : header.baseOffset);
     }
     if (inSequence) {
         beforeLast_ = lastOffset_;
@@ -172,6 +177,42 @@ void LogHeaderCheck::batch(const WalkedBatch& batch, bool inSequence)
     }
     followEpoch(header);
     followMagic(header);
+}
+
+/// A compressed message of format 0 or 1 stores only its last offset, so it is unpacked. Nothing if that fails. The
+/// offsets inside it are absolute in format 0, and relative in format 1.
+std::optional<OffsetSpan> LogHeaderCheck::offsetsOf(const BatchHeader& header) const
+{
+    if (!isWrapper(header)) {
+        return OffsetSpan{header.baseOffset, header.nextOffset()};
+    }
+    const std::optional<FileContent> log = context_.open(segment_->log.name);
+    if (!log || header.end() > log->size()) {
+        return std::nullopt;
+    }
+
+    BatchDecoder decoder;
+    const DecodeOutcome decoded = decoder.decode(log->bytes(), header, [](const Record&) { return true; });
+    const InnerOffsets inner = innerOffsets(decoder.stream());
+    const bool isTooLowForContent = decoded.fault == RecordFault::InnerEntry && decoded.records == 0;
+    if ((decoded.state != DecodeOutcome::State::Whole && !isTooLowForContent) || inner.count == 0 || !inner.rising) {
+        return std::nullopt;
+    }
+    const Offset last = header.magic == 0 ? Offset{inner.last} : header.lastOffset;
+    return OffsetSpan{last + (Offset{inner.first} - Offset{inner.last}), last + 1};
+}
+
+/// The offset that the header has if the batch begins at `first`. Nothing if its content rules that out.
+std::optional<Offset> LogHeaderCheck::storedOffsetFor(const BatchHeader& header, Offset first) const
+{
+    if (!isWrapper(header)) {
+        return first;
+    }
+    const std::optional<OffsetSpan> offsets = offsetsOf(header);
+    if (!offsets || (header.magic == 0 && offsets->from != first)) {
+        return std::nullopt;
+    }
+    return first + offsets->size() + -1;
 }
 
 /// The header of a copy is as right as that of its original. With other offsets, its records would pass for new ones.
@@ -201,8 +242,12 @@ void LogHeaderCheck::damage(const DamagedRange& range)
 std::optional<Offset> LogHeaderCheck::rightBase(const Suspect& suspect, std::optional<Offset> nextBase) const
 {
     const BatchHeader& header = suspect.header;
+    if (isWrapper(header)) {
+        const std::optional<Offset> last = storedOffsetFor(header, suspect.expected);
+        return last && *last != header.lastOffset && *last + 1 == nextBase ? last : std::nullopt;
+    }
     const std::int64_t delta = header.lastOffset - header.baseOffset;
-    if (isWrapper(header) || delta < 0) {
+    if (delta < 0) {
         return std::nullopt;
     }
     if (nextBase && suspect.expected + delta + 1 == *nextBase) {
@@ -249,6 +294,9 @@ void LogHeaderCheck::resolveSuspect(std::optional<Offset> nextBase)
 /// corrupt bytes, only that of a clean shutdown is exact.
 void LogHeaderCheck::resolveAtEnd(Offset end)
 {
+    if (suspect_ && isWrapper(suspect_->header) && rightBase(*suspect_, end)) {
+        resolveSuspect(end);
+    }
     if (suspect_ &&
         (suspect_->zeroed
              ? context_.wasClosed() && context_.partition().recoveryPoint == end
@@ -310,9 +358,11 @@ void LogHeaderCheck::addFault(const Segment& segment, HeaderFaults::Field field,
                                  base ? fixedSize(FieldType::Int64) : fixedSize(FieldType::Int32),
                                  base ? header.baseOffset.value : header.partitionLeaderEpoch, *right});
     }
+    const std::optional<OffsetSpan> inner = base && isWrapper(header) ? offsetsOf(header) : std::nullopt;
+    const Offset first = Offset{low} + (inner ? 1 - inner->size() : 0);
     faults_.back().places.add({pos + (base ? kBaseOffsetAt : kLeaderEpochAt),
                                base ? fixedSize(FieldType::Int64) : fixedSize(FieldType::Int32),
-                               base ? Offset{low} : header.baseOffset});
+                               base ? first : header.baseOffset});
 }
 
 void LogHeaderCheck::followMagic(const BatchHeader& header)
@@ -347,11 +397,13 @@ void LogHeaderCheck::endSegment(const WalkSummary&)
 
 void LogHeaderCheck::checkLastBatch()
 {
-    const Offset expected = beforeLast_.value_or(segment_->base + -1) + 1;
-    if (segment_->isActive() && last_ && !lastFollowsBreak_ && !isWrapper(*last_) &&
-        jumpsByOneBit(*last_, expected, context_.partition(), context_.knownLogEnds(),
-                      context_.compacted() != Tri::No)) {
-        addFault(*segment_, HeaderFaults::Field::BaseOffset, *last_, expected.value, expected.value);
+    if (!segment_->isActive() || !last_ || lastFollowsBreak_) {
+        return;
+    }
+    const std::optional<Offset> expected = storedOffsetFor(*last_, beforeLast_.value_or(segment_->base + -1) + 1);
+    if (expected && jumpsByOneBit(*last_, *expected, context_.partition(), context_.knownLogEnds(),
+                                  context_.compacted() != Tri::No)) {
+        addFault(*segment_, HeaderFaults::Field::BaseOffset, *last_, expected->value, expected->value);
     }
 }
 

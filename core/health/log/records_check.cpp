@@ -209,7 +209,9 @@ private:
         }
         const InnerOffsets inner = innerOffsets(decoder_.stream());
         if (inner.count > 0 && !innerOffsetsFit(inner, header, context_.compacted() == Tri::No)) {
-            inner_.add(header, inner);
+            if (!context_.isHeaderDamaged(header.pos)) { // then the producer is not to blame
+                inner_.add(header, inner);
+            }
             return true;
         }
         if (!whole) {

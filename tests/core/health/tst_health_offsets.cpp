@@ -98,6 +98,7 @@ private Q_SLOTS:
     void gapBetweenSegments();
     void gapBeforeAnEmptyActiveSegment();
     void baseOffsetAfterZeros();
+    void offsetOfCompressedOldMessage();
     void interruptedSwapIsNoGap();
     void firstSegmentIsMissing();
     void firstSegmentIsMissingAfterCrash();
@@ -317,6 +318,28 @@ void TestHealthOffsets::baseOffsetAfterZeros()
         const Checked result = run(logs, policy("delete"));
         QCOMPARE(text(evidence(result.only("batch-header-outside-crc-damaged"), "expectedBaseOffset")),
                  QString::number(base + 5 * std::int64_t{batch}));
+    }
+}
+
+void TestHealthOffsets::offsetOfCompressedOldMessage()
+{
+    for (const int magic : {0, 1}) {
+        for (const auto& [batch, bit] : {std::pair(2U, 10), std::pair(3U, 4), std::pair(5U, 10), std::pair(5U, 4)}) {
+            PartitionBuilder partition;
+            SegmentBuilder& segment = partition.cleanMarker(true).recoveryPoint(30).segment();
+            segment.magic(static_cast<std::int8_t>(magic)).codec(core::CodecId::Gzip);
+            for (int i = 0; i < 6; ++i) {
+                segment.records(5, 40);
+            }
+            FileMap files = partition.files();
+            const PlacedBatch wrong = segment.batches()[batch];
+            patch64(files.at(partition.path(0, ".log")), wrong.pos, wrong.lastOffset ^ (1 << bit));
+
+            const Checked result = checked(files, kDir, policy("delete"));
+            QCOMPARE(text(evidence(result.only("batch-header-outside-crc-damaged"), "expectedBaseOffset")),
+                     QString::number(wrong.lastOffset));
+            QVERIFY(!result.has("batch-offset-backwards") && !result.has("batch-offset-gap"));
+        }
     }
 }
 
