@@ -28,6 +28,17 @@ bool fitsInSegment(const BatchHeader& header, const Segment& segment, Offset rea
     return inOrder && header.lastOffset < segment.nextBase.value_or(reached + kMostMissingOffsets);
 }
 
+/// Whether the batch leaps over offsets, and the next one goes on as if it had not. Its base offset is then wrong, and
+/// would displace all batches up to there.
+bool leapsAlone(const BatchHeader& header, const FileContent& log, Offset reached)
+{
+    if (header.baseOffset == reached || isWrapper(header)) {
+        return false;
+    }
+    const std::optional<BatchHeader> next = readBatchHeader(log.bytes(), header.end());
+    return next && next->baseOffset == reached + (header.nextOffset() - header.baseOffset);
+}
+
 bool isAmongMisdirected(const BatchHeader& header, const std::vector<MisdirectedBatches>& misdirected)
 {
     return std::ranges::any_of(misdirected, [&header](const MisdirectedBatches& each) {
@@ -57,7 +68,7 @@ std::vector<MisdirectedBatches> tallySegmentOnce(const std::vector<MisdirectedBa
         misdirected.take(block);
         for (const WalkedBatch& batch : block.batches) {
             const BatchHeader& header = batch.header;
-            if (!batch.crcValid() || !fitsInSegment(header, segment, reached) ||
+            if (!batch.crcValid() || !fitsInSegment(header, segment, reached) || leapsAlone(header, log, reached) ||
                 isAmongMisdirected(header, knownMisdirected)) {
                 continue;
             }
