@@ -89,11 +89,17 @@ public:
             work_.stopIfAsked();
             salvage(segment);
         }
+        // Without any batch, the name of an empty active segment still tells the broker where the log goes on.
+        const bool keepsOnlyLogEnd =
+            !anyBatch_ && firstChanged_ && partition_.segments.size() > 1 && partition_.segments.back().log.size == 0;
+        if (keepsOnlyLogEnd) {
+            lostTo_ = partition_.segments.back().base;
+        }
         endLoss(partition_.segments.empty() ? Offset{0} : std::max(kept_, lostTo_));
-        if (!anyBatch_ && firstChanged_) {
+        if (!anyBatch_ && firstChanged_ && !keepsOnlyLogEnd) {
             refuse({{CORE_TEXT("core", "There are no batches to salvage.")}});
         }
-        if (anyBatch_) {
+        if (anyBatch_ || keepsOnlyLogEnd) {
             if (const std::set<Offset> written = restoreMarkersStep(work_, request_.witnesses, true);
                 !written.empty()) {
                 firstChanged_ = std::min(firstChanged_.value_or(*written.begin()), *written.begin());
