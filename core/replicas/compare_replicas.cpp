@@ -230,9 +230,10 @@ bool needsRestoring(const PartitionReplicas& partition, const ReplicaComparison&
     }
 
     // A replica of another topic starts empty, which only does harm if it is elected. Like one that is only behind
-    // (see the end), it needs nothing once its broker runs.
+    // (see the end), it needs nothing once its broker runs. But the broker loads the old log before it sets that aside,
+    // and corrupt bytes at its end can stop the startup.
     if (needs.otherTopic) {
-        return !needs.fills.empty() && !state.running && mayBeElected;
+        return !needs.fills.empty() && !state.running && (mayBeElected || state.tail.isCorrupt());
     }
 
     // Deleted keys and holes stay however long the broker runs, so a running replica can need a restore too. The
