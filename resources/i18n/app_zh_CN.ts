@@ -17546,6 +17546,14 @@
         <translation>某个批次或日志段已丢失。这是推断：该主题没有设置自己的 cleanup.policy，日志清理线程也没有它的检查点。</translation>
     </message>
     <message>
+        <source>Records were lost, or a corrupt base offset has made the offsets jump. The files do not show which.</source>
+        <translation>可能是消息丢失，也可能是损坏的基准偏移量使偏移量发生了跳跃。文件无法表明是哪一种。</translation>
+    </message>
+    <message>
+        <source>Confirm that the partition ever had this many records. If the server log shows that an overflowed segment was split here, none is lost.</source>
+        <translation>请确认该分区是否曾有这么多消息。如果服务端日志显示曾在此处拆分溢出的日志段，则没有消息丢失。</translation>
+    </message>
+    <message>
         <source>Out-of-order offsets</source>
         <translation>偏移量乱序</translation>
     </message>

@@ -40,6 +40,12 @@ constexpr FindingText kGapAfterRepeatedKey{
     .cause = CORE_TEXT("core", "A batch or segment was lost. This is inferred because the record at offset {witness} "
                                "has the same key as an earlier record, which compaction would have removed."),
     .confirm = kConfirmNoCompaction};
+constexpr FindingText kGapOrJump{
+    .variant = "jump",
+    .cause = CORE_TEXT("core", "Records were lost, or a corrupt base offset has made the offsets jump. The files do "
+                               "not show which."),
+    .confirm = {CORE_TEXT("core", "Confirm that the partition ever had this many records. If the server log shows that "
+                                  "an overflowed segment was split here, none is lost.")}};
 constexpr FindingText kGapUnlessCompacted{
     .variant = "unless",
     .fix = {.how = CORE_TEXT(
@@ -211,6 +217,7 @@ CORE_TABLE CheckRow kOffsetRows[] = {
           .fix = kGapRestore},
      .variants = {kGapInferred,
                   kGapNotOverridden,
+                  kGapOrJump,
                   kGapAfterNullKey,
                   kGapAfterRepeatedKey,
                   kGapUnlessCompacted,
@@ -247,6 +254,7 @@ CORE_TABLE CheckRow kOffsetRows[] = {
               .fix = kGapRestore},
      .variants = {kGapInferred,
                   kGapNotOverridden,
+                  kGapOrJump,
                   kGapAfterNullKey,
                   kGapAfterRepeatedKey,
                   kGapUnlessCompacted,

@@ -11,6 +11,7 @@
 #include <algorithm>
 
 #include "core/offsets/account_text.h"
+#include "core/offsets/offset_jumps.h"
 
 namespace core {
 
@@ -48,6 +49,9 @@ void reportAsExplained(CheckContext& context, FindingDraft finding, const Accoun
         if (const Witness* const witness = range.witness(kind)) {
             finding.variant(variant).fact("witness", witness->offset);
         }
+    }
+    if (range.inferred && range.offsets.size() >= kLeastOffsetJump && offersVariant(finding, "jump")) {
+        finding.variant("jump");
     }
 
     // GivenUp: a repair has announced the loss of these offsets.

@@ -118,6 +118,10 @@ private Q_SLOTS:
         writePartition(partition.files());
         QCOMPARE(sumOf("orders-0 --config cleanup.policy=delete"),
                  Json({{"readable", 20}, {state.toStdString(), gap}}));
+
+        const std::string answer = StepBench::run("check orders-0 --config cleanup.policy=delete").out;
+        const bool looksLikeJump = state == u"missing" && !isInSegment;
+        QVERIFY2(mentions(answer, "DATA LOSS (inferred)") == looksLikeJump, answer.c_str());
     }
 
     void theJournalOfASplitExplainsOnlyItsOwnGap()
