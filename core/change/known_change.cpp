@@ -71,27 +71,36 @@ KnownChange withDerivedFiles(KnownChange change, const std::vector<ResizedFile>&
     struct Logs {
         std::uint64_t bytesBefore = 0;
         std::uint64_t bytesAfter = 0;
-        bool hasNewFile = false;
+        std::set<std::string> added = {}; // paths without the ending, which sort by base offset
     };
+    const auto withoutEnding = [](const std::string& path) { return path.substr(0, path.rfind('.')); };
     std::map<std::string, Logs> byDir;
     for (const ResizedFile& file : files) {
         if (file.path.ends_with(".log")) {
             Logs& logs = byDir[parentPath(file.path)];
             logs.bytesBefore += file.before.value_or(0);
             logs.bytesAfter += file.after;
-            logs.hasNewFile = logs.hasNewFile || !file.before;
+            if (!file.before) {
+                logs.added.insert(withoutEnding(file.path));
+            }
         }
     }
 
     for (const ResizedFile& file : files) {
         const Logs& logs = byDir[parentPath(file.path)];
-        if (logs.bytesAfter > logs.bytesBefore) {
-            continue;
-        }
-        if (!file.before) {
+        const std::string segment = withoutEnding(file.path);
+
+        // A producer snapshot has the state after the segments before it, so it can belong to a restored one too.
+        const bool followsAddedLog = !logs.added.empty() && *logs.added.begin() < segment;
+        const bool belongsToAddedLog =
+            logs.added.contains(segment) || (file.path.ends_with(".snapshot") && followsAddedLog);
+        const bool isRestored = belongsToAddedLog && logs.bytesAfter > logs.bytesBefore;
+        if (!file.before && !isRestored) {
             change.derivedFiles.insert(file.path);
         }
-        if (logs.hasNewFile && file.path.ends_with(".log")) {
+
+        const bool isSplit = !logs.added.empty() && logs.bytesAfter <= logs.bytesBefore;
+        if (isSplit && file.path.ends_with(".log")) {
             change.splitLogs[file.path] = file.after;
         }
     }

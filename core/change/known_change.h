@@ -27,7 +27,7 @@ struct KnownChange {
     std::vector<std::string> dirs = {}; // the partition dirs that it touches
     std::vector<LostRange> gaps = {};   // the offsets that it announced as lost, or found corrupt and removed
     std::vector<OpenGapsOfReplica> openGaps = {};
-    /// The paths of the files that it added to partitions whose logs did not grow, and so made from what was there.
+    /// The paths of the files that it added, but for those of segments that it restored from elsewhere.
     std::set<std::string> derivedFiles = {};
     /// If .log files are among those, it has split a segment. These are the new sizes of all .log files involved.
     std::map<std::string, std::uint64_t> splitLogs = {};

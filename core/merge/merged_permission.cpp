@@ -59,7 +59,7 @@ bool isClearedByPeers(const std::string& findingId, const GatheredPartition& par
         return !std::ranges::all_of(partition.replicas, &ReplicaState::absent);
     }
 
-    // The comparison has its own hold for that.
+    // The comparison has its own hold for segments that were put back.
     if (findingId == kPutBackSegments.ids) {
         return partition.assignment ? partition.hasAllReplicas() : partition.replicas.size() > 1;
     }

@@ -168,7 +168,8 @@ void notePutBackSigns(BrokerAtStart& broker, const Case& subject, std::size_t lo
     }
 }
 
-/// Such signs are a problem of their own, until a repair rebuilds the missing files.
+/// Only partitions with a problem or an earlier repair can have the signs, because a missing index or snapshot is
+/// itself a problem.
 void notePutBackSigns(StartFacts& facts, const Case& subject, const FindingRefs& findings)
 {
     std::map<std::size_t, std::set<std::string>> suspectDirs;

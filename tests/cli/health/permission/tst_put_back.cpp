@@ -99,6 +99,20 @@ private Q_SLOTS:
         }
     }
 
+    void aRestoreOfOtherRecordsDoesNotLiftTheHold()
+    {
+        for (const char* const ending : {".log", ""}) {
+            const MovedBack bench(ending);
+            const fs::path cut = "all/kafka-1/moved-0/00000000000000004040.log";
+            const std::uintmax_t wholeSize = fs::file_size(cut);
+            fs::resize_file(cut, wholeSize - 500);
+
+            bench.run("repair all --source live-copy --yes");
+            QCOMPARE(fs::file_size(cut), wholeSize);
+            QCOMPARE(bench.stateOfFirst(bench.check()), "unsafe");
+        }
+    }
+
     /// All replicas start at offset 0, and broker 1 has only lost a snapshot.
     void theOtherReplicasEndTheDoubt()
     {
