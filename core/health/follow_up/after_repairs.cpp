@@ -156,13 +156,6 @@ AcceptedOnReplica acceptedOn(const JournaledReplica& replica, const OffsetSet& r
     return accepted;
 }
 
-/// Without offsets, only the times can show that retention has deleted the records that a repair was about.
-bool hasOnlyRecordsAfter(const KnownChange& change, const PartitionDir& files)
-{
-    return !files.segments.empty() &&
-           glanceSegment(files, files.segments.front()).firstTimestamp > TimestampMs{change.startedMs};
-}
-
 Text correctionSentence(const std::optional<CorrectedIndexEntry>& entry)
 {
     if (!entry) {
@@ -259,9 +252,6 @@ JournaledFollowUps followUpsOfRepairs(const Case& subject, std::size_t logDir, R
             }
             if (!replica.gaps.empty()) {
                 found.givenUp.push_back(acceptedOn(replica, now ? returnedOffsets(*now, cut) : OffsetSet()));
-            }
-            if (now && hasOnlyRecordsAfter(change, now->files)) {
-                std::erase_if(replica.records.entries, [](const AffectedEntry& each) { return each.offsets.empty(); });
             }
             if (now && now->narrow(replica.records, cut)) {
                 std::vector<FollowUp>& list =

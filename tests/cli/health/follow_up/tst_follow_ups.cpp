@@ -157,21 +157,6 @@ private Q_SLOTS:
         QCOMPARE(followUpsOf("check data/orders-0"), "");
     }
 
-    void newerRecordsEndOneWithoutOffsets()
-    {
-        const RebuiltDemo demo;
-        core::Journal journal = core::loadJournal(demo.journal).value();
-        std::string& records = journal.memory->replicas.at(0).records;
-        const std::string range = R"({"from":1981,"to":2295})";
-        records.erase(records.find(range), range.size());
-        QVERIFY(core::saveJournal(demo.journal, journal));
-        QCOMPARE(followUpsOf("check data/orders-0"), "repair orders-0");
-
-        journal.startedMs = 1'700'000'000'000; // before the oldest record
-        QVERIFY(core::saveJournal(demo.journal, journal));
-        QCOMPARE(followUpsOf("check data/orders-0"), "");
-    }
-
     void retentionEndsThatOfALostSegment()
     {
         const StepBench bench;
