@@ -41,6 +41,21 @@ class TestFirstScreen : public QObject {
         return texts.join(u'\n');
     }
 
+    /// As the manual orders problems, harm that is done now comes before a risk of loss, however severe that is.
+    static std::optional<ui::Look> worstPresentLookOf(const core::Assessment& checked)
+    {
+        std::optional<ui::Look> worst;
+        for (const core::CaseIncident& incident : checked.incidents) {
+            if (incident.first.harm.kind >= core::ProblemHarm::RiskOfLoss) {
+                continue;
+            }
+            for (const std::size_t finding : incident.findings) {
+                worst = std::min(worst.value_or(ui::Look::Info), ui::lookOf(checked.findings[finding].severity));
+            }
+        }
+        return worst;
+    }
+
 private Q_SLOTS:
     void situations_data()
     {
@@ -184,12 +199,12 @@ private Q_SLOTS:
             QVERIFY(bar.look >= ui::Look::Ok || bar.look == bar.start.look);
             return;
         }
-        QCOMPARE(bar.look, worst);
+        const core::Assessment& checked = *bench.document().assessment();
+        QCOMPARE(bar.look, worstPresentLookOf(checked).value_or(worst));
         const core::Finding* const shown = bench.window().findChild<ui::HealthView*>()->chosenFinding();
         QVERIFY(shown != nullptr);
         QCOMPARE(ui::localized(shown->sentence), bar.details.front());
 
-        const core::Assessment& checked = *bench.document().assessment();
         const auto isOfLog = [](const core::Finding& each) {
             return core::isProblem(each) && each.file.ends_with(".log");
         };
