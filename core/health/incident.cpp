@@ -43,10 +43,12 @@ bool isRepairedBySeglens(const Finding& finding)
 }
 
 /// Whether the fix of this cause also deals with the records that go missing through it. A segment that gets its name
-/// back has them again.
+/// back has them again, and so has a log whose last batch gets its base offset back.
 bool keepsItsOwnFix(const Finding& cause)
 {
-    return holdsMissingSegment(cause) || cause.has(Trait::Replicas | Trait::ComesFirst | Trait::WrongBaseOffset);
+    const bool correctsBaseOffset = !cause.repair.patches.empty() && cause.evidence.find("expectedBaseOffset");
+    return holdsMissingSegment(cause) || correctsBaseOffset ||
+           cause.has(Trait::Replicas | Trait::ComesFirst | Trait::WrongBaseOffset);
 }
 
 /// Whether the finding quotes an unclean election, and stands for no other line, which might be of another partition.

@@ -33,6 +33,28 @@ private Q_SLOTS:
         QCOMPARE(after.loss().at("givenUp"), 2900 - 2500);
     }
 
+    void aLastBatchWithALoweredBaseOffsetIsCorrectedAndNotGivenUp()
+    {
+        // The checkpoints then lie beyond the log end, as they do after a loss.
+        copyTree(sourceDir() + "/resources/demo", "lowered");
+        const std::string path = "lowered/prices-0/00000000000000000275.log";
+        const ByteVector intact = readFile(path);
+        ByteVector log = intact;
+        patch64(log, 2984, 325 - 4);
+        writeFile(path, log);
+
+        const CheckAnswer answer(run("check --json lowered --partition prices-0"));
+        const std::string steps = answer.steps().dump();
+        QVERIFY2(mentions(steps, "--lossless") && !mentions(steps, "--accept-loss") && !mentions(steps, "COPY"),
+                 steps.c_str());
+        QCOMPARE(answer.loss().at("missing"), 0);
+        QVERIFY(mentions(answer.json().at("startPermission").dump(), "unsafe"));
+
+        QCOMPARE(followRepairs(answer.steps()), "");
+        QVERIFY(readFile(path) == intact);
+        QVERIFY(problems("lowered --partition prices-0").empty());
+    }
+
     void aLossThatChangesNoFileNoLongerHoldsTheStart()
     {
         copyTree(sourceDir() + "/resources/demo", "lone");
