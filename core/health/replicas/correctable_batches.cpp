@@ -11,11 +11,14 @@
 // caller only looks at offsets that no replica has: it would take a second fault at just those offsets, on all
 // replicas.
 //
+// A page of zeros can also end inside the base offset of a batch, which is then the last of the corrupt bytes.
+//
 // Messages of magic 0 and 1 have another layout and checksum. They fail both tests, and their offsets count as lost.
 
 #include "core/health/replicas/correctable_batches.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "core/format/valid_batch.h"
 #include "core/segment/bit_flip.h"
@@ -79,6 +82,23 @@ std::optional<BatchHeader> correctableBatchAt(Bytes log, std::uint64_t pos, std:
     return header;
 }
 
+/// The valid batch with base offset 0 that ends at `end`, and begins after `pos`. Larger ones than Kafka accepts by
+/// default are not looked for.
+std::optional<BatchHeader> zeroedBatchBefore(Bytes log, std::uint64_t pos, std::uint64_t end)
+{
+    constexpr std::uint64_t kMostBatchBytes = (std::uint64_t{1} << 20) + kLogOverhead;
+    if (end > log.size()) {
+        return std::nullopt;
+    }
+    for (std::uint64_t size = kMinBatchBytesV2; size < end - pos && size <= kMostBatchBytes; ++size) {
+        const std::byte* const start = log.data() + (end - size);
+        if (load(start, v2::kBaseOffset) == 0 && std::cmp_equal(load(start, v2::kBatchLength), size - kLogOverhead)) {
+            return validBatchAt(log, end - size);
+        }
+    }
+    return std::nullopt;
+}
+
 class CorrectableBatchSearch {
 public:
     explicit CorrectableBatchSearch(const ReplicaFiles& replica)
@@ -99,6 +119,8 @@ public:
                 // for gaps of the cleaner, without a test of whether the log is compacted.
                 if (collectBatchesIn(segment, posAfterRun, run->pos)) {
                     correctable_.push_back({offsetAfterRun, run->offsets.from});
+                } else if (posAfterRun < run->pos) {
+                    collectZeroedBatch(segment, posAfterRun, *run);
                 }
                 posAfterRun = run->pos + run->bytes;
                 offsetAfterRun = run->offsets.to;
@@ -132,6 +154,23 @@ private:
             pos = batch->end();
         }
         return pos == end;
+    }
+
+    /// A repair lets such a batch end where the `next` run begins, unless the cleaner may have left a gap there
+    /// (log_header_check.cpp). A misdirected page can have a batch that really begins at offset 0.
+    void collectZeroedBatch(const Segment& segment, std::uint64_t pos, const BatchRun& next)
+    {
+        const bool mayHaveGaps = replica_.files.cleanerPoint.value_or(Offset{}) > segment.base;
+        if (mayHaveGaps || !replica_.foreign.empty() || tries_ >= kMostCorrectionTries) {
+            return;
+        }
+        const Result<FileContent> log = openFile(replica_.files, segment.log.name);
+        const std::optional<BatchHeader> batch =
+            log ? zeroedBatchBefore(log.value().bytes(), pos, next.pos) : std::nullopt;
+        if (batch && !batch->isLegacy()) {
+            correctable_.push_back(
+                {next.offsets.from + (-1 - std::int64_t{batch->lastOffsetDelta}), next.offsets.from});
+        }
     }
 
     const ReplicaFiles& replica_;
