@@ -58,6 +58,16 @@ public:
             }
         }
 
+        // The baseline can be the shortest log, and then says nothing about batches that the vote has left disputed.
+        const auto disputed = [this](std::size_t i) { return surveyed_.files[i].disputed.from(options_.digested.to); };
+        for (const std::size_t a : comparable) {
+            for (const std::size_t b : comparable) {
+                if (a < b && conflicts_.empty() && !commonOffsets(disputed(a), disputed(b)).empty()) {
+                    noteConflict(b, a);
+                }
+            }
+        }
+
         // A hole keeps a replica from testifying, so none is added before all pairs are judged.
         for (const LostRecord& lost : lostRecords_) {
             addHoleFor(lost);
@@ -110,10 +120,8 @@ private:
     /// The digests end with the shortest log. Say that a third replica ends at 100, and these two are cleaned up to
     /// 500. Their keys can then differ between 100 and 500 although the digests are equal, so the pair must be read.
     ///
-    /// Above the cleaner point no key can have vanished, so the digests need not reach further. A conflict above both
-    /// that point and the digests takes a misdirected write with just the right offsets, which is too rare to read the
-    /// logs again whenever a follower lags. If a restore is due, the vote in replica_contents.cpp compares those
-    /// batches.
+    /// Above the cleaner point no key can have vanished, so the digests need not reach further. The vote in
+    /// replica_contents.cpp has compared the batches beyond them.
     bool digestsProveEqual(std::size_t a, std::size_t b) const
     {
         const Offset cleanedBelow =
@@ -121,19 +129,25 @@ private:
         return surveyed_.files[a].digest == surveyed_.files[b].digest && cleanedBelow <= options_.digested.to;
     }
 
+    /// Returns whether the two have a conflict. It is not recorded for a damaged replica, which is reported for that.
+    bool noteConflict(std::size_t replica, std::size_t other)
+    {
+        const std::optional<Offset> conflict = records_.conflictOf(replica, other);
+        if (!conflict || *conflict >= std::min(keptUntil(replica), keptUntil(other))) {
+            return false;
+        }
+        if (replicas_[replica].isUndamaged() && replicas_[other].isUndamaged()) {
+            conflicts_.push_back({.replica = replica, .other = other, .offset = *conflict});
+        }
+        return true;
+    }
+
     void judgePair(std::size_t replica, std::size_t baseline)
     {
-        const std::optional<Offset> conflict = records_.conflictOf(replica, baseline);
-        if (conflict && *conflict < std::min(keptUntil(replica), keptUntil(baseline))) {
-            // A damaged replica is reported for its damage. The keys are not judged in either case, because the
-            // comparison counts no records after a conflict.
-            if (replicas_[replica].isUndamaged() && replicas_[baseline].isUndamaged()) {
-                conflicts_.push_back({.replica = replica, .other = baseline, .offset = *conflict});
-            }
-            return;
+        if (!noteConflict(replica, baseline)) { // the comparison counts no records after a conflict
+            judgeKeys(replica, baseline);
+            judgeKeys(baseline, replica);
         }
-        judgeKeys(replica, baseline);
-        judgeKeys(baseline, replica);
     }
 
     /// Judges the keys that the replica `with` has and the replica `without` lacks, by the first of them.

@@ -2,8 +2,8 @@
 //
 //   1. Compare the offsets and leader epochs (compareReplicas()).
 //   2. In a compacted log, use the other replicas to tell the cleaner's gaps from lost segments.
-//   3. If anything is wrong, let the replicas vote on their batch headers (replica_vote.h). A replica that loses is
-//      surveyed again, and its foreign batches become holes.
+//   3. If anything is wrong, or beyond the digests, let the replicas vote on their batch headers (replica_vote.h). A
+//      replica that loses is surveyed again, and its foreign batches become holes.
 //   4. Where the digests still differ, compare the records (record_differences.h). That also gives the verdicts on
 //      keys, as holes or `extraKeys`.
 //
@@ -54,7 +54,7 @@ public:
         const bool votesOnWholeLog = needsVoteOnWholeLog();
         if (votesOnWholeLog) {
             outvoteForeignBatches(kVoteOnWholeLog);
-        } else if (restoresFromUndigestedBatches()) {
+        } else if (needsVoteBeyondDigests()) {
             outvoteForeignBatches(options_.digested.to);
         }
 
@@ -136,21 +136,21 @@ private:
         });
     }
 
-    /// Whether a restore is due, and could copy a foreign batch that no digest has shown. Say broker 1 has lost its end
-    /// from offset 100 on, and brokers 2 and 3 reach 200. The digests end with the shortest log, so they miss a foreign
-    /// batch at 150 on broker 2. If that were copied to broker 1, brokers 1 and 2 would outvote the intact broker 3. If
-    /// only one replica goes beyond the digests, there is nothing to compare its batches with.
-    bool restoresFromUndigestedBatches() const
+    /// The digests end with the shortest log. Say broker 1 ends at offset 100, and brokers 2 and 3 reach 200. The
+    /// digests then miss a foreign batch at 150 on broker 2. If that were copied to broker 1, brokers 1 and 2 would
+    /// outvote the intact broker 3. If only one replica goes beyond the digests, there is nothing to compare its
+    /// batches with.
+    bool needsVoteBeyondDigests() const
     {
-        const auto goesBeyondDigests = [this](const ReplicaState& replica) {
-            return replica.end > options_.digested.to;
-        };
+        bool isRestoreDue = false;
         for (std::size_t i = 0; i < replicas_.size(); ++i) {
-            if (needsRestoring(surveyed_.partition, surveyed_.comparison, i)) {
-                return std::ranges::count_if(replicas_, goesBeyondDigests) > 1;
-            }
+            isRestoreDue = isRestoreDue || needsRestoring(surveyed_.partition, surveyed_.comparison, i);
         }
-        return false;
+        // A running broker can still truncate those batches, so they only matter if a restore may copy them.
+        const auto goesBeyondDigests = [&](const ReplicaState& replica) {
+            return replica.end > options_.digested.to && (isRestoreDue || !replica.running);
+        };
+        return std::ranges::count_if(replicas_, goesBeyondDigests) > 1;
     }
 
     /// Votes on the batches from `from` on until no more turn out to be foreign. Returns whether any did.

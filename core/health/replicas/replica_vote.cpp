@@ -12,7 +12,7 @@
 //      Any other difference may come from an election, and is left to the comparison of leader epochs.
 //
 // Where replicas may differ, the caller votes on the whole log, and step 1 keeps that cheap. It passes a `from` above 0
-// only if it has no doubt about the digested offsets, but a restore may copy batches from beyond them.
+// only if it has no doubt about the digested offsets, and several logs go on beyond them.
 //
 // A foreign batch has a valid CRC, but belongs to another log. The replica is surveyed again without it. A disputed
 // batch stays in its log, but no restore copies it to another replica.

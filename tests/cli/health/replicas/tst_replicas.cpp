@@ -13,6 +13,7 @@
 #include "tests/cli/case_steps.h"
 #include "tests/cli/check_answer.h"
 #include "tests/support/change_bench.h"
+#include "tests/support/damage.h"
 #include "tests/support/paths.h"
 #include "tests/support/repair_bench.h"
 #include "tests/support/sample.h"
@@ -348,6 +349,30 @@ private Q_SLOTS:
         const DrillCopy copy("b2-moved-aside-cold", {"orders-0"});
         fs::remove(copy.node(2) + "/.kafka_cleanshutdown");
         QCOMPARE(copy.problems(), QStringLiteral("replica-absent degraded;"));
+    }
+
+    void twoReplicasAreComparedBeyondTheEndOfAThird()
+    {
+        const DrillCopy copy("healthy", {"orders-0"});
+        const std::string active = "/orders-0/00000000000000008080.log";
+        constexpr std::size_t kBatchBytes = 10'341;
+        const auto append = [&](int id, const char* value) {
+            test::ByteVector log = test::readFile(copy.node(id) + active);
+            QCOMPARE(log.size(), 6 * kBatchBytes);
+            const test::BuiltRecord record{.value = value, .timestamp = 1'798'263'458'000};
+            test::insertBytes(log, log.size(),
+                              test::encodeBatch({.baseOffset = 8200, .leaderEpoch = 2, .records = {record}}));
+            test::writeFile(copy.node(id) + active, log);
+        };
+        append(1, "own");
+        append(2, "own");
+        QVERIFY(!walked(copy.path).has("replica-diverged"));
+
+        fs::resize_file(copy.node(2) + active, 6 * kBatchBytes);
+        append(2, "foreign");
+        const CheckAnswer answer = walked(copy.path);
+        QCOMPARE(answer.findings("replica-diverged").size(), std::size_t{1});
+        QCOMPARE(answer.evidence("replica-diverged").at("offset"), 8200);
     }
 
     void oneBrokerAsksForTheOthers()
