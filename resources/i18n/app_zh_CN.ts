@@ -18166,6 +18166,14 @@
         <translation>该事务的消息，即使生产者已提交。</translation>
     </message>
     <message>
+        <source>Another replica shows that the transaction has ended. This replica missed the marker, or has lost it.</source>
+        <translation>另一个副本表明该事务已经结束。此副本漏收或丢失了事务标记。</translation>
+    </message>
+    <message>
+        <source>Do not abort the transaction, because it may have been committed. Back up this replica. Reassign the partition away from its broker and back, while another replica is the leader.</source>
+        <translation>不要中止该事务，因为它可能已经提交。先备份此副本，再在另一个副本担任 leader 时，把分区从该 broker 迁出再迁回。</translation>
+    </message>
+    <message>
         <source>Producer {producerId} (epoch {producerEpoch}) has an open transaction from offset {firstOffset}; read_committed consumers wait until it ends.</source>
         <translation>生产者 {producerId}（Epoch {producerEpoch}）有始于偏移量 {firstOffset} 的未结束事务；read_committed 消费者会等待其结束。</translation>
     </message>

@@ -48,6 +48,7 @@
 #include "core/health/permission/permission_of_case.h"
 #include "core/health/replicas/account_with_replicas.h"
 #include "core/health/replicas/metadata_findings.h"
+#include "core/health/replicas/missed_marker.h"
 #include "core/health/replicas/missing_beginning.h"
 #include "core/health/replicas/replica_check.h"
 #include "core/health/replicas/replica_findings.h"
@@ -432,6 +433,7 @@ private:
         adviseOnlyVoter(finding, case_, options_.workingDir, context_.withoutProgress());
         offerOwnDirectory(finding, case_, options_.workingDir);
         proposeTopicIdOfReplicas(finding, case_);
+        noteMissedMarker(finding, case_, result_.replicas, context_.withoutProgress());
         notePartialMetadata(finding, case_);
         noteAnnouncedGap(finding, case_);
         dropAdviceAboutPeers(finding, case_);

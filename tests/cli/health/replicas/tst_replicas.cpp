@@ -375,6 +375,31 @@ private Q_SLOTS:
         QCOMPARE(answer.evidence("replica-diverged").at("offset"), 8200);
     }
 
+    void aTransactionThatHasEndedOnAnotherReplicaIsNotAborted()
+    {
+        const DrillCopy copy("g-hanging-txn",
+                             {"ledger-0", "__transaction_state-0", "__transaction_state-1", "__transaction_state-2"});
+        const auto steps = [&copy] { return walked(copy.path).steps().dump(); };
+        QVERIFY2(mentions(steps(), " --start-offset 41") && !mentions(steps(), "Reassign"), steps().c_str());
+
+        // Replicas that have lost the transaction's only batch do not show that it has ended.
+        for (const int id : {1, 2}) {
+            const std::string path = copy.node(id) + "/ledger-0/00000000000000000000.log";
+            test::ByteVector log = test::readFile(path);
+            test::removeRange(log, 20'670, 73);
+            test::writeFile(path, log);
+        }
+        QVERIFY2(!mentions(steps(), "Reassign"), steps().c_str());
+
+        // They do if their cleaners have removed it.
+        for (const int id : {1, 2}) {
+            test::writeFile(copy.node(id) + "/cleaner-offset-checkpoint", test::ofText("0\n1\nledger 0 143\n"));
+            fs::remove(copy.node(id) + "/ledger-0/00000000000000000000.index");
+            fs::remove(copy.node(id) + "/ledger-0/00000000000000000143.snapshot");
+        }
+        QVERIFY2(!mentions(steps(), " --start-offset 41") && mentions(steps(), "Reassign"), steps().c_str());
+    }
+
     void oneBrokerAsksForTheOthers()
     {
         const CliRun corrupt = runCli({"check", drillOf("a-leader-flip") + "/kafka-1", "--depth", "walk"});
