@@ -26,6 +26,12 @@ SplitPath split(std::string_view path)
     return slash == std::string::npos ? SplitPath{"", path} : SplitPath{path.substr(0, slash), path.substr(slash + 1)};
 }
 
+/// No plan changes a file below a partition dir's own, so it is read from the base.
+bool isInSubfolder(std::string_view name)
+{
+    return name.find('/') != std::string_view::npos;
+}
+
 } // namespace
 
 Overlay::Overlay(std::shared_ptr<const Directory> base)
@@ -194,7 +200,7 @@ Result<FileContent> Overlay::open(const std::string& path) const
 {
     const auto [dirName, name] = split(path);
     const Dir* dir = dirOf(dirName);
-    if (dir != nullptr && dir->listed != nullptr) {
+    if (dir != nullptr && dir->listed != nullptr && !(dir->baseDir && isInSubfolder(name))) {
         const std::optional<Node> node = dir->node(name);
         return node ? contentOf(*node) : ioError("open", path, ENOENT);
     }
@@ -217,7 +223,7 @@ std::string Overlay::displayPath(const std::string& path) const
     if (dir == nullptr || path.empty()) {
         return base_->displayPath(path);
     }
-    if (dir->listed == nullptr) {
+    if (dir->listed == nullptr || (dir->baseDir && isInSubfolder(name))) {
         return base_->displayPath(dir->inBase(name));
     }
     const std::optional<Node> node = dir->node(name);

@@ -26510,6 +26510,10 @@
         <translation>对下一个日志目录执行同样的操作。</translation>
     </message>
     <message>
+        <source>%2 has records that %1 lacks. Move it into the partition directory. The next check then uses it.</source>
+        <translation>%2 中有 %1 缺少的消息。请把它移到分区目录中，下一次检查就会用到它。</translation>
+    </message>
+    <message>
         <source>%2 is not part of a log, but has records that %1 lacks. Restore them from it before a startup deletes it.</source>
         <translation>%2 不属于任何日志，但含有 %1 缺少的消息。请在启动删除它之前从中恢复这些消息。</translation>
     </message>

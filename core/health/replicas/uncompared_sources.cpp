@@ -5,7 +5,7 @@
 //     offset. It may still be of another history, which a restore from it finds out.
 //
 // Such files are looked for, whatever their names and packed or not, in the partition dirs of the replica and its
-// peers, and in the partition's -stray and -delete directories on all disks of their brokers.
+// peers, in their subfolders, and in the partition's -stray and -delete directories on all disks of their brokers.
 
 #include "core/health/replicas/uncompared_sources.h"
 
@@ -75,7 +75,7 @@ std::optional<UncomparedFile> searchFile(const PartitionDir& log, const DirEntry
     const FileName name = parseFileName(file.name);
     const bool isDeletedOrAbsent = name.state == FileState::Deleted || file.kind == EntryKind::DanglingLink;
     const std::optional<Offset> base =
-        name.kind == FileKind::Log && isDeletedOrAbsent ? name.base : segmentNamedBy(file.name);
+        name.kind == FileKind::Log && isDeletedOrAbsent ? name.base : segmentNamedBy(lastName(file.name));
     const OffsetSet ofItsSegment = base ? lackingInSegment(log, *base, lacking) : OffsetSet();
     if (base && ofItsSegment.empty()) {
         return std::nullopt;
@@ -132,6 +132,25 @@ bool hasOnlyPlainSegments(const Directory& logDir, const std::string& dir)
            });
 }
 
+/// With the option `olddir`, logrotate puts its copies there. The names are relative to the partition dir.
+std::vector<DirEntry> filesInSubfoldersOf(const PartitionDir& partition)
+{
+    std::vector<DirEntry> files;
+    for (const DirEntry& folder : partition.oddEntries) {
+        if (folder.kind != EntryKind::Directory) {
+            continue;
+        }
+        const Result<std::vector<DirEntry>> entries = partition.directory->list(joinPath(partition.dir, folder.name));
+        for (const DirEntry& entry : entries ? entries.value() : std::span<const DirEntry>()) {
+            if (entry.kind == EntryKind::File && segmentNamedBy(entry.name)) {
+                files.push_back(entry);
+                files.back().name = joinPath(folder.name, entry.name);
+            }
+        }
+    }
+    return files;
+}
+
 /// Searches the partition dir of one log dir. With `isLogCompared`, its segments are skipped. So are the `copies`.
 std::optional<UncomparedFile> uncomparedFileIn(const Case& subject, const ReplicaKey& place, bool isLogCompared,
                                                const std::set<std::string>& copies, const OffsetSet& lacking)
@@ -157,6 +176,7 @@ std::optional<UncomparedFile> uncomparedFileIn(const Case& subject, const Replic
     std::ranges::transform(files.value().files, std::back_inserter(entries), &NamedFile::entry);
     std::ranges::copy_if(files.value().oddEntries, std::back_inserter(entries),
                          [](const DirEntry& each) { return each.kind == EntryKind::DanglingLink; });
+    std::ranges::move(filesInSubfoldersOf(files.value()), std::back_inserter(entries));
 
     CopyOpener opener(log);
     for (const DirEntry& file : entries) {

@@ -152,6 +152,20 @@ Action stepForLeftoverFile(const CaseFacts& ofCase, const Finding& fix, const Un
         return {.advice = text, .changesLogDir = true};
     }
 
+    // Rotated copies are joined with their segment only if they lie beside it.
+    if (const std::string partitionDir = parentPath(parentPath(file.entry));
+        partitionDir == lastName(fix.partition())) {
+        const std::string logDir = ofCase.commands().pathOfLogDir(file.logDir);
+        const Text text = sentence(
+            CORE_TEXT(
+                "core",
+                "%2 has records that %1 lacks. Move it into the partition directory. The next check then uses it."),
+            names);
+        return withCommand({.advice = text, .changesLogDir = true},
+                           Command("mv -n %1 %2", {word::path(joinPath(logDir, file.entry)),
+                                                   word::path(joinPath(logDir, partitionDir))}));
+    }
+
     const Text restore = sentence(CORE_TEXT("core", "%2 is not part of a log, but has records that %1 lacks. Restore "
                                                     "them from it before a startup deletes it."),
                                   names);

@@ -189,6 +189,30 @@ private Q_SLOTS:
         QVERIFY(test::logBytesOf("case/kafka-1/d1/solo-0") == batches);
     }
 
+    void aRotatedCopyInASubfolderIsTriedBeforeALossIsAccepted()
+    {
+        // With `olddir old`, logrotate puts its copies there.
+        unpack("swap-hides-intact-replica");
+        const std::string dir = "case/kafka-1/d1/solo-0";
+        const std::string batches = test::logBytesOf(dir);
+        fs::create_directory(dir + "/old");
+        fs::copy(dir + kFirstLog, dir + "/old" + kFirstLog + ".1");
+        QCOMPARE(std::system(("gzip " + dir + "/old/*").c_str()), 0);
+        fs::resize_file(dir + kFirstLog, 0);
+
+        const test::CliRun refused = run("repair case --partition solo-0 --accept-loss --yes");
+        QVERIFY2(refused.exitCode != 0 && test::mentions(refused.out + refused.err, "old/0000"), refused.out.c_str());
+        QCOMPARE(fs::file_size(dir + kFirstLog), 0U);
+
+        const test::Json steps = check("case").steps();
+        const auto moves = [](const test::Json& step) { return test::mentions(step.at("command").dump(), "mv -n "); };
+        const auto move = std::find_if(steps.begin(), steps.end(), moves);
+        QVERIFY2(move != steps.end(), steps.dump().c_str());
+        QCOMPARE(std::system(move->at("command").get<std::string>().c_str()), 0);
+        QCOMPARE(recoverWithoutLoss(), "");
+        QVERIFY(test::logBytesOf(dir) == batches);
+    }
+
     void aUselessCopyDoesNotExcuseAFileBesideTheLog()
     {
         unpack("accept-loss-reaches-replicated");
