@@ -146,8 +146,11 @@ bool lacksLineEndAmongAllBytes(std::string_view text)
 {
     constexpr std::size_t kCommon = 10;
     constexpr std::ptrdiff_t kMostValues = 200;
-    // A console producer sends no line ends either, and a batch that is merely cut off must not pass for this.
-    if (frameAt(textAsBytes(text), 0).state != Frame::State::Whole) {
+    // A console producer sends no line ends either, and its batch must not pass for this if it is merely cut off.
+    // Compression brings them back.
+    const std::optional<BatchHeader> header = likelyHeaderAt(textAsBytes(text), 0);
+    const bool isCompressed = header && header->codec() != CodecId::None;
+    if (frameAt(textAsBytes(text), 0).state != Frame::State::Whole && !isCompressed) {
         return false;
     }
     if (text.find('\r') != std::string_view::npos && text.find('\n') != std::string_view::npos) {

@@ -6,12 +6,14 @@
 #include <fcntl.h>
 #include <filesystem>
 #include <fmt/format.h>
+#include <random>
 
 #include "core/input/pasted_bytes.h"
 #include "core/io/syscalls.h"
 #include "tests/cli/check_answer.h"
 #include "tests/cli/scratch_copy.h"
 #include "tests/support/archives.h"
+#include "tests/support/batch_builder.h"
 #include "tests/support/paths.h"
 
 namespace fs = std::filesystem;
@@ -293,6 +295,20 @@ private Q_SLOTS:
         const std::string converted = demoFile(kSegment);
         QVERIFY(demo_->change("repair", {"--accept-loss"}).exitCode > 1);
         QCOMPARE(demoFile(kSegment), converted);
+    }
+
+    void aCompressedBatchWithoutCarriageReturnsIsNotTakenForIncomplete()
+    {
+        std::mt19937 random(1);
+        std::string value(50'000, ' ');
+        std::ranges::generate(value, [&random] { return static_cast<char>(random()); });
+        const std::string batch =
+            test::asText(test::encodeBatch({.codec = core::CodecId::Gzip, .records = {{.value = value}}}));
+
+        std::string converted = batch;
+        std::erase(converted, '\r');
+        blamesTheCopy(saved("tr/00000000000000000000.log", converted), "line ends");
+        says({"check", saved("cut/00000000000000000000.log", batch.substr(0, converted.size()))}, 1, "log-torn-tail");
     }
 
     void convertedArchivesAreToBeCopiedAgain()
