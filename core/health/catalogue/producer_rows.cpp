@@ -314,8 +314,12 @@ CORE_TABLE CheckRow kProducerRows[] = {
            .inService = CORE_TEXT("core", "Whether the coordinator will end it is unknown: its state could not be read "
                                           "from __transaction_state here.")},
           {.variant = "missed-marker",
-           .cause = CORE_TEXT("core", "Another replica shows that the transaction has ended. This replica missed the marker, or has lost it."),
-           .fix = {RepairVerb::Propose, false, CORE_TEXT("core", "Do not abort the transaction, because it may have been committed. Back up this replica. Reassign the partition away from its broker and back, while another replica is the leader.")}}}},
+           .cause = CORE_TEXT("core", "Another replica shows that the transaction has ended. This replica missed "
+                                      "the marker, or has lost it."),
+           .fix = {RepairVerb::Propose, false,
+                   CORE_TEXT("core", "Do not abort the transaction, because it may have been committed. Back up this "
+                                     "replica. Reassign the partition away from its broker and back, while "
+                                     "another replica is the leader.")}}}},
     {.info =
          {"txn-marker-without-data", Depth::Walk, CORE_TEXT("core", "Transaction marker without records"),
           CORE_TEXT(
