@@ -16,7 +16,12 @@ OffsetSpan putBackOffsetsOf(const PartitionReplicas& partition, std::size_t repl
     const Offset end = *facts.putBackBelow;
     const bool isDue = !facts.firstKept || *facts.firstKept >= end || facts.mayDeleteBySize;
     const auto startsThere = [&](const ReplicaState& peer) {
-        return &peer != &holder && peer.topicId == holder.topicId && peer.retention && peer.retention->logStart == end;
+        if (&peer == &holder || peer.topicId != holder.topicId || !peer.retention) {
+            return false;
+        }
+        // If a stopped peer has those segments back too, it starts with them, although its leader epochs begin later.
+        const bool hasThemBack = !peer.running && peer.retention->putBackBelow == end;
+        return peer.retention->logStart == end && !hasThemBack;
     };
     if (isDue || std::ranges::none_of(partition.replicas, startsThere)) {
         return {};
