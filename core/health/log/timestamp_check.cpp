@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <tuple>
 
 #include "core/commands/command_fact.h"
 #include "core/commands/kafka_commands.h"
@@ -153,6 +154,8 @@ void TimestampCheck::addDeletion(FindingDraft& finding) const
     if (context_.now() < TimestampMs{0} || isTiered(context_.settings())) {
         return;
     }
+    // The forecast depends on the Kafka version, which a recorded walk must know.
+    std::ignore = context_.release();
     const ActiveSegmentEnd active{.maxTimestamp = ages_.back().largest};
     const Result<RetentionForecast> forecast =
         retentionForecast(partition, context_.settings(), context_.now(), {}, nullptr, &active);
