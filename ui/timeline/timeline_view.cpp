@@ -14,6 +14,7 @@
 #include <set>
 
 #include "core/health/catalogue/marks.h"
+#include "core/offsets/offset_jumps.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
 #include "ui/document/navigator.h"
@@ -67,12 +68,13 @@ const core::Segment* filesOfRow(const core::PartitionDir* partition, const Timel
 }
 
 /// Whether absent offsets take nearly all of an offset axis, which leaves a few pixels for the records.
-/// Lost records do not count, because their extent is what the user must see.
+/// Lost records do not count, because their extent is what the user must see, unless they may be a jump in the offsets.
 bool gapsDwarfSegments(const TimelineData& data)
 {
     double absent = 0;
     for (const AbsentRange& hole : data.holes) {
-        if (!hole.fate.isLoss() && hole.from >= data.from && hole.to <= data.to) {
+        const bool mayBeJump = ValueRange{hole.from, hole.to}.span() >= std::uint64_t{core::kLeastOffsetJump};
+        if ((!hole.fate.isLoss() || mayBeJump) && hole.from >= data.from && hole.to <= data.to) {
             absent += static_cast<double>(ValueRange{hole.from, hole.to}.span());
         }
     }
