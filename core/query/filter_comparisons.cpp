@@ -748,7 +748,7 @@ void BatchFilterParser::guessOperandIsNoField(const Comparison& asked, const std
     const bool isSingleWord =
         asked.relation.kind == Relation::Kind::Equal || asked.relation.kind == Relation::Kind::Order;
     if (!syntax_.isTyped || !isSingleWord || asked.operand.quoted || word == path || !occursIn(kName, word) ||
-        isNullWord(word, /*quoted=*/false)) {
+        mayBeForeignSyntax(word)) {
         return;
     }
     guess(FilterGuess::Kind::Name,
