@@ -173,7 +173,7 @@ private Q_SLOTS:
         add("account/jbod-disk-replaced", "If broker 1 is elected");
         add("incidents/single-replica-loss", "replication factor is 1");
         add("incidents/follower-ahead-of-its-leader", "while the brokers are stopped");
-        add("account/zeroed-base-last-batch", "Repair orders-1, solo-0 and solo-1");
+        add("account/zeroed-base-last-batch", "Repair solo-1, orders-1 and solo-0");
         add("reports/old-broker-reads-new-acl-type", "-0 (offsets 0 to 29");
         add("reports/offsets-on-removed-broker", "4 partitions have no leader");
     }
