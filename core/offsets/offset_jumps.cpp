@@ -15,10 +15,12 @@ bool wasSplitAt(OffsetSpan gap, const PartitionDir& partition, const GivenUp& re
 {
     const auto& logs = repairs.splitLogs;
     const Segment* const before = partition.segmentOf(gap.from + -1);
-    const auto split = before != nullptr ? logs.find(before->log.name) : logs.end();
-    const auto removed = logs.find(segmentFileName(gap.from, ".log"));
-    const bool beginsThere =
-        (split != logs.end() && split->second == before->log.size) || (removed != logs.end() && removed->second == 0);
+    const auto wasLeftWith = [&logs](const std::string& name, std::uint64_t bytes) {
+        const auto found = logs.find(name);
+        return found != logs.end() && found->second == bytes;
+    };
+    const bool beginsThere = (before != nullptr && wasLeftWith(before->log.name, before->log.size)) ||
+                             wasLeftWith(segmentFileName(gap.from, ".log"), 0);
     return beginsThere && logs.contains(segmentFileName(gap.to, ".log"));
 }
 
