@@ -9,6 +9,7 @@
 #include "core/repair/repair_markers.h"
 #include "core/repair/repair_steps.h"
 #include "core/repair/segment_indexes.h"
+#include "core/repair/tiered_aborts.h"
 #include "core/segment/emptied_log.h"
 #include "core/segment/file_roles.h"
 
@@ -26,6 +27,9 @@ constexpr Sentence kEmptied{
 constexpr Sentence kNotRegular{CORE_TEXT("core", "%1 is not a regular file.")};
 constexpr Sentence kNoProducers{CORE_TEXT("core", "Kafka %1 has no transaction indexes or producer snapshots.")};
 constexpr Sentence kWouldNotLoad{CORE_TEXT("core", "The broker would fail to load the partition: %1")};
+constexpr Sentence kTieredAbort{
+    CORE_TEXT("core", "An aborted transaction begins in tiered storage, and the producer snapshot at offset %1 is "
+                      "missing or corrupt. A rebuilt transaction index would let consumers get its records.")};
 
 class Rebuild {
 public:
@@ -180,6 +184,10 @@ private:
         const bool changesSnapshots = wants(IndexKind::Snapshot) && replaces(FileKind::ProducerSnapshot, recovered);
         if (const std::optional<Text> why = changesTxnIndexes || changesSnapshots ? whyProducerFilesStay(work_, changesTxnIndexes) : std::nullopt) {
             work_.omit({}, {}, *why);
+            return;
+        }
+        if (changesTxnIndexes && onlyIndexKnowsTieredAbort(partition_)) {
+            work_.omit({}, {}, {kTieredAbort, {arg::offset(partition_.segments.front().base.value)}});
             return;
         }
         if (wants(IndexKind::TxnIndex)) {

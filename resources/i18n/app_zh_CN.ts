@@ -13392,6 +13392,10 @@
         </translation>
     </message>
     <message>
+        <source>An aborted transaction begins in tiered storage, and the producer snapshot at offset %1 is missing or corrupt. A rebuilt transaction index would let consumers get its records.</source>
+        <translation>一个已中止的事务始于分层存储，而偏移量 %1 处的生产者快照缺失或已损坏。重建的事务索引会让消费者读到该事务的消息。</translation>
+    </message>
+    <message>
         <source>%1 The transaction indexes and producer snapshots are the evidence of this, so they are not rebuilt. Restore or salvage the log first.</source>
         <translation>%1事务索引和生产者快照是这一点的证据，因此不会重建它们。请先恢复或抢救该日志。</translation>
     </message>

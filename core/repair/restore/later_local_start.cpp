@@ -10,9 +10,9 @@
 
 #include <algorithm>
 
-#include "core/format/producer_snapshot.h"
 #include "core/repair/repair_steps.h"
 #include "core/repair/restore/same_log_proof.h"
+#include "core/repair/tiered_aborts.h"
 #include "core/repair/tiered_epochs.h"
 #include "core/replicas/tiered_start.h"
 #include "core/segment/file_roles.h"
@@ -28,17 +28,6 @@ std::vector<std::size_t> replicasWithStateAt(const RestoreTarget& target, Offset
         replicasWithSameHistory(target.surveyed.partition, target.surveyed.comparison, target.index, start);
     std::ranges::stable_sort(replicas, {}, [&target](std::size_t each) { return each != target.index; });
     return replicas;
-}
-
-std::optional<FileContent> validSnapshotAt(const PartitionDir& replica, Offset offset)
-{
-    Result<FileContent> content = openFile(replica, segmentFileName(offset, ".snapshot"));
-    if (!content) {
-        return std::nullopt;
-    }
-    const Result<ProducerSnapshot> snapshot = readProducerSnapshot(content.value().bytes());
-    const bool isValid = snapshot && snapshot.value().crcValid();
-    return isValid ? std::optional(std::move(content).value()) : std::nullopt;
 }
 
 void deleteSnapshotsBelow(RepairWork& work, Offset start)
