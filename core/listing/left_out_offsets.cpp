@@ -142,6 +142,13 @@ std::vector<MissingRange> MissingOffsets::in(OffsetSpan span)
     return missing;
 }
 
+void MissingOffsets::stopAt(Offset lastRead)
+{
+    if (const Segment* const segment = partition_.segmentOf(lastRead)) {
+        endsAsExpected_.insert(segment->base);
+    }
+}
+
 void MissingOffsets::lookInside(const std::set<Offset>& segments)
 {
     // Without its log dir, nothing shows that a partition is not compacted.

@@ -54,6 +54,9 @@ public:
 
     /// In order. Of a healthy log, it reads only the last batch headers of the segments that `span` touches.
     std::vector<MissingRange> in(OffsetSpan span);
+    /// For a reader that has stopped at a record with this offset. No span may then reach beyond it, and the end of its
+    /// segment need not be read.
+    void stopAt(Offset lastRead);
     /// Also looks inside these segments, in which a reader has passed a gap.
     void lookInside(const std::set<Offset>& segments);
 

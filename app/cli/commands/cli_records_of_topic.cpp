@@ -486,7 +486,10 @@ private:
         std::vector<core::Text>& notes = listed_.notes;
         for (std::size_t number = 0; number < targets_.size(); ++number) {
             std::ranges::copy(renderers_[number].doubts.takeWarnings(), std::back_inserter(notes));
-            source_.noteLeftOut(targets_[number], offsetsOfRows(number), *partitions_[number]);
+            const core::OffsetSpan span = offsetsOfRows(number);
+            const std::optional<core::OffsetSpan>& passed = renderers_[number].passed;
+            const bool endsAtRecord = passed && !span.empty() && span.to == passed->to && left_ == 0;
+            source_.noteLeftOut(targets_[number], span, *partitions_[number], endsAtRecord);
             if (RawValue* const raw = look_.listing.raw) {
                 raw->lookForHiddenRecords(targets_[number], /*hasRecord=*/partitionOfRaw_ == number);
             }

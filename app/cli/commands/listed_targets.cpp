@@ -195,9 +195,13 @@ void ListedTargets::noteLeftOut(const Target& target, core::OffsetSpan span, cor
     }
 }
 
-void ListedTargets::noteLeftOut(const Target& target, core::OffsetSpan span, const core::ListedPartition& listed)
+void ListedTargets::noteLeftOut(const Target& target, core::OffsetSpan span, const core::ListedPartition& listed,
+                                bool endsAtRecord)
 {
     core::MissingOffsets missing = missingOffsetsOf(target);
+    if (endsAtRecord) {
+        missing.stopAt(span.to + -1);
+    }
     if (target.file.empty()) {
         missing.lookInside(listed.segmentsWithGap());
     }

@@ -27,8 +27,10 @@ public:
 
     /// After a target was read, of which the offsets in `span` were wanted.
     void noteLeftOut(const Target& target, core::OffsetSpan span, core::MissingOffsets& missing);
-    /// The same for a caller that has not asked about missing offsets before, and has read through `listed`.
-    void noteLeftOut(const Target& target, core::OffsetSpan span, const core::ListedPartition& listed);
+    /// The same for a caller that has not asked about missing offsets before, and has read through `listed`. With
+    /// `endsAtRecord`, the last offset of `span` was read.
+    void noteLeftOut(const Target& target, core::OffsetSpan span, const core::ListedPartition& listed,
+                     bool endsAtRecord = false);
     /// After a read has met corrupt data, which the choice of the replica may not have known of.
     void noteIntactReplicas(const Target& target);
     /// For all targets so far.
