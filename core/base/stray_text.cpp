@@ -5,18 +5,27 @@
 #include <bit>
 #include <fmt/format.h>
 #include <span>
+#include <utility>
 
 #include "core/base/checksum.h"
 #include "core/base/escape.h"
 
 namespace core {
 
+namespace {
+
+std::int64_t printableBytesOf(std::int64_t number)
+{
+    const auto bytes = std::bit_cast<std::array<unsigned char, sizeof number>>(number);
+    return std::ranges::count_if(bytes, [](unsigned char each) { return each >= ' ' && each <= '~'; });
+}
+
+} // namespace
+
 bool spellsText(std::int64_t number)
 {
     constexpr int kFewestCharacters = 6; // a time in milliseconds has up to five by chance
-    const auto bytes = std::bit_cast<std::array<unsigned char, sizeof number>>(number);
-    return std::ranges::count_if(bytes, [](unsigned char each) { return each >= ' ' && each <= '~'; }) >=
-           kFewestCharacters;
+    return printableBytesOf(number) >= kFewestCharacters;
 }
 
 bool spellsText(const TextArg& value)
@@ -25,6 +34,11 @@ bool spellsText(const TextArg& value)
     const bool mayBeTime =
         value.kind != TextArg::Kind::LogOffset && value.number >= 0 && value.number < kNanosecondsIn2043;
     return !mayBeTime && spellsText(value.number);
+}
+
+bool spellsFourCharacters(std::int64_t field)
+{
+    return std::in_range<std::int32_t>(field) && printableBytesOf(field) == 4;
 }
 
 std::string shownIdentifier(std::string_view id)

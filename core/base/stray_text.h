@@ -14,6 +14,8 @@ namespace core {
 bool spellsText(std::int64_t number);
 /// The same for a value in a sentence. Times in nanoseconds, a mistake of some producers, do not count.
 bool spellsText(const TextArg& value);
+/// Whether this is the value of a 4-byte field in which all bytes are printable characters.
+bool spellsFourCharacters(std::int64_t field);
 
 /// Escapes a cluster, node or directory ID. Kafka accepts any text there, so one that looks like a part of a record is
 /// replaced by its checksum, which still tells it from others.

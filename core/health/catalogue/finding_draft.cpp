@@ -46,12 +46,26 @@ const FactSpec* factSpec(const CheckRow& row, std::string_view key)
     return spec == row.facts.end() ? nullptr : spec;
 }
 
+bool isAboutIndex(const Finding& finding)
+{
+    return finding.segment && finding.file.ends_with("index");
+}
+
 /// An index stores 4 bytes relative to the base offset, so the places of many entries would repeat half of a text.
 bool isOffsetOfStrayText(Offset offset, const Finding& finding)
 {
     constexpr std::int64_t kFourBlanks = 0x20202020; // the lowest number that 4 characters make
-    const bool isIndexEntry = finding.segment && finding.file.ends_with("index");
-    return spellsText(offset.value) || (isIndexEntry && offset >= *finding.segment + kFourBlanks);
+    return spellsText(offset.value) || (isAboutIndex(finding) && offset >= *finding.segment + kFourBlanks);
+}
+
+/// Whether the fact repeats a 4-byte field over which the text of a record may have been written.
+bool isShortFieldOfStrayText(const TextArg& fact, const Finding& finding)
+{
+    if (fact.kind == TextArg::Kind::LogOffset) {
+        return isAboutIndex(finding) && fact.number > finding.segment->value &&
+               spellsFourCharacters(Offset{fact.number} - *finding.segment);
+    }
+    return (fact.key == "lengthField" || fact.key == "storedCrc") && spellsFourCharacters(fact.number);
 }
 
 } // namespace
@@ -62,7 +76,7 @@ std::vector<Evidence> labelledEvidence(const Finding& finding)
     for (const TextArg& value : finding.evidence.list()) {
         const FactSpec* const spec = factSpec(checkRow(finding.id), value.key);
         assert(spec != nullptr && "only a draft adds evidence");
-        if (!spellsText(value)) {
+        if (!spellsText(value) && !isShortFieldOfStrayText(value, finding)) {
             labelled.push_back({{{spec->label}}, value, spec->key});
         }
     }
@@ -189,7 +203,7 @@ void FindingDraft::bind(Text& text) const
                 continue;
             }
             if (const auto given = std::ranges::find(facts_, key, &TextArg::key); given != facts_.end()) {
-                args.push_back(*given);
+                args.push_back(isShortFieldOfStrayText(*given, *this) ? arg::words("***") : *given);
             } else if (key == "segment" && segment) {
                 args.push_back(arg::offset(segment->value));
             } else if (key == "file" || key == "dir") {

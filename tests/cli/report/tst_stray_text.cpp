@@ -49,6 +49,15 @@ private Q_SLOTS:
         row("base offset", "orders-0/00000000000000000554.log", 0, std::string(8, '4'), fours.substr(0, 15));
         row("time index", "orders-0/00000000000000000554.timeindex", 84, std::string(24, '4'), fours);
         row("transaction index", "orders-0/00000000000000000554.txnindex", 2, std::string(32, '4'), fours);
+
+        // The number whose 4 bytes are "4444". An index adds it to the base offset of its segment.
+        constexpr int kFours = 0x34343434;
+        row("batch length", "orders-0/00000000000000000554.log", 5425, std::string(90, '4'), std::to_string(kFours));
+        row("CRC", "orders-0/00000000000000000554.log", 5442, std::string(90, '4'), "34343434");
+        row("CRC in JSON", "orders-0/00000000000000000554.log", 5442, std::string(90, '4'), std::to_string(kFours));
+        row("offset in an index", "orders-0/00000000000000000554.index", 8, "4444", std::to_string(554 + kFours));
+        row("offset in a time index", "orders-0/00000000000000000554.timeindex", 0, std::string(24, '4'),
+            std::to_string(554 + kFours));
     }
 
     void anOverwrittenFileIsNotQuoted()
