@@ -270,9 +270,6 @@ private:
 
     Status checkTopicId(const PartitionDir& copy, const PartitionDir& original) const
     {
-        const auto topicIdOf = [](const PartitionDir& partition) {
-            return partition.metadata && !partition.metadata->fault ? partition.metadata->topicId : std::string();
-        };
         const std::string copyId = topicIdOf(copy);
         const std::string originalId = topicIdOf(original);
         // A copy without a valid topic ID contradicts nothing. Its batches are still compared.

@@ -97,7 +97,6 @@ public:
     {
         const auto withoutRootFiles = std::make_shared<const RootState>();
         const auto replica = glancePartition(logDir, partition_.dir, withoutRootFiles);
-        const auto topicIdOf = [](const PartitionDir& dir) { return dir.metadata ? dir.metadata->topicId : ""; };
         const bool isSameTopic = replica && topicIdOf(replica.value()) == topicIdOf(partition_);
         return isSameTopic ? fromFileOf(replica.value()) : EpochEntries();
     }

@@ -82,6 +82,12 @@ struct PartitionDir {
     std::optional<Offset> logStart() const;
 };
 
+/// Empty if partition.metadata is missing or malformed.
+inline std::string topicIdOf(const PartitionDir& partition)
+{
+    return partition.metadata && !partition.metadata->fault ? partition.metadata->topicId : std::string();
+}
+
 /// Cheap facts of one segment: first header, tail of the time index.
 struct SegmentGlance {
     std::optional<BatchHeader> firstBatch;

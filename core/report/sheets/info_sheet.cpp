@@ -86,7 +86,7 @@ TextArg literalArg(std::string_view name)
 
 SheetCell topicIdCell(const PartitionDir& partition)
 {
-    const std::optional<std::string> id = topicIdOf(partition);
+    const std::optional<std::string> id = shownTopicIdOf(partition);
     return id ? SheetCell(arg::name(*id)) : SheetCell();
 }
 

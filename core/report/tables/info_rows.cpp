@@ -99,7 +99,7 @@ void writeProperty(JsonWriter& json, const char* member, const std::string* valu
 
 } // namespace
 
-std::optional<std::string> topicIdOf(const PartitionDir& partition)
+std::optional<std::string> shownTopicIdOf(const PartitionDir& partition)
 {
     if (!partition.metadata || partition.metadata->topicId.empty()) {
         return std::nullopt;
@@ -139,7 +139,7 @@ void writePartitionInfo(JsonWriter& json, const PartitionInfo& info)
     json.member("topic", name ? std::optional(escapeName(name->topic)) : std::nullopt);
     json.member("partition", name ? std::optional(name->partition) : std::nullopt);
     json.member("state", name ? std::optional(partitionDirStateName(name->state)) : std::nullopt);
-    json.member("topicId", topicIdOf(partition));
+    json.member("topicId", shownTopicIdOf(partition));
     json.member("logStartOffset", valueOf(info.logStart));
     json.member("logEndOffset", valueOf(info.logEnd));
     json.member("recoveryPoint", valueOf(partition.recoveryPoint));

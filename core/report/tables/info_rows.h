@@ -17,7 +17,7 @@ struct PartitionInfo {
 };
 PartitionInfo lookAt(const PartitionDir& partition);
 /// Escaped.
-std::optional<std::string> topicIdOf(const PartitionDir& partition);
+std::optional<std::string> shownTopicIdOf(const PartitionDir& partition);
 std::uint64_t indexBytes(const PartitionDir& partition, std::uint64_t DirEntry::*measure = &DirEntry::size);
 
 /// Members of an object: topic, partition, topic id, log start and end, checkpoints, segments, other files.
