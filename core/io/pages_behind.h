@@ -9,6 +9,9 @@
 
 namespace core {
 
+/// The system can map this much of a file for one byte that is read.
+inline constexpr std::uint64_t kMappedAtOnceBytes = std::uint64_t{2} << 20;
+
 class PagesBehind {
 public:
     explicit PagesBehind(FileContent content, std::uint64_t from = 0)

@@ -37,15 +37,14 @@ std::uint64_t holdsMagic(std::uint64_t bytes)
 // A message of magic 0 or 1 is filled exactly by its key and its value.
 bool fillsItself(const FileContent& log, const BatchHeader& header)
 {
-    constexpr std::uint64_t kMappedAtOnce = std::uint64_t{2} << 20;
     const auto pos = static_cast<std::uint64_t>(header.pos.value);
     const std::size_t lengthAt = header.magic == 0 ? at(kMessageV0, "keyLength") : at(kMessageV1, "keyLength");
     ByteCursor cursor(log.bytes(pos, header.size));
     cursor.read(lengthAt);
     for (int part = 0; part < 2; ++part) {
         const std::optional<std::int32_t> length = cursor.readBe<std::int32_t>();
-        if (cursor.position() > 2 * kMappedAtOnce) { // a chance key length leads where no scan gives pages back
-            log.giveBack(pos + cursor.position() - kMappedAtOnce, pos + cursor.position() + kMappedAtOnce);
+        if (cursor.position() > 2 * kMappedAtOnceBytes) { // a chance key length leads where no scan gives pages back
+            log.giveBack(pos + cursor.position() - kMappedAtOnceBytes, pos + cursor.position() + kMappedAtOnceBytes);
         }
         if (!length || (*length > 0 && !cursor.read(static_cast<std::size_t>(*length)))) {
             return false;

@@ -6,6 +6,7 @@
 #include "core/base/checksum.h"
 #include "core/format/batch.h"
 #include "core/format/batch_layout.h"
+#include "core/io/pages_behind.h"
 
 namespace core {
 
@@ -14,7 +15,6 @@ namespace {
 constexpr std::uint64_t kCheckpointBytes = 1024;
 constexpr std::uint64_t kChecksumPieceBytes = std::uint64_t{4} << 20; // between two questions whether to stop
 constexpr std::uint64_t kInVainBytes = std::uint64_t{64} << 20;       // from then on checkpoints are cheaper
-constexpr std::uint64_t kMappedBlockBytes = std::uint64_t{2} << 20;   // the system can map that for one byte
 constexpr std::size_t kMostMappedBlocks = 4;
 constexpr std::uint32_t kPolynomial32c = 0x82f63b78;                  // reflected, as spec: record batches 3 and 7.1
 constexpr std::uint32_t kPolynomial32 = 0xedb88320;
@@ -71,9 +71,9 @@ std::uint32_t checksum(Bytes bytes, RunningChecksum::Kind kind)
 /// Wrong headers point anywhere in the file, where no walk gives the pages back. The bytes lie within one block.
 Bytes RunningChecksum::read(std::uint64_t pos, std::uint64_t length)
 {
-    if (const std::uint64_t block = pos - pos % kMappedBlockBytes; std::ranges::count(mappedBlocks_, block) == 0) {
+    if (const std::uint64_t block = pos - pos % kMappedAtOnceBytes; std::ranges::count(mappedBlocks_, block) == 0) {
         if (mappedBlocks_.size() == kMostMappedBlocks) {
-            log_->giveBack(mappedBlocks_.front(), mappedBlocks_.front() + kMappedBlockBytes);
+            log_->giveBack(mappedBlocks_.front(), mappedBlocks_.front() + kMappedAtOnceBytes);
             mappedBlocks_.erase(mappedBlocks_.begin());
         }
         mappedBlocks_.push_back(block);
@@ -138,7 +138,7 @@ std::optional<std::uint32_t> EntryChecksums::computeLarge(std::uint64_t pos, std
         }
         const std::uint64_t length = std::min(kChecksumPieceBytes, to - at);
         crc = shift(crc, length, kind) ^ checksum(log_->bytes().subspan(at, length), kind);
-        if (size > kMostMappedBlocks * kMappedBlockBytes) {
+        if (size > kMostMappedBlocks * kMappedAtOnceBytes) {
             log_->giveBack(at, at + length);
         }
         at += length;
