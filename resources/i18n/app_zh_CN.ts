@@ -18170,6 +18170,10 @@
         <translation>该事务的消息，即使生产者已提交。</translation>
     </message>
     <message>
+        <source>Somebody or logrotate emptied the file. Look for a rotated copy, and move it into the partition directory.</source>
+        <translation>有人或 logrotate 清空了该文件。请查找轮转副本，并把它移入分区目录。</translation>
+    </message>
+    <message>
         <source>Another replica shows that the transaction has ended. This replica missed the marker, or has lost it.</source>
         <translation>另一个副本表明该事务已经结束。此副本漏收或丢失了事务标记。</translation>
     </message>

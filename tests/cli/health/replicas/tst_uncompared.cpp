@@ -189,6 +189,21 @@ private Q_SLOTS:
         QVERIFY(test::logBytesOf("case/kafka-1/d1/solo-0") == batches);
     }
 
+    void anEmptiedSegmentMakesTheAnswerAskForARotatedCopy()
+    {
+        test::copyTree(test::sourceDir() + "/resources/demo", "case");
+        const std::string dir = "case/orders-0";
+        const std::string batches = test::logBytesOf(dir);
+        fs::copy(dir + kFirstLog, "rotated");
+        fs::resize_file(dir + kFirstLog, 0);
+        const std::string answer = run("check case").out;
+        QVERIFY2(test::mentions(answer, "Look for a rotated copy"), answer.c_str());
+
+        fs::rename("rotated", dir + kFirstLog + ".1");
+        QCOMPARE(recoverWithoutLoss(), "");
+        QVERIFY(test::logBytesOf(dir) == batches);
+    }
+
     void aRotatedCopyInASubfolderIsTriedBeforeALossIsAccepted()
     {
         // With `olddir old`, logrotate puts its copies there.
