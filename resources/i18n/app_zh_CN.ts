@@ -18170,6 +18170,14 @@
         <translation>该事务的消息，即使生产者已提交。</translation>
     </message>
     <message>
+        <source>This replica may only lack the transaction&apos;s marker. Run seglens txns on each replica, and abort the transaction only if all have it open. Aborting discards its records, even those that the producer committed.</source>
+        <translation>此副本可能只是缺少该事务的标记。请对每个副本运行 seglens txns，仅当该事务在所有副本上都未结束时才中止它。中止会丢弃其消息，即使生产者已经提交。</translation>
+    </message>
+    <message>
+        <source>This replica may only lack the transaction&apos;s marker. Abort the transaction only if that command lists it, and seglens txns shows it on every replica.</source>
+        <translation>此副本可能只是缺少该事务的标记。仅当上一条命令列出该事务，且 seglens txns 在每个副本上都显示它时，才中止它。</translation>
+    </message>
+    <message>
         <source>Somebody or logrotate emptied the file. Look for a rotated copy, and move it into the partition directory.</source>
         <translation>有人或 logrotate 清空了该文件。请查找轮转副本，并把它移入分区目录。</translation>
     </message>

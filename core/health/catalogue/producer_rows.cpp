@@ -21,6 +21,12 @@ constexpr const char* kPidThirdParty = CORE_TEXT("core", "A third-party client o
 
 constexpr FindingText kPidRecovered = {.variant = "recovered", .effect = BrokerEffect::WillNotStart};
 
+constexpr StepSpec kConfirmHanging{
+    CORE_TEXT("core", "Confirm on the running cluster that the transaction of producer {producerId} is hanging."),
+    "kafka-transactions.sh --bootstrap-server HOST:PORT find-hanging --topic {topic} --partition {partitionNumber}"};
+constexpr const char* kLostByAbort =
+    CORE_TEXT("core", "The records of the transaction, even if the producer committed them.");
+
 CORE_TABLE CheckRow kProducerRows[] = {
     {.info = {"pid-sequence-gap", Depth::Walk, CORE_TEXT("core", "Producer sequence gap"),
               CORE_TEXT("core", "A leader rejects batches with out-of-order sequence numbers. A gap in the log means "
@@ -270,12 +276,8 @@ CORE_TABLE CheckRow kProducerRows[] = {
           .consequence = {CORE_TEXT(
               "core", "read_committed consumers of {dir} have been blocked at offset {lastStableOffset} for {age}.")},
           .steps =
-              {{CORE_TEXT("core",
-                          "Confirm on the running cluster that the transaction of producer {producerId} is hanging."),
-                "kafka-transactions.sh --bootstrap-server HOST:PORT find-hanging --topic {topic} --partition "
-                "{partitionNumber}"},
-               {CORE_TEXT("core", "Abort the transaction only if that command lists it."), "{command}",
-                CORE_TEXT("core", "The records of the transaction, even if the producer committed them.")}}},
+              {kConfirmHanging,
+               {CORE_TEXT("core", "Abort the transaction only if that command lists it."), "{command}", kLostByAbort}}},
      .variants =
          {{.variant = "no-find-hanging",
            .fix = {RepairVerb::Propose, false,
@@ -283,6 +285,15 @@ CORE_TABLE CheckRow kProducerRows[] = {
                              "Abort the transaction only if it is also open on the running leader and "
                              "__transaction_state no longer tracks it. Use kafka-transactions.sh from Kafka 3.0 "
                              "or later. Aborting discards its records, even committed ones.")}},
+          {.variant = "may-lack-marker",
+           .fix = {RepairVerb::Propose, false,
+                   CORE_TEXT("core", "This replica may only lack the transaction's marker. Run seglens txns on each "
+                                     "replica, and abort the transaction only if all have it open. Aborting discards "
+                                     "its records, even those that the producer committed.")},
+           .steps = {kConfirmHanging,
+                     {CORE_TEXT("core", "This replica may only lack the transaction's marker. Abort the transaction "
+                                        "only if that command lists it, and seglens txns shows it on every replica."),
+                      "{command}", kLostByAbort}}},
           {.variant = "in-progress",
            .message = {CORE_TEXT("core", "Producer {producerId} (epoch {producerEpoch}) has an open transaction from "
                                          "offset {firstOffset}; read_committed consumers wait until it ends.")},

@@ -29,11 +29,12 @@ OpenTransaction transactionOf(const ProducerReplay& replay, const ProducerState:
 {
     const ProducerTrace& trace = replay.trace(producer);
     const TimestampMs begun = trace.openTimestamp.value >= 0 ? trace.openTimestamp : producer.entry.timestamp;
+    const bool mayLackMarker = replay.mayLackMarker(producer);
     if (now < trace.dataNotBefore) { // the reference time is not on the broker's clock
-        return {producer.entry, begun, producer.entry.timestamp};
+        return {producer.entry, begun, producer.entry.timestamp, mayLackMarker};
     }
     return {producer.entry, std::max(begun, trace.openNotBefore),
-            std::max(producer.entry.timestamp, trace.dataNotBefore)};
+            std::max(producer.entry.timestamp, trace.dataNotBefore), mayLackMarker};
 }
 
 /// The facts are those of the first of `producerIds`, and the others add their places.
@@ -63,14 +64,16 @@ FindingDraft describeOpen(const CheckContext& context, const ProducerReplay& rep
     return finding;
 }
 
-void adviseAbort(const CheckContext& context, const ProducerEntry& producer, FindingDraft& finding)
+void adviseAbort(const CheckContext& context, const OpenTransaction& open, FindingDraft& finding)
 {
     if (!context.rule(&ReleaseRules::describesProducers)) {
         finding.variant("no-find-hanging");
+    } else if (open.mayLackMarker) {
+        finding.variant("may-lack-marker");
     }
     if (const std::optional<PartitionDirName>& name = context.partition().name) {
         // The command depends only on the rule that was asked for above.
-        finding.phrase("command", commandFact(abortCommand(*name, producer, context.settings().release)));
+        finding.phrase("command", commandFact(abortCommand(*name, open.producer, context.settings().release)));
     }
 }
 
@@ -98,7 +101,13 @@ bool replaySegment(const PartitionDir& partition, const Segment& segment, const 
     };
     const Result<FileContent> log = openFile(partition, segment.log.name);
     std::uint64_t nextPos = 0; // where the next batch begins unless bytes are skipped
-    open.end = segment.base;
+    const auto continueAt = [&](Offset next) {
+        if (next > open.end && !replay.state().openTransactions().empty()) {
+            replay.gap(next);
+        }
+        open.end = next;
+    };
+    continueAt(segment.base);
 
     const auto take = [&](const WalkBlock& block) {
         for (const WalkedBatch& batch : block.batches) {
@@ -106,6 +115,7 @@ bool replaySegment(const PartitionDir& partition, const Segment& segment, const 
                 lose();
             }
             if (batch.crcValid()) {
+                continueAt(batch.header.baseOffset);
                 const BatchInBytes located = locateBatch(block, batch.header);
                 const ReplayStep step = replay.take(located.bytes, located.header);
                 if (step.closed && ended) {
@@ -235,7 +245,8 @@ void reportOpenTransactions(CheckContext& context, const ProducerReplay& replay,
         const auto& [segment, fate, hangs] = key;
         FindingDraft finding = describeOpen(context, replay, *segment, producerIds, end);
         if (hangs) {
-            adviseAbort(context, replay.state().find(producerIds.front())->entry, finding);
+            adviseAbort(context, transactionOf(replay, *replay.state().find(producerIds.front()), context.now()),
+                        finding);
         } else {
             finding.severity = Severity::Info;
             finding.variant("in-progress");

@@ -14,6 +14,7 @@ struct OpenTransaction {
     ProducerEntry producer;
     TimestampMs begun;
     TimestampMs lastWrite = {};
+    bool mayLackMarker = false; // then it can have ended on the other replicas
 };
 
 struct OpenTransactions {

@@ -70,6 +70,7 @@ ReplayStep ProducerReplay::take(Bytes log, const BatchHeader& header)
     }
     if (!followed.abort) {
         step.kind = ReplayStep::Kind::EmptyMarker;
+        trace.metEmptyMarker = true;
         exact_ = false;
         return step;
     }
@@ -114,6 +115,7 @@ void ProducerReplay::takeData(const BatchHeader& header, ReplayStep& step, Offse
         trace.openNotBefore = markerTime_;
         trace.openTimestamp = header.maxTimestamp;
         trace.openHasRecords = false;
+        trace.metEmptyMarker = false;
     }
     noteData(trace, header);
 }

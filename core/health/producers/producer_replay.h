@@ -31,6 +31,7 @@ struct ProducerTrace {
     std::uint64_t openPos = 0;                // byte of the first batch of the open transaction
     std::uint64_t openBytes = 0;              // its size; 0: a snapshot alone tells of the transaction
     bool openHasRecords = false;              // a batch of it that holds records was seen
+    bool metEmptyMarker = false;              // since it began; a cleaner has taken that marker's record
     std::array<SequenceRange, 5> recent = {}; // of the batches that can be in flight, the newest first
 };
 
@@ -88,6 +89,11 @@ public:
     std::uint64_t gaps() const { return gaps_; }
     /// Offsets are missing behind `offset`.
     bool hasGapBehind(Offset offset) const { return gapBefore_ && *gapBefore_ > offset; }
+    /// Whether the marker of this producer's open transaction may have been in the log once.
+    bool mayLackMarker(const ProducerState::Producer& producer) const
+    {
+        return hasGapBehind(producer.entry.lastOffset) || trace(producer).metEmptyMarker;
+    }
     /// There were more producers than are followed; some were dropped.
     bool isOverLimit() const { return overLimit_; }
 

@@ -263,7 +263,11 @@ void addOpenTransactions(Sheet& sheet, std::span<const TransactionRow> rows, con
 
     // The caution applies to all abort commands, and is given once.
     if (!sheet.notes.empty()) {
-        sheet.notes.front().paragraphs.push_back(abortCaution(release));
+        const auto mayHaveEndedElsewhere = [](const TransactionRow& row) {
+            return !row.abortCommand.empty() && row.open.mayLackMarker;
+        };
+        sheet.notes.front().paragraphs.push_back(
+            abortCaution(release, std::ranges::any_of(rows, mayHaveEndedElsewhere)));
     }
     sheet.tables.push_back(std::move(table));
 }

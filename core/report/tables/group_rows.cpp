@@ -207,10 +207,13 @@ Text fateExplanation(TransactionFate fate)
     return sentence(openTransactionText(fateName(fate)).inService);
 }
 
-Text abortCaution(const Release& release)
+Text abortCaution(const Release& release, bool mayLackMarker)
 {
     // The main text relies on find-hanging of kafka-transactions.sh, which brokers before KIP-664 cannot answer.
-    return sentence(openTransactionText(rulesOf(release).describesProducers ? "" : "no-find-hanging").fix.how);
+    if (!rulesOf(release).describesProducers) {
+        return sentence(openTransactionText("no-find-hanging").fix.how);
+    }
+    return sentence(openTransactionText(mayLackMarker ? "may-lack-marker" : "").fix.how);
 }
 
 } // namespace core

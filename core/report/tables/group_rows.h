@@ -46,6 +46,6 @@ std::vector<TransactionRow> transactionRows(const PartitionDir& partition, const
 void writeTransactionRow(JsonWriter& json, const TransactionRow& item);
 Text fateExplanation(TransactionFate fate);
 /// What to check before running an abort command.
-Text abortCaution(const Release& release);
+Text abortCaution(const Release& release, bool mayLackMarker);
 
 } // namespace core
