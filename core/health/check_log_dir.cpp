@@ -145,6 +145,7 @@ public:
             clusterReplicas_.emplace(directories, broker.cluster);
         }
         options_.uploads = uploadsIn(subject, broker);
+        options_.peerLogDirs = subject.directoriesOf(broker.peerLogDirs);
     }
 
     BrokerChecked run()

@@ -60,6 +60,8 @@ struct GapCauses {
     std::vector<Segment> unsent = {};  // the segments that a file list shows and this copy lacks (partial_copy.h)
     bool enablesConfluentTier = false; // by the settings
     bool keepsForever = false;         // the settings show no limit of time or size
+    /// Those of the other brokers, from whose compacted replicas this one can have copied a gap (copied_gaps.h).
+    std::vector<std::shared_ptr<const Directory>> peerLogDirs = {};
 
     /// Whether compaction touches or touched the partition.
     Tri compacted() const;

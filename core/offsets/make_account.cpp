@@ -20,6 +20,7 @@
 #include "core/format/producer_snapshot.h"
 #include "core/offsets/account_builder.h"
 #include "core/offsets/compacted_gaps.h"
+#include "core/offsets/copied_gaps.h"
 #include "core/offsets/gap_explainer.h"
 #include "core/offsets/journaled_gaps.h"
 #include "core/offsets/log_beginning.h"
@@ -504,7 +505,7 @@ private:
         const Segment& before = partition_.segments[gap.before];
         const bool isInEmptyFirstSegment = gap.before == 0 && before.log.size == 0;
         const bool isLoss = isInEmptyFirstSegment ? hasIntactCleanerCheckpoint() : looksLikeOneLostSegment(gap);
-        if (!isLoss) {
+        if (!isLoss || cleanedPeers().haveCompactedAway(gap.offsets, context_)) {
             return;
         }
 
@@ -544,6 +545,11 @@ private:
         const bool fitsOneSegment = gap.offsets.size() < INT32_MAX; // offsets in a segment are relative, with 32 bits
         const bool hasOnlyEmptySegments = !gap.isFollowedByBatches && before.log.size == 0;
         return hasAtMostOneFileBetween && fitsOneSegment && !hasOnlyEmptySegments;
+    }
+
+    const CleanedPeers& cleanedPeers()
+    {
+        return cleanedPeers_ ? *cleanedPeers_ : cleanedPeers_.emplace(partition_, causes_.peerLogDirs);
     }
 
     bool hasIntactCleanerCheckpoint() const
@@ -658,6 +664,7 @@ private:
     std::vector<const SegmentPart*> partsByOffset_;
     bool allSegmentsRead_ = true;
     GapExplainer explainer_;
+    std::optional<CleanedPeers> cleanedPeers_;
     AccountBuilder account_;
 };
 

@@ -132,6 +132,7 @@ CheckContext::CheckContext(const PartitionDir& partition, const CheckOptions& op
 {
     known_.givenUp = options.givenUp;
     known_.openGaps = options.openGaps;
+    known_.peerLogDirs = options.peerLogDirs;
     brokerUid_ = options.brokerUid;
     const std::optional<std::string> path =
         partition.directory != nullptr ? partition.directory->diskPath() : std::nullopt;

@@ -49,6 +49,7 @@ struct CheckOptions {
     std::shared_ptr<CheckCache> cache = {};
     GivenUp givenUp = {};
     std::vector<OpenGap> openGaps = {};
+    std::vector<std::shared_ptr<const Directory>> peerLogDirs = {}; // as in GapCauses
     /// The batches of other closed segments are not read; null: all are. It outlives the check.
     const std::set<Offset>* segments = nullptr;
     bool alwaysReadsActiveSegment = true; // false: only if `segments` has it
