@@ -91,7 +91,7 @@ void TestArchive::initTestCase()
     source_ = test::fixture("partitions/killed") + "/data";
     const std::string parent = test::fixture("partitions/killed");
     for (const char* const command :
-         {"tar -cf '{0}/a.tar' -C '{1}' data", "tar -czf '{0}/a.tar.gz' -C '{1}' data",
+         {"tar --sort=name -cf '{0}/a.tar' -C '{1}' data", "tar -czf '{0}/a.tar.gz' -C '{1}' data",
           "tar --zstd -Scf '{0}/a.tar.zst' -C '{1}' data", "tar --format=v7 -cf '{0}/renamed' -C '{1}' ./data"}) {
         QCOMPARE(std::system(fmt::format(fmt::runtime(command), at(""), parent).c_str()), 0);
     }

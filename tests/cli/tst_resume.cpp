@@ -3,6 +3,7 @@
 #include <QTemporaryDir>
 #include <QtTest>
 
+#include <algorithm>
 #include <filesystem>
 #include <fmt/format.h>
 #include <memory>
@@ -185,7 +186,8 @@ void TestResume::aRepairOfTheFirstReleaseIsUndone()
     backup_ = top + "/backup";
 
     // A journal has absolute paths and owners, under a checksum.
-    const std::string path = fs::directory_iterator(backup_)->path() / "journal.json";
+    const auto hasJournal = [](const fs::path& folder) { return fs::exists(folder / "journal.json"); };
+    const std::string path = std::find_if(fs::directory_iterator(backup_), {}, hasJournal)->path() / "journal.json";
     Json journal = Json::parse(test::asText(test::readFile(path)));
     Json& change = journal["change"];
     change["root"] = top + "/logs";
