@@ -95,20 +95,25 @@ function(seglens_add_test name)
   endif()
   add_test(NAME ${SEGLENS_TEST_PREFIX}${name} COMMAND ${SEGLENS_ORDINARY_USER} ${action} ${ARGN})
 
+  seglens_test_label(${name} label)
+  set(seconds 1800)
+  if(SEGLENS_SANITIZE AND label STREQUAL slow)
+    set(seconds 7200) # only `slow --full` runs these, with all their cases
+  endif()
+
   set(home ${PROJECT_BINARY_DIR}/tests/homes/${name})
   file(MAKE_DIRECTORY ${home}/run)
   file(CHMOD ${home}/run PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE)
   set(environment HOME=${home} XDG_RUNTIME_DIR=${home}/run LC_ALL=C.UTF-8 TZ=UTC SEGLENS_CONTAINER=no
-    QT_QPA_PLATFORM=offscreen FONTCONFIG_FILE=${PROJECT_SOURCE_DIR}/tests/ui/fonts.conf QTEST_FUNCTION_TIMEOUT=1800000
-    UBSAN_OPTIONS=print_stacktrace=1
+    QT_QPA_PLATFORM=offscreen FONTCONFIG_FILE=${PROJECT_SOURCE_DIR}/tests/ui/fonts.conf
+    QTEST_FUNCTION_TIMEOUT=${seconds}000 UBSAN_OPTIONS=print_stacktrace=1
     TSAN_OPTIONS=ignore_noninstrumented_modules=1:suppressions=${PROJECT_SOURCE_DIR}/tests/ui/thread-sanitizer.txt)
   set(removed XDG_CONFIG_HOME XDG_CACHE_HOME XDG_DATA_HOME XDG_STATE_HOME NO_COLOR KAFKA_DIST)
   list(TRANSFORM removed APPEND =unset:)
 
-  seglens_test_label(${name} label)
   set_tests_properties(${SEGLENS_TEST_PREFIX}${name} PROPERTIES
-    TIMEOUT 1800 SKIP_RETURN_CODE 77 FIXTURES_REQUIRED ${SEGLENS_TEST_PREFIX}user LABELS ${SEGLENS_TEST_PREFIX}${label}
-    ENVIRONMENT "${environment}" ENVIRONMENT_MODIFICATION "${removed}")
+    TIMEOUT ${seconds} SKIP_RETURN_CODE 77 FIXTURES_REQUIRED ${SEGLENS_TEST_PREFIX}user
+    LABELS ${SEGLENS_TEST_PREFIX}${label} ENVIRONMENT "${environment}" ENVIRONMENT_MODIFICATION "${removed}")
   if(NOT label STREQUAL quick) # they start first
     set_tests_properties(${SEGLENS_TEST_PREFIX}${name} PROPERTIES COST 100)
   endif()

@@ -820,6 +820,9 @@ private Q_SLOTS:
                 core::LogDirLock::removeLeftover(copy.node(node));
             }
             QVERIFY2(test::differences(before, test::deepTreeOf(copy.path)).empty(), std::to_string(step).c_str());
+            if (kills % 10 == 0) { // each change reads all earlier journals, so the sweep would take quadratic time
+                fs::remove_all(copy.beside("backup"));
+            }
         }
         QVERIFY(kills >= sample.shareOf(60));
         QVERIFY(batchesIn(copy.node(2) + "/payments-0") == whole);
