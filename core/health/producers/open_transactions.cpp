@@ -102,7 +102,8 @@ bool replaySegment(const PartitionDir& partition, const Segment& segment, const 
     const Result<FileContent> log = openFile(partition, segment.log.name);
     std::uint64_t nextPos = 0; // where the next batch begins unless bytes are skipped
     const auto continueAt = [&](Offset next) {
-        if (next > open.end && !replay.state().openTransactions().empty()) {
+        const bool beginsLog = next == partition.segments.front().base;
+        if (next > open.end && !beginsLog && !replay.state().openTransactions().empty()) {
             replay.gap(next);
         }
         open.end = next;
