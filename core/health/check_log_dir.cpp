@@ -30,6 +30,7 @@
 #include "core/health/topics/topic_checks.h"
 #include "core/input/frozen_dir.h"
 #include "core/io/syscalls.h"
+#include "core/offsets/copied_gaps.h"
 #include "core/offsets/gap_causes.h"
 #include "core/offsets/journaled_gaps.h"
 #include "core/offsets/make_account.h"
@@ -145,7 +146,6 @@ public:
             clusterReplicas_.emplace(directories, broker.cluster);
         }
         options_.uploads = uploadsIn(subject, broker);
-        options_.peerLogDirs = subject.directoriesOf(broker.peerLogDirs);
     }
 
     BrokerChecked run()
@@ -533,6 +533,7 @@ private:
         own.settings = broker_.settingsOf(partition.value());
         own.givenUp = givenUpIn(case_, broker_.logDirs[logDir], dir);
         own.openGaps = openGapsIn(case_, broker_.logDirs[logDir], partition.value());
+        own.peerLogDirs = peersToAskAboutGaps(case_, broker_.logDirs[logDir], partition.value(), own.settings);
         if (loadsUnharmed_ && isAtRiskAtStartup(broker_.logDirs[logDir], partition.value(), own)) {
             own.depth = Depth::Walk;
         }

@@ -15,6 +15,7 @@
 #include "core/case/listed_files.h"
 #include "core/case/unsent_files.h"
 #include "core/insight/remote_uploads.h"
+#include "core/offsets/copied_gaps.h"
 #include "core/offsets/journaled_gaps.h"
 #include "core/offsets/partial_copy.h"
 #include "core/offsets/witnesses.h"
@@ -134,7 +135,7 @@ GapCauses gapCausesIn(const Case& openedCase, const PartitionDir& partition, con
     addUploads(causes, partition, *(uploads != nullptr ? uploads : uploadsIn(openedCase, broker)), context);
     causes.givenUp = givenUpIn(openedCase, logDir, partition.dir);
     causes.openGaps = openGapsIn(openedCase, logDir, partition);
-    causes.peerLogDirs = openedCase.directoriesOf(broker.peerLogDirs);
+    causes.peerLogDirs = peersToAskAboutGaps(openedCase, logDir, partition, broker.settingsOf(partition));
     causes.unsent = unsentSegments(openedCase, logDir, partition);
     // Without any segment, the whole log, and so its end, may just have been left out of the copy. A file list says
     // exactly what was left out, so this guess is only for a partition without one.

@@ -547,7 +547,7 @@ private:
         return hasAtMostOneFileBetween && fitsOneSegment && !hasOnlyEmptySegments;
     }
 
-    const CleanedPeers& cleanedPeers()
+    CleanedPeers& cleanedPeers()
     {
         return cleanedPeers_ ? *cleanedPeers_ : cleanedPeers_.emplace(partition_, causes_.peerLogDirs);
     }
@@ -704,6 +704,19 @@ Account accountOf(const PartitionDir& partition, const OffsetTally& tally, const
     const bool isCompacted = causes.compacted() == Tri::Yes || account.count(OffsetState::Compacted) != 0;
     account.onlyRecords = !isCompacted && !tally.hasTransactions() && account.count(OffsetState::Readable) > 0;
     return account;
+}
+
+Account accountOfCompacted(const PartitionDir& partition, const RunContext& context)
+{
+    OffsetTally tally;
+    for (const Segment& segment : partition.segments) {
+        tallyBatches(tally, partition, segment, context);
+    }
+    GapCauses causes = gapCausesOf(partition, Settings(), /*cluster=*/nullptr);
+
+    // No settings are passed, so this is what tells the account that the log is compacted, and that gaps are normal.
+    causes.cleanerSeen = true;
+    return accountOf(partition, tally, causes, context);
 }
 
 Account glanceAccount(const PartitionDir& partition, const GapCauses& causes, const RunContext& context,

@@ -16,4 +16,9 @@ Account accountOf(const PartitionDir& partition, const OffsetTally& tally, const
 Account glanceAccount(const PartitionDir& partition, const GapCauses& causes, const RunContext& context,
                       std::optional<Offset> wanted = {});
 
+/// The account of a log that the caller knows to be compacted, so the topic's settings are not needed. The account
+/// calls a gap missing only with evidence against the cleaner, such as an index whose .log file is gone, or which has
+/// entries in the gap. All batches are read.
+Account accountOfCompacted(const PartitionDir& partition, const RunContext& context);
+
 } // namespace core

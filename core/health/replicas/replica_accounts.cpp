@@ -12,7 +12,6 @@
 
 #include "core/offsets/log_beginning.h"
 #include "core/offsets/make_account.h"
-#include "core/offsets/tally_segments.h"
 #include "core/replicas/compare_replicas.h"
 
 namespace core {
@@ -56,22 +55,6 @@ bool anyReplicaHasBatchIn(const SurveyedPartition& surveyed, OffsetSpan offsets)
         }
     }
     return false;
-}
-
-/// The account of a log that the caller knows to be compacted, so the topic's settings are not needed. The account
-/// calls a gap missing only with evidence against the cleaner, such as an index whose .log file is gone, or which has
-/// entries in the gap. The batches are read again, because the runs of a survey hide the gaps between them.
-Account accountOfCompacted(const PartitionDir& partition, const RunContext& context)
-{
-    OffsetTally tally;
-    for (const Segment& segment : partition.segments) {
-        tallyBatches(tally, partition, segment, context);
-    }
-    GapCauses causes = gapCausesOf(partition, Settings(), /*cluster=*/nullptr);
-
-    // No settings are passed, so this is what tells the account that the log is compacted, and that gaps are normal.
-    causes.cleanerSeen = true;
-    return accountOf(partition, tally, causes, context);
 }
 
 OffsetTally tallyOfRuns(const ReplicaFiles& replica)
@@ -165,6 +148,7 @@ void addMissingSegments(SurveyedPartition& surveyed, const RunContext& context)
             continue;
         }
 
+        // The batches are read again, because the runs of a survey hide the gaps between them.
         const Account account = accountOfCompacted(surveyed.files[i].files, context);
         for (const OffsetSpan gap : gaps) {
             // The gap's first offset decides for all of it. The account calls only a later part missing if an index

@@ -116,8 +116,8 @@ const Account* checkedAccountOf(const GuardedFiles& files, const CaseDir& replic
     return found != files.accounts->end() ? &found->second : nullptr;
 }
 
-/// Makes an account without the other replicas. A glance at the ends of the segments comes first, and the whole log is
-/// read only if that suggests a loss.
+/// Makes an account without comparing the replicas. A glance at the ends of the segments comes first, and the whole log
+/// is read only if that suggests a loss.
 Account accountFromOwnFiles(const Case& files, const PartitionDir& partition, const RunContext& context)
 {
     const GapCauses causes = gapCausesIn(files, partition, context);

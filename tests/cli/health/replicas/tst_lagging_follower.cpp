@@ -62,6 +62,28 @@ private Q_SLOTS:
         QVERIFY(checked(kAllBrokers).has("seg-gap"));
     }
 
+    void emptiedReplicasExplainNoGap()
+    {
+        const StepBench bench;
+        copyCluster();
+        // Segment 56 of broker 3 and segment 0 of the others have the offsets 56 to 60.
+        for (const std::string kind : {".log", ".index", ".timeindex", ".snapshot"}) {
+            QVERIFY(std::filesystem::remove("all/kafka-3/ledger-0/00000000000000000056" + kind));
+        }
+        const auto onOthers = [](const std::string& kind, const auto& damage) {
+            damage("all/kafka-1/ledger-0/00000000000000000000" + kind);
+            damage("all/kafka-2/ledger-0/00000000000000000000" + kind);
+        };
+
+        onOthers(".log", [](const std::string& file) { std::filesystem::resize_file(file, 100); });
+        QVERIFY(checked(kAllBrokers).has("seg-gap"));
+
+        onOthers(".log", [](const std::string& file) { std::filesystem::resize_file(file, 0); });
+        onOthers(".index", [](const std::string& file) { std::filesystem::remove(file); });
+        onOthers(".timeindex", [](const std::string& file) { std::filesystem::remove(file); });
+        QVERIFY(checked(kAllBrokers).has("seg-gap"));
+    }
+
     void oneBrokerAloneAsksForTheOthersBeforeAnAbort()
     {
         const StepBench bench;
