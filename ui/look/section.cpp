@@ -256,7 +256,7 @@ void SectionColumn::setSections(std::vector<Section> sections)
 }
 
 SectionArea::SectionArea(QWidget* parent, std::vector<BoxItem> items)
-    : QScrollArea(parent)
+    : ScrollArea(parent)
     , column_(new SectionColumn(this))
 {
     auto* const content = new QWidget;

@@ -6,6 +6,7 @@
 #include <optional>
 #include <vector>
 
+#include "ui/look/scroll_area.h"
 #include "ui/look/widgets.h"
 
 namespace ui {
@@ -69,7 +70,7 @@ private:
 };
 
 /// Scrolls vertically through the items, and through the sections below them.
-class SectionArea : public QScrollArea {
+class SectionArea : public ScrollArea {
 public:
     explicit SectionArea(QWidget* parent, std::vector<BoxItem> items = {});
 

@@ -15,6 +15,7 @@
 
 #include "ui/look/elided_label.h"
 #include "ui/look/icons.h"
+#include "ui/look/scroll_area.h"
 
 namespace ui {
 namespace {
@@ -262,7 +263,7 @@ QFrame* newRule(QFrame::Shape shape)
 
 QScrollArea* newScrollArea(QWidget* parent, QWidget* content)
 {
-    auto* const area = new QScrollArea(parent);
+    auto* const area = new ScrollArea(parent);
     area->setWidget(content);
     area->setWidgetResizable(true);
     area->setFrameShape(QFrame::NoFrame);
