@@ -67,12 +67,17 @@ void dropUnprovenMarks(Field& entry, Bytes log)
 {
     unmarkUnreadableBytes(entry);
 
+    // A wrong magic byte selects the wrong format, whose later fields lie elsewhere. In a log that begins with an old
+    // message, even a 2 can be wrong.
+    const std::optional<BatchHeader> first = wholeEntryAt(log, 0);
+    const bool beginsWithOldMessage = first && first->isLegacy();
+
     const std::optional<BatchHeader> header = wholeEntryAt(log, entry.pos);
     for (Field& field : entry.children) {
         // The tree of a beginning has too few bytes for its length, and for its CRC. The file may have them all.
         const bool isFittingLength = header && field.pos == entry.pos + at(kBatchV2, "batchLength");
-        // A wrong magic byte selects the wrong format, whose later fields lie elsewhere.
-        const bool mayBeMisplaced = field.pos > entry.pos + kMagicAt && log[entry.pos + kMagicAt] != std::byte{2} &&
+        const bool mayBeMisplaced = field.pos > entry.pos + kMagicAt &&
+                                    (beginsWithOldMessage || log[entry.pos + kMagicAt] != std::byte{2}) &&
                                     field.spec->kind != FieldKind::Crc;
 
         if (field.damaged && (isFittingLength || mayBeMisplaced)) {
