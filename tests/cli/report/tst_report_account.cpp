@@ -136,7 +136,7 @@ class TestReportAccount : public QObject {
 
     /// The records that have a row, but are in no figure of `verdict.loss`.
     struct Uncounted {
-        std::int64_t aboveWatermark = 0; // a crash has destroyed them, and they may never have been acknowledged
+        std::int64_t aboveWatermark = 0; // a crash has destroyed them, and a repair or the leader brings them back
         std::int64_t vanished = 0;       // no replica has a directory, so retention may have deleted any of them
     };
 
@@ -149,7 +149,8 @@ class TestReportAccount : public QObject {
                 const test::Json& state = entry.at("state");
                 const std::int64_t count = entry.at("count");
                 const bool isLost = state == "gone" || state == "corrupt" || state == "unverified";
-                records.aboveWatermark += isLost && entry.at("aboveHighWatermark") == true ? count : 0;
+                const bool comesBack = entry.at("after") == "saved" || entry.at("after") == "refetched";
+                records.aboveWatermark += isLost && comesBack && entry.at("aboveHighWatermark") == true ? count : 0;
                 records.vanished += hasNoLog && state == "unproven" ? count : 0;
             }
         }
