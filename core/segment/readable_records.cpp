@@ -4,7 +4,8 @@
 //   1. A batch header that fits between the neighbouring batches. The records after it are read up to the first damage,
 //      in every codec.
 //   2. Behind the damage, the rest of that batch, if it is uncompressed.
-//   3. Records whose header is gone. They only have offset deltas, but the next batch can prove their offsets.
+//   3. Records whose header is gone, unless a batch beside them is compressed. They only have offset deltas, but the
+//      next batch can prove their offsets.
 //
 // Zeros and cuts are easy to see (known_damage.h). A page of another file is not, and it can hold well-formed records
 // of another log. So a header or a run of records must be tied to something that belongs here, and a record that is
@@ -159,9 +160,22 @@ private:
         if (pos == range_.bytes.from || (batch_ && pos == batch_->end())) {
             return true;
         }
+        if (liesInsideBatch(pos)) { // a page of another log can have two batches that vouch for each other
+            return false;
+        }
         const std::optional<BatchHeader> next =
             header.end() < log_.size() ? readTornHeader(log_.bytes().subspan(header.end())) : std::nullopt;
         return next && next->baseOffset == header.nextOffset();
+    }
+
+    /// Whether `pos` is before the end of the batch that was read last, and what follows that batch confirms its
+    /// length.
+    bool liesInsideBatch(std::uint64_t pos) const
+    {
+        if (!batch_ || pos >= batch_->end()) {
+            return false;
+        }
+        return batch_->end() == end_ || (batch_->end() < end_ && headerAhead(batch_->end()).has_value());
     }
 
     /// Step 1. Returns the end of what it has read.
@@ -268,6 +282,14 @@ private:
     void readWithoutHeader(const RecordBytes& file, const RecordRun& run)
     {
         const std::optional<BatchHeader> next = run.to == end_ ? following_ : headerAhead(run.to);
+        // What a codec could not shorten stands in its stream nearly unchanged, and looks like records.
+        const auto isCompressed = [](const std::optional<BatchHeader>& each) {
+            return each && each->codec() != CodecId::None;
+        };
+        if (isCompressed(batch_) || isCompressed(next) || isCompressed(following_)) {
+            return;
+        }
+
         const bool isTiedToNext = next && (run.to == end_ || belongsHere(*next));
         const bool liesBetweenDamage = isBehindDamage_ && run.count > 1 && reachesDamage(file, run, {});
         const bool endsTheRange = run.to == end_ && run.count > 1;
