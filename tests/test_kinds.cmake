@@ -97,8 +97,8 @@ function(seglens_add_test name)
 
   seglens_test_label(${name} label)
   set(seconds 1800)
-  if(SEGLENS_SANITIZE AND label STREQUAL slow)
-    set(seconds 7200) # only `slow --full` runs these, with all their cases
+  if(SEGLENS_SANITIZE)
+    set(seconds 7200) # for `slow --full`, in which the sweeps visit all their cases
   endif()
 
   set(home ${PROJECT_BINARY_DIR}/tests/homes/${name})
