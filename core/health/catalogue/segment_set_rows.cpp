@@ -210,7 +210,8 @@ CORE_TABLE CheckRow kSegmentSetRows[] = {
      .variants = {{.variant = "emptied",
                    .message = {CORE_TEXT("core", "{files}, although other files show that offsets {firstMissing} to "
                                                  "{lastMissing} were written.")},
-                   .cause = CORE_TEXT("core", "Somebody or logrotate emptied the file. Look for a rotated copy, and move it into the partition directory."),
+                   .cause = CORE_TEXT("core", "Somebody or logrotate emptied the file. Look for a rotated copy, and "
+                                              "move it into the partition directory."),
                    .effect = BrokerEffect::DoesNotNotice,
                    .inService = CORE_TEXT("core", "Consumers skip the missing offsets without an error."),
                    .fix = orIfAlone(
