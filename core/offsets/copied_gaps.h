@@ -10,6 +10,7 @@
 #include "core/base/run_context.h"
 #include "core/offsets/offset_set.h"
 #include "core/segment/partition.h"
+#include "core/segment/settings.h"
 
 namespace core {
 
