@@ -47,7 +47,7 @@ std::string strayOfOtherTopic(const std::vector<PartitionDir>& strays, const Sca
 {
     std::string path;
     for (const PartitionDir& stray : strays) {
-        if (hasLogBytes(stray) && topicIdIn(stray) != topicIdIn(adopted.files)) {
+        if (hasLogBytes(stray) && topicIdOf(stray) != topicIdOf(adopted.files)) {
             path = stray.directory->displayPath(stray.dir);
         }
     }
@@ -114,7 +114,7 @@ private:
     /// Covers copies whose topic was not created in the new cluster, which looksCopiedIn() cannot judge.
     bool isOldAndOfUnknownTopic(const PartitionDir& replica) const
     {
-        return metadata_.topicOfId(topicIdIn(replica)) == nullptr && beginsBeforeCluster(replica, metadata_);
+        return metadata_.topicOfId(topicIdOf(replica)) == nullptr && beginsBeforeCluster(replica, metadata_);
     }
 
     OldPartitionDirs listOldPartitionDirs() const

@@ -211,8 +211,8 @@ ScannedReplica chooseBestOldReplica(const std::vector<PartitionDir>& replicas,
     // If the topic was deleted and created again, the later topic counts. That is the one with the newest record.
     // Replicas without a topic ID count as one more topic.
     const ScannedReplica& newest = *std::ranges::max_element(scanned, {}, &ScannedReplica::newestTimestamp);
-    const std::string latestTopicId = topicIdIn(newest.files);
-    const auto isOfLatestTopic = [&](const ScannedReplica& each) { return topicIdIn(each.files) == latestTopicId; };
+    const std::string latestTopicId = topicIdOf(newest.files);
+    const auto isOfLatestTopic = [&](const ScannedReplica& each) { return topicIdOf(each.files) == latestTopicId; };
 
     ScannedReplica best = *std::ranges::max_element(scanned, {}, [&](const ScannedReplica& each) {
         return AdoptionRank{.isOfLatestTopic = isOfLatestTopic(each),

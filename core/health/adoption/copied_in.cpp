@@ -31,7 +31,7 @@ bool wasEmptyAtLastCheckpoint(const PartitionDir& partition)
 /// broker may be running.
 bool replacesEmptyPartition(const PartitionDir& partition, const ClusterState& metadata)
 {
-    const std::string topicId = topicIdIn(partition);
+    const std::string topicId = topicIdOf(partition);
     const bool hasForeignTopicId = !topicId.empty() && metadata.topicOfId(topicId) == nullptr;
     return hasForeignTopicId && partition.highWatermark == Offset{0};
 }

@@ -87,11 +87,11 @@ std::vector<std::size_t> logDirsWithTopicsOfStrays(const Case& kafkaCase, const 
     std::set<std::string> topicIds;
     for (const auto& [key, strays] : cluster.oldStrays) {
         for (const PartitionDir& stray : strays) {
-            topicIds.insert(topicIdIn(stray));
+            topicIds.insert(topicIdOf(stray));
         }
     }
     topicIds.erase(""); // two directories without a topic ID need not be of one topic
-    const auto isOfSuchTopic = [&](const PartitionDir& replica) { return topicIds.contains(topicIdIn(replica)); };
+    const auto isOfSuchTopic = [&](const PartitionDir& replica) { return topicIds.contains(topicIdOf(replica)); };
 
     std::vector<std::size_t> logDirs;
     for (const Broker& broker : kafkaCase.brokers()) {

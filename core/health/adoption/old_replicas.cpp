@@ -111,11 +111,6 @@ bool hasLogBytes(const PartitionDir& partition)
     return partition.logBytes() > 0;
 }
 
-std::string topicIdIn(const PartitionDir& partition)
-{
-    return partition.metadata && !partition.metadata->fault ? partition.metadata->topicId : std::string();
-}
-
 bool hasInternalTopicName(const std::string& topic)
 {
     return topic.starts_with("__");
@@ -139,13 +134,13 @@ bool knowsRecordsOf(const ClusterState* metadata, const ReplicasByKey& replicas)
         return false;
     }
     return anyReplica(replicas, [metadata](const PartitionDir& replica) {
-        return hasLogBytes(replica) && metadata->topicOfId(topicIdIn(replica)) != nullptr;
+        return hasLogBytes(replica) && metadata->topicOfId(topicIdOf(replica)) != nullptr;
     });
 }
 
 bool hasOrHadTopicOf(const ClusterState& metadata, const PartitionDir& partition)
 {
-    const std::string topicId = topicIdIn(partition);
+    const std::string topicId = topicIdOf(partition);
     return metadata.topicOfId(topicId) != nullptr || metadata.quorum.deletedTopicIds.contains(topicId);
 }
 

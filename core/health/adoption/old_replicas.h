@@ -31,8 +31,6 @@ using ReplicaTest = std::function<bool(const PartitionDir&)>;
 bool anyReplica(const ReplicasByKey& replicas, const ReplicaTest& test);
 /// Whether any of the partition's .log files is not empty.
 bool hasLogBytes(const PartitionDir& partition);
-/// Returns the topic ID in partition.metadata, or an empty string if that file is missing or corrupt.
-std::string topicIdIn(const PartitionDir& partition);
 /// Whether the topic is an internal one, such as __consumer_offsets.
 bool hasInternalTopicName(const std::string& topic);
 

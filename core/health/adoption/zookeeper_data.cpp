@@ -130,7 +130,7 @@ private:
 
     static void addFactsOf(const PartitionDir& replica, RebuiltTopic& topic)
     {
-        if (const std::string id = topicIdIn(replica); !id.empty()) {
+        if (const std::string id = topicIdOf(replica); !id.empty()) {
             topic.ids.insert(id);
         }
         topic.compacted = topic.compacted || cleanupPolicyOf(replica, Settings{}).compacts;

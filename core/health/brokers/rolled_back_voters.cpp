@@ -202,7 +202,7 @@ private:
         }
         for (const Broker* const node : nodes_) {
             for (const auto& [key, replicas] : replicasIn(case_, node->logDirs)) {
-                const std::string topicId = topicIdIn(replicas.front());
+                const std::string topicId = topicIdOf(replicas.front());
                 if (after.topics.contains(topicId) && !before.topics.contains(topicId)) {
                     forgottenTopics_.insert(key.topic);
                 }

@@ -63,11 +63,6 @@ std::optional<PartitionDir> glanceWithoutRoot(const Case& subject, std::size_t l
     return files ? std::optional(std::move(files).value()) : std::nullopt;
 }
 
-std::string readableTopicIdOf(const PartitionDir& files)
-{
-    return files.metadata && !files.metadata->fault ? files.metadata->topicId : std::string();
-}
-
 /// The live directories of a partition in these log dirs, by log dir.
 std::map<std::size_t, PartitionDir> liveDirsOf(const Case& subject, const std::vector<std::size_t>& logDirs,
                                                const std::string& partition)
@@ -94,13 +89,13 @@ std::string currentTopicIdOf(const Case& subject, const Broker& broker, const st
         return assignment->topicId;
     }
     const std::map<std::size_t, PartitionDir> live = liveDirsOf(subject, broker.logDirs, partition);
-    return live.empty() ? std::string() : readableTopicIdOf(live.begin()->second);
+    return live.empty() ? std::string() : topicIdOf(live.begin()->second);
 }
 
 /// A topic can be deleted and created again under its name.
 Tri isOfCurrentTopic(const Case& subject, const Broker& broker, const std::string& partition, const PartitionDir& dir)
 {
-    if (const std::string id = readableTopicIdOf(dir); !id.empty()) {
+    if (const std::string id = topicIdOf(dir); !id.empty()) {
         return id == currentTopicIdOf(subject, broker, partition) ? Tri::Yes : Tri::No;
     }
 
@@ -189,9 +184,9 @@ std::optional<StrayRecords> strayRecordsOfPartition(const Case& subject, const B
                         .logDir = largest.logDir,
                         .dir = largest.files.dir,
                         .offsets = offsetsAtAGlance(largest.files),
-                        .hasTopicId = !readableTopicIdOf(largest.files).empty(),
+                        .hasTopicId = !topicIdOf(largest.files).empty(),
                         .successorLogDir = own.empty() ? std::nullopt : std::optional(own.begin()->first),
-                        .successorHasTopicId = successor != nullptr && !readableTopicIdOf(*successor).empty(),
+                        .successorHasTopicId = successor != nullptr && !topicIdOf(*successor).empty(),
                         .successorHasRecords = newBytes > 0,
                         .isPutBack = !peersHaveRecords && mayReplaceSuccessor};
 }
