@@ -4,6 +4,7 @@
 
 #include "core/health/producers/open_transactions.h"
 
+#include <algorithm>
 #include <tuple>
 
 #include "core/commands/command_fact.h"
@@ -64,16 +65,20 @@ FindingDraft describeOpen(const CheckContext& context, const ProducerReplay& rep
     return finding;
 }
 
-void adviseAbort(const CheckContext& context, const OpenTransaction& open, FindingDraft& finding)
+/// The command aborts the transaction of the first of `producerIds`, but the advice is about all of them.
+void adviseAbort(const CheckContext& context, const ProducerReplay& replay,
+                 const std::vector<std::int64_t>& producerIds, FindingDraft& finding)
 {
+    const auto mayLackMarker = [&](std::int64_t id) { return replay.mayLackMarker(*replay.state().find(id)); };
     if (!context.rule(&ReleaseRules::describesProducers)) {
         finding.variant("no-find-hanging");
-    } else if (open.mayLackMarker) {
+    } else if (std::ranges::any_of(producerIds, mayLackMarker)) {
         finding.variant("may-lack-marker");
     }
     if (const std::optional<PartitionDirName>& name = context.partition().name) {
+        const ProducerEntry& first = replay.state().find(producerIds.front())->entry;
         // The command depends only on the rule that was asked for above.
-        finding.phrase("command", commandFact(abortCommand(*name, open.producer, context.settings().release)));
+        finding.phrase("command", commandFact(abortCommand(*name, first, context.settings().release)));
     }
 }
 
@@ -246,8 +251,7 @@ void reportOpenTransactions(CheckContext& context, const ProducerReplay& replay,
         const auto& [segment, fate, hangs] = key;
         FindingDraft finding = describeOpen(context, replay, *segment, producerIds, end);
         if (hangs) {
-            adviseAbort(context, transactionOf(replay, *replay.state().find(producerIds.front()), context.now()),
-                        finding);
+            adviseAbort(context, replay, producerIds, finding);
         } else {
             finding.severity = Severity::Info;
             finding.variant("in-progress");

@@ -94,6 +94,7 @@ private Q_SLOTS:
     void fileTimesDoNotMakeATransactionHang();
     void onlyLivePartitionsGetAnAbortCommand();
     void abortCommandBefore30NamesTheProducer();
+    void anEmptiedMarkerOfAnyProducerCastsDoubtOnTheAbort();
     void metadataLogRestartsAtItsSnapshot_data();
     void metadataLogRestartsAtItsSnapshot();
     void acknowledgedRecordsAreFetchedFirst();
@@ -185,6 +186,31 @@ void TestSafeAdvice::abortCommandBefore30NamesTheProducer()
     };
     QVERIFY(command("2.8.2").ends_with("--partition 0 --producer-id 7 --producer-epoch 3 --coordinator-epoch 0"));
     QVERIFY(command("3.0.0").ends_with("--partition 0 --start-offset 0"));
+}
+
+void TestSafeAdvice::anEmptiedMarkerOfAnyProducerCastsDoubtOnTheAbort()
+{
+    // Producers 7 and 8 have a transaction open. At offset 2 is the bare header of a marker that a cleaner has emptied.
+    const auto isDoubted = [](std::int64_t producerOfMarker) {
+        test::BuiltBatch marker = test::markerBatch(2, 1, producerOfMarker, 3, 0, kBegunMs);
+        marker.records.clear();
+        marker.lastOffsetDelta = 0;
+        marker.maxTimestamp = kBegunMs;
+
+        test::SegmentBuilder open;
+        open.timestamps(kBegunMs, 0).producer(7, 3, true).records(1).producer(8, 3, true).records(1);
+        test::SegmentBuilder later(3);
+        later.timestamps(kBegunMs + 3'600'000, 0).records(1);
+
+        test::ByteVector log = open.log();
+        test::insertBytes(log, log.size(), test::encodeBatch(marker));
+        test::insertBytes(log, log.size(), later.log());
+        const auto result = test::checked({{"orders-0/00000000000000000000.log", log}}, "orders-0");
+        return mentions(result.only(kOpenTransaction).repair.how, QStringLiteral("may only lack"));
+    };
+    QVERIFY(isDoubted(7));
+    QVERIFY(isDoubted(8));
+    QVERIFY(!isDoubted(9));
 }
 
 // The fixture has segments 321 and 362, ends at 394, and has snapshots at 329, 349 and 369.
