@@ -28,7 +28,7 @@ QString cardLineOf(const core::Lesson& lesson)
 } // namespace
 
 LessonList::LessonList(QWidget* parent)
-    : QScrollArea(parent)
+    : ScrollArea(parent)
 {
     setWidgetResizable(true);
     setFrameShape(QFrame::NoFrame);

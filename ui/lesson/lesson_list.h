@@ -1,11 +1,11 @@
 #pragma once
 // The first page of the lesson view: the built-in lessons, the free lab, and lessons from files.
 
-#include <QScrollArea>
+#include "ui/look/scroll_area.h"
 
 namespace ui {
 
-class LessonList : public QScrollArea {
+class LessonList : public ScrollArea {
     Q_OBJECT
 public:
     explicit LessonList(QWidget* parent);

@@ -10,7 +10,7 @@
 namespace ui {
 
 LessonSlide::LessonSlide(QWidget* parent)
-    : QScrollArea(parent)
+    : ScrollArea(parent)
 {
     setWidgetResizable(true);
     setFrameShape(QFrame::NoFrame);

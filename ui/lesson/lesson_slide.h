@@ -1,11 +1,11 @@
 #pragma once
 // A screen of text alone: the title or the summary of a lesson, or the speaker's notes.
 
-#include <QScrollArea>
+#include "ui/look/scroll_area.h"
 
 namespace ui {
 
-class LessonSlide : public QScrollArea {
+class LessonSlide : public ScrollArea {
     Q_OBJECT
 public:
     explicit LessonSlide(QWidget* parent);

@@ -9,7 +9,6 @@
 #include <QEvent>
 #include <QPlainTextEdit>
 #include <QPushButton>
-#include <QScrollArea>
 #include <QTabBar>
 
 #include <algorithm>
@@ -23,6 +22,7 @@
 #include "ui/document/view.h"
 #include "ui/indexes/indexes_view.h"
 #include "ui/look/fonts.h"
+#include "ui/look/scroll_area.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
 #include "ui/plan/quick_rebuild.h"
@@ -79,8 +79,8 @@ LessonStage::LessonStage(Preferences& preferences, QWidget* parent)
     , preferences_(preferences)
     , actions_(new ActionRegistry(this))
     , tabs_(new QTabBar(this))
-    , views_(new QScrollArea(this))
-    , diagramArea_(new QScrollArea(this))
+    , views_(new ScrollArea(this))
+    , diagramArea_(new ScrollArea(this))
     , diagram_(new FileDiagram(this))
     , excerpt_(new QPlainTextEdit(this))
 {

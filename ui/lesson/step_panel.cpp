@@ -103,7 +103,7 @@ QLabel* lessonLabel(const QString& text, const QFont& font, Qt::TextFormat forma
 }
 
 StepPanel::StepPanel(QWidget* parent)
-    : QScrollArea(parent)
+    : ScrollArea(parent)
     , answers_(new QButtonGroup(this))
 {
     setWidgetResizable(true);

@@ -1,9 +1,8 @@
 #pragma once
 // The text of a step: its introduction, the question with its answers, and the explanation once the step has run.
 
-#include <QScrollArea>
-
 #include "core/lab/lesson.h"
+#include "ui/look/scroll_area.h"
 
 class QButtonGroup;
 class QLabel;
@@ -13,7 +12,7 @@ namespace ui {
 /// A wrapping label. A lesson's Markdown is shown without HTML and images, which could read local files.
 QLabel* lessonLabel(const QString& text, const QFont& font, Qt::TextFormat format = Qt::PlainText);
 
-class StepPanel : public QScrollArea {
+class StepPanel : public ScrollArea {
     Q_OBJECT
 public:
     explicit StepPanel(QWidget* parent);
