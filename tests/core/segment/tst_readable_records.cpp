@@ -2,6 +2,7 @@
 
 #include <QTest>
 
+#include <algorithm>
 #include <filesystem>
 #include <map>
 #include <random>
@@ -259,6 +260,31 @@ private Q_SLOTS:
         };
         QCOMPARE(offsetsWithLastBatchAt(20), series({{13, 14}}));
         QCOMPARE(offsetsWithLastBatchAt(30), (std::vector<std::int64_t>{-1, -1}));
+    }
+
+    void twoForeignBatchesInsideABatchGiveNoRecords()
+    {
+        // Their offsets would fit, and the second one follows the first. Neither has a valid checksum.
+        ByteVector foreign = joined({evenBatch(100, 3), evenBatch(103, 3)});
+        foreign.at(61 + 50) = foreign.at(391 + 61 + 50) = std::byte{'?'};
+
+        ByteVector log = joined({evenBatch(0, 40), evenBatch(1000, 5)});
+        std::ranges::copy(foreign, log.begin() + 61 + 110L * 10);
+        // The 782 foreign bytes cover the records 10 to 17. Nothing vouches for the end of record 9.
+        QCOMPARE(offsetsOf(readableIn(log)), series({{0, 8}, {18, 39}}));
+    }
+
+    void theStreamOfACompressedBatchIsNotReadAsRecords()
+    {
+        // Snappy copies what it cannot shorten, so the end of its stream can look exactly like records.
+        test::BuiltBatch stored{.baseOffset = 5, .codec = CodecId::Snappy};
+        stored.records.resize(5, {"k", std::string(100, 'a'), 1'700'000'000'000});
+        stored.payload = test::encodeRecords(stored);
+
+        const ByteVector first = evenBatch(0, 5, CodecId::Snappy);
+        ByteVector log = joined({first, test::encodeBatch(stored), evenBatch(10, 5, CodecId::Snappy)});
+        test::zeroRange(log, first.size(), 61 + 110 * 2);
+        QVERIFY(readableIn(log).empty());
     }
 
     void noiseHasNoRecords()
