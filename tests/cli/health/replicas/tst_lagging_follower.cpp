@@ -22,7 +22,8 @@ class TestLaggingFollower : public QObject {
 
     static CheckAnswer checked(const std::string& logDirs)
     {
-        return CheckAnswer(StepBench::run("check --json --now 2027-01-06T00:00Z all/server.properties " + logDirs));
+        const std::string check = "check --json --now 2027-01-06T00:00Z --config-file all/server.properties ";
+        return CheckAnswer(StepBench::run(check + logDirs));
     }
 
     static void copyCluster() { test::copyTree(test::fixture("known/missed-marker"), "all"); }
