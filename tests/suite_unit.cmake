@@ -1,5 +1,6 @@
 # Writes the translation unit UNIT for the suites SOURCES (see suites.cmake).
-set(includes "#include <QTest>" "#include <memory>" "#include \"tests/suites.h\"")
+# QCOMPARE on a JSON value tries a conversion to qfloat16, which <QTest> only declares.
+set(includes "#include <QFloat16>" "#include <QTest>" "#include <memory>" "#include \"tests/suites.h\"")
 set(suites "")
 get_filename_component(folder ${UNIT} DIRECTORY)
 foreach(source IN LISTS SOURCES)
