@@ -4,8 +4,7 @@
 // find() returns the first of these that gives anything:
 //   1. sections with that name, or else table rows with it in their first cell, in the reader's language;
 //   2. the same in the other language;
-//   3. the place to which a former page or heading has moved (former_names.h);
-//   4. for a link with an unknown anchor, a section of that name on another page, or else the link's page.
+//   3. for a link with an unknown anchor, a section of that name on another page, or else the link's page.
 //
 // explain() asks the glossary before that, because someone who types a word wants its meaning and not a whole page.
 
@@ -15,7 +14,6 @@
 #include <set>
 
 #include "core/base/pieces.h"
-#include "core/manual/former_names.h"
 #include "core/manual/pages.h"
 #include "core/manual/reference.h"
 #include "core/server_log/messages/log_messages.h"
@@ -300,19 +298,13 @@ std::vector<ManualEntry> Manual::find(std::string_view what) const
         }
     }
 
-    const bool asksInChinese = chinese_ || hasChinese(what) || what.find(".zh_CN") != std::string_view::npos;
-    // A link may point to a heading that is gone. Its words may be among the former names, and else its page is shown.
+    // The anchor of a link may be a heading of another page. If not, the link's page is shown.
     const std::size_t anchor = what.find(".md#");
-    const std::string heading = lookupKey(anchor == std::string_view::npos ? what : what.substr(anchor + 4));
-    for (const FormerNames& former : formerNames()) {
-        if (std::ranges::count(piecesOf(former.names, ","), heading, lookupKey) > 0) {
-            const std::vector<ManualEntry> found = findIn(former.link, asksInChinese);
-            return found.empty() ? findIn(former.link, !asksInChinese) : found;
-        }
-    }
     if (anchor == std::string_view::npos) {
         return {};
     }
+    const bool asksInChinese = chinese_ || hasChinese(what) || what.find(".zh_CN") != std::string_view::npos;
+    const std::string heading = lookupKey(what.substr(anchor + 4));
     const std::vector<ManualEntry> moved = findIn(heading, asksInChinese);
     return moved.size() == 1 ? moved : find(what.substr(0, anchor + 3));
 }

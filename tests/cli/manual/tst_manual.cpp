@@ -13,7 +13,6 @@
 
 #include "app/cli/cli.h"
 #include "app/cli/frame/cli_options.h"
-#include "core/manual/former_names.h"
 #include "core/manual/manual.h"
 #include "core/manual/pages.h"
 #include "core/manual/reference.h"
@@ -504,30 +503,10 @@ private Q_SLOTS:
         }
     }
 
-    void formerNamesLeadSomewhere()
+    void anUnknownAnchorLeadsToItsPage()
     {
-        QStringList links;
-        for (const core::FormerNames& former : core::formerNames()) {
-            links << QString::fromUtf8(former.link.data(), std::ssize(former.link));
-        }
-        QCOMPARE(unresolved(links), QString());
-        const auto leadsTo = [](const char* name) { return core::Manual().find(name).at(0).link; };
-        QCOMPARE(leadsTo("analysis-pages"), "window.md#pages");
-        QCOMPARE(leadsTo("timeline.md#absent-offsets"), "first-steps.md#4-read-the-colours");
-        QCOMPARE(leadsTo("timeline.zh_CN.md"), "first-steps.zh_CN.md");
-        QCOMPARE(leadsTo("architecture.md#one-case-one-answer"), "README.md#for-developers");
-        QCOMPARE(leadsTo("repairs.md#no-such-heading"), "repairs.md");
+        QCOMPARE(core::Manual().find("repairs.md#no-such-heading").at(0).link, "repairs.md");
         QVERIFY(core::Manual().find("nothing.md#at-all").empty());
-    }
-
-    /// People keep links and `explain` commands in their tickets and runbooks.
-    void releasedNamesLeadSomewhere()
-    {
-        QStringList names = sourceText("tests/data/stored/manual-names.txt").split(u'\n', Qt::SkipEmptyParts);
-        QVERIFY(names.size() > 1'000);
-        const core::Manual manual;
-        names.removeIf([&](const QString& name) { return !manual.find(name.toStdString()).empty(); });
-        QVERIFY2(names.isEmpty(), qPrintable(names.join(u", ")));
     }
 
     void chinesePagesLinkToTranslations()
