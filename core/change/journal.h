@@ -2,9 +2,9 @@
 // The journal of one change: what it does step by step, so that it can be ended or taken back. One JSON file; its form
 // is versioned, and every later version must go on reading the older ones:
 //
-//     {"seglensJournal": 2, "crc32c": "8 hex digits", "change": {...}}
+//     {"seglensJournal": 3, "crc32c": "8 hex digits", "change": {...}}
 //
-// The checksum is that of `change` as nlohmann's dump() writes it (sorted keys, no blanks). Version 2 of `change`:
+// The checksum is that of `change` as nlohmann's dump() writes it (sorted keys, no blanks). Version 3 of `change`:
 //
 //     verb, command       strings
 //     root                the directory that the steps' paths start from, absolute and without links
@@ -36,8 +36,8 @@
 //     affected            optional, and likewise: {"problems", "replicas"}, see repair_memory.h. Each replica is {"dir",
 //                         "topicId", "records"}, and may have "lastEpoch", "reusedFrom" and "indexEntry"
 //
-// Version 3 is written only if a step of kind write has "pos": it overwrites the bytes from there on in place, and its
-// before, after and backup describe only those.
+// A step of kind write may have "pos": it overwrites the bytes from there on in place, and its before, after and backup
+// describe only those. Version 2 is the same without "pos".
 //
 // Names and paths that are not UTF-8 are {"hex": "..."} instead of strings. Version 1 had "files" in the place of
 // steps, all of kind write, with names in `partition` (journal_json.cpp).

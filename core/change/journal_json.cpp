@@ -19,7 +19,6 @@ namespace {
 using nlohmann::json;
 
 constexpr int kJournalVersion = 3;
-constexpr int kVersionWithoutPositions = 2; // which earlier programs can still undo
 
 std::string hex(std::uint32_t value)
 {
@@ -644,10 +643,7 @@ std::string journalText(const Journal& journal)
     dirs.moveInto(text, "dirs");
     steps.moveInto(text, "steps");
     const std::uint32_t checksum = crc32c(textAsBytes(text));
-    const bool inPlace =
-        std::ranges::any_of(journal.steps, [](const JournalStep& step) { return step.pos.has_value(); });
-    text.insert(0, fmt::format(R"({{"seglensJournal":{},"crc32c":"{}","change":)",
-                               inPlace ? kJournalVersion : kVersionWithoutPositions, hex(checksum)));
+    text.insert(0, fmt::format(R"({{"seglensJournal":{},"crc32c":"{}","change":)", kJournalVersion, hex(checksum)));
     return std::move(text += "}\n");
 }
 

@@ -82,6 +82,16 @@ private Q_SLOTS:
         QVERIFY(*journal == theJournal());
     }
 
+    /// The checksum does not cover the number of the version.
+    void version2IsReadForGood()
+    {
+        const std::string opening = R"({"seglensJournal":3,)";
+        std::string text = core::journalText(theJournal());
+        QVERIFY(text.starts_with(opening));
+        text.replace(0, opening.size(), R"({"seglensJournal":2,)");
+        QVERIFY(core::parseJournal(test::ofText(text)) == theJournal());
+    }
+
     void whatIsWrittenIsRead()
     {
         core::Journal journal = theLargeJournal();
