@@ -125,15 +125,9 @@ void writeDamage(JsonWriter& json, const ResultReplica& replica)
     json.endObject();
 }
 
-/// "keepsItsStart" is for the merge of an earlier version of Seglens, which does not read "retention". It says that
-/// nothing allows the deletion of a running replica's first segment.
 void writeRetention(JsonWriter& json, const ReplicaState& state)
 {
     const RetentionFacts& facts = *state.retention;
-    const bool keepsFirstRecord = facts.firstKept && *facts.firstKept <= state.start && facts.logStart <= state.start;
-    writeFlagIfSet(json, "keepsItsStart",
-                   state.running && keepsFirstRecord && facts.knowsTimeLimit && !facts.mayDeleteBySize);
-
     json.key("retention").beginObject();
     json.member("logStart", facts.logStart.value);
     if (facts.retentionMs >= 0) {
