@@ -323,26 +323,6 @@ Text sentenceOf(const Recommendation& action, const Translate& translate)
                : sentence(CORE_TEXT("core", "%1. %2"), {headline, arg::words(translate(action.explanation))});
 }
 
-std::vector<Text> verdictSentences(const Verdict& verdict, const Translate& translate)
-{
-    const NextStartup& startup = verdict.startup;
-    std::vector<Text> sentences{startup.sentence};
-    if (startup.rating == Rating::Blocked) {
-        if (startup.reason.empty()) {
-            sentences = {sentence(CORE_TEXT("core", "%1."), {arg::words(translate(startup.headline))})};
-        }
-        sentences.insert(sentences.end(), startup.details.begin(), startup.details.end());
-    }
-    sentences.insert(sentences.end(), startup.notes.begin(), startup.notes.end());
-    sentences.push_back(startup.lossSentence);
-    // In the other cases it would only repeat a finding or the outcome.
-    if (startup.misleading > 0 || verdict.problem.rating == Rating::Healthy) {
-        sentences.push_back(startup.consumersSentence);
-    }
-    sentences.push_back(sentenceOf(verdict.action, translate));
-    return sentences;
-}
-
 bool isListedBefore(const Finding& a, const Finding& b)
 {
     const auto key = [](const Finding& finding) {

@@ -146,7 +146,5 @@ std::string inEnglish(const Text& text);
 Text headlineOf(const Problem& problem, const Translate& translate = inEnglish);
 Text sentenceOf(const Problem& problem, const Translate& translate = inEnglish);
 Text sentenceOf(const Recommendation& action, const Translate& translate = inEnglish);
-/// The next startup and the recommended action as running text.
-std::vector<Text> verdictSentences(const Verdict& verdict, const Translate& translate = inEnglish);
 
 } // namespace core

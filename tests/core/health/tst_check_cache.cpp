@@ -8,6 +8,7 @@
 
 #include "core/health/check_cache.h"
 #include "core/io/read_counter.h"
+#include "core/report/tables/finding_rows.h"
 #include "core/report/ticket/finding_list.h"
 #include "tests/support/bytes.h"
 #include "tests/support/checked.h"
@@ -22,7 +23,7 @@ using Cache = std::shared_ptr<core::CheckCache>;
 struct Judged {
     std::string findings = {};
     std::vector<core::StartAction> actions = {};
-    std::vector<core::Text> verdict = {};
+    std::string verdict = {};
     std::uint64_t records = 0;
     friend bool operator==(const Judged&, const Judged&) = default;
 };
@@ -40,7 +41,8 @@ Judged judge(const std::shared_ptr<const core::Directory>& logDir, core::CheckOp
     options.cache = cache;
     const core::Assessment checked = test::assessed({logDir}, options, events);
     judged.findings = core::findingsJson(checked.findings, {});
-    judged.verdict = core::verdictSentences(checked.verdict);
+    core::JsonWriter verdict(judged.verdict);
+    core::writeVerdict(verdict, checked.verdict);
     judged.records = checked.scanned.records;
     return judged;
 }

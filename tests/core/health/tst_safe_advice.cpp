@@ -271,7 +271,7 @@ void TestSafeAdvice::acknowledgedRecordsAreFetchedFirst()
             core::Verdict verdict = core::verdictOf(result.findings, result.outlook);
             verdict.action = test::recommendedFor(result.findings);
             QCOMPARE(verdict.action.advice == core::Advice::FetchFirst, highWatermark == 6);
-            QVERIFY(english(core::verdictSentences(verdict).back()).starts_with(english(verdict.action.headline)));
+            QVERIFY(english(core::sentenceOf(verdict.action)).starts_with(english(verdict.action.headline)));
         }
     }
 }

@@ -8,6 +8,7 @@
 #include "core/health/replicas/replica_survey.h"
 #include "core/insight/producer_table.h"
 #include "core/io/disk_file.h"
+#include "core/report/tables/finding_rows.h"
 #include "core/report/ticket/finding_list.h"
 #include "core/segment/lookup.h"
 #include "core/segment/segment_summaries.h"
@@ -126,9 +127,8 @@ std::string checkOf(const std::string& logDir, const core::Settings& settings, c
     const core::Assessment result = core::assessAndAdvise(subject, {}, context);
     std::string all = core::findingsJson(result.findings, {});
     all += fmt::format("\n{} {} {}", result.scanned.bytes, result.scanned.batches, result.scanned.records);
-    for (const core::Text& sentence : core::verdictSentences(result.verdict)) {
-        all += '\n' + core::english(sentence);
-    }
+    core::JsonWriter verdict(all);
+    core::writeVerdict(verdict, result.verdict);
     for (const core::Step& step : result.steps) {
         all += '\n' + core::english(step.text) + core::english(step.loses);
     }
