@@ -147,6 +147,20 @@ void readLesson(const QCommandLineParser& parser, Options& options)
     options.paths.clear();
 }
 
+/// What --view accepts.
+QStringList pageIds()
+{
+    QStringList ids = {QStringLiteral("records")};
+    for (const ui::ViewSpec& spec : ui::allViews()) {
+        if (spec.place == ui::ViewPlace::Page || spec.place == ui::ViewPlace::Closable) {
+            ids << QString::fromLatin1(spec.id) << QString::fromLatin1(spec.formerId);
+        }
+    }
+    ids.removeAll(QString());
+    ids << QStringLiteral("bytes") << QStringLiteral("latest") << QStringLiteral("lesson") << QStringLiteral("help");
+    return ids;
+}
+
 void readSelection(const QString& typed, Options& options)
 {
     const QString what = typed.section(u'=', 0, 0);
@@ -193,29 +207,11 @@ Options readOptions(const QCommandLineParser& parser)
     if (parser.isSet(QStringLiteral("zoom")) && (options.screenshot.zoom < 1 || options.screenshot.zoom > 4)) {
         options.failure = QStringLiteral("--zoom expects a level from 1 to 4");
     }
-    if (!options.screenshot.view.isEmpty() && options.screenshot.view != QLatin1String("start") &&
-        options.screenshot.view != QLatin1String("help") && ui::findView(options.screenshot.view) == nullptr) {
+    if (!options.screenshot.view.isEmpty() && !pageIds().contains(options.screenshot.view)) {
         options.failure = QStringLiteral("unknown view \"%1\"").arg(options.screenshot.view);
-    }
-    if (options.screenshot.view == QLatin1String("start")) {
-        options.screenshot.view.clear();
-        options.paths.clear();
     }
     readBrokerOptions(parser, options);
     return options;
-}
-
-QString pageIds()
-{
-    QStringList ids = {QStringLiteral("records")};
-    for (const ui::ViewSpec& spec : ui::allViews()) {
-        if (spec.place == ui::ViewPlace::Page || spec.place == ui::ViewPlace::Closable) {
-            ids << QString::fromLatin1(spec.id) << QString::fromLatin1(spec.formerId);
-        }
-    }
-    ids.removeAll(QString());
-    ids << QStringLiteral("bytes") << QStringLiteral("latest") << QStringLiteral("lesson") << QStringLiteral("help");
-    return ids.join(QStringLiteral(", "));
 }
 
 bool needsNoDisplay(std::string_view argument)
@@ -280,7 +276,8 @@ int main(int argc, char** argv)
     parser.addOptions({
         {QStringLiteral("screenshot"), QStringLiteral("Save a screenshot once loading has finished, then exit."),
          QStringLiteral("FILE")},
-        {QStringLiteral("view"), QStringLiteral("The view to show: %1.").arg(pageIds()), QStringLiteral("ID")},
+        {QStringLiteral("view"), QStringLiteral("The view to show: %1.").arg(pageIds().join(u", ")),
+         QStringLiteral("ID")},
         {QStringLiteral("size"), QStringLiteral("Window size, such as 1440x900."), QStringLiteral("WxH")},
         {QStringLiteral("select"),
          QStringLiteral("What to select: offset=O, pos=P (a file position), or time=T (in UTC)."),

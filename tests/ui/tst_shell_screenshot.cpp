@@ -147,10 +147,9 @@ void TestShellScreenshot::program()
     QCOMPARE(run({bench_->demo(), u"--screenshot"_s, picture, u"--config-file"_s, u"/nowhere"_s}).first, 2);
     QCOMPARE(run({u"/nowhere"_s, u"--screenshot"_s, picture}).first, 3);
     QCOMPARE(run({bench_->orders(), u"--screenshot"_s, picture, u"--view"_s, u"nothing"_s}).first, 2);
+    QCOMPARE(run({bench_->orders(), u"--screenshot"_s, picture, u"--view"_s, u"advice"_s}).first, 2);
     QCOMPARE(run({bench_->orders(), u"--screenshot"_s, picture, u"--zoom"_s, u"5"_s}).first, 2);
-    QCOMPARE(
-        run({bench_->orders(), u"--screenshot"_s, picture, u"--view"_s, u"compaction"_s, u"--zoom"_s, u"4"_s}).first,
-        0);
+    QCOMPARE(run({bench_->orders(), u"--screenshot"_s, picture, u"--view"_s, u"size"_s, u"--zoom"_s, u"4"_s}).first, 0);
     QCOMPARE(run({bench_->orders(), u"--screenshot"_s, picture, u"--size"_s, u"big"_s}).first, 2);
     QCOMPARE(run({bench_->orders(), u"--screenshot"_s, picture, u"--select"_s, u"offset"_s}).first, 2);
 

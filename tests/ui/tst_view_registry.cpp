@@ -59,7 +59,6 @@ private Q_SLOTS:
                                            {"lookup", "indexes"},
                                            {"compare", "replicas"},
                                            {"content", "size"},
-                                           {"advice", "size"},
                                            {"disk", "size"},
                                            {"retention", "size"},
                                            {"compaction", "size"}}) {

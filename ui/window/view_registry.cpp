@@ -69,7 +69,6 @@ std::vector<ViewSpec> makeViews()
     std::vector<ViewSpec> views;
     views.push_back({.id = "overview",
                      .formerId = "disk",
-                     .aliases = {"advice"},
                      .title = QT_TRANSLATE_NOOP("ui::View", "Overview"),
                      .forLogDir = true,
                      .make = make<PartitionsView>});
@@ -110,7 +109,7 @@ std::vector<ViewSpec> makeViews()
                      .appliesTo = [](const Document& document) { return replayedTopicIn(document).has_value(); }});
     views.push_back({.id = "size",
                      .formerId = "retention",
-                     .aliases = {"compaction", "content", "advice", "disk"},
+                     .aliases = {"compaction", "content", "disk"}, // lessons name the first
                      .title = QT_TRANSLATE_NOOP("ui::View", "Size"),
                      .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "Si&ze"),
                      .actions = kSizeActions,

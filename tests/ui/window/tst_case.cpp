@@ -594,7 +594,7 @@ private Q_SLOTS:
         for (const QString& place : {u"kafka-2/orders-0"_s, u"kafka-1/orders-1"_s, QString()}) {
             bench_->document().openPartition(place);
             settle();
-            for (const QString& page : {u"disk"_s, u"advice"_s, u"move"_s, u"compare"_s}) {
+            for (const QString& page : {u"disk"_s, u"move"_s, u"compare"_s}) {
                 bench_->workspace().showPage(page);
                 settle();
             }
