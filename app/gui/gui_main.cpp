@@ -16,6 +16,7 @@
 #include "core/base/typed_value.h"
 #include "core/base/version.h"
 #include "core/case/option_words.h"
+#include "core/input/schema_files.h"
 #include "core/report/sheets/topic_settings.h"
 #include "ui/document/names.h"
 #include "ui/document/scope_records.h"

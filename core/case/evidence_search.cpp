@@ -21,6 +21,7 @@
 #include "core/io/archive_signature.h"
 #include "core/io/disk_file.h"
 #include "core/io/syscalls.h"
+#include "core/segment/nested_data.h"
 #include "core/segment/open.h"
 #include "core/server_log/messages/logged_paths.h"
 

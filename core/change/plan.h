@@ -154,10 +154,6 @@ struct RebuildRequest {
     Settings settings = {};
 };
 
-/// Plans the rebuild of index files (cli.md 4). Files that come out the same get no step; a segment with damage in
-/// its log is an omission. Unsupported when the partition is not on disk.
-Result<RepairPlan> planRebuild(const PartitionDir& partition, const RebuildRequest& request, const RunContext& context);
-
 /// One line of the preflight: may the plan run now?
 struct PreflightLine {
     bool ok = false;

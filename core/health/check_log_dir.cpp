@@ -316,7 +316,7 @@ private:
                 facts.cleanerRepeatsFrom = repeatedCleanerOffsets(*story);
             }
             facts.loggedFull = story != nullptr && std::ranges::any_of(story->matches, [](const LogMatch& match) {
-                                   return match.message->findings.contains("fs-disk-full");
+                                   return isAmong("fs-disk-full", match.message->findings);
                                });
         }
         for (std::size_t i = 0; i < logDirs_.size(); ++i) {

@@ -46,7 +46,7 @@ std::map<Offset, SegmentProblems> problemsBySegment(std::vector<Finding>& findin
         const bool isOfLog = finding.file == segment->log.name && !finding.places.empty();
         if (isOfLog && (finding.has(Trait::CorruptLog) || isMisnumberedBatch(finding))) {
             all[segment->base].log.push_back(&finding);
-        } else if (isOfLog && kOffsetsOutOfOrder.contains(finding.id)) {
+        } else if (isOfLog && isAmong(finding.id, kOffsetsOutOfOrder)) {
             all[segment->base].outOfOrder.push_back(&finding);
         } else if (finding.has(Trait::OffsetIndex) && segment->index && finding.file == segment->index->name) {
             all[segment->base].offsetIndex.push_back(&finding);
@@ -469,7 +469,7 @@ void dropGroupsThatSkip(std::vector<Finding>& findings)
     }
     std::erase_if(findings, [&skipping](const Finding& finding) {
         const auto committed =
-            kStuckGroup.contains(finding.id) ? finding.evidence.find("committedOffset") : std::nullopt;
+            isAmong(finding.id, kStuckGroup) ? finding.evidence.find("committedOffset") : std::nullopt;
         return committed &&
                std::ranges::any_of(skipping, [&](OffsetSpan each) { return each.contains({committed->number}); });
     });
@@ -485,7 +485,7 @@ void dropGroupsThatMeetNoStop(std::vector<Finding>& findings)
         }
     }
     std::erase_if(findings, [&stopping](const Finding& finding) {
-        return kPossiblyStuckGroup.contains(finding.id) && !stopping.contains(finding.segment);
+        return isAmong(finding.id, kPossiblyStuckGroup) && !stopping.contains(finding.segment);
     });
 }
 
@@ -516,7 +516,7 @@ void addConsumerEffects(std::vector<Finding>& findings, const ServedReplica& rep
     }
     for (Finding& finding : findings) {
         const bool hasConsumers = finding.dir == replica.files.dir && !finding.dir.starts_with(kOffsetsTopic);
-        if (hasConsumers && kCorruptInnerMessages.contains(finding.id)) {
+        if (hasConsumers && isAmong(finding.id, kCorruptInnerMessages)) {
             addStopsAtInnerMessages(finding, replica);
         }
     }
@@ -561,7 +561,7 @@ std::shared_ptr<const ConsumerEffects> effectsOnReplica(const FindingAt& at, con
     std::shared_ptr<const ConsumerEffects> earliest = ofReplica.consumers;
     const auto consider = [&](std::size_t i) {
         const Finding& each = at(i);
-        const bool isCorruption = each.has(Trait::CorruptLog) || kCorruptInnerMessages.contains(each.id);
+        const bool isCorruption = each.has(Trait::CorruptLog) || isAmong(each.id, kCorruptInnerMessages);
         const bool isOfItsLog = each.logDir == ofReplica.logDir && isCorruption;
         const FetchEffect* const met = isOfItsLog && each.consumers ? effectOnArrival(*each.consumers) : nullptr;
         const FetchEffect* const known = earliest ? effectOnArrival(*earliest) : nullptr;

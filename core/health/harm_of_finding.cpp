@@ -34,7 +34,7 @@ bool isDestroyedOnceBelieved(const Finding& finding)
 {
     // The broker also makes a corrupt log worse, but the records in the corrupt bytes are gone before that.
     const bool isMadeWorse = finding.effect == BrokerEffect::MakesWorse && !finding.has(Trait::CorruptLog);
-    return finding.severity == Severity::Loss && (isMadeWorse || kMisleadsBroker.contains(finding.id));
+    return finding.severity == Severity::Loss && (isMadeWorse || isAmong(finding.id, kMisleadsBroker));
 }
 
 /// Whether consumers only get stuck. Those that can also miss records get wrong results, which nobody notices.
@@ -47,7 +47,7 @@ bool stopsConsumers(const Finding& finding)
 
     const bool isOnOneReplica = finding.has(Trait::Replicas) && finding.titleFrom != nullptr &&
                                 std::string_view(finding.titleFrom->variant) == "corrupt";
-    if (finding.has(Trait::CorruptLog) || kUndecodableBatches.contains(finding.id) || isOnOneReplica) {
+    if (finding.has(Trait::CorruptLog) || isAmong(finding.id, kUndecodableBatches) || isOnOneReplica) {
         const FetchEffect* const first = finding.consumers != nullptr ? effectOnArrival(*finding.consumers) : nullptr;
         return first == nullptr || first->kind != FetchEffect::Kind::Skips;
     }
@@ -105,7 +105,7 @@ const HarmRule kHarmRules[] = {
 
     {"records are missing or overwritten",
      [](const Finding& f) {
-         return isLossOrWorse(f) && (f.has(Trait::MissingRecords) || kDestroyedBytes.contains(f.id));
+         return isLossOrWorse(f) && (f.has(Trait::MissingRecords) || isAmong(f.id, kDestroyedBytes));
      },
      ProblemHarm::Lost},
 
@@ -115,12 +115,12 @@ const HarmRule kHarmRules[] = {
 
     {"consumers stop at it", stopsConsumers, ProblemHarm::Blocked},
 
-    {"clients cannot go on", [](const Finding& f) { return kStopsClients.contains(f.id) || saysThatClientsStop(f); },
+    {"clients cannot go on", [](const Finding& f) { return isAmong(f.id, kStopsClients) || saysThatClientsStop(f); },
      ProblemHarm::Blocked},
 
     {"until a crash, consumers pass over it or get wrong offsets",
      [](const Finding& f) {
-         return isDiscardedByRecovery(f) && (f.has(Trait::CorruptLog) || kOffsetsOutOfOrder.contains(f.id));
+         return isDiscardedByRecovery(f) && (f.has(Trait::CorruptLog) || isAmong(f.id, kOffsetsOutOfOrder));
      },
      ProblemHarm::WrongResults},
 
@@ -129,7 +129,7 @@ const HarmRule kHarmRules[] = {
     {"any other loss", isLossOrWorse, ProblemHarm::Lost},
 
     {"an election, a setting or a full disk can cost records",
-     [](const Finding& f) { return kCanLoseRecordsLater.contains(f.id); }, ProblemHarm::RiskOfLoss},
+     [](const Finding& f) { return isAmong(f.id, kCanLoseRecordsLater); }, ProblemHarm::RiskOfLoss},
 
     {"any other wrong result", [](const Finding& f) { return f.severity == Severity::Wrong; },
      ProblemHarm::WrongResults},
@@ -187,7 +187,7 @@ std::int64_t discardedByElection(const Finding& finding)
 bool endangersWholeTopics(const Finding& problem)
 {
     const bool isOfMetadata =
-        kWrongClusterMetadata.contains(problem.id) || lastName(problem.partition()) == kClusterMetadataDir;
+        isAmong(problem.id, kWrongClusterMetadata) || lastName(problem.partition()) == kClusterMetadataDir;
     const bool isRolledBack = problem.severity == Severity::Loss && problem.has(Trait::Replicas);
     const bool isMadeWorse = problem.effect == BrokerEffect::MakesWorse && !problem.isLossDeferred;
     return isLossOrWorse(problem) &&

@@ -259,7 +259,7 @@ private:
     {
         std::map<Location, std::size_t> worstCauses; // made only if the case has any of the effects
         for (const Kind& kind : kinds_) {
-            if (!rule.effects.contains(kind.row->info.id)) {
+            if (!isAmong(kind.row->info.id, rule.effects)) {
                 continue;
             }
             if (worstCauses.empty()) {
@@ -292,7 +292,7 @@ private:
             const Finding& finding = findings_[i];
             const auto disk = fullDisks.find(finding.logDir);
             const bool failsAtWrite =
-                stopsStartup(finding.effect) && (kFailedStartup.contains(finding.id) || finding.has(Trait::Snapshot));
+                stopsStartup(finding.effect) && (isAmong(finding.id, kFailedStartup) || finding.has(Trait::Snapshot));
             if (disk != fullDisks.end() && failsAtWrite && causes_[i] == i) {
                 causes_[i] = disk->second;
             }
@@ -336,7 +336,7 @@ private:
             const std::string quote = english(findings_[i].sentence);
             const auto diverged = std::ranges::find_if(order_, [&](std::size_t other) {
                 const Finding& finding = findings_[other];
-                const bool losesRecords = kDivergedReplica.contains(finding.id) && finding.severity == Severity::Loss;
+                const bool losesRecords = isAmong(finding.id, kDivergedReplica) && finding.severity == Severity::Loss;
                 return losesRecords &&
                        quote.find(" for " + std::string(finding.partition()) + ' ') != std::string::npos;
             });
@@ -446,7 +446,7 @@ using RowText = std::pair<std::string_view, std::uint8_t>; // id and variant
 /// Incidents repeat each other if they are worded alike. Missing indexes are one incident in either of their wordings.
 RowText wordingOf(const Finding& finding, std::uint8_t variant)
 {
-    if (finding.repair.verb == RepairVerb::RebuildIndexes && kMissingOffsetIndexes.contains(finding.id)) {
+    if (finding.repair.verb == RepairVerb::RebuildIndexes && isAmong(finding.id, kMissingOffsetIndexes)) {
         return {kMissingOffsetIndexes.ids, 0};
     }
     return {finding.id, variant};

@@ -106,10 +106,10 @@ std::optional<Text> catalogueTitleWithEffects(const FindingAt& at, const Inciden
     if (finding.consumers == nullptr || stopsStartup(finding.effect)) {
         return general;
     }
-    if (kOffsetsOutOfOrder.contains(finding.id)) {
+    if (isAmong(finding.id, kOffsetsOutOfOrder)) {
         return wrongOffsetsTitle(finding);
     }
-    if (kCorruptInnerMessages.contains(finding.id)) {
+    if (isAmong(finding.id, kCorruptInnerMessages)) {
         return titleOfLogEffects(*finding.consumers, partition);
     }
     const Text effect = variant == "only-text" ? titleOfLogEffects(*finding.consumers, partition) : Text();
@@ -299,7 +299,7 @@ bool effectsAddToTitle(const Finding& cause)
     if (cause.consumers == nullptr || stopsStartup(cause.effect)) {
         return false;
     }
-    const bool isCorruption = cause.has(Trait::CorruptLog) || kCorruptInnerMessages.contains(cause.id);
+    const bool isCorruption = cause.has(Trait::CorruptLog) || isAmong(cause.id, kCorruptInnerMessages);
     return !isCorruption || cause.consumers->failsWholePoll ||
            cause.consumers->first(FetchEffect::Kind::Skips) != nullptr;
 }
@@ -318,7 +318,7 @@ bool brokerSentenceAdds(const Finding& cause)
     }
     const bool failsOnOwnFile =
         stopsStartup(cause.effect) && english(cause.broker).find(cause.file) != std::string::npos;
-    if (failsOnOwnFile && kExplainsItsFailure.contains(cause.id)) {
+    if (failsOnOwnFile && isAmong(cause.id, kExplainsItsFailure)) {
         return false;
     }
     const bool unchanged = cause.effect == BrokerEffect::DoesNotNotice || cause.effect == BrokerEffect::LeavesIt;
@@ -459,9 +459,9 @@ std::vector<Text> incidentReasons(const FindingAt& at, const Incident& incident,
         add(at(truncation != incident.related.end() ? *truncation : *logged).sentence, /*essential=*/true);
     }
     // The sentence about a group beyond the log end advises a reset, which is wrong once the records are back.
-    const bool recordsComeBack = kRotatedSegment.contains(cause.id) || kRecordsInStray.contains(cause.id);
+    const bool recordsComeBack = isAmong(cause.id, kRotatedSegment) || isAmong(cause.id, kRecordsInStray);
     const auto staysAffected = [&](std::size_t i) {
-        return namesWhoIsAffected(at(i)) && !(recordsComeBack && kGroupBeyondEnd.contains(at(i).id));
+        return namesWhoIsAffected(at(i)) && !(recordsComeBack && isAmong(at(i).id, kGroupBeyondEnd));
     };
     if (const auto affected = std::ranges::find_if(incident.related, staysAffected);
         affected != incident.related.end()) {

@@ -39,7 +39,7 @@ constexpr auto kMissedKinds = std::to_array<MissedKind>({
 const MissedKind* kindMissedBy(const Finding& finding)
 {
     const auto* const missed = std::ranges::find_if(
-        kMissedKinds, [&finding](const MissedKind& each) { return each.findings.contains(finding.id); });
+        kMissedKinds, [&finding](const MissedKind& each) { return isAmong(finding.id, each.findings); });
     return missed != kMissedKinds.end() && isProblem(finding) ? missed : nullptr;
 }
 

@@ -285,7 +285,7 @@ Text headlineOf(const Problem& problem, const Translate& translate)
 {
     Text text = problem.title;
     const auto soFar = [&] { return translate ? arg::words(translate(text)) : arg::text(text); };
-    if (problem.segment && FindingSet{Trait::TitleNamesSegment}.contains(problem.id)) {
+    if (problem.segment && isAmong(problem.id, FindingSet{Trait::TitleNamesSegment})) {
         // Avoids "Missing segment in segment 554".
         const std::string log = segmentFileName(*problem.segment, ".log");
         text = sentence(CORE_TEXT("core", "%1 (%2)"),

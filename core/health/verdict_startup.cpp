@@ -415,7 +415,7 @@ NextStartup nextStartupOf(std::span<const Finding> findings, const StartOutlook&
         const bool unchanged =
             finding.effect == BrokerEffect::DoesNotNotice || finding.effect == BrokerEffect::LeavesIt;
         found.misleading += unchanged && finding.severity == Severity::Wrong ? 1 : 0;
-        found.mayHaveLostEnd |= kUnreadableLogEnd.contains(finding.id) || finding.has(Trait::CorruptTail) ||
+        found.mayHaveLostEnd |= isAmong(finding.id, kUnreadableLogEnd) || finding.has(Trait::CorruptTail) ||
                                 (finding.has(Trait::DanglingEntry) && finding.has(Trait::MisplacesLogEnd));
         found.losses += finding.severity == Severity::Loss ? 1 : 0;
     }

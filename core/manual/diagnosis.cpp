@@ -17,6 +17,7 @@
 #include "core/case/read_evidence.h"
 #include "core/health/assess/assess.h"
 #include "core/health/copies/file_requests.h"
+#include "core/health/log_answers/answer_lines.h"
 #include "core/manual/reference.h"
 #include "core/report/ticket/markup.h"
 #include "core/server_log/messages/message_rows.h"
@@ -38,7 +39,7 @@ bool isCheckable(const Diagnosis& diagnosis)
 
 bool asksForId(const Diagnosis& diagnosis, std::string_view id)
 {
-    return !diagnosis.wanted || diagnosis.wanted->contains(id);
+    return !diagnosis.wanted || isAmong(id, *diagnosis.wanted);
 }
 
 bool isRelated(const Diagnosis& diagnosis, const Finding& finding)
@@ -204,7 +205,7 @@ struct DiagnosisCheck {
             options.depth = std::max(options.depth, Depth::Walk);
         }
         const auto readsRecords = [&message](const CheckInfo& check) {
-            return check.depth != Depth::Glance && message.findings.contains(check.id);
+            return check.depth != Depth::Glance && isAmong(check.id, message.findings);
         };
         const bool isOfDisk = end == EndedBy::Startup && std::ranges::none_of(allChecks(), readsRecords);
         wholeLogDir = wholeLogDir || (isOfDisk && opened.partitionDir.empty());

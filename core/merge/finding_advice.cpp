@@ -112,7 +112,7 @@ bool dependsOnFilesOfHost(const WorkOfHost& work, const Finding& fix)
 {
     // The merge has its own way to give up an absent replica. For other records, only the host has one.
     const bool mayCostRecords = isAtLeast(fix.severity, Severity::Loss) && work.need != HostIncident::Need::Nothing &&
-                                !fix.has(Trait::Logged) && !kAbsentReplica.contains(fix.id);
+                                !fix.has(Trait::Logged) && !isAmong(fix.id, kAbsentReplica);
     const FixSpec& spec = textWithFixOf(fix)->fix;
     const bool withholdsRepair = spec.automatic && work.beforeStart.exists;
     return mayCostRecords || withholdsRepair || spec.removesRecords;

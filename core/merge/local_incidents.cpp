@@ -211,7 +211,7 @@ const Finding* LocalIncidents::causeOnHost(std::size_t host, std::optional<std::
     const auto found = std::ranges::find_if(incidents_, [&](const LocalIncident& incident) {
         const std::optional<TextArg> named = incident.cause().evidence.find("node");
         const bool isOfNode = !node || (named && named->number == *node);
-        return incident.host() == host && causes.contains(incident.cause().id) && isOfNode;
+        return incident.host() == host && isAmong(incident.cause().id, causes) && isOfNode;
     });
     return found != incidents_.end() ? &found->cause() : nullptr;
 }
@@ -220,7 +220,7 @@ void LocalIncidents::supersede(const std::string& partition, std::span<const Rep
                                const FindingSet& causes)
 {
     for (const auto& [incident, replica] : on(partition, replicas)) {
-        if (causes.contains(incident->cause().id)) {
+        if (isAmong(incident->cause().id, causes)) {
             incident->superseded = true;
         }
     }
@@ -261,7 +261,7 @@ void LocalIncidents::reportRemaining(MergedCauses& causes, std::span<HostSummary
     for (const std::size_t index : stableOrder(incidents_, byHostName)) {
         LocalIncident& incident = incidents_[index];
         HostSummary& host = hosts[incident.host()];
-        const bool waitsForStoppedCluster = clusterIsStopped && kWaitsForBrokers.contains(incident.cause().id);
+        const bool waitsForStoppedCluster = clusterIsStopped && isAmong(incident.cause().id, kWaitsForBrokers);
         if (incident.superseded || waitsForStoppedCluster) {
             host.action.clear(); // the host chose it without seeing the others
             continue;
@@ -271,7 +271,7 @@ void LocalIncidents::reportRemaining(MergedCauses& causes, std::span<HostSummary
         if (emptyFolder != nullptr) {
             incident.need = HostIncident::Need::Nothing; // a check of that folder would fail
         }
-        if (emptyFolder != nullptr && kEmptyLogDir.contains(incident.cause().id)) {
+        if (emptyFolder != nullptr && isAmong(incident.cause().id, kEmptyLogDir)) {
             reportEmptyHost(std::move(incident), *emptyFolder, logDirs_, causes);
         } else {
             reportLocalIncident(std::move(incident), causes, advised);

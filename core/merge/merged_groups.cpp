@@ -43,13 +43,13 @@ void MergedGroups::addHost(const HostResult& result)
 
     for (const HostIncident& incident : result.incidents) {
         for (const FindingSet& aside : {kRecordsInStray, kRotatedSegment, kNfsLeftover}) {
-            if (aside.contains(incident.cause().id)) {
+            if (isAmong(incident.cause().id, aside)) {
                 partitions_[lastName(incident.cause().partition())].hasRecordsAside = true;
             }
         }
 
         const std::optional<TextArg> committed = incident.cause().evidence.find("committedOffset");
-        if (committed && kGroupBeyondEnd.contains(incident.cause().id)) {
+        if (committed && isAmong(incident.cause().id, kGroupBeyondEnd)) {
             Offset& seen = partitions_[lastName(incident.cause().partition())].seenBeyondEnd;
             seen = std::max(seen, Offset{committed->number});
         }

@@ -65,7 +65,7 @@ bool isClearedByPeers(const std::string& findingId, const GatheredPartition& par
     }
 
     // The host's copy of the metadata was too old to know the replica.
-    if (!findingId.empty() && kNotAssignedHere.contains(findingId)) {
+    if (!findingId.empty() && isAmong(findingId, kNotAssignedHere)) {
         return partition.knowsTopicId() && replica.topicId == partition.assignment->topicId &&
                partition.assignment->state.hasReplica(replica.node.value_or(-1));
     }
@@ -323,7 +323,7 @@ void MergedPermission::addFindingOfHost(const Finding& finding)
     }
 
     // A stored finding has lost the steps of its row, and with them their hold.
-    if (kEmptyLogDir.contains(finding.id)) {
+    if (isAmong(finding.id, kEmptyLogDir)) {
         Finding held = finding;
         held.stepsFrom = &checkRow(finding.id).text;
         addFindingOfMerge(std::move(held));
@@ -363,7 +363,7 @@ bool MergedPermission::knowsAllReplicasOf(const MergedBroker& broker) const
 bool MergedPermission::isOnNoHost(const Finding& finding) const
 {
     const bool isOfUnlisted = finding.dir.empty();
-    return kAbsentReplica.contains(finding.id) && (isOfUnlisted || absentEverywhere_.contains(lastName(finding.dir)));
+    return isAmong(finding.id, kAbsentReplica) && (isOfUnlisted || absentEverywhere_.contains(lastName(finding.dir)));
 }
 
 StartPermission MergedPermission::judge(LostPartitions lost) const

@@ -228,7 +228,7 @@ private:
     bool canWaitForStart(const CaseIncident& incident) const
     {
         const Finding& cause = assessment_.findings[incident.first.cause];
-        const bool waitsForBrokers = kWaitsForBrokers.contains(cause.id) ||
+        const bool waitsForBrokers = isAmong(cause.id, kWaitsForBrokers) ||
                                      (cause.has(Trait::Logged) && !isAtLeast(cause.severity, Severity::Loss));
         const auto precedesStart = [&incident](const MergedWork::Advice& advice) {
             return advice.incident == incident.index && !std::ranges::all_of(advice.actions, &Action::needsCluster);

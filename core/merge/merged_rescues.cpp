@@ -49,7 +49,7 @@ std::vector<Rescue> rescuesOnHost(std::span<const HostedLogDir> logDirs, bool ha
 
 void MergedRescues::add(std::span<const HostIncident> incidents, std::size_t host)
 {
-    const auto sawFiles = [](const Finding& finding) { return kHeldSegments.contains(finding.id); };
+    const auto sawFiles = [](const Finding& finding) { return isAmong(finding.id, kHeldSegments); };
     for (const HostIncident& incident : incidents) {
         if (std::ranges::any_of(incident.findings, sawFiles)) {
             hostsThatSaw_.insert(host);

@@ -40,8 +40,8 @@ SeenByHosts seenByHosts(const std::string& partition, std::size_t replica,
     for (const auto& [index, incident] : incidents) {
         seen.needsSalvage = seen.needsSalvage || (index == replica && incident->repairs.salvages);
         for (const Finding& finding : index == replica ? incident->findings : std::span<const Finding>()) {
-            seen.missesBeginning = seen.missesBeginning || kMissingBeginning.contains(finding.id);
-            seen.missesEpochs = seen.missesEpochs || kLostLeaderEpochs.contains(finding.id);
+            seen.missesBeginning = seen.missesBeginning || isAmong(finding.id, kMissingBeginning);
+            seen.missesEpochs = seen.missesEpochs || isAmong(finding.id, kLostLeaderEpochs);
             seen.hasFalseAborts = seen.hasFalseAborts || showsFalseAborts(finding);
             seen.lostMarkers += finding.has(Trait::LostMarker) ? 1U : 0U;
         }

@@ -95,7 +95,7 @@ TextArgs evidenceForMerge(const Finding& finding, const JsonNode& evidence)
     for (const auto& [findings, key, kind] : kWantedEvidence) {
         const JsonNode value = evidence[key];
         const bool isGiven = kind == TextArg::Kind::Name ? !textOf(value).empty() : naturalOf(value).has_value();
-        if (isGiven && findings.contains(finding.id)) {
+        if (isGiven && isAmong(finding.id, findings)) {
             kept.push_back({.kind = kind, .number = naturalOf(value).value_or(0), .text = textOf(value), .key = key});
         }
     }
@@ -171,7 +171,7 @@ void ResultFindings::add(const JsonNode& json, Severity severity)
     finding.repair.how = storedTextOf(json["repair"]["how"]);
     finding.variantTraits = traitsOfStoredTitle(finding.id, title);
     // No follower fetches the epochs of tiered records again. That variant has no title of its own.
-    if (kLostLeaderEpochs.contains(finding.id) && textOf(json["effect"]) == "makes-worse") {
+    if (isAmong(finding.id, kLostLeaderEpochs) && textOf(json["effect"]) == "makes-worse") {
         finding.variantTraits = Trait::OutlivesFetching;
     }
     finding.assumes.crash = isTrue(json["copyExplains"]);

@@ -18,6 +18,7 @@
 #include "core/io/disk_file.h"
 #include "core/io/path_status.h"
 #include "core/segment/batch_finder.h"
+#include "core/segment/nested_data.h"
 
 namespace core {
 namespace {

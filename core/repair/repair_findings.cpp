@@ -136,7 +136,7 @@ private:
     {
         switch (finding.repair.verb) {
         case RepairVerb::Checkpoint:
-            if (kCleanerPointLeftBehind.contains(finding.id)) {
+            if (isAmong(finding.id, kCleanerPointLeftBehind)) {
                 dropMovedPartitionsStep(work_, finding.file, finding.sentence);
             } else {
                 rewriteCheckpointStep(work_, finding.file);
@@ -296,7 +296,7 @@ private:
         for (const Finding* finding : with(RepairVerb::Names)) {
             if (!finding->repair.automatic || !finding->segment) {
                 attempt(*finding, [&] { fileNameStep(work_, finding->file); });
-            } else if (kRotatedSegment.contains(finding->id)) {
+            } else if (isAmong(finding->id, kRotatedSegment)) {
                 rotated.push_back(finding);
             } else {
                 attempt(*finding, [&] { renameBackStep(work_, finding->file, *finding->segment); });

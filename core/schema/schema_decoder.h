@@ -107,7 +107,4 @@ private:
 /// shown as it is: JSON, not the bytes.
 bool isDecodedField(const Field& field);
 
-/// Reads what `--schema` names: [key=|value=|ID=]FILE[#MESSAGE] each. Error: a file is unreadable or holds no schema.
-Result<std::shared_ptr<const SchemaFiles>> readSchemaFiles(const std::vector<std::string>& arguments);
-
 } // namespace core

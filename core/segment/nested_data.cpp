@@ -140,6 +140,43 @@ void addDanglingLogDirs(const std::vector<std::string>& links, FoundData& found)
 
 } // namespace
 
+bool isSegmentFile(const FileName& name)
+{
+    switch (name.kind) {
+    case FileKind::Log:
+    case FileKind::OffsetIndex:
+    case FileKind::TimeIndex:
+    case FileKind::TxnIndex:
+    case FileKind::ProducerSnapshot:
+        return name.base.has_value(); // "dpkg.log" is none
+    case FileKind::KraftSnapshot:
+        return name.base.has_value() && name.epoch.has_value(); // bootstrap.checkpoint lies in the root
+    default:
+        return false;
+    }
+}
+
+bool isPartitionKind(FileKind kind)
+{
+    return kind == FileKind::LeaderEpochCheckpoint || kind == FileKind::PartitionMetadata ||
+           kind == FileKind::QuorumState;
+}
+
+DirEvidence evidenceOf(const std::vector<DirEntry>& entries)
+{
+    DirEvidence evidence;
+    for (const DirEntry& entry : entries) {
+        if (entry.kind != EntryKind::File) {
+            continue;
+        }
+        const FileName name = parseFileName(entry.name);
+        evidence.segmentFiles |= isSegmentFile(name);
+        evidence.partitionFiles |= isPartitionKind(name.kind);
+        evidence.rootFiles |= isRootFile(name.kind) && name.state == FileState::Live;
+    }
+    return evidence;
+}
+
 bool isPartitionEvidence(const DirEvidence& evidence)
 {
     return evidence.segmentFiles || (evidence.partitionFiles && !evidence.rootFiles);

@@ -1,12 +1,16 @@
 #pragma once
 // Directories that contain partitions instead of being one: a volume, a log dir called kafka-logs-1, a backup.
 
+#include <functional>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
 
+#include "core/base/run_context.h"
+#include "core/format/file_name.h"
 #include "core/input/foreign_layout.h"
-#include "core/segment/open.h"
+#include "core/io/directory.h"
 
 namespace core {
 
@@ -25,6 +29,18 @@ using ListOnce = std::function<Result<std::vector<DirEntry>>(const std::string& 
 
 /// Searches a whole tree, beginning with list("").
 FoundData findKafkaData(const ListOnce& list, const RunContext& context);
+
+bool isSegmentFile(const FileName& name);
+/// Of the other files that only a partition dir has.
+bool isPartitionKind(FileKind kind);
+
+/// What entries of one directory say of it, wherever it is.
+struct DirEvidence {
+    bool segmentFiles = false;   // of a partition dir: .log, index files, snapshots, in any state
+    bool partitionFiles = false; // other files that only a partition dir has
+    bool rootFiles = false;      // .lock, meta.properties, the marker, a checkpoint
+};
+DirEvidence evidenceOf(const std::vector<DirEntry>& entries);
 
 /// Whether a directory with these files is a partition directory, whatever its name.
 bool isPartitionEvidence(const DirEvidence& evidence);

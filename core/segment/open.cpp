@@ -22,28 +22,6 @@ namespace core {
 
 namespace {
 
-bool isSegmentFile(const FileName& name)
-{
-    switch (name.kind) {
-    case FileKind::Log:
-    case FileKind::OffsetIndex:
-    case FileKind::TimeIndex:
-    case FileKind::TxnIndex:
-    case FileKind::ProducerSnapshot:
-        return name.base.has_value(); // "dpkg.log" is none
-    case FileKind::KraftSnapshot:
-        return name.base.has_value() && name.epoch.has_value(); // bootstrap.checkpoint lies in the root
-    default:
-        return false;
-    }
-}
-
-bool isPartitionKind(FileKind kind)
-{
-    return kind == FileKind::LeaderEpochCheckpoint || kind == FileKind::PartitionMetadata ||
-           kind == FileKind::QuorumState;
-}
-
 /// Where a directory lies: `parent` + "/" + `name` is its path.
 struct Location {
     std::string parent;
@@ -207,21 +185,6 @@ Result<Opened> openArchive(const FileContent& file, const std::string& path, con
 }
 
 } // namespace
-
-DirEvidence evidenceOf(const std::vector<DirEntry>& entries)
-{
-    DirEvidence evidence;
-    for (const DirEntry& entry : entries) {
-        if (entry.kind != EntryKind::File) {
-            continue;
-        }
-        const FileName name = parseFileName(entry.name);
-        evidence.segmentFiles |= isSegmentFile(name);
-        evidence.partitionFiles |= isPartitionKind(name.kind);
-        evidence.rootFiles |= isRootFile(name.kind) && name.state == FileState::Live;
-    }
-    return evidence;
-}
 
 Result<Opened> openPath(const std::string& path, const RunContext& context)
 {

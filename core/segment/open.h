@@ -55,12 +55,4 @@ Result<Opened> openStream(int fd, const std::string& name, const RunContext& con
 /// openPath() would open it as an archive.
 bool isArchive(const std::string& path);
 
-/// What entries of one directory say of it, wherever it is.
-struct DirEvidence {
-    bool segmentFiles = false;   // of a partition dir: .log, index files, snapshots, in any state
-    bool partitionFiles = false; // other files that only a partition dir has
-    bool rootFiles = false;      // .lock, meta.properties, the marker, a checkpoint
-};
-DirEvidence evidenceOf(const std::vector<DirEntry>& entries);
-
 } // namespace core

@@ -21,6 +21,7 @@
 #include "core/input/text_conversion.h"
 #include "core/input/web_page.h"
 #include "core/io/path_status.h"
+#include "core/segment/nested_data.h"
 #include "core/segment/open_copy.h"
 #include "core/segment/open_folder_archives.h"
 #include "core/segment/open_saved.h"

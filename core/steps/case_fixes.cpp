@@ -28,7 +28,7 @@ bool canStartCostRecords(const Assessment& assessment)
 bool advisesCopyOfReplica(const Finding& finding)
 {
     const bool lacksRecords =
-        provesMissingRecords(finding) || (isProblem(finding) && kLostLastSegment.contains(finding.id));
+        provesMissingRecords(finding) || (isProblem(finding) && isAmong(finding.id, kLostLastSegment));
     return finding.repair.verb == RepairVerb::Propose && lacksRecords;
 }
 

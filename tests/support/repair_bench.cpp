@@ -5,6 +5,7 @@
 #include <stdexcept>
 #include <sys/stat.h>
 
+#include "core/repair/plan_rebuild.h"
 #include "core/segment/open.h"
 #include "tests/support/bytes.h"
 

@@ -267,7 +267,7 @@ private Q_SLOTS:
         const std::vector<Damage> all = damages();
         const core::FindingSet ofIndexes{core::Trait::OffsetIndex | core::Trait::TimeIndex | core::Trait::TxnIndex};
         for (const core::CheckInfo& check : core::allChecks()) {
-            QVERIFY2(!ofIndexes.contains(check.id) ||
+            QVERIFY2(!core::isAmong(check.id, ofIndexes) ||
                          std::ranges::count(all, std::string_view(check.id), &Damage::finding) == 1,
                      check.id);
         }

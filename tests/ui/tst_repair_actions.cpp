@@ -8,6 +8,7 @@
 #include "core/health/assess/assess.h"
 #include "core/io/directory.h"
 #include "core/repair/plan_changes.h"
+#include "core/repair/plan_rebuild.h"
 #include "core/repair/repair_findings.h"
 #include "core/repair/repair_verbs.h"
 #include "tests/support/step_faults.h"

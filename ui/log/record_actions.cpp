@@ -17,6 +17,7 @@
 #include <mutex>
 
 #include "core/base/escape.h"
+#include "core/input/schema_files.h"
 #include "core/query/find_query.h"
 #include "core/query/time_order.h"
 #include "core/report/tables/listed_export.h"

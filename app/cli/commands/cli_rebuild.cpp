@@ -8,6 +8,7 @@
 #include "core/base/escape.h"
 #include "core/change/plan.h"
 #include "core/health/model/repair_command.h"
+#include "core/repair/plan_rebuild.h"
 #include "core/repair/planner/loss_evidence.h"
 #include "core/report/plan/remember_in_plans.h"
 

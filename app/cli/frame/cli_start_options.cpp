@@ -10,6 +10,7 @@
 #include "core/case/option_words.h"
 #include "core/change/executor.h"
 #include "core/format/java_text.h"
+#include "core/input/schema_files.h"
 #include "core/io/path.h"
 #include "core/io/saved_text.h"
 #include "core/payload/cluster_state.h"

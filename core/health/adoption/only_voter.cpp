@@ -143,7 +143,7 @@ OffsetSet metadataOffsetsFrom(Offset damagedAt, const ClusterState& metadata, co
 void adviseOnlyVoter(Finding& finding, const Case& kafkaCase, const std::string& workingDir, const RunContext& context)
 {
     // With several nodes in the case, the comparison of their copies gives the advice.
-    const bool losesTopics = kTopicsVanish.contains(finding.id) && finding.fixVariant == 0;
+    const bool losesTopics = isAmong(finding.id, kTopicsVanish) && finding.fixVariant == 0;
     if (kafkaCase.brokers().size() != 1 || !(finding.has(Trait::HealedByQuorum) || losesTopics)) {
         return;
     }

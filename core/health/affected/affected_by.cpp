@@ -70,7 +70,7 @@ AffectedEntry partCausedBy(std::vector<const Finding*> problems, const AffectedE
         return allIfAny([](const Finding& each) { return each.has(Trait::Replicas); });
     }
     if (entry.state == RecordState::Undecodable) {
-        return allIfAny([](const Finding& each) { return kUndecodableBatches.contains(each.id); });
+        return allIfAny([](const Finding& each) { return isAmong(each.id, kUndecodableBatches); });
     }
 
     // Damage belongs to these problems unless only another one lies there.

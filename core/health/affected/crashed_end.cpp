@@ -82,7 +82,7 @@ public:
     bool endsInIncompleteBatch() const
     {
         return hasCorruptEnd() && corruptEnd_->has(Trait::CorruptTail) &&
-               !kUnreadableLogEnd.contains(corruptEnd_->id) && !corruptEnd_->evidence.find("plainTextBytes");
+               !isAmong(corruptEnd_->id, kUnreadableLogEnd) && !corruptEnd_->evidence.find("plainTextBytes");
     }
 
     /// Corrupt bytes can follow them, since a page rarely ends with a batch.
@@ -94,7 +94,7 @@ private:
     /// Text was appended by another program.
     bool hasLostPages() const
     {
-        return hasCorruptEnd() && kUnreadableLogEnd.contains(corruptEnd_->id) &&
+        return hasCorruptEnd() && isAmong(corruptEnd_->id, kUnreadableLogEnd) &&
                !corruptEnd_->evidence.find("plainTextBytes");
     }
 

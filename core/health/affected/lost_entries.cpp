@@ -175,7 +175,7 @@ private:
         }
         for (const Finding* const finding : evidence_.problems) {
             const std::optional<OffsetSpan> read = missingOffsetsOf(*finding);
-            if (kGroupBeyondEnd.contains(finding->id) && read) {
+            if (isAmong(finding->id, kGroupBeyondEnd) && read) {
                 missing_ = countedByOffsets(missing_.offsets | OffsetSet({*read}));
             }
         }
@@ -289,7 +289,7 @@ AffectedEntry recordsOfVanishedPartition(const PartitionEvidence& evidence)
     }
     for (const Finding* const problem : evidence.problems) {
         const std::optional<Offset> end =
-            kAbsentReplica.contains(problem->id) ? formerEndOfAbsentReplica(*problem) : std::nullopt;
+            isAmong(problem->id, kAbsentReplica) ? formerEndOfAbsentReplica(*problem) : std::nullopt;
         if (end > Offset{}) {
             entry.replicas.push_back({problem->logDir, OffsetSet({OffsetSpan{Offset{}, *end}})});
             entry.offsets = entry.offsets | entry.replicas.back().offsets;

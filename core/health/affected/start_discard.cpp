@@ -71,7 +71,7 @@ DiscardAtStart discardOfRecovery(const StartupDiscard& predicted)
 bool makesReplicaStray(const Finding& problem)
 {
     return problem.severity == Severity::Loss && problem.effect == BrokerEffect::MakesWorse &&
-           (problem.file == kPartitionMetadataFile || kNotAssignedHere.contains(problem.id));
+           (problem.file == kPartitionMetadataFile || isAmong(problem.id, kNotAssignedHere));
 }
 
 bool orphansRemoteSegments(const Finding& problem)

@@ -241,7 +241,7 @@ private:
     {
         std::vector<OffsetSpan> spans;
         for (const Finding* const problem : before_.problems) {
-            if (!kUndecodableBatches.contains(problem->id)) {
+            if (!isAmong(problem->id, kUndecodableBatches)) {
                 continue;
             }
             for (const FindingPlace& place : problem->places) {

@@ -147,7 +147,7 @@ std::vector<Finding> checkRoomForReplicas(const Case& subject, std::span<const S
 void blameFullDisk(Finding& finding, const Case& subject)
 {
     const bool isIncompleteEnd = finding.has(Trait::CorruptTail | Trait::Refetched);
-    const bool isIncompleteSnapshot = kCorruptProducerSnapshot.contains(finding.id);
+    const bool isIncompleteSnapshot = isAmong(finding.id, kCorruptProducerSnapshot);
     if (finding.harmless || !(isIncompleteEnd || isIncompleteSnapshot)) {
         return;
     }

@@ -142,12 +142,12 @@ std::vector<Finding> findingsOfHeld(const std::vector<DeletedLogFile>& files, co
 bool showsSegmentDeletedUnderOtherName(const Finding& finding)
 {
     const auto nameIn = [&finding](const char* fact) { return finding.evidence.find(fact).value_or(TextArg()).text; };
-    if (kNfsLeftover.contains(finding.id)) {
+    if (isAmong(finding.id, kNfsLeftover)) {
         return !nameIn("withRecords").empty();
     }
     // Log rotation renames the active segment, compresses it and deletes it, while the broker goes on writing to it.
     const bool isActive = finding.effect == BrokerEffect::MakesWorse;
-    return kRotatedSegment.contains(finding.id) && isActive && hasCompressedName(nameIn("copy"));
+    return isAmong(finding.id, kRotatedSegment) && isActive && hasCompressedName(nameIn("copy"));
 }
 
 } // namespace
@@ -174,7 +174,7 @@ HeldSegments checkHeldSegments(const Case& subject)
 void warnOfAbsenceWhileRunning(Finding& finding, const Case& subject)
 {
     const Broker& broker = subject.brokerOf(finding.logDir);
-    if (broker.running && kJudgedByFacts.contains(finding.id) && finding.evidence.find("absentPartitions") &&
+    if (broker.running && isAmong(finding.id, kJudgedByFacts) && finding.evidence.find("absentPartitions") &&
         !filesOnlyHeldBy(broker, subject)) {
         finding.repair.how =
             sentence(CORE_TEXT("core", "Do not stop the broker yet, because it keeps deleted segments open. To look "
@@ -184,7 +184,7 @@ void warnOfAbsenceWhileRunning(Finding& finding, const Case& subject)
 
 bool canShowDeletedSegment(const Finding& finding)
 {
-    const bool lacksLogFile = kLogFileIsGone.contains(finding.id) || kLogFileIsGoneOrShort.contains(finding.id);
+    const bool lacksLogFile = isAmong(finding.id, kLogFileIsGone) || isAmong(finding.id, kLogFileIsGoneOrShort);
     return isProblem(finding) && (lacksLogFile || showsSegmentDeletedUnderOtherName(finding));
 }
 
@@ -193,7 +193,7 @@ std::vector<std::size_t> signsOfDeletedSegments(std::span<const Finding> finding
     std::set<std::pair<std::uint32_t, std::string>> withShortFile; // log dir and partition
     std::set<std::pair<std::uint32_t, std::string>> withRenamedFile;
     for (const Finding& finding : findings) {
-        if (isProblem(finding) && kLogFileIsShort.contains(finding.id)) {
+        if (isProblem(finding) && isAmong(finding.id, kLogFileIsShort)) {
             withShortFile.emplace(finding.logDir, finding.dir);
         }
         if (isProblem(finding) && finding.repair.verb == RepairVerb::Names) {
@@ -215,7 +215,7 @@ std::vector<std::size_t> signsOfDeletedSegments(std::span<const Finding> finding
         if (withRenamedFile.contains({finding.logDir, finding.dir})) { // it only seems to be missing
             continue;
         }
-        if (kLogFileIsGone.contains(finding.id) || !withShortFile.contains({finding.logDir, finding.dir})) {
+        if (isAmong(finding.id, kLogFileIsGone) || !withShortFile.contains({finding.logDir, finding.dir})) {
             signs.push_back(i);
         }
     }

@@ -93,7 +93,7 @@ std::vector<Finding> checkStrayRecords(const Case& subject, std::span<const Find
         const std::vector<StrayRecords> strays =
             broker.inView && !broker.successor ? strayRecordsOf(subject, broker) : std::vector<StrayRecords>();
         const auto comesFirst = [&](const Finding& each) {
-            return isProblem(each) && (each.has(Trait::ComesFirst) || kDecidesOnStrays.contains(each.id)) &&
+            return isProblem(each) && (each.has(Trait::ComesFirst) || isAmong(each.id, kDecidesOnStrays)) &&
                    &subject.brokerOf(each.logDir) == &broker;
         };
         if (!strays.empty() && std::ranges::none_of(found, comesFirst)) {

@@ -169,7 +169,7 @@ Finding lostQuorumFinding(const ReplacedVoter& voter)
 
 bool saysQuorumIsLost(const Finding& finding)
 {
-    return finding.severity == Severity::Offline && kReplacedVoter.contains(finding.id);
+    return finding.severity == Severity::Offline && isAmong(finding.id, kReplacedVoter);
 }
 
 std::vector<Finding> checkReplacedVoters(const Case& subject, std::span<const Finding> found, const RunContext& context)

@@ -108,12 +108,12 @@ const CheckRow* findRow(std::string_view id)
 
 bool Finding::has(Traits traits) const
 {
-    return variantTraits.hasAny(traits) || FindingSet{traits}.contains(id);
+    return variantTraits.hasAny(traits) || isAmong(id, FindingSet{traits});
 }
 
-bool FindingSet::contains(std::string_view id) const
+bool isAmong(std::string_view id, const FindingSet& set)
 {
-    for (std::string_view rest = ids; !rest.empty();) {
+    for (std::string_view rest = set.ids; !rest.empty();) {
         const std::string_view first = rest.substr(0, rest.find(' '));
         if (first == id) {
             return true;
@@ -121,7 +121,7 @@ bool FindingSet::contains(std::string_view id) const
         rest.remove_prefix(std::min(rest.size(), first.size() + 1));
     }
     const CheckRow* const row = findRow(id);
-    return row != nullptr && row->traits.hasAny(traits);
+    return row != nullptr && row->traits.hasAny(set.traits);
 }
 
 bool hasFixOfCatalogue(const Finding& finding)

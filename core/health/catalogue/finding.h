@@ -179,6 +179,9 @@ inline bool assumesCrash(const Finding& finding)
     return finding.assumes.crash;
 }
 
+/// Whether the set names this finding id, or a trait of its row in the catalogue.
+bool isAmong(std::string_view id, const FindingSet& set);
+
 std::vector<Evidence> labelledEvidence(const Finding& finding);
 /// For a fact that only a question or a step outside the catalogue names, so that no row declares it.
 void addUndeclaredFact(Finding& finding, std::string_view key, TextArg value);

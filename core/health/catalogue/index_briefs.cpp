@@ -51,7 +51,7 @@ constexpr auto kIndexBriefs = std::to_array<IndexBrief>({
 Text indexBrief(const Finding& finding)
 {
     for (const IndexBrief& brief : kIndexBriefs) {
-        if (brief.findings.contains(finding.id)) {
+        if (isAmong(finding.id, brief.findings)) {
             return sentence(brief.words);
         }
     }

@@ -42,21 +42,21 @@ constexpr std::array<std::string_view, 9> kMessagesFixedInFiles{
 bool needsNoAction(const Finding& finding)
 {
     // The result of a host can come from another version of Seglens, which words the same fix differently.
-    if (kAlwaysEndsByItself.contains(finding.id) && finding.fixVariant == 0) {
+    if (isAmong(finding.id, kAlwaysEndsByItself) && finding.fixVariant == 0) {
         return true;
     }
     // A finding from a host's result does not tell its variant, so the fix is recognised by its sentence.
-    return kEndsByItself.contains(finding.id) && isStoredFixByFetching(english(finding.repair.how));
+    return isAmong(finding.id, kEndsByItself) && isStoredFixByFetching(english(finding.repair.how));
 }
 
 bool requiresChangeByHand(const Finding& finding)
 {
     // Any repair would take records that are only compressed for lost.
-    if (kMayFindCompressedLogs.contains(finding.id) && areRecordsInCompressedFiles(finding)) {
+    if (isAmong(finding.id, kMayFindCompressedLogs) && areRecordsInCompressedFiles(finding)) {
         return true;
     }
     const bool stopsBroker = isAtLeast(finding.severity, Severity::Offline);
-    return stopsBroker && !finding.inferred && kMustBeFixedByHand.contains(finding.id);
+    return stopsBroker && !finding.inferred && isAmong(finding.id, kMustBeFixedByHand);
 }
 
 bool suggestsChangeByHand(const Finding& finding)
@@ -65,7 +65,7 @@ bool suggestsChangeByHand(const Finding& finding)
         const std::optional<TextArg> message = finding.evidence.find("message");
         return message && std::ranges::count(kMessagesFixedInFiles, message->text) > 0;
     }
-    const bool isListed = kMustBeFixedByHand.contains(finding.id) || kMayBeFixedByHand.contains(finding.id);
+    const bool isListed = isAmong(finding.id, kMustBeFixedByHand) || isAmong(finding.id, kMayBeFixedByHand);
     return isListed && !needsNoAction(finding);
 }
 

@@ -165,7 +165,7 @@ Mark markOf(const Finding& finding, std::size_t place)
     }
     for (const MarkRule& rule : kMarkRules) {
         const std::size_t size = fixedSize(rule.field.spec->type);
-        if (FindingSet{.ids = rule.ids}.contains(finding.id) && rule.field.at + size <= where.length &&
+        if (isAmong(finding.id, FindingSet{.ids = rule.ids}) && rule.field.at + size <= where.length &&
             (rule.needs.empty() || factOfFirst(rule.needs))) {
             return {where.filePos + rule.field.at, size, rule.field.spec, factOfFirst(rule.right)};
         }
@@ -175,7 +175,7 @@ Mark markOf(const Finding& finding, std::size_t place)
 
 bool blamesRecord(const Finding& finding)
 {
-    return FindingSet{.ids = "record-poison"}.contains(finding.id);
+    return isAmong(finding.id, FindingSet{.ids = "record-poison"});
 }
 
 std::optional<std::size_t> placeAt(const Finding& finding, std::uint64_t pos)

@@ -107,13 +107,12 @@ constexpr Traits operator|(Trait a, Trait b)
     return Traits(a) | b;
 }
 
-/// For tables: the findings that have one of the traits or one of the ids.
+/// For tables: the findings that have one of the traits or one of the ids. The catalogue's isAmong() tests a finding.
 struct FindingSet {
     Traits traits = {};
     std::string_view ids = {}; // whole ids, separated by spaces
 
     bool empty() const { return traits.empty() && ids.empty(); }
-    bool contains(std::string_view id) const;
 };
 
 } // namespace core

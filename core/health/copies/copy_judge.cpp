@@ -26,7 +26,7 @@ namespace {
 bool anyCopyRowHolds(const Finding& finding, const std::function<bool(CopyPlace)>& holds)
 {
     return std::ranges::any_of(copyRows(), [&](const CopyRow& row) {
-        return !finding.harmless && row.findings.contains(finding.id) && holds(row.place);
+        return !finding.harmless && isAmong(finding.id, row.findings) && holds(row.place);
     });
 }
 
@@ -86,7 +86,7 @@ public:
         }
 
         const auto isOwnCut = [](const Finding& each) {
-            return isProblem(each) && !each.assumes.crash && kCutsOfLog.contains(each.id);
+            return isProblem(each) && !each.assumes.crash && isAmong(each.id, kCutsOfLog);
         };
         // A failed read that no other damage accounts for has met the end at which the copy only seems to break off.
         if (std::ranges::none_of(findings, isOwnCut)) {
@@ -97,7 +97,7 @@ public:
         if (hasLostEnd_ || std::ranges::any_of(findings, isOwnCut)) {
             return;
         }
-        const auto isCutByCopy = [](const Finding& each) { return each.assumes.crash && kCutsOfLog.contains(each.id); };
+        const auto isCutByCopy = [](const Finding& each) { return each.assumes.crash && isAmong(each.id, kCutsOfLog); };
         const bool hasCut = std::ranges::any_of(findings, isCutByCopy);
         const bool hasAny = std::ranges::any_of(findings, assumesCrash);
         const auto follows = [&](CopyPlace place) {
@@ -110,14 +110,14 @@ public:
 
     bool showsCrash(const Finding& finding) const
     {
-        return isProblem(finding) && !finding.assumes.crash && kSignsOfCrash.contains(finding.id) &&
+        return isProblem(finding) && !finding.assumes.crash && isAmong(finding.id, kSignsOfCrash) &&
                window_.isPossible() && isInWrittenSegment(finding);
     }
 
 private:
     bool showsLostEnd(const Finding& finding) const
     {
-        if (!hasLostEnd_ || !kSignsOfLostEnd.contains(finding.id)) {
+        if (!hasLostEnd_ || !isAmong(finding.id, kSignsOfLostEnd)) {
             return false;
         }
         const std::optional<Offset> base = segmentOf(finding);
@@ -126,7 +126,7 @@ private:
 
     bool showsEndThatBrokerMet(const Finding& finding) const
     {
-        if (partition_.segments.empty() || !(kSignsOfLostEnd.contains(finding.id) || kCutsOfLog.contains(finding.id))) {
+        if (partition_.segments.empty() || !(isAmong(finding.id, kSignsOfLostEnd) || isAmong(finding.id, kCutsOfLog))) {
             return false;
         }
         // A checkpoint beyond the end of the log names no segment.
@@ -138,8 +138,8 @@ private:
 
     bool isOfDeletedIndex(const Finding& finding) const
     {
-        return (lacksOffsetIndexes_ && findingsOfAbsent(FileKind::OffsetIndex).contains(finding.id)) ||
-               (lacksTimeIndexes_ && findingsOfAbsent(FileKind::TimeIndex).contains(finding.id));
+        return (lacksOffsetIndexes_ && isAmong(finding.id, findingsOfAbsent(FileKind::OffsetIndex))) ||
+               (lacksTimeIndexes_ && isAmong(finding.id, findingsOfAbsent(FileKind::TimeIndex)));
     }
 
     bool isAt(CopyPlace place, const Finding& finding) const
@@ -294,7 +294,7 @@ void explainAccountByCopy(Account& account, std::span<const Finding> findings, c
             const bool isCorruptSegment = segment != nullptr && each.segment == segment->base &&
                                           each.has(Trait::CorruptLog | Trait::CorruptHeader);
             const bool lacksOffsets = missingOffsetsOf(each).value_or(OffsetSpan{}).contains(range.offsets.from);
-            const bool lacksEnd = range.location == AccountRange::Location::End && kSayEndIsLost.contains(each.id);
+            const bool lacksEnd = range.location == AccountRange::Location::End && isAmong(each.id, kSayEndIsLost);
             const bool isOpen = isProblem(each) || each.has(Trait::Unsettled);
             return isOpen && !each.assumes.crash && (isCorruptSegment || lacksOffsets || lacksEnd);
         };

@@ -74,7 +74,7 @@ struct WantedFiles {
 bool isAboutMetadataLog(const LogMatch& match)
 {
     const auto isOfKraft = [&match](const CheckInfo& check) {
-        return std::string_view(check.id).starts_with("kraft-") && match.message->findings.contains(check.id);
+        return std::string_view(check.id).starts_with("kraft-") && isAmong(check.id, match.message->findings);
     };
     return std::ranges::count(match.places, kClusterMetadataDir, &LogPlace::dir) > 0 ||
            std::ranges::any_of(allChecks(), isOfKraft);
@@ -160,13 +160,13 @@ public:
     void add(const Finding& finding)
     {
         // No record is needed to correct an owner.
-        if (kDeniedAccess.contains(finding.id)) {
+        if (isAmong(finding.id, kDeniedAccess)) {
             return;
         }
         const std::string dir = lastName(finding.partition());
         if (saysNotSent(finding)) {
             addFileList(finding.logDir);
-        } else if (kLacksSegmentsToDecide.contains(finding.id)) {
+        } else if (isAmong(finding.id, kLacksSegmentsToDecide)) {
             addSegments(finding, dir);
         } else if (finding.has(Trait::Logged)) {
             addForLoggedError(finding);
@@ -181,7 +181,7 @@ public:
     void addForRepairOf(const LogMessage& message, std::span<const UnsentPlace> ofLines)
     {
         const bool areRecordsAtStake = std::ranges::any_of(allChecks(), [&message](const CheckInfo& check) {
-            return message.findings.contains(check.id) && kCorruptRecords.contains(check.id);
+            return isAmong(check.id, message.findings) && isAmong(check.id, kCorruptRecords);
         });
         for (const UnsentPlace& place : ofLines) {
             if (!place.segment) {

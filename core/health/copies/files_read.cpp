@@ -27,7 +27,7 @@ OffsetSet offsetsThatOnlyGroupShows(const Finding& finding)
 {
     const std::optional<TextArg> end = finding.evidence.find("logEnd");
     const std::optional<TextArg> committed = finding.evidence.find("committedOffset");
-    if (!kGroupBeyondEnd.contains(finding.id) || !end || !committed) {
+    if (!isAmong(finding.id, kGroupBeyondEnd) || !end || !committed) {
         return {};
     }
     return OffsetSet({OffsetSpan{Offset{end->number}, Offset{committed->number}}});
@@ -92,7 +92,7 @@ std::optional<UnsentPlace> firstUnsentPartition(const Case& subject, std::size_t
 
 bool saysNotSent(const Finding& finding)
 {
-    return kSayNotSent.contains(finding.id);
+    return isAmong(finding.id, kSayNotSent);
 }
 
 bool showBrokerIntact(std::span<const Finding> findings, const Case& subject, const Broker& broker)

@@ -75,7 +75,7 @@ bool restsOnUnreadData(const Finding& finding, const Directory& logDir, const Re
 {
     const std::string root = logDir.displayPath("");
     const std::vector<ReadFailure> failed = failures.affecting(root);
-    if (failed.empty() || finding.has(Trait::ReadError) || kDeniedAccess.contains(finding.id)) {
+    if (failed.empty() || finding.has(Trait::ReadError) || isAmong(finding.id, kDeniedAccess)) {
         return false;
     }
 

@@ -5,10 +5,10 @@
 
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
+#include "core/health/dirs/dir_checks.h"
 #include "core/health/dirs/dir_glance.h"
 #include "core/health/dirs/root_check.h"
 #include "core/health/frame/index_findings.h"
-#include "core/health/frame/walk_check.h"
 #include "core/input/frozen_dir.h"
 #include "core/offsets/witnesses.h"
 #include "core/segment/second_look.h"

@@ -5,9 +5,9 @@
 #include <set>
 
 #include "core/base/escape.h"
+#include "core/health/dirs/dir_checks.h"
 #include "core/health/dirs/dir_glance.h"
 #include "core/health/dirs/short_swap.h"
-#include "core/health/frame/walk_check.h"
 #include "core/input/frozen_dir.h"
 #include "core/segment/absent_targets.h"
 #include "core/segment/nfs_files.h"

@@ -77,7 +77,7 @@ constexpr FindingText kGapBelowMetadataSnapshot{
 /// corrupt batch, which leaves a gap, would stop the node.
 void adviseOnMetadataLog(const PartitionDir& partition, FindingDraft& finding)
 {
-    if (kMissingBeginning.contains(finding.id) && finding.severity != Severity::Info &&
+    if (isAmong(finding.id, kMissingBeginning) && finding.severity != Severity::Info &&
         coveredBySnapshot(partition) < finding.segment) {
         finding.severity = Severity::Fatal;
         finding.advise(kGapInMetadataLog);

@@ -40,7 +40,7 @@ bool looksStale(const IndexView<Entry>& index, const Finding& finding,
         return true;
     }
     const Entry entry = index.at(slot);
-    return kOutOfOrder.contains(finding.id) && (entry.relative == 0 || isConfirmed(entry));
+    return isAmong(finding.id, kOutOfOrder) && (entry.relative == 0 || isConfirmed(entry));
 }
 
 bool looksStale(CheckContext& context, const Segment& segment, const Finding& finding)

@@ -41,23 +41,4 @@ public:
     }
 };
 
-std::unique_ptr<WalkCheck> makeOffsetIndexCheck(CheckContext& context);
-std::unique_ptr<WalkCheck> makeTimeIndexCheck(CheckContext& context);
-std::unique_ptr<WalkCheck> makeLogDamageCheck(CheckContext& context, const RunContext& run);
-std::unique_ptr<WalkCheck> makeLogHeaderCheck(CheckContext& context, const RunContext& run);
-std::unique_ptr<WalkCheck> makeReadingCheck(CheckContext& context);
-std::unique_ptr<WalkCheck> makeCheckpointCheck(CheckContext& context);
-std::unique_ptr<WalkCheck> makeModifiedTimeCheck(CheckContext& context);
-std::unique_ptr<WalkCheck> makeSwapCheck(CheckContext& context);
-std::unique_ptr<WalkCheck> makeProducersCheck(CheckContext& context, const RunContext& run);
-std::unique_ptr<WalkCheck> makeRecordsCheck(CheckContext& context, const RunContext& run);
-/// Decodes ahead of that check. The preview of a batch whose records are in order is its number of tombstones.
-WalkPreview recordsPreview(const RunContext& run);
-/// Runs behind the checks that judge bytes, headers and records.
-std::unique_ptr<WalkCheck> makeOffsetLedgerCheck(CheckContext& context, const RunContext& run);
-std::unique_ptr<WalkCheck> makeBatchShapeCheck(CheckContext& context);
-std::unique_ptr<WalkCheck> makeTimestampCheck(CheckContext& context);
-std::unique_ptr<WalkCheck> makeSegmentSetCheck(CheckContext& context);
-std::unique_ptr<WalkCheck> makeLeaderEpochCheck(CheckContext& context);
-
 } // namespace core

@@ -5,7 +5,7 @@
 
 #include "core/base/release_rules.h"
 #include "core/health/frame/index_findings.h"
-#include "core/health/frame/walk_check.h"
+#include "core/health/indexes/index_checks.h"
 #include "core/health/indexes/offset_index_glance.h"
 #include "core/health/indexes/sparse_gaps.h"
 

@@ -9,7 +9,7 @@
 #include "core/base/clock.h"
 #include "core/format/inner_message.h"
 #include "core/health/frame/index_findings.h"
-#include "core/health/frame/walk_check.h"
+#include "core/health/indexes/index_checks.h"
 #include "core/health/indexes/time_index_glance.h"
 #include "core/segment/active_indexes.h"
 #include "core/segment/batch_search.h"

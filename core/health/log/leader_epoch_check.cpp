@@ -7,8 +7,8 @@
 
 #include "core/format/batch_layout.h"
 #include "core/health/frame/batch_places.h"
-#include "core/health/frame/walk_check.h"
 #include "core/health/log/leader_epoch_glance.h"
+#include "core/health/log/log_checks.h"
 #include "core/health/log/log_damage.h"
 #include "core/offsets/witnesses.h"
 #include "core/segment/possibly_deleted.h"

@@ -8,7 +8,7 @@
 #include "core/base/pieces.h"
 #include "core/format/batch_layout.h"
 #include "core/format/inner_message.h"
-#include "core/health/frame/walk_check.h"
+#include "core/health/log/log_checks.h"
 #include "core/health/log/log_damage.h"
 #include "core/offsets/witnesses.h"
 #include "core/segment/bit_flip.h"

@@ -5,7 +5,7 @@
 
 #include "core/format/batch_layout.h"
 #include "core/health/frame/batch_places.h"
-#include "core/health/frame/walk_check.h"
+#include "core/health/log/log_checks.h"
 #include "core/health/log/log_damage.h"
 #include "core/health/log/offset_jump.h"
 #include "core/health/log/record_audit.h"

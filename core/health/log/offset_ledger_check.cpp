@@ -3,7 +3,7 @@
 
 #include <limits>
 
-#include "core/health/frame/walk_check.h"
+#include "core/health/log/log_checks.h"
 #include "core/health/log/offset_ledger.h"
 #include "core/offsets/make_account.h"
 #include "core/offsets/tally_segments.h"

@@ -1,6 +1,6 @@
 // What reading itself ran into.
 
-#include "core/health/frame/walk_check.h"
+#include "core/health/log/log_checks.h"
 #include "core/health/log/read_errors.h"
 #include "core/offsets/unreadable_offsets.h"
 

@@ -2,7 +2,7 @@
 // and neither a checksum nor a broker's start tells.
 
 #include "core/health/frame/batch_places.h"
-#include "core/health/frame/walk_check.h"
+#include "core/health/log/log_checks.h"
 #include "core/health/log/record_audit.h"
 #include "core/io/pages_behind.h"
 #include "core/segment/control_records.h"

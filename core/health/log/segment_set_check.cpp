@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "core/format/producer_snapshot.h"
-#include "core/health/frame/walk_check.h"
+#include "core/health/log/log_checks.h"
 #include "core/offsets/journaled_gaps.h"
 #include "core/offsets/witnesses.h"
 #include "core/segment/file_roles.h"

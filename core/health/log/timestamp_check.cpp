@@ -8,7 +8,7 @@
 #include "core/commands/command_fact.h"
 #include "core/commands/kafka_commands.h"
 #include "core/health/frame/batch_places.h"
-#include "core/health/frame/walk_check.h"
+#include "core/health/log/log_checks.h"
 #include "core/health/log/segment_age.h"
 #include "core/insight/retention.h"
 

@@ -698,19 +698,4 @@ Text headingOf(const LogAnswer& answer)
                     {loggedWords(wordsForHeading(answer)), arg::text(answer.origin)});
 }
 
-std::string_view answerKindName(LogAnswer::Kind kind)
-{
-    switch (kind) {
-    case AnswerKind::StillAProblem:
-        return "still-a-problem";
-    case AnswerKind::NotSent:
-        return "not-sent";
-    case AnswerKind::NotInFiles:
-        return "not-in-files";
-    case AnswerKind::Over:
-        break;
-    }
-    return "over";
-}
-
 } // namespace core

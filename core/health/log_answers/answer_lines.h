@@ -22,4 +22,7 @@ std::vector<UnsentPlace> unsentFilesOf(std::span<const JudgedLine> lines);
 /// The assessment must have its incidents.
 std::vector<LogAnswer> answersTo(std::span<const JudgedLine> lines, const Assessment& assessment, const Case& subject);
 
+/// In your log: "LINE" (ORIGIN)
+Text headingOf(const LogAnswer& answer);
+
 } // namespace core

@@ -146,7 +146,7 @@ bool isRepairable(const LogMessage& message)
     }
     return std::ranges::any_of(allChecks(), [&](const CheckInfo& check) {
         const RepairVerb verb = checkRow(check.id).text.fix.verb;
-        return verb != RepairVerb::None && verb != RepairVerb::Propose && message.findings.contains(check.id);
+        return verb != RepairVerb::None && verb != RepairVerb::Propose && isAmong(check.id, message.findings);
     });
 }
 
@@ -412,7 +412,7 @@ private:
         }
 
         const bool tried = story != nullptr && std::ranges::any_of(story->matches, [](const LogMatch& match) {
-                               return match.message->findings.contains(kId);
+                               return isAmong(kId, match.message->findings);
                            });
         FindingDraft finding(kId, tried ? Severity::Degraded : Severity::Info);
         finding.fact("replicas", replicas).fact("brokers", brokers);
@@ -440,13 +440,13 @@ private:
 
         // Each log dir has a largest topic, and only that of the full one explains the line.
         const auto isOfOtherDisk = [&](const Finding& finding) {
-            return kLargestTopic.contains(finding.id) &&
+            return isAmong(finding.id, kLargestTopic) &&
                    logDirOfLine(line, case_).value_or(finding.logDir) != finding.logDir;
         };
 
         const LogPlace& quoted = match.last.values.place;
         const auto producesLine = [&](const Finding& finding) {
-            return !message.findings.empty() && message.findings.contains(finding.id) && concernsAuthor(finding) &&
+            return !message.findings.empty() && isAmong(finding.id, message.findings) && concernsAuthor(finding) &&
                    namesPlaceOf(match, finding) && !isOfOtherDisk(finding) && !namesOtherCheckpoint(quoted, finding);
         };
 
@@ -888,7 +888,7 @@ private:
                 FindingDraft finding("logged-index-zeros", Severity::Info);
                 if (const LogStory* const story = evidence_.storyOf(broker.nodeId, isOnlyBroker_);
                     story != nullptr && std::ranges::none_of(story->matches, [&](const LogMatch& match) {
-                        return match.message->findings.contains(each.id);
+                        return isAmong(each.id, match.message->findings);
                     })) {
                     finding.variant("not-logged");
                 }

@@ -35,7 +35,7 @@ bool isAtFinding(const LogPlace& place, const LogQuote& quote, const Finding& fi
 /// An act names the messages with which the broker logs it, and the findings that it leaves behind.
 const LogQuote* quoteOfAct(const BrokerAct& act, const LogMatch& match, const Finding& finding)
 {
-    if (!act.leaves.contains(finding.id) || std::ranges::count(piecesOf(act.messages, " "), match.message->id) == 0) {
+    if (!isAmong(finding.id, act.leaves) || std::ranges::count(piecesOf(act.messages, " "), match.message->id) == 0) {
         return nullptr;
     }
     for (std::size_t i = 0; i < match.places.size(); ++i) {

@@ -49,7 +49,7 @@ bool wouldCauseShow(const LoggedLine& line, const Case& subject, const Coverage&
 {
     const LogMessage& message = *line.match.message;
     const auto needsBatches = [&message](const CheckInfo& check) {
-        return check.depth != Depth::Glance && message.findings.contains(check.id);
+        return check.depth != Depth::Glance && isAmong(check.id, message.findings);
     };
     const bool hasSeenAllFiles = !coverage.filtered && coverage.otherPartitions == 0 && coverage.unreadable.empty();
     if (line.broker == nullptr || !hasSeenAllFiles || std::ranges::any_of(allChecks(), needsBatches)) {

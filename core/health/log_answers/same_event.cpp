@@ -38,7 +38,7 @@ constexpr auto kPredictedFailures = std::to_array<PredictedFailure>({
 bool predictsLoggedFailure(const Finding& problem, const LoggedLine& line, const Case& subject)
 {
     const auto isThisPair = [&](const PredictedFailure& row) {
-        return row.message == line.match.message->id && row.findings.contains(problem.id) &&
+        return row.message == line.match.message->id && isAmong(problem.id, row.findings) &&
                (row.stopsAllNodes || &subject.brokerOf(problem.logDir) == line.broker);
     };
     return isAtLeast(problem.severity, Severity::Offline) && std::ranges::any_of(kPredictedFailures, isThisPair);
@@ -103,7 +103,7 @@ bool followsFromFailedDisk(const LoggedLine& line, const Finding& problem, const
 bool areOfSameEvent(const LoggedLine& line, const Finding& problem, const Case& subject)
 {
     const LogMatch& match = line.match;
-    if (kLogDirLeftBehind.contains(problem.id)) {
+    if (isAmong(problem.id, kLogDirLeftBehind)) {
         const CaseLogDir& left = subject.logDirs()[problem.logDir];
         const bool isOfThatStart = problem.severity == Severity::Fatal
                                        ? isFailureOnWrongPath(match) || isSignOfEmptyStart(match)
@@ -126,7 +126,7 @@ bool areOfSameEvent(const LoggedLine& line, const Finding& problem, const Case& 
 bool isLeftByFailedIndexWrite(const Finding& problem, const LoggedLine& line, const Case& subject)
 {
     return line.match.message->id == std::string_view("mapped-file-fault") &&
-           kOffsetWrittenAgain.contains(problem.id) && isProblem(problem) &&
+           isAmong(problem.id, kOffsetWrittenAgain) && isProblem(problem) &&
            &subject.brokerOf(problem.logDir) == line.broker &&
            std::ranges::count(line.match.places, lastName(problem.dir), &LogPlace::dir) > 0;
 }

@@ -10,7 +10,7 @@ namespace core {
 /// Whether such a CRC can be the cause of the message. Files without a finding then do not refute it.
 inline bool mayBeOfUnreadCrc(const LogMessage& message, const Coverage& coverage)
 {
-    return coverage.innerCrcsUnread && message.findings.contains(kCorruptInnerMessages.ids);
+    return coverage.innerCrcsUnread && isAmong(kCorruptInnerMessages.ids, message.findings);
 }
 
 } // namespace core

@@ -46,9 +46,6 @@ struct LogAnswer {
     Text advice = {};
 };
 
-/// In your log: "LINE" (ORIGIN)
-Text headingOf(const LogAnswer& answer);
-
 /// "still-a-problem", "not-sent", "not-in-files" or "over"
 std::string_view answerKindName(LogAnswer::Kind kind);
 

@@ -63,7 +63,7 @@ const FindingRule kFindingRules[] = {
      [](const Finding& f) { return f.has(Trait::Logged) && f.severity == Severity::Fatal; }, Bearing::FailedBefore},
 
     {"it is about the past, or about clients",
-     [](const Finding& f) { return f.has(Trait::Logged | Trait::Topic) || kWaitsForBrokers.contains(f.id); },
+     [](const Finding& f) { return f.has(Trait::Logged | Trait::Topic) || isAmong(f.id, kWaitsForBrokers); },
      Bearing::None},
 
     {"it is about old files that lie apart, and wait for a new cluster",
@@ -73,7 +73,7 @@ const FindingRule kFindingRules[] = {
      Bearing::DoubtsStartup},
 
     // One such finding covers several brokers. ReplicaAtStart::isAbsent has it for each.
-    {"partition directories are not here", [](const Finding& f) { return kJudgedByFacts.contains(f.id); },
+    {"partition directories are not here", [](const Finding& f) { return isAmong(f.id, kJudgedByFacts); },
      Bearing::None},
 
     // ReplicaAtStart::recordsOfOwnTail has it.
@@ -85,7 +85,7 @@ const FindingRule kFindingRules[] = {
     {"the quorum would lose metadata",
      [](const Finding& f) {
          const bool isOfVoters = f.has(Trait::Replicas) && lastName(f.dir) == kClusterMetadataDir;
-         return (isOfVoters || kWrongClusterMetadata.contains(f.id)) && (isGrave(f) || hasHoldInCatalogue(f));
+         return (isOfVoters || isAmong(f.id, kWrongClusterMetadata)) && (isGrave(f) || hasHoldInCatalogue(f));
      },
      Bearing::HoldsCluster},
 
@@ -111,7 +111,7 @@ const FindingRule kFindingRules[] = {
     // loss.
     {"it has a hole that no election widens",
      [](const Finding& f) {
-         return isGrave(f) && kIncompleteReplica.contains(f.id) &&
+         return isGrave(f) && isAmong(f.id, kIncompleteReplica) &&
                 !f.has(Trait::DiscardsIfElected | Trait::SpreadsIfLeader | Trait::StopsAllReplicas);
      },
      Bearing::DoubtsStartup},
@@ -120,7 +120,7 @@ const FindingRule kFindingRules[] = {
      [](const Finding& f) { return f.has(Trait::Replicas) && (isGrave(f) || hasHoldInCatalogue(f)); },
      Bearing::HoldsElection},
 
-    {"a partition would start empty", [](const Finding& f) { return isGrave(f) && kEmptiedPartition.contains(f.id); },
+    {"a partition would start empty", [](const Finding& f) { return isGrave(f) && isAmong(f.id, kEmptiedPartition); },
      Bearing::HoldsStartup},
 
     // Such as an interrupted repair.
@@ -145,7 +145,7 @@ const FindingRule kFindingRules[] = {
 
     // If the topic is tiered, a leader deletes the remote segments whose epochs it does not know.
     {"the leader epochs are gone",
-     [](const Finding& f) { return f.severity == Severity::Wrong && kLostLeaderEpochs.contains(f.id); },
+     [](const Finding& f) { return f.severity == Severity::Wrong && isAmong(f.id, kLostLeaderEpochs); },
      Bearing::DoubtsStartup},
 
     {"the broker may make it worse",
@@ -245,7 +245,7 @@ void judgeOwnTails(BrokerPermission& permission, const BrokerAtStart& broker)
 /// Replication never fetches the beginning of a log again. Once this replica leads, the others delete theirs too.
 bool spreadsMissingBeginning(const Finding& finding, const BrokerAtStart& broker)
 {
-    if (!isProblem(finding) || !kMissingBeginning.contains(finding.id)) {
+    if (!isProblem(finding) || !isAmong(finding.id, kMissingBeginning)) {
         return false;
     }
     const auto replica = std::ranges::find(broker.replicas, lastName(finding.dir), &ReplicaAtStart::partition);
@@ -300,7 +300,7 @@ StartPermission judgeStart(const StartFacts& facts, const FindingRefs& findings,
         bearings.push_back(isIgnored ? Bearing::None : bearingOf(finding));
 
         // Startup removes the .deleted files, which may have the last copy of what some replica lacks.
-        if (kDeletedAtStartup.contains(finding.id) && partitionsWithLoss.contains(lastName(finding.dir))) {
+        if (isAmong(finding.id, kDeletedAtStartup) && partitionsWithLoss.contains(lastName(finding.dir))) {
             bearings.back() = Bearing::DoubtsStartup;
         }
     }

@@ -20,7 +20,7 @@ std::set<std::size_t> logDirsWithLastingProblem(const FindingRefs& findings)
     std::set<std::size_t> worsened;
     for (const Finding& finding : findings) {
         // Producers write new records at the offsets of a lost end, and a group that stands beyond it skips them.
-        const bool reusesOffsets = kLostLastSegment.contains(finding.id) || kGroupBeyondEnd.contains(finding.id);
+        const bool reusesOffsets = isAmong(finding.id, kLostLastSegment) || isAmong(finding.id, kGroupBeyondEnd);
         if (isProblem(finding) && (finding.effect == BrokerEffect::MakesWorse || reusesOffsets)) {
             worsened.insert(finding.logDir);
         }
@@ -34,7 +34,7 @@ std::set<std::size_t> logDirsWithLastingProblem(const FindingRefs& findings)
         const bool isFetchedAgain =
             !finding.has(Trait::OutlivesFetching) && refetchedReplicas.contains({finding.logDir, finding.partition()});
         const bool endsOnceBrokersRun =
-            needsNoAction(finding) || needsOnlyExport(finding) || kWaitsForBrokers.contains(finding.id);
+            needsNoAction(finding) || needsOnlyExport(finding) || isAmong(finding.id, kWaitsForBrokers);
         if (!mayBeOver && !isFetchedAgain && !endsOnceBrokersRun) {
             logDirs.insert(finding.logDir);
         }

@@ -18,7 +18,7 @@ Text reasonOfFinding(const Finding& finding)
     if (!isProblem(finding)) {
         return finding.sentence;
     }
-    if (finding.cost.records > 0 && !stopsStartup(finding.effect) && !kTopicsVanish.contains(finding.id)) {
+    if (finding.cost.records > 0 && !stopsStartup(finding.effect) && !isAmong(finding.id, kTopicsVanish)) {
         return {recoveryDiscardPattern(DiscardCause::Recovery, finding.cost.isUpperBound),
                 {arg::path(lastName(finding.partition()))},
                 static_cast<std::int64_t>(std::min<std::uint64_t>(finding.cost.records, INT64_MAX))};

@@ -77,7 +77,7 @@ ReplicaAtStart comparedReplicaAtStart(const PartitionReplicas& partition, const 
 
 std::optional<std::int32_t> emptyNodeOf(const Finding& finding)
 {
-    const std::optional<TextArg> node = kEmptyLogDir.contains(finding.id) ? factOf(finding, "emptyNode") : std::nullopt;
+    const std::optional<TextArg> node = isAmong(finding.id, kEmptyLogDir) ? factOf(finding, "emptyNode") : std::nullopt;
     return node ? std::optional(static_cast<std::int32_t>(node->number)) : std::nullopt;
 }
 

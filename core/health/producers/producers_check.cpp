@@ -1,7 +1,8 @@
 // Producers, transactions, transaction indexes and producer snapshots: one replay of producer state feeds all checks.
 
+#include "core/health/producers/producers_check.h"
+
 #include "core/format/inner_message.h"
-#include "core/health/frame/walk_check.h"
 #include "core/health/producers/marker_findings.h"
 #include "core/health/producers/open_transactions.h"
 #include "core/health/producers/producer_batches.h"

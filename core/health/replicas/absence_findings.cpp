@@ -127,7 +127,7 @@ private:
         }
 
         const auto missesFileOfPartition = [&](const LogMatch& match) {
-            return match.message->findings.contains("replica-absent") && match.last.at > story->lastGoodStart &&
+            return isAmong("replica-absent", match.message->findings) && match.last.at > story->lastGoodStart &&
                    std::ranges::count(match.places, dir, &LogPlace::dir) > 0;
         };
         const auto showsRemoval = [&](const LogDigest& log) {

@@ -195,7 +195,7 @@ void notePartialMetadata(Finding& finding, const Case& openedCase)
 {
     const std::shared_ptr<const ClusterState>& metadata = openedCase.brokerOf(finding.logDir).cluster;
     const bool hasSkippedRecords = metadata != nullptr && metadata->skippedCount > 0;
-    if (!hasSkippedRecords || finding.inferred || !kRestsOnMetadata.contains(finding.id)) {
+    if (!hasSkippedRecords || finding.inferred || !isAmong(finding.id, kRestsOnMetadata)) {
         return;
     }
 

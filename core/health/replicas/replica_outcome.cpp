@@ -26,7 +26,7 @@ void ReplicaOutcome::add(const Finding& compared)
 bool ReplicaOutcome::explains(const Finding& local) const
 {
     return std::ranges::any_of(checkRow(worstId_).explains,
-                               [&local](const Explains& rule) { return rule.effects.contains(local.id); });
+                               [&local](const Explains& rule) { return isAmong(local.id, rule.effects); });
 }
 
 void ReplicaOutcome::cap(Finding& local) const

@@ -15,7 +15,7 @@ void addHarmOfCoordinator(Finding& finding, const std::string& topic)
 {
     const bool isInsideLog = finding.has(Trait::CorruptLog) && !finding.has(Trait::CorruptTail);
     const bool hasCoordinator = topic == kOffsetsTopic || topic == kTransactionTopic || topic == kShareStateTopic;
-    if (!hasCoordinator || !(isInsideLog || kUndecodableBatches.contains(finding.id))) {
+    if (!hasCoordinator || !(isInsideLog || isAmong(finding.id, kUndecodableBatches))) {
         return;
     }
     finding.effect = BrokerEffect::MakesWorse;

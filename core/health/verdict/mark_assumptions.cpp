@@ -24,13 +24,13 @@ constexpr int kMostFailuresTried = 5;
 bool comparesTwoLogDirs(const Finding& finding)
 {
     // The other variant of meta-mismatch compares a log dir with the settings.
-    return kBetweenLogDirs.contains(finding.id) && finding.sentence.args.find("other");
+    return isAmong(finding.id, kBetweenLogDirs) && finding.sentence.args.find("other");
 }
 
 bool isAboutAbsentFile(const Finding& finding)
 {
-    return kAbsentSmallFile.contains(finding.id) || kLogFileIsGone.contains(finding.id) ||
-           kGroupBeyondEnd.contains(finding.id);
+    return isAmong(finding.id, kAbsentSmallFile) || isAmong(finding.id, kLogFileIsGone) ||
+           isAmong(finding.id, kGroupBeyondEnd);
 }
 
 bool hasVariantToConfirm(const Finding& finding, std::string_view variant)
@@ -138,7 +138,7 @@ void markDeferredLoss(Finding& finding, const Case& subject)
     if (finding.has(Trait::TimeIndex) && finding.cost.records == 0) {
         finding.isLossDeferred = !isStartAhead || !hasExpiredByTimeIndex(finding, broker);
     } else {
-        const bool takesRecovery = finding.cost.records > 0 || kOffsetsOutOfOrder.contains(finding.id) ||
+        const bool takesRecovery = finding.cost.records > 0 || isAmong(finding.id, kOffsetsOutOfOrder) ||
                                    finding.has(Trait::OffsetIndex | Trait::CorruptHeader);
         finding.isLossDeferred = takesRecovery && !isStartAhead;
     }
@@ -149,7 +149,7 @@ std::set<std::size_t> possiblyIncompleteCopies(std::span<const Finding> findings
     std::map<std::size_t, std::set<const FindingSet*>> signsByLogDir;
     for (const Finding& finding : findings) {
         for (const FindingSet& sign : kSignsOfIncompleteCopy) {
-            if (!finding.harmless && sign.contains(finding.id)) {
+            if (!finding.harmless && isAmong(finding.id, sign)) {
                 signsByLogDir[finding.logDir].insert(&sign);
             }
         }

@@ -57,16 +57,16 @@ Text totalOfUnpurgedBytes(std::uint64_t bytes, const Assessment& assessment)
 Text totalOfNote(const CaseIncident& note, const Assessment& assessment)
 {
     const Finding& cause = assessment.findings[note.first.cause];
-    if (kShortLivedProducers.contains(cause.id)) {
+    if (isAmong(cause.id, kShortLivedProducers)) {
         return totalOfPartitions(CORE_TEXT("core", "%1 partitions keep the state of %2 short-lived producers."),
                                  sumOfFact("producers", note, assessment));
     }
-    if (kLongAbortedRun.contains(cause.id)) {
+    if (isAmong(cause.id, kLongAbortedRun)) {
         return totalOfPartitions(
             CORE_TEXT("core", "%1 partitions have long runs of aborted records, at least %2 records in all."),
             sumOfFact("records", note, assessment));
     }
-    if (kUnpurgedRepartition.contains(cause.id)) {
+    if (isAmong(cause.id, kUnpurgedRepartition)) {
         return totalOfUnpurgedBytes(static_cast<std::uint64_t>(sumOfFact("bytes", note, assessment).ofReplicas),
                                     assessment);
     }

@@ -111,13 +111,13 @@ private:
             const auto isItsPartition = [&finding](const AffectedPartition* each) {
                 return each->name == lastName(finding.partition());
             };
-            return !kHeldSegments.contains(finding.id) || std::ranges::any_of(lost_.partitions, isItsPartition);
+            return !isAmong(finding.id, kHeldSegments) || std::ranges::any_of(lost_.partitions, isItsPartition);
         });
     }
 
     ProblemWords aboutRescue(const Text& title) const
     {
-        const bool isHeld = kHeldSegments.contains(cause_.id);
+        const bool isHeld = isAmong(cause_.id, kHeldSegments);
         if (!cause_.isOfRunningBroker) {
             const Text warning = sentence(CORE_TEXT(
                 "core", "If the broker still runs, do not stop it: deleted records can probably be rescued."));
@@ -210,7 +210,7 @@ private:
 
         const Finding& titled = cause_.titleFrom != nullptr ? cause_ : assessment_.findings[incident_.first.fix];
         const bool saysWhatIsMissing = titleCountsDamage(assessment_, incident_.first) ||
-                                       cause_.has(Trait::OffsetGap) || kGroupBeyondEnd.contains(cause_.id) ||
+                                       cause_.has(Trait::OffsetGap) || isAmong(cause_.id, kGroupBeyondEnd) ||
                                        (titled.titleFrom != nullptr && titled.has(Trait::MissingRecords));
         const bool isOnePartition = lost_.partitions.size() == 1;
         if (saysWhatIsMissing && isOnePartition && (!isLossFinal() || isCountedBy(titled))) {

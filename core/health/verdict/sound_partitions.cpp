@@ -15,7 +15,7 @@ namespace {
 bool onlyLacksUnsentSegments(const Assessment& assessment)
 {
     const auto raisesDoubt = [](const Finding& each) {
-        return isProblem(each) || (each.has(Trait::Unsettled) && !kLeftOutSegments.contains(each.id));
+        return isProblem(each) || (each.has(Trait::Unsettled) && !isAmong(each.id, kLeftOutSegments));
     };
     return assessment.verdict.problem.rating == Rating::Unknown && assessment.coverage.isComplete() &&
            assessment.requests.empty() && std::ranges::none_of(assessment.findings, raisesDoubt);

@@ -77,7 +77,7 @@ Status refuseUnprovenLosses(const Case& after, const std::map<std::size_t, LogDi
 bool restoresFromReplicas(const RepairRequest& request)
 {
     return std::ranges::any_of(request.ids,
-                               [](const std::string& id) { return FindingSet{Trait::Replicas}.contains(id); });
+                               [](const std::string& id) { return isAmong(id, FindingSet{Trait::Replicas}); });
 }
 
 CaseRepair::CaseRepair(const Case& original, Assessment assessment, Scope scope, const RunContext& context,

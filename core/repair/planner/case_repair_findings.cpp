@@ -330,7 +330,7 @@ bool CaseRepair::mustWaitForRestore(const Finding& finding) const
     }
 
     // A correction of a corrupt batch is proven by its CRC, whatever the other replicas have. So are rotated batches.
-    const bool isProvenByCrc = finding.has(Trait::CorruptLog | Trait::WrongCrc) || kRotatedSegment.contains(finding.id);
+    const bool isProvenByCrc = finding.has(Trait::CorruptLog | Trait::WrongCrc) || isAmong(finding.id, kRotatedSegment);
     if (isLosslessCorrection(phase_) && isProvenByCrc) {
         return false;
     }

@@ -35,7 +35,7 @@ bool isGapToGiveUp(const AccountRange& range, const Finding& finding)
     const bool isSurelyMissing = range.state == OffsetState::Missing && range.unless == AccountRange::Unless::Nothing;
     // A missing end is given up by lowering the checkpoints instead, since the broker writes new records there. But
     // where all .log files are gone, the indexes that are left can reach further than any checkpoint.
-    const bool isAtLogEnd = range.location == AccountRange::Location::End && !kEmptiedPartition.contains(finding.id);
+    const bool isAtLogEnd = range.location == AccountRange::Location::End && !isAmong(finding.id, kEmptiedPartition);
     const bool existsElsewhere = range.hasCopy(); // on another replica, or in tiered storage
     return isSurelyMissing && !existsElsewhere && !isAtLogEnd;
 }

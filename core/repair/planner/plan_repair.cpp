@@ -14,6 +14,7 @@
 #include "core/input/placeholders.h"
 #include "core/offsets/partial_copy.h"
 #include "core/repair/place.h"
+#include "core/repair/plan_rebuild.h"
 #include "core/repair/planner/loss_evidence.h"
 #include "core/repair/planner/plan_finding_repairs.h"
 #include "core/repair/planner/plan_log_command.h"

@@ -117,7 +117,7 @@ std::vector<ReplicaAccount> accountsOfVanished(const Assessment& assessment)
 
 bool reportsVanishedPartition(const Finding& finding, const Case& subject)
 {
-    if (!kAbsentReplica.contains(finding.id) || finding.severity != Severity::Loss) {
+    if (!isAmong(finding.id, kAbsentReplica) || finding.severity != Severity::Loss) {
         return false;
     }
     const std::string dir = lastName(finding.partition());

@@ -7,6 +7,7 @@
 #include "core/health/affected/state_after.h"
 #include "core/health/assess/assess.h"
 #include "core/health/replicas/earlier_reading.h"
+#include "core/repair/plan_rebuild.h"
 #include "core/segment/walk_once.h"
 
 namespace core {

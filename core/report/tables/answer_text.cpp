@@ -24,6 +24,7 @@
 #include "core/health/catalogue/named_facts.h"
 #include "core/health/follow_up/follow_up_words.h"
 #include "core/health/incident_text.h"
+#include "core/health/log_answers/answer_lines.h"
 #include "core/health/log_answers/recent_deletions.h"
 #include "core/health/model/listed_steps.h"
 #include "core/health/model/loss_words.h"
@@ -722,7 +723,7 @@ private:
     {
         const std::string reasons = joinedSentences(incident.why);
         for (const Finding& finding : assessment_.findings) {
-            if (kLargestTopic.contains(finding.id) && reasons.find(say(finding.sentence)) != std::string::npos) {
+            if (isAmong(finding.id, kLargestTopic) && reasons.find(say(finding.sentence)) != std::string::npos) {
                 return finding.evidence.find("topic").value_or(TextArg()).text;
             }
         }

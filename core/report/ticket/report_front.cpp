@@ -7,6 +7,7 @@
 
 #include <algorithm>
 
+#include "core/health/log_answers/answer_lines.h"
 #include "core/health/log_answers/recent_deletions.h"
 #include "core/health/problem_order.h"
 #include "core/health/replicas/replica_phrases.h"

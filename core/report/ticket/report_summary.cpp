@@ -73,7 +73,7 @@ void addWhatWasNotChecked(FrontPage& page, const Report& report)
     std::erase_if(page.openQuestions, [&page](const Text& each) { return std::ranges::count(page.outlook, each) > 0; });
 
     // Rot shows in no file list, and without a step the page would leave its reader no way to find it.
-    const auto isOfUnsentSegments = [](const Finding& each) { return kLeftOutSegments.contains(each.id); };
+    const auto isOfUnsentSegments = [](const Finding& each) { return isAmong(each.id, kLeftOutSegments); };
     const bool asksForNothing = page.steps.empty() && page.requests.empty();
     if (asksForNothing && std::ranges::any_of(report.assessment->findings, isOfUnsentSegments)) {
         page.openQuestions.push_back(sentence(CORE_TEXT(

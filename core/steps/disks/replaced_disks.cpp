@@ -387,7 +387,7 @@ private:
 std::optional<Procedure> procedureForNewDisks(ClusterWithNewDisks cluster, std::span<const Finding> findings)
 {
     const auto cannotWait = [](const Finding& finding) {
-        return isProblem(finding) && !kEmptyLogDir.contains(finding.id) &&
+        return isProblem(finding) && !isAmong(finding.id, kEmptyLogDir) &&
                finding.has(Trait::ComesFirst | Trait::SpreadsIfLeader | Trait::StopsAllReplicas);
     };
     if (std::ranges::any_of(findings, cannotWait)) {

@@ -145,7 +145,7 @@ void addTurnsOfRescues(Procedure& procedure, std::span<const Rescue> rescues, bo
 
 RescueCertainty certaintyOfRescue(const Finding& finding, const Broker& broker)
 {
-    if (kHeldSegments.contains(finding.id)) {
+    if (isAmong(finding.id, kHeldSegments)) {
         return RescueCertainty::Seen;
     }
     return broker.wasRunning() ? RescueCertainty::BrokerRuns : RescueCertainty::BrokerMayRun;

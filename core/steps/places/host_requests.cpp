@@ -40,7 +40,7 @@ std::set<std::string> partitionsUnderSuspicion(const Assessment& assessment)
 {
     std::set<std::string> names;
     for (const Finding& finding : assessment.findings) {
-        if (isProblem(finding) || kLacksSegmentsToDecide.contains(finding.id)) {
+        if (isProblem(finding) || isAmong(finding.id, kLacksSegmentsToDecide)) {
             names.insert(rawName(lastName(finding.partition())));
         }
     }

@@ -29,7 +29,7 @@ bool wasSentInPart(const Case& subject, const Broker& broker)
 bool isInUnreadPartition(const Case& subject, const Finding& finding)
 {
     const std::string dir = lastName(finding.partition());
-    return !kDeniedAccess.contains(finding.id) && parsePartitionDirName(dir) &&
+    return !isAmong(finding.id, kDeniedAccess) && parsePartitionDirName(dir) &&
            lacksSegments(subject, finding.logDir, dir);
 }
 
@@ -51,7 +51,7 @@ public:
         }
         const bool lacksRecords = finding.has(Trait::MissingRecords) && !hasRepair(finding);
         const bool needsUnreadReplica =
-            (lacksRecords && mayOverlookCopy_) || (kAbsentReplica.contains(finding.id) && isPartial_);
+            (lacksRecords && mayOverlookCopy_) || (isAmong(finding.id, kAbsentReplica) && isPartial_);
         return isInUnreadPartition(case_, finding) || needsUnreadReplica || nodeWithoutFiles(case_, finding);
     }
 

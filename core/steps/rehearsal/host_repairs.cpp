@@ -303,7 +303,7 @@ private:
         }
 
         // Only the server log may still show how many records went with a directory, and the journal must name them.
-        const auto isAbsence = [](const Finding* problem) { return kAbsentReplica.contains(problem->id); };
+        const auto isAbsence = [](const Finding* problem) { return isAmong(problem->id, kAbsentReplica); };
         if (tried_.step.repair->acceptLoss && !origin_.logsPath.empty() &&
             std::ranges::any_of(tried_.problems, isAbsence)) {
             all.push_back(origin_.logsPath);

@@ -348,7 +348,7 @@ Actions give::lookForCopy(const IncidentFacts& incident)
     }
 
     restore.takesCopy = true;
-    if (std::ranges::any_of(fixes, [](const Finding* each) { return kEmptiedPartition.contains(each->id); })) {
+    if (std::ranges::any_of(fixes, [](const Finding* each) { return isAmong(each->id, kEmptiedPartition); })) {
         restore.caveats.emplace_back(caveat::Quoted{
             sentence(CORE_TEXT("core", "If only your copy lacks the .log files, it just needs them too."))});
     }

@@ -22,7 +22,7 @@ constexpr std::size_t kMostResetsOfStep = 8;
 /// Returns the offset of the next new record, if the incident's repairs give up the end of this replica.
 std::optional<Offset> endAfterLoss(const IncidentFacts& incident, const Finding& fix)
 {
-    if (incident.acceptsMissingRecords() && kAbsentReplica.contains(fix.id)) {
+    if (incident.acceptsMissingRecords() && isAmong(fix.id, kAbsentReplica)) {
         return Offset{0};
     }
     const CaseDir replica{fix.logDir, lastName(fix.partition())};
@@ -41,7 +41,7 @@ std::optional<Offset> endAfterLoss(const IncidentFacts& incident, const Finding&
     }
     const OffsetSet lost(std::move(spans));
 
-    if (!lost.empty() && kEmptiedPartition.contains(fix.id)) {
+    if (!lost.empty() && isAmong(fix.id, kEmptiedPartition)) {
         return Offset{factOf(fix, "logStart").value_or(TextArg()).number};
     }
 
@@ -59,7 +59,7 @@ bool isReportedBeyondEnd(const Assessment& assessment, const Group& group, const
 {
     const std::string name = escapeName(group.id);
     return std::ranges::any_of(assessment.findings, [&](const Finding& each) {
-        return isProblem(each) && kGroupBeyondEnd.contains(each.id) && lastName(each.partition()) == dir &&
+        return isProblem(each) && isAmong(each.id, kGroupBeyondEnd) && lastName(each.partition()) == dir &&
                factOf(each, "group").value_or(TextArg()).text == name;
     });
 }

@@ -117,7 +117,7 @@ Action writeMetaPropertiesStep(const CaseFacts& ofCase, const Finding& fix)
 Command commandToFormatNewNode(const Case& subject, const Finding& finding)
 {
     const auto hasRun = [](const LogDigest& log) { return !log.readyTimes.empty(); };
-    if (!kEmptyLogDir.contains(finding.id) || subject.hasData() || subject.evidence().hosts.size() != 1 ||
+    if (!isAmong(finding.id, kEmptyLogDir) || subject.hasData() || subject.evidence().hosts.size() != 1 ||
         std::ranges::any_of(subject.evidence().logs, hasRun)) {
         return {};
     }
@@ -154,7 +154,7 @@ bool isMetaPropertiesLost(const Case& subject, const Finding& finding)
     const auto isLeft = [&](const char* key) {
         return !storedMetaProperty(*subject.logDirs()[finding.logDir].directory, key).empty();
     };
-    return kLostMetaProperties.contains(finding.id) && isProblem(finding) &&
+    return isAmong(finding.id, kLostMetaProperties) && isProblem(finding) &&
            std::ranges::none_of(std::array{"version", "cluster.id", "directory.id", "node.id", "broker.id"}, isLeft);
 }
 

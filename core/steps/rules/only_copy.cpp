@@ -157,7 +157,7 @@ Text warningAboutDuplicates(std::vector<Action::Removal> duplicates, const Case&
 Text warningAboutAdvice(const IncidentFacts& incident)
 {
     const Case& subject = incident.ofCase().subject();
-    if (kLogDirLeftBehind.contains(incident.fix().id)) {
+    if (isAmong(incident.fix().id, kLogDirLeftBehind)) {
         return warningAboutRemoval(partitionDirsOfNodes(incident, MovedOut::AllOfNode), subject);
     }
 
@@ -166,7 +166,7 @@ Text warningAboutAdvice(const IncidentFacts& incident)
     if (removed.empty() || incident.fix().segment || removed.front().dir == kClusterMetadataDir) {
         return sentence(CORE_TEXT("core", "Consumers lose any record that only those files have."));
     }
-    return kDuplicatePartition.contains(incident.fix().id) ? warningAboutDuplicates(removed, subject)
+    return isAmong(incident.fix().id, kDuplicatePartition) ? warningAboutDuplicates(removed, subject)
                                                            : warningAboutRemoval(removed, subject);
 }
 

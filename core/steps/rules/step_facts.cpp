@@ -40,7 +40,7 @@ bool isFixedByManualChange(const Finding& finding)
 {
     const bool replacesLogDir =
         finding.stepsFrom != nullptr && std::ranges::any_of(finding.stepsFrom->steps, &StepSpec::replacesLogDir);
-    return replacesLogDir || kRecordsInStray.contains(finding.id) ||
+    return replacesLogDir || isAmong(finding.id, kRecordsInStray) ||
            (!hasRepair(finding) && requiresChangeByHand(finding));
 }
 
@@ -340,7 +340,7 @@ const Finding* IncidentFacts::affectedClient() const
         for (const std::size_t i : occurrence->related) {
             const Finding& related = ofCase_.finding(i);
             // A group is not reset while the records that it has read may come back.
-            const bool waitsForRecords = kGroupBeyondEnd.contains(related.id) &&
+            const bool waitsForRecords = isAmong(related.id, kGroupBeyondEnd) &&
                                          (holdsMissingSegment(fix()) || ofCase_.factsOf(related).uncomparedFile());
             if (namesWhoIsAffected(related) && related.stepsFrom != nullptr && !waitsForRecords) {
                 return &related;
@@ -464,7 +464,7 @@ bool IncidentFacts::lacksRecordsOnRunningBroker() const
 
 bool IncidentFacts::hasRecordsInStray() const
 {
-    return kRecordsInStray.contains(fix().id);
+    return isAmong(fix().id, kRecordsInStray);
 }
 
 bool IncidentFacts::isGroupBeyondLeftover() const
@@ -472,7 +472,7 @@ bool IncidentFacts::isGroupBeyondLeftover() const
     const auto hasLeftover = [this](const Finding* each) {
         return ofCase_.factsOf(*each).uncomparedFile().has_value();
     };
-    return !isNote() && kGroupBeyondEnd.contains(fix().id) && std::ranges::any_of(fixes(), hasLeftover);
+    return !isNote() && isAmong(fix().id, kGroupBeyondEnd) && std::ranges::any_of(fixes(), hasLeftover);
 }
 
 bool IncidentFacts::overlapsBesideUnseenReplica() const
@@ -508,7 +508,7 @@ bool IncidentFacts::hasLostZooKeeperData() const
 
 bool IncidentFacts::isOfUnusedLogDir() const
 {
-    return !isNote() && kLogDirLeftBehind.contains(fix().id) && ofCase_.subject().logDirs()[fix().logDir].isUnused();
+    return !isNote() && isAmong(fix().id, kLogDirLeftBehind) && ofCase_.subject().logDirs()[fix().logDir].isUnused();
 }
 
 bool IncidentFacts::mayHaveLostTopicId() const
@@ -532,7 +532,7 @@ bool IncidentFacts::mayHaveLostTopicId() const
 
 bool IncidentFacts::hasUnreadIdentity() const
 {
-    if (isNote() || !kLostMetaProperties.contains(fix().id)) {
+    if (isNote() || !isAmong(fix().id, kLostMetaProperties)) {
         return false;
     }
     const Directory& logDir = *ofCase_.subject().logDirs()[fix().logDir].directory;
@@ -579,7 +579,7 @@ bool IncidentFacts::isEndedByOtherRepairs() const
     // A problem from a server log is excepted. It keeps the steps for its message, such as checking the new log that
     // the broker writes once it has started again. And a rebuilt snapshot only hides that segments were put back, so
     // they still need their export.
-    return areAllEnded && !fix().has(Trait::Logged) && !kPutBackSegments.contains(fix().id);
+    return areAllEnded && !fix().has(Trait::Logged) && !isAmong(fix().id, kPutBackSegments);
 }
 
 /// A problem from a server log is verified in the log that the broker writes at its next start. If the case has

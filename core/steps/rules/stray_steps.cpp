@@ -124,7 +124,7 @@ Actions give::serveStrayRecords(const IncidentFacts& incident)
     const bool putsBack = incident.fix().has(Trait::ComesFirst);
     std::map<std::size_t, std::set<std::string>> partitionsByBroker;
     for (const Finding& finding : ofCase.assessment().findings) {
-        if (kRecordsInStray.contains(finding.id) && finding.has(Trait::ComesFirst) == putsBack) {
+        if (isAmong(finding.id, kRecordsInStray) && finding.has(Trait::ComesFirst) == putsBack) {
             partitionsByBroker[ofCase.subject().logDirs()[finding.logDir].broker].insert(lastName(finding.dir));
         }
     }

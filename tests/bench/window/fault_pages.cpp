@@ -12,6 +12,7 @@
 #include "core/base/kafka_names.h"
 #include "core/change/executor.h"
 #include "core/io/disk_file.h"
+#include "core/repair/plan_rebuild.h"
 #include "core/segment/lookup.h"
 #include "core/segment/partition.h"
 #include "tests/bench/measure.h"

@@ -14,6 +14,7 @@
 #include "core/base/escape.h"
 #include "core/change/plan.h"
 #include "core/health/check.h"
+#include "core/repair/plan_rebuild.h"
 #include "core/report/dump/dump.h"
 #include "core/segment/open.h"
 #include "tests/support/bytes.h"

@@ -8,6 +8,7 @@
 #include <sys/stat.h>
 
 #include "core/change/plan.h"
+#include "core/repair/plan_rebuild.h"
 #include "core/segment/open.h"
 #include "tests/support/bytes.h"
 #include "tests/support/damage.h"

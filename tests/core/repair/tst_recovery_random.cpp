@@ -10,8 +10,9 @@
 #include <sys/wait.h>
 
 #include "core/change/executor.h"
-#include "core/io/syscalls.h"
 #include "core/io/log_dir_lock.h"
+#include "core/io/syscalls.h"
+#include "core/repair/plan_rebuild.h"
 #include "core/repair/repair_findings.h"
 #include "core/segment/open.h"
 #include "core/start/start.h"

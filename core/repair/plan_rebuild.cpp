@@ -1,4 +1,4 @@
-#include "core/change/plan.h"
+#include "core/repair/plan_rebuild.h"
 
 #include "core/base/escape.h"
 #include "core/health/frame/partition_view.h"

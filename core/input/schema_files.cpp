@@ -4,6 +4,8 @@
 //   2. finish() adds the files that .proto files import, and compiles each loose schema with all others of its format.
 //   3. Each loose schema is assigned to its target: all keys, all values, or one schema ID.
 
+#include "core/input/schema_files.h"
+
 #include <algorithm>
 #include <re2/re2.h>
 
