@@ -6,6 +6,7 @@
 #include <new>
 
 #include "app/cli/commands/cli_commands.h"
+#include "app/cli/commands/cli_listings.h"
 #include "app/cli/frame/cli_arguments.h"
 #include "app/cli/frame/cli_evidence.h"
 #include "app/cli/frame/cli_session.h"

@@ -1,7 +1,7 @@
 #include <algorithm>
 #include <iterator>
 
-#include "app/cli/commands/cli_commands.h"
+#include "app/cli/commands/cli_listings.h"
 #include "app/cli/frame/cli_targets.h"
 #include "core/base/escape.h"
 #include "core/report/tables/batch_rows.h"

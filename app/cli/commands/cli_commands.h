@@ -1,24 +1,17 @@
 #pragma once
-// The commands. Each gets a session whose document has begun, and writes its result there.
+// The commands besides the listings. Each gets a session whose document has begun, and writes its result there.
 
 #include "app/cli/frame/cli_session.h"
 
 namespace app {
 
 void runInfo(Session& session);
-void runBatches(Session& session);
-void runRecords(Session& session);
-void runIndex(Session& session);
-void runFields(Session& session);
-void runFind(Session& session);
 void runFollow(Session& session);
-void runStats(Session& session);
 void runCompare(Session& session);
 void runProducers(Session& session);
 void runGroups(Session& session);
 void runTxns(Session& session);
 void runRetention(Session& session);
-void runDump(Session& session);
 void runCheck(Session& session);
 void runExplain(Session& session);
 void runLab(Session& session);

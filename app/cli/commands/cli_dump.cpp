@@ -1,6 +1,6 @@
 #include <algorithm>
 
-#include "app/cli/commands/cli_commands.h"
+#include "app/cli/commands/cli_listings.h"
 #include "app/cli/frame/cli_targets.h"
 #include "core/base/escape.h"
 #include "core/report/dump/dump.h"

@@ -1,7 +1,7 @@
 #include <algorithm>
 
 #include "app/cli/commands/checked_index.h"
-#include "app/cli/commands/cli_commands.h"
+#include "app/cli/commands/cli_listings.h"
 #include "app/cli/frame/cli_start_options.h"
 #include "app/cli/frame/cli_targets.h"
 #include "core/report/tables/field_rows.h"

@@ -1,6 +1,6 @@
 #include <algorithm>
 
-#include "app/cli/commands/cli_commands.h"
+#include "app/cli/commands/cli_listings.h"
 #include "app/cli/commands/cli_search.h"
 #include "app/cli/commands/listed_targets.h"
 #include "app/cli/frame/cli_account.h"

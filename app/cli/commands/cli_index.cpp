@@ -1,7 +1,7 @@
 #include <algorithm>
 
 #include "app/cli/commands/checked_index.h"
-#include "app/cli/commands/cli_commands.h"
+#include "app/cli/commands/cli_listings.h"
 #include "app/cli/frame/cli_targets.h"
 #include "core/io/unreadable_pages.h"
 #include "core/report/tables/entry_rows.h"

@@ -2,7 +2,7 @@
 #include <atomic>
 #include <utility>
 
-#include "app/cli/commands/cli_commands.h"
+#include "app/cli/commands/cli_listings.h"
 #include "app/cli/commands/cli_records_of_topic.h"
 #include "app/cli/commands/cli_search.h"
 #include "app/cli/commands/listed_targets.h"
@@ -15,7 +15,6 @@
 #include "core/base/shell_word.h"
 #include "core/io/path_status.h"
 #include "core/query/committed_reader.h"
-
 #include "core/query/last_records.h"
 #include "core/query/match_count.h"
 #include "core/report/tables/listed_export.h"

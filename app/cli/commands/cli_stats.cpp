@@ -1,4 +1,4 @@
-#include "app/cli/commands/cli_commands.h"
+#include "app/cli/commands/cli_listings.h"
 #include "app/cli/commands/listed_targets.h"
 #include "app/cli/frame/cli_answers.h"
 #include "app/cli/frame/cli_settings.h"
