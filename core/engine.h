@@ -18,16 +18,16 @@
 //
 // For more, go on to:
 //
-//   core/segment/decode.h      the records of a batch
+//   core/storage/segment/decode.h      the records of a batch
 //   core/format/index.h        the entries of the indexes
-//   core/fetch/served_log.h    what a broker answers to a fetch
-//   core/start/start.h         what a broker does to the files at startup
+//   core/broker/fetch/served_log.h    what a broker answers to a fetch
+//   core/broker/startup/start.h         what a broker does to the files at startup
 //   core/change/executor.h     changing files, with a backup and a journal
 //
 // Seglens itself includes the single headers. resources/docs/development/architecture.md has the layers above.
 
 #include "core/base/result.h"
 #include "core/base/run_context.h"
-#include "core/segment/open.h"
-#include "core/segment/partition.h"
-#include "core/segment/walk.h"
+#include "core/storage/open/open.h"
+#include "core/storage/segment/partition.h"
+#include "core/storage/segment/walk.h"

@@ -1,33 +1,24 @@
 # How the product is divided into translation units, and how far each is optimized.
 #
 # Most of the compile time goes into the same templates in every unit, and into optimizing code that runs once per
-# answer. So the preset `release` has a few large units, and optimizes only what runs for each record, line, file or
-# frame. `packaging/dev bench --against` shows a hot file that is missing here. Other builds have about one unit for each
-# folder, and the same flags for all.
+# answer. So the preset `release` has one unit for each level of a library, and optimizes only what runs for each
+# record, line, file or frame. `packaging/dev bench --against` shows a hot folder that is missing here. Other builds
+# have about one unit for each folder, and the same flags for all.
 #
-# Each row has a library, the unit's name, its level, and the beginnings of its sources' paths as regular expressions.
-# A source belongs to the first row that matches. core/merge needs a unit of its own, because its using-declarations
-# would hide functions of other folders.
-set(SEGLENS_UNITS
-  "engine scan    -O2 base/ codec/ format/ io/ segment/ start/expected_"
-  "engine records -O2 compare/ fetch/ insight/ payload/ query/ schema/"
-  "engine rest    -O1 ."
-  "core   checks  -O2 inventory/ offsets/ replicas/ case/(evidence_kind|file_list)
-                      health/(dirs|frame|indexes|log|producers|topics)/ health/catalogue/(check_|finding_|marks)
-                      health/(broker_agreement|check|incident[.]|start_|verdict[.])
-                      health/replicas/(batch_|record_|replica_vote|survey|uncompared_)"
-  "core   records -O2 bytes/ scrub/ server_log/ size/ operate/(batch_sample|storage)
-                      repair/(place_|plan_|record_|repair_|segment_|restore/(piece_|same_log|write_))
-                      report/(dump|indexes|text)/ report/tables/(batch|entry|field|find|record)
-                      report/ticket/report_language"
-  "core   merge   -O1 merge/"
-  "core   report  -O0 lab/ report/ steps/"
-  "core   rest    -O0 ."
-  "ui     paint   -O2 bytes/ chart/ indexes/ log/ look/ overview/ partitions/ size/ timeline/
-                      document/(actions|scope|shown_) window/files_model"
-  "ui     rest    -O0 ."
-  "cli    records -O1 cli/commands/cli_(batches|dump|fields|index|records|search)"
-  "cli    rest    -O0 .")
+# A folder has the level of the nearest one at or above it that is listed.
+set(SEGLENS_LEVELS -O2 -O1 -O0)
+set(SEGLENS_FOLDERS-O2
+  core/base core/io core/format core/storage core/broker core/records
+  core/case/log_lines core/case/log_messages core/case/sent_files core/case/server_log
+  core/diagnosis/catalogue core/diagnosis/check_log_dir core/diagnosis/check_partition core/diagnosis/check_support
+  core/diagnosis/dirs core/diagnosis/incidents core/diagnosis/indexes core/diagnosis/inventory core/diagnosis/log
+  core/diagnosis/offsets core/diagnosis/producers core/diagnosis/replica_states core/diagnosis/replica_survey
+  core/diagnosis/topics
+  core/remedy/capacity core/remedy/repair core/remedy/scrub core/remedy/size
+  core/report/bytes core/report/dump core/report/indexes core/report/listings core/report/text
+  ui/bytes ui/chart ui/indexes ui/log ui/look ui/overview ui/partitions ui/size ui/timeline ui/document)
+set(SEGLENS_FOLDERS-O1 core/change core/cluster app/cli/listings)
+set(SEGLENS_FOLDERS-O0 app core ui core/remedy/repair/adopt core/remedy/repair/planner)
 
 if(SEGLENS_UNITY AND CMAKE_BUILD_TYPE STREQUAL Release AND NOT SEGLENS_OPTIMIZE_ALL)
   set(SEGLENS_LARGE_UNITS ON)
@@ -79,12 +70,27 @@ function(seglens_unit_per_folder target)
   endforeach()
 endfunction()
 
-# Whether a row of SEGLENS_UNITS is compiled with the sanitizers. A sample has the readers of Kafka's files, which meet
-# the hostile bytes first, and every third other row.
-function(seglens_is_sanitized_unit row result)
+# The level of a source, by its path from the project's root.
+function(seglens_level_of path result)
+  while(path)
+    cmake_path(GET path PARENT_PATH path)
+    foreach(level IN LISTS SEGLENS_LEVELS)
+      if(path IN_LIST SEGLENS_FOLDERS${level})
+        set(${result} ${level} PARENT_SCOPE)
+        return()
+      endif()
+    endforeach()
+  endwhile()
+endfunction()
+
+# Whether the next unit is compiled with the sanitizers. A sample has the readers of Kafka's files, which meet the
+# hostile bytes first, and every third other unit.
+function(seglens_is_sanitized_unit target result)
   set(${result} "${SEGLENS_SANITIZE}" PARENT_SCOPE)
-  if(NOT SEGLENS_SAMPLE STREQUAL "" AND NOT row MATCHES "^engine scan ")
-    list(FIND SEGLENS_UNITS "${row}" place)
+  if(NOT SEGLENS_SAMPLE STREQUAL "" AND NOT target MATCHES "^seglens_(base|io|format|storage)$")
+    set_property(GLOBAL APPEND PROPERTY SEGLENS_SAMPLED_UNITS ${target})
+    get_property(units GLOBAL PROPERTY SEGLENS_SAMPLED_UNITS)
+    list(LENGTH units place)
     math(EXPR turn "(${place} + ${SEGLENS_SAMPLE}) % 3")
     if(NOT turn EQUAL 0)
       set(${result} OFF PARENT_SCOPE)
@@ -92,27 +98,14 @@ function(seglens_is_sanitized_unit row result)
   endif()
 endfunction()
 
-# Moves the remaining sources of `target` that match `pattern` into one unit.
-function(seglens_large_unit target name level pattern is_sanitized)
-  get_target_property(sources ${target} SOURCES)
-  list(FILTER sources INCLUDE REGEX "\\.cpp$")
-  cmake_path(GET CMAKE_CURRENT_SOURCE_DIR FILENAME top)
-  set(includes "")
-  foreach(source IN LISTS sources)
-    # The paths are relative, so that all checkouts share the compiler cache.
-    string(REPLACE "${CMAKE_CURRENT_BINARY_DIR}/" "" path "${source}")
-    string(REPLACE "${CMAKE_CURRENT_SOURCE_DIR}/" "" path "${path}")
-    get_source_file_property(is_taken ${source} HEADER_FILE_ONLY)
-    if(NOT is_taken AND path MATCHES "^(${pattern})")
-      string(APPEND includes "#include \"${top}/${path}\"\n")
-      set_source_files_properties(${source} PROPERTIES HEADER_FILE_ONLY ON)
-    endif()
-  endforeach()
-
-  set(unit ${PROJECT_BINARY_DIR}/${target}_${name}${level}.cxx)
+# Adds one unit with the text `includes` to `target`.
+function(seglens_large_unit target level includes)
+  set(unit ${PROJECT_BINARY_DIR}/${target}${level}.cxx)
   file(CONFIGURE OUTPUT ${unit} CONTENT "${includes}")
   target_sources(${target} PRIVATE ${unit})
+
   set(options ${level})
+  seglens_is_sanitized_unit(${target} is_sanitized)
   if(is_sanitized)
     string(REPLACE -O2 -O1 level ${level})
     set(options ${SEGLENS_SANITIZER_OPTIONS} ${level})
@@ -120,21 +113,33 @@ function(seglens_large_unit target name level pattern is_sanitized)
   set_source_files_properties(${unit} PROPERTIES COMPILE_OPTIONS "${options}")
 endfunction()
 
+# Replaces the sources of `target` by one unit for each level.
+function(seglens_unit_per_level target)
+  get_target_property(sources ${target} SOURCES)
+  list(FILTER sources INCLUDE REGEX "\\.cpp$")
+  set_source_files_properties(${sources} PROPERTIES HEADER_FILE_ONLY ON)
+  foreach(source IN LISTS sources)
+    # The paths are relative, so that all checkouts share the compiler cache.
+    string(REPLACE "${PROJECT_BINARY_DIR}/" "" path "${source}")
+    string(REPLACE "${PROJECT_SOURCE_DIR}/" "" path "${path}")
+    seglens_level_of(${path} level)
+    string(APPEND includes${level} "#include \"${path}\"\n")
+  endforeach()
+
+  foreach(level IN LISTS SEGLENS_LEVELS)
+    if(DEFINED includes${level})
+      seglens_large_unit(${target} ${level} "${includes${level}}")
+    endif()
+  endforeach()
+  set_target_properties(${target} PROPERTIES SEGLENS_SAMPLES_UNITS ON)
+endfunction()
+
 # seglens_units(LIBRARY HEADER...) divides the sources of seglens_LIBRARY. Small units get the headers precompiled.
 # Single files do not, because that would hide a missing include.
 function(seglens_units library)
   set(target seglens_${library})
   if(SEGLENS_LARGE_UNITS)
-    set(rows ${SEGLENS_UNITS})
-    list(FILTER rows INCLUDE REGEX "^${library} ")
-    foreach(row IN LISTS rows)
-      string(REGEX MATCHALL "[^ \n]+" columns "${row}")
-      list(POP_FRONT columns _ name level)
-      list(JOIN columns "|" pattern)
-      seglens_is_sanitized_unit("${row}" is_sanitized)
-      seglens_large_unit(${target} ${name} ${level} "${pattern}" "${is_sanitized}")
-    endforeach()
-    set_target_properties(${target} PROPERTIES SEGLENS_SAMPLES_UNITS ON)
+    seglens_unit_per_level(${target})
   elseif(SEGLENS_UNITY)
     seglens_unit_per_folder(${target})
     target_precompile_headers(${target} PRIVATE ${SEGLENS_STANDARD_HEADERS} ${ARGN})

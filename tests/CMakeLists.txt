@@ -51,10 +51,12 @@ endfunction()
 add_library(seglens_suites_main OBJECT suites_main.cpp)
 seglens_test_program(seglens_suites_main)
 
-# The example gets every object of the engine, so the build fails if one of them needs a layer above.
+# The example gets every object of the engine, so the build fails if one of them needs a module above.
 add_executable(list_batches example/list_batches_main.cpp)
 target_link_libraries(list_batches PRIVATE seglens_engine)
-target_link_options(list_batches PRIVATE $<FILTER:$<TARGET_OBJECTS:seglens_engine>,INCLUDE,[.]o$>)
+foreach(module base io format storage broker records change)
+  target_link_options(list_batches PRIVATE $<FILTER:$<TARGET_OBJECTS:seglens_${module}>,INCLUDE,[.]o$>)
+endforeach()
 set_target_properties(list_batches PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/tests)
 seglens_add_test(example.list_batches ${CMAKE_CURRENT_SOURCE_DIR}/example/compare_with_dump
   $<TARGET_FILE:list_batches> ${CMAKE_CURRENT_SOURCE_DIR}/data/partitions/transactions.tar.zst txn-0)

@@ -6,11 +6,11 @@
 #include <new>
 
 #include "app/cli/commands/cli_commands.h"
-#include "app/cli/commands/cli_listings.h"
-#include "app/cli/frame/cli_arguments.h"
-#include "app/cli/frame/cli_evidence.h"
-#include "app/cli/frame/cli_session.h"
-#include "app/cli/operate/operate_commands.h"
+#include "app/cli/commands/operate_commands.h"
+#include "app/cli/listings/cli_listings.h"
+#include "app/cli/session/cli_arguments.h"
+#include "app/cli/session/cli_evidence.h"
+#include "app/cli/session/cli_session.h"
 #include "core/base/stop_scope.h"
 
 namespace app {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "app/cli/frame/cli_streams.h"
+#include "app/cli/session/cli_streams.h"
 
 namespace app {
 

@@ -1,7 +1,7 @@
 #include <string_view>
 
 #include "app/cli/cli_docs.h"
-#include "app/cli/frame/cli_options.h"
+#include "app/cli/session/cli_options.h"
 #include "core/base/shell_word.h"
 
 namespace app {

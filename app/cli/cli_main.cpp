@@ -12,7 +12,7 @@
 #include <thread>
 
 #include "app/cli/cli.h"
-#include "app/cli/frame/cli_language.h"
+#include "app/cli/session/cli_language.h"
 #include "core/base/clock.h"
 #include "core/base/escape.h"
 #include "core/io/heap.h"

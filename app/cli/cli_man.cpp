@@ -1,8 +1,8 @@
 #include <string_view>
 
 #include "app/cli/cli_docs.h"
-#include "app/cli/frame/cli_help.h"
-#include "app/cli/frame/cli_options.h"
+#include "app/cli/session/cli_help.h"
+#include "app/cli/session/cli_options.h"
 
 namespace app {
 

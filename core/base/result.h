@@ -1,6 +1,6 @@
 #pragma once
 // Result of an operation that can fail without a bug: I/O, cancellation, unsupported or malformed input, refusal.
-// Damage in the user's data is not an Error; it is a Finding (core/health/catalogue/finding.h).
+// Damage in the user's data is not an Error; it is a Finding (core/diagnosis/catalogue/finding.h).
 
 #include <cstdint>
 #include <memory>

@@ -18,7 +18,8 @@ struct RunContext {
         {};               // bytes; may be empty; called by one thread at a time
     unsigned threads = 0; // 0: all cores. Output never depends on it
     Clock clock = systemTime;
-    /// What this command or window has read so far (segment/segment_summaries.h). Null: every reader reads for itself.
+    /// What this command or window has read so far (storage/segment/segment_summaries.h). Null: every reader reads for
+    /// itself.
     std::shared_ptr<SegmentSummaries> summaries = {};
     /// Gets the bytes of logs that any walk has passed since it last called, also after withoutProgress(). It is for
     /// work that consists of many walks. May be empty; called by any thread.

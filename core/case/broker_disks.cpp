@@ -12,8 +12,8 @@
 #include <algorithm>
 
 #include "core/base/pieces.h"
+#include "core/broker/startup/start_identity.h"
 #include "core/case/case_evidence.h"
-#include "core/start/start_identity.h"
 
 namespace core {
 

@@ -13,13 +13,13 @@
 
 #include <algorithm>
 
+#include "core/broker/cleanup/retention.h"
 #include "core/case/case_evidence.h"
 #include "core/case/unsent_files.h"
 #include "core/case/work_counts.h"
-#include "core/insight/retention.h"
 #include "core/io/disk_place.h"
-#include "core/payload/cluster_settings.h"
-#include "core/payload/cluster_state.h"
+#include "core/storage/internal_topics/cluster_settings.h"
+#include "core/storage/internal_topics/cluster_state.h"
 
 namespace core {
 

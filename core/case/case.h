@@ -8,15 +8,15 @@
 //
 // Log dirs, brokers and inputs refer to each other by their index in Case::logDirs(), brokers() and inputs().
 
+#include "core/broker/startup/start.h"
 #include "core/case/broker_source.h"
-#include "core/case/collector_manifest.h"
+#include "core/case/sent_files/collector_manifest.h"
 #include "core/case/writer_version.h"
 #include "core/change/known_change.h"
-#include "core/input/brokers.h"
 #include "core/io/read_failures.h"
-#include "core/segment/open.h"
-#include "core/segment/partition.h"
-#include "core/start/start.h"
+#include "core/storage/input/brokers.h"
+#include "core/storage/open/open.h"
+#include "core/storage/segment/partition.h"
 
 namespace core {
 

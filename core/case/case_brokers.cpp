@@ -1,7 +1,7 @@
 // The brokers of a case (case.cpp): which log dirs each has, what time it is for it, and which settings it has.
 //
-// Log dirs are grouped by the IDs in their meta.properties (core/input/brokers.h). A server.properties can then join
-// groups, because a disk with a wrong cluster ID looks like a broker of another cluster.
+// Log dirs are grouped by the IDs in their meta.properties (core/storage/input/brokers.h). A server.properties can then
+// join groups, because a disk with a wrong cluster ID looks like a broker of another cluster.
 //
 // A setting is taken from the user's options, or else from a settings file, or else from the server log. The Kafka
 // version is taken from the user's options, or else from the server log, or else from the files.
@@ -20,7 +20,7 @@
 #include "core/case/case.h"
 #include "core/case/case_evidence.h"
 #include "core/case/log_dir_use.h"
-#include "core/input/frozen_dir.h"
+#include "core/storage/input/frozen_dir.h"
 
 namespace core {
 

@@ -7,7 +7,7 @@
 
 #include <algorithm>
 
-#include "core/settings/broker_settings.h"
+#include "core/case/settings/broker_settings.h"
 
 namespace core {
 

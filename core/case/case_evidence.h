@@ -3,15 +3,15 @@
 // kafka-configs.sh and kafka-topics.sh with --describe. Each file is recognised by its content and read once
 // (read_evidence.h). This header has the result, and finds the log and the settings of one broker in it.
 
-#include "core/case/collector_manifest.h"
-#include "core/case/file_list.h"
 #include "core/case/hosts.h"
+#include "core/case/sent_files/collector_manifest.h"
+#include "core/case/sent_files/file_list.h"
+#include "core/case/server_log/log_story.h"
+#include "core/case/settings/settings_files.h"
 #include "core/change/known_change.h"
 #include "core/io/directory.h"
 #include "core/io/read_failures.h"
-#include "core/segment/settings.h"
-#include "core/server_log/log_story.h"
-#include "core/settings/settings_files.h"
+#include "core/storage/settings/settings.h"
 
 namespace core {
 

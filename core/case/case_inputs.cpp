@@ -30,9 +30,9 @@
 #include "core/case/find_manifest.h"
 #include "core/case/listed_files.h"
 #include "core/case/open_case.h"
-#include "core/input/log_dir_set.h"
-#include "core/input/lone_file.h"
-#include "core/server_log/other_cluster.h"
+#include "core/case/server_log/other_cluster.h"
+#include "core/storage/input/log_dir_set.h"
+#include "core/storage/input/lone_file.h"
 
 namespace core {
 

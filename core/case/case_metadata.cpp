@@ -19,7 +19,7 @@
 #include "core/base/kafka_names.h"
 #include "core/case/case.h"
 #include "core/case/unsent_files.h"
-#include "core/payload/cluster_state.h"
+#include "core/storage/internal_topics/cluster_state.h"
 
 namespace core {
 

@@ -7,9 +7,9 @@
 #include <algorithm>
 #include <map>
 
-#include "core/insight/record_range.h"
-#include "core/insight/stored_schemas.h"
-#include "core/payload/internal_topic.h"
+#include "core/records/statistics/stored_schemas.h"
+#include "core/storage/internal_topics/internal_topic.h"
+#include "core/storage/segment/record_range.h"
 
 namespace core {
 
@@ -81,7 +81,7 @@ std::size_t CaseSchemas::logDirOf(const PartitionDir& partition) const
 
 SchemaDecoder CaseSchemas::decoderFor(const PartitionDir& partition, const std::stop_token& stop) const
 {
-    // Internal topics have formats of their own (core/payload).
+    // Internal topics have formats of their own (core/storage/internal_topics).
     const std::string topic = partition.name ? partition.name->topic : "";
     if (internalTopicOf(topic)) {
         return SchemaDecoder();

@@ -2,7 +2,7 @@
 // The schemas that apply to the partitions of a case: those of its cluster's registry, and those that the user gave.
 
 #include "core/case/case.h"
-#include "core/schema/schema_decoder.h"
+#include "core/format/values/schema_decoder.h"
 
 namespace core {
 

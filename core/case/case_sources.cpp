@@ -5,7 +5,7 @@
 //   4. The collector's manifest says that it ran, or that it did not.
 //   5. The log dir is where the broker's settings have it, or its server log ends with a failure: it crashed.
 //   6. Nothing tells.
-// Damage that no copy causes also shows a crash, but only a check finds that (core/health/copies/copy_judge.h).
+// Damage that no copy causes also shows a crash, but only a check finds that (core/diagnosis/copies/copy_judge.h).
 
 #include <algorithm>
 
@@ -13,7 +13,7 @@
 #include "core/case/case.h"
 #include "core/case/case_evidence.h"
 #include "core/case/configured_path.h"
-#include "core/input/frozen_dir.h"
+#include "core/storage/input/frozen_dir.h"
 
 namespace core {
 

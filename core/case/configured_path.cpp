@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "core/case/case_evidence.h"
-#include "core/settings/broker_settings.h"
+#include "core/case/settings/broker_settings.h"
 
 namespace core {
 

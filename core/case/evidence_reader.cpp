@@ -13,12 +13,12 @@
 #include <algorithm>
 
 #include "core/base/plain_text.h"
+#include "core/case/log_lines/log_lines.h"
+#include "core/case/server_log/line_order.h"
+#include "core/case/settings/deployment_file.h"
+#include "core/case/settings/describe_output.h"
+#include "core/case/settings/properties_file.h"
 #include "core/io/atomic_file.h"
-#include "core/server_log/line_order.h"
-#include "core/server_log/lines/log_lines.h"
-#include "core/settings/deployment_file.h"
-#include "core/settings/describe_output.h"
-#include "core/settings/properties_file.h"
 
 namespace core {
 

@@ -2,9 +2,9 @@
 // Reads one text, such as a file or a pipe, and adds it to the evidence as what it turns out to be.
 
 #include "core/case/case_evidence.h"
-#include "core/case/evidence_kind.h"
+#include "core/case/sent_files/evidence_kind.h"
+#include "core/case/server_log/log_reader.h"
 #include "core/io/text_blocks.h"
-#include "core/server_log/log_reader.h"
 
 namespace core {
 

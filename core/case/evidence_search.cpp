@@ -14,16 +14,16 @@
 
 #include "core/base/kafka_names.h"
 #include "core/case/evidence_reader.h"
+#include "core/case/log_messages/logged_paths.h"
 #include "core/format/file_name.h"
-#include "core/input/empty_disk.h"
-#include "core/input/foreign_layout.h"
 #include "core/io/archive_reader.h"
 #include "core/io/archive_signature.h"
 #include "core/io/disk_file.h"
 #include "core/io/syscalls.h"
-#include "core/segment/nested_data.h"
-#include "core/segment/open.h"
-#include "core/server_log/messages/logged_paths.h"
+#include "core/storage/input/empty_disk.h"
+#include "core/storage/input/foreign_layout.h"
+#include "core/storage/open/open.h"
+#include "core/storage/segment/nested_data.h"
 
 namespace core {
 

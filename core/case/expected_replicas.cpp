@@ -17,10 +17,10 @@
 
 #include "core/case/broker_disks.h"
 #include "core/case/case_evidence.h"
+#include "core/case/settings/broker_settings.h"
 #include "core/case/unsent_files.h"
-#include "core/input/lone_file.h"
-#include "core/segment/repeated_archives.h"
-#include "core/settings/broker_settings.h"
+#include "core/storage/input/lone_file.h"
+#include "core/storage/open/repeated_archives.h"
 
 namespace core {
 

@@ -14,10 +14,10 @@
 #include <fmt/format.h>
 
 #include "core/base/byte_cursor.h"
-#include "core/case/collector_warnings.h"
-#include "core/case/packed_journals.h"
-#include "core/input/log_dir_set.h"
+#include "core/case/sent_files/collector_warnings.h"
+#include "core/case/sent_files/packed_journals.h"
 #include "core/io/path.h"
+#include "core/storage/input/log_dir_set.h"
 
 namespace core {
 

@@ -2,7 +2,7 @@
 // Finds the collector's manifest for the log dirs of an input.
 
 #include "core/case/case_evidence.h"
-#include "core/segment/open.h"
+#include "core/storage/open/open.h"
 
 namespace core {
 

@@ -16,14 +16,14 @@
 #include "core/base/kafka_names.h"
 #include "core/base/pieces.h"
 #include "core/case/find_manifest.h"
+#include "core/case/server_log/log_digest.h"
+#include "core/case/settings/broker_settings.h"
+#include "core/case/settings/settings_files.h"
 #include "core/format/text_files.h"
-#include "core/input/empty_disk.h"
 #include "core/io/directory.h"
 #include "core/io/path.h"
-#include "core/payload/cluster_settings.h"
-#include "core/server_log/log_digest.h"
-#include "core/settings/broker_settings.h"
-#include "core/settings/settings_files.h"
+#include "core/storage/input/empty_disk.h"
+#include "core/storage/internal_topics/cluster_settings.h"
 
 namespace core {
 

@@ -2,7 +2,7 @@
 // Which of the file lists in a case describes which of its log dirs.
 
 #include "core/case/case.h"
-#include "core/case/file_list.h"
+#include "core/case/sent_files/file_list.h"
 
 namespace core {
 

@@ -24,13 +24,13 @@
 #include "core/base/pieces.h"
 #include "core/case/broker_disks.h"
 #include "core/case/case_evidence.h"
+#include "core/case/log_messages/message_rows.h"
+#include "core/case/settings/broker_settings.h"
 #include "core/format/java_text.h"
-#include "core/input/brokers.h"
-#include "core/input/frozen_dir.h"
 #include "core/io/log_dir_lock.h"
-#include "core/segment/lookup.h"
-#include "core/server_log/messages/message_rows.h"
-#include "core/settings/broker_settings.h"
+#include "core/storage/input/brokers.h"
+#include "core/storage/input/frozen_dir.h"
+#include "core/storage/segment/lookup.h"
 
 namespace core {
 

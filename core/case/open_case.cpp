@@ -12,15 +12,15 @@
 
 #include "core/base/byte_cursor.h"
 #include "core/base/paragraph.h"
-#include "core/case/evidence_kind.h"
 #include "core/case/evidence_search.h"
 #include "core/case/read_evidence.h"
+#include "core/case/sent_files/evidence_kind.h"
 #include "core/format/file_name.h"
 #include "core/io/disk_file.h"
 #include "core/io/text_blocks.h"
-#include "core/segment/open_input.h"
-#include "core/segment/open_paste.h"
-#include "core/segment/repeated_archives.h"
+#include "core/storage/open/open_input.h"
+#include "core/storage/open/open_paste.h"
+#include "core/storage/open/repeated_archives.h"
 
 namespace core {
 

@@ -11,8 +11,8 @@
 #include "core/case/case_evidence.h"
 #include "core/case/local_origin.h"
 #include "core/case/log_dir_use.h"
+#include "core/case/settings/broker_settings.h"
 #include "core/case/unsent_files.h"
-#include "core/settings/broker_settings.h"
 
 namespace core {
 

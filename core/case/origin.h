@@ -3,7 +3,7 @@
 // tells it, or else the settings and the server log do.
 
 #include "core/case/case.h"
-#include "core/commands/cluster_access.h"
+#include "core/case/commands/cluster_access.h"
 
 namespace core {
 

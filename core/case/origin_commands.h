@@ -4,8 +4,8 @@
 
 #include <set>
 
+#include "core/case/commands/command.h"
 #include "core/case/origin.h"
-#include "core/commands/command.h"
 
 namespace core {
 
@@ -14,7 +14,7 @@ inline constexpr const char* kLogDirPlaceholder = "LOG_DIR";
 /// Returns the user's name or ID, not quoted.
 std::string userOnHost(const Origin& origin);
 /// Places a command on the broker's host. Its paths must be that host's already
-/// (core/steps/command_lines/host_paths.h).
+/// (core/remedy/steps/command_lines/host_paths.h).
 Command atOrigin(const Origin& origin, Command command);
 
 /// Returns the path of a log dir of the case, not quoted.

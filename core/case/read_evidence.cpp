@@ -16,13 +16,13 @@
 
 #include "core/case/evidence_reader.h"
 #include "core/case/evidence_search.h"
+#include "core/case/log_messages/logged_paths.h"
 #include "core/io/archive_reader.h"
 #include "core/io/archive_signature.h"
 #include "core/io/disk_file.h"
 #include "core/io/path_status.h"
 #include "core/io/syscalls.h"
 #include "core/io/system.h"
-#include "core/server_log/messages/logged_paths.h"
 
 namespace core {
 

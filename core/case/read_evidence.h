@@ -26,7 +26,7 @@ Status addPipedLogs(CaseEvidence& evidence, int fd, const std::string& name, con
 inline constexpr const char* kPastedSource = "pasted";
 
 /// Adds lines that the user has typed or pasted. The files of the case then answer them
-/// (core/health/model/log_answer.h).
+/// (core/diagnosis/answer_types/log_answer.h).
 void addPastedText(CaseEvidence& evidence, std::string_view text);
 
 } // namespace core

@@ -7,8 +7,8 @@
 
 #include "core/case/case_evidence.h"
 #include "core/io/path.h"
-#include "core/payload/cluster_state.h"
-#include "core/segment/setting_value.h"
+#include "core/storage/internal_topics/cluster_state.h"
+#include "core/storage/settings/setting_value.h"
 
 namespace core {
 

@@ -1,9 +1,9 @@
 #pragma once
-// Joins the events of the topics (core/payload/topic_history.h) with a broker's settings, to tell which limits applied
-// when.
+// Joins the events of the topics (core/storage/internal_topics/topic_history.h) with a broker's settings, to tell which
+// limits applied when.
 
 #include "core/case/case.h"
-#include "core/payload/topic_history.h"
+#include "core/storage/internal_topics/topic_history.h"
 
 namespace core {
 

@@ -7,7 +7,7 @@
 //   - An archive is cut off, and so may lack any file.
 //   - tar has stored a false hard link in place of the file (ArchiveTree::falseLinks()).
 //   - The collector could not read the file or its directory.
-// core/offsets/partial_copy.h says which segments and offsets that concerns.
+// core/diagnosis/offsets/partial_copy.h says which segments and offsets that concerns.
 
 #include "core/case/case.h"
 

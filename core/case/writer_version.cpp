@@ -13,9 +13,9 @@
 #include <algorithm>
 
 #include "core/base/kafka_names.h"
-#include "core/payload/cluster_state.h"
-#include "core/segment/partition.h"
-#include "core/start/start_node.h"
+#include "core/broker/startup/start_node.h"
+#include "core/storage/internal_topics/cluster_state.h"
+#include "core/storage/segment/partition.h"
 
 namespace core {
 

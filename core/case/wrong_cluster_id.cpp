@@ -12,10 +12,10 @@
 #include "core/base/pieces.h"
 #include "core/case/case_evidence.h"
 #include "core/case/expected_replicas.h"
+#include "core/case/settings/broker_settings.h"
 #include "core/case/unsent_files.h"
 #include "core/format/java_text.h"
-#include "core/payload/cluster_state.h"
-#include "core/settings/broker_settings.h"
+#include "core/storage/internal_topics/cluster_state.h"
 
 namespace core {
 

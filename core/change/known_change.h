@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "core/base/run_context.h"
+#include "core/broker/startup/lost_range.h"
 #include "core/change/former_log.h"
 #include "core/change/open_gaps.h"
-#include "core/start/lost_range.h"
 
 namespace core {
 
@@ -35,8 +35,8 @@ struct KnownChange {
     std::int64_t endedMs = 0;
     bool canResume = false; // of one that is not finished, as far as the files go
     bool canUndo = false;
-    /// It was made on the broker's host, before the collector copied the files (core/case/packed_journals.h).
-    /// `journal` and `logDir` are paths on that host.
+    /// It was made on the broker's host, before the collector copied the files
+    /// (core/case/sent_files/packed_journals.h). `journal` and `logDir` are paths on that host.
     bool isPacked = false;
     std::shared_ptr<const Journal> packedJournal = {}; // set if `isPacked`, since no path here leads to it
 

@@ -13,6 +13,7 @@
 #include "core/base/id.h"
 #include "core/base/run_context.h"
 #include "core/base/text.h"
+#include "core/broker/startup/lost_range.h"
 #include "core/change/fingerprint.h"
 #include "core/change/former_log.h"
 #include "core/change/open_gaps.h"
@@ -20,9 +21,8 @@
 #include "core/io/atomic_file.h"
 #include "core/io/path.h"
 #include "core/io/path_status.h"
-#include "core/segment/partition.h"
-#include "core/segment/settings.h"
-#include "core/start/lost_range.h"
+#include "core/storage/segment/partition.h"
+#include "core/storage/settings/settings.h"
 
 namespace core {
 

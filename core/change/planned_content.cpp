@@ -5,7 +5,7 @@
 #include "core/io/content_parts.h"
 #include "core/io/syscalls.h"
 #include "core/io/unreadable_pages.h"
-#include "core/segment/walk.h"
+#include "core/storage/segment/walk.h"
 
 namespace core {
 

@@ -15,13 +15,13 @@
 #include "core/change/unfinished_mark.h"
 #include "core/io/atomic_file.h"
 #include "core/io/copy_tree.h"
-#include "core/segment/open_segments.h"
 #include "core/io/existing_part.h"
 #include "core/io/lock.h"
 #include "core/io/new_owner.h"
 #include "core/io/path.h"
 #include "core/io/path_status.h"
 #include "core/io/system.h"
+#include "core/storage/damage/open_segments.h"
 
 namespace core {
 

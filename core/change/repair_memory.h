@@ -1,6 +1,6 @@
 #pragma once
 // What a journal remembers of the fault that its change has repaired. Afterwards the files no longer show which records
-// were affected, but their owners may still have to be told (core/health/follow_up).
+// were affected, but their owners may still have to be told (core/diagnosis/follow_up).
 
 #include <optional>
 #include <string>
@@ -21,7 +21,7 @@ struct CorrectedIndexEntry {
 struct RememberedReplica {
     std::string dir = {};
     std::string topicId = {}; // empty if the replica has none
-    /// Its affected records, as core/offsets/affected_json.h writes them. This layer only stores the text.
+    /// Its affected records, as core/diagnosis/offsets/affected_json.h writes them. This layer only stores the text.
     std::string records = {};
     std::optional<std::int32_t> lastEpoch = {}; // the newest leader epoch before the change
     /// Set if the log has lost its end. Once the broker runs, it gives the offsets from here on to new records.

@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-#include "core/segment/partition.h"
+#include "core/storage/segment/partition.h"
 
 namespace core {
 

@@ -6,13 +6,13 @@
 
 #include "core/base/kafka_names.h"
 #include "core/base/typed_value.h"
-#include "core/input/pasted_bytes.h"
+#include "core/broker/startup/start_model.h"
+#include "core/case/settings/broker_settings.h"
 #include "core/lab/lab_commands.h"
-#include "core/report/sheets/startup_sheet.h"
-#include "core/segment/cleanup_policy.h"
-#include "core/segment/setting_value.h"
-#include "core/settings/broker_settings.h"
-#include "core/start/start_model.h"
+#include "core/report/analyses/startup_sheet.h"
+#include "core/storage/input/pasted_bytes.h"
+#include "core/storage/segment/cleanup_policy.h"
+#include "core/storage/settings/setting_value.h"
 
 namespace core {
 

@@ -18,8 +18,8 @@
 #include "core/base/hash.h"
 #include "core/base/pieces.h"
 #include "core/case/open_case.h"
-#include "core/health/assess/assess.h"
-#include "core/report/ticket/report_language.h"
+#include "core/diagnosis/check_case/assess.h"
+#include "core/report/text/report_language.h"
 
 namespace core {
 

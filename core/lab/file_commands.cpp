@@ -12,17 +12,17 @@
 #include <fnmatch.h>
 #include <iterator>
 
-#include "core/health/assess/assess.h"
-#include "core/health/consumer_effects.h"
-#include "core/input/log_dir_set.h"
+#include "core/broker/startup/start_model.h"
+#include "core/diagnosis/check_case/assess.h"
+#include "core/diagnosis/incidents/consumer_effects.h"
+#include "core/diagnosis/offsets/affected_records.h"
+#include "core/diagnosis/replica_states/compare_replicas.h"
 #include "core/lab/lab_cluster.h"
 #include "core/lab/lab_commands.h"
-#include "core/offsets/affected_records.h"
-#include "core/repair/repair_findings.h"
-#include "core/repair/repair_verbs.h"
-#include "core/repair/restore/restore.h"
-#include "core/replicas/compare_replicas.h"
-#include "core/start/start_model.h"
+#include "core/remedy/repair/repair_findings.h"
+#include "core/remedy/repair/repair_verbs.h"
+#include "core/remedy/repair/restore/restore.h"
+#include "core/storage/input/log_dir_set.h"
 
 namespace core {
 

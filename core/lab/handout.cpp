@@ -11,9 +11,9 @@
 #include "core/lab/lab_frame.h"
 #include "core/lab/lab_words.h"
 #include "core/report/text/field_colours.h"
+#include "core/report/text/report_language.h"
 #include "core/report/ticket/markup.h"
 #include "core/report/ticket/report_indexes.h"
-#include "core/report/ticket/report_language.h"
 
 namespace core {
 

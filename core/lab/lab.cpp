@@ -11,12 +11,12 @@
 #include <fmt/format.h>
 
 #include "core/base/kafka_names.h"
+#include "core/broker/startup/start_model.h"
 #include "core/format/file_name.h"
 #include "core/io/copy_tree.h"
 #include "core/io/system.h"
 #include "core/lab/lab_cluster.h"
 #include "core/lab/lab_commands.h"
-#include "core/start/start_model.h"
 
 namespace core {
 

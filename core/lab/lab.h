@@ -4,9 +4,9 @@
 
 #include <span>
 
+#include "core/broker/startup/lost_range.h"
 #include "core/lab/lab_broker.h"
-#include "core/segment/lookup.h"
-#include "core/start/lost_range.h"
+#include "core/storage/segment/lookup.h"
 
 namespace core {
 

@@ -10,11 +10,11 @@
 
 #include "core/base/hash.h"
 #include "core/base/kafka_names.h"
-#include "core/codec/batch_writer.h"
+#include "core/broker/startup/start_model.h"
+#include "core/format/codec/batch_writer.h"
 #include "core/format/uuid.h"
 #include "core/lab/lab_words.h"
-#include "core/segment/cleanup_policy.h"
-#include "core/start/start_model.h"
+#include "core/storage/segment/cleanup_policy.h"
 
 namespace core {
 

@@ -15,7 +15,7 @@
 
 #include "core/base/kafka_names.h"
 #include "core/lab/lab_words.h"
-#include "core/segment/cleanup_policy.h"
+#include "core/storage/segment/cleanup_policy.h"
 
 namespace core {
 

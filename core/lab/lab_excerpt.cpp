@@ -8,7 +8,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 
-#include "core/segment/field_tree.h"
+#include "core/storage/fields/field_tree.h"
 
 namespace core {
 

@@ -9,9 +9,9 @@
 #include <set>
 
 #include "core/base/kafka_names.h"
+#include "core/broker/startup/start_model.h"
 #include "core/format/index.h"
 #include "core/lab/lab_words.h"
-#include "core/start/start_model.h"
 
 namespace core {
 

@@ -1,6 +1,6 @@
 // Each operation changes the lab's files as a broker would, and keeps what a broker has in memory: the offsets, the
 // leader epochs, the producer state and the active segment. Retention and compaction decide nothing here. They carry
-// out the forecasts of core/insight, so the lab and the pages for real partitions cannot disagree.
+// out the forecasts of core/records/statistics, so the lab and the pages for real partitions cannot disagree.
 
 #include "core/lab/lab_log.h"
 
@@ -9,12 +9,12 @@
 #include <utility>
 
 #include "core/base/kafka_names.h"
-#include "core/codec/batch_writer.h"
-#include "core/insight/compaction.h"
-#include "core/insight/retention.h"
+#include "core/broker/cleanup/compaction.h"
+#include "core/broker/cleanup/retention.h"
+#include "core/broker/startup/start_model.h"
+#include "core/format/codec/batch_writer.h"
 #include "core/lab/lab_words.h"
-#include "core/segment/setting_value.h"
-#include "core/start/start_model.h"
+#include "core/storage/settings/setting_value.h"
 
 namespace core {
 

@@ -1,10 +1,10 @@
 #pragma once
 // One partition of the lab's broker, by the rules of UnifiedLog in Kafka 3.9.2.
 
+#include "core/broker/startup/leader_epochs.h"
+#include "core/broker/startup/producer_state.h"
+#include "core/broker/startup/start.h"
 #include "core/lab/lab_segment.h"
-#include "core/start/leader_epochs.h"
-#include "core/start/producer_state.h"
-#include "core/start/start.h"
 
 namespace core {
 

@@ -10,11 +10,11 @@
 #include <fmt/ranges.h>
 
 #include "core/base/typed_value.h"
-#include "core/fetch/consumer.h"
-#include "core/insight/record_range.h"
+#include "core/broker/fetch/consumer.h"
+#include "core/broker/startup/start_model.h"
 #include "core/lab/lab_commands.h"
-#include "core/segment/lookup.h"
-#include "core/start/start_model.h"
+#include "core/storage/segment/lookup.h"
+#include "core/storage/segment/record_range.h"
 
 namespace core {
 

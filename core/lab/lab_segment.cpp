@@ -9,9 +9,9 @@
 #include <utility>
 
 #include "core/base/release_rules.h"
-#include "core/segment/lookup.h"
-#include "core/segment/setting_value.h"
-#include "core/start/segment_rebuild.h"
+#include "core/broker/startup/segment_rebuild.h"
+#include "core/storage/segment/lookup.h"
+#include "core/storage/settings/setting_value.h"
 
 namespace core {
 

@@ -1,7 +1,7 @@
 #pragma once
 // A segment that is being written: what Kafka's LogSegment keeps in memory, and its rules for the indexes (indexes 4).
 
-#include "core/insight/segment_roll.h"
+#include "core/broker/cleanup/segment_roll.h"
 #include "core/lab/lab_files.h"
 
 namespace core {

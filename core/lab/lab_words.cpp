@@ -12,7 +12,7 @@
 
 #include "core/base/pieces.h"
 #include "core/base/typed_value.h"
-#include "core/input/pasted_bytes.h"
+#include "core/storage/input/pasted_bytes.h"
 
 namespace core {
 

@@ -20,7 +20,7 @@
 #include "core/lab/exercise.h"
 #include "core/lab/lab.h"
 #include "core/lab/lab_words.h"
-#include "core/manual/pages.h"
+#include "core/report/manual/pages.h"
 
 namespace core {
 

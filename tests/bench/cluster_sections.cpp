@@ -5,8 +5,8 @@
 #include <fmt/format.h>
 #include <fstream>
 
-#include "core/merge/log_dirs_writer.h"
-#include "core/report/tables/finding_rows.h"
+#include "core/cluster/log_dirs_writer.h"
+#include "core/report/command_output/finding_rows.h"
 #include "tests/bench/measure.h"
 #include "tests/bench/reading.h"
 #include "tests/bench/sections.h"

@@ -6,10 +6,10 @@
 #include <simdjson.h>
 
 #include "core/format/java_text.h"
-#include "core/query/find_query.h"
-#include "core/query/match_count.h"
-#include "core/query/search.h"
-#include "core/schema/schema_set.h"
+#include "core/format/values/schema_set.h"
+#include "core/records/query/find_query.h"
+#include "core/records/query/match_count.h"
+#include "core/records/query/search.h"
 #include "tests/bench/baselines.h"
 #include "tests/bench/measure.h"
 #include "tests/bench/reading.h"

@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "core/segment/open.h"
+#include "core/storage/open/open.h"
 
 namespace bench {
 

@@ -4,8 +4,8 @@
 #include <stdexcept>
 #include <string>
 
-#include "core/segment/partition.h"
-#include "core/segment/walk.h"
+#include "core/storage/segment/partition.h"
+#include "core/storage/segment/walk.h"
 #include "tests/bench/workload.h"
 
 namespace bench {

@@ -5,10 +5,10 @@
 #include <filesystem>
 #include <fmt/format.h>
 
-#include "core/health/check.h"
-#include "core/segment/open.h"
-#include "core/start/rebuild.h"
-#include "core/start/start.h"
+#include "core/broker/startup/rebuild.h"
+#include "core/broker/startup/start.h"
+#include "core/diagnosis/check_partition/check.h"
+#include "core/storage/open/open.h"
 #include "tests/bench/baselines.h"
 #include "tests/bench/broker.h"
 #include "tests/bench/measure.h"

@@ -5,7 +5,7 @@
 
 #include "core/lab/lab.h"
 #include "core/lab/lesson.h"
-#include "core/segment/decode.h"
+#include "core/storage/segment/decode.h"
 #include "tests/bench/baselines.h"
 #include "tests/bench/measure.h"
 #include "tests/bench/reading.h"

@@ -2,7 +2,7 @@
 #include <fmt/format.h>
 
 #include "core/io/read_counter.h"
-#include "core/query/time_order.h"
+#include "core/records/query/time_order.h"
 #include "tests/bench/measure.h"
 #include "tests/bench/reading.h"
 #include "tests/bench/sections.h"

@@ -18,7 +18,7 @@
 #include "core/format/index.h"
 #include "core/format/record.h"
 #include "core/format/text_files.h"
-#include "core/segment/batch_finder.h"
+#include "core/storage/segment/batch_finder.h"
 #include "tests/support/batch_builder.h"
 
 namespace bench {

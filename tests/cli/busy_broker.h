@@ -10,8 +10,8 @@
 #include <random>
 #include <set>
 
+#include "core/broker/startup/start_model.h"
 #include "core/lab/lab_broker.h"
-#include "core/start/start_model.h"
 #include "tests/support/bytes.h"
 
 namespace test {

@@ -5,7 +5,7 @@
 
 #include <wordexp.h>
 
-#include "core/report/tables/change_rows.h"
+#include "core/report/command_output/change_rows.h"
 #include "tests/cli/cli_run.h"
 
 namespace test {

@@ -9,8 +9,8 @@
 #include <fstream>
 #include <limits>
 
-#include "app/cli/frame/cli_help.h"
-#include "app/cli/frame/cli_options.h"
+#include "app/cli/session/cli_help.h"
+#include "app/cli/session/cli_options.h"
 #include "core/base/version.h"
 #include "tests/cli/cli_run.h"
 #include "tests/support/fixtures.h"

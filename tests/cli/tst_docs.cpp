@@ -4,7 +4,7 @@
 #include <QStandardPaths>
 #include <QtTest>
 
-#include "app/cli/frame/cli_options.h"
+#include "app/cli/session/cli_options.h"
 #include "tests/support/bytes.h"
 #include "tests/support/paths.h"
 

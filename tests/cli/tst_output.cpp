@@ -6,7 +6,7 @@
 #include <filesystem>
 #include <set>
 
-#include "app/cli/frame/cli_progress.h"
+#include "app/cli/session/cli_progress.h"
 #include "core/base/version.h"
 #include "tests/cli/cli_run.h"
 #include "tests/support/bytes.h"

@@ -5,11 +5,11 @@
 #include <map>
 #include <set>
 
-#include "core/health/check.h"
-#include "core/segment/lookup.h"
-#include "core/segment/open.h"
-#include "core/segment/walk.h"
-#include "core/start/rebuild.h"
+#include "core/broker/startup/rebuild.h"
+#include "core/diagnosis/check_partition/check.h"
+#include "core/storage/open/open.h"
+#include "core/storage/segment/lookup.h"
+#include "core/storage/segment/walk.h"
 #include "tests/support/bytes.h"
 #include "tests/support/paths.h"
 

@@ -37,12 +37,12 @@ class TestSourceRules : public QObject {
 
 private Q_SLOTS:
     void theTreeKeepsTheRules();
-    void theModulesFormNoCircle();
+    void theFoldersFormNoCycle();
     void theTopLevelHoldsNothingElse();
     void aBrokenRuleIsSeen_data();
     void aBrokenRuleIsSeen();
     void whatIsAllowedIsNotBlamed();
-    void aCircleIsSeen();
+    void aCycleIsSeen();
     void twoTypesOfOneNameAreSeen();
     void everyCheckForAnAbsentPhraseCanFail();
     void aRewordedPhraseIsSeen();
@@ -56,10 +56,10 @@ void TestSourceRules::theTreeKeepsTheRules()
     QVERIFY2(broken.empty(), joined(broken).c_str());
 }
 
-void TestSourceRules::theModulesFormNoCircle()
+void TestSourceRules::theFoldersFormNoCycle()
 {
-    const std::vector<std::string> circle = test::moduleCircle(test::sourceFiles(kRoot));
-    QVERIFY2(circle.empty(), joined(circle).c_str());
+    const std::vector<std::string> cycle = test::folderCycle(test::sourceFiles(kRoot));
+    QVERIFY2(cycle.empty(), joined(cycle).c_str());
 }
 
 void TestSourceRules::theTopLevelHoldsNothingElse()
@@ -98,36 +98,35 @@ void TestSourceRules::aBrokenRuleIsSeen_data()
     row("Qt with blanks", "core/base/a.cpp", QStringLiteral("#  include <QtCore/qstring.h>\n"));
     row("terminal in core", "core/report/text/a.cpp", including("<iostream>"));
     row("locale in core", "core/report/text/a.cpp", including("<locale>"));
-    row("threads outside base/parallel", "core/segment/a.cpp", including("<thread>"));
+    row("threads outside base/parallel", "core/storage/segment/a.cpp", including("<thread>"));
     row("core above ui", "core/report/text/a.cpp", including("\"ui/window/b.h\""));
     row("ui above app", "ui/window/a.cpp", including("\"app/gui/b.h\""));
-    row("Qt on the command line", "app/cli/commands/cli_batches.cpp", including("<QString>"));
+    row("Qt on the command line", "app/cli/listings/cli_batches.cpp", including("<QString>"));
     row("Qt Charts in a table", "ui/log/table.cpp", including("<QChartView>"));
     row("base above format", "core/base/a.cpp", including("\"core/format/b.h\""));
-    row("format above codec", "core/format/a.cpp", including("\"core/codec/b.h\""));
     row("format reads directories", "core/format/a.cpp", including("\"core/io/b.h\""));
-    row("segment above health", "core/segment/a.cpp", including("\"core/health/b.h\""));
-    row("health above report", "core/health/a.cpp", including("\"core/report/text/b.h\""));
-    row("catalogue includes the runner", "core/health/catalogue/a.cpp", including("\"core/health/b.h\""));
-    row("startup includes health", "core/start/a.cpp", including("\"core/health/b.h\""));
-    row("document includes a page", "ui/document/a.cpp", including("\"ui/log/b.h\""));
-    row("page includes the window", "ui/log/a.cpp", including("\"ui/window/b.h\""));
+    row("storage includes diagnosis", "core/storage/segment/a.cpp", including("\"core/diagnosis/b.h\""));
+    row("diagnosis includes report", "core/diagnosis/a.cpp", including("\"core/report/text/b.h\""));
+    row("broker includes diagnosis", "core/broker/startup/a.cpp", including("\"core/diagnosis/b.h\""));
+    row("format includes storage", "core/format/codec/a.cpp", including("\"core/storage/segment/b.h\""));
+    row("the engine includes diagnosis", "core/engine.h",
+        QStringLiteral("#pragma once\n") + including("\"core/diagnosis/b.h\""));
     row("Linux header", "ui/log/a.cpp", including("<sys/inotify.h>"));
     row("Linux call", "core/change/a.cpp", QStringLiteral("::statx(AT_FDCWD, path, 0, 0, &status);\n"));
     row("POSIX header", "app/cli/a.cpp", including("<unistd.h>"));
     row("POSIX call", "core/change/a.cpp", QStringLiteral("if (::fsync(fd) != 0) {\n"));
-    row("file stream", "core/scrub/a.cpp", QStringLiteral("std::ofstream out(path);\n"));
+    row("file stream", "core/remedy/scrub/a.cpp", QStringLiteral("std::ofstream out(path);\n"));
     row("std::filesystem on disk", "ui/log/a.cpp", QStringLiteral("std::filesystem::remove_all(path);\n"));
     row("its short name", "core/lab/a.cpp", QStringLiteral("return fs::exists(path);\n"));
-    row("system clock", "core/health/a.cpp", QStringLiteral("auto now = system_clock::now();\n"));
+    row("system clock", "core/diagnosis/a.cpp", QStringLiteral("auto now = system_clock::now();\n"));
     row("a general fix is shown", "ui/log/a.cpp", QStringLiteral("return localized(finding.repair.how);\n"));
     row("a module that isn't one", "core/misc/a.cpp", including("\"core/base/b.h\""));
     row("product code uses test code", "core/base/a.cpp", including("\"tests/support/b.h\""));
     row("include beside the file", "core/base/a.cpp", including("\"id.h\""));
     row("include of nothing", "core/base/a.cpp", including("\"core/base/none.h\""));
-    row("a finding by its id", "core/health/a.cpp", QStringLiteral("if (finding.id == \"idx-missing\") {\n"));
-    row("findings by a prefix", "core/health/a.cpp", QStringLiteral("return finding.id.starts_with(\"idx-\");\n"));
-    row("a list of ids", "core/health/a.cpp", QStringLiteral("kIds = \"idx-missing idx-orphan seg-gap\";\n"));
+    row("a finding by its id", "core/diagnosis/a.cpp", QStringLiteral("if (finding.id == \"idx-missing\") {\n"));
+    row("findings by a prefix", "core/diagnosis/a.cpp", QStringLiteral("return finding.id.starts_with(\"idx-\");\n"));
+    row("a list of ids", "core/diagnosis/a.cpp", QStringLiteral("kIds = \"idx-missing idx-orphan seg-gap\";\n"));
     row("an id in the window", "ui/log/a.cpp", QStringLiteral("kId = \"idx-missing\";\n"));
     row("English as identity", "ui/log/a.cpp", QStringLiteral("return text.sentence.many == kReason;\n"));
     row("a command's own case", "app/cli/a.cpp",
@@ -135,8 +134,9 @@ void TestSourceRules::aBrokenRuleIsSeen_data()
     row("the window's own case", "ui/log/a.cpp", QStringLiteral("    std::make_shared<core::Case>(inputs, given);\n"));
     row("a case of one log dir", "app/cli/a.cpp", QStringLiteral("    return core::caseOf(directory);\n"));
     row("journals read apart", "ui/log/a.cpp", QStringLiteral("    subject.readChanges(backups, context);\n"));
-    row("a reworded step", "core/merge/a.cpp", QStringLiteral("for (Step& each : all) {\n    each.text = more;\n}\n"));
-    row("a reworded last step", "core/steps/a.cpp", QStringLiteral("assessment.steps.back().text = more;\n"));
+    row("a reworded step", "core/cluster/a.cpp",
+        QStringLiteral("for (Step& each : all) {\n    each.text = more;\n}\n"));
+    row("a reworded last step", "core/remedy/steps/a.cpp", QStringLiteral("assessment.steps.back().text = more;\n"));
     row("header without guard", "core/base/a.h", QStringLiteral("int a;\n"));
 }
 
@@ -144,13 +144,16 @@ void TestSourceRules::aBrokenRuleIsSeen()
 {
     QFETCH(QString, path);
     QFETCH(QString, text);
-    const std::vector<SourceFile> files = {
-        {path.toStdString(), text.toStdString()},   {"ui/window/b.h", "#pragma once\n"},
-        {"ui/log/b.h", "#pragma once\n"},           {"app/gui/b.h", "#pragma once\n"},
-        {"core/format/b.h", "#pragma once\n"},      {"core/codec/b.h", "#pragma once\n"},
-        {"core/io/b.h", "#pragma once\n"},          {"core/health/b.h", "#pragma once\n"},
-        {"core/report/text/b.h", "#pragma once\n"}, {"core/base/b.h", "#pragma once\n"},
-        {"tests/support/b.h", "#pragma once\n"}};
+    const std::vector<SourceFile> files = {{path.toStdString(), text.toStdString()},
+                                           {"ui/window/b.h", "#pragma once\n"},
+                                           {"app/gui/b.h", "#pragma once\n"},
+                                           {"core/format/b.h", "#pragma once\n"},
+                                           {"core/storage/segment/b.h", "#pragma once\n"},
+                                           {"core/io/b.h", "#pragma once\n"},
+                                           {"core/diagnosis/b.h", "#pragma once\n"},
+                                           {"core/report/text/b.h", "#pragma once\n"},
+                                           {"core/base/b.h", "#pragma once\n"},
+                                           {"tests/support/b.h", "#pragma once\n"}};
     QCOMPARE(brokenRules(files).size(), std::size_t{1});
 }
 
@@ -158,12 +161,12 @@ void TestSourceRules::whatIsAllowedIsNotBlamed()
 {
     const std::vector<SourceFile> files = {
         {"core/base/b.h", "#pragma once\n"},
-        {"core/health/b.h", "#pragma once\n"},
+        {"core/diagnosis/b.h", "#pragma once\n"},
         withInclude("core/base/parallel.cpp", "<thread>"),
         {"core/io/a.cpp", "#include <unistd.h>\n::fsync(fd);\n"},
         {"core/change/a.cpp", "sys::rename(fs::path(a), b); Reader<int>::read(); ::memmem(a, 1, b, 1);\n"},
-        withInclude("core/segment/a.cpp", "\"core/base/b.h\""),
-        withInclude("core/repair/a.cpp", "\"core/health/b.h\""),
+        withInclude("core/storage/segment/a.cpp", "\"core/base/b.h\""),
+        withInclude("core/remedy/repair/a.cpp", "\"core/diagnosis/b.h\""),
         withInclude("ui/chart/chart_density.cpp", "<QChartView>"),
         withInclude("ui/log/a.cpp", "\"core/base/b.h\""),
         withInclude("tests/core/tst_a.cpp", "\"tst_a.moc\""),
@@ -173,14 +176,19 @@ void TestSourceRules::whatIsAllowedIsNotBlamed()
     QVERIFY2(broken.empty(), joined(broken).c_str());
 }
 
-void TestSourceRules::aCircleIsSeen()
+void TestSourceRules::aCycleIsSeen()
 {
-    const std::vector<SourceFile> files = {
-        withInclude("core/health/a.cpp", "\"core/repair/b.h\""), withInclude("core/repair/b.h", "\"core/lab/c.h\""),
-        withInclude("core/lab/c.h", "\"core/health/d.h\""), withInclude("core/health/d.h", "\"core/base/id.h\"")};
-    const std::vector<std::string> expected = {"core/health", "core/repair", "core/lab", "core/health"};
-    QVERIFY(test::moduleCircle(files) == expected);
-    QVERIFY(test::moduleCircle({files.front(), files[1]}).empty());
+    const std::vector<SourceFile> files = {withInclude("core/diagnosis/a.cpp", "\"core/remedy/repair/b.h\""),
+                                           withInclude("core/remedy/repair/b.h", "\"core/lab/c.h\""),
+                                           withInclude("core/lab/c.h", "\"core/diagnosis/d.h\""),
+                                           withInclude("core/diagnosis/d.h", "\"core/base/id.h\"")};
+    const std::vector<std::string> expected = {"core/diagnosis", "core/remedy/repair", "core/lab", "core/diagnosis"};
+    QVERIFY(test::folderCycle(files) == expected);
+    QVERIFY(test::folderCycle({files.front(), files[1]}).empty());
+
+    const std::vector<std::string> inOneModule = {"ui/document", "ui/health", "ui/document"};
+    QVERIFY(test::folderCycle({withInclude("ui/document/a.cpp", "\"ui/health/b.h\""),
+                               withInclude("ui/health/b.h", "\"ui/document/c.h\"")}) == inOneModule);
 }
 
 void TestSourceRules::twoTypesOfOneNameAreSeen()

@@ -4,8 +4,8 @@
 
 #include "core/base/text.h"
 #include "core/io/archive_reader.h"
-#include "core/segment/open_archive.h"
-#include "core/segment/partition.h"
+#include "core/storage/open/open_archive.h"
+#include "core/storage/segment/partition.h"
 #include "tests/fuzz/fuzz.h"
 
 namespace {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "core/codec/codec.h"
+#include "core/format/codec/codec.h"
 #include "tests/fuzz/fuzz.h"
 
 int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)

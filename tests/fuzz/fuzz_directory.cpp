@@ -14,13 +14,13 @@
 #include "app/cli/cli.h"
 #include "core/base/checksum.h"
 #include "core/format/java_text.h"
-#include "core/insight/format_note.h"
-#include "core/report/sheets/lookup_replay.h"
+#include "core/records/statistics/format_note.h"
+#include "core/remedy/size/size_answer.h"
+#include "core/report/analyses/lookup_replay.h"
 #include "core/report/size/segments_sheet.h"
 #include "core/report/size/size_lines.h"
-#include "core/segment/batch_finder.h"
-#include "core/segment/open.h"
-#include "core/size/size_answer.h"
+#include "core/storage/open/open.h"
+#include "core/storage/segment/batch_finder.h"
 #include "tests/fuzz/fuzz.h"
 
 namespace {

@@ -4,7 +4,7 @@
 #include <string_view>
 
 #include "core/format/file_name.h"
-#include "core/segment/field_tree.h"
+#include "core/storage/fields/field_tree.h"
 #include "tests/fuzz/fuzz.h"
 
 int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)

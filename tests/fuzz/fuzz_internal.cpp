@@ -2,9 +2,9 @@
 
 #include <nlohmann/json.hpp>
 
-#include "core/payload/record_sentence.h"
 #include "core/report/dump/dump_decoded.h"
 #include "core/report/text/decoded_json.h"
+#include "core/storage/internal_topics/record_sentence.h"
 #include "tests/fuzz/fuzz.h"
 
 namespace {

@@ -1,9 +1,9 @@
 // A .log: framing, walk, resynchronization, decoding of every batch and corrupt range, rebuilding of its indexes.
 
-#include "core/segment/decode.h"
-#include "core/segment/readable_records.h"
-#include "core/segment/walk.h"
-#include "core/start/rebuild.h"
+#include "core/broker/startup/rebuild.h"
+#include "core/storage/damage/readable_records.h"
+#include "core/storage/segment/decode.h"
+#include "core/storage/segment/walk.h"
 #include "tests/fuzz/fuzz.h"
 
 namespace {

@@ -2,9 +2,9 @@
 
 #include "core/case/case_evidence.h"
 #include "core/case/evidence_search.h"
-#include "core/health/assess/assess.h"
-#include "core/manual/diagnosis.h"
-#include "core/manual/manual.h"
+#include "core/diagnosis/check_case/assess.h"
+#include "core/report/manual/diagnosis.h"
+#include "core/report/manual/manual.h"
 #include "tests/fuzz/fuzz.h"
 
 namespace {

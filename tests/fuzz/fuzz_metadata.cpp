@@ -1,8 +1,8 @@
 // The metadata log: one value as a record, and the bytes as a log dir's snapshot and log.
 
-#include "core/payload/cluster_settings.h"
-#include "core/payload/cluster_state.h"
-#include "core/payload/metadata_record.h"
+#include "core/storage/internal_topics/cluster_settings.h"
+#include "core/storage/internal_topics/cluster_state.h"
+#include "core/storage/internal_topics/metadata_record.h"
 #include "tests/fuzz/fuzz.h"
 
 namespace {

@@ -2,9 +2,9 @@
 #include <cstdint>
 
 #include "core/format/java_text.h"
-#include "core/operate/reassignment.h"
-#include "core/scrub/scrub_parts.h"
-#include "core/segment/batch_finder.h"
+#include "core/remedy/capacity/reassignment.h"
+#include "core/remedy/scrub/scrub_parts.h"
+#include "core/storage/segment/batch_finder.h"
 #include "tests/fuzz/fuzz.h"
 
 int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)

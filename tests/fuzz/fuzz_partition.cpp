@@ -1,9 +1,9 @@
 // A partition dir of which all files are arbitrary: log, offset, time and transaction index, snapshot, epochs. Every
 // check at every depth, look-up by offset and time, and the dump.
 
-#include "core/health/check.h"
+#include "core/diagnosis/check_partition/check.h"
 #include "core/report/dump/dump.h"
-#include "core/segment/lookup.h"
+#include "core/storage/segment/lookup.h"
 #include "tests/fuzz/fuzz.h"
 
 namespace {

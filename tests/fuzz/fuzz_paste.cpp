@@ -1,7 +1,7 @@
 // What is sent in place of a binary file: pasted hex and base64, and files that were converted like text.
 
-#include "core/input/pasted_bytes.h"
-#include "core/input/text_conversion.h"
+#include "core/storage/input/pasted_bytes.h"
+#include "core/storage/input/text_conversion.h"
 #include "tests/fuzz/fuzz.h"
 
 int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)

@@ -4,9 +4,9 @@
 
 #include "core/base/escape.h"
 #include "core/format/java_text.h"
-#include "core/query/find_query.h"
-#include "core/query/inspect.h"
-#include "core/query/match_finder.h"
+#include "core/records/query/find_query.h"
+#include "core/records/query/inspect.h"
+#include "core/records/query/match_finder.h"
 #include "tests/fuzz/fuzz.h"
 
 int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)

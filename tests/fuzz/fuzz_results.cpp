@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "core/merge/cluster_output.h"
-#include "core/merge/cluster_page.h"
-#include "core/merge/merge_results.h"
+#include "core/cluster/cluster_output.h"
+#include "core/cluster/cluster_page.h"
+#include "core/cluster/merge_results.h"
 #include "tests/fuzz/fuzz.h"
 
 int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)

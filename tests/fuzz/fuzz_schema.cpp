@@ -4,10 +4,10 @@
 #include <nlohmann/json.hpp>
 
 #include "core/format/batch_layout.h"
+#include "core/format/values/schema_set.h"
+#include "core/format/values/value_tree.h"
 #include "core/report/text/json_writer.h"
 #include "core/report/text/schema_text.h"
-#include "core/schema/schema_set.h"
-#include "core/schema/value_tree.h"
 #include "tests/fuzz/fuzz.h"
 
 namespace {

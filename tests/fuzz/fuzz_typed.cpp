@@ -2,8 +2,8 @@
 
 #include "core/base/typed_value.h"
 #include "core/format/java_text.h"
-#include "core/query/pattern.h"
-#include "core/segment/settings.h"
+#include "core/records/query/pattern.h"
+#include "core/storage/settings/settings.h"
 #include "tests/fuzz/fuzz.h"
 
 int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)

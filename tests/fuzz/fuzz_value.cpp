@@ -2,11 +2,11 @@
 
 #include <nlohmann/json.hpp>
 
-#include "core/codec/codec.h"
-#include "core/schema/connect_json.h"
-#include "core/schema/known_headers.h"
-#include "core/schema/schema_decoder.h"
-#include "core/schema/value_tree.h"
+#include "core/format/codec/codec.h"
+#include "core/format/values/connect_json.h"
+#include "core/format/values/known_headers.h"
+#include "core/format/values/schema_decoder.h"
+#include "core/format/values/value_tree.h"
 #include "tests/fuzz/fuzz.h"
 
 namespace {

@@ -1,8 +1,8 @@
 // What people type or files are called: file names, names of partition dirs, filters of batches, settings.
 
 #include "core/format/file_name.h"
-#include "core/query/batch_filter.h"
-#include "core/segment/settings.h"
+#include "core/records/query/batch_filter.h"
+#include "core/storage/settings/settings.h"
 #include "tests/fuzz/fuzz.h"
 
 int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)

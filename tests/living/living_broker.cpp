@@ -16,7 +16,7 @@
 #include <unistd.h>
 #include <utility>
 
-#include "core/segment/settings.h"
+#include "core/storage/settings/settings.h"
 #include "tests/support/paths.h"
 
 namespace fs = std::filesystem;

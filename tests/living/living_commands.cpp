@@ -9,8 +9,8 @@
 #include <set>
 #include <vector>
 
-#include "core/commands/kafka_commands.h"
-#include "core/health/adoption/adoption_commands.h"
+#include "core/case/commands/kafka_commands.h"
+#include "core/diagnosis/adoption/adoption_commands.h"
 #include "tests/living/living_broker.h"
 #include "tests/support/paths.h"
 

@@ -22,8 +22,8 @@
 #include <set>
 #include <unistd.h>
 
+#include "core/broker/startup/start.h"
 #include "core/format/text_files.h"
-#include "core/start/start.h"
 #include "tests/cli/cli_run.h"
 #include "tests/living/living_broker.h"
 #include "tests/living/living_commands.h"

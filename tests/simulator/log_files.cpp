@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "core/base/checksum.h"
-#include "core/codec/codec.h"
+#include "core/format/codec/codec.h"
 
 namespace sim {
 namespace {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 
-#include "core/payload/cluster_state.h"
+#include "core/storage/internal_topics/cluster_state.h"
 #include "tests/simulator/log_files.h"
 
 namespace sim {

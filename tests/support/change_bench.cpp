@@ -4,7 +4,7 @@
 #include <stdexcept>
 #include <unistd.h>
 
-#include "core/segment/open.h"
+#include "core/storage/open/open.h"
 #include "tests/support/bytes.h"
 
 namespace test {

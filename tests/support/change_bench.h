@@ -7,7 +7,7 @@
 #include <memory>
 #include <string>
 
-#include "core/repair/plan_changes.h"
+#include "core/remedy/repair/plan_changes.h"
 #include "tests/support/repair_bench.h"
 
 namespace test {

@@ -4,8 +4,8 @@
 #include <filesystem>
 #include <stdexcept>
 
-#include "core/health/check_cache.h"
-#include "core/steps/advise.h"
+#include "core/diagnosis/check_partition/check_cache.h"
+#include "core/remedy/steps/advise.h"
 #include "tests/support/bytes.h"
 #include "tests/support/walked.h"
 

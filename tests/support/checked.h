@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "core/health/assessment.h"
+#include "core/diagnosis/incidents/assessment.h"
 #include "tests/support/partition_builder.h"
 
 namespace test {

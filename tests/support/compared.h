@@ -1,7 +1,7 @@
 #pragma once
 // Two copies of a log of orders-0, held against each other, and what came of it in a form to compare.
 
-#include "core/compare/compare.h"
+#include "core/records/compare/compare.h"
 #include "tests/support/walked.h"
 
 namespace test {

@@ -4,7 +4,7 @@
 #include <span>
 #include <string>
 
-#include "core/report/tables/listed_export.h"
+#include "core/report/listings/listed_export.h"
 
 namespace test {
 

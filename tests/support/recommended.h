@@ -1,7 +1,7 @@
 #pragma once
 // The recommended action for findings that a test has made without a case.
 
-#include "core/health/recommendation.h"
+#include "core/diagnosis/incidents/recommendation.h"
 
 namespace test {
 

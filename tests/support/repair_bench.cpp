@@ -5,8 +5,8 @@
 #include <stdexcept>
 #include <sys/stat.h>
 
-#include "core/repair/plan_rebuild.h"
-#include "core/segment/open.h"
+#include "core/remedy/repair/plan_rebuild.h"
+#include "core/storage/open/open.h"
 #include "tests/support/bytes.h"
 
 namespace test {

@@ -12,7 +12,7 @@
 
 #include "core/change/plan.h"
 #include "core/io/atomic_file.h"
-#include "core/repair/planner/plan_repair.h"
+#include "core/remedy/repair/planner/plan_repair.h"
 #include "tests/support/partition_builder.h"
 
 namespace test {

@@ -13,76 +13,30 @@
 #include <sstream>
 
 #include "core/base/pieces.h"
-#include "core/health/catalogue/check_row.h"
+#include "core/diagnosis/catalogue/check_row.h"
 #include "tests/support/bytes.h"
 
 namespace test {
 namespace fs = std::filesystem;
 namespace {
 
-// Every folder of the product is a module. It may include modules of lower rows, and those of its own row in one
-// direction (moduleCircle). The folders of ui that are not listed are its pages.
-const std::vector<std::vector<std::string_view>> kLayers = {
-    {"core/base"},
-    {"core/io"},
-    {"core/format"},
-    {"core/codec", "core/input", "core/schema"},
-    {"core/segment"},
-    {"core/fetch"},
-    {"core/payload", "core/compare", "core/query"},
-    {"core/start"},
-    {"core/insight", "core/change", "core/commands"},
-    {"core"}, // only engine.h
-    {"core/health/catalogue"},
-    {"core/server_log/lines", "core/server_log/messages"},
-    {"core/settings"},
-    {"core/server_log"},
-    {"core/case"},
-    {"core/offsets"},
-    {"core/replicas", "core/inventory"},
-    {"core/health/frame"},
-    {"core/health/dirs", "core/health/indexes", "core/health/log", "core/health/producers"},
-    {"core/health/adoption", "core/health/topics", "core/health/replicas"},
-    {"core/health/model"},
-    {"core/health"},
-    {"core/health/brokers", "core/health/copies"},
-    {"core/health/permission", "core/health/affected"},
-    {"core/health/log_answers", "core/health/verdict", "core/health/follow_up"},
-    {"core/health/assess"},
-    {"core/listing", "core/repair", "core/operate", "core/size", "core/scrub"},
-    {"core/repair/adopt", "core/repair/restore", "core/rescue"},
-    {"core/repair/planner"},
-    {"core/steps/procedure"},
-    {"core/steps/slots"},
-    {"core/steps/command_lines"},
-    {"core/steps/rehearsal"},
-    {"core/steps/rules"},
-    {"core/steps/places", "core/steps/disks"},
-    {"core/steps", "core/report/plan"},
-    {"core/report/text"},
-    {"core/report/dump", "core/report/indexes", "core/report/tables", "core/bytes"},
-    {"core/report/sheets", "core/report/evidence", "core/report/ticket", "core/report/operate",
-     "core/report/inventory"},
-    {"core/merge", "core/report/size"},
-    {"core/manual"},
-    {"core/lab"},
-    {"ui/jobs", "ui/look"},
-    {"ui/chart", "ui/document"},
-    {"ui/*"},
-    {"ui/window"},
-    {"app/cli/frame"},
-    {"app/cli/commands", "app/cli/operate"},
-    {"app/cli", "app/gui"},
-};
+// From the bottom. A file may include those of its own module and of the ones below it. Within a module, the folders
+// only have to be free of cycles, which folderCycle() finds.
+constexpr auto kModules =
+    std::to_array<std::string_view>({"base", "io", "format", "storage", "broker", "records", "change", "case",
+                                     "diagnosis", "remedy", "report", "cluster", "lab"});
 
-std::optional<std::size_t> layerOf(std::string_view module)
+/// The place of a file's module in kModules. ui and app follow them. Nothing for a folder of core that is no module.
+std::optional<std::size_t> heightOf(std::string_view path)
 {
-    for (std::size_t layer = 0; layer < kLayers.size(); ++layer) {
-        if (std::ranges::count(kLayers[layer], module) > 0) {
-            return layer;
-        }
+    const std::vector<std::string_view> names = core::piecesOf(path, "/");
+    if (names[0] != "core") {
+        return kModules.size() + (names[0] == "app" ? 1 : 0);
     }
-    return module.starts_with("ui/") ? layerOf("ui/*") : std::nullopt;
+
+    const std::string_view module = path == "core/engine.h" ? "change" : names[1];
+    const auto* const found = std::ranges::find(kModules, module);
+    return found != kModules.end() ? std::optional<std::size_t>(found - kModules.begin()) : std::nullopt;
 }
 
 struct Ban {
@@ -103,7 +57,6 @@ constexpr auto kBans = std::to_array<Ban>({
     {"core/", "core/base/", "<pthread.h>", "core's only threads are those of base/parallel"},
     {"core/", "", "<CLI/", "arguments are parsed in app"},
     {"core/format/", "", "\"core/io/", "a format knows nothing of directories"},
-    {"core/codec/", "", "\"core/io/", "a codec knows nothing of directories"},
     {"ui/", "", "<CLI/", "arguments are parsed in app"},
     {"ui/", "ui/chart/", "<QChart", "Qt Charts is known to ui/chart only"},
     {"ui/", "ui/chart/", "<QtCharts", "Qt Charts is known to ui/chart only"},
@@ -185,16 +138,11 @@ std::vector<std::string> includesOf(const SourceFile& file)
     return out;
 }
 
-std::string folderOf(std::string_view path)
-{
-    return fs::path(path).parent_path().string();
-}
-
-/// The module of a path such as "core/base/id.h"; nothing outside the product.
-std::optional<std::string> moduleOf(std::string_view path)
+/// The folder of a path such as "core/base/id.h"; nothing outside the product.
+std::optional<std::string> folderOf(std::string_view path)
 {
     const bool product = path.starts_with("core/") || path.starts_with("ui/") || path.starts_with("app/");
-    return product ? std::optional(folderOf(path)) : std::nullopt;
+    return product ? std::optional(fs::path(path).parent_path().string()) : std::nullopt;
 }
 
 std::string_view unquoted(std::string_view include)
@@ -232,13 +180,14 @@ private:
         if (file.path.ends_with(".h") && !file.text.starts_with("#pragma once")) {
             broken.push_back(fmt::format("{} does not begin with #pragma once", file.path));
         }
-        if (moduleOf(file.path) && file.path != "core/base/clock.cpp" &&
+        if (folderOf(file.path) && file.path != "core/base/clock.cpp" &&
             file.text.find("system_clock::now") != std::string::npos) {
             broken.push_back(fmt::format("{} reads the system clock: use RunContext::clock", file.path));
         }
-        const bool showsAnswers = file.path.starts_with("app/") || file.path.starts_with("ui/") ||
-                                  file.path.starts_with("core/report/tables/") ||
-                                  file.path.starts_with("core/report/ticket/") || file.path.starts_with("core/manual/");
+        const bool showsAnswers =
+            file.path.starts_with("app/") || file.path.starts_with("ui/") ||
+            file.path.starts_with("core/report/command_output/") || file.path.starts_with("core/report/listings/") ||
+            file.path.starts_with("core/report/ticket/") || file.path.starts_with("core/report/manual/");
         if (showsAnswers && file.text.find("repair.how") != std::string::npos) {
             broken.push_back(fmt::format("{} reads a general fix, which can be unsafe: use CaseFixes", file.path));
         }
@@ -269,7 +218,7 @@ private:
             if (line.starts_with("namespace ") && line.ends_with('{')) {
                 // An anonymous namespace spans its translation unit, which in the product is the folder.
                 scopes.push_back(
-                    fmt::format("{}{}::", scopes.back(), name == "{" ? moduleOf(file.path).value_or(file.path) : name));
+                    fmt::format("{}{}::", scopes.back(), name == "{" ? folderOf(file.path).value_or(file.path) : name));
             } else if (line.starts_with("} // namespace") && scopes.size() > 1) {
                 scopes.pop_back();
             } else if ((line.starts_with("struct ") || line.starts_with("class ")) && !name.ends_with(';') &&
@@ -285,13 +234,13 @@ private:
     /// written where the finding is made or in a table, and no code looks at English.
     void checkIdentities(const SourceFile& file)
     {
-        if (!moduleOf(file.path) || file.path.starts_with("core/health/catalogue/") ||
+        if (!folderOf(file.path) || file.path.starts_with("core/diagnosis/catalogue/") ||
             file.path == "core/base/text.cpp") {
             return;
         }
         const bool makesFindings =
-            file.path.starts_with("core/health/") || file.path.starts_with("core/start/start_node.");
-        const bool isTable = file.path.starts_with("core/server_log/messages/") && file.path.ends_with("_messages.cpp");
+            file.path.starts_with("core/diagnosis/") || file.path.starts_with("core/broker/startup/start_node.");
+        const bool isTable = file.path.starts_with("core/case/log_messages/") && file.path.ends_with("_messages.cpp");
         std::istringstream lines(file.text);
         for (std::string line; std::getline(lines, line);) {
             const auto has = [&line](std::initializer_list<std::string_view> parts) {
@@ -317,7 +266,7 @@ private:
     {
         static const std::regex declares(R"(\bStep(?:[&*>]| const)* (\w+)|auto& (\w+) : \S*steps\b)");
         static const std::regex assigns(R"((\w+)(?:\[.*\]|\.\w+\(\))?(?:\.|->)(?:text|note) =(?: |$))");
-        if (!moduleOf(file.path) || file.path == "core/steps/procedure/render.cpp") {
+        if (!folderOf(file.path) || file.path == "core/remedy/steps/procedure/render.cpp") {
             return;
         }
 
@@ -358,7 +307,7 @@ private:
 
     void checkSystemCalls(const SourceFile& file)
     {
-        if (!moduleOf(file.path) || file.path.starts_with("core/io/")) {
+        if (!folderOf(file.path) || file.path.starts_with("core/io/")) {
             return;
         }
         if (const std::optional<std::string_view> use = systemUseIn(file.text)) {
@@ -388,14 +337,16 @@ private:
 
     void checkHeight(const SourceFile& file, std::string_view include)
     {
-        const std::optional<std::string> from = moduleOf(file.path);
-        const std::optional<std::string> to = moduleOf(unquoted(include));
-        if (!from || !to) {
+        const std::string_view included = unquoted(include);
+        if (!folderOf(file.path) || !folderOf(included)) {
             return;
         }
-        if (!layerOf(*from) || !layerOf(*to)) {
-            broken.push_back(fmt::format("{} or {} is not in the table of layers", *from, *to));
-        } else if (layerOf(*to) > layerOf(*from)) {
+
+        const std::optional<std::size_t> from = heightOf(file.path);
+        const std::optional<std::size_t> to = heightOf(included);
+        if (!from || !to) {
+            broken.push_back(fmt::format("{} or {} lies in no module", file.path, included));
+        } else if (*to > *from) {
             broken.push_back(fmt::format("{} includes {}, which lies above it", file.path, include));
         }
     }
@@ -426,13 +377,13 @@ std::vector<std::string> brokenRules(const std::vector<SourceFile>& files)
     return Rules(files).broken;
 }
 
-std::vector<std::string> moduleCircle(const std::vector<SourceFile>& files)
+std::vector<std::string> folderCycle(const std::vector<SourceFile>& files)
 {
     std::map<std::string, std::set<std::string>> uses;
     for (const SourceFile& file : files) {
-        const std::optional<std::string> from = moduleOf(file.path);
+        const std::optional<std::string> from = folderOf(file.path);
         for (const std::string& include : includesOf(file)) {
-            const std::optional<std::string> to = moduleOf(unquoted(include));
+            const std::optional<std::string> to = folderOf(unquoted(include));
             if (from && to && *from != *to) {
                 uses[*from].insert(*to);
             }
@@ -440,18 +391,18 @@ std::vector<std::string> moduleCircle(const std::vector<SourceFile>& files)
     }
     std::vector<std::string> way;
     std::set<std::string> done;
-    const std::function<bool(const std::string&)> closes = [&](const std::string& module) {
-        const bool again = std::ranges::find(way, module) != way.end();
-        way.push_back(module);
-        if (again || (!done.contains(module) && std::ranges::any_of(uses[module], closes))) {
+    const std::function<bool(const std::string&)> closes = [&](const std::string& folder) {
+        const bool again = std::ranges::find(way, folder) != way.end();
+        way.push_back(folder);
+        if (again || (!done.contains(folder) && std::ranges::any_of(uses[folder], closes))) {
             return true;
         }
-        done.insert(module);
+        done.insert(folder);
         way.pop_back();
         return false;
     };
-    for (const auto& [module, used] : uses) {
-        if (closes(module)) {
+    for (const auto& [folder, used] : uses) {
+        if (closes(folder)) {
             way.erase(way.begin(), std::ranges::find(way, way.back()));
             return way;
         }

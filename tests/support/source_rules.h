@@ -17,10 +17,10 @@ struct SourceFile {
 /// All .h and .cpp files below app, core, ui and tests, sorted by path.
 std::vector<SourceFile> sourceFiles(const std::string& root);
 
-/// One sentence for each broken rule: layers, headers that a layer must not know, form of includes.
+/// One sentence for each broken rule, such as the order of modules, or a header that a folder must not know.
 std::vector<std::string> brokenRules(const std::vector<SourceFile>& files);
 
-/// A circle among the modules such as {"ui/log", "ui/plan", "ui/log"}; empty when there is none.
-std::vector<std::string> moduleCircle(const std::vector<SourceFile>& files);
+/// A cycle among the folders such as {"ui/log", "ui/plan", "ui/log"}; empty when there is none.
+std::vector<std::string> folderCycle(const std::vector<SourceFile>& files);
 
 } // namespace test

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "core/start/start.h"
+#include "core/broker/startup/start.h"
 #include "tests/support/bytes.h"
 #include "tests/support/partition_builder.h"
 

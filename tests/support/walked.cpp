@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 #include <stdexcept>
 
-#include "core/segment/open.h"
+#include "core/storage/open/open.h"
 
 namespace test {
 

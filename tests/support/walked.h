@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "core/segment/walk.h"
+#include "core/storage/segment/walk.h"
 #include "tests/support/batch_builder.h"
 #include "tests/support/partition_builder.h"
 

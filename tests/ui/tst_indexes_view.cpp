@@ -9,7 +9,7 @@
 #include <QTest>
 #include <QToolButton>
 
-#include "core/health/catalogue/check_row.h"
+#include "core/diagnosis/catalogue/check_row.h"
 #include "tests/support/checked.h"
 #include "tests/support/damage.h"
 #include "tests/support/fixtures.h"

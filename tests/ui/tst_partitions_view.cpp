@@ -5,7 +5,7 @@
 #include <QPushButton>
 #include <QTableView>
 
-#include "core/health/check_cache.h"
+#include "core/diagnosis/check_partition/check_cache.h"
 #include "tests/ui/window_bench.h"
 #include "ui/health/finding_rows.h"
 #include "ui/partitions/partitions_view.h"

@@ -5,12 +5,12 @@
 #include <QTest>
 #include <QTreeWidget>
 
-#include "core/health/assess/assess.h"
+#include "core/diagnosis/check_case/assess.h"
 #include "core/io/directory.h"
-#include "core/repair/plan_changes.h"
-#include "core/repair/plan_rebuild.h"
-#include "core/repair/repair_findings.h"
-#include "core/repair/repair_verbs.h"
+#include "core/remedy/repair/plan_changes.h"
+#include "core/remedy/repair/plan_rebuild.h"
+#include "core/remedy/repair/repair_findings.h"
+#include "core/remedy/repair/repair_verbs.h"
 #include "tests/support/step_faults.h"
 #include "tests/ui/repair_case.h"
 #include "ui/look/banner.h"

@@ -10,8 +10,8 @@
 
 #include "core/change/change_store.h"
 #include "core/io/lock.h"
-#include "core/repair/plan_changes.h"
-#include "core/repair/repair_verbs.h"
+#include "core/remedy/repair/plan_changes.h"
+#include "core/remedy/repair/repair_verbs.h"
 #include "tests/support/repair_bench.h"
 #include "tests/ui/repair_case.h"
 #include "ui/look/banner.h"

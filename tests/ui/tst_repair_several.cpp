@@ -6,11 +6,11 @@
 #include <QTest>
 #include <QToolButton>
 
-#include "core/repair/plan_changes.h"
-#include "core/repair/repair_findings.h"
+#include "core/remedy/repair/plan_changes.h"
+#include "core/remedy/repair/repair_findings.h"
 #include "tests/cli/same_plan.h"
-#include "tests/ui/repair_case.h"
 #include "tests/ui/overview/topic_rows.h"
+#include "tests/ui/repair_case.h"
 #include "ui/partitions/partitions_view.h"
 #include "ui/plan/history_dialog.h"
 #include "ui/plan/plan_steps_model.h"

@@ -12,7 +12,7 @@
 #include <QTableView>
 
 #include "core/case/open_case.h"
-#include "core/health/model/step_command.h"
+#include "core/diagnosis/answer_types/step_command.h"
 #include "core/report/ticket/finding_list.h"
 #include "core/report/ticket/report_page.h"
 #include "core/report/ticket/report_timeline.h"
@@ -20,8 +20,8 @@
 #include "tests/support/bytes.h"
 #include "tests/support/sample.h"
 #include "tests/ui/more_menu.h"
-#include "tests/ui/run_program.h"
 #include "tests/ui/overview/topic_rows.h"
+#include "tests/ui/run_program.h"
 #include "tests/ui/window_bench.h"
 #include "ui/health/health_view.h"
 #include "ui/log/record_actions.h"

@@ -4,10 +4,10 @@
 
 #include <atomic>
 
-#include "core/health/assess/assess.h"
-#include "core/health/check.h"
+#include "core/diagnosis/check_case/assess.h"
+#include "core/diagnosis/check_partition/check.h"
 #include "core/io/lock.h"
-#include "core/query/match_count.h"
+#include "core/records/query/match_count.h"
 #include "tests/support/bytes.h"
 #include "tests/support/fixtures.h"
 #include "tests/support/paths.h"

@@ -2,8 +2,8 @@
 
 #include <QtTest>
 
-#include "core/health/model/repair_command.h"
-#include "core/health/recommendation.h"
+#include "core/diagnosis/answer_types/repair_command.h"
+#include "core/diagnosis/incidents/recommendation.h"
 #include "ui/document/verdict_words.h"
 #include "ui/look/language.h"
 

@@ -7,7 +7,7 @@
 
 #include <vector>
 
-#include "core/bytes/byte_rows.h"
+#include "core/report/bytes/byte_rows.h"
 
 namespace ui {
 

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "core/io/unreadable_pages.h"
-#include "core/segment/damage_parts.h"
+#include "core/storage/segment/damage_parts.h"
 #include "ui/look/words.h"
 
 namespace ui {

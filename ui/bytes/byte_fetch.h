@@ -8,8 +8,8 @@
 #include <optional>
 #include <vector>
 
-#include "core/segment/byte_runs.h"
-#include "core/segment/field_tree.h"
+#include "core/storage/fields/byte_runs.h"
+#include "core/storage/fields/field_tree.h"
 #include "ui/bytes/hex_cache.h"
 #include "ui/bytes/hex_layout.h"
 #include "ui/document/selected_unit.h"

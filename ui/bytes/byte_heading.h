@@ -6,7 +6,7 @@
 
 #include <vector>
 
-#include "core/bytes/byte_rows.h"
+#include "core/report/bytes/byte_rows.h"
 #include "ui/look/tints.h"
 
 class QPainter;

@@ -4,7 +4,7 @@
 
 #include <QTimer>
 
-#include "core/bytes/byte_rows.h"
+#include "core/report/bytes/byte_rows.h"
 #include "ui/bytes/hex_copy.h"
 #include "ui/document/selected_unit.h"
 #include "ui/document/view.h"

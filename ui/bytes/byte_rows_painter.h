@@ -1,6 +1,6 @@
 #pragma once
-// Draws the rows of core/bytes, and knows where their parts are. From left to right, a row has its position, its bytes,
-// the fold mark with the block's title and state, and the decoded fields.
+// Draws the rows of core/report/bytes, and knows where their parts are. From left to right, a row has its position, its
+// bytes, the fold mark with the block's title and state, and the decoded fields.
 
 #include <QCoreApplication>
 #include <QRect>

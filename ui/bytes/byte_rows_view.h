@@ -1,6 +1,6 @@
 #pragma once
-// Scrolls through the rows of core/bytes. It holds only a few screens of them, and asks for others with rowsWanted()
-// before they come into view. It never reads a file itself.
+// Scrolls through the rows of core/report/bytes. It holds only a few screens of them, and asks for others with
+// rowsWanted() before they come into view. It never reads a file itself.
 
 #include <QAbstractScrollArea>
 

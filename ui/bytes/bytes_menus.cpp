@@ -10,7 +10,7 @@
 
 #include <map>
 
-#include "core/query/find_query.h"
+#include "core/records/query/find_query.h"
 #include "ui/bytes/bytes_panel.h"
 #include "ui/bytes/field_note.h"
 #include "ui/bytes/fields_panel.h"

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "core/query/find_query.h"
+#include "core/records/query/find_query.h"
 #include "ui/bytes/field_rows.h"
 #include "ui/document/actions.h"
 #include "ui/document/file_marks.h"

@@ -2,7 +2,7 @@
 // The Bytes panel: the bytes of the selected file, or of the selected batch decompressed, with the path to the field
 // that is selected. It follows the selection and sets it.
 
-#include "core/query/match_finder.h"
+#include "core/records/query/match_finder.h"
 #include "ui/bytes/byte_fetch.h"
 #include "ui/bytes/hex_copy.h"
 #include "ui/bytes/hex_view.h"

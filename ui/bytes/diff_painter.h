@@ -1,7 +1,7 @@
 #pragma once
 // Draws the items of a difference: their titles at the left, and then a column of Bytes for each side.
 
-#include "core/bytes/diff_rows.h"
+#include "core/report/bytes/diff_rows.h"
 #include "ui/bytes/byte_rows_painter.h"
 
 namespace ui {

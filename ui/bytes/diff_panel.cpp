@@ -2,7 +2,7 @@
 
 #include <QShortcut>
 
-#include "core/bytes/diff_words.h"
+#include "core/report/bytes/diff_words.h"
 #include "ui/document/start_words.h"
 #include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"

@@ -8,7 +8,7 @@
 
 #include <vector>
 
-#include "core/bytes/field_explanation.h"
+#include "core/report/bytes/field_explanation.h"
 
 class QPainter;
 

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "core/schema/value_tree.h"
+#include "core/format/values/value_tree.h"
 #include "ui/bytes/field_tree_model.h"
 #include "ui/look/fonts.h"
 #include "ui/look/style_paint.h"

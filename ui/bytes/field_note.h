@@ -5,7 +5,7 @@
 
 #include <QTextBrowser>
 
-#include "core/segment/batch_row.h"
+#include "core/storage/segment/batch_row.h"
 
 namespace ui {
 

@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
-#include "core/query/match_finder.h"
-#include "core/schema/known_headers.h"
+#include "core/format/values/known_headers.h"
+#include "core/records/query/match_finder.h"
 #include "ui/document/file_marks.h"
 #include "ui/document/record_content.h"
 #include "ui/document/unit_path.h"

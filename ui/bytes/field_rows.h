@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "core/format/field.h"
-#include "core/query/record_field.h"
+#include "core/records/query/record_field.h"
 #include "ui/bytes/hex_cache.h"
 #include "ui/look/tints.h"
 

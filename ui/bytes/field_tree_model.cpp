@@ -5,8 +5,8 @@
 #include <QPainter>
 #include <QPixmap>
 
-#include "core/schema/value_tree.h"
-#include "core/segment/damage_parts.h"
+#include "core/format/values/value_tree.h"
+#include "core/storage/segment/damage_parts.h"
 #include "ui/document/record_content.h"
 #include "ui/look/elided_label.h"
 #include "ui/look/field_text.h"

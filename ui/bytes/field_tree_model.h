@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "core/format/field.h"
-#include "core/segment/bit_flip.h"
+#include "core/storage/damage/bit_flip.h"
 #include "ui/bytes/field_rows.h"
 #include "ui/document/file_marks.h"
 #include "ui/look/marked_text.h"

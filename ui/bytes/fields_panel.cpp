@@ -10,7 +10,7 @@
 
 #include <algorithm>
 
-#include "core/query/find_query.h"
+#include "core/records/query/find_query.h"
 #include "ui/bytes/field_delegate.h"
 #include "ui/bytes/field_note.h"
 #include "ui/document/names.h"

@@ -4,8 +4,8 @@
 
 #include <QHash>
 
-#include "core/query/match_finder.h"
-#include "core/segment/batch_row.h"
+#include "core/records/query/match_finder.h"
+#include "core/storage/segment/batch_row.h"
 #include "ui/bytes/field_tree_model.h"
 #include "ui/document/selected_unit.h"
 #include "ui/document/view.h"

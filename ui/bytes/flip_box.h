@@ -7,7 +7,7 @@
 
 #include <array>
 
-#include "core/bytes/byte_rows.h"
+#include "core/report/bytes/byte_rows.h"
 
 class QPainter;
 

@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/segment/field_tree.h"
+#include "core/storage/fields/field_tree.h"
 
 namespace ui {
 

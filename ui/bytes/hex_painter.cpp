@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "core/segment/damage_parts.h"
+#include "core/storage/segment/damage_parts.h"
 #include "ui/document/step_changes.h"
 #include "ui/look/fonts.h"
 #include "ui/look/harm_paint.h"

@@ -3,7 +3,7 @@
 
 #include <QWidget>
 
-#include "core/insight/index_density.h"
+#include "core/records/statistics/index_density.h"
 
 class QBoxLayout;
 class QLabel;

@@ -6,10 +6,10 @@
 
 #include <algorithm>
 
+#include "core/diagnosis/offsets/account_text.h"
+#include "core/diagnosis/offsets/affected_names.h"
+#include "core/diagnosis/offsets/listed_account.h"
 #include "core/io/path.h"
-#include "core/offsets/account_text.h"
-#include "core/offsets/affected_names.h"
-#include "core/offsets/listed_account.h"
 #include "ui/look/fonts.h"
 #include "ui/look/harm_paint.h"
 #include "ui/look/style_paint.h"

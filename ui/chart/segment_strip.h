@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "core/report/ticket/report_timeline.h"
-#include "core/segment/partition.h"
+#include "core/storage/segment/partition.h"
 #include "ui/chart/timeline_scale.h"
 #include "ui/look/tints.h"
 

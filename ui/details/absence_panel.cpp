@@ -13,9 +13,9 @@
 
 #include <algorithm>
 
-#include "core/offsets/account_text.h"
-#include "core/steps/case_fixes.h"
-#include "core/steps/disks/rescue_steps.h"
+#include "core/diagnosis/offsets/account_text.h"
+#include "core/remedy/steps/case_fixes.h"
+#include "core/remedy/steps/disks/rescue_steps.h"
 #include "ui/document/document.h"
 #include "ui/document/failing_disk.h"
 #include "ui/document/health_words.h"

@@ -6,7 +6,7 @@
 
 #include <QEvent>
 
-#include "core/query/inspect.h"
+#include "core/records/query/inspect.h"
 #include "ui/document/preferences.h"
 #include "ui/document/selected_unit.h"
 #include "ui/look/fonts.h"

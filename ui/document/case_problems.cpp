@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "core/health/permission/permission_of_case.h"
+#include "core/diagnosis/permission/permission_of_case.h"
 #include "core/io/path.h"
 
 namespace ui {

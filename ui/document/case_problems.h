@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "core/health/assessment.h"
+#include "core/diagnosis/incidents/assessment.h"
 #include "ui/look/icons.h"
 
 namespace ui {

@@ -12,14 +12,14 @@
 #include <algorithm>
 #include <map>
 
-#include "core/health/assess/assess.h"
-#include "core/health/assess/case_progress.h"
-#include "core/health/assess/first_glance.h"
-#include "core/health/verdict/sound_partitions.h"
-#include "core/health/verdict/source_question.h"
+#include "core/diagnosis/check_case/assess.h"
+#include "core/diagnosis/check_case/case_progress.h"
+#include "core/diagnosis/check_case/first_glance.h"
+#include "core/diagnosis/headlines/sound_partitions.h"
+#include "core/diagnosis/headlines/source_question.h"
+#include "core/diagnosis/offsets/affected_records.h"
 #include "core/io/path.h"
-#include "core/offsets/affected_records.h"
-#include "core/repair/planner/case_dir.h"
+#include "core/remedy/repair/planner/case_dir.h"
 
 namespace ui {
 

@@ -7,9 +7,9 @@
 
 #include "core/change/failing_disk_guard.h"
 #include "core/change/journal.h"
-#include "core/input/log_dir_set.h"
 #include "core/io/path.h"
 #include "core/io/path_status.h"
+#include "core/storage/input/log_dir_set.h"
 #include "ui/document/document.h"
 #include "ui/document/failing_disk.h"
 #include "ui/document/names.h"

@@ -1,9 +1,9 @@
 #include "ui/document/check_pass.h"
 
-#include "core/health/assess/case_progress.h"
+#include "core/diagnosis/check_case/case_progress.h"
 #include "core/io/path.h"
-#include "core/report/sheets/marked_place.h"
-#include "core/steps/advise.h"
+#include "core/remedy/steps/advise.h"
+#include "core/report/analyses/marked_place.h"
 #include "ui/document/document.h"
 #include "ui/jobs/free_later.h"
 

@@ -17,12 +17,12 @@
 #include <vector>
 
 #include "core/change/executor.h"
-#include "core/health/assessment.h"
-#include "core/payload/cluster_state.h"
-#include "core/segment/open.h"
-#include "core/segment/partition.h"
-#include "core/segment/settings.h"
-#include "core/segment/walk.h"
+#include "core/diagnosis/incidents/assessment.h"
+#include "core/storage/internal_topics/cluster_state.h"
+#include "core/storage/open/open.h"
+#include "core/storage/segment/partition.h"
+#include "core/storage/segment/walk.h"
+#include "core/storage/settings/settings.h"
 #include "ui/document/case_problems.h"
 #include "ui/document/case_reading.h"
 #include "ui/document/scan_reach.h"

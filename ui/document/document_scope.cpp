@@ -11,7 +11,7 @@
 #include <QDir>
 #include <QFileInfo>
 
-#include "core/segment/open_input.h"
+#include "core/storage/open/open_input.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
 #include "ui/look/words.h"

@@ -13,7 +13,7 @@
 #include "core/io/file_writer.h"
 #include "core/io/path.h"
 #include "core/io/system.h"
-#include "core/segment/nested_data.h"
+#include "core/storage/segment/nested_data.h"
 #include "ui/document/names.h"
 
 namespace ui {

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "core/base/run_context.h"
-#include "core/segment/open.h"
+#include "core/storage/open/open.h"
 
 namespace ui {
 

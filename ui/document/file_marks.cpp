@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "core/diagnosis/incidents/incident.h"
 #include "core/format/layout.h"
-#include "core/health/incident.h"
 #include "ui/document/names.h"
 #include "ui/look/field_text.h"
 #include "ui/look/words.h"

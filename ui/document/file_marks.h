@@ -3,7 +3,7 @@
 
 #include <QString>
 
-#include "core/health/catalogue/marks.h"
+#include "core/diagnosis/catalogue/marks.h"
 #include "ui/look/tints.h"
 
 namespace ui {

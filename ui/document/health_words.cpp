@@ -3,7 +3,7 @@
 #include <QCoreApplication>
 #include <QStringList>
 
-#include "core/health/catalogue/check_row.h"
+#include "core/diagnosis/catalogue/check_row.h"
 #include "ui/document/names.h"
 #include "ui/look/words.h"
 

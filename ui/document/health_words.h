@@ -3,8 +3,8 @@
 
 #include <QString>
 
-#include "core/health/catalogue/finding.h"
-#include "core/steps/case_fixes.h"
+#include "core/diagnosis/catalogue/finding.h"
+#include "core/remedy/steps/case_fixes.h"
 #include "ui/look/tints.h"
 
 namespace ui {

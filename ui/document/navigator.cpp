@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
-#include "core/health/catalogue/marks.h"
-#include "core/health/incident_text.h"
-#include "core/offsets/account_text.h"
-#include "core/query/search.h"
+#include "core/diagnosis/catalogue/marks.h"
+#include "core/diagnosis/incidents/incident_text.h"
+#include "core/diagnosis/offsets/account_text.h"
+#include "core/records/query/search.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
 #include "ui/document/selection.h"

@@ -8,8 +8,8 @@
 #include <functional>
 #include <optional>
 
-#include "core/health/catalogue/finding.h"
-#include "core/segment/lookup.h"
+#include "core/diagnosis/catalogue/finding.h"
+#include "core/storage/segment/lookup.h"
 #include "ui/document/go_parse.h"
 
 namespace ui {

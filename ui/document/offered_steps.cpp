@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "core/health/verdict/source_question.h"
+#include "core/diagnosis/headlines/source_question.h"
 #include "ui/document/document.h"
 #include "ui/look/words.h"
 

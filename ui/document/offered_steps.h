@@ -4,7 +4,7 @@
 
 #include <QString>
 
-#include "core/health/assessment.h"
+#include "core/diagnosis/incidents/assessment.h"
 
 namespace ui {
 

@@ -11,11 +11,11 @@
 #include <algorithm>
 #include <string_view>
 
-#include "core/fetch/effect_text.h"
+#include "core/broker/fetch/effect_text.h"
+#include "core/diagnosis/incidents/consumer_effects.h"
+#include "core/diagnosis/replicas/replica_phrases.h"
 #include "core/format/batch_layout.h"
 #include "core/format/index_layout.h"
-#include "core/health/consumer_effects.h"
-#include "core/health/replicas/replica_phrases.h"
 #include "ui/document/health_words.h"
 #include "ui/document/offered_steps.h"
 #include "ui/document/range_cause.h"

@@ -4,10 +4,10 @@
 
 #include <QStringList>
 
-#include "core/health/assessment.h"
-#include "core/health/catalogue/marks.h"
-#include "core/report/sheets/marked_place.h"
-#include "core/steps/case_fixes.h"
+#include "core/diagnosis/catalogue/marks.h"
+#include "core/diagnosis/incidents/assessment.h"
+#include "core/remedy/steps/case_fixes.h"
+#include "core/report/analyses/marked_place.h"
 #include "ui/look/fact_list.h"
 
 namespace ui {

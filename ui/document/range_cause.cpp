@@ -2,11 +2,11 @@
 
 #include <algorithm>
 
-#include "core/fetch/fetch_effect.h"
-#include "core/health/consumer_effects.h"
-#include "core/health/incident_text.h"
-#include "core/payload/cluster_state.h"
-#include "core/steps/case_fixes.h"
+#include "core/broker/fetch/fetch_effect.h"
+#include "core/diagnosis/incidents/consumer_effects.h"
+#include "core/diagnosis/incidents/incident_text.h"
+#include "core/remedy/steps/case_fixes.h"
+#include "core/storage/internal_topics/cluster_state.h"
 #include "ui/document/document.h"
 #include "ui/document/repair_request.h"
 

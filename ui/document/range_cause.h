@@ -1,8 +1,8 @@
 #pragma once
 // Links findings and the offsets that they harm, so that every page gives the same cause and fix for a range.
 
-#include "core/health/catalogue/finding.h"
-#include "core/offsets/account.h"
+#include "core/diagnosis/catalogue/finding.h"
+#include "core/diagnosis/offsets/account.h"
 
 namespace ui {
 

@@ -9,7 +9,7 @@
 
 #include <optional>
 
-#include "core/health/verdict.h"
+#include "core/diagnosis/incidents/verdict.h"
 
 namespace ui {
 

@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
-#include "core/health/affected/affected_by.h"
+#include "core/diagnosis/affected/affected_by.h"
 #include "core/io/path.h"
-#include "core/repair/corrected_log.h"
+#include "core/remedy/repair/corrected_log.h"
 #include "ui/document/range_cause.h"
 
 namespace ui {

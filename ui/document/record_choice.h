@@ -3,7 +3,7 @@
 
 #include <QString>
 
-#include "core/health/assessment.h"
+#include "core/diagnosis/incidents/assessment.h"
 
 namespace ui {
 

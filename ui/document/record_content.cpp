@@ -6,11 +6,11 @@
 
 #include <algorithm>
 
-#include "core/bytes/internal_fields.h"
-#include "core/payload/record_sentence.h"
-#include "core/query/serde_guess.h"
-#include "core/schema/schema_decoder.h"
-#include "core/segment/record_stream.h"
+#include "core/format/values/schema_decoder.h"
+#include "core/records/query/serde_guess.h"
+#include "core/report/bytes/internal_fields.h"
+#include "core/storage/internal_topics/record_sentence.h"
+#include "core/storage/segment/record_stream.h"
 #include "ui/document/unit_path.h"
 #include "ui/look/words.h"
 

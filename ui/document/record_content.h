@@ -7,10 +7,10 @@
 #include <optional>
 
 #include "core/format/field.h"
-#include "core/payload/internal_record.h"
-#include "core/query/inspect.h"
-#include "core/query/record_field.h"
-#include "core/schema/value_tree.h"
+#include "core/format/values/value_tree.h"
+#include "core/records/query/inspect.h"
+#include "core/records/query/record_field.h"
+#include "core/storage/internal_topics/internal_record.h"
 
 namespace core {
 class RecordStream;
@@ -23,7 +23,7 @@ struct PayloadContent {
     std::uint64_t length = 0;
     core::ValueTree tree = {};             // its positions count as those of RecordContent::record do
     core::FormattedValue readable = {};    // only if the tree has no root
-    std::optional<std::string> guess = {}; // likewise; see core/query/serde_guess.h
+    std::optional<std::string> guess = {}; // likewise; see core/records/query/serde_guess.h
 };
 
 /// What a record of one of Kafka's own topics says.

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
-#include "core/health/incident.h"
+#include "core/diagnosis/incidents/incident.h"
 #include "core/io/path.h"
-#include "core/repair/planner/vanished_partitions.h"
-#include "core/repair/repair_findings.h"
+#include "core/remedy/repair/planner/vanished_partitions.h"
+#include "core/remedy/repair/repair_findings.h"
 
 namespace ui {
 

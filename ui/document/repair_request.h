@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "core/health/assessment.h"
-#include "core/health/model/repair_command.h"
+#include "core/diagnosis/answer_types/repair_command.h"
+#include "core/diagnosis/incidents/assessment.h"
 
 namespace ui {
 

@@ -4,11 +4,11 @@
 #include <array>
 #include <set>
 
-#include "core/health/assess/assess.h"
-#include "core/health/assess/case_progress.h"
-#include "core/health/assess/first_glance.h"
+#include "core/diagnosis/check_case/assess.h"
+#include "core/diagnosis/check_case/case_progress.h"
+#include "core/diagnosis/check_case/first_glance.h"
 #include "core/io/path.h"
-#include "core/steps/case_fixes.h"
+#include "core/remedy/steps/case_fixes.h"
 #include "ui/document/document.h"
 
 namespace ui {

@@ -2,7 +2,7 @@
 
 #include <cstdint>
 
-#include "core/segment/partition.h"
+#include "core/storage/segment/partition.h"
 
 namespace ui {
 

@@ -16,10 +16,10 @@
 #include <tuple>
 
 #include "core/base/escape.h"
-#include "core/health/replicas/replica_survey.h"
+#include "core/diagnosis/listing/replica_choice.h"
+#include "core/diagnosis/replica_survey/replica_survey.h"
 #include "core/io/path.h"
-#include "core/listing/replica_choice.h"
-#include "core/segment/open_input.h"
+#include "core/storage/open/open_input.h"
 #include "ui/document/names.h"
 
 namespace ui {

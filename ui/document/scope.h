@@ -9,8 +9,8 @@
 #include <unordered_map>
 #include <vector>
 
-#include "core/health/assessment.h"
-#include "core/listing/case_source.h"
+#include "core/diagnosis/incidents/assessment.h"
+#include "core/diagnosis/listing/case_source.h"
 
 namespace ui {
 

@@ -15,9 +15,9 @@
 #include <set>
 
 #include "core/case/case_schemas.h"
-#include "core/health/replicas/replica_survey.h"
-#include "core/payload/topic_names.h"
-#include "core/repair/corrected_log.h"
+#include "core/diagnosis/replica_survey/replica_survey.h"
+#include "core/remedy/repair/corrected_log.h"
+#include "core/storage/internal_topics/topic_names.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
 

@@ -4,7 +4,7 @@
 
 #include <QObject>
 
-#include "core/query/record_list.h"
+#include "core/records/query/record_list.h"
 
 namespace core {
 class Case;

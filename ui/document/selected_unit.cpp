@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "core/segment/lookup.h"
+#include "core/storage/segment/lookup.h"
 #include "ui/document/names.h"
 #include "ui/document/record_content.h"
 #include "ui/document/scope_records.h"

@@ -8,8 +8,8 @@
 #include <memory>
 #include <optional>
 
-#include "core/segment/bit_flip.h"
-#include "core/segment/field_tree.h"
+#include "core/storage/damage/bit_flip.h"
+#include "core/storage/fields/field_tree.h"
 #include "ui/document/document.h"
 #include "ui/document/selection.h"
 

@@ -10,9 +10,9 @@
 
 #include <algorithm>
 
-#include "core/offsets/account_text.h"
-#include "core/offsets/listed_account.h"
-#include "core/offsets/make_account.h"
+#include "core/diagnosis/offsets/account_text.h"
+#include "core/diagnosis/offsets/listed_account.h"
+#include "core/diagnosis/offsets/make_account.h"
 #include "ui/document/document.h"
 
 namespace ui {

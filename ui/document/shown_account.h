@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "core/base/text.h"
-#include "core/offsets/account.h"
+#include "core/diagnosis/offsets/account.h"
 
 namespace ui {
 

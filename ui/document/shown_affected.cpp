@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "core/fetch/fetch_effect.h"
-#include "core/offsets/affected_names.h"
+#include "core/broker/fetch/fetch_effect.h"
+#include "core/diagnosis/offsets/affected_names.h"
 #include "ui/document/document.h"
 #include "ui/look/harm_paint.h"
 #include "ui/look/words.h"

@@ -4,7 +4,7 @@
 
 #include <QObject>
 
-#include "core/health/follow_up/follow_up.h"
+#include "core/diagnosis/follow_up/follow_up.h"
 #include "ui/look/tints.h"
 
 namespace ui {

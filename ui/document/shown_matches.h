@@ -6,7 +6,7 @@
 
 #include <memory>
 
-#include "core/query/match_count.h"
+#include "core/records/query/match_count.h"
 #include "ui/document/scan_reach.h"
 
 namespace ui {

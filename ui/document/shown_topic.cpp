@@ -6,7 +6,7 @@
 #include <algorithm>
 
 #include "core/base/clock.h"
-#include "core/segment/lookup.h"
+#include "core/storage/segment/lookup.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
 #include "ui/document/scope_records.h"

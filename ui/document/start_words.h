@@ -6,8 +6,8 @@
 
 #include <span>
 
-#include "core/health/catalogue/finding.h"
-#include "core/health/verdict.h"
+#include "core/diagnosis/catalogue/finding.h"
+#include "core/diagnosis/incidents/verdict.h"
 #include "ui/document/starts.h"
 #include "ui/look/tints.h"
 

@@ -6,8 +6,8 @@
 #include <algorithm>
 
 #include "core/base/release_rules.h"
-#include "core/input/frozen_dir.h"
-#include "core/offsets/partial_copy.h"
+#include "core/diagnosis/offsets/partial_copy.h"
+#include "core/storage/input/frozen_dir.h"
 #include "ui/document/document.h"
 #include "ui/document/stored_settings.h"
 #include "ui/look/words.h"

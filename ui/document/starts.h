@@ -13,8 +13,8 @@
 #include <utility>
 
 #include "core/case/case.h"
-#include "core/health/start_predictor.h"
-#include "core/payload/cluster_state.h"
+#include "core/diagnosis/check_partition/start_predictor.h"
+#include "core/storage/internal_topics/cluster_state.h"
 
 namespace ui {
 

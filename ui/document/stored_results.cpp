@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
-#include "core/case/evidence_kind.h"
+#include "core/case/sent_files/evidence_kind.h"
+#include "core/cluster/merge_results.h"
 #include "core/io/disk_file.h"
 #include "core/io/saved_text.h"
-#include "core/merge/merge_results.h"
 #include "ui/document/document.h"
 #include "ui/document/start_words.h"
 #include "ui/look/words.h"

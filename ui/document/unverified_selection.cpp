@@ -1,7 +1,7 @@
 #include "ui/document/unverified_selection.h"
 
-#include "core/segment/record_scan.h"
-#include "core/segment/unverified_records.h"
+#include "core/storage/damage/unverified_records.h"
+#include "core/storage/segment/record_scan.h"
 #include "ui/document/names.h"
 #include "ui/document/record_content.h"
 

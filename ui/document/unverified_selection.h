@@ -1,7 +1,7 @@
 #pragma once
-// A selection in corrupt bytes can stand in a record that is still readable (core/segment/unverified_records.h).
+// A selection in corrupt bytes can stand in a record that is still readable (core/storage/damage/unverified_records.h).
 
-#include "core/query/record_list.h"
+#include "core/records/query/record_list.h"
 #include "ui/document/selected_unit.h"
 
 namespace ui {

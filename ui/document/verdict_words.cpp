@@ -3,8 +3,8 @@
 #include <QRegularExpression>
 
 #include "core/case/known_copies.h"
-#include "core/health/model/loss_words.h"
-#include "core/health/permission/start_facts.h"
+#include "core/diagnosis/answer_types/loss_words.h"
+#include "core/diagnosis/permission/start_facts.h"
 #include "ui/look/words.h"
 
 namespace ui {

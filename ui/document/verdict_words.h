@@ -5,7 +5,7 @@
 #include <QString>
 #include <QStringList>
 
-#include "core/health/assessment.h"
+#include "core/diagnosis/incidents/assessment.h"
 #include "ui/document/start_words.h"
 #include "ui/look/tints.h"
 

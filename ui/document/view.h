@@ -11,7 +11,7 @@
 #include <span>
 #include <vector>
 
-#include "core/query/record_field.h"
+#include "core/records/query/record_field.h"
 #include "ui/document/actions.h"
 #include "ui/document/go_parse.h"
 #include "ui/document/repair_request.h"

@@ -3,7 +3,7 @@
 
 #include <QWidget>
 
-#include "core/report/sheets/entry_targets.h"
+#include "core/report/analyses/entry_targets.h"
 #include "ui/look/tints.h"
 
 namespace ui {

@@ -11,7 +11,7 @@
 
 #include <algorithm>
 
-#include "core/fetch/effect_text.h"
+#include "core/broker/fetch/effect_text.h"
 #include "ui/bytes/byte_rows_page.h"
 #include "ui/details/absence_panel.h"
 #include "ui/document/document.h"

@@ -6,7 +6,7 @@
 
 #include <memory>
 
-#include "core/report/sheets/entry_targets.h"
+#include "core/report/analyses/entry_targets.h"
 #include "ui/document/problem_words.h"
 #include "ui/document/record_choice.h"
 #include "ui/document/view.h"

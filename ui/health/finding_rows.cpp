@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <unordered_map>
 
-#include "core/health/consumer_effects.h"
-#include "core/health/problem_order.h"
+#include "core/diagnosis/incidents/consumer_effects.h"
+#include "core/diagnosis/incidents/problem_order.h"
 #include "ui/document/names.h"
 #include "ui/document/problem_words.h"
 #include "ui/document/range_cause.h"

@@ -3,8 +3,8 @@
 
 #include <span>
 
-#include "core/health/incident.h"
-#include "core/offsets/account.h"
+#include "core/diagnosis/incidents/incident.h"
+#include "core/diagnosis/offsets/account.h"
 #include "ui/document/health_words.h"
 #include "ui/look/problem_list.h"
 

@@ -3,7 +3,7 @@
 
 #include <QWidget>
 
-#include "core/insight/format_note.h"
+#include "core/records/statistics/format_note.h"
 #include "ui/document/view.h"
 
 namespace ui {

@@ -7,7 +7,7 @@
 
 #include <algorithm>
 
-#include "core/health/catalogue/check_row.h"
+#include "core/diagnosis/catalogue/check_row.h"
 #include "core/report/indexes/index_health.h"
 #include "core/report/ticket/finding_list.h"
 #include "ui/details/absence_panel.h"

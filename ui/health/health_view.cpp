@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "core/health/follow_up/follow_up_words.h"
+#include "core/diagnosis/follow_up/follow_up_words.h"
 #include "ui/document/document.h"
 #include "ui/document/failing_disk.h"
 #include "ui/document/names.h"

@@ -9,7 +9,7 @@
 
 #include <QWidget>
 
-#include "core/report/sheets/marked_place.h"
+#include "core/report/analyses/marked_place.h"
 #include "ui/look/tints.h"
 
 namespace ui {

@@ -4,8 +4,8 @@
 #include <QDateTime>
 
 #include "core/base/paragraph.h"
-#include "core/health/follow_up/follow_up_words.h"
-#include "core/health/replicas/replica_phrases.h"
+#include "core/diagnosis/follow_up/follow_up_words.h"
+#include "core/diagnosis/replicas/replica_phrases.h"
 #include "core/io/path.h"
 #include "ui/document/names.h"
 #include "ui/document/shown_affected.h"

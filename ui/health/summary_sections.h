@@ -2,9 +2,9 @@
 // The sections of Health's summary: a follow-up, the last repair, what was verified, and what was not checked.
 
 #include "core/change/executor.h"
-#include "core/health/verdict/verified_list.h"
-#include "core/report/sheets/changed_entry.h"
-#include "core/report/sheets/follow_up_facts.h"
+#include "core/diagnosis/headlines/verified_list.h"
+#include "core/report/analyses/changed_entry.h"
+#include "core/report/analyses/follow_up_facts.h"
 #include "ui/look/section.h"
 
 namespace ui {

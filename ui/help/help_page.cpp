@@ -11,8 +11,8 @@
 #include <QTextBrowser>
 #include <QTextTable>
 
-#include "core/health/assess/assess.h"
-#include "core/manual/setting_lookup.h"
+#include "core/diagnosis/check_case/assess.h"
+#include "core/report/manual/setting_lookup.h"
 #include "core/report/ticket/markup.h"
 #include "ui/document/names.h"
 #include "ui/document/navigator.h"

@@ -6,9 +6,9 @@
 
 #include <memory>
 
-#include "core/manual/advice_in_case.h"
-#include "core/manual/diagnosis.h"
-#include "core/manual/manual.h"
+#include "core/report/manual/advice_in_case.h"
+#include "core/report/manual/diagnosis.h"
+#include "core/report/manual/manual.h"
 #include "ui/document/document.h"
 #include "ui/document/selection.h"
 #include "ui/document/view.h"

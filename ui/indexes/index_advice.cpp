@@ -1,6 +1,6 @@
 #include "ui/indexes/index_advice.h"
 
-#include "core/operate/advice.h"
+#include "core/remedy/capacity/advice.h"
 #include "ui/document/document.h"
 #include "ui/document/start_words.h"
 #include "ui/look/widgets.h"

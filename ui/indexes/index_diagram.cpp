@@ -16,7 +16,7 @@
 
 #include <algorithm>
 
-#include "core/segment/txn_outcomes.h"
+#include "core/storage/segment/txn_outcomes.h"
 #include "ui/indexes/short_offset.h"
 #include "ui/look/fonts.h"
 #include "ui/look/harm_paint.h"

@@ -14,8 +14,8 @@
 
 #include <memory>
 
+#include "core/report/analyses/lookup_replay.h"
 #include "core/report/indexes/index_entries.h"
-#include "core/report/sheets/lookup_replay.h"
 #include "ui/document/file_marks.h"
 
 namespace ui {

@@ -7,7 +7,7 @@
 #include <functional>
 #include <memory>
 
-#include "core/report/sheets/lookup_replay.h"
+#include "core/report/analyses/lookup_replay.h"
 #include "ui/chart/timeline_scale.h"
 #include "ui/document/view.h"
 

@@ -9,7 +9,7 @@
 
 #include <algorithm>
 
-#include "core/fetch/effect_text.h"
+#include "core/broker/fetch/effect_text.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
 #include "ui/document/navigator.h"

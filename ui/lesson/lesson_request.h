@@ -6,8 +6,8 @@
 
 #include <memory>
 
-#include "core/segment/partition.h"
-#include "core/segment/settings.h"
+#include "core/storage/segment/partition.h"
+#include "core/storage/settings/settings.h"
 
 namespace ui {
 

@@ -2,8 +2,8 @@
 
 #include <set>
 
-#include "core/fetch/effect_text.h"
-#include "core/health/consumer_effects.h"
+#include "core/broker/fetch/effect_text.h"
+#include "core/diagnosis/incidents/consumer_effects.h"
 #include "ui/document/document.h"
 #include "ui/document/scope_records.h"
 #include "ui/look/words.h"

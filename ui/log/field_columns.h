@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "core/query/record_field.h"
+#include "core/records/query/record_field.h"
 
 namespace ui {
 

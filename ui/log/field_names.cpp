@@ -2,7 +2,7 @@
 
 #include <QRegularExpression>
 
-#include "core/query/batch_filter.h"
+#include "core/records/query/batch_filter.h"
 #include "ui/document/document.h"
 #include "ui/log/record_list_model.h"
 

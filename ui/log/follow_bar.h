@@ -8,7 +8,7 @@
 #include <deque>
 #include <optional>
 
-#include "core/query/follow.h"
+#include "core/records/query/follow.h"
 #include "ui/document/selection.h"
 #include "ui/document/view.h"
 #include "ui/log/topic_watch.h"

@@ -4,7 +4,7 @@
 
 #include <QObject>
 
-#include "core/query/latest_records.h"
+#include "core/records/query/latest_records.h"
 #include "ui/document/view.h"
 
 namespace ui {

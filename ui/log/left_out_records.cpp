@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "core/base/escape.h"
-#include "core/listing/left_out_offsets.h"
+#include "core/diagnosis/listing/left_out_offsets.h"
 #include "ui/document/document.h"
 #include "ui/document/shown_topic.h"
 #include "ui/look/widgets.h"

@@ -13,11 +13,11 @@
 #include <algorithm>
 #include <array>
 
-#include "core/payload/record_sentence.h"
-#include "core/query/serde_guess.h"
-#include "core/schema/connect_json.h"
-#include "core/schema/known_headers.h"
-#include "core/segment/record_scan.h"
+#include "core/format/values/connect_json.h"
+#include "core/format/values/known_headers.h"
+#include "core/records/query/serde_guess.h"
+#include "core/storage/internal_topics/record_sentence.h"
+#include "core/storage/segment/record_scan.h"
 
 namespace ui {
 

@@ -5,8 +5,8 @@
 
 #include <vector>
 
-#include "core/query/record_list.h"
-#include "core/segment/bit_flip.h"
+#include "core/records/query/record_list.h"
+#include "core/storage/damage/bit_flip.h"
 #include "ui/document/selection.h"
 #include "ui/document/shown_account.h"
 #include "ui/log/value_summary.h"

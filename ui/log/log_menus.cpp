@@ -11,7 +11,7 @@
 #include <algorithm>
 #include <set>
 
-#include "core/segment/unverified_records.h"
+#include "core/storage/damage/unverified_records.h"
 #include "ui/log/latest_per_key.h"
 #include "ui/log/log_view.h"
 #include "ui/log/record_actions.h"

@@ -8,10 +8,10 @@
 #include <QPointer>
 #include <QScrollBar>
 
-#include "core/listing/search_check.h"
-#include "core/query/find_query.h"
-#include "core/query/unsearched_values.h"
-#include "core/segment/record_scan.h"
+#include "core/diagnosis/listing/search_check.h"
+#include "core/records/query/find_query.h"
+#include "core/records/query/unsearched_values.h"
+#include "core/storage/segment/record_scan.h"
 #include "ui/bytes/byte_rows_page.h"
 #include "ui/document/log_steps.h"
 #include "ui/document/names.h"

@@ -6,8 +6,8 @@
 
 #include <array>
 
-#include "core/query/batch_filter.h"
-#include "core/query/other_readings.h"
+#include "core/records/query/batch_filter.h"
+#include "core/records/query/other_readings.h"
 #include "ui/document/selected_unit.h"
 #include "ui/document/view.h"
 #include "ui/log/record_list_model.h"

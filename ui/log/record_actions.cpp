@@ -17,11 +17,11 @@
 #include <mutex>
 
 #include "core/base/escape.h"
-#include "core/input/schema_files.h"
-#include "core/query/find_query.h"
-#include "core/query/time_order.h"
-#include "core/report/tables/listed_export.h"
+#include "core/records/query/find_query.h"
+#include "core/records/query/time_order.h"
+#include "core/report/listings/listed_export.h"
 #include "core/report/ticket/report_file.h"
+#include "core/storage/input/schema_files.h"
 #include "ui/document/document.h"
 #include "ui/document/scope_records.h"
 #include "ui/document/selection.h"

@@ -7,8 +7,8 @@
 #include <optional>
 #include <set>
 
-#include "core/query/record_list.h"
-#include "core/query/search.h"
+#include "core/records/query/record_list.h"
+#include "core/records/query/search.h"
 #include "ui/document/record_choice.h"
 #include "ui/document/view.h"
 

@@ -11,8 +11,8 @@
 #include <algorithm>
 #include <array>
 
-#include "core/offsets/account_text.h"
-#include "core/segment/unverified_records.h"
+#include "core/diagnosis/offsets/account_text.h"
+#include "core/storage/damage/unverified_records.h"
 #include "ui/document/file_marks.h"
 #include "ui/document/names.h"
 #include "ui/document/pins.h"

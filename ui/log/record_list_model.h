@@ -5,7 +5,7 @@
 
 #include <deque>
 
-#include "core/query/time_order.h"
+#include "core/records/query/time_order.h"
 #include "ui/document/document.h"
 #include "ui/log/list_row.h"
 #include "ui/look/table_model.h"

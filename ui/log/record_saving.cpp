@@ -2,8 +2,8 @@
 
 #include <QMenu>
 
-#include "core/segment/decode.h"
-#include "core/segment/unverified_records.h"
+#include "core/storage/damage/unverified_records.h"
+#include "core/storage/segment/decode.h"
 #include "ui/document/document.h"
 #include "ui/document/export_file.h"
 #include "ui/document/scope_records.h"

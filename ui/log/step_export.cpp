@@ -4,7 +4,7 @@
 #include <QRegularExpression>
 
 #include "core/io/path.h"
-#include "core/segment/open_input.h"
+#include "core/storage/open/open_input.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
 

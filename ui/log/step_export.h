@@ -3,8 +3,8 @@
 
 #include <QString>
 
-#include "core/commands/command.h"
-#include "core/query/record_list.h"
+#include "core/case/commands/command.h"
+#include "core/records/query/record_list.h"
 
 namespace ui {
 

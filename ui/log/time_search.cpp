@@ -6,7 +6,7 @@
 
 #include <set>
 
-#include "core/query/find_query.h"
+#include "core/records/query/find_query.h"
 #include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
 #include "ui/look/link_button.h"

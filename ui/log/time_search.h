@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "core/query/batch_filter.h"
-#include "core/query/match_times.h"
+#include "core/records/query/batch_filter.h"
+#include "core/records/query/match_times.h"
 
 class QBoxLayout;
 class QLabel;

@@ -1,6 +1,6 @@
 #include "ui/log/topic_watch.h"
 
-#include "core/segment/open_input.h"
+#include "core/storage/open/open_input.h"
 #include "ui/document/document.h"
 #include "ui/document/shown_topic.h"
 

@@ -1,7 +1,7 @@
 #pragma once
 // A key or value as one line of the record list, with what the filter found in it marked.
 
-#include "core/query/match_finder.h"
+#include "core/records/query/match_finder.h"
 #include "ui/look/marked_text.h"
 #include "ui/look/payload_text.h"
 

@@ -7,7 +7,7 @@
 
 #include "core/format/field_builder.h"
 #include "core/format/layout.h"
-#include "core/segment/batch_parts.h"
+#include "core/storage/fields/batch_parts.h"
 #include "ui/look/payload_text.h"
 #include "ui/look/words.h"
 

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "core/report/ticket/report_timeline.h"
-#include "core/segment/walk.h"
+#include "core/storage/segment/walk.h"
 #include "ui/look/tints.h"
 
 namespace ui {

@@ -11,7 +11,7 @@
 #include <array>
 #include <functional>
 
-#include "core/health/incident.h"
+#include "core/diagnosis/incidents/incident.h"
 
 namespace ui {
 

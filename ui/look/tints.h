@@ -5,8 +5,8 @@
 #include <QColor>
 #include <QPalette>
 
+#include "core/diagnosis/catalogue/finding.h"
 #include "core/format/field.h"
-#include "core/health/catalogue/finding.h"
 
 namespace ui {
 

@@ -15,8 +15,8 @@
 #include <algorithm>
 #include <optional>
 
-#include "core/input/log_dir_set.h"
-#include "core/report/operate/operate_report.h"
+#include "core/report/capacity/operate_report.h"
+#include "core/storage/input/log_dir_set.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
 #include "ui/look/widgets.h"

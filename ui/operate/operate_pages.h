@@ -10,7 +10,7 @@
 #include <memory>
 #include <string>
 
-#include "core/operate/move.h"
+#include "core/remedy/capacity/move.h"
 #include "ui/sheets/sheet_view.h"
 
 namespace ui {

@@ -16,7 +16,7 @@
 
 #include <vector>
 
-#include "core/scrub/scrub.h"
+#include "core/remedy/scrub/scrub.h"
 #include "ui/document/names.h"
 #include "ui/look/fonts.h"
 #include "ui/look/widgets.h"

@@ -11,7 +11,7 @@
 #include <algorithm>
 
 #include "core/case/open_case.h"
-#include "core/segment/open_input.h"
+#include "core/storage/open/open_input.h"
 #include "ui/document/document.h"
 
 namespace ui {

@@ -4,7 +4,7 @@
 
 #include <QObject>
 
-#include "core/inventory/topic_totals.h"
+#include "core/diagnosis/inventory/topic_totals.h"
 #include "ui/document/scope.h"
 
 namespace ui {

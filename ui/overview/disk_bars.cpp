@@ -13,7 +13,7 @@
 
 #include <algorithm>
 
-#include "core/inventory/inventory_text.h"
+#include "core/diagnosis/inventory/inventory_text.h"
 #include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
 #include "ui/look/section_header.h"

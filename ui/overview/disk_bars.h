@@ -4,7 +4,7 @@
 
 #include <QWidget>
 
-#include "core/inventory/disk_use.h"
+#include "core/diagnosis/inventory/disk_use.h"
 #include "ui/document/scope.h"
 
 class QGridLayout;

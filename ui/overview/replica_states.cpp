@@ -21,10 +21,10 @@
 #include <limits>
 #include <set>
 
-#include "core/health/replicas/replica_findings.h"
+#include "core/case/log_messages/log_messages.h"
+#include "core/diagnosis/replicas/replica_findings.h"
 #include "core/io/path.h"
-#include "core/payload/cluster_state.h"
-#include "core/server_log/messages/log_messages.h"
+#include "core/storage/internal_topics/cluster_state.h"
 
 namespace ui {
 

@@ -8,7 +8,7 @@
 
 #include <cmath>
 
-#include "core/inventory/inventory_text.h"
+#include "core/diagnosis/inventory/inventory_text.h"
 #include "ui/document/start_words.h"
 #include "ui/look/fonts.h"
 #include "ui/look/link_button.h"

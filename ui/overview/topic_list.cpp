@@ -4,7 +4,7 @@
 #include <QCoreApplication>
 #include <QLineEdit>
 
-#include "core/inventory/inventory_text.h"
+#include "core/diagnosis/inventory/inventory_text.h"
 #include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
 #include "ui/look/icons.h"

@@ -13,7 +13,7 @@
 #include <limits>
 #include <set>
 
-#include "core/inventory/inventory_text.h"
+#include "core/diagnosis/inventory/inventory_text.h"
 #include "core/io/path.h"
 #include "ui/document/names.h"
 #include "ui/look/elided_label.h"

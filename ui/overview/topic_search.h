@@ -8,7 +8,7 @@
 
 #include <QStringList>
 
-#include "core/inventory/inventory.h"
+#include "core/diagnosis/inventory/inventory.h"
 
 namespace ui {
 

@@ -8,11 +8,11 @@
 
 #include <algorithm>
 
-#include "core/health/catalogue/named_facts.h"
-#include "core/health/follow_up/follow_up.h"
-#include "core/health/replicas/surveyed_partition.h"
-#include "core/health/verdict/note_interest.h"
-#include "core/health/verdict/source_question.h"
+#include "core/diagnosis/catalogue/named_facts.h"
+#include "core/diagnosis/follow_up/follow_up.h"
+#include "core/diagnosis/headlines/note_interest.h"
+#include "core/diagnosis/headlines/source_question.h"
+#include "core/diagnosis/replica_survey/surveyed_partition.h"
 #include "core/report/ticket/report_damage.h"
 #include "ui/chart/segment_strip.h"
 #include "ui/document/offered_steps.h"

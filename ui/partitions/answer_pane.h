@@ -6,7 +6,7 @@
 #include <QPointer>
 #include <QWidget>
 
-#include "core/segment/partition.h"
+#include "core/storage/segment/partition.h"
 #include "ui/partitions/case_answer.h"
 #include "ui/partitions/problem_section.h"
 

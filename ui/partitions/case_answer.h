@@ -1,7 +1,7 @@
 #pragma once
 // What the left pane of the Overview knows of the document, and the few things that it asks the document to do.
 
-#include "core/health/follow_up/follow_up.h"
+#include "core/diagnosis/follow_up/follow_up.h"
 #include "ui/document/case_reading.h"
 #include "ui/document/view.h"
 

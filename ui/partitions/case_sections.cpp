@@ -5,11 +5,11 @@
 #include <algorithm>
 
 #include "core/case/case_evidence.h"
-#include "core/health/follow_up/follow_up_words.h"
-#include "core/health/log_answers/recent_deletions.h"
-#include "core/health/permission/permission_words.h"
-#include "core/steps/case_fixes.h"
-#include "core/steps/command_lines/case_commands.h"
+#include "core/diagnosis/follow_up/follow_up_words.h"
+#include "core/diagnosis/log_answers/recent_deletions.h"
+#include "core/diagnosis/permission/permission_words.h"
+#include "core/remedy/steps/case_fixes.h"
+#include "core/remedy/steps/command_lines/case_commands.h"
 #include "ui/document/names.h"
 #include "ui/document/selection.h"
 #include "ui/document/start_words.h"

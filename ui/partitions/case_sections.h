@@ -2,7 +2,7 @@
 // The sections of the Overview besides the problems and their steps. Each is empty if it has nothing to say. All but
 // the first need an assessment.
 
-#include "core/health/model/log_answer.h"
+#include "core/diagnosis/answer_types/log_answer.h"
 #include "ui/look/section.h"
 #include "ui/partitions/case_answer.h"
 

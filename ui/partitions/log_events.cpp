@@ -15,9 +15,9 @@
 #include <set>
 
 #include "core/case/case_evidence.h"
-#include "core/health/model/log_answer.h"
+#include "core/case/server_log/quote_text.h"
+#include "core/diagnosis/answer_types/log_answer.h"
 #include "core/io/path.h"
-#include "core/server_log/quote_text.h"
 #include "ui/look/fonts.h"
 #include "ui/look/icons.h"
 #include "ui/look/widgets.h"

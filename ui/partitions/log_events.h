@@ -5,7 +5,7 @@
 
 #include <vector>
 
-#include "core/server_log/log_story.h"
+#include "core/case/server_log/log_story.h"
 #include "ui/chart/timeline_scale.h"
 #include "ui/look/tints.h"
 #include "ui/partitions/case_answer.h"

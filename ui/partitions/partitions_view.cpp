@@ -9,7 +9,7 @@
 #include <algorithm>
 
 #include "core/report/inventory/inventory_report.h"
-#include "core/segment/open_input.h"
+#include "core/storage/open/open_input.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
 #include "ui/document/selection.h"

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "core/health/model/log_answer.h"
-#include "core/server_log/log_story.h"
+#include "core/case/server_log/log_story.h"
+#include "core/diagnosis/answer_types/log_answer.h"
 #include "ui/document/document.h"
 #include "ui/document/selection.h"
 #include "ui/look/help_topic.h"

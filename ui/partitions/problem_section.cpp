@@ -9,14 +9,14 @@
 #include <algorithm>
 #include <unordered_set>
 
-#include "core/health/catalogue/check_row.h"
-#include "core/health/incident_text.h"
-#include "core/health/problem_order.h"
-#include "core/health/replicas/replica_phrases.h"
-#include "core/health/replicas/replica_survey.h"
-#include "core/health/verdict/source_question.h"
+#include "core/diagnosis/catalogue/check_row.h"
+#include "core/diagnosis/headlines/source_question.h"
+#include "core/diagnosis/incidents/incident_text.h"
+#include "core/diagnosis/incidents/problem_order.h"
+#include "core/diagnosis/offsets/listed_account.h"
+#include "core/diagnosis/replica_survey/replica_survey.h"
+#include "core/diagnosis/replicas/replica_phrases.h"
 #include "core/io/path.h"
-#include "core/offsets/listed_account.h"
 #include "ui/document/names.h"
 #include "ui/document/navigator.h"
 #include "ui/document/problem_words.h"

@@ -13,11 +13,11 @@
 #include <algorithm>
 #include <set>
 
-#include "core/health/incident_text.h"
-#include "core/health/model/listed_steps.h"
-#include "core/health/model/loss_words.h"
-#include "core/health/model/step_command.h"
-#include "core/health/model/step_role.h"
+#include "core/diagnosis/answer_types/listed_steps.h"
+#include "core/diagnosis/answer_types/loss_words.h"
+#include "core/diagnosis/answer_types/step_command.h"
+#include "core/diagnosis/answer_types/step_role.h"
+#include "core/diagnosis/incidents/incident_text.h"
 #include "core/io/path.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"

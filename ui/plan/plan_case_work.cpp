@@ -8,8 +8,8 @@
 
 #include <algorithm>
 
-#include "core/health/replicas/replica_survey.h"
-#include "core/repair/planner/plan_case_repair.h"
+#include "core/diagnosis/replica_survey/replica_survey.h"
+#include "core/remedy/repair/planner/plan_case_repair.h"
 #include "ui/document/document.h"
 
 namespace ui {

@@ -8,7 +8,7 @@
 #include <QMimeData>
 #include <QProgressBar>
 
-#include "core/health/replicas/replica_phrases.h"
+#include "core/diagnosis/replicas/replica_phrases.h"
 #include "ui/bytes/diff_panel.h"
 #include "ui/document/change_work.h"
 #include "ui/document/document.h"

@@ -2,7 +2,7 @@
 // files makes a new plan, so the one that runs is always the one that is shown.
 
 #include "core/io/spool.h"
-#include "core/repair/planner/case_repair.h"
+#include "core/remedy/repair/planner/case_repair.h"
 #include "ui/bytes/diff_panel.h"
 #include "ui/document/change_work.h"
 #include "ui/document/document.h"

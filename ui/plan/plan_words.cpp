@@ -5,8 +5,8 @@
 
 #include <algorithm>
 
-#include "core/health/verdict/source_question.h"
-#include "core/offsets/affected_names.h"
+#include "core/diagnosis/headlines/source_question.h"
+#include "core/diagnosis/offsets/affected_names.h"
 #include "ui/document/names.h"
 #include "ui/document/start_words.h"
 #include "ui/look/error_words.h"

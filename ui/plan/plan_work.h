@@ -6,14 +6,14 @@
 #include <string>
 #include <vector>
 
+#include "core/broker/startup/start.h"
 #include "core/case/case.h"
 #include "core/change/executor.h"
-#include "core/compare/difference.h"
-#include "core/health/catalogue/finding.h"
-#include "core/repair/planner/plan_outcome.h"
+#include "core/diagnosis/catalogue/finding.h"
+#include "core/records/compare/difference.h"
+#include "core/remedy/repair/planner/plan_outcome.h"
 #include "core/report/plan/plan_balance.h"
-#include "core/segment/partition.h"
-#include "core/start/start.h"
+#include "core/storage/segment/partition.h"
 #include "ui/document/repair_request.h"
 #include "ui/plan/plan_steps_model.h"
 

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "core/io/path.h"
-#include "core/segment/open_input.h"
+#include "core/storage/open/open_input.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
 #include "ui/document/pins.h"

@@ -9,8 +9,8 @@
 
 #include <algorithm>
 
-#include "core/health/replicas/replica_check.h"
-#include "core/health/replicas/replica_findings.h"
+#include "core/diagnosis/replicas/replica_check.h"
+#include "core/diagnosis/replicas/replica_findings.h"
 #include "core/report/ticket/report_damage.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"

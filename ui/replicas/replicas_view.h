@@ -4,7 +4,7 @@
 
 #include <memory>
 
-#include "core/health/replicas/replica_survey.h"
+#include "core/diagnosis/replica_survey/replica_survey.h"
 #include "ui/document/view.h"
 #include "ui/timeline/range_rows.h"
 #include "ui/timeline/timeline_data.h"

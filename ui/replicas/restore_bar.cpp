@@ -1,6 +1,6 @@
 #include "ui/replicas/restore_bar.h"
 
-#include "core/bytes/diff_words.h"
+#include "core/report/bytes/diff_words.h"
 #include "ui/document/start_words.h"
 #include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"

@@ -3,7 +3,7 @@
 
 #include <QWidget>
 
-#include "core/compare/difference.h"
+#include "core/records/compare/difference.h"
 
 class QLabel;
 class QPushButton;

@@ -13,7 +13,7 @@
 
 #include <algorithm>
 
-#include "core/insight/retention.h"
+#include "core/broker/cleanup/retention.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
 #include "ui/document/preferences.h"

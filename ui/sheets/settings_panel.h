@@ -6,7 +6,7 @@
 
 #include <map>
 
-#include "core/report/sheets/topic_settings.h"
+#include "core/report/analyses/topic_settings.h"
 #include "ui/document/view.h"
 
 class QGridLayout;

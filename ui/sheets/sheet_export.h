@@ -1,7 +1,7 @@
 #pragma once
 // Writes a table of an analysis page as CSV or JSON lines.
 
-#include "core/report/sheets/sheet.h"
+#include "core/report/analyses/sheet.h"
 #include "ui/document/view.h"
 
 namespace ui {

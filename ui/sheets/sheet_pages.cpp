@@ -9,7 +9,7 @@
 #include <QLabel>
 #include <QSplitter>
 
-#include "core/report/sheets/case_sheets.h"
+#include "core/report/analyses/case_sheets.h"
 #include "ui/document/document.h"
 #include "ui/look/widgets.h"
 

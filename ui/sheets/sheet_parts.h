@@ -6,7 +6,7 @@
 #include <optional>
 #include <vector>
 
-#include "core/report/sheets/sheet.h"
+#include "core/report/analyses/sheet.h"
 #include "ui/look/tints.h"
 
 namespace ui {

@@ -4,7 +4,7 @@
 #include <map>
 #include <memory>
 
-#include "core/report/sheets/sheet.h"
+#include "core/report/analyses/sheet.h"
 #include "ui/look/row_table.h"
 #include "ui/look/table_model.h"
 

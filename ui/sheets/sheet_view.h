@@ -6,7 +6,7 @@
 #include <functional>
 #include <memory>
 
-#include "core/report/sheets/sheets.h"
+#include "core/report/analyses/sheets.h"
 #include "ui/document/selection.h"
 #include "ui/document/view.h"
 

@@ -1,6 +1,6 @@
 #include "ui/size/content_panel.h"
 
-#include "core/size/size_filters.h"
+#include "core/remedy/size/size_filters.h"
 #include "ui/look/fonts.h"
 #include "ui/look/panel_header.h"
 #include "ui/look/section_header.h"

@@ -5,7 +5,7 @@
 
 #include <memory>
 
-#include "core/size/size_answer.h"
+#include "core/remedy/size/size_answer.h"
 #include "ui/size/size_table.h"
 
 class QLabel;

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "core/format/field.h"
-#include "core/size/size_profile.h"
+#include "core/remedy/size/size_profile.h"
 
 namespace ui {
 

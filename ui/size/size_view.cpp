@@ -8,7 +8,7 @@
 #include <QMenu>
 #include <QScrollBar>
 
-#include "core/size/size_filters.h"
+#include "core/remedy/size/size_filters.h"
 #include "ui/document/document.h"
 #include "ui/document/preferences.h"
 #include "ui/look/fonts.h"

@@ -7,7 +7,7 @@
 #include <span>
 
 #include "core/base/escape.h"
-#include "core/query/serde_guess.h"
+#include "core/records/query/serde_guess.h"
 #include "ui/look/payload_text.h"
 #include "ui/look/words.h"
 

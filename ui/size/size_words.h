@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <optional>
 
-#include "core/size/size_answer.h"
+#include "core/remedy/size/size_answer.h"
 
 namespace ui {
 

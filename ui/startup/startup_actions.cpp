@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "core/format/file_name.h"
-#include "core/report/sheets/startup_sheet.h"
+#include "core/report/analyses/startup_sheet.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
 #include "ui/look/elided_label.h"

@@ -3,7 +3,7 @@
 #include <QEvent>
 #include <QListWidget>
 
-#include "core/start/start_log.h"
+#include "core/broker/startup/start_log.h"
 #include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
 #include "ui/look/section_header.h"

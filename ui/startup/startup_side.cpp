@@ -4,7 +4,7 @@
 #include <QMenu>
 #include <QPushButton>
 
-#include "core/start/what_if.h"
+#include "core/broker/startup/what_if.h"
 #include "ui/document/document.h"
 #include "ui/document/offered_steps.h"
 #include "ui/look/fact_list.h"

@@ -6,7 +6,7 @@
 
 #include <vector>
 
-#include "core/health/start_predictor.h"
+#include "core/diagnosis/check_partition/start_predictor.h"
 #include "ui/startup/startup_matrix.h"
 
 class QLabel;

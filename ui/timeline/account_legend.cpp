@@ -11,7 +11,7 @@
 
 #include <algorithm>
 
-#include "core/offsets/account_text.h"
+#include "core/diagnosis/offsets/account_text.h"
 #include "ui/look/fonts.h"
 #include "ui/look/harm_paint.h"
 #include "ui/look/style_paint.h"

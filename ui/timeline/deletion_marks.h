@@ -4,7 +4,7 @@
 #include <QColor>
 #include <QString>
 
-#include "core/insight/retention.h"
+#include "core/broker/cleanup/retention.h"
 #include "ui/timeline/sign_legend.h"
 
 namespace ui {

@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <map>
 
-#include "core/fetch/effect_text.h"
-#include "core/health/incident.h"
+#include "core/broker/fetch/effect_text.h"
+#include "core/diagnosis/incidents/incident.h"
 #include "ui/look/style_paint.h"
 #include "ui/look/words.h"
 #include "ui/timeline/timeline_canvas.h"

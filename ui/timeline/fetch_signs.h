@@ -1,12 +1,12 @@
 #pragma once
-// The signs of the lane Consumers for what faults do to fetches (core/fetch): an arrow for a skip, and a bar where a
-// fetch fails or stalls. They tell what any consumer can meet, and never what a group did.
+// The signs of the lane Consumers for what faults do to fetches (core/broker/fetch): an arrow for a skip, and a bar
+// where a fetch fails or stalls. They tell what any consumer can meet, and never what a group did.
 
 #include <QRectF>
 #include <QString>
 
-#include "core/fetch/fetch_effect.h"
-#include "core/health/catalogue/finding.h"
+#include "core/broker/fetch/fetch_effect.h"
+#include "core/diagnosis/catalogue/finding.h"
 
 class QPainter;
 

@@ -5,7 +5,7 @@
 
 #include <vector>
 
-#include "core/query/match_count.h"
+#include "core/records/query/match_count.h"
 
 namespace ui {
 

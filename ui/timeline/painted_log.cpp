@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "core/health/replicas/replica_survey.h"
+#include "core/diagnosis/replica_survey/replica_survey.h"
 #include "core/report/ticket/group_marks.h"
 #include "core/report/ticket/report_damage.h"
 

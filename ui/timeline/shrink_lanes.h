@@ -7,8 +7,8 @@
 #include <memory>
 #include <optional>
 
-#include "core/insight/retention.h"
-#include "core/report/sheets/sheet.h"
+#include "core/broker/cleanup/retention.h"
+#include "core/report/analyses/sheet.h"
 
 namespace ui {
 

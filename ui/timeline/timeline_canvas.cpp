@@ -10,8 +10,8 @@
 #include <algorithm>
 #include <cmath>
 
-#include "core/health/catalogue/check_row.h"
-#include "core/offsets/account_text.h"
+#include "core/diagnosis/catalogue/check_row.h"
+#include "core/diagnosis/offsets/account_text.h"
 #include "ui/look/field_text.h"
 #include "ui/look/fonts.h"
 #include "ui/look/widgets.h"

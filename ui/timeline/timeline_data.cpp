@@ -5,9 +5,9 @@
 #include <utility>
 
 #include "core/base/clock.h"
-#include "core/health/incident_text.h"
+#include "core/diagnosis/incidents/incident_text.h"
 #include "core/report/indexes/index_health.h"
-#include "core/segment/misnamed.h"
+#include "core/storage/damage/misnamed.h"
 #include "ui/document/navigator.h"
 #include "ui/document/selection.h"
 

@@ -11,14 +11,14 @@
 #include <string>
 #include <vector>
 
-#include "core/health/catalogue/finding.h"
-#include "core/insight/segment_roll.h"
-#include "core/query/close_up.h"
+#include "core/broker/cleanup/segment_roll.h"
+#include "core/broker/startup/start_loss.h"
+#include "core/diagnosis/catalogue/finding.h"
+#include "core/records/query/close_up.h"
+#include "core/report/analyses/transaction_spans.h"
 #include "core/report/indexes/segment_traffic.h"
-#include "core/report/sheets/transaction_spans.h"
 #include "core/report/ticket/report_timeline.h"
-#include "core/segment/partition.h"
-#include "core/start/start_loss.h"
+#include "core/storage/segment/partition.h"
 #include "ui/chart/timeline_scale.h"
 #include "ui/document/shown_account.h"
 #include "ui/document/shown_affected.h"

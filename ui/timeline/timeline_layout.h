@@ -7,7 +7,7 @@
 #include <span>
 #include <vector>
 
-#include "core/query/close_up.h"
+#include "core/records/query/close_up.h"
 #include "ui/timeline/timeline_data.h"
 
 namespace ui {

@@ -7,7 +7,7 @@
 #include <array>
 #include <cmath>
 
-#include "core/offsets/account_text.h"
+#include "core/diagnosis/offsets/account_text.h"
 #include "ui/look/icons.h"
 #include "ui/look/style_paint.h"
 #include "ui/look/words.h"

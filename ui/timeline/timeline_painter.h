@@ -11,8 +11,8 @@
 #include <set>
 #include <span>
 
-#include "core/insight/retention.h"
-#include "core/segment/bit_flip.h"
+#include "core/broker/cleanup/retention.h"
+#include "core/storage/damage/bit_flip.h"
 #include "ui/look/fonts.h"
 #include "ui/look/harm_paint.h"
 #include "ui/timeline/timeline_words.h"

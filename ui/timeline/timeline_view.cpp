@@ -13,8 +13,8 @@
 #include <array>
 #include <set>
 
-#include "core/health/catalogue/marks.h"
-#include "core/offsets/offset_jumps.h"
+#include "core/diagnosis/catalogue/marks.h"
+#include "core/diagnosis/offsets/offset_jumps.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
 #include "ui/document/navigator.h"

@@ -3,7 +3,7 @@
 
 #include <QString>
 
-#include "core/health/catalogue/finding.h"
+#include "core/diagnosis/catalogue/finding.h"
 #include "core/report/indexes/nearest_entry.h"
 #include "core/report/indexes/range_figures.h"
 #include "ui/timeline/rate_bars.h"

@@ -7,7 +7,7 @@
 #include <span>
 #include <vector>
 
-#include "core/query/match_times.h"
+#include "core/records/query/match_times.h"
 #include "ui/chart/timeline_scale.h"
 #include "ui/document/shown_topic.h"
 #include "ui/look/tints.h"

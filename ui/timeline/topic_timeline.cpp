@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <set>
 
-#include "core/offsets/account.h"
+#include "core/diagnosis/offsets/account.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
 #include "ui/document/navigator.h"

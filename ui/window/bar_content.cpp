@@ -6,12 +6,12 @@
 
 #include <algorithm>
 
-#include "core/health/follow_up/follow_up_words.h"
-#include "core/health/permission/permission_words.h"
-#include "core/health/problem_order.h"
-#include "core/health/verdict/source_question.h"
+#include "core/diagnosis/follow_up/follow_up_words.h"
+#include "core/diagnosis/headlines/source_question.h"
+#include "core/diagnosis/incidents/problem_order.h"
+#include "core/diagnosis/permission/permission_words.h"
 #include "core/io/path.h"
-#include "core/steps/case_fixes.h"
+#include "core/remedy/steps/case_fixes.h"
 #include "ui/document/demo.h"
 #include "ui/document/document.h"
 #include "ui/document/failing_disk.h"

@@ -10,9 +10,9 @@
 #include <QTimer>
 
 #include "core/base/typed_value.h"
-#include "core/query/find_query.h"
-#include "core/query/time_condition.h"
-#include "core/server_log/log_story.h"
+#include "core/case/server_log/log_story.h"
+#include "core/records/query/find_query.h"
+#include "core/records/query/time_condition.h"
 #include "ui/document/actions.h"
 #include "ui/document/names.h"
 #include "ui/document/navigator.h"

@@ -22,7 +22,7 @@
 #include <QWhatsThisClickedEvent>
 
 #include "core/io/path.h"
-#include "core/segment/open_paste.h"
+#include "core/storage/open/open_paste.h"
 #include "ui/document/extract.h"
 #include "ui/document/names.h"
 #include "ui/document/preferences.h"

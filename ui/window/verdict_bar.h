@@ -4,7 +4,7 @@
 
 #include <QWidget>
 
-#include "core/start/start.h"
+#include "core/broker/startup/start.h"
 #include "ui/document/verdict_words.h"
 #include "ui/look/icons.h"
 

@@ -1,7 +1,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "core/report/sheets/sheets.h"
+#include "core/report/analyses/sheets.h"
 #include "ui/bytes/bytes_panel.h"
 #include "ui/bytes/fields_panel.h"
 #include "ui/details/details_panel.h"

@@ -2,11 +2,11 @@
 
 #include <algorithm>
 
-#include "core/health/assess/first_glance.h"
-#include "core/health/replicas/replica_phrases.h"
+#include "core/diagnosis/check_case/first_glance.h"
+#include "core/diagnosis/replicas/replica_phrases.h"
 #include "core/io/path.h"
-#include "core/report/tables/answer_text.h"
-#include "core/steps/command_lines/case_commands.h"
+#include "core/remedy/steps/command_lines/case_commands.h"
+#include "core/report/command_output/answer_text.h"
 
 namespace app {
 

@@ -5,9 +5,9 @@
 #include <map>
 #include <set>
 
-#include "app/cli/frame/cli_session.h"
-#include "core/health/assess/case_size.h"
-#include "core/health/assessment.h"
+#include "app/cli/session/cli_session.h"
+#include "core/diagnosis/check_case/case_size.h"
+#include "core/diagnosis/incidents/assessment.h"
 
 namespace app {
 

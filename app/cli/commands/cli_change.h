@@ -7,12 +7,12 @@
 #include <vector>
 
 #include "app/cli/commands/repeated_omissions.h"
-#include "app/cli/frame/cli_session.h"
-#include "app/cli/frame/cli_start_options.h"
-#include "app/cli/frame/cli_targets.h"
+#include "app/cli/session/cli_session.h"
+#include "app/cli/session/cli_start_options.h"
+#include "app/cli/session/cli_targets.h"
 #include "core/change/plan.h"
-#include "core/health/model/start_permission.h"
-#include "core/report/tables/omission_list.h"
+#include "core/diagnosis/answer_types/start_permission.h"
+#include "core/report/command_output/omission_list.h"
 
 namespace core {
 class Case;

@@ -5,11 +5,11 @@
 
 #include "app/cli/commands/cli_commands.h"
 #include "core/base/escape.h"
+#include "core/cluster/cluster_output.h"
+#include "core/cluster/cluster_page.h"
+#include "core/cluster/merge_results.h"
 #include "core/io/path_status.h"
 #include "core/io/saved_text.h"
-#include "core/merge/cluster_output.h"
-#include "core/merge/cluster_page.h"
-#include "core/merge/merge_results.h"
 #include "core/report/ticket/report_file.h"
 
 namespace app {

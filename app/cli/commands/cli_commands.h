@@ -1,7 +1,7 @@
 #pragma once
 // The commands besides the listings. Each gets a session whose document has begun, and writes its result there.
 
-#include "app/cli/frame/cli_session.h"
+#include "app/cli/session/cli_session.h"
 
 namespace app {
 

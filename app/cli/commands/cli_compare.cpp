@@ -1,6 +1,6 @@
 #include "app/cli/commands/cli_commands.h"
-#include "app/cli/frame/cli_targets.h"
-#include "core/report/sheets/compare_sheet.h"
+#include "app/cli/session/cli_targets.h"
+#include "core/report/analyses/compare_sheet.h"
 
 namespace app {
 

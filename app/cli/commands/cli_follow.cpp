@@ -10,8 +10,8 @@
 #include <stop_token>
 
 #include "app/cli/commands/cli_commands.h"
-#include "app/cli/frame/cli_targets.h"
-#include "core/query/follow.h"
+#include "app/cli/session/cli_targets.h"
+#include "core/records/query/follow.h"
 #include "core/report/text/readable.h"
 
 namespace app {

@@ -8,11 +8,11 @@
 #include <set>
 
 #include "app/cli/commands/cli_commands.h"
-#include "app/cli/frame/cli_settings.h"
-#include "app/cli/frame/cli_start_options.h"
-#include "app/cli/frame/cli_targets.h"
+#include "app/cli/session/cli_settings.h"
+#include "app/cli/session/cli_start_options.h"
+#include "app/cli/session/cli_targets.h"
 #include "core/base/escape.h"
-#include "core/report/sheets/case_sheets.h"
+#include "core/report/analyses/case_sheets.h"
 
 namespace app {
 

@@ -1,17 +1,17 @@
 #include <algorithm>
 
 #include "app/cli/commands/cli_commands.h"
-#include "app/cli/frame/cli_account.h"
-#include "app/cli/frame/cli_start_options.h"
-#include "app/cli/frame/cli_targets.h"
-#include "core/case/case_evidence.h"
+#include "app/cli/session/cli_account.h"
+#include "app/cli/session/cli_start_options.h"
+#include "app/cli/session/cli_targets.h"
 #include "core/base/escape.h"
-#include "core/input/frozen_dir.h"
-#include "core/input/log_dir_set.h"
-#include "core/offsets/account_text.h"
+#include "core/case/case_evidence.h"
+#include "core/diagnosis/offsets/account_text.h"
+#include "core/report/analyses/info_sheet.h"
+#include "core/report/command_output/account_json.h"
 #include "core/report/inventory/inventory_report.h"
-#include "core/report/sheets/info_sheet.h"
-#include "core/report/tables/account_json.h"
+#include "core/storage/input/frozen_dir.h"
+#include "core/storage/input/log_dir_set.h"
 
 namespace app {
 

@@ -11,8 +11,8 @@
 #include <fmt/format.h>
 
 #include "app/cli/commands/cli_commands.h"
-#include "app/cli/frame/cli_settings.h"
-#include "app/cli/frame/cli_targets.h"
+#include "app/cli/session/cli_settings.h"
+#include "app/cli/session/cli_targets.h"
 #include "core/base/escape.h"
 #include "core/base/pieces.h"
 #include "core/case/open_case.h"
@@ -25,8 +25,8 @@
 #include "core/lab/lab_excerpt.h"
 #include "core/lab/lab_words.h"
 #include "core/lab/lesson.h"
-#include "core/manual/manual.h"
-#include "core/report/tables/answer_text.h"
+#include "core/report/command_output/answer_text.h"
+#include "core/report/manual/manual.h"
 #include "core/report/ticket/report_file.h"
 
 namespace app {

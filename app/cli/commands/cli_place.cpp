@@ -1,11 +1,11 @@
 #include "app/cli/commands/cli_change.h"
 #include "app/cli/commands/cli_commands.h"
-#include "app/cli/frame/cli_start_options.h"
+#include "app/cli/session/cli_start_options.h"
 #include "core/base/escape.h"
-#include "core/health/model/repair_command.h"
-#include "core/repair/adopt/place_adopted.h"
-#include "core/repair/place.h"
-#include "core/repair/moved_partitions.h"
+#include "core/diagnosis/answer_types/repair_command.h"
+#include "core/remedy/repair/adopt/place_adopted.h"
+#include "core/remedy/repair/moved_partitions.h"
+#include "core/remedy/repair/place.h"
 
 namespace app {
 

@@ -9,15 +9,15 @@
 #include <fmt/format.h>
 
 #include "core/base/paragraph.h"
-#include "core/health/replicas/replica_phrases.h"
+#include "core/diagnosis/offsets/account_text.h"
+#include "core/diagnosis/offsets/affected_names.h"
+#include "core/diagnosis/replicas/replica_phrases.h"
 #include "core/io/path.h"
-#include "core/offsets/account_text.h"
-#include "core/offsets/affected_names.h"
+#include "core/report/analyses/sheet.h"
 #include "core/report/plan/listed_in_plan.h"
 #include "core/report/plan/plan_actions.h"
 #include "core/report/plan/plan_advice.h"
 #include "core/report/plan/startup_loss.h"
-#include "core/report/sheets/sheet.h"
 #include "core/report/text/readable.h"
 
 namespace app {

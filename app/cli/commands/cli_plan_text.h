@@ -1,7 +1,7 @@
 #pragma once
 // What a plan does to the records, for the terminal. Its file changes follow.
 
-#include "app/cli/frame/cli_session.h"
+#include "app/cli/session/cli_session.h"
 #include "core/report/plan/plan_summary.h"
 
 namespace app {

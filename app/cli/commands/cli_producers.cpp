@@ -1,10 +1,10 @@
 #include <algorithm>
 
 #include "app/cli/commands/cli_commands.h"
-#include "app/cli/frame/cli_answers.h"
-#include "app/cli/frame/cli_settings.h"
-#include "core/report/sheets/answers.h"
-#include "core/report/tables/producer_rows.h"
+#include "app/cli/session/cli_answers.h"
+#include "app/cli/session/cli_settings.h"
+#include "core/report/analyses/answers.h"
+#include "core/report/command_output/producer_rows.h"
 
 namespace app {
 

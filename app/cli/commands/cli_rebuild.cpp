@@ -2,14 +2,14 @@
 
 #include "app/cli/commands/cli_change.h"
 #include "app/cli/commands/cli_commands.h"
-#include "app/cli/frame/cli_settings.h"
-#include "app/cli/frame/cli_start_options.h"
-#include "app/cli/frame/cli_targets.h"
+#include "app/cli/session/cli_settings.h"
+#include "app/cli/session/cli_start_options.h"
+#include "app/cli/session/cli_targets.h"
 #include "core/base/escape.h"
 #include "core/change/plan.h"
-#include "core/health/model/repair_command.h"
-#include "core/repair/plan_rebuild.h"
-#include "core/repair/planner/loss_evidence.h"
+#include "core/diagnosis/answer_types/repair_command.h"
+#include "core/remedy/repair/plan_rebuild.h"
+#include "core/remedy/repair/planner/loss_evidence.h"
 #include "core/report/plan/remember_in_plans.h"
 
 namespace app {

@@ -2,16 +2,16 @@
 #include <filesystem>
 
 #include "app/cli/commands/cli_commands.h"
-#include "app/cli/frame/cli_settings.h"
-#include "app/cli/frame/cli_start_options.h"
-#include "app/cli/frame/cli_targets.h"
+#include "app/cli/session/cli_settings.h"
+#include "app/cli/session/cli_start_options.h"
+#include "app/cli/session/cli_targets.h"
 #include "core/base/escape.h"
 #include "core/case/case_evidence.h"
-#include "core/health/copies/unread_data.h"
+#include "core/case/server_log/quote_text.h"
+#include "core/diagnosis/copies/unread_data.h"
 #include "core/io/path_status.h"
 #include "core/report/ticket/report_file.h"
 #include "core/report/ticket/report_page.h"
-#include "core/server_log/quote_text.h"
 
 namespace app {
 

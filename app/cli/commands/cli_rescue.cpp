@@ -5,8 +5,8 @@
 #include "core/base/escape.h"
 #include "core/io/path.h"
 #include "core/io/process.h"
+#include "core/remedy/rescue/put_back.h"
 #include "core/report/text/readable.h"
-#include "core/rescue/put_back.h"
 
 namespace app {
 

@@ -1,11 +1,11 @@
 #include "app/cli/commands/cli_commands.h"
-#include "app/cli/frame/cli_answers.h"
-#include "app/cli/frame/cli_start_options.h"
-#include "app/cli/frame/unused_settings.h"
-#include "core/insight/remote_uploads.h"
-#include "core/report/sheets/answers.h"
-#include "core/report/sheets/retention_summary.h"
-#include "core/report/tables/retention_rows.h"
+#include "app/cli/session/cli_answers.h"
+#include "app/cli/session/cli_start_options.h"
+#include "app/cli/session/unused_settings.h"
+#include "core/broker/cleanup/remote_uploads.h"
+#include "core/report/analyses/answers.h"
+#include "core/report/analyses/retention_summary.h"
+#include "core/report/command_output/retention_rows.h"
 
 namespace app {
 

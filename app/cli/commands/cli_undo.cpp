@@ -2,7 +2,7 @@
 
 #include "app/cli/commands/cli_change.h"
 #include "app/cli/commands/cli_commands.h"
-#include "app/cli/frame/cli_targets.h"
+#include "app/cli/session/cli_targets.h"
 #include "core/base/escape.h"
 #include "core/base/shell_word.h"
 #include "core/change/change_run.h"
@@ -10,8 +10,8 @@
 #include "core/change/executor.h"
 #include "core/change/journal.h"
 #include "core/io/path_status.h"
-#include "core/report/tables/change_rows.h"
-#include "core/segment/open_input.h"
+#include "core/report/command_output/change_rows.h"
+#include "core/storage/open/open_input.h"
 
 namespace app {
 

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "app/cli/frame/cli_session.h"
+#include "app/cli/session/cli_session.h"
 #include "core/io/path.h"
-#include "core/repair/repair_findings.h"
+#include "core/remedy/repair/repair_findings.h"
 #include "core/report/plan/plan_summary.h"
 
 namespace app {

@@ -8,8 +8,8 @@
 
 #include "core/base/run_context.h"
 #include "core/io/directory.h"
-#include "core/payload/internal_topic.h"
 #include "core/report/dump/dump_mismatches.h"
+#include "core/storage/internal_topics/internal_topic.h"
 
 namespace core {
 

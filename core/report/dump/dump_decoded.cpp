@@ -3,11 +3,11 @@
 #include <map>
 
 #include "core/format/uuid.h"
-#include "core/payload/embedded_protocol.h"
-#include "core/payload/internal_record.h"
 #include "core/report/text/append.h"
 #include "core/report/text/decoded_json.h"
 #include "core/report/text/java_utf8.h"
+#include "core/storage/internal_topics/embedded_protocol.h"
+#include "core/storage/internal_topics/internal_record.h"
 
 namespace core {
 

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "core/format/record.h"
-#include "core/payload/internal_topic.h"
+#include "core/storage/internal_topics/internal_topic.h"
 
 namespace core {
 

@@ -11,8 +11,8 @@
 #include "core/report/text/control_text.h"
 #include "core/report/text/java_utf8.h"
 #include "core/report/text/ordered_text.h"
-#include "core/segment/decode.h"
-#include "core/segment/walk.h"
+#include "core/storage/segment/decode.h"
+#include "core/storage/segment/walk.h"
 
 namespace core {
 

@@ -6,8 +6,8 @@
 
 #include "core/base/escape.h"
 #include "core/format/batch_layout.h"
-#include "core/segment/batch_finder.h"
-#include "core/segment/batch_search.h"
+#include "core/storage/segment/batch_finder.h"
+#include "core/storage/segment/batch_search.h"
 
 namespace core {
 

@@ -8,7 +8,7 @@
 #include "core/format/index.h"
 #include "core/io/pages_behind.h"
 #include "core/report/dump/dump_files.h"
-#include "core/segment/decode.h"
+#include "core/storage/segment/decode.h"
 
 namespace core {
 

@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 
 #include "core/format/field_builder.h"
-#include "core/report/sheets/sheet.h"
+#include "core/report/analyses/sheet.h"
 
 namespace core {
 

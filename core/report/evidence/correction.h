@@ -1,7 +1,7 @@
 #pragma once
 // The panel below a figure that shows some bytes as they are, and as they should be.
 
-#include "core/health/catalogue/marks.h"
+#include "core/diagnosis/catalogue/marks.h"
 #include "core/report/evidence/figure.h"
 
 namespace core {

@@ -4,7 +4,7 @@
 
 #include "core/report/evidence/figure.h"
 #include "core/report/text/payload_text.h"
-#include "core/segment/partition.h"
+#include "core/storage/segment/partition.h"
 
 namespace core {
 

@@ -8,7 +8,7 @@
 #include <fmt/format.h>
 #include <map>
 
-#include "core/report/sheets/sheet.h"
+#include "core/report/analyses/sheet.h"
 
 namespace core {
 

@@ -3,11 +3,11 @@
 #include <algorithm>
 
 #include "core/format/index_layout.h"
+#include "core/report/analyses/marked_place.h"
+#include "core/report/analyses/sheet.h"
 #include "core/report/evidence/byte_lines.h"
 #include "core/report/evidence/correction.h"
 #include "core/report/evidence/index_arrows.h"
-#include "core/report/sheets/marked_place.h"
-#include "core/report/sheets/sheet.h"
 
 namespace core {
 

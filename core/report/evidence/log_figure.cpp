@@ -9,9 +9,9 @@
 #include <algorithm>
 
 #include "core/format/batch_layout.h"
+#include "core/report/analyses/sheet.h"
 #include "core/report/evidence/byte_lines.h"
 #include "core/report/evidence/correction.h"
-#include "core/report/sheets/sheet.h"
 
 namespace core {
 

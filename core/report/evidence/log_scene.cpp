@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "core/bytes/unit_blocks.h"
-#include "core/segment/corrupt_parts.h"
+#include "core/report/bytes/unit_blocks.h"
+#include "core/storage/damage/corrupt_parts.h"
 
 namespace core {
 

@@ -1,7 +1,8 @@
 #pragma once
-// The part of a log that a finding blames, as blocks of core/bytes: one batch or corrupt range, and its neighbours.
+// The part of a log that a finding blames, as blocks of core/report/bytes: one batch or corrupt range, and its
+// neighbours.
 
-#include "core/bytes/byte_rows.h"
+#include "core/report/bytes/byte_rows.h"
 
 namespace core {
 

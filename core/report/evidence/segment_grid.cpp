@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <set>
 
-#include "core/health/incident_text.h"
-#include "core/report/sheets/sheet.h"
+#include "core/diagnosis/incidents/incident_text.h"
+#include "core/report/analyses/sheet.h"
 
 namespace core {
 

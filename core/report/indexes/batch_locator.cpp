@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "core/segment/lookup.h"
-#include "core/segment/walk.h"
+#include "core/storage/segment/lookup.h"
+#include "core/storage/segment/walk.h"
 
 namespace core {
 

@@ -8,7 +8,7 @@
 #include <numeric>
 
 #include "core/base/paragraph.h"
-#include "core/fetch/effect_text.h"
+#include "core/broker/fetch/effect_text.h"
 
 namespace core {
 

@@ -7,14 +7,14 @@
 
 #include <algorithm>
 
-#include "core/fetch/effect_text.h"
+#include "core/broker/fetch/effect_text.h"
+#include "core/diagnosis/catalogue/check_row.h"
+#include "core/diagnosis/catalogue/index_briefs.h"
+#include "core/diagnosis/incidents/incident_text.h"
 #include "core/format/record.h"
-#include "core/health/catalogue/check_row.h"
-#include "core/health/catalogue/index_briefs.h"
-#include "core/health/incident_text.h"
 #include "core/report/indexes/batch_locator.h"
-#include "core/segment/decode.h"
-#include "core/segment/lookup.h"
+#include "core/storage/segment/decode.h"
+#include "core/storage/segment/lookup.h"
 
 namespace core {
 

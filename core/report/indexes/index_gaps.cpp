@@ -6,8 +6,8 @@
 
 #include <algorithm>
 
-#include "core/health/indexes/offset_index_glance.h"
-#include "core/segment/entry_confirmation.h"
+#include "core/diagnosis/indexes/offset_index_glance.h"
+#include "core/storage/segment/entry_confirmation.h"
 
 namespace core {
 

@@ -7,9 +7,9 @@
 #include <algorithm>
 #include <map>
 
-#include "core/health/catalogue/index_briefs.h"
-#include "core/health/incident.h"
-#include "core/health/incident_text.h"
+#include "core/diagnosis/catalogue/index_briefs.h"
+#include "core/diagnosis/incidents/incident.h"
+#include "core/diagnosis/incidents/incident_text.h"
 
 namespace core {
 

@@ -6,8 +6,8 @@
 #include <span>
 #include <vector>
 
-#include "core/health/catalogue/finding.h"
-#include "core/segment/partition.h"
+#include "core/diagnosis/catalogue/finding.h"
+#include "core/storage/segment/partition.h"
 
 namespace core {
 

@@ -10,7 +10,7 @@
 
 #include "core/base/hash.h"
 #include "core/base/parallel.h"
-#include "core/segment/decode.h"
+#include "core/storage/segment/decode.h"
 
 namespace core {
 

@@ -4,8 +4,8 @@
 
 #include <map>
 
+#include "core/broker/startup/expected_indexes.h"
 #include "core/report/indexes/index_gaps.h"
-#include "core/start/expected_indexes.h"
 
 namespace core {
 

@@ -1,7 +1,7 @@
 #include "core/report/indexes/nearest_entry.h"
 
 #include "core/report/indexes/index_gaps.h"
-#include "core/segment/batch_finder.h"
+#include "core/storage/segment/batch_finder.h"
 
 namespace core {
 

@@ -1,7 +1,7 @@
 #pragma once
 // The index entry to which the window's crosshair snaps. It takes a binary search and one batch header.
 
-#include "core/offsets/offset_set.h"
+#include "core/diagnosis/offsets/offset_set.h"
 #include "core/report/indexes/index_health.h"
 
 namespace core {

@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "core/report/indexes/batch_locator.h"
-#include "core/segment/batch_row.h"
-#include "core/segment/walk.h"
+#include "core/storage/segment/batch_row.h"
+#include "core/storage/segment/walk.h"
 
 namespace core {
 

@@ -1,8 +1,8 @@
 #pragma once
 // The records, bytes and times of a range of offsets. Its ends are found without the indexes, which may be wrong.
 
-#include "core/offsets/offset_set.h"
-#include "core/segment/partition.h"
+#include "core/diagnosis/offsets/offset_set.h"
+#include "core/storage/segment/partition.h"
 
 namespace core {
 

@@ -8,7 +8,7 @@
 
 #include <algorithm>
 
-#include "core/start/expected_indexes.h"
+#include "core/broker/startup/expected_indexes.h"
 
 namespace core {
 

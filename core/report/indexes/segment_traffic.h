@@ -1,9 +1,9 @@
 #pragma once
 // What the timeline draws inside a segment: its write rate, or after compaction the share of its offsets that is left.
 
-#include "core/segment/partition.h"
-#include "core/segment/settings.h"
-#include "core/segment/walked_traffic.h"
+#include "core/storage/segment/partition.h"
+#include "core/storage/segment/walked_traffic.h"
+#include "core/storage/settings/settings.h"
 
 namespace core {
 

@@ -1,6 +1,7 @@
-// The inventory tells the size, age, retention and codecs of a broker's topics. It is computed in core/inventory, and
-// only formatted here. A Sheet is a report that the terminal or the window lays out: an answer, an explanation and
-// tables. A Text is a sentence that is translated later, and arg:: gives its placeholders a type.
+// The inventory tells the size, age, retention and codecs of a broker's topics. It is computed in
+// core/diagnosis/inventory, and only formatted here. A Sheet is a report that the terminal or the window lays out: an
+// answer, an explanation and tables. A Text is a sentence that is translated later, and arg:: gives its placeholders a
+// type.
 //
 // In LogFigures, `oldest` is the time of the first batch. `firstCodecs` are the codecs of each log's first data batch,
 // and `codecs` those of its last. A negative retention limit means none. `setOn` tells where the retention is set: on
@@ -11,7 +12,7 @@
 #include <algorithm>
 
 #include "core/base/escape.h"
-#include "core/inventory/inventory_text.h"
+#include "core/diagnosis/inventory/inventory_text.h"
 
 namespace core {
 

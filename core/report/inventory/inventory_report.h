@@ -1,9 +1,9 @@
 #pragma once
 // The inventory as a sheet for the terminal, as a table to export, and as JSON.
 
-#include "core/inventory/disk_use.h"
-#include "core/inventory/topic_totals.h"
-#include "core/report/sheets/sheet.h"
+#include "core/diagnosis/inventory/disk_use.h"
+#include "core/diagnosis/inventory/topic_totals.h"
+#include "core/report/analyses/sheet.h"
 #include "core/report/text/json_writer.h"
 
 namespace core {

@@ -2,11 +2,11 @@
 
 #include <algorithm>
 
+#include "core/diagnosis/affected/affected_details.h"
+#include "core/diagnosis/affected/state_after.h"
+#include "core/diagnosis/check_case/assess.h"
+#include "core/diagnosis/replica_survey/earlier_reading.h"
 #include "core/format/file_name.h"
-#include "core/health/affected/affected_details.h"
-#include "core/health/affected/state_after.h"
-#include "core/health/assess/assess.h"
-#include "core/health/replicas/earlier_reading.h"
 #include "core/report/plan/changed_partitions.h"
 #include "core/report/plan/plan_summary.h"
 

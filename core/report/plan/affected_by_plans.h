@@ -1,8 +1,8 @@
 #pragma once
 // The affected records with their states after some plans. What the plans leave as it is has StateAfter::Unchanged.
 
-#include "core/offsets/affected_records.h"
-#include "core/repair/planner/plan_outcome.h"
+#include "core/diagnosis/offsets/affected_records.h"
+#include "core/remedy/repair/planner/plan_outcome.h"
 #include "core/report/plan/plan_notes.h"
 
 namespace core {

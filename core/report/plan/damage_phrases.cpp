@@ -10,8 +10,8 @@
 #include <array>
 #include <cstring>
 
-#include "core/health/model/loss_words.h"
-#include "core/health/replicas/replica_phrases.h"
+#include "core/diagnosis/answer_types/loss_words.h"
+#include "core/diagnosis/replicas/replica_phrases.h"
 
 namespace core {
 

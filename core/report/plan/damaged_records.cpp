@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <map>
 
-#include "core/health/catalogue/named_facts.h"
-#include "core/health/incident.h"
+#include "core/diagnosis/catalogue/named_facts.h"
+#include "core/diagnosis/incidents/incident.h"
 #include "core/io/path.h"
 
 namespace core {

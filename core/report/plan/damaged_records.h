@@ -1,13 +1,13 @@
 #pragma once
 // The records that consumers cannot read, range by range. The list of affected records says which they are, and whether
-// they are lost. The accounts of the replicas (core/offsets/account.h) add whether bytes are left of them, and the
-// times. Plans and reports both list the result, in the words of damage_phrases.h.
+// they are lost. The accounts of the replicas (core/diagnosis/offsets/account.h) add whether bytes are left of them,
+// and the times. Plans and reports both list the result, in the words of damage_phrases.h.
 
 #include <span>
 
-#include "core/health/catalogue/finding.h"
-#include "core/offsets/account.h"
-#include "core/offsets/affected_records.h"
+#include "core/diagnosis/catalogue/finding.h"
+#include "core/diagnosis/offsets/account.h"
+#include "core/diagnosis/offsets/affected_records.h"
 
 namespace core {
 

@@ -8,8 +8,8 @@
 
 #include <map>
 
+#include "core/diagnosis/offsets/account_text.h"
 #include "core/io/path.h"
-#include "core/offsets/account_text.h"
 #include "core/report/plan/damaged_records.h"
 
 namespace core {

@@ -6,8 +6,8 @@
 #include <span>
 
 #include "core/change/former_log.h"
-#include "core/health/catalogue/finding.h"
-#include "core/offsets/account.h"
+#include "core/diagnosis/catalogue/finding.h"
+#include "core/diagnosis/offsets/account.h"
 
 namespace core {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/offsets/listed_account.h"
+#include "core/diagnosis/offsets/listed_account.h"
 
 namespace core {
 

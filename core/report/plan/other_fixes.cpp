@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "core/diagnosis/replicas/replica_phrases.h"
 #include "core/format/file_name.h"
-#include "core/health/replicas/replica_phrases.h"
 
 namespace core {
 

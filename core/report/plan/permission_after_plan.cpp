@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "core/case/known_copies.h"
-#include "core/health/permission/permission_of_case.h"
-#include "core/repair/planner/case_repair.h"
+#include "core/diagnosis/permission/permission_of_case.h"
+#include "core/remedy/repair/planner/case_repair.h"
 
 namespace core {
 

@@ -2,8 +2,8 @@
 // The permission to start with which `repair` ends. The planner checks the files before and after its changes anyway,
 // so no segment is read for it.
 
-#include "core/health/model/start_permission.h"
-#include "core/repair/planner/plan_repair.h"
+#include "core/diagnosis/answer_types/start_permission.h"
+#include "core/remedy/repair/planner/plan_repair.h"
 
 namespace core {
 

@@ -9,7 +9,7 @@
 #include <algorithm>
 
 #include "core/base/equal_span.h"
-#include "core/health/replicas/replica_phrases.h"
+#include "core/diagnosis/replicas/replica_phrases.h"
 #include "core/report/plan/damage_phrases.h"
 
 namespace core {

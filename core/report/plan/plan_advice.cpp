@@ -10,7 +10,7 @@
 #include <algorithm>
 
 #include "core/base/paragraph.h"
-#include "core/health/replicas/replica_phrases.h"
+#include "core/diagnosis/replicas/replica_phrases.h"
 #include "core/report/plan/damage_phrases.h"
 
 namespace core {

@@ -11,14 +11,14 @@
 #include <algorithm>
 
 #include "core/base/paragraph.h"
-#include "core/fetch/fetch_effect.h"
-#include "core/health/affected/finding_offsets.h"
-#include "core/health/replicas/replica_phrases.h"
-#include "core/offsets/affected_names.h"
+#include "core/broker/fetch/fetch_effect.h"
+#include "core/case/server_log/quote_text.h"
+#include "core/diagnosis/affected/finding_offsets.h"
+#include "core/diagnosis/offsets/affected_names.h"
+#include "core/diagnosis/replicas/replica_phrases.h"
 #include "core/report/plan/damage_phrases.h"
 #include "core/report/plan/listed_in_plan.h"
 #include "core/report/plan/plan_remainder.h"
-#include "core/server_log/quote_text.h"
 
 namespace core {
 

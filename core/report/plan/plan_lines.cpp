@@ -8,7 +8,7 @@
 
 #include "core/base/paragraph.h"
 #include "core/base/shell_word.h"
-#include "core/health/replicas/replica_phrases.h"
+#include "core/diagnosis/replicas/replica_phrases.h"
 #include "core/report/plan/damage_phrases.h"
 
 namespace core {

@@ -10,10 +10,10 @@
 #include <algorithm>
 #include <tuple>
 
-#include "core/health/affected/affected_details.h"
-#include "core/insight/record_range.h"
+#include "core/diagnosis/affected/affected_details.h"
 #include "core/io/path.h"
 #include "core/report/plan/listed_in_plan.h"
+#include "core/storage/segment/record_range.h"
 
 namespace core {
 

@@ -4,7 +4,7 @@
 
 #include <map>
 
-#include "core/health/replicas/earlier_reading.h"
+#include "core/diagnosis/replica_survey/earlier_reading.h"
 #include "core/report/plan/plan_summary.h"
 
 namespace core {

@@ -9,11 +9,11 @@
 
 #include <algorithm>
 
-#include "core/health/incident.h"
+#include "core/diagnosis/incidents/incident.h"
 #include "core/io/path.h"
-#include "core/repair/planner/replica_copies.h"
-#include "core/repair/restore/restore_pieces.h"
-#include "core/repair/restore/restore_target.h"
+#include "core/remedy/repair/planner/replica_copies.h"
+#include "core/remedy/repair/restore/restore_pieces.h"
+#include "core/remedy/repair/restore/restore_target.h"
 
 namespace core {
 

@@ -3,9 +3,9 @@
 // needs the check before the repair, and which batches came from which replica. The planner finds out both, so the
 // notes listen to it instead of reading the logs a second time.
 
-#include "core/health/assessment.h"
-#include "core/offsets/affected_records.h"
-#include "core/repair/planner/plan_repair.h"
+#include "core/diagnosis/incidents/assessment.h"
+#include "core/diagnosis/offsets/affected_records.h"
+#include "core/remedy/repair/planner/plan_repair.h"
 
 namespace core {
 

@@ -10,7 +10,7 @@
 #include <algorithm>
 
 #include "core/base/shell_word.h"
-#include "core/health/replicas/replica_findings.h"
+#include "core/diagnosis/replicas/replica_findings.h"
 #include "core/report/plan/damage_phrases.h"
 
 namespace core {

@@ -7,7 +7,7 @@
 #include <map>
 
 #include "core/change/kind_of_loss.h"
-#include "core/offsets/affected_records.h"
+#include "core/diagnosis/offsets/affected_records.h"
 #include "core/report/plan/damaged_records.h"
 #include "core/report/plan/plan_notes.h"
 

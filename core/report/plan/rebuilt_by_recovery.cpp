@@ -3,12 +3,12 @@
 #include <algorithm>
 
 #include "core/base/kafka_names.h"
-#include "core/health/affected/affected_details.h"
-#include "core/health/affected/state_after.h"
-#include "core/health/assess/assess.h"
-#include "core/health/replicas/earlier_reading.h"
-#include "core/repair/plan_rebuild.h"
-#include "core/segment/walk_once.h"
+#include "core/diagnosis/affected/affected_details.h"
+#include "core/diagnosis/affected/state_after.h"
+#include "core/diagnosis/check_case/assess.h"
+#include "core/diagnosis/replica_survey/earlier_reading.h"
+#include "core/remedy/repair/plan_rebuild.h"
+#include "core/storage/segment/walk_once.h"
 
 namespace core {
 

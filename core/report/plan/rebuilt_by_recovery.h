@@ -4,7 +4,7 @@
 
 #include "core/case/case.h"
 #include "core/change/plan.h"
-#include "core/offsets/affected_records.h"
+#include "core/diagnosis/offsets/affected_records.h"
 
 namespace core {
 

@@ -1,7 +1,7 @@
 #pragma once
 // Gives plans what their journals are to remember (core/change/repair_memory.h).
 
-#include "core/offsets/affected_records.h"
+#include "core/diagnosis/offsets/affected_records.h"
 #include "core/report/plan/plan_notes.h"
 
 namespace core {

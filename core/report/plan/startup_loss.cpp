@@ -5,10 +5,10 @@
 
 #include <algorithm>
 
-#include "core/health/model/loss_words.h"
-#include "core/health/verdict/crashed_end_words.h"
+#include "core/diagnosis/answer_types/loss_words.h"
+#include "core/diagnosis/headlines/crashed_end_words.h"
+#include "core/diagnosis/offsets/affected_names.h"
 #include "core/io/path.h"
-#include "core/offsets/affected_names.h"
 #include "core/report/plan/damage_phrases.h"
 #include "core/report/plan/plan_lines.h"
 

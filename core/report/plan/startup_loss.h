@@ -2,7 +2,7 @@
 // What the next startup discards without a repair, and whether the plan ends that danger. This is the first line of a
 // plan, because it is the reason to accept a smaller loss.
 
-#include "core/repair/planner/plan_outcome.h"
+#include "core/remedy/repair/planner/plan_outcome.h"
 #include "core/report/plan/plan_summary.h"
 
 namespace core {

@@ -2,7 +2,7 @@
 // Makes the PlanSummary of a repair, by comparing the account of each replica before the plans with that after them.
 // The three functions differ in how much their caller already knows, or is willing to read.
 
-#include "core/repair/planner/plan_outcome.h"
+#include "core/remedy/repair/planner/plan_outcome.h"
 #include "core/report/plan/plan_summary.h"
 
 namespace core {

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "core/insight/segment_roll.h"
+#include "core/broker/cleanup/segment_roll.h"
 #include "core/report/size/size_lines.h"
 
 namespace core {

@@ -1,7 +1,7 @@
 #include "core/report/size/segments_sheet.h"
 
-#include "core/operate/advice.h"
-#include "core/report/sheets/compaction_tables.h"
+#include "core/remedy/capacity/advice.h"
+#include "core/report/analyses/compaction_tables.h"
 
 namespace core {
 

@@ -7,11 +7,11 @@
 #include <string>
 #include <vector>
 
-#include "core/insight/compaction.h"
-#include "core/report/sheets/retention_origin.h"
-#include "core/report/sheets/sheets.h"
-#include "core/report/sheets/topic_settings.h"
-#include "core/size/size_answer.h"
+#include "core/broker/cleanup/compaction.h"
+#include "core/remedy/size/size_answer.h"
+#include "core/report/analyses/retention_origin.h"
+#include "core/report/analyses/sheets.h"
+#include "core/report/analyses/topic_settings.h"
 
 namespace core {
 

@@ -6,11 +6,11 @@
 #include <cmath>
 
 #include "core/format/uuid.h"
-#include "core/payload/privacy.h"
 #include "core/report/text/append.h"
 #include "core/report/text/java_utf8.h"
 #include "core/report/text/json_writer.h"
 #include "core/report/text/payload_text.h"
+#include "core/storage/internal_topics/privacy.h"
 
 namespace core {
 

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "core/payload/internal_record.h"
+#include "core/storage/internal_topics/internal_record.h"
 
 namespace core {
 

@@ -9,12 +9,12 @@
 
 #include <array>
 
-#include "core/query/serde_guess.h"
-#include "core/query/shown_content.h"
+#include "core/format/values/known_headers.h"
+#include "core/records/query/serde_guess.h"
+#include "core/records/query/shown_content.h"
 #include "core/report/text/append.h"
 #include "core/report/text/json_writer.h"
 #include "core/report/text/payload_text.h"
-#include "core/schema/known_headers.h"
 
 namespace core {
 

@@ -3,8 +3,8 @@
 
 #include <string>
 
+#include "core/format/values/schema_decoder.h"
 #include "core/report/text/row.h"
-#include "core/schema/schema_decoder.h"
 
 namespace core {
 

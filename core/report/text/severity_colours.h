@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-#include "core/health/catalogue/finding.h"
+#include "core/diagnosis/catalogue/finding.h"
 
 namespace core {
 

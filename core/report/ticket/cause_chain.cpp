@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "core/server_log/quote_text.h"
+#include "core/case/server_log/quote_text.h"
 
 namespace core {
 

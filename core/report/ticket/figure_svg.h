@@ -2,7 +2,7 @@
 // The figures of the evidence as SVG, in the subset that both browsers and Qt draw.
 
 #include "core/report/evidence/figure.h"
-#include "core/report/ticket/report_language.h"
+#include "core/report/text/report_language.h"
 
 namespace core {
 

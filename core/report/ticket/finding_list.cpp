@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 
 #include "core/base/escape.h"
-#include "core/report/tables/finding_rows.h"
+#include "core/report/command_output/finding_rows.h"
 #include "core/report/text/csv.h"
 #include "core/report/text/document.h"
 #include "core/report/ticket/markup.h"

@@ -4,9 +4,9 @@
 #include <span>
 #include <string>
 
-#include "core/health/catalogue/finding.h"
+#include "core/diagnosis/catalogue/finding.h"
+#include "core/remedy/steps/case_fixes.h"
 #include "core/report/ticket/report.h"
-#include "core/steps/case_fixes.h"
 
 namespace core {
 

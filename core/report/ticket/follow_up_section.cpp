@@ -5,9 +5,9 @@
 #include <utility>
 
 #include "core/base/paragraph.h"
-#include "core/health/catalogue/check_row.h"
-#include "core/health/follow_up/follow_up_words.h"
-#include "core/health/replicas/replica_phrases.h"
+#include "core/diagnosis/catalogue/check_row.h"
+#include "core/diagnosis/follow_up/follow_up_words.h"
+#include "core/diagnosis/replicas/replica_phrases.h"
 #include "core/report/plan/damage_phrases.h"
 
 namespace core {

@@ -1,7 +1,7 @@
 #pragma once
 // What a report says about follow-ups, whether it is made from files or from merged results.
 
-#include "core/health/assessment.h"
+#include "core/diagnosis/incidents/assessment.h"
 #include "core/report/ticket/report_front.h"
 
 namespace core {

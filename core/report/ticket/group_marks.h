@@ -1,7 +1,7 @@
 #pragma once
 // The committed offsets of consumer groups in a partition, as marks for the pictures of reports and of the window.
 
-#include "core/health/affected/known_groups.h"
+#include "core/diagnosis/affected/known_groups.h"
 #include "core/report/ticket/report_timeline.h"
 
 namespace core {

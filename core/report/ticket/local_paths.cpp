@@ -12,9 +12,9 @@
 #include "core/base/escape.h"
 #include "core/base/shell_word.h"
 #include "core/case/case_evidence.h"
+#include "core/case/log_lines/safe_quote.h"
+#include "core/case/server_log/quote_text.h"
 #include "core/io/path.h"
-#include "core/server_log/lines/safe_quote.h"
-#include "core/server_log/quote_text.h"
 
 namespace core {
 

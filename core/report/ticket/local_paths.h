@@ -2,7 +2,7 @@
 // A report is forwarded, so it does not tell where its author keeps the files.
 
 #include "core/case/case.h"
-#include "core/report/ticket/report_language.h"
+#include "core/report/text/report_language.h"
 
 namespace core {
 

@@ -1,7 +1,7 @@
 #pragma once
 // The affected records of one partition, with the replicas on which page 1 draws them.
 
-#include "core/offsets/affected_records.h"
+#include "core/diagnosis/offsets/affected_records.h"
 #include "core/report/plan/damaged_records.h"
 #include "core/report/ticket/report_timeline.h"
 

@@ -8,7 +8,7 @@
 #include <array>
 #include <fmt/format.h>
 
-#include "core/offsets/affected_names.h"
+#include "core/diagnosis/offsets/affected_names.h"
 #include "core/report/ticket/svg_parts.h"
 
 namespace core {

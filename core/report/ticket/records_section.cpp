@@ -6,13 +6,13 @@
 #include <set>
 
 #include "core/base/whole_name.h"
-#include "core/health/replicas/replica_phrases.h"
-#include "core/health/verdict/crashed_end_words.h"
-#include "core/offsets/affected_names.h"
+#include "core/case/server_log/quote_text.h"
+#include "core/diagnosis/headlines/crashed_end_words.h"
+#include "core/diagnosis/offsets/affected_names.h"
+#include "core/diagnosis/replicas/replica_phrases.h"
+#include "core/report/analyses/sheet.h"
 #include "core/report/plan/damage_phrases.h"
-#include "core/report/sheets/sheet.h"
 #include "core/report/ticket/records_picture.h"
-#include "core/server_log/quote_text.h"
 
 namespace core {
 

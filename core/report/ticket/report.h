@@ -10,17 +10,17 @@
 #include <vector>
 
 #include "core/base/run_context.h"
+#include "core/broker/startup/start.h"
 #include "core/change/journal.h"
-#include "core/health/assessment.h"
-#include "core/insight/index_density.h"
-#include "core/report/sheets/sheet.h"
+#include "core/diagnosis/incidents/assessment.h"
+#include "core/records/statistics/index_density.h"
+#include "core/report/analyses/sheet.h"
 #include "core/report/text/payload_text.h"
+#include "core/report/text/report_language.h"
 #include "core/report/ticket/local_paths.h"
-#include "core/report/ticket/report_language.h"
 #include "core/report/ticket/report_pins.h"
 #include "core/report/ticket/report_timeline.h"
-#include "core/segment/partition.h"
-#include "core/start/start.h"
+#include "core/storage/segment/partition.h"
 
 namespace core {
 

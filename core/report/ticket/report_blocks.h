@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "core/report/ticket/report_language.h"
+#include "core/report/text/report_language.h"
 
 namespace core {
 

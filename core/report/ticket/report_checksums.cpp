@@ -14,7 +14,7 @@
 #include <set>
 
 #include "core/base/kafka_names.h"
-#include "core/report/sheets/sheet.h"
+#include "core/report/analyses/sheet.h"
 #include "core/report/ticket/report_parts.h"
 #include "core/report/ticket/report_tables.h"
 

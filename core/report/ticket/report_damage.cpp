@@ -11,15 +11,15 @@
 
 #include <algorithm>
 
-#include "core/fetch/fetch_effect.h"
-#include "core/health/consumer_effects.h"
-#include "core/health/replicas/replica_findings.h"
-#include "core/health/replicas/replica_survey.h"
+#include "core/broker/fetch/fetch_effect.h"
+#include "core/diagnosis/incidents/consumer_effects.h"
+#include "core/diagnosis/replica_states/compare_replicas.h"
+#include "core/diagnosis/replica_states/put_back_records.h"
+#include "core/diagnosis/replica_survey/replica_survey.h"
+#include "core/diagnosis/replicas/replica_findings.h"
 #include "core/io/path.h"
-#include "core/replicas/compare_replicas.h"
-#include "core/replicas/put_back_records.h"
+#include "core/report/analyses/sheet.h"
 #include "core/report/plan/damaged_records.h"
-#include "core/report/sheets/sheet.h"
 
 namespace core {
 

@@ -1,7 +1,7 @@
 #pragma once
 // Which offsets of which replicas the findings of a report concern.
 
-#include "core/replicas/replica_model.h"
+#include "core/diagnosis/replica_states/replica_model.h"
 #include "core/report/ticket/report.h"
 
 namespace core {

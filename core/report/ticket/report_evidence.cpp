@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "core/health/catalogue/check_row.h"
-#include "core/health/catalogue/finding_draft.h"
-#include "core/health/problem_order.h"
+#include "core/diagnosis/catalogue/check_row.h"
+#include "core/diagnosis/catalogue/finding_draft.h"
+#include "core/diagnosis/incidents/problem_order.h"
 #include "core/io/path.h"
 #include "core/report/evidence/illustrate.h"
 #include "core/report/ticket/cause_chain.h"

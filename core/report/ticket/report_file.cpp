@@ -4,11 +4,11 @@
 #include <span>
 
 #include "core/base/escape.h"
-#include "core/input/log_dir_set.h"
 #include "core/io/atomic_file.h"
 #include "core/io/copy_tree.h"
 #include "core/io/path_status.h"
 #include "core/io/system.h"
+#include "core/storage/input/log_dir_set.h"
 
 namespace core {
 

@@ -6,7 +6,7 @@
 
 #include "core/base/result.h"
 #include "core/io/atomic_file.h"
-#include "core/segment/open.h"
+#include "core/storage/open/open.h"
 
 namespace core {
 

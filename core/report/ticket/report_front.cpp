@@ -7,15 +7,15 @@
 
 #include <algorithm>
 
-#include "core/health/log_answers/answer_lines.h"
-#include "core/health/log_answers/recent_deletions.h"
-#include "core/health/problem_order.h"
-#include "core/health/replicas/replica_phrases.h"
-#include "core/report/tables/log_answer_rows.h"
+#include "core/case/server_log/quote_text.h"
+#include "core/diagnosis/incidents/problem_order.h"
+#include "core/diagnosis/log_answers/answer_lines.h"
+#include "core/diagnosis/log_answers/recent_deletions.h"
+#include "core/diagnosis/replicas/replica_phrases.h"
+#include "core/report/command_output/log_answer_rows.h"
 #include "core/report/ticket/records_section.h"
 #include "core/report/ticket/report_words.h"
 #include "core/report/ticket/steps_section.h"
-#include "core/server_log/quote_text.h"
 
 namespace core {
 

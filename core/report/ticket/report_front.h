@@ -2,9 +2,9 @@
 // Page 1 of every report: the headline, the answer to the error, its causes, the records, the steps, and what was not
 // checked. It is the same in every length.
 
-#include "core/health/incident.h"
-#include "core/health/model/log_answer.h"
-#include "core/health/model/step.h"
+#include "core/diagnosis/answer_types/log_answer.h"
+#include "core/diagnosis/answer_types/step.h"
+#include "core/diagnosis/incidents/incident.h"
 #include "core/report/ticket/cause_chain.h"
 #include "core/report/ticket/partition_records.h"
 #include "core/report/ticket/report_blocks.h"

@@ -8,8 +8,8 @@
 #include <cmath>
 #include <tuple>
 
+#include "core/report/analyses/sheet.h"
 #include "core/report/indexes/density_verdict.h"
-#include "core/report/sheets/sheet.h"
 #include "core/report/ticket/svg_parts.h"
 
 namespace core {

@@ -3,7 +3,7 @@
 
 #include "core/report/indexes/gap_histogram.h"
 #include "core/report/indexes/index_profile.h"
-#include "core/report/ticket/report_language.h"
+#include "core/report/text/report_language.h"
 
 namespace core {
 

@@ -1,8 +1,8 @@
 #pragma once
 // The density chart of a partition in a report, with a table of the index files that have findings.
 
+#include "core/report/analyses/sheet.h"
 #include "core/report/indexes/index_picture.h"
-#include "core/report/sheets/sheet.h"
 #include "core/report/ticket/report_gaps.h"
 #include "core/report/ticket/report_parts.h"
 

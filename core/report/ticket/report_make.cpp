@@ -7,15 +7,15 @@
 #include "core/base/kafka_names.h"
 #include "core/case/case_evidence.h"
 #include "core/case/known_copies.h"
-#include "core/input/frozen_dir.h"
-#include "core/report/sheets/sheet.h"
+#include "core/remedy/steps/advise.h"
+#include "core/report/analyses/sheet.h"
 #include "core/report/ticket/group_marks.h"
 #include "core/report/ticket/report_evidence.h"
 #include "core/report/ticket/report_indexes.h"
 #include "core/report/ticket/report_parts.h"
 #include "core/report/ticket/report_records.h"
 #include "core/report/ticket/report_tables.h"
-#include "core/steps/advise.h"
+#include "core/storage/input/frozen_dir.h"
 
 namespace core {
 

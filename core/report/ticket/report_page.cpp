@@ -12,8 +12,8 @@
 
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
-#include "core/report/sheets/answers.h"
-#include "core/report/sheets/startup_sheet.h"
+#include "core/report/analyses/answers.h"
+#include "core/report/analyses/startup_sheet.h"
 #include "core/report/ticket/follow_up_section.h"
 #include "core/report/ticket/records_section.h"
 #include "core/report/ticket/report_damage.h"

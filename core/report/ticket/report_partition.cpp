@@ -1,7 +1,7 @@
 // Reads the details of a partition on demand: its files, the bytes at a finding, and the density of its indexes. A
 // report does not keep these for every partition, because a log directory can have millions of files.
 
-#include "core/report/tables/info_rows.h"
+#include "core/report/command_output/info_rows.h"
 #include "core/report/ticket/report_parts.h"
 
 namespace core {

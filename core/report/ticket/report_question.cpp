@@ -1,6 +1,6 @@
 #include "core/report/ticket/report_question.h"
 
-#include "core/health/verdict/source_question.h"
+#include "core/diagnosis/headlines/source_question.h"
 
 namespace core {
 

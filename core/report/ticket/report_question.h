@@ -1,7 +1,8 @@
 #pragma once
-// The question whether the files were copied from a running broker (core/health/verdict/source_question.h), on page 1.
+// The question whether the files were copied from a running broker (core/diagnosis/headlines/source_question.h), on
+// page 1.
 
-#include "core/health/assessment.h"
+#include "core/diagnosis/incidents/assessment.h"
 #include "core/report/ticket/report_front.h"
 
 namespace core {

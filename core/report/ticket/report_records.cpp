@@ -5,8 +5,8 @@
 #include <algorithm>
 
 #include "core/case/origin.h"
-#include "core/health/affected/partition_evidence.h"
-#include "core/offsets/listed_account.h"
+#include "core/diagnosis/affected/partition_evidence.h"
+#include "core/diagnosis/offsets/listed_account.h"
 #include "core/report/ticket/report_damage.h"
 
 namespace core {

@@ -7,7 +7,7 @@
 
 #include "core/change/change_store.h"
 #include "core/change/plan.h"
-#include "core/health/assess/assess.h"
+#include "core/diagnosis/check_case/assess.h"
 #include "core/io/disk_file.h"
 #include "core/io/overlay.h"
 #include "core/report/ticket/report_parts.h"

@@ -8,20 +8,20 @@
 #include <algorithm>
 
 #include "core/base/whole_name.h"
-#include "core/fetch/fetch_effect.h"
-#include "core/health/catalogue/finding_sets.h"
-#include "core/health/first_minutes.h"
-#include "core/health/model/loss_words.h"
-#include "core/health/permission/permission_words.h"
-#include "core/health/replicas/replica_phrases.h"
+#include "core/broker/fetch/fetch_effect.h"
+#include "core/case/server_log/quote_text.h"
+#include "core/diagnosis/answer_types/loss_words.h"
+#include "core/diagnosis/catalogue/finding_sets.h"
+#include "core/diagnosis/incidents/first_minutes.h"
+#include "core/diagnosis/permission/permission_words.h"
+#include "core/diagnosis/replicas/replica_phrases.h"
 #include "core/io/path.h"
-#include "core/report/tables/log_answer_rows.h"
+#include "core/report/command_output/log_answer_rows.h"
 #include "core/report/ticket/follow_up_section.h"
 #include "core/report/ticket/report_page.h"
 #include "core/report/ticket/report_question.h"
 #include "core/report/ticket/report_records.h"
 #include "core/report/ticket/report_story.h"
-#include "core/server_log/quote_text.h"
 
 namespace core {
 

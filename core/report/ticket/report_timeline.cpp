@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 #include <set>
 
-#include "core/offsets/account_text.h"
+#include "core/diagnosis/offsets/account_text.h"
 #include "core/report/plan/damaged_records.h"
 #include "core/report/ticket/figure_svg.h"
 #include "core/report/ticket/svg_parts.h"

@@ -7,9 +7,9 @@
 #include <vector>
 
 #include "core/base/id.h"
-#include "core/health/catalogue/finding.h"
-#include "core/offsets/account.h"
-#include "core/report/ticket/report_language.h"
+#include "core/diagnosis/catalogue/finding.h"
+#include "core/diagnosis/offsets/account.h"
+#include "core/report/text/report_language.h"
 
 namespace core {
 

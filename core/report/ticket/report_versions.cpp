@@ -11,8 +11,8 @@
 #include <set>
 
 #include "core/base/kafka_names.h"
-#include "core/health/model/loss_words.h"
-#include "core/report/sheets/sheet.h"
+#include "core/diagnosis/answer_types/loss_words.h"
+#include "core/report/analyses/sheet.h"
 #include "core/report/ticket/report_parts.h"
 #include "core/report/ticket/report_tables.h"
 

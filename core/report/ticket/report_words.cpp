@@ -5,7 +5,7 @@
 
 #include "core/base/escape.h"
 #include "core/base/version.h"
-#include "core/health/consumer_effects.h"
+#include "core/diagnosis/incidents/consumer_effects.h"
 
 namespace core {
 

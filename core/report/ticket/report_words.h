@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "core/report/sheets/info_sheet.h"
+#include "core/report/analyses/info_sheet.h"
 #include "core/report/ticket/report.h"
 
 namespace core {

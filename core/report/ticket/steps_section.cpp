@@ -4,9 +4,9 @@
 #include <utility>
 
 #include "core/base/whole_name.h"
-#include "core/health/model/listed_steps.h"
-#include "core/health/model/step_command.h"
-#include "core/steps/command_lines/case_commands.h"
+#include "core/diagnosis/answer_types/listed_steps.h"
+#include "core/diagnosis/answer_types/step_command.h"
+#include "core/remedy/steps/command_lines/case_commands.h"
 
 namespace core {
 

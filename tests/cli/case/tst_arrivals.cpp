@@ -5,10 +5,10 @@
 #include <filesystem>
 #include <set>
 
-#include "core/input/pasted_bytes.h"
-#include "core/input/wrapped_lines.h"
-#include "core/segment/settings.h"
-#include "core/settings/describe_output.h"
+#include "core/case/settings/describe_output.h"
+#include "core/storage/input/pasted_bytes.h"
+#include "core/storage/input/wrapped_lines.h"
+#include "core/storage/settings/settings.h"
 #include "tests/cli/case_steps.h"
 #include "tests/cli/check_answer.h"
 #include "tests/support/archives.h"

@@ -11,7 +11,7 @@
 #include "core/base/pieces.h"
 #include "core/case/open_case.h"
 #include "core/io/syscalls.h"
-#include "core/segment/setting_value.h"
+#include "core/storage/settings/setting_value.h"
 #include "tests/cli/check_answer.h"
 #include "tests/cli/scratch_copy.h"
 #include "tests/support/archives.h"

@@ -5,7 +5,7 @@
 #include <filesystem>
 #include <regex>
 
-#include "core/input/pasted_bytes.h"
+#include "core/storage/input/pasted_bytes.h"
 #include "tests/cli/check_answer.h"
 #include "tests/cli/recorded_case.h"
 #include "tests/support/archives.h"

@@ -5,7 +5,7 @@
 #include <filesystem>
 #include <unistd.h>
 
-#include "core/codec/codec.h"
+#include "core/format/codec/codec.h"
 #include "core/io/saved_text.h"
 #include "core/io/syscalls.h"
 #include "tests/cli/scratch_copy.h"

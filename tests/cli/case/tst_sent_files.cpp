@@ -8,8 +8,8 @@
 #include <fmt/format.h>
 #include <random>
 
-#include "core/input/pasted_bytes.h"
 #include "core/io/syscalls.h"
+#include "core/storage/input/pasted_bytes.h"
 #include "tests/cli/check_answer.h"
 #include "tests/cli/scratch_copy.h"
 #include "tests/support/archives.h"

@@ -2,7 +2,7 @@
 
 #include <QTest>
 
-#include "core/report/sheets/sheet_text.h"
+#include "core/report/analyses/sheet_text.h"
 #include "tests/cli/cli_run.h"
 #include "tests/support/fixtures.h"
 

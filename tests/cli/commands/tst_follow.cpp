@@ -3,7 +3,7 @@
 
 #include <filesystem>
 
-#include "core/query/follow.h"
+#include "core/records/query/follow.h"
 #include "tests/cli/cli_run.h"
 #include "tests/support/bytes.h"
 #include "tests/support/partition_builder.h"

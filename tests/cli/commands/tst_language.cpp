@@ -8,10 +8,10 @@
 
 #include <map>
 
-#include "app/cli/frame/cli_language.h"
-#include "app/cli/frame/cli_options.h"
+#include "app/cli/session/cli_language.h"
+#include "app/cli/session/cli_options.h"
+#include "core/remedy/steps/command_lines/case_commands.h"
 #include "core/report/text/row.h"
-#include "core/steps/command_lines/case_commands.h"
 #include "tests/cli/cli_run.h"
 #include "tests/support/bytes.h"
 #include "tests/support/fixtures.h"

@@ -4,8 +4,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
-#include "app/cli/frame/cli_options.h"
-#include "app/cli/frame/suggested_command.h"
+#include "app/cli/session/cli_options.h"
+#include "app/cli/session/suggested_command.h"
 #include "core/base/pieces.h"
 #include "tests/cli/cli_run.h"
 #include "tests/cli/scratch_copy.h"

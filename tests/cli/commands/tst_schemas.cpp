@@ -5,10 +5,10 @@
 #include <filesystem>
 
 #include "core/case/case_schemas.h"
-#include "core/report/tables/record_export.h"
-#include "core/schema/schema_set.h"
-#include "core/schema/value_tree.h"
-#include "core/segment/field_tree.h"
+#include "core/format/values/schema_set.h"
+#include "core/format/values/value_tree.h"
+#include "core/report/listings/record_export.h"
+#include "core/storage/fields/field_tree.h"
 #include "tests/cli/scratch_copy.h"
 #include "tests/support/exported_record.h"
 #include "tests/support/field_trees.h"

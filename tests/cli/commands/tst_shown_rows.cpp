@@ -5,9 +5,9 @@
 
 #include <filesystem>
 
-#include "core/query/find_query.h"
-#include "core/query/match_count.h"
-#include "core/query/serde_guess.h"
+#include "core/records/query/find_query.h"
+#include "core/records/query/match_count.h"
+#include "core/records/query/serde_guess.h"
 #include "tests/cli/cli_run.h"
 #include "tests/cli/scratch_copy.h"
 #include "tests/support/bytes.h"

@@ -5,8 +5,8 @@
 
 #include <map>
 
-#include "core/codec/batch_writer.h"
-#include "core/segment/lookup.h"
+#include "core/format/codec/batch_writer.h"
+#include "core/storage/segment/lookup.h"
 #include "tests/cli/case_steps.h"
 #include "tests/support/damage.h"
 

@@ -4,10 +4,10 @@
 
 #include <filesystem>
 
-#include "core/report/tables/record_export.h"
+#include "core/report/listings/record_export.h"
 #include "tests/support/exported_record.h"
 #ifndef Q_MOC_RUN // moc miscounts the braces in its raw strings
-#include "core/schema/connect_json.h"
+#include "core/format/values/connect_json.h"
 #endif
 #include "tests/cli/scratch_copy.h"
 #include "tests/support/log_dirs.h"

@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "core/codec/codec.h"
+#include "core/format/codec/codec.h"
 #include "core/io/archive_reader.h"
 #include "tests/cli/cli_run.h"
 #include "tests/support/archives.h"

@@ -7,7 +7,7 @@
 #include <filesystem>
 #include <fmt/format.h>
 
-#include "core/codec/codec.h"
+#include "core/format/codec/codec.h"
 #include "tests/support/archives.h"
 #include "tests/support/bytes.h"
 #include "tests/support/fixtures.h"

@@ -3,8 +3,8 @@
 #include <QTemporaryDir>
 #include <QtTest>
 
-#include "core/repair/checkpoint_line.h"
-#include "core/server_log/log_story.h"
+#include "core/case/server_log/log_story.h"
+#include "core/remedy/repair/checkpoint_line.h"
 #include "tests/cli/cli_run.h"
 #include "tests/support/bytes.h"
 #include "tests/support/partition_builder.h"

@@ -5,8 +5,8 @@
 
 #include <filesystem>
 
-#include "core/bytes/byte_rows.h"
 #include "core/io/disk_file.h"
+#include "core/report/bytes/byte_rows.h"
 #include "tests/cli/check_answer.h"
 #include "tests/support/bytes.h"
 #include "tests/support/failing_pages.h"

@@ -4,7 +4,7 @@
 #include <QTemporaryDir>
 #include <QtTest>
 
-#include "core/segment/decode.h"
+#include "core/storage/segment/decode.h"
 #include "tests/cli/check_answer.h"
 #include "tests/support/bytes.h"
 #include "tests/support/damage.h"

@@ -3,7 +3,7 @@
 
 #include <QTest>
 
-#include "core/offsets/offset_set.h"
+#include "core/diagnosis/offsets/offset_set.h"
 #include "tests/cli/case_steps.h"
 #include "tests/support/sample.h"
 

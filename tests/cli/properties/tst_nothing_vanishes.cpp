@@ -6,7 +6,7 @@
 #include <numeric>
 
 #include "core/case/open_case.h"
-#include "core/health/assess/assess.h"
+#include "core/diagnosis/check_case/assess.h"
 #include "core/io/overlay.h"
 #include "tests/support/fixtures.h"
 #include "tests/support/sample.h"

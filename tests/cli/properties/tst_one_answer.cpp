@@ -12,8 +12,8 @@
 
 #include "core/base/pieces.h"
 #include "core/case/open_case.h"
-#include "core/health/assess/assess.h"
-#include "core/segment/open_input.h"
+#include "core/diagnosis/check_case/assess.h"
+#include "core/storage/open/open_input.h"
 #include "tests/cli/scratch_copy.h"
 #include "tests/support/paths.h"
 #include "tests/support/sample.h"

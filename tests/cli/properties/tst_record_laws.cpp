@@ -10,7 +10,7 @@
 #include <QRegularExpression>
 #include <QTest>
 
-#include "core/offsets/affected_json.h"
+#include "core/diagnosis/offsets/affected_json.h"
 #include "tests/cli/case_steps.h"
 #include "tests/support/paths.h"
 #include "tests/support/sample.h"

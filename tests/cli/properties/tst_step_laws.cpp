@@ -10,9 +10,9 @@
 #include <QDir>
 #include <QTest>
 
-#include "core/health/catalogue/adoption_rows.h"
-#include "core/health/catalogue/partial_metadata.h"
-#include "core/server_log/messages/log_messages.h"
+#include "core/case/log_messages/log_messages.h"
+#include "core/diagnosis/catalogue/adoption_rows.h"
+#include "core/diagnosis/catalogue/partial_metadata.h"
 #include "tests/cli/case_steps.h"
 #include "tests/support/paths.h"
 #include "tests/support/sample.h"

@@ -2,7 +2,7 @@
 
 #include <QtTest>
 
-#include "core/segment/ranged_walk.h"
+#include "core/storage/segment/ranged_walk.h"
 #include "tests/cli/cli_run.h"
 #include "tests/support/partition_builder.h"
 #include "tests/support/random_log.h"

@@ -10,8 +10,8 @@
 #include <map>
 #include <set>
 
+#include "core/diagnosis/offsets/offset_set.h"
 #include "core/io/path.h"
-#include "core/offsets/offset_set.h"
 #include "core/report/ticket/printed_command.h"
 #include "tests/cli/scratch_copy.h"
 #include "tests/support/paths.h"

@@ -7,7 +7,7 @@
 #include <set>
 #include <zlib.h>
 
-#include "core/codec/codec.h"
+#include "core/format/codec/codec.h"
 #include "tests/support/bytes.h"
 #include "tests/support/fixtures.h"
 

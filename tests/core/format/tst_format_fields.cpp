@@ -4,9 +4,9 @@
 #include <QRegularExpression>
 #include <QtTest>
 
-#include "core/codec/codec.h"
 #include "core/format/batch.h"
 #include "core/format/batch_layout.h"
+#include "core/format/codec/codec.h"
 #include "core/format/control_layout.h"
 #include "core/format/index_layout.h"
 #include "tests/support/damage.h"

@@ -5,7 +5,7 @@
 
 #include <limits>
 
-#include "core/codec/codec.h"
+#include "core/format/codec/codec.h"
 #include "core/format/record.h"
 #include "tests/support/fixtures.h"
 #include "tests/support/vectors.h"

@@ -6,13 +6,13 @@
 #include <fstream>
 
 #include "core/base/kafka_names.h"
-#include "core/insight/compaction.h"
-#include "core/insight/record_range.h"
+#include "core/broker/cleanup/compaction.h"
 #include "core/lab/exercise.h"
 #include "core/lab/handout.h"
 #include "core/lab/lab_frame.h"
 #include "core/lab/lab_words.h"
 #include "core/lab/lesson.h"
+#include "core/storage/segment/record_range.h"
 #include "tests/support/bytes.h"
 #include "tests/support/cases/lab_cases.h"
 #include "tests/support/fixtures.h"

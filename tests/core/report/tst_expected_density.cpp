@@ -3,11 +3,11 @@
 #include <QtTest>
 #undef slots // IndexView has a function of that name
 
-#include "core/health/check.h"
+#include "core/diagnosis/check_partition/check.h"
 #include "core/report/indexes/gap_histogram.h"
 #include "core/report/indexes/index_picture.h"
 #include "core/report/indexes/segment_traffic.h"
-#include "core/segment/segment_summaries.h"
+#include "core/storage/segment/segment_summaries.h"
 #include "tests/support/checked.h"
 #include "tests/support/fixtures.h"
 #include "tests/support/walked.h"

@@ -3,9 +3,9 @@
 #include <QtTest>
 #undef slots // IndexView has a function of that name
 
+#include "core/report/analyses/marked_place.h"
 #include "core/report/indexes/index_entries.h"
 #include "core/report/indexes/index_picture.h"
-#include "core/report/sheets/marked_place.h"
 #include "tests/support/bytes.h"
 #include "tests/support/checked.h"
 #include "tests/support/damage.h"

@@ -3,9 +3,9 @@
 #include <QTemporaryDir>
 #include <QTest>
 
-#include "core/bytes/diff_rows.h"
-#include "core/report/sheets/answers.h"
-#include "core/report/sheets/sheets.h"
+#include "core/report/analyses/answers.h"
+#include "core/report/analyses/sheets.h"
+#include "core/report/bytes/diff_rows.h"
 #include "core/report/size/segments_sheet.h"
 #include "tests/support/batch_builder.h"
 #include "tests/support/bytes.h"

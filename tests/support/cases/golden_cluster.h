@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "core/payload/cluster_state.h"
+#include "core/storage/internal_topics/cluster_state.h"
 
 namespace test {
 

@@ -7,7 +7,7 @@
 #include <string>
 
 #include "core/io/directory.h"
-#include "core/segment/settings.h"
+#include "core/storage/settings/settings.h"
 #include "tests/support/partition_builder.h"
 
 namespace test {

@@ -6,7 +6,7 @@
 #include <QRegularExpression>
 #include <QTest>
 
-#include "core/offsets/account_text.h"
+#include "core/diagnosis/offsets/account_text.h"
 #include "tests/ui/explore/explorer.h"
 #include "tests/ui/window/painted_text.h"
 #include "ui/health/health_view.h"

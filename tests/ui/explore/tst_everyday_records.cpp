@@ -5,7 +5,7 @@
 #include <QScrollBar>
 #include <QToolButton>
 
-#include "core/query/find_query.h"
+#include "core/records/query/find_query.h"
 #include "tests/support/paths.h"
 #include "tests/ui/explore/explorer.h"
 #include "tests/ui/window/painted_text.h"

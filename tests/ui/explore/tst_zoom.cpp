@@ -6,7 +6,7 @@
 #include <QTreeView>
 #include <QWheelEvent>
 
-#include "core/health/catalogue/check_row.h"
+#include "core/diagnosis/catalogue/check_row.h"
 #include "tests/support/damage.h"
 #include "tests/ui/explore/explorer.h"
 #include "tests/ui/window/painted_text.h"

@@ -4,9 +4,9 @@
 #include <QClipboard>
 #include <QLineEdit>
 
-#include "core/health/log_answers/evidence_check.h"
-#include "core/health/model/log_answer.h"
-#include "core/health/verdict/source_question.h"
+#include "core/diagnosis/answer_types/log_answer.h"
+#include "core/diagnosis/headlines/source_question.h"
+#include "core/diagnosis/log_answers/evidence_check.h"
 #include "tests/support/bytes.h"
 #include "tests/ui/more_menu.h"
 #include "tests/ui/overview/topic_rows.h"

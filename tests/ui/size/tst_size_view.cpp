@@ -8,8 +8,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
-#include "core/insight/record_range.h"
-#include "core/query/batch_filter.h"
+#include "core/records/query/batch_filter.h"
+#include "core/storage/segment/record_range.h"
 #include "tests/support/large_records.h"
 #include "tests/support/shown_window.h"
 #include "tests/ui/window/hanging_folder.h"

@@ -5,7 +5,7 @@
 #include <QLineEdit>
 #include <QMessageBox>
 
-#include "core/bytes/diff_rows.h"
+#include "core/report/bytes/diff_rows.h"
 #include "tests/support/bytes.h"
 #include "tests/support/partition_builder.h"
 #include "tests/ui/more_menu.h"

@@ -4,7 +4,7 @@
 #include <QMessageBox>
 #include <QPushButton>
 
-#include "core/health/check_cache.h"
+#include "core/diagnosis/check_partition/check_cache.h"
 #include "tests/ui/window/hanging_folder.h"
 #include "tests/ui/window_bench.h"
 #include "ui/log/log_view.h"

@@ -9,9 +9,9 @@
 #include <map>
 #include <set>
 
-#include "core/health/verdict/source_question.h"
+#include "core/diagnosis/headlines/source_question.h"
 #include "core/io/path.h"
-#include "core/segment/open_input.h"
+#include "core/storage/open/open_input.h"
 #include "tests/cli/scratch_copy.h"
 #include "tests/support/paths.h"
 #include "tests/support/sample.h"

@@ -1,0 +1,34 @@
+#include "core/remedy/repair/plan_rebuild.h"
+
+#include "core/base/escape.h"
+#include "core/diagnosis/answer_types/repair_command.h"
+#include "core/diagnosis/check_support/partition_view.h"
+#include "core/remedy/repair/plan_changes.h"
+#include "core/remedy/repair/repair_verbs.h"
+
+namespace core {
+
+Result<RepairPlan> planRebuild(const PartitionDir& partition, const RebuildRequest& request, const RunContext& context)
+{
+    const std::optional<std::string> disk = partition.directory->diskPath();
+    if (!disk) {
+        return makeError(Errc::Unsupported, CORE_TEXT("core", "%1 is not on disk and cannot be modified"),
+                         {arg::path(partition.dir)});
+    }
+    const std::string path = joinPath(*disk, partition.dir);
+    const Result<RepairOutcome> outcome = rebuildFiles(partitionView(partition), partition.dir, request, context);
+    if (!outcome) {
+        return outcome.error();
+    }
+    RepairRequest whole;
+    whole.rebuild = request;
+    whole.start.settings = request.settings;
+    Result<RepairPlan> plan =
+        planChanges(outcome.value(), commandName(whole.verb), commandLineOf(whole, path), context);
+    if (plan) {
+        plan.value().partitionPath = path;
+    }
+    return plan;
+}
+
+} // namespace core

@@ -1,0 +1,147 @@
+#include "core/remedy/steps/procedure/repair_words.h"
+
+#include <algorithm>
+
+#include "core/diagnosis/answer_types/repair_command.h"
+#include "core/diagnosis/replicas/replica_phrases.h"
+
+namespace core {
+
+namespace {
+
+struct MethodOfVerb {
+    RepairVerb verb;
+    const char* method;
+};
+
+/// Each phrase must be true of every fix in the catalogue that has its verb.
+constexpr MethodOfVerb kMethodsOfVerbs[] = {
+    {RepairVerb::RebuildIndexes, CORE_TEXT("core", "rebuilding indexes")},
+    {RepairVerb::RebuildTxnIndex, CORE_TEXT("core", "rebuilding indexes")},
+    {RepairVerb::RebuildSnapshots, CORE_TEXT("core", "rebuilding producer snapshots")},
+    {RepairVerb::Truncate, CORE_TEXT("core", "truncating segments")},
+    {RepairVerb::Split, CORE_TEXT("core", "splitting segments")},
+    {RepairVerb::LeaderEpochs, CORE_TEXT("core", "rewriting leader-epoch-checkpoint")},
+    {RepairVerb::Checkpoint, CORE_TEXT("core", "correcting checkpoint files")},
+    {RepairVerb::PartitionMetadata, CORE_TEXT("core", "rewriting partition.metadata")},
+    {RepairVerb::Clean, CORE_TEXT("core", "removing obsolete files")},
+    {RepairVerb::HandOver, CORE_TEXT("core", "making the broker run log recovery")},
+    {RepairVerb::DropRepeats, CORE_TEXT("core", "removing repeated batches")},
+    {RepairVerb::PatchHeader, CORE_TEXT("core", "correcting batch headers")},
+    {RepairVerb::Permissions, CORE_TEXT("core", "restoring ownership and permissions")},
+    {RepairVerb::ModifiedTime, CORE_TEXT("core", "correcting the modification times of files")},
+    {RepairVerb::Names, CORE_TEXT("core", "renaming or moving files")},
+    {RepairVerb::FinishSwap, CORE_TEXT("core", "finishing interrupted segment swaps")},
+    {RepairVerb::Restore, CORE_TEXT("core", "restoring batches from the other replicas")},
+};
+
+struct WordsOfRepairPart {
+    RepairPart::Kind kind;
+    const char* alone;  // if the command does nothing else; null: the catalogue's sentence
+    const char* method; // completes "Repair orders-0 by", beside other parts; null if there are no words
+};
+
+constexpr WordsOfRepairPart kWordsOfRepairParts[] = {
+    {RepairPart::Kind::ServeFromTieredStorage, nullptr,
+     CORE_TEXT("core", "letting tiered storage serve the earlier records")},
+    {RepairPart::Kind::RestoreBit, CORE_TEXT("core", "Restore the flipped bit that causes the CRC mismatch."),
+     CORE_TEXT("core", "restoring a flipped bit")},
+    {RepairPart::Kind::CorrectFromOwnFiles, CORE_TEXT("core", "Repair the log using the partition's own files."),
+     CORE_TEXT("core", "correcting the log from its own files")},
+    {RepairPart::Kind::RewriteMarker, CORE_TEXT("core", "Write the lost transaction marker again."),
+     CORE_TEXT("core", "writing the lost transaction marker again")},
+    {RepairPart::Kind::RemoveRepeats, CORE_TEXT("core", "Remove the batches that repeat earlier offsets."),
+     CORE_TEXT("core", "removing the batches that repeat earlier offsets")},
+    {RepairPart::Kind::RemoveCorruption, CORE_TEXT("core", "Remove the corrupt data, and keep the batches after it."),
+     CORE_TEXT("core", "removing the corrupt data")},
+    {RepairPart::Kind::AcceptMissing, CORE_TEXT("core", "Accept the loss of the missing records."),
+     CORE_TEXT("core", "accepting the loss of the missing records")},
+    {RepairPart::Kind::AcceptUnrestored, CORE_TEXT("core", "Accept the loss of the records that no replica has."),
+     CORE_TEXT("core", "accepting the loss of the records that no replica has")},
+};
+
+WordsOfRepairPart wordsOfRepairPart(const RepairPart& part)
+{
+    if (part.kind != RepairPart::Kind::AsInCatalogue) {
+        return *std::ranges::find(kWordsOfRepairParts, part.kind, &WordsOfRepairPart::kind);
+    }
+    const auto* const row = std::ranges::find(kMethodsOfVerbs, part.verb, &MethodOfVerb::verb);
+    return {part.kind, nullptr, row != std::end(kMethodsOfVerbs) ? row->method : nullptr};
+}
+
+/// Returns "orders-0, orders-1 and the log directory".
+Text repairedPlacesPhrase(const std::vector<std::string>& partitions)
+{
+    std::vector<Text> names;
+    names.reserve(partitions.size());
+    for (const std::string& partition : partitions) {
+        names.push_back(partition.empty() ? sentence(CORE_TEXT("core", "the log directory"))
+                                          : sentence("%1", {arg::path(partition)}));
+    }
+    return listPhrase(names);
+}
+
+/// Returns "rebuilding indexes and correcting batch headers". The text is empty if that would be too long to take in,
+/// or would leave out a part. The plan of the command lists everything.
+Text repairMethodsPhrase(const std::vector<RepairPart>& parts)
+{
+    constexpr std::size_t kMostMethods = 3;
+    std::vector<Text> methods;
+    for (const RepairPart& part : parts) {
+        const char* const words = wordsOfRepairPart(part).method;
+        if (words == nullptr) {
+            return {};
+        }
+        if (Text method = sentence(words); std::ranges::count(methods, method) == 0) {
+            methods.push_back(std::move(method));
+        }
+    }
+    return methods.size() <= kMostMethods ? listPhrase(methods) : Text();
+}
+
+} // namespace
+
+Text act::wordsOf(const RunRepair& repair, const Wording& wording)
+{
+    const RepairPart& first = repair.parts.front();
+    const auto isLikeFirst = [&first](const RepairPart& part) {
+        return part.kind == first.kind && part.how == first.how;
+    };
+    const TextArg places = arg::text(repairedPlacesPhrase(repair.partitions));
+    if (std::ranges::all_of(repair.parts, isLikeFirst)) {
+        const char* const own = wordsOfRepairPart(first).alone;
+        const Text words = own != nullptr ? sentence(own) : wording.action.advice;
+        return repair.namesPartitions ? sentence(CORE_TEXT("core", "%1: %2"), {places, arg::text(words)}) : words;
+    }
+
+    const Text methods = repairMethodsPhrase(repair.parts);
+    return methods.empty() ? sentence(CORE_TEXT("core", "Repair %1."), {places})
+                           : sentence(CORE_TEXT("core", "Repair %1 by %2."), {places, arg::text(methods)});
+}
+
+Text caveat::wordsOf(const RemovesOutdatedLogs& caveat, const Wording& wording)
+{
+    constexpr std::size_t kMostPartitions = 20; // the plan lists all
+    const Action& action = wording.action;
+
+    // A command on a host may cover only some of these partitions.
+    const bool coversAll = action.repair == nullptr || action.repair->partitions.empty();
+    std::vector<Text> phrases;
+    for (const auto& [partition, offsets] : caveat.byPartition) {
+        if (coversAll || action.repair->partitions.contains(partition)) {
+            phrases.push_back(sentence(CORE_TEXT("core", "%1 of partition %2"),
+                                       {arg::text(offsetsPhrase(offsets)), arg::path(partition)}));
+        }
+    }
+    if (phrases.empty()) {
+        return action.loses;
+    }
+    return followedBy(
+        sentence(
+            CORE_TEXT("core",
+                      "%1. The other replicas have deleted them, but the files do not show that they have expired."),
+            {arg::text(listPhrase(phrases, kMostPartitions))}),
+        action.loses.empty() ? Text() : lossSentence(action.loses));
+}
+
+} // namespace core

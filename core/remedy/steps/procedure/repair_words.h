@@ -1,0 +1,72 @@
+#pragma once
+// What a `seglens repair` command does, and how sure it is that nothing else is lost. repair_effect.h chooses these.
+
+#include <map>
+#include <set>
+
+#include "core/diagnosis/offsets/offset_set.h"
+#include "core/remedy/steps/procedure/wording.h"
+
+namespace core {
+
+/// What a command does about one problem.
+struct RepairPart {
+    enum class Kind : std::uint8_t {
+        AsInCatalogue,
+        ServeFromTieredStorage, // also has the catalogue's sentence
+        RestoreBit,
+        CorrectFromOwnFiles,
+        RewriteMarker,
+        RemoveRepeats,
+        RemoveCorruption,
+        AcceptMissing,
+        AcceptUnrestored
+    };
+    Kind kind = Kind::AsInCatalogue;
+    RepairVerb verb = RepairVerb::None; // of the catalogue's fix
+    Text how = {};                      // likewise
+};
+
+namespace act {
+
+/// Action::advice has the `how` of the first part, since its paths depend on the place.
+struct RunRepair {
+    std::vector<RepairPart> parts;       // at least one
+    std::vector<std::string> partitions; // an empty name stands for the root files
+    bool namesPartitions = false;        // even if all parts are alike
+};
+Text wordsOf(const RunRepair& repair, const Wording& wording);
+
+/// On a host, for partitions that the repair of the whole case has changed in passing.
+inline constexpr Saying kRepairInPassing{CORE_TEXT("core", "Make the lossless repairs in %1. This can be undone.")};
+
+} // namespace act
+
+namespace caveat {
+
+inline constexpr Saying kChangesNoLog{CORE_TEXT("core", "No .log file is changed, and this can be undone.")};
+inline constexpr Saying kCanBeUndone{CORE_TEXT("core", "This can be undone.")};
+inline constexpr Saying kLeavesDestroyedEnd{
+    CORE_TEXT("core", "Any records that the fault has destroyed stay lost. This can be undone.")};
+inline constexpr Saying kReliesOnTieredStorage{CORE_TEXT(
+    "core", "Nothing is lost if the remote segments are intact, which Seglens cannot check. This can be undone.")};
+inline constexpr Saying kNothingIsLostByStep{CORE_TEXT("core", "Nothing is lost by this step, and it can be undone.")};
+inline constexpr Saying kNothingIsLost{CORE_TEXT("core", "Nothing is lost, and it can be undone.")};
+inline constexpr Saying kNotSimulatedButLossless{
+    CORE_TEXT("core", "The repair was not simulated because %1. With --lossless, it refuses to lose records.")};
+inline constexpr Saying kNotSimulated{
+    CORE_TEXT("core", "The repair was not simulated because %1, so read its plan before you confirm it.")};
+
+/// Even a lossless restore removes a log that ends before those of the other replicas start (outdated_log.h).
+struct RemovesOutdatedLogs {
+    std::map<std::string, OffsetSet> byPartition = {};
+};
+/// Returns Step::loses, with these offsets before what the action loses otherwise.
+Text wordsOf(const RemovesOutdatedLogs& caveat, const Wording& wording);
+
+/// The words of a repair are about the whole case, of which a command on a host may be only a part.
+inline constexpr Saying kCoversOnly{CORE_TEXT("core", "This command covers %1.")};
+
+} // namespace caveat
+
+} // namespace core

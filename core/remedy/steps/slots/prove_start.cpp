@@ -1,0 +1,284 @@
+// Two things must be shown for each broker: that its own startup succeeds, and that it harms no peer. The simulation of
+// the earlier actions shows them, or else a preview does. The broker that needs most decides the basis:
+//
+//   unsafe, and no action can have changed that    UsersDecision
+//   nothing shows the peers                        OthersLead
+//   a preview that cannot see the peers            AwaitedOwnStartup
+//   a preview that sees all                        AwaitedPermission
+//   nothing more                                   ShownSafe
+
+#include "core/remedy/steps/slots/prove_start.h"
+
+#include <algorithm>
+
+#include "core/diagnosis/answer_types/step_command.h"
+#include "core/remedy/steps/procedure/frame_words.h"
+#include "core/remedy/steps/procedure/start_words.h"
+
+namespace core {
+
+namespace {
+
+/// Whether the files can differ after this action from those on which the permission was judged.
+bool isUnsimulatedChange(const Action& action)
+{
+    const bool changesFiles = action.kind == StepSpec::Repair || action.kind == StepSpec::Fetch || action.changesLogDir;
+    const bool awaitsFixByHand = action.kind == StepSpec::Hold && !action.leads;
+    return awaitsFixByHand || (changesFiles && !action.rehearsed);
+}
+
+/// Advice may end a hold in a way that no simulation knows, as by putting a directory back.
+bool mayLiftHold(const Action& action)
+{
+    const bool onlyBacksUp = commandOfStep(action).verb == "tar";
+    const bool servesRepair = action.takesCopy || action.repair != nullptr;
+    return isUnsimulatedChange(action) || (action.kind == StepSpec::Own && !onlyBacksUp && !servesRepair);
+}
+
+/// After an adoption, only the new cluster starts. Its paths are those of `seglens place` before the old files.
+Command previewAfterAdoption(Command place)
+{
+    place.verb = "preview";
+    place.words.erase(std::ranges::find(place.words, "--adopt", &CommandWord::text), place.words.end());
+    while (!place.words.empty() && place.words.back().kind == CommandWord::Kind::Literal) {
+        place.words.pop_back();
+    }
+    return place;
+}
+
+class StartProver {
+public:
+    StartProver(const Procedure& before, Action start)
+        : before_(before)
+        , done_(actionsOf(before))
+        , isSimulated_(std::ranges::none_of(done_, isUnsimulatedChange))
+        , start_(std::move(start))
+    {
+        start_.brokers = stoppedBrokers();
+
+        // A list that opens with a hold and changes no file has that hold in mind: "keep broker 2 stopped, and start
+        // the others".
+        const bool sparesHeld = start_.kind == StepSpec::Own && !before.holds.empty() && isSimulated_;
+        if (sparesHeld && !holdsForAll(&StartProver::isUnsafe)) {
+            std::erase_if(start_.brokers, [this](std::size_t i) { return isUnsafe(i); });
+        }
+    }
+
+    Start prove() const
+    {
+        if (const BrokerIndexes held = those(&StartProver::isUnsafe);
+            !held.empty() && std::ranges::none_of(done_, mayLiftHold)) {
+            return leftToUser(held);
+        }
+
+        const BrokerIndexes previewed = those(&StartProver::needsPreview);
+        const auto hasNoFiles = [this](std::size_t i) { return proofOf(i).preview.command.empty(); };
+        if (std::ranges::any_of(previewed, hasNoFiles)) { // as with a server log alone
+            return {start_, AwaitedPermission{}};
+        }
+
+        // Other leaders do not lift a hold. Only Seglens does, where it has the files.
+        const bool isHeldAtHand = isHeldUntilCheck() && !previewed.empty();
+        if (!holdsForAll(&StartProver::arePeersShown) && !isHeldAtHand) {
+            const bool canBeToldApart = holdsForAll(&StartProver::hasName);
+            return {start_, OthersLead{previewsOf(previewed, /*stopsReader=*/true),
+                                       canBeToldApart ? those(&StartProver::arePeersShown) : BrokerIndexes()}};
+        }
+
+        if (previewed.empty()) {
+            return {start_, ShownSafe::of(start_.brokers, before_.places).value()};
+        }
+        const auto seesAll = [this](std::size_t i) { return proofOf(i).previewSeesPeers || proofOf(i).hasNoPeers; };
+        if (isHeldAtHand || std::ranges::all_of(previewed, seesAll)) {
+            return {start_, AwaitedPermission{previewsOf(previewed, /*stopsReader=*/hasOwnWords())}};
+        }
+        return {start_, AwaitedOwnStartup{previewsOf(previewed, /*stopsReader=*/true)}};
+    }
+
+private:
+    using Test = bool (StartProver::*)(std::size_t) const;
+
+    const StartProof& proofOf(std::size_t broker) const { return before_.places[broker].proof; }
+
+    BrokerIndexes those(Test test) const
+    {
+        BrokerIndexes some = start_.brokers;
+        std::erase_if(some, [this, test](std::size_t i) { return !(this->*test)(i); });
+        return some;
+    }
+    bool holdsForAll(Test test) const { return those(test).size() == start_.brokers.size(); }
+
+    /// Empty for the restart of a broker that runs and whose files no action has touched.
+    BrokerIndexes stoppedBrokers() const
+    {
+        const std::vector<StepBroker>& places = before_.places;
+        if (std::ranges::any_of(places, &StepBroker::running) && !before_.turns.empty() && before_.turns.back().stop) {
+            return before_.turns.back().stop->brokers;
+        }
+
+        BrokerIndexes stopped;
+        for (std::size_t i = 0; i < places.size(); ++i) {
+            if (!places[i].running && places[i].proof.isWanted) {
+                stopped.push_back(i);
+            }
+        }
+        return stopped;
+    }
+
+    bool hasOwnWords() const
+    {
+        return start_.role != StepRole::PlainStart && !(start_.what.empty() && start_.advice.empty());
+    }
+
+    bool isHeldUntilCheck() const
+    {
+        const bool followsCheck = !before_.gate.empty() && start_.kind == StepSpec::Start && !before_.isForOrigin;
+        return followsCheck && std::ranges::count(done_, StepSpec::Hold, &Action::kind) > 0;
+    }
+
+    bool isUnsafe(std::size_t broker) const { return proofOf(broker).afterSteps.state() == StartState::Unsafe; }
+
+    bool hasName(std::size_t broker) const
+    {
+        const StepBroker& place = before_.places[broker];
+        return !place.host.empty() || (place.node && place.hasPeers);
+    }
+
+    bool isShownBySimulation(std::size_t broker, const StartCondition& condition) const
+    {
+        return isSimulated_ && !isUnsafe(broker) && condition.state == StartState::Safe;
+    }
+
+    /// The permission cannot see an export, but the earlier actions show it.
+    bool isSettledByExport(std::size_t broker) const
+    {
+        const auto exportsFromIt = [broker](const Action& each) {
+            return each.kind == StepSpec::Export && std::ranges::count(each.brokers, broker) > 0;
+        };
+        return isSimulated_ && !isUnsafe(broker) && proofOf(broker).afterSteps.awaitsOnlyExport &&
+               std::ranges::any_of(done_, exportsFromIt);
+    }
+
+    bool needsPreview(std::size_t broker) const
+    {
+        // A host plans its repair again, so the simulation here does not show the result.
+        const auto repairsIt = [broker](const Action& each) {
+            return each.hostOfBroker == broker && each.repair != nullptr;
+        };
+        const StartProof& proof = proofOf(broker);
+        const bool isRepairedOnHost = proof.previewsAfterRepair && std::ranges::any_of(done_, repairsIt);
+        const bool isShown = isShownBySimulation(broker, proof.afterSteps.ownStartup) || isSettledByExport(broker);
+        return isRepairedOnHost || proof.previewsInPlaceOfCheck || !isShown;
+    }
+
+    bool arePeersShown(std::size_t broker) const
+    {
+        const StartProof& proof = proofOf(broker);
+        return proof.hasNoPeers || isShownBySimulation(broker, proof.afterSteps.peers) ||
+               (proof.previewSeesPeers && needsPreview(broker));
+    }
+
+    Start leftToUser(const BrokerIndexes& held) const
+    {
+        const Action decision{.what = act::kLeaveStartToUser,
+                              .caveats = {caveat::Quoted{proofOf(held.front()).afterSteps.reason()}},
+                              .kind = StepSpec::Hold,
+                              .rehearsed = true,
+                              .brokers = held,
+                              .incidents = start_.incidents,
+                              .host = start_.host,
+                              .hostOfBroker = start_.hostOfBroker};
+        return {decision, UsersDecision{}};
+    }
+
+    /// Hosts that are set up alike share one preview. With `stopsReader`, it will say when to go on.
+    Actions previewsOf(const BrokerIndexes& previewed, bool stopsReader) const
+    {
+        Actions previews;
+        for (const std::size_t i : previewed) {
+            const Action preview = previewOf(i, stopsReader);
+            const auto same = std::ranges::find(previews, preview.command, &Action::command);
+            if (same == previews.end()) {
+                previews.push_back(preview);
+            } else {
+                same->host += preview.host.empty() ? "" : ", " + preview.host;
+                same->brokers.push_back(i);
+            }
+        }
+        return previews;
+    }
+
+    Action previewOf(std::size_t broker, bool stopsReader) const
+    {
+        Action preview = proofOf(broker).preview;
+        preview.what = act::Preview{};
+        preview.kind = StepSpec::Check;
+        preview.role = StepRole::Preview;
+        preview.brokers = {broker};
+        preview.incidents = start_.incidents;
+
+        if (preview.hostOfBroker && stopsReader) {
+            const bool hasRepair =
+                std::ranges::any_of(done_, [](const Action& each) { return each.repair != nullptr; });
+            const bool hasPeers = before_.places[broker].hasPeers && !proofOf(broker).hasNoPeers;
+            preview.caveats.emplace_back(hasRepair && hasPeers ? caveat::kSkipStartAfterFailedRepair
+                                                               : caveat::kSkipOnlyStart);
+        }
+        for (const Action& action : done_) {
+            if (const Command& place = commandOfStep(action); place.isSeglens("place") && place.has("--adopt")) {
+                return withCommand(preview, previewAfterAdoption(place));
+            }
+        }
+        return preview;
+    }
+
+    const Procedure& before_;
+    const Actions done_;
+    const bool isSimulated_;
+    Action start_;
+};
+
+/// A start that waits for nothing shares the step of the check before it.
+bool canJoinCheck(const Procedure& procedure, const Start& start)
+{
+    const bool followsCheck = !procedure.gate.empty() && procedure.gate.back().what.is<act::CheckAgain>();
+    return followsCheck && start.action().kind == StepSpec::Start && std::holds_alternative<ShownSafe>(start.basis());
+}
+
+} // namespace
+
+Start provenStart(const Procedure& before, Action start)
+{
+    if (start.role == StepRole::OwnDecision) {
+        return {std::move(start), UsersDecision{}};
+    }
+    return StartProver(before, std::move(start)).prove();
+}
+
+void addProvenStart(Procedure& procedure, Action start)
+{
+    if (!procedure.starts.empty()) {
+        if (!std::holds_alternative<UsersDecision>(procedure.starts.back().basis())) {
+            procedure.afterStart.push_back(std::move(start));
+        }
+        return;
+    }
+
+    // Work on the running cluster can lead up to the start of a further broker.
+    std::ranges::move(procedure.afterStart, std::back_inserter(procedure.gate));
+    procedure.afterStart.clear();
+
+    const Start proven = provenStart(procedure, std::move(start));
+    if (!canJoinCheck(procedure, proven)) {
+        procedure.starts.push_back(proven);
+        return;
+    }
+
+    Action both = std::move(procedure.gate.back());
+    procedure.gate.pop_back();
+    both.what = act::CheckAndStart{};
+    both.brokers = proven.action().brokers;
+    procedure.starts.emplace_back(std::move(both), proven.basis());
+}
+
+} // namespace core

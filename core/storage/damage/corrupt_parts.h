@@ -1,0 +1,71 @@
+#pragma once
+// A corrupt range divided into parts that cover each of its bytes: the records that readCorruptRange() finds, and what
+// lies between them.
+
+#include <deque>
+#include <memory>
+#include <mutex>
+#include <vector>
+
+#include "core/storage/damage/readable_records.h"
+#include "core/storage/damage/record_run.h"
+
+namespace core {
+
+struct CorruptPart {
+    enum class Kind : std::uint8_t {
+        Header,     // of magic 2, or its beginning
+        OldMessage, // of magic 0 or 1, or its beginning
+        Compressed,
+        Records,
+        BrokenRecord, // the record in which the damage begins
+        RecordEnd,    // what the damage has left of a record
+        Zeros,        // those that are proven to be damage
+        Invalid       // nothing can be read from these bytes, although they may be intact
+    };
+    Kind kind = Kind::Invalid;
+    ByteSpan bytes = {};
+    std::optional<BatchHeader> batch = {}; // nothing if the header is gone
+
+    // The readable records of Records and Compressed.
+    RecordRun run = {};
+    std::optional<Offset> baseOffset = {}; // that their deltas count from, if it is proven
+    std::uint64_t intactEnd = 0;           // Compressed: they were decompressed from the bytes before it
+
+    std::optional<Offset> offset = {}; // of a BrokenRecord or a RecordEnd
+    /// Zeros: the offsets between the readable records on both sides, if they are known. The end is exclusive.
+    Offset lostFrom = {};
+    Offset lostEnd = {};
+    bool losesAtMost = false; // not every one of those offsets had a record, or some records may be untouched
+};
+
+struct CorruptParts {
+    std::vector<CorruptPart> parts = {};
+    std::int64_t readable = 0;
+    std::int64_t withOffset = 0;
+    bool offsetsCountRecords = false; // there is no sign of compaction or transaction markers
+    bool mayHideRecords = false;      // some that were not read may be untouched
+};
+
+/// `nextOffset`: the first offset after the range, if it is known. `range.located` must not be set.
+CorruptParts divideCorruptRange(const FileContent& log, const CorruptRange& range, std::optional<Offset> nextOffset,
+                                const RunContext& context);
+
+/// Keeps the parts of the last few large ranges, which take long to read. Thread-safe.
+class CorruptPartsCache {
+public:
+    std::shared_ptr<const CorruptParts> partsOf(Offset segment, const FileContent& log, const CorruptRange& range,
+                                                std::optional<Offset> nextOffset, const RunContext& context);
+
+private:
+    struct Entry {
+        Offset segment = {};
+        CorruptRange range = {};
+        std::shared_ptr<const CorruptParts> parts = {};
+    };
+
+    std::mutex mutex_;
+    std::deque<Entry> entries_;
+};
+
+} // namespace core

@@ -1,0 +1,148 @@
+#include "core/storage/damage/unverified_records.h"
+
+#include "core/storage/damage/bit_flip.h"
+
+namespace core {
+
+namespace {
+
+ByteSpan bytesOfBatch(const BatchHeader& batch)
+{
+    return {static_cast<std::uint64_t>(batch.pos.value), batch.end()};
+}
+
+/// The reader counts positions in the file. A decoder counts them from the start of a batch's records.
+Record positionedInBatch(Record record, const BatchHeader& batch)
+{
+    if (batch.codec() == CodecId::None) {
+        record.pos -= static_cast<std::uint64_t>(batch.pos.value) + (isStandIn(batch) ? 0 : kMinBatchBytesV2);
+    }
+    return record;
+}
+
+} // namespace
+
+BatchHeader standInFor(const Record& record, FilePos pos)
+{
+    return {.pos = pos, .baseOffset = record.offset, .lastOffset = record.offset, .count = 1, .magic = 0};
+}
+
+bool isStandIn(const BatchHeader& header)
+{
+    return header.size == 0 && header.magic == 0;
+}
+
+UnverifiedRecords::UnverifiedRecords(const PartitionDir& partition, const Segment& segment, const FileContent& log,
+                                     const RunContext& context)
+    : partition_(partition)
+    , segment_(segment)
+    , log_(log)
+    , context_(context)
+{
+}
+
+bool UnverifiedRecords::read(const DamagedRange& range, const Sink& sink) const
+{
+    const bool isOnlyZeros = range.zeroBytes == range.bytes;
+    if (isOnlyZeros) {
+        return true;
+    }
+
+    bool goesOn = true;
+    std::int64_t index = 0;
+    readCorruptRange(log_, corruptRangeOf(range), context_, [&](const ReadableRecord& found) {
+        if (found.hasOffset) {
+            const BatchHeader batch = found.batch != nullptr ? *found.batch : standInFor(found.record, range.from);
+            goesOn = sink({positionedInBatch(found.record, batch), batch, index++, found.stream});
+        }
+        return goesOn;
+    });
+    return goesOn;
+}
+
+DecodeOutcome UnverifiedRecords::read(const BatchHeader& batch, BatchDecoder& decoder, const Sink& sink) const
+{
+    std::int64_t index = 0;
+    if (!hasLostBytes(batch, decoder)) {
+        return decoder.decode(log_.bytes(), batch, [&](const Record& record) {
+            return sink({record, batch, index++});
+        });
+    }
+
+    bool goesOn = true;
+    readCorruptRange(log_, corruptRangeOf(batch), context_, [&](const ReadableRecord& found) {
+        const bool isOfThisBatch = found.batch != nullptr && found.batch->pos == batch.pos;
+        goesOn = !isOfThisBatch || sink({positionedInBatch(found.record, batch), batch, index++, found.stream});
+        return goesOn;
+    });
+
+    DecodeOutcome outcome{.records = index, .baseOffset = batch.baseOffset};
+    if (goesOn && index < batch.count) {
+        outcome.state = DecodeOutcome::State::Undecodable;
+        outcome.detail =
+            std::to_string(batch.count - index) + " of " + std::to_string(batch.count) + " records are not readable";
+    }
+    return outcome;
+}
+
+/// A flipped bit mostly leaves every record in its place. Such a batch is shown as it stands, because the record with
+/// the bit is the one that the user wants to see.
+bool UnverifiedRecords::hasLostBytes(const BatchHeader& batch, BatchDecoder& decoder) const
+{
+    if (batch.isLegacy()) {
+        return false;
+    }
+    const auto goOn = [this](const Record&) { return !context_.stopRequested(); };
+    if (decoder.decode(log_.bytes(), batch, goOn).state == DecodeOutcome::State::Undecodable) {
+        return true;
+    }
+    if (!hasZeroedPage(batch)) {
+        return false;
+    }
+
+    // If one bit explains the checksum, the zeros belong to a value.
+    const Bytes stored = log_.bytes(static_cast<std::uint64_t>(batch.pos.value), batch.size);
+    return !findBitFlip(WalkedBatch{batch, computeBatchCrc(stored, batch.magic)});
+}
+
+/// Values can have short runs of zeros, so only a whole sector counts, or the start of one at the end of the file.
+bool UnverifiedRecords::hasZeroedPage(const BatchHeader& batch) const
+{
+    const ByteSpan bytes = bytesOfBatch(batch);
+    if (KnownDamage(log_, bytes, /*located=*/ByteSpan{}, context_).next(bytes.from).from < bytes.to) {
+        return true;
+    }
+    const ByteSpan lastByte{bytes.to - 1, bytes.to};
+    return bytes.to == log_.size() && KnownDamage(log_, bytes, /*located=*/{}, context_).touches(lastByte);
+}
+
+BatchRow UnverifiedRecords::batchRowOf(const UnverifiedRecord& found, const TxnOutcomes& outcomes) const
+{
+    BatchRow row{.header = found.batch, .crcValid = false};
+    if (found.batch.isControl() && found.record.key) {
+        row.control = controlType(*found.record.key);
+    }
+    row.transaction = isStandIn(found.batch) ? TxnOutcome::Unknown : outcomes.of(segment_.base, found.batch, context_);
+    return row;
+}
+
+CorruptRange UnverifiedRecords::corruptRangeOf(const DamagedRange& range) const
+{
+    return {.bytes = {static_cast<std::uint64_t>(range.from.value), range.end()},
+            .firstOffset = std::max(range.expected.value_or(segment_.base), segment_.base),
+            .endOffset = segment_.nextBase,
+            .isCompacted = mayBeCompacted()};
+}
+
+CorruptRange UnverifiedRecords::corruptRangeOf(const BatchHeader& batch) const
+{
+    return {.bytes = bytesOfBatch(batch), .firstOffset = batch.baseOffset, .isCompacted = mayBeCompacted()};
+}
+
+/// The log cleaner notes each partition that it has cleaned in a file of the log directory.
+bool UnverifiedRecords::mayBeCompacted() const
+{
+    return !partition_.root->known || partition_.cleanerPoint.has_value();
+}
+
+} // namespace core
