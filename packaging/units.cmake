@@ -16,7 +16,7 @@ set(SEGLENS_FOLDERS-O2
   core/diagnosis/topics
   core/remedy/capacity core/remedy/repair core/remedy/scrub core/remedy/size
   core/report/bytes core/report/dump core/report/indexes core/report/listings core/report/text
-  ui/bytes ui/chart ui/indexes ui/log ui/look ui/overview ui/partitions ui/size ui/timeline ui/document)
+  ui/bytes ui/chart ui/document ui/files ui/indexes ui/overview ui/records ui/size ui/timeline ui/widgets)
 set(SEGLENS_FOLDERS-O1 core/change core/cluster app/cli/listings)
 set(SEGLENS_FOLDERS-O0 app core ui core/remedy/repair/adopt core/remedy/repair/planner)
 

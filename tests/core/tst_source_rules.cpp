@@ -102,7 +102,7 @@ void TestSourceRules::aBrokenRuleIsSeen_data()
     row("core above ui", "core/report/text/a.cpp", including("\"ui/window/b.h\""));
     row("ui above app", "ui/window/a.cpp", including("\"app/gui/b.h\""));
     row("Qt on the command line", "app/cli/listings/cli_batches.cpp", including("<QString>"));
-    row("Qt Charts in a table", "ui/log/table.cpp", including("<QChartView>"));
+    row("Qt Charts in a table", "ui/records/table.cpp", including("<QChartView>"));
     row("base above format", "core/base/a.cpp", including("\"core/format/b.h\""));
     row("format reads directories", "core/format/a.cpp", including("\"core/io/b.h\""));
     row("storage includes diagnosis", "core/storage/segment/a.cpp", including("\"core/diagnosis/b.h\""));
@@ -111,15 +111,15 @@ void TestSourceRules::aBrokenRuleIsSeen_data()
     row("format includes storage", "core/format/codec/a.cpp", including("\"core/storage/segment/b.h\""));
     row("the engine includes diagnosis", "core/engine.h",
         QStringLiteral("#pragma once\n") + including("\"core/diagnosis/b.h\""));
-    row("Linux header", "ui/log/a.cpp", including("<sys/inotify.h>"));
+    row("Linux header", "ui/records/a.cpp", including("<sys/inotify.h>"));
     row("Linux call", "core/change/a.cpp", QStringLiteral("::statx(AT_FDCWD, path, 0, 0, &status);\n"));
     row("POSIX header", "app/cli/a.cpp", including("<unistd.h>"));
     row("POSIX call", "core/change/a.cpp", QStringLiteral("if (::fsync(fd) != 0) {\n"));
     row("file stream", "core/remedy/scrub/a.cpp", QStringLiteral("std::ofstream out(path);\n"));
-    row("std::filesystem on disk", "ui/log/a.cpp", QStringLiteral("std::filesystem::remove_all(path);\n"));
+    row("std::filesystem on disk", "ui/records/a.cpp", QStringLiteral("std::filesystem::remove_all(path);\n"));
     row("its short name", "core/lab/a.cpp", QStringLiteral("return fs::exists(path);\n"));
     row("system clock", "core/diagnosis/a.cpp", QStringLiteral("auto now = system_clock::now();\n"));
-    row("a general fix is shown", "ui/log/a.cpp", QStringLiteral("return localized(finding.repair.how);\n"));
+    row("a general fix is shown", "ui/records/a.cpp", QStringLiteral("return localized(finding.repair.how);\n"));
     row("a module that isn't one", "core/misc/a.cpp", including("\"core/base/b.h\""));
     row("product code uses test code", "core/base/a.cpp", including("\"tests/support/b.h\""));
     row("include beside the file", "core/base/a.cpp", including("\"id.h\""));
@@ -127,13 +127,14 @@ void TestSourceRules::aBrokenRuleIsSeen_data()
     row("a finding by its id", "core/diagnosis/a.cpp", QStringLiteral("if (finding.id == \"idx-missing\") {\n"));
     row("findings by a prefix", "core/diagnosis/a.cpp", QStringLiteral("return finding.id.starts_with(\"idx-\");\n"));
     row("a list of ids", "core/diagnosis/a.cpp", QStringLiteral("kIds = \"idx-missing idx-orphan seg-gap\";\n"));
-    row("an id in the window", "ui/log/a.cpp", QStringLiteral("kId = \"idx-missing\";\n"));
-    row("English as identity", "ui/log/a.cpp", QStringLiteral("return text.sentence.many == kReason;\n"));
+    row("an id in the window", "ui/records/a.cpp", QStringLiteral("kId = \"idx-missing\";\n"));
+    row("English as identity", "ui/records/a.cpp", QStringLiteral("return text.sentence.many == kReason;\n"));
     row("a command's own case", "app/cli/a.cpp",
         QStringLiteral("    const core::Case subject(inputs, {}, context);\n"));
-    row("the window's own case", "ui/log/a.cpp", QStringLiteral("    std::make_shared<core::Case>(inputs, given);\n"));
+    row("the window's own case", "ui/records/a.cpp",
+        QStringLiteral("    std::make_shared<core::Case>(inputs, given);\n"));
     row("a case of one log dir", "app/cli/a.cpp", QStringLiteral("    return core::caseOf(directory);\n"));
-    row("journals read apart", "ui/log/a.cpp", QStringLiteral("    subject.readChanges(backups, context);\n"));
+    row("journals read apart", "ui/records/a.cpp", QStringLiteral("    subject.readChanges(backups, context);\n"));
     row("a reworded step", "core/cluster/a.cpp",
         QStringLiteral("for (Step& each : all) {\n    each.text = more;\n}\n"));
     row("a reworded last step", "core/remedy/steps/a.cpp", QStringLiteral("assessment.steps.back().text = more;\n"));
@@ -168,7 +169,7 @@ void TestSourceRules::whatIsAllowedIsNotBlamed()
         withInclude("core/storage/segment/a.cpp", "\"core/base/b.h\""),
         withInclude("core/remedy/repair/a.cpp", "\"core/diagnosis/b.h\""),
         withInclude("ui/chart/chart_density.cpp", "<QChartView>"),
-        withInclude("ui/log/a.cpp", "\"core/base/b.h\""),
+        withInclude("ui/records/a.cpp", "\"core/base/b.h\""),
         withInclude("tests/core/tst_a.cpp", "\"tst_a.moc\""),
         {"core/base/a.cpp", "// #include <QString> in a comment, \"#include <QString>\" in text"},
     };

@@ -11,8 +11,8 @@
 #include "tests/support/fixtures.h"
 #include "ui/document/preferences.h"
 #include "ui/document/recent.h"
-#include "ui/look/fonts.h"
-#include "ui/look/shell_style.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/shell_style.h"
 #include "ui/window/main_window.h"
 
 namespace test {

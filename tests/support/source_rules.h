@@ -20,7 +20,7 @@ std::vector<SourceFile> sourceFiles(const std::string& root);
 /// One sentence for each broken rule, such as the order of modules, or a header that a folder must not know.
 std::vector<std::string> brokenRules(const std::vector<SourceFile>& files);
 
-/// A cycle among the folders such as {"ui/log", "ui/plan", "ui/log"}; empty when there is none.
+/// A cycle among the folders such as {"ui/records", "ui/plan", "ui/records"}; empty when there is none.
 std::vector<std::string> folderCycle(const std::vector<SourceFile>& files);
 
 } // namespace test

@@ -5,10 +5,10 @@
 #include <algorithm>
 
 #include "core/format/layout.h"
-#include "ui/look/field_text.h"
-#include "ui/look/fonts.h"
-#include "ui/look/payload_text.h"
-#include "ui/look/words.h"
+#include "ui/widgets/field_text.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/payload_text.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -6,7 +6,7 @@
 
 #include "core/io/unreadable_pages.h"
 #include "core/storage/segment/damage_parts.h"
-#include "ui/look/words.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

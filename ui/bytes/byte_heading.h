@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "core/report/bytes/byte_rows.h"
-#include "ui/look/tints.h"
+#include "ui/widgets/tints.h"
 
 class QPainter;
 

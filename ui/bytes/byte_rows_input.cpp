@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "ui/bytes/byte_rows_view.h"
-#include "ui/look/words.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

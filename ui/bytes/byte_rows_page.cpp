@@ -6,10 +6,10 @@
 #include "ui/document/names.h"
 #include "ui/document/preferences.h"
 #include "ui/document/scope_records.h"
-#include "ui/look/help_topic.h"
-#include "ui/look/item_menu.h"
-#include "ui/look/widgets.h"
-#include "ui/look/words.h"
+#include "ui/widgets/help_topic.h"
+#include "ui/widgets/item_menu.h"
+#include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

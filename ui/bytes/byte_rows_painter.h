@@ -10,7 +10,7 @@
 #include <optional>
 
 #include "ui/bytes/byte_chips.h"
-#include "ui/look/tints.h"
+#include "ui/widgets/tints.h"
 
 class QPainter;
 

@@ -12,10 +12,10 @@
 
 #include "ui/document/names.h"
 #include "ui/document/step_changes.h"
-#include "ui/look/fonts.h"
-#include "ui/look/payload_text.h"
-#include "ui/look/widgets.h"
-#include "ui/look/words.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/payload_text.h"
+#include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

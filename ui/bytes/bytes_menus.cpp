@@ -16,9 +16,9 @@
 #include "ui/bytes/fields_panel.h"
 #include "ui/document/export_file.h"
 #include "ui/document/record_content.h"
-#include "ui/look/item_menu.h"
-#include "ui/look/widgets.h"
-#include "ui/look/words.h"
+#include "ui/widgets/item_menu.h"
+#include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -17,14 +17,14 @@
 #include "ui/document/shown_matches.h"
 #include "ui/document/step_changes.h"
 #include "ui/document/unit_path.h"
-#include "ui/look/field_text.h"
-#include "ui/look/fonts.h"
-#include "ui/look/harm_paint.h"
-#include "ui/look/icons.h"
-#include "ui/look/section_header.h"
-#include "ui/look/widgets.h"
-#include "ui/look/words.h"
 #include "ui/pins/pinning.h"
+#include "ui/widgets/field_text.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/harm_paint.h"
+#include "ui/widgets/icons.h"
+#include "ui/widgets/section_header.h"
+#include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 using namespace Qt::StringLiterals;

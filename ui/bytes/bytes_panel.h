@@ -8,9 +8,9 @@
 #include "ui/bytes/hex_view.h"
 #include "ui/document/selected_unit.h"
 #include "ui/document/view.h"
-#include "ui/look/elided_label.h"
-#include "ui/look/panel_header.h"
-#include "ui/look/section_header.h"
+#include "ui/widgets/elided_label.h"
+#include "ui/widgets/panel_header.h"
+#include "ui/widgets/section_header.h"
 
 class QPushButton;
 

@@ -4,10 +4,10 @@
 
 #include <algorithm>
 
-#include "ui/look/fonts.h"
-#include "ui/look/icons.h"
-#include "ui/look/style_paint.h"
-#include "ui/look/words.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/icons.h"
+#include "ui/widgets/style_paint.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -8,9 +8,9 @@
 #include "core/io/path.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
-#include "ui/look/fonts.h"
-#include "ui/look/widgets.h"
-#include "ui/look/words.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

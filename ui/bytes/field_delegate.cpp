@@ -7,8 +7,8 @@
 
 #include "core/format/values/value_tree.h"
 #include "ui/bytes/field_tree_model.h"
-#include "ui/look/fonts.h"
-#include "ui/look/style_paint.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/style_paint.h"
 
 namespace ui {
 

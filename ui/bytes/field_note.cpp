@@ -11,12 +11,12 @@
 
 #include "ui/bytes/field_rows.h"
 #include "ui/document/record_content.h"
-#include "ui/look/field_text.h"
-#include "ui/look/fonts.h"
-#include "ui/look/help_topic.h"
-#include "ui/look/payload_text.h"
-#include "ui/look/widgets.h"
-#include "ui/look/words.h"
+#include "ui/widgets/field_text.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/help_topic.h"
+#include "ui/widgets/payload_text.h"
+#include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

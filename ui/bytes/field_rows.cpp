@@ -9,10 +9,10 @@
 #include "ui/document/file_marks.h"
 #include "ui/document/record_content.h"
 #include "ui/document/unit_path.h"
-#include "ui/look/field_text.h"
-#include "ui/look/harm_paint.h"
-#include "ui/look/payload_text.h"
-#include "ui/look/words.h"
+#include "ui/widgets/field_text.h"
+#include "ui/widgets/harm_paint.h"
+#include "ui/widgets/payload_text.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

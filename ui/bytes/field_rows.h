@@ -12,7 +12,7 @@
 #include "core/format/field.h"
 #include "core/records/query/record_field.h"
 #include "ui/bytes/hex_cache.h"
-#include "ui/look/tints.h"
+#include "ui/widgets/tints.h"
 
 namespace core {
 class MatchFinder;

@@ -8,14 +8,14 @@
 #include "core/format/values/value_tree.h"
 #include "core/storage/segment/damage_parts.h"
 #include "ui/document/record_content.h"
-#include "ui/look/elided_label.h"
-#include "ui/look/field_text.h"
-#include "ui/look/fonts.h"
-#include "ui/look/harm_paint.h"
-#include "ui/look/icons.h"
-#include "ui/look/payload_text.h"
-#include "ui/look/style_paint.h"
-#include "ui/look/words.h"
+#include "ui/widgets/elided_label.h"
+#include "ui/widgets/field_text.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/harm_paint.h"
+#include "ui/widgets/icons.h"
+#include "ui/widgets/payload_text.h"
+#include "ui/widgets/style_paint.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

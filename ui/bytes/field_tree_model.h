@@ -11,8 +11,8 @@
 #include "core/storage/damage/bit_flip.h"
 #include "ui/bytes/field_rows.h"
 #include "ui/document/file_marks.h"
-#include "ui/look/marked_text.h"
-#include "ui/look/tints.h"
+#include "ui/widgets/marked_text.h"
+#include "ui/widgets/tints.h"
 
 namespace ui {
 

@@ -18,14 +18,14 @@
 #include "ui/document/scope_records.h"
 #include "ui/document/shown_topic.h"
 #include "ui/document/unit_path.h"
-#include "ui/look/elided_label.h"
-#include "ui/look/fonts.h"
-#include "ui/look/help_topic.h"
-#include "ui/look/item_menu.h"
-#include "ui/look/link_button.h"
-#include "ui/look/section_header.h"
-#include "ui/look/widgets.h"
-#include "ui/look/words.h"
+#include "ui/widgets/elided_label.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/help_topic.h"
+#include "ui/widgets/item_menu.h"
+#include "ui/widgets/link_button.h"
+#include "ui/widgets/section_header.h"
+#include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

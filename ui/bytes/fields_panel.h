@@ -9,7 +9,7 @@
 #include "ui/bytes/field_tree_model.h"
 #include "ui/document/selected_unit.h"
 #include "ui/document/view.h"
-#include "ui/look/section_header.h"
+#include "ui/widgets/section_header.h"
 
 class QMenu;
 class QTreeView;

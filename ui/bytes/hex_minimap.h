@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "ui/bytes/hex_cache.h"
-#include "ui/look/tints.h"
+#include "ui/widgets/tints.h"
 
 namespace ui {
 

@@ -9,10 +9,10 @@
 
 #include "core/storage/segment/damage_parts.h"
 #include "ui/document/step_changes.h"
-#include "ui/look/fonts.h"
-#include "ui/look/harm_paint.h"
-#include "ui/look/style_paint.h"
-#include "ui/look/words.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/harm_paint.h"
+#include "ui/widgets/style_paint.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

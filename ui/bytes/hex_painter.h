@@ -14,7 +14,7 @@
 
 #include "ui/bytes/hex_cache.h"
 #include "ui/bytes/hex_layout.h"
-#include "ui/look/tints.h"
+#include "ui/widgets/tints.h"
 
 namespace ui {
 

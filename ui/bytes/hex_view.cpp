@@ -10,10 +10,10 @@
 #include <algorithm>
 #include <cmath>
 
-#include "ui/look/fonts.h"
-#include "ui/look/harm_paint.h"
-#include "ui/look/widgets.h"
-#include "ui/look/words.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/harm_paint.h"
+#include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -6,8 +6,8 @@
 #include <QMimeData>
 #include <QtCharts/QValueAxis>
 
-#include "ui/look/widget_picture.h"
-#include "ui/look/widgets.h"
+#include "ui/widgets/widget_picture.h"
+#include "ui/widgets/widgets.h"
 
 namespace ui {
 

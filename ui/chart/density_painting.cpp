@@ -8,10 +8,10 @@
 
 #include "ui/chart/density_plot.h"
 #include "ui/chart/gap_plot.h"
-#include "ui/look/fonts.h"
-#include "ui/look/icons.h"
-#include "ui/look/style_paint.h"
-#include "ui/look/words.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/icons.h"
+#include "ui/widgets/style_paint.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -16,9 +16,9 @@
 #include <set>
 
 #include "ui/chart/gap_plot.h"
-#include "ui/look/fonts.h"
-#include "ui/look/widgets.h"
-#include "ui/look/words.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -19,12 +19,12 @@
 
 #include "ui/chart/chart_canvas.h"
 #include "ui/chart/timeline_scale.h"
-#include "ui/look/elided_label.h"
-#include "ui/look/fonts.h"
-#include "ui/look/row_table.h"
-#include "ui/look/style_paint.h"
-#include "ui/look/widgets.h"
-#include "ui/look/words.h"
+#include "ui/widgets/elided_label.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/row_table.h"
+#include "ui/widgets/style_paint.h"
+#include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

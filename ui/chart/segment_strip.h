@@ -11,7 +11,7 @@
 #include "core/report/ticket/report_timeline.h"
 #include "core/storage/segment/partition.h"
 #include "ui/chart/timeline_scale.h"
-#include "ui/look/tints.h"
+#include "ui/widgets/tints.h"
 
 namespace ui {
 

@@ -7,7 +7,7 @@
 #include <cmath>
 #include <limits>
 
-#include "ui/look/words.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

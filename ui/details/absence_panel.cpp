@@ -23,8 +23,8 @@
 #include "ui/document/offered_steps.h"
 #include "ui/document/range_cause.h"
 #include "ui/document/shown_account.h"
-#include "ui/look/section.h"
-#include "ui/look/words.h"
+#include "ui/widgets/section.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -9,11 +9,11 @@
 #include "core/records/query/inspect.h"
 #include "ui/document/preferences.h"
 #include "ui/document/selected_unit.h"
-#include "ui/look/fonts.h"
-#include "ui/look/row_table.h"
-#include "ui/look/section_header.h"
-#include "ui/look/widgets.h"
-#include "ui/look/words.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/row_table.h"
+#include "ui/widgets/section_header.h"
+#include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

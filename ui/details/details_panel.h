@@ -6,7 +6,7 @@
 #include <array>
 
 #include "ui/document/view.h"
-#include "ui/look/section_header.h"
+#include "ui/widgets/section_header.h"
 
 class QToolButton;
 

@@ -11,7 +11,7 @@
 
 #include <algorithm>
 
-#include "ui/look/widgets.h"
+#include "ui/widgets/widgets.h"
 
 namespace ui {
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "core/diagnosis/incidents/assessment.h"
-#include "ui/look/icons.h"
+#include "ui/widgets/icons.h"
 
 namespace ui {
 

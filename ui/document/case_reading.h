@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "ui/document/scope.h"
-#include "ui/look/tints.h"
+#include "ui/widgets/tints.h"
 
 namespace ui {
 

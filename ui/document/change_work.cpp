@@ -14,8 +14,8 @@
 #include "ui/document/failing_disk.h"
 #include "ui/document/names.h"
 #include "ui/document/preferences.h"
-#include "ui/look/fonts.h"
-#include "ui/look/words.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -23,7 +23,7 @@
 #include "ui/document/names.h"
 #include "ui/document/replica_check.h"
 #include "ui/jobs/job_list.h"
-#include "ui/look/words.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -14,7 +14,7 @@
 #include "core/storage/open/open_input.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
-#include "ui/look/words.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -5,7 +5,7 @@
 #include "core/report/ticket/report_file.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
-#include "ui/look/widgets.h"
+#include "ui/widgets/widgets.h"
 
 namespace ui {
 

@@ -5,8 +5,8 @@
 #include "core/diagnosis/incidents/incident.h"
 #include "core/format/layout.h"
 #include "ui/document/names.h"
-#include "ui/look/field_text.h"
-#include "ui/look/words.h"
+#include "ui/widgets/field_text.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

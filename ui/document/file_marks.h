@@ -4,7 +4,7 @@
 #include <QString>
 
 #include "core/diagnosis/catalogue/marks.h"
-#include "ui/look/tints.h"
+#include "ui/widgets/tints.h"
 
 namespace ui {
 

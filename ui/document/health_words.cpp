@@ -5,7 +5,7 @@
 
 #include "core/diagnosis/catalogue/check_row.h"
 #include "ui/document/names.h"
-#include "ui/look/words.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -5,7 +5,7 @@
 
 #include "core/diagnosis/catalogue/finding.h"
 #include "core/remedy/steps/case_fixes.h"
-#include "ui/look/tints.h"
+#include "ui/widgets/tints.h"
 
 namespace ui {
 

@@ -11,7 +11,7 @@
 #include "ui/document/selection.h"
 #include "ui/document/shown_account.h"
 #include "ui/document/shown_topic.h"
-#include "ui/look/words.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -6,7 +6,7 @@
 
 #include "core/diagnosis/headlines/source_question.h"
 #include "ui/document/document.h"
-#include "ui/look/words.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -5,7 +5,7 @@
 #include <QString>
 #include <QVariant>
 
-#include "ui/look/tints.h"
+#include "ui/widgets/tints.h"
 
 namespace ui {
 

@@ -21,8 +21,8 @@
 #include "ui/document/range_cause.h"
 #include "ui/document/repair_request.h"
 #include "ui/document/start_words.h"
-#include "ui/look/harm_paint.h"
-#include "ui/look/words.h"
+#include "ui/widgets/harm_paint.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -8,7 +8,7 @@
 #include "core/diagnosis/incidents/assessment.h"
 #include "core/remedy/steps/case_fixes.h"
 #include "core/report/analyses/marked_place.h"
-#include "ui/look/fact_list.h"
+#include "ui/widgets/fact_list.h"
 
 namespace ui {
 

@@ -12,7 +12,7 @@
 #include "core/storage/internal_topics/record_sentence.h"
 #include "core/storage/segment/record_stream.h"
 #include "ui/document/unit_path.h"
-#include "ui/look/words.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

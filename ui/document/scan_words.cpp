@@ -6,7 +6,7 @@
 #include "ui/document/replica_check.h"
 #include "ui/document/scope_records.h"
 #include "ui/document/shown_matches.h"
-#include "ui/look/words.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -5,8 +5,8 @@
 #include "core/broker/fetch/fetch_effect.h"
 #include "core/diagnosis/offsets/affected_names.h"
 #include "ui/document/document.h"
-#include "ui/look/harm_paint.h"
-#include "ui/look/words.h"
+#include "ui/widgets/harm_paint.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

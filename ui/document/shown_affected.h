@@ -5,7 +5,7 @@
 #include <QObject>
 
 #include "core/diagnosis/follow_up/follow_up.h"
-#include "ui/look/tints.h"
+#include "ui/widgets/tints.h"
 
 namespace ui {
 

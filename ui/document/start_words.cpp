@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "core/format/file_name.h"
-#include "ui/look/words.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -9,7 +9,7 @@
 #include "core/diagnosis/catalogue/finding.h"
 #include "core/diagnosis/incidents/verdict.h"
 #include "ui/document/starts.h"
-#include "ui/look/tints.h"
+#include "ui/widgets/tints.h"
 
 namespace ui {
 

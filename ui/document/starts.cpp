@@ -10,7 +10,7 @@
 #include "core/storage/input/frozen_dir.h"
 #include "ui/document/document.h"
 #include "ui/document/stored_settings.h"
-#include "ui/look/words.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

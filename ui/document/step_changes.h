@@ -5,7 +5,7 @@
 #include <QVariant>
 
 #include "core/lab/file_changes.h"
-#include "ui/look/tints.h"
+#include "ui/widgets/tints.h"
 
 namespace ui {
 

@@ -8,7 +8,7 @@
 #include "core/io/saved_text.h"
 #include "ui/document/document.h"
 #include "ui/document/start_words.h"
-#include "ui/look/words.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -5,8 +5,8 @@
 #include <algorithm>
 
 #include "core/format/batch_layout.h"
-#include "ui/look/field_text.h"
-#include "ui/look/words.h"
+#include "ui/widgets/field_text.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -5,7 +5,7 @@
 #include "core/case/known_copies.h"
 #include "core/diagnosis/answer_types/loss_words.h"
 #include "core/diagnosis/permission/start_facts.h"
-#include "ui/look/words.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

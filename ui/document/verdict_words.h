@@ -7,7 +7,7 @@
 
 #include "core/diagnosis/incidents/assessment.h"
 #include "ui/document/start_words.h"
-#include "ui/look/tints.h"
+#include "ui/widgets/tints.h"
 
 namespace ui {
 

@@ -16,7 +16,7 @@
 #include "ui/document/go_parse.h"
 #include "ui/document/repair_request.h"
 #include "ui/document/starts.h"
-#include "ui/look/tints.h"
+#include "ui/widgets/tints.h"
 
 class QMenu;
 

@@ -4,7 +4,7 @@
 #include <QWidget>
 
 #include "core/report/analyses/entry_targets.h"
-#include "ui/look/tints.h"
+#include "ui/widgets/tints.h"
 
 namespace ui {
 

@@ -26,11 +26,11 @@
 #include "ui/health/entry_targets_pane.h"
 #include "ui/health/place_picture.h"
 #include "ui/health/problem_pane.h"
-#include "ui/log/record_actions.h"
-#include "ui/look/harm_paint.h"
-#include "ui/look/section_header.h"
-#include "ui/look/words.h"
-#include "ui/partitions/step_section.h"
+#include "ui/overview/step_section.h"
+#include "ui/records/record_actions.h"
+#include "ui/widgets/harm_paint.h"
+#include "ui/widgets/section_header.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

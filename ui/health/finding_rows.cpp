@@ -10,8 +10,8 @@
 #include "ui/document/names.h"
 #include "ui/document/problem_words.h"
 #include "ui/document/range_cause.h"
-#include "ui/look/harm_paint.h"
-#include "ui/look/words.h"
+#include "ui/widgets/harm_paint.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

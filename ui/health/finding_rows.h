@@ -6,7 +6,7 @@
 #include "core/diagnosis/incidents/incident.h"
 #include "core/diagnosis/offsets/account.h"
 #include "ui/document/health_words.h"
-#include "ui/look/problem_list.h"
+#include "ui/widgets/problem_list.h"
 
 namespace ui {
 

@@ -17,13 +17,13 @@
 #include "ui/health/health_filter.h"
 #include "ui/health/health_view.h"
 #include "ui/health/problem_pane.h"
-#include "ui/log/record_actions.h"
-#include "ui/look/help_topic.h"
-#include "ui/look/item_menu.h"
-#include "ui/look/language.h"
-#include "ui/look/row_table.h"
-#include "ui/look/widgets.h"
+#include "ui/records/record_actions.h"
 #include "ui/report/report_work.h"
+#include "ui/widgets/help_topic.h"
+#include "ui/widgets/item_menu.h"
+#include "ui/widgets/language.h"
+#include "ui/widgets/row_table.h"
+#include "ui/widgets/widgets.h"
 
 namespace ui {
 

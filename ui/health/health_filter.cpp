@@ -7,10 +7,10 @@
 
 #include <array>
 
-#include "ui/look/fonts.h"
-#include "ui/look/icons.h"
-#include "ui/look/widgets.h"
-#include "ui/look/words.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/icons.h"
+#include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -10,9 +10,9 @@
 #include "ui/document/record_choice.h"
 #include "ui/document/selection.h"
 #include "ui/document/shown_affected.h"
-#include "ui/log/record_actions.h"
-#include "ui/look/error_words.h"
-#include "ui/look/fonts.h"
+#include "ui/records/record_actions.h"
+#include "ui/widgets/error_words.h"
+#include "ui/widgets/fonts.h"
 
 namespace ui {
 

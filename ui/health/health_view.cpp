@@ -20,14 +20,14 @@
 #include "ui/health/health_summary.h"
 #include "ui/health/problem_pane.h"
 #include "ui/jobs/free_later.h"
-#include "ui/log/record_actions.h"
-#include "ui/look/banner.h"
-#include "ui/look/fold_row.h"
-#include "ui/look/fonts.h"
-#include "ui/look/help_topic.h"
-#include "ui/look/state_page.h"
-#include "ui/look/widgets.h"
-#include "ui/look/words.h"
+#include "ui/records/record_actions.h"
+#include "ui/widgets/banner.h"
+#include "ui/widgets/fold_row.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/help_topic.h"
+#include "ui/widgets/state_page.h"
+#include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -15,13 +15,13 @@
 #include <cmath>
 
 #include "ui/document/file_marks.h"
-#include "ui/look/field_text.h"
-#include "ui/look/fonts.h"
-#include "ui/look/harm_paint.h"
-#include "ui/look/payload_text.h"
-#include "ui/look/style_paint.h"
-#include "ui/look/widgets.h"
-#include "ui/look/words.h"
+#include "ui/widgets/field_text.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/harm_paint.h"
+#include "ui/widgets/payload_text.h"
+#include "ui/widgets/style_paint.h"
+#include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

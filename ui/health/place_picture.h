@@ -10,7 +10,7 @@
 #include <QWidget>
 
 #include "core/report/analyses/marked_place.h"
-#include "ui/look/tints.h"
+#include "ui/widgets/tints.h"
 
 namespace ui {
 

@@ -1,9 +1,9 @@
 #include "ui/health/problem_pane.h"
 
-#include "ui/look/panel_header.h"
-#include "ui/look/section.h"
-#include "ui/look/section_header.h"
-#include "ui/look/words.h"
+#include "ui/widgets/panel_header.h"
+#include "ui/widgets/section.h"
+#include "ui/widgets/section_header.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

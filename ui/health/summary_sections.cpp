@@ -11,10 +11,10 @@
 #include "ui/document/shown_affected.h"
 #include "ui/document/start_words.h"
 #include "ui/health/place_picture.h"
-#include "ui/look/fonts.h"
-#include "ui/look/icons.h"
-#include "ui/look/section_header.h"
-#include "ui/look/words.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/icons.h"
+#include "ui/widgets/section_header.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

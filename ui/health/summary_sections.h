@@ -5,7 +5,7 @@
 #include "core/diagnosis/headlines/verified_list.h"
 #include "core/report/analyses/changed_entry.h"
 #include "core/report/analyses/follow_up_facts.h"
-#include "ui/look/section.h"
+#include "ui/widgets/section.h"
 
 namespace ui {
 

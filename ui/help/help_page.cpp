@@ -17,10 +17,10 @@
 #include "ui/document/names.h"
 #include "ui/document/navigator.h"
 #include "ui/jobs/job_list.h"
-#include "ui/look/fonts.h"
-#include "ui/look/language.h"
-#include "ui/look/widgets.h"
-#include "ui/look/words.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/language.h"
+#include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -3,8 +3,8 @@
 #include "core/remedy/capacity/advice.h"
 #include "ui/document/document.h"
 #include "ui/document/start_words.h"
-#include "ui/look/widgets.h"
-#include "ui/look/words.h"
+#include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

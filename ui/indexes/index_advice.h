@@ -5,7 +5,7 @@
 
 #include "core/base/text.h"
 #include "ui/document/view.h"
-#include "ui/look/elided_label.h"
+#include "ui/widgets/elided_label.h"
 
 namespace ui {
 

@@ -14,10 +14,10 @@
 
 #include "ui/chart/density_plot.h"
 #include "ui/document/document.h"
-#include "ui/look/fonts.h"
-#include "ui/look/widgets.h"
 #include "ui/pins/pinning.h"
 #include "ui/timeline/crosshair.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/widgets.h"
 
 namespace ui {
 

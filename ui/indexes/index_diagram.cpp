@@ -18,13 +18,13 @@
 
 #include "core/storage/segment/txn_outcomes.h"
 #include "ui/indexes/short_offset.h"
-#include "ui/look/fonts.h"
-#include "ui/look/harm_paint.h"
-#include "ui/look/icons.h"
-#include "ui/look/item_menu.h"
-#include "ui/look/style_paint.h"
-#include "ui/look/widgets.h"
-#include "ui/look/words.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/harm_paint.h"
+#include "ui/widgets/icons.h"
+#include "ui/widgets/item_menu.h"
+#include "ui/widgets/style_paint.h"
+#include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

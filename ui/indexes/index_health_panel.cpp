@@ -19,15 +19,15 @@
 #include "ui/indexes/gaps_panel.h"
 #include "ui/indexes/index_advice.h"
 #include "ui/indexes/indexes_table.h"
-#include "ui/look/elided_label.h"
-#include "ui/look/fonts.h"
-#include "ui/look/icons.h"
-#include "ui/look/link_button.h"
-#include "ui/look/row_table.h"
-#include "ui/look/section_header.h"
-#include "ui/look/widgets.h"
-#include "ui/look/words.h"
 #include "ui/plan/quick_rebuild.h"
+#include "ui/widgets/elided_label.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/icons.h"
+#include "ui/widgets/link_button.h"
+#include "ui/widgets/row_table.h"
+#include "ui/widgets/section_header.h"
+#include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -7,7 +7,7 @@
 
 #include "core/report/indexes/density_verdict.h"
 #include "ui/document/view.h"
-#include "ui/look/table_model.h"
+#include "ui/widgets/table_model.h"
 
 class QPushButton;
 

@@ -7,11 +7,11 @@
 #include "ui/document/document.h"
 #include "ui/document/step_changes.h"
 #include "ui/indexes/short_offset.h"
-#include "ui/look/elided_label.h"
-#include "ui/look/fonts.h"
-#include "ui/look/icons.h"
-#include "ui/look/style_paint.h"
-#include "ui/look/words.h"
+#include "ui/widgets/elided_label.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/icons.h"
+#include "ui/widgets/style_paint.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -7,7 +7,7 @@
 #include <memory>
 
 #include "core/report/indexes/index_entries.h"
-#include "ui/look/table_model.h"
+#include "ui/widgets/table_model.h"
 
 namespace ui {
 

@@ -10,6 +10,7 @@
 #include <algorithm>
 
 #include "core/broker/fetch/effect_text.h"
+#include "ui/analysis/sheet_parts.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
 #include "ui/document/navigator.h"
@@ -21,16 +22,15 @@
 #include "ui/indexes/index_health_panel.h"
 #include "ui/indexes/index_lookup.h"
 #include "ui/indexes/indexes_table.h"
-#include "ui/look/answer_line.h"
-#include "ui/look/elided_label.h"
-#include "ui/look/fonts.h"
-#include "ui/look/panel_header.h"
-#include "ui/look/row_table.h"
-#include "ui/look/section_header.h"
-#include "ui/look/state_page.h"
-#include "ui/look/widgets.h"
-#include "ui/look/words.h"
-#include "ui/sheets/sheet_parts.h"
+#include "ui/widgets/answer_line.h"
+#include "ui/widgets/elided_label.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/panel_header.h"
+#include "ui/widgets/row_table.h"
+#include "ui/widgets/section_header.h"
+#include "ui/widgets/state_page.h"
+#include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

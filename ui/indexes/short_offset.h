@@ -2,7 +2,7 @@
 // Neighbouring offsets of an old partition differ only in their last digits.
 
 #include "core/base/id.h"
-#include "ui/look/words.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -12,7 +12,7 @@
 
 #include "core/lab/lab_words.h"
 #include "ui/lesson/step_panel.h"
-#include "ui/look/fonts.h"
+#include "ui/widgets/fonts.h"
 
 using namespace Qt::StringLiterals;
 

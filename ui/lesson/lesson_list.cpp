@@ -8,9 +8,9 @@
 #include "core/lab/exercise.h"
 #include "ui/lesson/lesson_request.h"
 #include "ui/lesson/step_panel.h"
-#include "ui/look/card.h"
-#include "ui/look/fonts.h"
-#include "ui/look/language.h"
+#include "ui/widgets/card.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/language.h"
 
 using namespace Qt::StringLiterals;
 

@@ -1,7 +1,7 @@
 #pragma once
 // The first page of the lesson view: the built-in lessons, the free lab, and lessons from files.
 
-#include "ui/look/scroll_area.h"
+#include "ui/widgets/scroll_area.h"
 
 namespace ui {
 

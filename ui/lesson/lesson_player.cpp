@@ -16,8 +16,8 @@
 #include "core/report/ticket/report_file.h"
 #include "ui/document/names.h"
 #include "ui/jobs/job_list.h"
-#include "ui/look/language.h"
-#include "ui/look/words.h"
+#include "ui/widgets/language.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -3,9 +3,9 @@
 #include <QLabel>
 
 #include "ui/lesson/step_panel.h"
-#include "ui/look/fonts.h"
-#include "ui/look/tints.h"
-#include "ui/look/widgets.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/tints.h"
+#include "ui/widgets/widgets.h"
 
 namespace ui {
 

@@ -1,7 +1,7 @@
 #pragma once
 // A screen of text alone: the title or the summary of a lesson, or the speaker's notes.
 
-#include "ui/look/scroll_area.h"
+#include "ui/widgets/scroll_area.h"
 
 namespace ui {
 

@@ -21,12 +21,12 @@
 #include "ui/document/step_changes.h"
 #include "ui/document/view.h"
 #include "ui/indexes/indexes_view.h"
-#include "ui/look/fonts.h"
-#include "ui/look/scroll_area.h"
-#include "ui/look/widgets.h"
-#include "ui/look/words.h"
 #include "ui/plan/quick_rebuild.h"
 #include "ui/size/size_view.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/scroll_area.h"
+#include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
 
 using namespace Qt::StringLiterals;
 

@@ -29,11 +29,11 @@
 #include "ui/lesson/lesson_stage.h"
 #include "ui/lesson/practice_bar.h"
 #include "ui/lesson/step_panel.h"
-#include "ui/look/banner.h"
-#include "ui/look/fonts.h"
-#include "ui/look/help_topic.h"
-#include "ui/look/widgets.h"
-#include "ui/look/words.h"
+#include "ui/widgets/banner.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/help_topic.h"
+#include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
 
 using namespace Qt::StringLiterals;
 

@@ -8,10 +8,10 @@
 #include "ui/document/demo.h"
 #include "ui/document/names.h"
 #include "ui/lesson/step_panel.h"
-#include "ui/look/fonts.h"
-#include "ui/look/tints.h"
-#include "ui/look/widgets.h"
-#include "ui/look/words.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/tints.h"
+#include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

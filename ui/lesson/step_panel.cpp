@@ -14,9 +14,9 @@
 #include <QTextCursor>
 #include <QTextDocument>
 
-#include "ui/look/fonts.h"
-#include "ui/look/style_paint.h"
-#include "ui/look/widgets.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/style_paint.h"
+#include "ui/widgets/widgets.h"
 
 using namespace Qt::StringLiterals;
 

@@ -2,7 +2,7 @@
 // The text of a step: its introduction, the question with its answers, and the explanation once the step has run.
 
 #include "core/lab/lesson.h"
-#include "ui/look/scroll_area.h"
+#include "ui/widgets/scroll_area.h"
 
 class QButtonGroup;
 class QLabel;

@@ -7,7 +7,7 @@
 #include <unordered_set>
 
 #include "ui/document/case_reading.h"
-#include "ui/look/icons.h"
+#include "ui/widgets/icons.h"
 
 namespace core {
 struct ClusterPartition;

@@ -10,12 +10,12 @@
 
 #include "core/diagnosis/inventory/inventory_text.h"
 #include "ui/document/start_words.h"
-#include "ui/look/fonts.h"
-#include "ui/look/link_button.h"
-#include "ui/look/section_header.h"
-#include "ui/look/widgets.h"
-#include "ui/look/words.h"
 #include "ui/overview/treemap.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/link_button.h"
+#include "ui/widgets/section_header.h"
+#include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -5,8 +5,8 @@
 
 #include "core/base/kafka_names.h"
 #include "ui/document/names.h"
-#include "ui/look/words.h"
 #include "ui/overview/topic_model.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -5,10 +5,10 @@
 #include <cmath>
 #include <numbers>
 
-#include "ui/look/fonts.h"
-#include "ui/look/style_paint.h"
-#include "ui/look/tints.h"
 #include "ui/overview/short_name.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/style_paint.h"
+#include "ui/widgets/tints.h"
 
 namespace ui {
 

@@ -16,8 +16,8 @@
 #include "core/diagnosis/inventory/inventory_text.h"
 #include "core/io/path.h"
 #include "ui/document/names.h"
-#include "ui/look/elided_label.h"
-#include "ui/look/words.h"
+#include "ui/widgets/elided_label.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

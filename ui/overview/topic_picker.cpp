@@ -5,8 +5,8 @@
 #include <algorithm>
 
 #include "ui/document/document.h"
-#include "ui/look/fonts.h"
-#include "ui/look/widgets.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/widgets.h"
 
 namespace ui {
 

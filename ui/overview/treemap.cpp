@@ -12,12 +12,12 @@
 
 #include <algorithm>
 
-#include "ui/look/fonts.h"
-#include "ui/look/style_paint.h"
-#include "ui/look/tints.h"
-#include "ui/look/widgets.h"
-#include "ui/look/words.h"
 #include "ui/overview/treemap_layout.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/style_paint.h"
+#include "ui/widgets/tints.h"
+#include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -5,13 +5,13 @@
 #include <algorithm>
 
 #include "ui/document/selected_unit.h"
-#include "ui/look/fonts.h"
-#include "ui/look/language.h"
-#include "ui/look/widget_picture.h"
-#include "ui/look/widgets.h"
-#include "ui/look/words.h"
 #include "ui/pins/caption_bar.h"
 #include "ui/pins/figure_picture.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/language.h"
+#include "ui/widgets/widget_picture.h"
+#include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -8,11 +8,11 @@
 #include "ui/document/document.h"
 #include "ui/document/failing_disk.h"
 #include "ui/document/names.h"
-#include "ui/look/elided_label.h"
-#include "ui/look/error_words.h"
-#include "ui/look/fonts.h"
-#include "ui/look/widgets.h"
-#include "ui/look/words.h"
+#include "ui/widgets/elided_label.h"
+#include "ui/widgets/error_words.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -6,7 +6,7 @@
 #include <map>
 #include <vector>
 
-#include "ui/look/tints.h"
+#include "ui/widgets/tints.h"
 
 namespace ui {
 

@@ -3,9 +3,9 @@
 #include <QHeaderView>
 #include <QStyledItemDelegate>
 
-#include "ui/look/fonts.h"
-#include "ui/look/style_paint.h"
-#include "ui/look/widgets.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/style_paint.h"
+#include "ui/widgets/widgets.h"
 
 namespace ui {
 

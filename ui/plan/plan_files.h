@@ -1,8 +1,8 @@
 #pragma once
 // The table of the files that a plan changes, by directory, each with its size before and after.
 
-#include "ui/look/row_table.h"
 #include "ui/plan/plan_steps_model.h"
+#include "ui/widgets/row_table.h"
 
 namespace ui {
 

@@ -6,13 +6,13 @@
 #include <QSplitter>
 #include <QTimer>
 
-#include "ui/look/elided_label.h"
-#include "ui/look/fonts.h"
-#include "ui/look/icons.h"
-#include "ui/look/widgets.h"
 #include "ui/plan/plan_files.h"
 #include "ui/plan/plan_strips.h"
 #include "ui/plan/plan_topic_id.h"
+#include "ui/widgets/elided_label.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/icons.h"
+#include "ui/widgets/widgets.h"
 
 namespace ui {
 

@@ -5,11 +5,11 @@
 
 #include "core/report/plan/file_change_words.h"
 #include "ui/document/names.h"
-#include "ui/look/elided_label.h"
-#include "ui/look/fonts.h"
-#include "ui/look/icons.h"
-#include "ui/look/words.h"
 #include "ui/plan/plan_words.h"
+#include "ui/widgets/elided_label.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/icons.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "core/change/plan.h"
-#include "ui/look/table_model.h"
+#include "ui/widgets/table_model.h"
 
 namespace ui {
 

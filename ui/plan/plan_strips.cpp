@@ -6,11 +6,11 @@
 
 #include "core/report/plan/listed_in_plan.h"
 #include "ui/document/names.h"
-#include "ui/look/elided_label.h"
-#include "ui/look/fonts.h"
-#include "ui/look/widgets.h"
-#include "ui/look/words.h"
 #include "ui/plan/plan_work.h"
+#include "ui/widgets/elided_label.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

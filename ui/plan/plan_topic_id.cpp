@@ -4,9 +4,9 @@
 #include <QLineEdit>
 
 #include "core/format/text_files.h"
-#include "ui/look/fonts.h"
-#include "ui/look/tints.h"
-#include "ui/look/widgets.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/tints.h"
+#include "ui/widgets/widgets.h"
 
 namespace ui {
 

@@ -15,16 +15,16 @@
 #include "ui/document/names.h"
 #include "ui/document/offered_steps.h"
 #include "ui/document/preferences.h"
-#include "ui/log/record_actions.h"
-#include "ui/log/step_export.h"
-#include "ui/look/error_words.h"
-#include "ui/look/item_menu.h"
-#include "ui/look/widgets.h"
-#include "ui/look/words.h"
 #include "ui/plan/plan_files.h"
 #include "ui/plan/plan_page.h"
 #include "ui/plan/plan_strips.h"
 #include "ui/plan/plan_topic_id.h"
+#include "ui/records/record_actions.h"
+#include "ui/records/step_export.h"
+#include "ui/widgets/error_words.h"
+#include "ui/widgets/item_menu.h"
+#include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

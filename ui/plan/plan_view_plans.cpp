@@ -7,11 +7,11 @@
 #include "ui/document/change_work.h"
 #include "ui/document/document.h"
 #include "ui/document/extract.h"
-#include "ui/look/error_words.h"
 #include "ui/plan/plan_files.h"
 #include "ui/plan/plan_page.h"
 #include "ui/plan/plan_strips.h"
 #include "ui/plan/plan_view.h"
+#include "ui/widgets/error_words.h"
 
 namespace ui {
 

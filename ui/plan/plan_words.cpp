@@ -9,8 +9,8 @@
 #include "core/diagnosis/offsets/affected_names.h"
 #include "ui/document/names.h"
 #include "ui/document/start_words.h"
-#include "ui/look/error_words.h"
-#include "ui/look/words.h"
+#include "ui/widgets/error_words.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -17,9 +17,9 @@
 #include "ui/document/document.h"
 #include "ui/document/failing_disk.h"
 #include "ui/document/shown_account.h"
-#include "ui/look/error_words.h"
-#include "ui/look/words.h"
 #include "ui/plan/plan_work.h"
+#include "ui/widgets/error_words.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -11,9 +11,9 @@
 #include "ui/document/pins.h"
 #include "ui/document/scope_records.h"
 #include "ui/document/selection.h"
-#include "ui/look/elided_label.h"
-#include "ui/look/widgets.h"
-#include "ui/look/words.h"
+#include "ui/widgets/elided_label.h"
+#include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -14,16 +14,16 @@
 #include "core/report/ticket/report_damage.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
-#include "ui/look/elided_label.h"
-#include "ui/look/fonts.h"
-#include "ui/look/widgets.h"
-#include "ui/look/words.h"
 #include "ui/replicas/compare_view.h"
 #include "ui/replicas/restore_bar.h"
 #include "ui/timeline/painted_log.h"
 #include "ui/timeline/range_bar.h"
 #include "ui/timeline/range_rows.h"
 #include "ui/timeline/sign_legend.h"
+#include "ui/widgets/elided_label.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -9,10 +9,10 @@
 #include "ui/document/export_file.h"
 #include "ui/document/names.h"
 #include "ui/document/selected_unit.h"
-#include "ui/look/language.h"
-#include "ui/look/widgets.h"
-#include "ui/look/words.h"
 #include "ui/pins/figure_picture.h"
+#include "ui/widgets/language.h"
+#include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -6,11 +6,11 @@
 
 #include <algorithm>
 
-#include "ui/look/fonts.h"
-#include "ui/look/item_menu.h"
-#include "ui/look/widgets.h"
 #include "ui/report/pin_actions.h"
 #include "ui/report/pin_card.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/item_menu.h"
+#include "ui/widgets/widgets.h"
 
 namespace ui {
 

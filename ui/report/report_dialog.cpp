@@ -20,14 +20,14 @@
 #include "core/report/ticket/report_file.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
-#include "ui/look/error_words.h"
-#include "ui/look/fonts.h"
-#include "ui/look/language.h"
-#include "ui/look/widgets.h"
-#include "ui/look/words.h"
 #include "ui/report/pin_actions.h"
 #include "ui/report/pin_list.h"
 #include "ui/report/report_preview.h"
+#include "ui/widgets/error_words.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/language.h"
+#include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -11,10 +11,10 @@
 
 #include "core/report/ticket/report_page.h"
 #include "ui/document/document.h"
-#include "ui/look/fonts.h"
-#include "ui/look/tints.h"
-#include "ui/look/words.h"
 #include "ui/report/report_pages.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/tints.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -1,14 +1,14 @@
 #include "ui/size/content_panel.h"
 
 #include "core/remedy/size/size_filters.h"
-#include "ui/look/fonts.h"
-#include "ui/look/panel_header.h"
-#include "ui/look/section_header.h"
-#include "ui/look/state_page.h"
-#include "ui/look/words.h"
 #include "ui/size/size_lines_view.h"
 #include "ui/size/size_parts_bar.h"
 #include "ui/size/size_words.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/panel_header.h"
+#include "ui/widgets/section_header.h"
+#include "ui/widgets/state_page.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -2,7 +2,7 @@
 // The table of segments below the Size page, with the other tables of retention and compaction as tabs.
 
 #include "core/report/size/size_outlook.h"
-#include "ui/sheets/sheet_view.h"
+#include "ui/analysis/sheet_view.h"
 
 namespace ui {
 

@@ -4,12 +4,12 @@
 
 #include <algorithm>
 
-#include "ui/look/fonts.h"
-#include "ui/look/section_header.h"
-#include "ui/look/style_paint.h"
-#include "ui/look/widgets.h"
-#include "ui/look/words.h"
 #include "ui/size/size_words.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/section_header.h"
+#include "ui/widgets/style_paint.h"
+#include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

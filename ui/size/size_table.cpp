@@ -4,8 +4,8 @@
 #include <QStandardItemModel>
 #include <QStyledItemDelegate>
 
-#include "ui/look/fonts.h"
-#include "ui/look/style_paint.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/style_paint.h"
 
 namespace ui {
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "ui/look/row_table.h"
+#include "ui/widgets/row_table.h"
 
 namespace ui {
 

@@ -11,12 +11,6 @@
 #include "core/remedy/size/size_filters.h"
 #include "ui/document/document.h"
 #include "ui/document/preferences.h"
-#include "ui/look/fonts.h"
-#include "ui/look/link_button.h"
-#include "ui/look/section_header.h"
-#include "ui/look/state_page.h"
-#include "ui/look/widgets.h"
-#include "ui/look/words.h"
 #include "ui/pins/pinning.h"
 #include "ui/size/content_panel.h"
 #include "ui/size/segment_tables.h"
@@ -25,6 +19,12 @@
 #include "ui/size/trial_panel.h"
 #include "ui/timeline/deletion_marks.h"
 #include "ui/timeline/shrink_lanes.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/link_button.h"
+#include "ui/widgets/section_header.h"
+#include "ui/widgets/state_page.h"
+#include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

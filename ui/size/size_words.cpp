@@ -8,8 +8,8 @@
 
 #include "core/base/escape.h"
 #include "core/records/query/serde_guess.h"
-#include "ui/look/payload_text.h"
-#include "ui/look/words.h"
+#include "ui/widgets/payload_text.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

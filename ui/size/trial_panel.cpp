@@ -4,13 +4,13 @@
 #include <QLineEdit>
 
 #include "ui/document/go_parse.h"
-#include "ui/look/fonts.h"
-#include "ui/look/link_button.h"
-#include "ui/look/section_header.h"
-#include "ui/look/style_paint.h"
-#include "ui/look/widgets.h"
-#include "ui/look/words.h"
 #include "ui/size/size_lines_view.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/link_button.h"
+#include "ui/widgets/section_header.h"
+#include "ui/widgets/style_paint.h"
+#include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -6,10 +6,10 @@
 #include "core/report/analyses/startup_sheet.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
-#include "ui/look/elided_label.h"
-#include "ui/look/fonts.h"
-#include "ui/look/icons.h"
-#include "ui/look/words.h"
+#include "ui/widgets/elided_label.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/icons.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -6,7 +6,7 @@
 
 #include "ui/document/selection.h"
 #include "ui/document/start_words.h"
-#include "ui/look/table_model.h"
+#include "ui/widgets/table_model.h"
 
 namespace ui {
 

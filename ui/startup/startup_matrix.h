@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "ui/document/start_words.h"
-#include "ui/look/table_model.h"
+#include "ui/widgets/table_model.h"
 
 namespace ui {
 

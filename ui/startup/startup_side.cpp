@@ -7,10 +7,10 @@
 #include "core/broker/startup/what_if.h"
 #include "ui/document/document.h"
 #include "ui/document/offered_steps.h"
-#include "ui/look/fact_list.h"
-#include "ui/look/fonts.h"
-#include "ui/look/widgets.h"
-#include "ui/look/words.h"
+#include "ui/widgets/fact_list.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

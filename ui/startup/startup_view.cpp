@@ -10,14 +10,14 @@
 
 #include "ui/document/document.h"
 #include "ui/document/selection.h"
-#include "ui/look/fonts.h"
-#include "ui/look/help_topic.h"
-#include "ui/look/row_table.h"
-#include "ui/look/state_page.h"
-#include "ui/look/widgets.h"
 #include "ui/startup/startup_actions.h"
 #include "ui/startup/startup_log.h"
 #include "ui/startup/startup_side.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/help_topic.h"
+#include "ui/widgets/row_table.h"
+#include "ui/widgets/state_page.h"
+#include "ui/widgets/widgets.h"
 
 namespace ui {
 

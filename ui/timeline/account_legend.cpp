@@ -12,11 +12,11 @@
 #include <algorithm>
 
 #include "core/diagnosis/offsets/account_text.h"
-#include "ui/look/fonts.h"
-#include "ui/look/harm_paint.h"
-#include "ui/look/style_paint.h"
-#include "ui/look/widgets.h"
-#include "ui/look/words.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/harm_paint.h"
+#include "ui/widgets/style_paint.h"
+#include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -2,10 +2,10 @@
 
 #include <cmath>
 
-#include "ui/look/style_paint.h"
-#include "ui/look/words.h"
 #include "ui/timeline/crosshair.h"
 #include "ui/timeline/timeline_canvas.h"
+#include "ui/widgets/style_paint.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

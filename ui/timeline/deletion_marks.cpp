@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "ui/look/words.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

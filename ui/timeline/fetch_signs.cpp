@@ -8,9 +8,9 @@
 
 #include "core/broker/fetch/effect_text.h"
 #include "core/diagnosis/incidents/incident.h"
-#include "ui/look/style_paint.h"
-#include "ui/look/words.h"
 #include "ui/timeline/timeline_canvas.h"
+#include "ui/widgets/style_paint.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

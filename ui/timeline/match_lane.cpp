@@ -10,10 +10,10 @@
 #include <algorithm>
 #include <cmath>
 
-#include "ui/look/style_paint.h"
-#include "ui/look/widgets.h"
-#include "ui/look/words.h"
 #include "ui/timeline/timeline_canvas.h"
+#include "ui/widgets/style_paint.h"
+#include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

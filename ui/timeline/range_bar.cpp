@@ -13,15 +13,15 @@
 #include <algorithm>
 
 #include "ui/document/document.h"
-#include "ui/log/record_actions.h"
-#include "ui/look/elided_label.h"
-#include "ui/look/fonts.h"
-#include "ui/look/harm_paint.h"
-#include "ui/look/icons.h"
-#include "ui/look/style_paint.h"
-#include "ui/look/widgets.h"
 #include "ui/pins/pinning.h"
+#include "ui/records/record_actions.h"
 #include "ui/timeline/range_rows.h"
+#include "ui/widgets/elided_label.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/harm_paint.h"
+#include "ui/widgets/icons.h"
+#include "ui/widgets/style_paint.h"
+#include "ui/widgets/widgets.h"
 
 namespace ui {
 

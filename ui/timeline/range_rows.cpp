@@ -5,12 +5,12 @@
 #include <algorithm>
 #include <cmath>
 
-#include "ui/look/fonts.h"
-#include "ui/look/icons.h"
-#include "ui/look/style_paint.h"
-#include "ui/look/widgets.h"
-#include "ui/look/words.h"
 #include "ui/timeline/timeline_words.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/icons.h"
+#include "ui/widgets/style_paint.h"
+#include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

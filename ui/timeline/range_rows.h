@@ -11,8 +11,8 @@
 #include <optional>
 #include <vector>
 
-#include "ui/look/harm_paint.h"
 #include "ui/timeline/timeline_data.h"
+#include "ui/widgets/harm_paint.h"
 
 namespace ui {
 

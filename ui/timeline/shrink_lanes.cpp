@@ -1,9 +1,9 @@
 #include "ui/timeline/shrink_lanes.h"
 
-#include "ui/look/elided_label.h"
-#include "ui/look/style_paint.h"
-#include "ui/look/words.h"
 #include "ui/timeline/timeline_canvas.h"
+#include "ui/widgets/elided_label.h"
+#include "ui/widgets/style_paint.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <set>
 
-#include "ui/look/fonts.h"
-#include "ui/look/icons.h"
-#include "ui/look/style_paint.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/icons.h"
+#include "ui/widgets/style_paint.h"
 
 namespace ui {
 

@@ -7,7 +7,7 @@
 #include <span>
 #include <vector>
 
-#include "ui/look/harm_paint.h"
+#include "ui/widgets/harm_paint.h"
 
 namespace ui {
 

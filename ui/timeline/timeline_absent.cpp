@@ -7,10 +7,10 @@
 
 #include <algorithm>
 
-#include "ui/look/style_paint.h"
-#include "ui/look/words.h"
 #include "ui/timeline/account_legend.h"
 #include "ui/timeline/timeline_painter.h"
+#include "ui/widgets/style_paint.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

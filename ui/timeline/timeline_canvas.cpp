@@ -12,12 +12,12 @@
 
 #include "core/diagnosis/catalogue/check_row.h"
 #include "core/diagnosis/offsets/account_text.h"
-#include "ui/look/field_text.h"
-#include "ui/look/fonts.h"
-#include "ui/look/widgets.h"
-#include "ui/look/words.h"
 #include "ui/timeline/deletion_marks.h"
 #include "ui/timeline/zoom_controls.h"
+#include "ui/widgets/field_text.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

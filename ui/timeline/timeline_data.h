@@ -22,7 +22,7 @@
 #include "ui/chart/timeline_scale.h"
 #include "ui/document/shown_account.h"
 #include "ui/document/shown_affected.h"
-#include "ui/look/tints.h"
+#include "ui/widgets/tints.h"
 
 namespace ui {
 

@@ -7,8 +7,8 @@
 #include <algorithm>
 #include <cmath>
 
-#include "ui/look/harm_paint.h"
 #include "ui/timeline/timeline_canvas.h"
+#include "ui/widgets/harm_paint.h"
 
 namespace ui {
 

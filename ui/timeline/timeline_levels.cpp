@@ -21,13 +21,13 @@
 #include <map>
 
 #include "ui/document/step_changes.h"
-#include "ui/look/field_text.h"
-#include "ui/look/icons.h"
-#include "ui/look/payload_text.h"
-#include "ui/look/style_paint.h"
-#include "ui/look/words.h"
 #include "ui/timeline/deletion_marks.h"
 #include "ui/timeline/timeline_painter.h"
+#include "ui/widgets/field_text.h"
+#include "ui/widgets/icons.h"
+#include "ui/widgets/payload_text.h"
+#include "ui/widgets/style_paint.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -2,8 +2,8 @@
 
 #include <QMouseEvent>
 
-#include "ui/look/style_paint.h"
-#include "ui/look/words.h"
+#include "ui/widgets/style_paint.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

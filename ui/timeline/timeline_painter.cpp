@@ -8,10 +8,10 @@
 #include <cmath>
 
 #include "core/diagnosis/offsets/account_text.h"
-#include "ui/look/icons.h"
-#include "ui/look/style_paint.h"
-#include "ui/look/words.h"
 #include "ui/timeline/deletion_marks.h"
+#include "ui/widgets/icons.h"
+#include "ui/widgets/style_paint.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -13,9 +13,9 @@
 
 #include "core/broker/cleanup/retention.h"
 #include "core/storage/damage/bit_flip.h"
-#include "ui/look/fonts.h"
-#include "ui/look/harm_paint.h"
 #include "ui/timeline/timeline_words.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/harm_paint.h"
 
 namespace ui {
 

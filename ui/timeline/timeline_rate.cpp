@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <cmath>
 
-#include "ui/look/words.h"
 #include "ui/timeline/timeline_painter.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <cmath>
 
-#include "ui/look/style_paint.h"
 #include "ui/timeline/timeline_painter.h"
+#include "ui/widgets/style_paint.h"
 
 namespace ui {
 

@@ -25,12 +25,6 @@
 #include "ui/document/selection.h"
 #include "ui/document/shown_matches.h"
 #include "ui/document/step_changes.h"
-#include "ui/look/elided_label.h"
-#include "ui/look/fonts.h"
-#include "ui/look/icons.h"
-#include "ui/look/item_menu.h"
-#include "ui/look/widgets.h"
-#include "ui/look/words.h"
 #include "ui/timeline/account_legend.h"
 #include "ui/timeline/consumer_lane.h"
 #include "ui/timeline/crosshair_overlay.h"
@@ -45,6 +39,12 @@
 #include "ui/timeline/topic_timeline.h"
 #include "ui/timeline/traffic_feed.h"
 #include "ui/timeline/zoom_controls.h"
+#include "ui/widgets/elided_label.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/icons.h"
+#include "ui/widgets/item_menu.h"
+#include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

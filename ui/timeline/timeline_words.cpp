@@ -4,9 +4,9 @@
 #include <QLocale>
 #include <QMap>
 
-#include "ui/look/harm_paint.h"
-#include "ui/look/words.h"
 #include "ui/timeline/account_legend.h"
+#include "ui/widgets/harm_paint.h"
+#include "ui/widgets/words.h"
 
 namespace ui::timelineWords {
 

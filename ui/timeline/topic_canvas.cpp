@@ -6,10 +6,10 @@
 #include <cmath>
 
 #include "core/base/clock.h"
-#include "ui/look/widgets.h"
-#include "ui/look/words.h"
 #include "ui/timeline/timeline_painter.h"
 #include "ui/timeline/zoom_controls.h"
+#include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -10,7 +10,7 @@
 #include "core/records/query/match_times.h"
 #include "ui/chart/timeline_scale.h"
 #include "ui/document/shown_topic.h"
-#include "ui/look/tints.h"
+#include "ui/widgets/tints.h"
 
 namespace core {
 struct Assessment;

@@ -9,10 +9,10 @@
 #include <cmath>
 #include <map>
 
-#include "ui/look/icons.h"
-#include "ui/look/style_paint.h"
-#include "ui/look/words.h"
 #include "ui/timeline/timeline_painter.h"
+#include "ui/widgets/icons.h"
+#include "ui/widgets/style_paint.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -4,8 +4,8 @@
 #include <QCoreApplication>
 #include <QPainter>
 
-#include "ui/look/fonts.h"
 #include "ui/timeline/topic_lanes.h"
+#include "ui/widgets/fonts.h"
 
 namespace ui {
 

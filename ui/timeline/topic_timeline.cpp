@@ -13,12 +13,12 @@
 #include "ui/document/scope_records.h"
 #include "ui/document/selection.h"
 #include "ui/document/shown_matches.h"
-#include "ui/look/elided_label.h"
-#include "ui/look/icons.h"
-#include "ui/look/link_button.h"
-#include "ui/look/widgets.h"
-#include "ui/look/words.h"
 #include "ui/timeline/zoom_controls.h"
+#include "ui/widgets/elided_label.h"
+#include "ui/widgets/icons.h"
+#include "ui/widgets/link_button.h"
+#include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

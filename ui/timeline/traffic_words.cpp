@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <cmath>
 
-#include "ui/look/words.h"
 #include "ui/timeline/timeline_words.h"
+#include "ui/widgets/words.h"
 
 namespace ui::timelineWords {
 

@@ -7,11 +7,11 @@
 #include "ui/details/absence_panel.h"
 #include "ui/document/selection.h"
 #include "ui/document/shown_account.h"
-#include "ui/look/fonts.h"
-#include "ui/look/icons.h"
-#include "ui/look/section_header.h"
-#include "ui/look/widgets.h"
-#include "ui/look/words.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/icons.h"
+#include "ui/widgets/section_header.h"
+#include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

@@ -1,9 +1,9 @@
 #include "ui/window/bar_actions.h"
 
 #include "ui/document/scan_words.h"
-#include "ui/look/banner.h"
-#include "ui/partitions/partitions_view.h"
+#include "ui/overview/partitions_view.h"
 #include "ui/plan/quick_rebuild.h"
+#include "ui/widgets/banner.h"
 #include "ui/window/bar_content.h"
 #include "ui/window/main_window.h"
 

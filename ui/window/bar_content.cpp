@@ -17,9 +17,9 @@
 #include "ui/document/failing_disk.h"
 #include "ui/document/scan_words.h"
 #include "ui/document/shown_affected.h"
-#include "ui/look/words.h"
 #include "ui/plan/quick_rebuild.h"
 #include "ui/timeline/painted_log.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

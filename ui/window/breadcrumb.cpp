@@ -13,13 +13,13 @@
 #include <QPainter>
 
 #include "ui/document/names.h"
-#include "ui/look/elided_label.h"
-#include "ui/look/fonts.h"
-#include "ui/look/icons.h"
-#include "ui/look/item_menu.h"
-#include "ui/look/style_paint.h"
-#include "ui/look/widgets.h"
 #include "ui/overview/topic_picker.h"
+#include "ui/widgets/elided_label.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/icons.h"
+#include "ui/widgets/item_menu.h"
+#include "ui/widgets/style_paint.h"
+#include "ui/widgets/widgets.h"
 #include "ui/window/workspace.h"
 
 namespace ui {

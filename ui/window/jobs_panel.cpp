@@ -6,11 +6,11 @@
 
 #include "ui/document/document.h"
 #include "ui/jobs/job_list.h"
-#include "ui/look/elided_label.h"
-#include "ui/look/error_words.h"
-#include "ui/look/item_menu.h"
-#include "ui/look/widgets.h"
-#include "ui/look/words.h"
+#include "ui/widgets/elided_label.h"
+#include "ui/widgets/error_words.h"
+#include "ui/widgets/item_menu.h"
+#include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
 #include "ui/window/stop_questions.h"
 
 namespace ui {

@@ -4,8 +4,8 @@
 #include <QClipboard>
 #include <QTabBar>
 
-#include "ui/look/widget_picture.h"
 #include "ui/pins/pinning.h"
+#include "ui/widgets/widget_picture.h"
 #include "ui/window/pane_area.h"
 #include "ui/window/workspace.h"
 

@@ -11,9 +11,9 @@
 
 #include <algorithm>
 
-#include "ui/look/fonts.h"
-#include "ui/look/style_paint.h"
-#include "ui/look/widgets.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/style_paint.h"
+#include "ui/widgets/widgets.h"
 #include "ui/window/absence_cover.h"
 
 namespace ui {

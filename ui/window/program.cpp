@@ -2,10 +2,10 @@
 
 #include <QThreadPool>
 
-#include "ui/look/fonts.h"
-#include "ui/look/language.h"
-#include "ui/look/shell_style.h"
-#include "ui/look/words.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/language.h"
+#include "ui/widgets/shell_style.h"
+#include "ui/widgets/words.h"
 #include "ui/window/main_window.h"
 
 namespace ui {

@@ -3,9 +3,9 @@
 #include <QLocale>
 
 #include "ui/document/start_words.h"
-#include "ui/look/elided_label.h"
-#include "ui/look/tints.h"
-#include "ui/look/words.h"
+#include "ui/widgets/elided_label.h"
+#include "ui/widgets/tints.h"
+#include "ui/widgets/words.h"
 #include "ui/window/start_page.h"
 
 namespace ui {

@@ -13,9 +13,9 @@
 
 #include "core/change/executor.h"
 #include "ui/document/preferences.h"
-#include "ui/look/fonts.h"
-#include "ui/look/language.h"
-#include "ui/look/widgets.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/language.h"
+#include "ui/widgets/widgets.h"
 
 namespace ui {
 

@@ -7,8 +7,8 @@
 #include <QTreeWidget>
 
 #include "ui/document/actions.h"
-#include "ui/look/fonts.h"
-#include "ui/look/widgets.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/widgets.h"
 
 namespace ui {
 

@@ -9,11 +9,11 @@
 #include <QStyledItemDelegate>
 
 #include "ui/document/actions.h"
-#include "ui/look/card.h"
-#include "ui/look/fonts.h"
-#include "ui/look/icons.h"
-#include "ui/look/style_paint.h"
-#include "ui/look/widgets.h"
+#include "ui/widgets/card.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/icons.h"
+#include "ui/widgets/style_paint.h"
+#include "ui/widgets/widgets.h"
 
 namespace ui {
 

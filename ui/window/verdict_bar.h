@@ -6,7 +6,7 @@
 
 #include "core/broker/startup/start.h"
 #include "ui/document/verdict_words.h"
-#include "ui/look/icons.h"
+#include "ui/widgets/icons.h"
 
 class QLabel;
 class QMenu;

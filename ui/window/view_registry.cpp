@@ -2,6 +2,7 @@
 #include <vector>
 
 #include "core/report/analyses/sheets.h"
+#include "ui/analysis/sheet_pages.h"
 #include "ui/bytes/bytes_panel.h"
 #include "ui/bytes/fields_panel.h"
 #include "ui/details/details_panel.h"
@@ -9,15 +10,14 @@
 #include "ui/document/view.h"
 #include "ui/health/health_view.h"
 #include "ui/indexes/indexes_view.h"
-#include "ui/log/log_view.h"
-#include "ui/operate/operate_pages.h"
-#include "ui/partitions/partitions_view.h"
+#include "ui/moves/move_view.h"
+#include "ui/overview/partitions_view.h"
 #include "ui/plan/plan_view.h"
+#include "ui/records/log_view.h"
 #include "ui/replicas/replicas_view.h"
-#include "ui/sheets/sheet_pages.h"
-#include "ui/sheets/state_view.h"
 #include "ui/size/size_view.h"
 #include "ui/startup/startup_view.h"
+#include "ui/state/state_view.h"
 #include "ui/timeline/timeline_actions.h"
 #include "ui/timeline/timeline_view.h"
 

@@ -10,9 +10,9 @@
 #include "ui/document/names.h"
 #include "ui/document/recent.h"
 #include "ui/document/verdict_words.h"
-#include "ui/log/log_view.h"
-#include "ui/look/filter_field.h"
+#include "ui/records/log_view.h"
 #include "ui/timeline/timeline_canvas.h"
+#include "ui/widgets/filter_field.h"
 #include "ui/window/workspace.h"
 
 namespace ui {

@@ -11,10 +11,10 @@
 #include <utility>
 
 #include "ui/document/stored_settings.h"
-#include "ui/look/fonts.h"
-#include "ui/look/section_header.h"
-#include "ui/look/widgets.h"
-#include "ui/window/files_panel.h"
+#include "ui/files/files_panel.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/section_header.h"
+#include "ui/widgets/widgets.h"
 #include "ui/window/jobs_panel.h"
 #include "ui/window/workspace.h"
 

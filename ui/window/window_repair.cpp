@@ -16,13 +16,13 @@
 #include "ui/document/names.h"
 #include "ui/document/selection.h"
 #include "ui/indexes/index_health_panel.h"
-#include "ui/look/banner.h"
-#include "ui/look/error_words.h"
-#include "ui/look/widgets.h"
-#include "ui/look/words.h"
-#include "ui/partitions/partitions_view.h"
+#include "ui/overview/partitions_view.h"
 #include "ui/plan/history_dialog.h"
 #include "ui/plan/plan_view.h"
+#include "ui/widgets/banner.h"
+#include "ui/widgets/error_words.h"
+#include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 

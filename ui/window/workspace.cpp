@@ -7,6 +7,7 @@
 #include <QStackedWidget>
 #include <QTabBar>
 
+#include "ui/analysis/settings_panel.h"
 #include "ui/bytes/byte_rows_page.h"
 #include "ui/bytes/fields_panel.h"
 #include "ui/document/change_work.h"
@@ -14,14 +15,13 @@
 #include "ui/document/shown_affected.h"
 #include "ui/document/shown_topic.h"
 #include "ui/document/stored_results.h"
-#include "ui/log/log_view.h"
-#include "ui/log/record_actions.h"
-#include "ui/look/fonts.h"
-#include "ui/look/link_button.h"
-#include "ui/look/state_page.h"
-#include "ui/look/widgets.h"
-#include "ui/sheets/settings_panel.h"
+#include "ui/records/log_view.h"
+#include "ui/records/record_actions.h"
 #include "ui/timeline/timeline_view.h"
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/link_button.h"
+#include "ui/widgets/state_page.h"
+#include "ui/widgets/widgets.h"
 #include "ui/window/pane_area.h"
 
 namespace ui {

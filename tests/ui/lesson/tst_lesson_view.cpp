@@ -26,12 +26,12 @@
 #include "ui/lesson/lesson_stage.h"
 #include "ui/lesson/lesson_view.h"
 #include "ui/lesson/step_panel.h"
-#include "ui/log/record_list_model.h"
-#include "ui/look/card.h"
-#include "ui/look/fonts.h"
 #include "ui/plan/plan_view.h"
+#include "ui/records/record_list_model.h"
 #include "ui/startup/startup_view.h"
 #include "ui/timeline/timeline_canvas.h"
+#include "ui/widgets/card.h"
+#include "ui/widgets/fonts.h"
 
 using namespace Qt::StringLiterals;
 

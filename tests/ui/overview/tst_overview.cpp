@@ -11,12 +11,12 @@
 #include "tests/ui/overview/topic_rows.h"
 #include "tests/ui/window/clipped_text.h"
 #include "tests/ui/window_bench.h"
+#include "ui/overview/answer_pane.h"
+#include "ui/overview/partitions_view.h"
 #include "ui/overview/short_name.h"
 #include "ui/overview/topic_picker.h"
 #include "ui/overview/treemap.h"
 #include "ui/overview/treemap_layout.h"
-#include "ui/partitions/answer_pane.h"
-#include "ui/partitions/partitions_view.h"
 
 using namespace Qt::StringLiterals;
 

@@ -13,13 +13,13 @@
 #include "tests/support/large_records.h"
 #include "tests/support/shown_window.h"
 #include "tests/ui/window/hanging_folder.h"
-#include "ui/look/elided_label.h"
-#include "ui/look/words.h"
-#include "ui/sheets/sheet_view.h"
+#include "ui/analysis/sheet_view.h"
 #include "ui/size/size_table.h"
 #include "ui/size/size_view.h"
 #include "ui/timeline/deletion_marks.h"
 #include "ui/timeline/timeline_canvas.h"
+#include "ui/widgets/elided_label.h"
+#include "ui/widgets/words.h"
 
 using namespace Qt::StringLiterals;
 

@@ -9,7 +9,7 @@
 #include <QTabBar>
 
 #include "tests/ui/window/painted_text.h"
-#include "ui/look/elided_label.h"
+#include "ui/widgets/elided_label.h"
 
 namespace test {
 

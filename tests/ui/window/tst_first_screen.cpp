@@ -9,8 +9,8 @@
 #include "tests/ui/window/clipped_text.h"
 #include "tests/ui/window_bench.h"
 #include "ui/health/health_view.h"
-#include "ui/look/banner.h"
-#include "ui/look/words.h"
+#include "ui/widgets/banner.h"
+#include "ui/widgets/words.h"
 #include "ui/window/verdict_bar.h"
 
 using namespace Qt::StringLiterals;

@@ -9,16 +9,16 @@
 #include "tests/support/bytes.h"
 #include "tests/support/partition_builder.h"
 #include "tests/ui/more_menu.h"
-#include "tests/ui/plan_reading.h"
+#include "tests/ui/plan/plan_reading.h"
 #include "tests/ui/window/clipped_text.h"
 #include "tests/ui/window_bench.h"
 #include "ui/health/place_picture.h"
-#include "ui/log/log_view.h"
-#include "ui/log/record_table.h"
-#include "ui/look/banner.h"
 #include "ui/plan/plan_view.h"
+#include "ui/records/log_view.h"
+#include "ui/records/record_table.h"
 #include "ui/report/report_dialog.h"
 #include "ui/timeline/timeline_canvas.h"
+#include "ui/widgets/banner.h"
 
 using namespace Qt::StringLiterals;
 

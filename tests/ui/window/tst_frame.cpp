@@ -10,7 +10,7 @@
 #include "tests/ui/more_menu.h"
 #include "tests/ui/window_bench.h"
 #include "ui/lesson/lesson_view.h"
-#include "ui/look/banner.h"
+#include "ui/widgets/banner.h"
 #include "ui/window/go_field.h"
 
 using namespace Qt::StringLiterals;

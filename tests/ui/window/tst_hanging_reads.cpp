@@ -7,7 +7,7 @@
 #include "core/diagnosis/check_partition/check_cache.h"
 #include "tests/ui/window/hanging_folder.h"
 #include "tests/ui/window_bench.h"
-#include "ui/log/log_view.h"
+#include "ui/records/log_view.h"
 #include "ui/report/report_work.h"
 #include "ui/window/status_line.h"
 #include "ui/window/verdict_bar.h"

@@ -14,9 +14,9 @@
 #include "tests/support/partition_builder.h"
 #include "tests/ui/window/painted_text.h"
 #include "tests/ui/window_bench.h"
-#include "ui/look/item_menu.h"
+#include "ui/analysis/sheet_pages.h"
 #include "ui/replicas/compare_view.h"
-#include "ui/sheets/sheet_pages.h"
+#include "ui/widgets/item_menu.h"
 
 using namespace Qt::StringLiterals;
 

@@ -16,7 +16,7 @@
 #include "tests/support/paths.h"
 #include "tests/support/sample.h"
 #include "tests/support/shown_window.h"
-#include "ui/look/elided_label.h"
+#include "ui/widgets/elided_label.h"
 #include "ui/window/verdict_bar.h"
 
 using test::Json;

@@ -10,13 +10,13 @@
 #include "tests/support/bytes.h"
 #include "tests/ui/window_bench.h"
 #include "ui/bytes/fields_panel.h"
+#include "ui/files/files_panel.h"
 #include "ui/health/place_picture.h"
-#include "ui/log/log_view.h"
-#include "ui/log/record_table.h"
-#include "ui/look/error_words.h"
+#include "ui/records/log_view.h"
+#include "ui/records/record_table.h"
 #include "ui/report/report_work.h"
 #include "ui/timeline/timeline_view.h"
-#include "ui/window/files_panel.h"
+#include "ui/widgets/error_words.h"
 #include "ui/window/screenshot.h"
 
 using namespace Qt::StringLiterals;

@@ -3,7 +3,7 @@
 #include <QApplication>
 #include <QTest>
 
-#include "ui/look/section.h"
+#include "ui/widgets/section.h"
 
 namespace {
 

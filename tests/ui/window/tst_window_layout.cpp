@@ -11,9 +11,9 @@
 #include "tests/ui/window/hanging_folder.h"
 #include "tests/ui/window/place_recorder.h"
 #include "tests/ui/window_bench.h"
+#include "ui/analysis/sheet_table.h"
 #include "ui/jobs/job_list.h"
-#include "ui/look/banner.h"
-#include "ui/sheets/sheet_table.h"
+#include "ui/widgets/banner.h"
 #include "ui/window/settings_dialog.h"
 
 using namespace Qt::StringLiterals;

@@ -16,12 +16,12 @@
 #include <QTreeView>
 
 #include "tests/ui/more_menu.h"
-#include "tests/ui/repair_case.h"
+#include "tests/ui/plan/repair_case.h"
 #include "tests/ui/window_bench.h"
+#include "ui/files/files_panel.h"
 #include "ui/health/health_view.h"
+#include "ui/overview/partitions_view.h"
 #include "ui/overview/topic_list.h"
-#include "ui/partitions/partitions_view.h"
-#include "ui/window/files_panel.h"
 #include "ui/window/verdict_bar.h"
 
 using namespace Qt::StringLiterals;

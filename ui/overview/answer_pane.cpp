@@ -1,0 +1,483 @@
+// The assessment is the whole answer of the check. It is null until the check ends, and is replaced once more when the
+// steps arrive, after the repairs have been simulated. The scope is the broker or topic that the window is narrowed to.
+
+#include "ui/overview/answer_pane.h"
+
+#include <QMenu>
+#include <QScrollBar>
+
+#include <algorithm>
+
+#include "core/diagnosis/catalogue/named_facts.h"
+#include "core/diagnosis/follow_up/follow_up.h"
+#include "core/diagnosis/headlines/note_interest.h"
+#include "core/diagnosis/headlines/source_question.h"
+#include "core/diagnosis/replica_survey/surveyed_partition.h"
+#include "core/report/ticket/report_damage.h"
+#include "ui/chart/segment_strip.h"
+#include "ui/document/offered_steps.h"
+#include "ui/overview/case_sections.h"
+#include "ui/overview/log_events.h"
+#include "ui/overview/step_section.h"
+#include "ui/timeline/range_rows.h"
+#include "ui/widgets/fold_row.h"
+#include "ui/widgets/harm_paint.h"
+#include "ui/widgets/help_topic.h"
+#include "ui/widgets/item_menu.h"
+#include "ui/widgets/row_table.h"
+#include "ui/widgets/widgets.h"
+
+namespace ui {
+
+namespace {
+
+/// With more steps, only those of the selected problem are listed.
+constexpr std::size_t kMostStepsOfAllProblems = 40;
+
+/// They come before any note, which after a repair would only describe the same gap.
+bool hasOpenFollowUps(const core::Assessment& assessment)
+{
+    return assessment.followUps != nullptr && !assessment.followUps->open.empty();
+}
+
+/// Only where everything was read, and the worst problem is milder than a loss.
+bool showsThatNothingIsLost(const core::Assessment& assessment)
+{
+    const auto isMild = [](const core::CaseIncident& each) {
+        return !core::isWorseThan(each.first.severity, core::Severity::Degraded);
+    };
+    const auto missesRecords = [](const core::Finding& each) {
+        return core::provesMissingRecords(each) || (core::isProblem(each) && each.has(core::Trait::DependsOnSettings));
+    };
+    return assessment.verdict.complete && assessment.verdict.affected().partitions.empty() &&
+           assessment.deletions == nullptr && std::ranges::all_of(assessment.incidents, isMild) &&
+           std::ranges::none_of(assessment.findings, missesRecords);
+}
+
+bool mayExplainWhatUserSaw(const core::CaseIncident& note, const core::Assessment& assessment)
+{
+    // An answer to a log line explains it better, unless the note says that the input is not what the user meant.
+    using Interest = core::NoteInterest;
+    const Interest least = assessment.answers.empty() ? Interest::Overview : Interest::Mistake;
+    return core::interestOfNote(note, assessment) <= least;
+}
+
+bool hasFullDisk(const core::Assessment& assessment)
+{
+    return std::ranges::any_of(assessment.findings, core::isFullDiskProblem);
+}
+
+std::vector<ProblemList::Row> rowsOfIncidents(const CaseAnswer& answer,
+                                              std::span<const core::CaseIncident* const> incidents)
+{
+    std::vector<ProblemList::Row> rows;
+    rows.reserve(incidents.size());
+    for (const core::CaseIncident* const incident : incidents) {
+        rows.push_back(rowOfIncident(answer, *incident));
+    }
+    return rows;
+}
+
+/// New widgets come last in the window's tab order, but these belong where they stand.
+void orderTabsFromTop(QWidget* widget, QWidget*& previous)
+{
+    if (widget->isHidden()) {
+        return;
+    }
+    if ((widget->focusPolicy() & Qt::TabFocus) != 0 && widget != previous) {
+        QWidget::setTabOrder(std::exchange(previous, widget), widget);
+    }
+    for (QWidget* const child : widget->findChildren<QWidget*>(Qt::FindDirectChildrenOnly)) {
+        orderTabsFromTop(child, previous);
+    }
+}
+
+} // namespace
+
+AnswerPane::AnswerPane(QWidget* disks, QWidget* treemap, QWidget* parent)
+    : QWidget(parent)
+    , lead_(new SectionColumn(this))
+    , problemList_(new ProblemList(this))
+    , problem_(new SectionColumn(this))
+    , disks_(disks)
+    , others_(new SectionColumn(this))
+    , treemap_(treemap)
+    , area_(new SectionArea(this, {lead_, problemList_, problem_, disks_, others_, {treemap_, 1}}))
+    , fold_(new FoldRow(this))
+    , noteList_(new ProblemList(this))
+    , noteArea_(new SectionArea(this, {noteList_}))
+{
+    layOut();
+
+    connect(problemList_, &ProblemList::rowChosen, this, &AnswerPane::showProblem);
+    connect(problemList_, &ProblemList::rowEntered, this, [this] {
+        if (const SectionOffer* const way = wayToProblem()) {
+            SectionOffer(*way).run(); // a copy, because the move replaces the sections
+        }
+    });
+    connect(ItemMenu::of(&problemList_->table()), &ItemMenu::aboutToShow, this,
+            [this](QMenu* menu) { addRareActions(*menu); });
+
+    connect(noteList_, &ProblemList::rowChosen, this, &AnswerPane::showNote);
+    connect(fold_, &FoldRow::toggled, this, &AnswerPane::showNote);
+
+    onEvent(disks_, {QEvent::Move}, [this] { followSizes(); });
+    connect(area_->verticalScrollBar(), &QScrollBar::rangeChanged, this, &AnswerPane::followSizes);
+    connect(area_->verticalScrollBar(), &QScrollBar::actionTriggered, this, [this] { keepsSizesInView_ = false; });
+    connect(problemList_, &ProblemList::rowChosen, this, [this] { keepsSizesInView_ = false; });
+}
+
+void AnswerPane::layOut()
+{
+    layColumn(this, {{area_, 1}, fold_, {noteArea_, 1}});
+
+    problemList_->table().setObjectName(QStringLiteral("overview.problems"));
+    noteList_->table().setObjectName(QStringLiteral("overview.noteList"));
+    fold_->setObjectName(QStringLiteral("overview.notes"));
+    noteList_->hideHeader();
+    for (QWidget* const absent : std::initializer_list<QWidget*>{problemList_, fold_, noteArea_}) {
+        absent->hide();
+    }
+}
+
+void AnswerPane::setAnswer(const CaseAnswer& answer)
+{
+    const core::Text selectedTitle = selectedProblem() != nullptr ? selectedProblem()->title : core::Text();
+    if (answer.assessment == nullptr) { // the files may have changed
+        segmentsOf_.clear();
+    }
+    answer_.emplace(answer);
+    area_->setAccessibleName(tr("Result of the check"));
+    noteArea_->setAccessibleName(tr("Notes"));
+
+    sortIncidents();
+    listProblems(selectedTitle);
+    showSizes();
+    showProblem();
+
+    noteList_->setRows(rowsOfIncidents(answer, notes_));
+    fold_->setNoteCount(notes_.size());
+    showNote();
+}
+
+void AnswerPane::sortIncidents()
+{
+    problems_.clear();
+    notes_.clear();
+    leadingNote_ = nullptr;
+    if (answer_->assessment == nullptr) {
+        return;
+    }
+
+    const core::Assessment& assessment = *answer_->assessment;
+    for (const core::CaseIncident* const each : answer_->map->incidentsIn(assessment, answer_->scope)) {
+        (each->first.kind == core::Incident::Kind::Problem ? problems_ : notes_).push_back(each);
+    }
+
+    const auto leading = std::ranges::find_if(
+        notes_, [&](const core::CaseIncident* note) { return mayExplainWhatUserSaw(*note, assessment); });
+    if (problems_.empty() && leading != notes_.end() && !hasOpenFollowUps(assessment)) {
+        leadingNote_ = *leading;
+        notes_.erase(leading);
+    }
+}
+
+void AnswerPane::listProblems(const core::Text& selectedTitle)
+{
+    const std::optional<std::size_t> wanted = std::exchange(wantedIncident_, std::nullopt);
+    const auto selected = std::ranges::find_if(problems_, [&](const core::CaseIncident* each) {
+        return wanted ? each->index == *wanted : each->title == selectedTitle;
+    });
+
+    problemList_->setRows(rowsOfIncidents(*answer_, problems_));
+    problemList_->setVisible(!problems_.empty());
+    if (problems_.empty()) {
+        return;
+    }
+    const bool nothingIsLost = showsThatNothingIsLost(*answer_->assessment) && answer_->followUps.empty();
+    problemList_->setRemark(nothingIsLost ? tr("no records are lost") : QString());
+    problemList_->setCurrentRow(selected != problems_.end() ? static_cast<int>(selected - problems_.begin()) : 0);
+}
+
+const core::CaseIncident* AnswerPane::selectedProblem() const
+{
+    const int row = problemList_->currentRow();
+    return row >= 0 && row < std::ssize(problems_) ? problems_[static_cast<std::size_t>(row)] : nullptr;
+}
+
+/// The steps and the events depend on the selection too, so this fills all but the lists.
+void AnswerPane::showProblem()
+{
+    std::vector<Section> explained;
+    if (const core::CaseIncident* const problem = selectedProblem()) {
+        const bool isHeadlineOfBar = problem == problems_.front();
+        explained = {
+            incidentSection(*answer_, *problem, {.hasTitle = !isHeadlineOfBar, .listsFindings = listsFindings_})};
+        explained.front().picture = newPicture(*problem);
+        setHelpTopic(problemList_, explained.front().helpTopic);
+    } else if (leadingNote_ != nullptr) {
+        explained = {incidentSection(*answer_, *leadingNote_, {.listsFindings = listsFindings_}),
+                     stepSection(*answer_, stepsToOffer(*answer_->assessment, *leadingNote_))};
+    }
+
+    // The bars of a full disk belong to its problem, so the steps follow them. Otherwise they belong to the treemap.
+    std::vector<Section> others = otherSections();
+    const bool isChecked = answer_->assessment != nullptr;
+    if (!isChecked || !hasFullDisk(*answer_->assessment)) {
+        std::ranges::move(std::exchange(others, {}), std::back_inserter(explained));
+    }
+
+    lead_->setSections(isChecked ? answerSections(/*pasted=*/true) : std::vector{preliminarySection(*answer_)});
+    problem_->setSections(std::move(explained));
+    others_->setSections(std::move(others));
+    area_->column().setSections(isChecked ? std::vector{eventSection(), caveatSection(*answer_)}
+                                          : std::vector<Section>());
+
+    QWidget* previous = area_;
+    for (QWidget* const part :
+         std::initializer_list<QWidget*>{lead_, problemList_, problem_, disks_, others_, treemap_, fold_}) {
+        orderTabsFromTop(part, previous);
+    }
+}
+
+/// The replicas if they differ, or else the segments around the harmed offsets. Null if there is nothing to draw.
+QWidget* AnswerPane::newPicture(const core::CaseIncident& problem)
+{
+    strip_.clear();
+    if (const core::SurveyedPartition* const survey = comparedReplicasOf(*answer_, problem);
+        survey != nullptr && survey->partition.replicas.size() > 1) {
+        std::vector<RangeRows::Row> rows;
+        for (core::TimelineRow& log : core::comparedRows(*survey, answer_->assessment->accounts)) {
+            rows.push_back({std::move(log)});
+        }
+        auto* const replicas = new RangeRows(nullptr);
+        replicas->setRows(std::move(rows));
+        return withSectionMargins(replicas);
+    }
+
+    const core::ReplicaAccount* const replica = harmedOffsetsOf(*answer_, problem).replica;
+    if (replica == nullptr) {
+        return nullptr;
+    }
+    if (segmentsOf_ != replica->name) {
+        segmentsOf_ = replica->name;
+        segments_.clear();
+    }
+    if (segments_.empty()) {
+        emit segmentsWanted(replica->name);
+    }
+    strip_ = new SegmentStrip(nullptr);
+    fillStrip();
+    return strip_;
+}
+
+void AnswerPane::setSegments(const std::string& dir, std::vector<core::Segment> segments)
+{
+    if (dir == segmentsOf_) {
+        segments_ = std::move(segments);
+        fillStrip();
+    }
+}
+
+void AnswerPane::fillStrip()
+{
+    const HarmedOffsets harmed =
+        selectedProblem() != nullptr ? harmedOffsetsOf(*answer_, *selectedProblem()) : HarmedOffsets();
+    if (strip_ != nullptr && harmed.replica != nullptr) {
+        StripContent content =
+            stripOfReplica(harmed.offsets, segments_, *harmed.replica, answer_->assessment->verdict.affected());
+        // Records that only a wrong index endangers are in no list, but the picture must still show where they are.
+        if (std::vector<StripPart>& parts = content.rows.front().parts; parts.empty()) {
+            parts.push_back({.offsets = harmed.offsets,
+                             .look = lookOf(selectedProblem()->first.severity),
+                             .label = rangeText(harmed.offsets.from.value, harmed.offsets.to.value)});
+        }
+        strip_->setContent(std::move(content));
+    }
+}
+
+/// The whole case has all steps. A narrower scope has those that serve one of its problems.
+std::vector<core::Step> AnswerPane::shownSteps() const
+{
+    const core::Assessment& assessment = *answer_->assessment;
+    // A start that needs proof has steps without any problem.
+    if (problems_.empty() && assessment.verdict.problem.severity) {
+        return {};
+    }
+
+    std::vector<core::Step> steps = core::stepsBeforeAnswer(assessment);
+    if (problems_.empty() && hasOpenFollowUps(assessment)) { // those of a note are folded with it
+        std::erase_if(steps, [](const core::Step& step) { return !step.incidents.empty(); });
+    }
+    const bool areTooMany = steps.size() > kMostStepsOfAllProblems && selectedProblem() != nullptr;
+    if (assessment.stepsAreForOrigin || (answer_->scope == Scope{} && !areTooMany)) {
+        return steps;
+    }
+
+    const Incidents served = areTooMany ? Incidents{selectedProblem()} : problems_;
+    std::erase_if(steps, [&served](const core::Step& step) {
+        const auto common = std::ranges::find_first_of(step.incidents, served, {}, {}, &core::CaseIncident::index);
+        return !step.incidents.empty() && common == step.incidents.end();
+    });
+    return steps;
+}
+
+/// A pasted line is the user's question, so its answer comes first. Those of the server logs follow the steps.
+std::vector<Section> AnswerPane::answerSections(bool pasted)
+{
+    const auto revealInCase = [this](std::size_t incident) {
+        if (!reveal(incident)) {
+            wantedIncident_ = incident;
+            emit wholeCaseWanted();
+        }
+    };
+
+    std::vector<Section> sections;
+    for (const core::LogAnswer& line : core::shownAnswers(answer_->assessment->answers)) {
+        if (line.pasted != pasted) {
+            continue;
+        }
+        Section& section = sections.emplace_back(logAnswerSection(*answer_, line, revealInCase));
+        if (section.link.text.isEmpty()) {
+            section.link = {"answer.why", tr("Why"), [this, topic = section.helpTopic] { showHelp(this, topic); }};
+        }
+    }
+    return sections;
+}
+
+std::vector<Section> AnswerPane::otherSections()
+{
+    if (answer_->assessment == nullptr) {
+        return {};
+    }
+
+    std::vector<Section> sections{stepSection(*answer_, shownSteps()), permissionSection(*answer_)};
+    if (!answer_->hasSteps && !problems_.empty()) {
+        sections.emplace_back().add(tr("Simulating the repairs…"), SectionLine::Style::Quiet);
+    }
+    std::ranges::move(answerSections(/*pasted=*/false), std::back_inserter(sections));
+    sections.insert(sections.end(), {followUpSection(*answer_), deletionSection(*answer_), requestSection(*answer_)});
+    return sections;
+}
+
+/// Without a problem, the events can only explain a note, or tell what the check could not see.
+Section AnswerPane::eventSection() const
+{
+    const bool leavesDoubt =
+        leadingNote_ != nullptr || !answer_->assessment->verdict.complete || answer_->map->replicas.empty();
+    const core::CaseIncident* const problem = answer_->map->replicas.empty() ? nullptr : selectedProblem();
+    QWidget* const events = problem != nullptr || leavesDoubt ? newLogEvents(*answer_, problem) : nullptr;
+    if (events == nullptr) {
+        return {};
+    }
+    return {.title = events->accessibleName(), .picture = withSectionMargins(events)};
+}
+
+void AnswerPane::showSizes()
+{
+    const SharedAssessment& assessment = answer_->assessment;
+    bool shown = !answer_->worstSoFar && showsSizes(); // so that a reload does not make the pane flicker
+    if (assessment != nullptr) {
+        shown = problems_.empty() || hasFullDisk(*assessment);
+    }
+    shown = (shown || wantsSizes_) && !answer_->map->replicas.empty();
+
+    disks_->setVisible(shown);
+    treemap_->setVisible(shown);
+}
+
+void AnswerPane::showNote()
+{
+    const bool isUnfolded = fold_->isChecked() && !notes_.empty();
+    noteArea_->setVisible(isUnfolded);
+    if (!isUnfolded) {
+        noteArea_->column().setSections({});
+        return;
+    }
+
+    noteList_->setCurrentRow(std::max(0, noteList_->currentRow()));
+    const core::CaseIncident& note = *notes_.at(static_cast<std::size_t>(noteList_->currentRow()));
+    const Section explained = incidentSection(*answer_, note, {.listsFindings = listsFindings_});
+    setHelpTopic(noteArea_, explained.helpTopic);
+    noteArea_->column().setSections({explained, stepSection(*answer_, stepsToOffer(*answer_->assessment, note))});
+
+    QWidget* previous = fold_;
+    orderTabsFromTop(noteArea_, previous);
+}
+
+bool AnswerPane::reveal(std::size_t incident)
+{
+    const auto found = std::ranges::find(problems_, incident, &core::CaseIncident::index);
+    if (found == problems_.end()) {
+        return false;
+    }
+    if (*found != selectedProblem()) {
+        problemList_->setCurrentRow(static_cast<int>(found - problems_.begin()));
+        showProblem();
+    }
+    keepsSizesInView_ = false;
+    area_->verticalScrollBar()->setValue(problemList_->y());
+    return true;
+}
+
+void AnswerPane::revealSizes()
+{
+    wantsSizes_ = true;
+    if (answer_) {
+        showSizes();
+    }
+    keepsSizesInView_ = true;
+    followSizes();
+}
+
+/// The sizes move down while the answer above them is filled in.
+void AnswerPane::followSizes()
+{
+    if (keepsSizesInView_) {
+        area_->verticalScrollBar()->setValue(disks_->y());
+    }
+}
+
+void AnswerPane::scrollToTop()
+{
+    keepsSizesInView_ = false;
+    area_->verticalScrollBar()->setValue(0);
+}
+
+const SectionOffer* AnswerPane::wayToProblem() const
+{
+    if (selectedProblem() == nullptr || problem_->sections().empty()) {
+        return nullptr;
+    }
+    const Section& section = problem_->sections().front();
+    if (!section.link.text.isEmpty()) {
+        return &section.link;
+    }
+    return section.rareOffers.empty() ? nullptr : &section.rareOffers.front();
+}
+
+void AnswerPane::addRareActions(QMenu& menu)
+{
+    if (const core::CaseIncident* const incident = selectedProblem() != nullptr ? selectedProblem() : leadingNote_) {
+        const QString topic = QString::fromStdString(answer_->finding(incident->first.cause).id);
+        menu.addAction(tr("Explain"), this, [this, topic] { showHelp(this, topic); });
+
+        QAction* const findings = addSwitch(menu, tr("List All Findings"), listsFindings_, this, [this](bool isOn) {
+            listsFindings_ = isOn;
+            showProblem();
+            showNote();
+        });
+        findings->setObjectName(QStringLiteral("incident.findings"));
+    }
+
+    for (const SectionColumn* const column : {problem_, others_, &noteArea_->column()}) {
+        for (const Section& section : column->sections()) {
+            for (const SectionOffer& offer : section.rareOffers) {
+                menu.addAction(QString(offer.text).replace(u'&', QStringLiteral("&&")), this, offer.run)
+                    ->setObjectName(offer.name);
+            }
+        }
+    }
+}
+
+} // namespace ui

@@ -1,0 +1,273 @@
+#include "ui/widgets/problem_list.h"
+
+#include <QHeaderView>
+#include <QStyledItemDelegate>
+
+#include <algorithm>
+#include <span>
+
+#include "ui/widgets/fonts.h"
+#include "ui/widgets/row_table.h"
+#include "ui/widgets/section_header.h"
+#include "ui/widgets/style_paint.h"
+#include "ui/widgets/table_model.h"
+#include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
+
+namespace ui {
+
+namespace {
+
+constexpr int kProblemLineHeight = 34;
+constexpr int kProblemSign = 16;
+constexpr int kProblemLabelLeft = 43;
+constexpr int kCurrentProblemEdge = 3;
+constexpr int kMostPercentOfColumn = 30; // so that the title keeps room
+constexpr int kLeastProblemTitle = 170;
+constexpr std::size_t kMeasuredProblems = 200;
+
+const QString& problemCellText(const ProblemList::Row& row, int column)
+{
+    switch (column) {
+    case ProblemList::Label:
+        return row.label;
+    case ProblemList::Partition:
+        return row.partition;
+    case ProblemList::Title:
+        return row.title;
+    default:
+        return row.offsets;
+    }
+}
+
+QFont problemCellFont(int column)
+{
+    if (column == ProblemList::Label) {
+        return bold(smallFont());
+    }
+    return column == ProblemList::Partition ? bold(bodyFont()) : bodyFont();
+}
+
+QMargins problemCellMargins(int column)
+{
+    return {column == ProblemList::Label ? scaled(kProblemLabelLeft) : 0, 0, scaled(kSectionMargin), 1};
+}
+
+class ProblemLineDelegate : public QStyledItemDelegate {
+public:
+    explicit ProblemLineDelegate(ProblemList* list)
+        : QStyledItemDelegate(list)
+        , list_(*list)
+    {
+    }
+
+    void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override
+    {
+        const Tints tints = Tints::current();
+        const ProblemList::Row& row = list_.rows().at(static_cast<std::size_t>(index.row()));
+        const QRect cell = option.rect;
+        const int column = index.column();
+        const bool isCurrent = option.state.testFlag(QStyle::State_Selected);
+        painter->save();
+        painter->fillRect(cell, tints.color(Tint::Line));
+        painter->fillRect(cell.adjusted(0, 0, 0, -1), tints.color(isCurrent ? Tint::Selected : Tint::Base));
+
+        if (column == ProblemList::Label) {
+            const int side = scaled(kProblemSign);
+            painter->drawPixmap(cell.left() + scaled(kSectionMargin), cell.top() + (cell.height() - side) / 2,
+                                problemGlyph(row.look, row.mark, side, painter->device()->devicePixelRatioF()));
+            if (isCurrent) {
+                painter->fillRect(cell.left(), cell.top(), scaled(kCurrentProblemEdge), cell.height() - 1,
+                                  tints.color(Tint::Accent));
+            }
+        }
+
+        const QColor ink = column == ProblemList::Label ? tints.foreground(row.look) : tints.color(Tint::Text);
+        const QRect room = cell - problemCellMargins(column);
+        const QFont font = problemCellFont(column);
+        const Qt::TextElideMode cut =
+            column == ProblemList::Partition ? Qt::ElideMiddle : Qt::ElideRight; // keeps the number
+        drawElided(painter, room, QFontMetrics(font).elidedText(problemCellText(row, column), cut, room.width()), font,
+                   ink, column == ProblemList::Offsets ? Qt::AlignRight : Qt::AlignLeft);
+
+        // Each cell draws its part of a ring around the whole row.
+        const QWidget* const view = option.widget;
+        if (isCurrent && view->hasFocus() && view->window()->testAttribute(Qt::WA_KeyboardFocusChange)) {
+            painter->setClipRect(cell);
+            drawFocus(painter, QRect(0, cell.top(), list_.table().viewport()->width(), cell.height()), false);
+        }
+        painter->restore();
+    }
+
+    QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex& index) const override
+    {
+        const int text = QFontMetrics(problemCellFont(index.column())).horizontalAdvance(index.data().toString());
+        return QSize(text + 1, scaled(kProblemLineHeight) - 1).grownBy(problemCellMargins(index.column()));
+    }
+
+private:
+    const ProblemList& list_;
+};
+
+} // namespace
+
+class ProblemList::Model : public TableModel {
+public:
+    using TableModel::TableModel;
+
+    const std::vector<Row>& all() const { return rows_; }
+
+    void replace(std::vector<Row> rows)
+    {
+        beginResetModel();
+        rows_ = std::move(rows);
+        endResetModel();
+    }
+
+    QVariant data(const QModelIndex& index, int role) const override
+    {
+        if (role != Qt::DisplayRole) {
+            return {};
+        }
+        return problemCellText(rows_.at(static_cast<std::size_t>(index.row())), index.column());
+    }
+
+protected:
+    std::size_t rows() const override { return rows_.size(); }
+    int columns() const override { return ColumnCount; }
+
+    Head head(int column) const override
+    {
+        const Row titles{.label = ProblemList::tr("Effect"),
+                         .partition = ProblemList::tr("Partition"),
+                         .title = ProblemList::tr("Problem"),
+                         .offsets = ProblemList::tr("Offsets")};
+        return {problemCellText(titles, column)};
+    }
+
+private:
+    std::vector<Row> rows_;
+};
+
+ProblemList::ProblemList(QWidget* parent)
+    : QWidget(parent)
+    , model_(new Model(this))
+    , header_(new SectionHeader(this))
+    , caption_(new QLabel(header_))
+    , table_(new RowTable(this))
+{
+    header_->addAtEnd(caption_);
+    layColumn(this, {header_, table_});
+    setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
+    setFocusProxy(table_);
+
+    table_->setModel(model_);
+    table_->setItemDelegate(new ProblemLineDelegate(this));
+    table_->setAlternatingRowColors(false);
+    table_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    table_->horizontalHeader()->hide();
+    table_->horizontalHeader()->setSectionResizeMode(Title, QHeaderView::Stretch);
+    connect(table_, &RowTable::rowChosen, this, [this](const QModelIndex& index) { emit rowChosen(index.row()); });
+    connect(table_, &RowTable::rowEntered, this, [this](const QModelIndex& index) { emit rowEntered(index.row()); });
+
+    const auto restyle = [this] {
+        showHeader();
+        fitRows();
+        fitColumns();
+    };
+    restyle();
+    afterRestyle(this, restyle);
+}
+
+void ProblemList::setRows(std::vector<Row> rows)
+{
+    if (rows == model_->all()) {
+        return;
+    }
+    model_->replace(std::move(rows));
+    showHeader();
+    fitRows();
+    fitColumns();
+}
+
+const std::vector<ProblemList::Row>& ProblemList::rows() const
+{
+    return model_->all();
+}
+
+void ProblemList::setRemark(const QString& remark)
+{
+    remark_ = remark;
+    showHeader();
+}
+
+void ProblemList::hideHeader()
+{
+    header_->hide();
+}
+
+void ProblemList::setMostRows(int count)
+{
+    mostRows_ = count;
+    fitRows();
+}
+
+int ProblemList::currentRow() const
+{
+    return table_->currentIndex().row();
+}
+
+void ProblemList::setCurrentRow(int row)
+{
+    table_->showRow(row);
+}
+
+void ProblemList::showHeader()
+{
+    const QString title = tr("%Ln problem(s)", nullptr, pluralCount(rows().size()));
+    const bool namesOrder = remark_.isEmpty() && rows().size() > 1;
+    header_->setTexts(title, namesOrder ? tr("worst first") : remark_);
+    table_->setAccessibleName(header_->isHidden() ? tr("Notes") : title);
+    caption_->setText(tr("Offsets"));
+    setQuiet(caption_, bodyFont());
+}
+
+void ProblemList::fitRows()
+{
+    const int height = scaled(kProblemLineHeight);
+    table_->verticalHeader()->setDefaultSectionSize(height);
+    table_->setFixedHeight(height * std::min(model_->rowCount(), mostRows_));
+}
+
+void ProblemList::fitColumns()
+{
+    const std::span<const Row> measured = std::span(rows()).first(std::min(rows().size(), kMeasuredProblems));
+    for (const Column column : {Label, Partition, Offsets}) {
+        const QFontMetrics metrics(problemCellFont(column));
+        int widest = 0;
+        for (const Row& row : measured) {
+            widest = std::max(widest, metrics.horizontalAdvance(problemCellText(row, column)));
+        }
+
+        // The first column has the glyph, also without a label.
+        const QMargins margins = problemCellMargins(column);
+        const int text = std::min(widest + 1, width() * kMostPercentOfColumn / 100);
+        table_->setColumnHidden(column, widest == 0 && column != Label);
+        table_->setColumnWidth(column, margins.left() + (widest > 0 ? text + margins.right() : 0));
+    }
+
+    // In a narrow list the title matters more than the offsets, which the explanation has too.
+    const int others = table_->columnWidth(Label) + table_->columnWidth(Partition) + table_->columnWidth(Offsets);
+    if (width() - others < scaled(kLeastProblemTitle)) {
+        table_->hideColumn(Offsets);
+    }
+    caption_->setVisible(!table_->isColumnHidden(Offsets));
+}
+
+void ProblemList::resizeEvent(QResizeEvent* event)
+{
+    QWidget::resizeEvent(event);
+    fitColumns();
+}
+
+} // namespace ui
