@@ -14,14 +14,16 @@
 #include <algorithm>
 
 #include "core/diagnosis/offsets/account_text.h"
+#include "core/remedy/repair/planner/offered_repairs.h"
 #include "core/remedy/steps/case_fixes.h"
 #include "core/remedy/steps/disks/rescue_steps.h"
+#include "core/remedy/steps/range_cause.h"
+#include "core/storage/internal_topics/cluster_state.h"
 #include "ui/document/document.h"
 #include "ui/document/failing_disk.h"
 #include "ui/document/health_words.h"
 #include "ui/document/names.h"
-#include "ui/document/offered_steps.h"
-#include "ui/document/range_cause.h"
+#include "ui/document/open_question.h"
 #include "ui/document/shown_account.h"
 #include "ui/widgets/section.h"
 #include "ui/widgets/words.h"
@@ -269,7 +271,7 @@ void addWritingTimes(Section& section, const core::AccountRange& range)
 
 /// `advice` and `known` may be empty.
 Section wayBackSection(const ViewContext& context, const core::AccountRange& range, const QString& advice,
-                       const std::optional<RangeCause>& known)
+                       const std::optional<core::RangeCause>& known)
 {
     const Document& document = context.document;
     const bool isLoss = Fate{range.state, range.unless}.isLoss();
@@ -284,7 +286,9 @@ Section wayBackSection(const ViewContext& context, const core::AccountRange& ran
     } else if (range.state == core::OffsetState::Missing && std::ranges::any_of(document.findings(), mayBeHeldOpen)) {
         section.add(localized(core::fixByRescue()));
     } else {
-        section.add(advice.isEmpty() || isLoss ? wayBack(range, hasSingleReplica(document)) : advice);
+        section.add(advice.isEmpty() || isLoss
+                        ? wayBack(range, core::hasSingleReplica(document.cluster().get(), document.partition()))
+                        : advice);
     }
 
     if (!known && core::isLostOrNotSent(range.state) && !range.onOtherReplica && !range.uploaded) {
@@ -301,7 +305,7 @@ void askForReplica(const ViewContext& context)
     const Document& document = context.document;
     const SharedAssessment checked = document.assessment();
     const bool isWritable = document.isOnDisk() && !document.isLive() && !isOnFailingDisk(document);
-    if (isWritable && checked && !partitionsNeedingReplica(*checked).empty()) {
+    if (isWritable && checked && !core::partitionsNeedingReplica(*checked).empty()) {
         context.pages.planFix();
     } else {
         context.actions.action(QStringLiteral("file.addFolder"))->trigger();
@@ -310,7 +314,8 @@ void askForReplica(const ViewContext& context)
 
 QString addCopyLabel(const Document& document)
 {
-    return hasSingleReplica(document) ? AbsenceText::tr("Add a backup…") : AbsenceText::tr("Add a replica…");
+    return core::hasSingleReplica(document.cluster().get(), document.partition()) ? AbsenceText::tr("Add a backup…")
+                                                                                  : AbsenceText::tr("Add a replica…");
 }
 
 AbsencePanel::AbsencePanel(const ViewContext& context, QWidget* parent, Qt::Orientation orientation)
@@ -358,7 +363,9 @@ void AbsencePanel::refresh()
         return;
     }
 
-    const std::optional<RangeCause> known = causeOtherThanLoss(context_.document, *account, *range);
+    const std::optional<core::RangeCause> known =
+        core::causeOtherThanLoss(context_.document.findings(), context_.document.verdict().incidents,
+                                 core::fixesOf(context_.document.assessment().get()), *account, *range);
     const Section witnesses = witnessSection(allTestimony(*range, context_.document));
     const Section back = wayBackSection(context_, *range, advice_, known);
     Section fate;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/diagnosis/check_case/replica_part.h"
 #include "ui/document/document.h"
 
 namespace ui {
@@ -153,11 +154,12 @@ SharedAssessment CaseCheck::partOfOpenReplica() const
     if (open == nullptr || !coversAll || !isCurrent()) {
         return nullptr;
     }
-    const std::shared_ptr<const ReplicaShare> share = replicas_.at(map_->byDir.at(open->dir)).share;
+    const std::shared_ptr<const core::ReplicaShare> share = replicas_.at(map_->byDir.at(open->dir)).share;
     if (share == nullptr) {
         return nullptr;
     }
-    return std::make_shared<const core::Assessment>(partOf(*pass_.subject, *assessment_, open->dir, *share));
+    return std::make_shared<const core::Assessment>(
+        core::partOfReplica(*pass_.subject, *assessment_, open->dir, *share));
 }
 
 std::vector<std::string> CaseCheck::unreadDirs() const

@@ -2,7 +2,7 @@
 // of the check: findings, incidents (the findings that have one cause), steps for the user, and a verdict.
 //
 // readCase() first glances at each replica, which reads only names, sizes and the ends of files. Then it runs the check
-// and updates each replica's status as findings arrive. partOf() later cuts one replica's answer out of the result.
+// and updates each replica's status as findings arrive.
 //
 // A Look is the colour and glyph of a status. The coverage says how much was read, the outlook predicts the next
 // startup, and an account says what became of each offset of a replica.
@@ -10,16 +10,11 @@
 #include "ui/document/case_reading.h"
 
 #include <algorithm>
-#include <map>
 
 #include "core/diagnosis/check_case/assess.h"
 #include "core/diagnosis/check_case/case_progress.h"
 #include "core/diagnosis/check_case/first_glance.h"
-#include "core/diagnosis/headlines/sound_partitions.h"
-#include "core/diagnosis/headlines/source_question.h"
-#include "core/diagnosis/offsets/affected_records.h"
-#include "core/io/path.h"
-#include "core/remedy/repair/planner/case_dir.h"
+#include "core/diagnosis/check_case/replica_part.h"
 
 namespace ui {
 
@@ -165,14 +160,14 @@ private:
             }
         }
 
-        // With its share, the replica can be opened without being checked again (partOf).
+        // With its share, the replica can be opened without being checked again (partOfReplica).
         if (one.coverage.isComplete()) {
-            ReplicaShare share{one.logDir, one.outlook, one.scanned};
+            core::ReplicaShare share{one.logDir, one.outlook, one.scanned};
             // The outlook is the predicted startup. Add what retention and the coordinator do just after it, and count
             // the one broker, as assess() does for the whole case.
             share.outlook.add(one.firstMinutes);
             share.outlook.brokers = share.outlook.known ? 1 : 0;
-            status.share = std::make_shared<const ReplicaShare>(std::move(share));
+            status.share = std::make_shared<const core::ReplicaShare>(std::move(share));
         }
         publish(place->second);
     }
@@ -183,47 +178,6 @@ private:
     const core::RunContext& context_;
     core::Severity worst_ = core::Severity::Info;
 };
-
-/// From the index of a finding or an incident in the whole assessment to its index in the part.
-using Renumbering = std::map<std::size_t, std::size_t>;
-
-std::vector<std::size_t> renumbered(const std::vector<std::size_t>& numbers, const Renumbering& kept)
-{
-    std::vector<std::size_t> left;
-    for (const std::size_t number : numbers) {
-        if (const auto place = kept.find(number); place != kept.end()) {
-            left.push_back(place->second);
-        }
-    }
-    return left;
-}
-
-/// An incident keeps its title and severity, even if its cause lies on another broker.
-Renumbering keepIncidents(core::Assessment& part, const core::Assessment& whole, const Renumbering& findings)
-{
-    Renumbering kept;
-    for (const core::CaseIncident& incident : whole.incidents) {
-        std::vector<std::size_t> own = renumbered(incident.findings, findings);
-        if (own.empty()) {
-            continue;
-        }
-        core::CaseIncident& copy = part.incidents.emplace_back(incident);
-        copy.index = kept[incident.index] = part.incidents.size() - 1;
-        // The cause and the fix may be findings about another replica. The first finding that is kept stands in.
-        copy.first.cause = own.front();
-        copy.first.fix = findings.contains(incident.first.fix) ? findings.at(incident.first.fix) : own.front();
-        copy.first.related = renumbered(incident.first.related, findings);
-        copy.repeats = renumbered(incident.repeats, findings);
-        copy.findings = std::move(own);
-    }
-
-    for (core::CaseIncident& incident : part.incidents) {
-        for (core::Step& step : incident.steps) {
-            step.incidents = renumbered(step.incidents, kept);
-        }
-    }
-    return kept;
-}
 
 } // namespace
 
@@ -240,77 +194,6 @@ core::Case caughtUp(const core::Case& subject, const core::RunContext& context)
 core::Assessment readCase(const CaseReading& work, const core::RunContext& context)
 {
     return Reading(work, context).run();
-}
-
-core::Assessment partOf(const core::Case& subject, const core::Assessment& whole, const std::string& dir,
-                        const ReplicaShare& share)
-{
-    core::Assessment part;
-    part.summary = whole.summary;
-    part.coverage = whole.coverage;
-    part.outlook = share.outlook;
-    part.scanned = share.scanned;
-
-    // Keep the findings about the replica, and those about its log dir.
-    const std::string prefix = dir.substr(0, dir.rfind('/') + 1);
-    Renumbering findings;
-    for (std::size_t i = 0; i < whole.findings.size(); ++i) {
-        const core::Finding& finding = whole.findings[i];
-        // A routine finding about the log dir itself sums up its partitions, and says nothing about this one.
-        // Routine means common in healthy log dirs, and Logged that the finding quotes a server log.
-        const bool sumsUp = finding.has(core::Trait::Routine) && !finding.has(core::Trait::Logged) &&
-                            (finding.file.empty() || finding.file + '/' == prefix);
-        const bool isAboutLogDir = finding.partition().empty();
-        const bool isKept = isAboutLogDir ? finding.logDir == share.logDir && !sumsUp : finding.partition() == dir;
-        if (!isKept) {
-            continue;
-        }
-        findings[i] = part.findings.size();
-        part.findings.push_back(finding);
-
-        // If the log dir itself fails at startup, so does this replica.
-        const bool failsStartup =
-            finding.effect == core::BrokerEffect::WillNotStart || finding.effect == core::BrokerEffect::DirOffline;
-        if (finding.dir.empty() && failsStartup && !part.outlook.failure) {
-            part.outlook.failure = whole.outlook.failure;
-            part.outlook.retry = whole.outlook.retry;
-        }
-    }
-    core::useNamesOfLogDirs(part.findings, subject);
-
-    // Incidents refer to findings by index, and steps to incidents.
-    const Renumbering incidents = keepIncidents(part, whole, findings);
-    for (core::Step step : whole.steps) {
-        step.incidents = renumbered(step.incidents, incidents);
-        if (!step.incidents.empty()) {
-            part.steps.push_back(std::move(step));
-        }
-    }
-
-    if (whole.question != nullptr && incidents.contains(whole.question->incident)) {
-        core::SourceQuestion question = *whole.question;
-        question.incident = incidents.at(question.incident);
-        part.question = std::make_shared<const core::SourceQuestion>(std::move(question));
-    }
-
-    std::ranges::copy_if(whole.replicas, std::back_inserter(part.replicas),
-                         [&dir](const auto& each) { return each.partition.name == core::lastName(dir); });
-    std::ranges::copy_if(whole.accounts, std::back_inserter(part.accounts),
-                         [&dir](const core::ReplicaAccount& each) { return each.name == dir; });
-
-    // The verdict is made anew, for this replica alone.
-    part.coverage.partitions = 1;
-    part.coverage.startKnown = part.outlook.known;
-    part.coverage.remoteSegments = std::ranges::any_of(part.accounts, [](const core::ReplicaAccount& each) {
-        return each.account.count(core::OffsetState::Tiered) > 0;
-    });
-    part.verdict = core::verdictOf(part.findings, part.outlook, part.coverage);
-    core::nameSoundPartitions(part);
-    part.verdict.affectedList = std::make_shared<const core::AffectedRecords>(
-        whole.verdict.affected().onReplica(core::lastName(dir), share.logDir));
-    part.followUps = whole.followUps;
-    part.fixes = whole.fixes;
-    return part;
 }
 
 } // namespace ui

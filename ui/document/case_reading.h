@@ -1,10 +1,11 @@
 #pragma once
-// The assessment of a whole case: how a job makes it replica by replica, and what of it concerns one replica.
+// The assessment of a whole case, as a job makes it replica by replica.
 
 #include <memory>
 #include <mutex>
 #include <vector>
 
+#include "core/diagnosis/check_case/replica_part.h"
 #include "ui/document/scope.h"
 #include "ui/widgets/tints.h"
 
@@ -12,20 +13,13 @@ namespace ui {
 
 using SharedAssessment = std::shared_ptr<const core::Assessment>;
 
-/// The share of one replica in the totals of an assessment.
-struct ReplicaShare {
-    std::size_t logDir = 0;
-    core::StartOutlook outlook;
-    core::CheckScanned scanned;
-};
-
 struct ReplicaStatus {
     std::optional<Look> look = {}; // nothing until it is checked; Info: not all of it could be read
     core::Text note = {};          // its worst problem, or why it could not be read
     std::optional<core::Offset> end = {};
-    std::uint64_t identity = 0;                     // of its files when they were read
-    std::shared_ptr<const ReplicaShare> share = {}; // null unless all its records were read
-    bool isRead = false;                            // its check has ended
+    std::uint64_t identity = 0;                           // of its files when they were read
+    std::shared_ptr<const core::ReplicaShare> share = {}; // null unless all its records were read
+    bool isRead = false;                                  // its check has ended
 
     bool hasProblem() const { return look.value_or(Look::Info) < Look::Ok; }
 };
@@ -54,9 +48,5 @@ core::Assessment readCase(const CaseReading& work, const core::RunContext& conte
 bool isRunning(const core::Case& subject);
 /// The same case. A running broker has added to the cluster metadata meanwhile, so then that is read again. Blocks.
 core::Case caughtUp(const core::Case& subject, const core::RunContext& context);
-
-/// The findings, incidents and steps that concern the replica `dir`, with the names that they have in its log dir.
-core::Assessment partOf(const core::Case& subject, const core::Assessment& whole, const std::string& dir,
-                        const ReplicaShare& share);
 
 } // namespace ui

@@ -6,6 +6,7 @@
 #include "core/diagnosis/incidents/incident_text.h"
 #include "core/diagnosis/offsets/account_text.h"
 #include "core/records/query/search.h"
+#include "core/records/statistics/segment_times.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
 #include "ui/document/selection.h"
@@ -143,7 +144,7 @@ std::uint64_t Navigator::fileSize(const QString& file) const
 
 std::optional<std::int64_t> Navigator::newestTime() const
 {
-    if (const std::optional<TimeSpan> ofTopic = ShownTopic::of(document_).log()->times) {
+    if (const std::optional<core::TimeSpan> ofTopic = ShownTopic::of(document_).log()->times) {
         return ofTopic->last;
     }
 

@@ -12,14 +12,14 @@
 #include <string_view>
 
 #include "core/broker/fetch/effect_text.h"
+#include "core/diagnosis/affected/harmed_offsets.h"
+#include "core/diagnosis/headlines/source_question.h"
 #include "core/diagnosis/incidents/consumer_effects.h"
 #include "core/diagnosis/replicas/replica_phrases.h"
 #include "core/format/batch_layout.h"
 #include "core/format/index_layout.h"
+#include "core/remedy/repair/planner/offered_repairs.h"
 #include "ui/document/health_words.h"
-#include "ui/document/offered_steps.h"
-#include "ui/document/range_cause.h"
-#include "ui/document/repair_request.h"
 #include "ui/document/start_words.h"
 #include "ui/widgets/harm_paint.h"
 #include "ui/widgets/words.h"
@@ -188,14 +188,14 @@ std::vector<ManualStep> manualSteps(const ProblemFacts& facts)
     if (facts.checked == nullptr || finding.harmless) {
         return {};
     }
-    if (awaitsAnswer(*facts.checked, finding)) {
+    if (core::awaitsAnswer(*facts.checked, finding)) {
         return {{ProblemText::tr("Answer the question above first.")}};
     }
 
     std::vector<ManualStep> steps;
     bool isRepaired = false;
     if (const core::CaseIncident* const incident = core::isProblem(finding) ? facts.incident() : nullptr) {
-        const std::vector<core::Step> offered = stepsToOffer(*facts.checked, *incident);
+        const std::vector<core::Step> offered = core::stepsToOffer(*facts.checked, *incident);
         isRepaired = facts.obstacle.isEmpty() &&
                      std::ranges::any_of(offered, [](const core::Step& step) { return step.repair != nullptr; });
         for (const core::Step& step : offered) {
@@ -214,7 +214,7 @@ std::vector<ManualStep> manualSteps(const ProblemFacts& facts)
     const core::Repair ofIncident = facts.fixes.fixOf(facts.fix);
     const core::Repair fix = ofIncident.how.empty() ? facts.fixes.fixOf(finding) : ofIncident;
     const QString cost = fix.loses.empty() ? QString() : localized(core::lossSentence(fix.loses));
-    const QString advice = paragraphOf({localized(fix.how), cost, canPlan(finding) ? facts.obstacle : QString()});
+    const QString advice = paragraphOf({localized(fix.how), cost, core::canPlan(finding) ? facts.obstacle : QString()});
     if (!advice.isEmpty()) {
         steps.push_back({advice, commandOf(finding).toStdString()});
     }
@@ -225,7 +225,7 @@ std::vector<ManualStep> manualSteps(const ProblemFacts& facts)
 
 const core::AccountRange* ProblemFacts::range() const
 {
-    return harmedRange(finding, place, account);
+    return core::harmedRange(finding, place, account);
 }
 
 bool ProblemFacts::isAboutAbsence() const

@@ -3,9 +3,7 @@
 // shown.
 //
 // The assessment is the result of the check, and an incident in it is the findings that have one cause. A survey is the
-// comparison of a partition's replicas, and their history is the sequence of leader epochs from which the partition
-// continues. A fill is a range that one replica lacks and another has. A glance reads only names, sizes and the ends of
-// files.
+// comparison of a partition's replicas. A glance reads only names, sizes and the ends of files.
 
 #include "ui/document/scope.h"
 
@@ -17,6 +15,7 @@
 
 #include "core/base/escape.h"
 #include "core/diagnosis/listing/replica_choice.h"
+#include "core/diagnosis/replica_states/compare_replicas.h"
 #include "core/diagnosis/replica_survey/replica_survey.h"
 #include "core/io/path.h"
 #include "core/storage/open/open_input.h"
@@ -240,16 +239,7 @@ QString CaseMap::nameOf(const std::string& dir) const
 std::int64_t CaseMap::lackOf(const core::Assessment& assessment, const CaseReplica& replica) const
 {
     const auto [survey, i] = surveyOf(assessment, *this, replica);
-    if (survey == nullptr) {
-        return 0;
-    }
-    const core::ReplicaNeeds& needs = survey->comparison.needs[i];
-    // Another history is another topic ID, a divergence, or a log that ends before the others start (`outdated`).
-    std::int64_t lack = needs.otherTopic || needs.divergedAt || needs.outdated ? INT64_MAX : 0;
-    for (const core::ReplicaFill& fill : needs.fills) {
-        lack += std::min(fill.offsets.size(), INT64_MAX - lack);
-    }
-    return lack;
+    return survey != nullptr ? core::offsetsLackedBy(survey->comparison.needs[i]) : 0;
 }
 
 const CaseReplica* CaseMap::intactCopy(const core::Assessment& assessment, const std::string& dir,
@@ -260,22 +250,16 @@ const CaseReplica* CaseMap::intactCopy(const core::Assessment& assessment, const
         return nullptr;
     }
     const auto [survey, i] = surveyOf(assessment, *this, *own);
-    // From the divergence on, the other replicas have different records at the same offsets.
-    if (survey == nullptr || offset >= survey->comparison.needs[i].divergedAt.value_or(core::Offset{INT64_MAX})) {
+    const auto source = survey != nullptr ? core::intactSourceOf(survey->comparison.needs[i], offset) : std::nullopt;
+    if (!source) {
         return nullptr;
     }
 
-    // A fill names the offsets that this replica lacks, and the replica that has them.
-    for (const core::ReplicaFill& fill : survey->comparison.needs[i].fills) {
-        const auto isDonor = [&, place = survey->partition.replicas[fill.source].logDir](const CaseReplica& each) {
-            return each.name == own->name && std::ranges::count(brokers[each.broker].logDirs, place) > 0;
-        };
-        if (offset >= fill.offsets.from && offset < fill.offsets.to) {
-            const auto donor = std::ranges::find_if(replicas, isDonor);
-            return donor != replicas.end() ? &*donor : nullptr;
-        }
-    }
-    return nullptr;
+    const std::size_t logDir = survey->partition.replicas[*source].logDir;
+    const auto donor = std::ranges::find_if(replicas, [&](const CaseReplica& each) {
+        return each.name == own->name && std::ranges::count(brokers[each.broker].logDirs, logDir) > 0;
+    });
+    return donor != replicas.end() ? &*donor : nullptr;
 }
 
 std::vector<const core::CaseIncident*> CaseMap::incidentsIn(const core::Assessment& assessment,

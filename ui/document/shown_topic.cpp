@@ -1,12 +1,8 @@
-// No segment is scanned. It begins at the time of its first batch, and ends at the last entry of its time index. The
-// time index of the active segment lags behind, so there the last record is looked up.
-
 #include "ui/document/shown_topic.h"
 
 #include <algorithm>
 
-#include "core/base/clock.h"
-#include "core/storage/segment/lookup.h"
+#include "core/records/statistics/segment_times.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
 #include "ui/document/scope_records.h"
@@ -14,68 +10,6 @@
 namespace ui {
 
 namespace {
-
-std::optional<core::TimestampMs> timeOfLastRecord(const core::PartitionDir& partition, const core::RunContext& context)
-{
-    const std::optional<core::Offset> end = core::glanceLogEnd(partition);
-    if (!end || end->value <= 0) {
-        return std::nullopt;
-    }
-    const auto found = core::findOffset(partition, core::Offset{end->value - 1}, context, {.withTruth = false});
-    return found && found.value().broker ? std::optional(found.value().broker->batch.maxTimestamp) : std::nullopt;
-}
-
-/// Nothing if neither its first batch nor its time index has a timestamp.
-std::optional<TimeSpan> timesOfSegment(const core::PartitionDir& partition, const core::Segment& segment,
-                                       const core::RunContext& context)
-{
-    const core::SegmentGlance glance = core::glanceSegment(partition, segment);
-    std::optional<TimeSpan> times;
-    includeTime(times, glance.firstTimestamp);
-    includeTime(times, glance.lastTimestamp);
-
-    // In any other batch, the base timestamp is not that of its first record.
-    const std::optional<core::BatchHeader>& batch = glance.firstBatch;
-    if (batch && batch->timestampType() == core::TimestampType::CreateTime && !batch->hasDeleteHorizon()) {
-        includeTime(times, batch->baseTimestamp);
-    }
-    if (segment.isActive() && segment.log.size > 0) {
-        includeTime(times, timeOfLastRecord(partition, context));
-    }
-    return times;
-}
-
-std::vector<TopicSegment> segmentsInTime(const core::PartitionDir& partition, const core::RunContext& context)
-{
-    std::vector<std::optional<TimeSpan>> times;
-    for (const core::Segment& segment : partition.segments) {
-        if (context.stopRequested()) {
-            return {};
-        }
-        times.push_back(timesOfSegment(partition, segment, context));
-    }
-    const auto firstKnown = std::ranges::find_if(times, &std::optional<TimeSpan>::has_value);
-    if (firstKnown == times.end()) {
-        return {};
-    }
-
-    std::vector<TopicSegment> placed;
-    std::int64_t reached = firstKnown->value_or(TimeSpan()).first;
-    for (std::size_t i = 0; i < times.size(); ++i) {
-        const core::Segment& segment = partition.segments[i];
-        TimeSpan own = times[i].value_or(TimeSpan{.first = reached, .last = reached});
-
-        // Without a time index, the start of the next segment is all that tells how far this one reaches.
-        const bool lacksTimeIndex = !segment.timeIndex || segment.timeIndex->size == 0;
-        if (lacksTimeIndex && i + 1 < times.size()) {
-            own.last = std::max(own.last, times[i + 1].value_or(own).first);
-        }
-        placed.push_back(
-            {.base = segment.base.value, .bytes = segment.log.size, .times = own, .active = segment.isActive()});
-        reached = own.last;
-    }
-    return placed;
-}
 
 core::Result<std::shared_ptr<const TopicLog>> readTopicLog(TopicLog log, const core::RecordList& list,
                                                            const core::RunContext& context)
@@ -89,11 +23,11 @@ core::Result<std::shared_ptr<const TopicLog>> readTopicLog(TopicLog log, const c
         TopicPartition& partition = log.partitions[number];
         partition.dir = opened.value()->path;
         partition.bytes = files.logBytes();
-        partition.segments = segmentsInTime(files, context);
+        partition.segments = core::segmentsInTime(files, context);
 
         log.segments += files.segments.size();
         log.bytes += partition.bytes;
-        for (const TopicSegment& segment : partition.segments) {
+        for (const core::TimedSegment& segment : partition.segments) {
             log.times = log.times.value_or(segment.times);
             log.times->include(segment.times);
         }
@@ -139,22 +73,6 @@ QString partitionLabel(const std::string& partitionName, const std::string& topi
 {
     const std::string prefix = topic + '-';
     return escapedName(partitionName.starts_with(prefix) ? partitionName.substr(prefix.size()) : partitionName);
-}
-
-void TimeSpan::include(const TimeSpan& other)
-{
-    first = std::min(first, other.first);
-    last = std::max(last, other.last);
-}
-
-void includeTime(std::optional<TimeSpan>& span, std::optional<core::TimestampMs> time)
-{
-    if (!time || time->value < 0 || time->value >= core::kYear10000) {
-        return;
-    }
-    const TimeSpan moment{.first = time->value, .last = time->value};
-    span = span.value_or(moment);
-    span->include(moment);
 }
 
 ShownTopic& ShownTopic::of(Document& document)

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "core/base/id.h"
+#include "core/records/statistics/segment_times.h"
 
 namespace ui {
 
@@ -23,31 +24,12 @@ bool isWholeTopicInView(const Document& document);
 /// "3" for "orders-3". What follows the number stays, as in the name of a deleted or future directory.
 QString partitionLabel(const std::string& partitionName, const std::string& topic);
 
-struct TimeSpan {
-    std::int64_t first = 0; // ms
-    std::int64_t last = 0;  // inclusive
-
-    void include(const TimeSpan& other);
-};
-
-/// Ignores a time that no calendar shows. Corrupt bytes can give any number, and one of those would leave no room for
-/// the real times on an axis.
-void includeTime(std::optional<TimeSpan>& span, std::optional<core::TimestampMs> time);
-
-struct TopicSegment {
-    std::int64_t base = 0;
-    std::uint64_t bytes = 0;
-    TimeSpan times = {};
-    bool active = false;
-};
-
 struct TopicPartition {
     std::string name = {}; // "orders-3"
     std::string dir = {};  // of the replica that is read; empty if none can be read
     QString label = {};
     std::uint64_t bytes = 0;
-    /// By base offset. Empty if no segment has a timestamp; otherwise those without one lie at their neighbour's.
-    std::vector<TopicSegment> segments = {};
+    std::vector<core::TimedSegment> segments = {};
 };
 
 struct TopicLog {
@@ -55,7 +37,7 @@ struct TopicLog {
     std::vector<TopicPartition> partitions = {}; // as in the record list
     std::size_t segments = 0;
     std::uint64_t bytes = 0;
-    std::optional<TimeSpan> times = {};
+    std::optional<core::TimeSpan> times = {};
 };
 
 class ShownTopic : public QObject {

@@ -1,12 +1,12 @@
 #include "ui/document/view.h"
 
+#include "core/remedy/repair/record_choice.h"
 #include "ui/document/document.h"
 #include "ui/document/export_file.h"
-#include "ui/document/record_choice.h"
 
 namespace ui {
 
-void Pages::plan(std::optional<RepairRequest> request, std::string aim, std::vector<std::string> dirs)
+void Pages::plan(std::optional<core::RepairRequest> request, std::string aim, std::vector<std::string> dirs)
 {
     request_ = std::move(request);
     aim_ = std::move(aim);
@@ -15,7 +15,7 @@ void Pages::plan(std::optional<RepairRequest> request, std::string aim, std::vec
     emit showRequested(QStringLiteral("plan"));
 }
 
-void Pages::planRepair(RepairRequest request)
+void Pages::planRepair(core::RepairRequest request)
 {
     plan(std::move(request), {}, {});
 }
@@ -32,7 +32,7 @@ void Pages::planRepairOf(std::vector<std::string> dirs)
 
 void Pages::planDowngrade()
 {
-    planRepair({.verb = RepairRequest::Verb::Findings, .lossless = true, .downgrade = true});
+    planRepair({.verb = core::RepairRequest::Verb::Findings, .lossless = true, .downgrade = true});
 }
 
 void Pages::forgetRepairs()
@@ -59,10 +59,10 @@ void Pages::filterLog(const QString& filter)
     emit filterRequested(filter);
 }
 
-void Pages::showRecords(const RecordChoice& records)
+void Pages::showRecords(const core::RecordChoice& records)
 {
     show(QStringLiteral("log"));
-    emit recordsRequested(records.filter(), records.offsets.first().value, records.isCorrected);
+    emit recordsRequested(QString::fromStdString(records.filter()), records.offsets.first().value, records.isCorrected);
 }
 
 void Pages::useAsFilter(const core::RecordField& field, const std::string& content)

@@ -12,9 +12,10 @@
 #include <vector>
 
 #include "core/records/query/record_field.h"
+#include "core/remedy/repair/planner/offered_repairs.h"
+#include "core/remedy/repair/record_choice.h"
 #include "ui/document/actions.h"
 #include "ui/document/go_parse.h"
-#include "ui/document/repair_request.h"
 #include "ui/document/starts.h"
 #include "ui/widgets/tints.h"
 
@@ -25,7 +26,6 @@ namespace ui {
 class Document;
 class Preferences;
 class SelectionModel;
-struct RecordChoice;
 
 /// File positions of search matches, by the base offset of their segment.
 using HitPositions = std::map<std::int64_t, std::vector<std::uint64_t>>;
@@ -45,7 +45,7 @@ public:
         emit lookupRequested(target);
     }
     /// Opens the plan page on exactly this request.
-    void planRepair(RepairRequest request);
+    void planRepair(core::RepairRequest request);
     /// Opens it on the steps for the findings with this id; empty: for all.
     void planFix(std::string aim = {});
     const std::string& repairAim() const { return aim_; }
@@ -59,7 +59,7 @@ public:
     /// The one way of index files. An empty set of segments: the whole partition.
     void planRebuild(const core::RebuildRequest& request);
     /// Nothing: the plan page takes the steps of the assessment.
-    const std::optional<RepairRequest>& repairRequest() const { return request_; }
+    const std::optional<core::RepairRequest>& repairRequest() const { return request_; }
     /// Opens a window of its own on the log dir as a start would leave it.
     void showAfter(const LogDirAfter& after, const QString& title) { emit afterRequested(after, title); }
     /// Tells that a file was written that the user asked for, or why it was not.
@@ -69,7 +69,7 @@ public:
     /// Opens the Records page with this filter.
     void filterLog(const QString& filter);
     /// Opens the Records page on exactly these records.
-    void showRecords(const RecordChoice& records);
+    void showRecords(const core::RecordChoice& records);
     /// Narrows the filter of the Records page to the records whose field has this content, or to all others.
     void useAsFilter(const core::RecordField& field, const std::string& content);
     void exclude(const core::RecordField& field, const std::string& content);
@@ -97,9 +97,9 @@ signals:
     void fileWritten(const QString& file, const core::Status& written);
 
 private:
-    void plan(std::optional<RepairRequest> request, std::string aim, std::vector<std::string> dirs);
+    void plan(std::optional<core::RepairRequest> request, std::string aim, std::vector<std::string> dirs);
 
-    std::optional<RepairRequest> request_;
+    std::optional<core::RepairRequest> request_;
     std::string aim_;
     std::vector<std::string> dirs_;
     std::string appliedFilter_;

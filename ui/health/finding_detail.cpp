@@ -12,6 +12,11 @@
 #include <algorithm>
 
 #include "core/broker/fetch/effect_text.h"
+#include "core/diagnosis/affected/harmed_offsets.h"
+#include "core/diagnosis/headlines/source_question.h"
+#include "core/remedy/repair/planner/offered_repairs.h"
+#include "core/remedy/repair/record_choice.h"
+#include "core/storage/internal_topics/cluster_state.h"
 #include "ui/bytes/byte_rows_page.h"
 #include "ui/details/absence_panel.h"
 #include "ui/document/document.h"
@@ -19,8 +24,6 @@
 #include "ui/document/failing_disk.h"
 #include "ui/document/names.h"
 #include "ui/document/navigator.h"
-#include "ui/document/offered_steps.h"
-#include "ui/document/range_cause.h"
 #include "ui/document/selection.h"
 #include "ui/document/shown_account.h"
 #include "ui/health/entry_targets_pane.h"
@@ -55,7 +58,7 @@ core::Result<PlaceOfFinding> readPlaceOfFinding(const core::Directory& directory
 const core::CaseIncident* incidentWithManualSteps(const ProblemFacts& facts)
 {
     const core::CaseIncident* const incident = core::isProblem(facts.finding) ? facts.incident() : nullptr;
-    if (incident == nullptr || awaitsAnswer(*facts.checked, facts.finding)) {
+    if (incident == nullptr || core::awaitsAnswer(*facts.checked, facts.finding)) {
         return nullptr;
     }
     return std::ranges::any_of(incident->steps, needsPerson) ? incident : nullptr;
@@ -188,18 +191,19 @@ void FindingDetail::setShowsFacts(bool shows)
     refresh();
 }
 
-RecordChoice FindingDetail::records() const
+core::RecordChoice FindingDetail::records() const
 {
     const SharedAssessment checked = context_.document.assessment();
     const bool isSettled = choice_.finding != nullptr && checked != nullptr;
-    return isSettled ? recordsOfProblem(*checked, *choice_.finding) : RecordChoice();
+    return isSettled ? core::recordsOfProblem(*checked, *choice_.finding) : core::RecordChoice();
 }
 
 bool FindingDetail::needsAnotherCopy() const
 {
     const std::shared_ptr<const core::Account> account = ShownAccount::of(context_.document).account();
-    const core::AccountRange* const range = harmedRange(*choice_.finding, choice_.place, account.get());
-    return range != nullptr && needsReplica(*range) && (needsReplica(*choice_.finding) || needsReplica(*choice_.fix));
+    const core::AccountRange* const range = core::harmedRange(*choice_.finding, choice_.place, account.get());
+    return range != nullptr && core::needsReplica(*range) &&
+           (core::needsReplica(*choice_.finding) || core::needsReplica(*choice_.fix));
 }
 
 ProblemFacts FindingDetail::facts(const core::Assessment* checked, const core::Account* account) const
@@ -217,7 +221,7 @@ ProblemFacts FindingDetail::facts(const core::Assessment* checked, const core::A
             .account = account,
             .checked = checked,
             .nextSegment = segment != nullptr ? segment->nextBase : std::nullopt,
-            .isOnlyReplica = hasSingleReplica(document),
+            .isOnlyReplica = core::hasSingleReplica(document.cluster().get(), document.partition()),
             .obstacle = obstacleToRepair(document)};
 }
 
@@ -314,7 +318,8 @@ QWidget* FindingDetail::stepsOf(const core::CaseIncident& incident)
     if (listedIncident_.lock().get() != &incident) {
         const SharedAssessment checked = context_.document.assessment();
         listedIncident_ = std::shared_ptr<const core::CaseIncident>(checked, &incident);
-        steps_->column().setSections({stepSection(caseAnswerOf(context_, exports_), stepsToOffer(*checked, incident))});
+        steps_->column().setSections(
+            {stepSection(caseAnswerOf(context_, exports_), core::stepsToOffer(*checked, incident))});
     }
     return steps_;
 }

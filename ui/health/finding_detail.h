@@ -6,9 +6,9 @@
 
 #include <memory>
 
+#include "core/remedy/repair/record_choice.h"
 #include "core/report/analyses/entry_targets.h"
 #include "ui/document/problem_words.h"
-#include "ui/document/record_choice.h"
 #include "ui/document/view.h"
 
 class QStackedWidget;
@@ -59,7 +59,7 @@ public:
     bool showsFacts() const { return showsFacts_; }
     void setShowsFacts(bool shows);
     /// The records of the problem that can be read.
-    RecordChoice records() const;
+    core::RecordChoice records() const;
     bool needsAnotherCopy() const;
 
 signals:

@@ -5,11 +5,11 @@
 #include <algorithm>
 #include <unordered_map>
 
+#include "core/diagnosis/affected/harmed_offsets.h"
 #include "core/diagnosis/incidents/consumer_effects.h"
 #include "core/diagnosis/incidents/problem_order.h"
 #include "ui/document/names.h"
 #include "ui/document/problem_words.h"
-#include "ui/document/range_cause.h"
 #include "ui/widgets/harm_paint.h"
 #include "ui/widgets/words.h"
 
@@ -26,7 +26,7 @@ class FindingRowText {
 QString rowTitleOf(const core::Finding& finding, const core::Account* account)
 {
     const core::Mark mark = finding.places.empty() ? core::Mark() : core::markOf(finding, 0);
-    return causeTitle(finding, mark, harmedRange(finding, 0, account));
+    return causeTitle(finding, mark, core::harmedRange(finding, 0, account));
 }
 
 bool passesFilter(const core::Finding& finding, const FindingFilter& filter)
@@ -78,7 +78,7 @@ void addIncidentRows(FindingRows& rows, std::span<const core::Finding> findings,
 
 QString offsetsOfFinding(const core::Finding& finding, const core::Account* account)
 {
-    if (const core::OffsetSpan span = harmedSpan(finding, account); !span.empty()) {
+    if (const core::OffsetSpan span = core::harmedSpan(finding, account); !span.empty()) {
         return rangeText(span.from.value, span.to.value);
     }
     if (!finding.places.empty() && finding.places.front().offset) {

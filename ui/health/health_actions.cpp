@@ -8,11 +8,13 @@
 #include <algorithm>
 
 #include "core/diagnosis/catalogue/check_row.h"
+#include "core/diagnosis/headlines/source_question.h"
+#include "core/remedy/repair/planner/offered_repairs.h"
+#include "core/remedy/repair/record_choice.h"
 #include "core/report/indexes/index_health.h"
 #include "core/report/ticket/finding_list.h"
 #include "ui/details/absence_panel.h"
 #include "ui/document/document.h"
-#include "ui/document/offered_steps.h"
 #include "ui/health/finding_detail.h"
 #include "ui/health/health_filter.h"
 #include "ui/health/health_view.h"
@@ -145,7 +147,7 @@ void HealthView::addFindingActions(QMenu& menu)
     if (detail_->needsAnotherCopy()) {
         menu.addAction(addCopyLabel(context_.document), this, [this] { askForReplica(context_); });
     }
-    if (const RecordChoice records = detail_->records(); !records.offsets.empty()) {
+    if (const core::RecordChoice records = detail_->records(); !records.offsets.empty()) {
         menu.addAction(tr("Export Records…"), this, [this, records] { exports_->exportChoice(records); });
     }
 
@@ -228,7 +230,7 @@ void HealthView::showRecords()
     if (chosen_) {
         chooseSpot(*chosen_);
     }
-    if (const RecordChoice records = detail_->records(); !records.offsets.empty()) {
+    if (const core::RecordChoice records = detail_->records(); !records.offsets.empty()) {
         context_.pages.showRecords(records);
     } else {
         context_.pages.filterLog({});
@@ -238,11 +240,11 @@ void HealthView::showRecords()
 bool HealthView::canPlanChosen() const
 {
     const core::Finding* const finding = chosenFinding();
-    if (finding == nullptr || !canPlan(*finding) || !obstacleToRepair(context_.document).isEmpty()) {
+    if (finding == nullptr || !core::canPlan(*finding) || !obstacleToRepair(context_.document).isEmpty()) {
         return false;
     }
     const SharedAssessment checked = context_.document.assessment();
-    return checked == nullptr || !awaitsAnswer(*checked, *finding);
+    return checked == nullptr || !core::awaitsAnswer(*checked, *finding);
 }
 
 void HealthView::planChosen()

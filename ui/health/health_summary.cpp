@@ -4,10 +4,10 @@
 
 #include <algorithm>
 
+#include "core/remedy/repair/record_choice.h"
 #include "ui/document/change_work.h"
 #include "ui/document/document.h"
 #include "ui/document/failing_disk.h"
-#include "ui/document/record_choice.h"
 #include "ui/document/selection.h"
 #include "ui/document/shown_affected.h"
 #include "ui/records/record_actions.h"
@@ -148,7 +148,7 @@ void HealthSummary::rebuild()
 
 std::vector<SectionOffer> HealthSummary::offersOf(const core::FollowUp& followUp)
 {
-    const RecordChoice kept{core::keptOffsetsOf(followUp)};
+    const core::RecordChoice kept{core::keptOffsetsOf(followUp)};
     const core::OffsetSet all = followUp.records.offsets();
     const std::optional<core::Offset> placeOfLoss = all.empty() ? followUp.records.openEnd : all.first();
 

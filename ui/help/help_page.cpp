@@ -12,6 +12,7 @@
 #include <QTextTable>
 
 #include "core/diagnosis/check_case/assess.h"
+#include "core/remedy/repair/planner/offered_repairs.h"
 #include "core/report/manual/setting_lookup.h"
 #include "core/report/ticket/markup.h"
 #include "ui/document/names.h"
@@ -275,7 +276,7 @@ void HelpPage::check()
         });
 }
 
-std::optional<RepairRequest> HelpPage::repairFor(const core::Diagnosis& diagnosis) const
+std::optional<core::RepairRequest> HelpPage::repairFor(const core::Diagnosis& diagnosis) const
 {
     // A prediction shows simulated files, which cannot be repaired.
     if (context_ == nullptr || context_->document.isPrediction() || diagnosis.findings.empty()) {
@@ -286,16 +287,16 @@ std::optional<RepairRequest> HelpPage::repairFor(const core::Diagnosis& diagnosi
     if (diagnosis.state == DiagnosisState::Informational && diagnosis.place.segment &&
         std::ranges::any_of(diagnosis.findings, preallocated)) {
         // The zeros are normal, but old brokers reject them, and a rebuild removes them.
-        RepairRequest request;
+        core::RepairRequest request;
         request.rebuild.segments = {*diagnosis.place.segment};
         return request;
     }
 
     const bool inPartition = core::parsePartitionDirName(finding.dir) || context_->document.partition() != nullptr;
-    if (diagnosis.state != DiagnosisState::Confirmed || !inPartition || !canPlan(finding)) {
+    if (diagnosis.state != DiagnosisState::Confirmed || !inPartition || !core::canPlan(finding)) {
         return {};
     }
-    return RepairRequest{.verb = RepairRequest::Verb::Findings, .ids = {finding.id}};
+    return core::RepairRequest{.verb = core::RepairRequest::Verb::Findings, .ids = {finding.id}};
 }
 
 void HelpPage::goTo(std::size_t diagnosis, bool plan)
@@ -319,7 +320,7 @@ void HelpPage::arrive()
     const Destination destination = *std::exchange(destination_, std::nullopt);
     context_->pages.show(QStringLiteral("health"));
     context_->selection.select(destination.place, this);
-    if (const std::optional<RepairRequest>& repair = destination.repair) {
+    if (const std::optional<core::RepairRequest>& repair = destination.repair) {
         hide(); // the plan needs the width
         if (repair->ids.empty()) {
             context_->pages.planRepair(*repair);
@@ -409,7 +410,7 @@ void HelpPage::refresh()
     back_->setEnabled(history_.size() > 1);
 
     const auto repair = diagnoses_.empty() ? std::nullopt : repairFor(diagnoses_[worst_]);
-    const bool rebuild = repair && repair->verb == RepairRequest::Verb::Rebuild;
+    const bool rebuild = repair && repair->verb == core::RepairRequest::Verb::Rebuild;
     plan_->setText(rebuild ? tr("Plan rebuild…") : tr("Plan repair…"));
     plan_->setVisible(repair.has_value());
 }

@@ -49,7 +49,7 @@ private:
     void retranslate();
     void toggleFloating();
     /// The repair to offer, if any. A request with a finding id stands for the steps of that finding.
-    std::optional<RepairRequest> repairFor(const core::Diagnosis& diagnosis) const;
+    std::optional<core::RepairRequest> repairFor(const core::Diagnosis& diagnosis) const;
 
     QLineEdit* search_;
     QToolButton* back_;
@@ -73,7 +73,7 @@ private:
 
     struct Destination {
         Selection place;
-        std::optional<RepairRequest> repair;
+        std::optional<core::RepairRequest> repair;
     };
     std::optional<Destination> destination_; // while its partition is being opened
     bool narrow_ = true;                     // too narrow for tables

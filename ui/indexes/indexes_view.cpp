@@ -10,6 +10,7 @@
 #include <algorithm>
 
 #include "core/broker/fetch/effect_text.h"
+#include "core/remedy/repair/planner/offered_repairs.h"
 #include "ui/analysis/sheet_parts.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
@@ -659,7 +660,7 @@ void IndexesView::showEffect()
     }
     const bool intact = wrong && (entry->batch || entry->right) && texts.front() == entry->effect &&
                         !shown.segment->logFault && context_.document.coverage().isComplete() &&
-                        !lacksRecords(context_.document.findings());
+                        !core::anyLacksRecords(context_.document.findings());
     aside_->setText(isSlow ? tr("Slow, but correct.") : tr("The log is intact."));
     aside_->setVisible((intact || isSlow) && width() >= scaled(kNarrowWidth));
     const QString otherwise = shown.scene.file != IndexFile::TxnIndex

@@ -15,7 +15,6 @@
 #include "core/diagnosis/replica_survey/surveyed_partition.h"
 #include "core/report/ticket/report_damage.h"
 #include "ui/chart/segment_strip.h"
-#include "ui/document/offered_steps.h"
 #include "ui/overview/case_sections.h"
 #include "ui/overview/log_events.h"
 #include "ui/overview/step_section.h"
@@ -217,7 +216,7 @@ void AnswerPane::showProblem()
         setHelpTopic(problemList_, explained.front().helpTopic);
     } else if (leadingNote_ != nullptr) {
         explained = {incidentSection(*answer_, *leadingNote_, {.listsFindings = listsFindings_}),
-                     stepSection(*answer_, stepsToOffer(*answer_->assessment, *leadingNote_))};
+                     stepSection(*answer_, core::stepsToOffer(*answer_->assessment, *leadingNote_))};
     }
 
     // The bars of a full disk belong to its problem, so the steps follow them. Otherwise they belong to the treemap.
@@ -399,7 +398,7 @@ void AnswerPane::showNote()
     const core::CaseIncident& note = *notes_.at(static_cast<std::size_t>(noteList_->currentRow()));
     const Section explained = incidentSection(*answer_, note, {.listsFindings = listsFindings_});
     setHelpTopic(noteArea_, explained.helpTopic);
-    noteArea_->column().setSections({explained, stepSection(*answer_, stepsToOffer(*answer_->assessment, note))});
+    noteArea_->column().setSections({explained, stepSection(*answer_, core::stepsToOffer(*answer_->assessment, note))});
 
     QWidget* previous = fold_;
     orderTabsFromTop(noteArea_, previous);

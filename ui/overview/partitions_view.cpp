@@ -8,6 +8,7 @@
 
 #include <algorithm>
 
+#include "core/remedy/repair/planner/offered_repairs.h"
 #include "core/report/inventory/inventory_report.h"
 #include "core/storage/open/open_input.h"
 #include "ui/analysis/sheet_export.h"
@@ -499,8 +500,8 @@ bool PartitionsView::canPlan() const
 {
     const Document& document = context_.document;
     const SharedAssessment result = document.assessment();
-    const bool anyProblem = result != nullptr && (!repairSteps(*result, core::isProblem).empty() ||
-                                                  !partitionsNeedingReplica(*result).empty());
+    const bool anyProblem = result != nullptr && (!core::repairSteps(*result, core::isProblem).empty() ||
+                                                  !core::partitionsNeedingReplica(*result).empty());
     return document.isOnDisk() && (!dirsToPlan().empty() || (document.scope() == Scope{} && anyProblem));
 }
 

@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <unordered_set>
 
+#include "core/diagnosis/affected/harmed_offsets.h"
 #include "core/diagnosis/catalogue/check_row.h"
 #include "core/diagnosis/headlines/source_question.h"
 #include "core/diagnosis/incidents/incident_text.h"
@@ -20,7 +21,6 @@
 #include "ui/document/names.h"
 #include "ui/document/navigator.h"
 #include "ui/document/problem_words.h"
-#include "ui/document/range_cause.h"
 #include "ui/document/selection.h"
 #include "ui/document/start_words.h"
 #include "ui/overview/replica_states.h"
@@ -59,7 +59,7 @@ std::optional<core::Offset> firstOffsetOfFinding(const core::Finding& finding)
 core::OffsetSpan listedSpanOfFinding(const core::Finding& finding, const core::Account& account,
                                      const core::AffectedPartition& listed)
 {
-    if (const core::OffsetSpan span = harmedSpan(finding, &account); !span.empty()) {
+    if (const core::OffsetSpan span = core::harmedSpan(finding, &account); !span.empty()) {
         return span;
     }
 
@@ -95,7 +95,7 @@ QString titleInList(const core::Finding& cause, const HarmedOffsets& harmed)
     }
     const core::Mark mark = cause.places.empty() ? core::Mark() : core::markOf(cause, 0);
     return causeTitle(cause, mark,
-                      harmedRange(cause, 0, harmed.replica != nullptr ? &harmed.replica->account : nullptr));
+                      core::harmedRange(cause, 0, harmed.replica != nullptr ? &harmed.replica->account : nullptr));
 }
 
 /// The names of the partitions with a repeat, except that of the first occurrence.

@@ -19,6 +19,7 @@
 #include "core/diagnosis/answer_types/step_role.h"
 #include "core/diagnosis/incidents/incident_text.h"
 #include "core/io/path.h"
+#include "core/remedy/repair/planner/offered_repairs.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
 #include "ui/document/verdict_words.h"
@@ -233,7 +234,7 @@ private:
             return nullptr;
         }
 
-        const std::set<std::string> needy = partitionsNeedingReplica(*answer_.assessment);
+        const std::set<std::string> needy = core::partitionsNeedingReplica(*answer_.assessment);
         const auto found =
             std::find_if(listing.steps.rbegin(), listing.steps.rend(), [&needy](const core::ListedStep& each) {
                 const core::Step& step = each.step();
@@ -371,7 +372,7 @@ private:
     {
         if (step.repair != nullptr && !answer_.assessment->stepsAreForOrigin) {
             const auto plan = [&pages = answer_.context.pages, request = step.repair] {
-                pages.planRepair(withChoices(*request, {}, /*givesUp=*/false));
+                pages.planRepair(core::withChoices(*request, {}, /*givesUp=*/false));
             };
             const QString work = splitSentence(localized(step.text)).first.left(kLongestMenuText);
             section_.rareOffers.push_back({"step.plan", tr("Plan Only: %1…").arg(work), plan});

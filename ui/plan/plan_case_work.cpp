@@ -82,7 +82,7 @@ core::Case replicasToRepair(const PlanSource& source)
     return replicas.empty() ? whole : whole.narrowedTo(replicas);
 }
 
-core::Result<PlannedRepair> makeCasePlan(const PlanSource& source, RepairRequest request, core::PlanNotes& notes,
+core::Result<PlannedRepair> makeCasePlan(const PlanSource& source, core::RepairRequest request, core::PlanNotes& notes,
                                          const core::RunContext& context)
 {
     // The window's check is reused if it still holds. Otherwise the planner checks only the partitions in view.

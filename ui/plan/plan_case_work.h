@@ -8,7 +8,7 @@ namespace ui {
 /// All brokers of the input, with the partitions of the source in view.
 core::Case replicasToRepair(const PlanSource& source);
 /// Plans each log dir of the case, and joins the plans into one for the window to show.
-core::Result<PlannedRepair> makeCasePlan(const PlanSource& source, RepairRequest request, core::PlanNotes& notes,
+core::Result<PlannedRepair> makeCasePlan(const PlanSource& source, core::RepairRequest request, core::PlanNotes& notes,
                                          const core::RunContext& context);
 
 } // namespace ui

@@ -9,11 +9,12 @@
 #include <QProgressBar>
 
 #include "core/diagnosis/replicas/replica_phrases.h"
+#include "core/remedy/repair/planner/offered_repairs.h"
 #include "ui/bytes/diff_panel.h"
 #include "ui/document/change_work.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
-#include "ui/document/offered_steps.h"
+#include "ui/document/open_question.h"
 #include "ui/document/preferences.h"
 #include "ui/plan/plan_files.h"
 #include "ui/plan/plan_page.h"
@@ -233,7 +234,7 @@ void PlanView::refresh()
     setAccessibleName(paragraphOf({page_->content().title, page_->content().subtitle}));
 
     const bool isAhead = state() == State::Planning || state() == State::Ready;
-    const bool asksForTopicId = isAhead && needsTopicId(way(), document.findings());
+    const bool asksForTopicId = isAhead && core::needsTopicId(way(), document.findings());
     page_->topicId().setVisible(asksForTopicId);
     if (asksForTopicId) {
         page_->topicId().setId(way().topicId, knownTopicId(way()));
@@ -327,7 +328,7 @@ void PlanView::press(PlanButton button)
     case PlanButton::PlanAgain:
         return context_.document.reloadChangedFiles(); // takeGlance() goes on
     case PlanButton::Place:
-        return context_.pages.planRepair({.verb = RepairRequest::Verb::Place, .output = facts_.planned.output});
+        return context_.pages.planRepair({.verb = core::RepairRequest::Verb::Place, .output = facts_.planned.output});
     case PlanButton::Stop:
         return job_.isNull() ? void() : job_->stop();
     case PlanButton::Execute:

@@ -31,7 +31,7 @@ public:
     State state() const { return facts_.state; }
     const PlanFacts& facts() const { return facts_; }
     const core::RepairPlan* plan() const { return facts_.planned.plan.get(); }
-    const RepairRequest& way() const { return facts_.request; }
+    const core::RepairRequest& way() const { return facts_.request; }
     /// What the page has changed on disk, or begun to.
     const std::optional<core::ChangeRecord>& change() const { return change_; }
     PlanPage& page() const { return *page_; }
@@ -69,15 +69,15 @@ private:
 
     // plan_view_plans.cpp: what is asked for, and how it is planned.
     void startAnew();
-    void setRequest(std::optional<RepairRequest> request);
+    void setRequest(std::optional<core::RepairRequest> request);
     void takeGlance();
     void takeSettings();
     std::vector<const core::Step*> advisedSteps() const;
-    RepairRequest advisedRequest() const;
-    RepairRequest chosenRequest() const;
+    core::RepairRequest advisedRequest() const;
+    core::RepairRequest chosenRequest() const;
     void setCopies(std::vector<std::string> paths);
     void setAcceptsLoss(bool accepts);
-    std::string knownTopicId(const RepairRequest& request) const;
+    std::string knownTopicId(const core::RepairRequest& request) const;
     void takeTopicId(const QString& id);
     QString whyNoPlan() const;
     void makePlan();
@@ -86,12 +86,12 @@ private:
     void checkNow();
     PlanSource source() const;
     core::RepairPlan chosenPlan() const;
-    bool isOfCase(const RepairRequest& request) const; // it covers all brokers
+    bool isOfCase(const core::RepairRequest& request) const; // it covers all brokers
     std::set<std::string> casePartitions() const;      // as PlanSource::ofCase
     bool isRecord() const { return state() == State::Done || change_.has_value(); }
 
     // What the user has asked for and chosen.
-    std::optional<RepairRequest> asked_;      // nothing: the steps of the assessment
+    std::optional<core::RepairRequest> asked_; // nothing: the steps of the assessment
     std::string aim_;                         // the id of the finding to fix; empty: all
     std::vector<std::string> copies_;         // of other replicas
     std::optional<bool> acceptsLoss_;         // nothing: as asked for or advised

@@ -3,6 +3,7 @@
 
 #include "core/io/spool.h"
 #include "core/remedy/repair/planner/case_repair.h"
+#include "core/remedy/repair/planner/offered_repairs.h"
 #include "ui/bytes/diff_panel.h"
 #include "ui/document/change_work.h"
 #include "ui/document/document.h"
@@ -24,7 +25,7 @@ void PlanView::startAnew()
     }
 }
 
-void PlanView::setRequest(std::optional<RepairRequest> request)
+void PlanView::setRequest(std::optional<core::RepairRequest> request)
 {
     asked_ = std::move(request);
     aim_.clear();
@@ -63,7 +64,7 @@ void PlanView::takeSettings()
     }
 }
 
-bool PlanView::isOfCase(const RepairRequest& request) const
+bool PlanView::isOfCase(const core::RepairRequest& request) const
 {
     const Document& document = context_.document;
     if (!document.hasGlance() || document.glance().opened.logDirs == nullptr || !isStaged(request)) {
@@ -96,26 +97,26 @@ std::vector<const core::Step*> PlanView::advisedSteps() const
     const auto concerns = [&](const core::Finding& each) {
         return (aim_.empty() || each.id == aim_) && (names.empty() || names.contains(core::lastName(each.partition())));
     };
-    return checked ? repairSteps(*checked, concerns) : std::vector<const core::Step*>();
+    return checked ? core::repairSteps(*checked, concerns) : std::vector<const core::Step*>();
 }
 
 /// It accepts a loss only if a step of the check does.
-RepairRequest PlanView::advisedRequest() const
+core::RepairRequest PlanView::advisedRequest() const
 {
     const std::vector<const core::Step*> steps = advisedSteps();
     if (steps.empty()) { // a note, what startup would repair, or what needs a topic ID
         const Document& document = context_.document;
-        RepairRequest request{.verb = RepairRequest::Verb::Findings,
-                              .ids = aim_.empty() ? std::set<std::string>() : std::set{aim_}};
+        core::RepairRequest request{.verb = core::RepairRequest::Verb::Findings,
+                                    .ids = aim_.empty() ? std::set<std::string>() : std::set{aim_}};
         request.lossless =
-            document.isLogDir() || isOfCase(request) || (aim_.empty() && lacksRecords(document.findings()));
+            document.isLogDir() || isOfCase(request) || (aim_.empty() && core::anyLacksRecords(document.findings()));
         return request;
     }
 
     // The terminal has one step for what loses nothing, and further ones for the losses. One plan does them all.
-    RepairRequest request = *steps.front()->repair;
+    core::RepairRequest request = *steps.front()->repair;
     for (const core::Step* const step : steps) {
-        const RepairRequest& next = *step->repair;
+        const core::RepairRequest& next = *step->repair;
         if (!isStaged(request) || !next.acceptLoss) {
             continue;
         }
@@ -129,13 +130,13 @@ RepairRequest PlanView::advisedRequest() const
     return request;
 }
 
-RepairRequest PlanView::chosenRequest() const
+core::RepairRequest PlanView::chosenRequest() const
 {
-    RepairRequest request = asked_ ? *asked_ : advisedRequest();
+    core::RepairRequest request = asked_ ? *asked_ : advisedRequest();
     if (isStaged(request)) {
-        request = withChoices(request, copies_, acceptsLoss_.value_or(request.acceptLoss));
+        request = core::withChoices(request, copies_, acceptsLoss_.value_or(request.acceptLoss));
     }
-    if (needsTopicId(request, context_.document.findings())) {
+    if (core::needsTopicId(request, context_.document.findings())) {
         request.topicId = typedTopicId_ ? *typedTopicId_ : knownTopicId(request);
     }
     return request;
@@ -159,10 +160,10 @@ void PlanView::setAcceptsLoss(bool accepts)
     }
 }
 
-std::string PlanView::knownTopicId(const RepairRequest& request) const
+std::string PlanView::knownTopicId(const core::RepairRequest& request) const
 {
     const Document& document = context_.document;
-    const std::string told = proposedTopicId(request, document.findings());
+    const std::string told = core::proposedTopicId(request, document.findings());
     const core::PartitionDir* partition = document.partition();
     if (!told.empty() || document.cluster() == nullptr || partition == nullptr || !partition->name) {
         return told;
@@ -219,7 +220,7 @@ void PlanView::makePlan()
 {
     Document& document = context_.document;
     ++round_;
-    facts_ = {.request = asked_.value_or(RepairRequest{.verb = RepairRequest::Verb::Findings})};
+    facts_ = {.request = asked_.value_or(core::RepairRequest{.verb = core::RepairRequest::Verb::Findings})};
     change_.reset();
     waiting_ = false;
     page_->files().steps().setPlan(nullptr);
@@ -240,7 +241,7 @@ void PlanView::makePlan()
         setState(State::Failed);
         return;
     }
-    waiting_ = !document.isAssessed() && (way().verb == RepairRequest::Verb::Findings || !document.hasSettings());
+    waiting_ = !document.isAssessed() && (way().verb == core::RepairRequest::Verb::Findings || !document.hasSettings());
     if (waiting_) {
         setState(State::Planning);
         return;
@@ -274,7 +275,7 @@ void PlanView::takePlan(const core::Result<PlannedRepair>& result)
     facts_.planned = result.value();
     facts_.state = State::Ready;
     page_->files().steps().setPlan(facts_.planned.plan,
-                                   isChoosable(*plan()) && way().verb == RepairRequest::Verb::Rebuild,
+                                   isChoosable(*plan()) && way().verb == core::RepairRequest::Verb::Rebuild,
                                    facts_.planned.checkpoints);
     page_->strips().setPlaces(placesOf(facts_.planned));
     checkOutcome();

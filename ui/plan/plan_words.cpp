@@ -16,7 +16,7 @@ namespace ui {
 
 namespace {
 
-using Verb = RepairRequest::Verb;
+using Verb = core::RepairRequest::Verb;
 using StatementKind = PlanStatement::Kind;
 
 class Say {

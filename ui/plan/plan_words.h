@@ -17,7 +17,7 @@ enum class PlanState {
 
 struct PlanFacts {
     PlanState state = PlanState::Idle;
-    RepairRequest request = {};
+    core::RepairRequest request = {};
     PlannedRepair planned = {};                                  // without a plan until it is made
     std::optional<core::Result<core::PlanOutcome>> outcome = {}; // of the chosen steps, once it is known
     int steps = 0;                                               // that are chosen

@@ -87,8 +87,8 @@ core::Result<core::PlanOutcome> planOutcome(const PlanSource& source, std::span<
 
 namespace {
 
-core::Result<PlannedRepair> makeDirectoryPlan(const PlanSource& source, RepairRequest request, core::PlanNotes& notes,
-                                              const core::RunContext& context)
+core::Result<PlannedRepair> makeDirectoryPlan(const PlanSource& source, core::RepairRequest request,
+                                              core::PlanNotes& notes, const core::RunContext& context)
 {
     const core::Case& subject = *source.subject;
     request.start = subject.contextOf(subject.indexOf());
@@ -156,7 +156,7 @@ void prepareForJournals(PlannedRepair& planned, const core::Case& subject, const
 
 /// A folder that is no broker of the replica's cluster is not compared with it, and only gives batches on request.
 std::vector<std::string> unusedCopies(const core::Case& subject, const core::PlanSummary& summary,
-                                      const RepairRequest& request)
+                                      const core::RepairRequest& request)
 {
     constexpr std::size_t kMostOffered = 3;
     std::vector<std::string> paths;
@@ -258,7 +258,7 @@ std::vector<ReplicaSegments> segmentsAroundPlan(const PlannedRepair& planned, co
     return all;
 }
 
-core::Result<PlannedRepair> planAndSummarize(const PlanSource& source, const RepairRequest& request,
+core::Result<PlannedRepair> planAndSummarize(const PlanSource& source, const core::RepairRequest& request,
                                              const core::RunContext& context)
 {
     core::PlanNotes notes;
@@ -306,7 +306,7 @@ core::Result<PlannedRepair> planAndSummarize(const PlanSource& source, const Rep
 
 } // namespace
 
-core::Result<PlannedRepair> makePlan(const PlanSource& source, const RepairRequest& request,
+core::Result<PlannedRepair> makePlan(const PlanSource& source, const core::RepairRequest& request,
                                      const core::RunContext& context)
 {
     if (!isStaged(request) || source.found == nullptr) {
@@ -323,9 +323,9 @@ core::Result<PlannedRepair> makePlan(const PlanSource& source, const RepairReque
     return planAndSummarize(source, request, progress.context());
 }
 
-bool isStaged(const RepairRequest& request)
+bool isStaged(const core::RepairRequest& request)
 {
-    return request.verb == RepairRequest::Verb::Findings && !request.downgrade;
+    return request.verb == core::RepairRequest::Verb::Findings && !request.downgrade;
 }
 
 bool isChoosable(const core::RepairPlan& plan)
@@ -354,7 +354,7 @@ core::RepairPlan chooseSteps(const core::RepairPlan& plan, const std::vector<boo
     }
     if (chosen.steps.size() < plan.steps.size()) {
         chosen.command.clear();
-        RepairRequest request;
+        core::RepairRequest request;
         request.start.settings = settings;
         for (const auto& [kind, bases] : segments) {
             request.rebuild = {bases, {kind}};

@@ -11,10 +11,10 @@
 #include "core/change/executor.h"
 #include "core/diagnosis/catalogue/finding.h"
 #include "core/records/compare/difference.h"
+#include "core/remedy/repair/planner/offered_repairs.h"
 #include "core/remedy/repair/planner/plan_outcome.h"
 #include "core/report/plan/plan_balance.h"
 #include "core/storage/segment/partition.h"
-#include "ui/document/repair_request.h"
 #include "ui/plan/plan_steps_model.h"
 
 namespace ui {
@@ -66,11 +66,11 @@ struct PlannedRepair {
 Preflight checkPlan(const PlannedRepair& planned, const std::string& backupRoot);
 
 /// Errors: as the verbs; Unsupported when the partition is not on disk.
-core::Result<PlannedRepair> makePlan(const PlanSource& source, const RepairRequest& request,
+core::Result<PlannedRepair> makePlan(const PlanSource& source, const core::RepairRequest& request,
                                      const core::RunContext& context);
 /// It corrects what it can, then copies from other replicas, and can accept the loss of the rest. The other requests do
 /// one thing.
-bool isStaged(const RepairRequest& request);
+bool isStaged(const core::RepairRequest& request);
 
 /// Takes the steps in memory, checks the result and predicts its startup.
 core::Result<core::PlanOutcome> planOutcome(const PlanSource& source, std::span<const core::RepairPlan> plans,

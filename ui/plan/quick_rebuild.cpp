@@ -12,6 +12,7 @@
 
 #include "core/base/kafka_names.h"
 #include "core/change/preflight.h"
+#include "core/remedy/repair/planner/offered_repairs.h"
 #include "core/report/indexes/index_health.h"
 #include "ui/document/change_work.h"
 #include "ui/document/document.h"
@@ -32,7 +33,7 @@ struct RebuildAttempt {
     std::optional<core::Error> failureOfJob() const { return done.failure; }
 };
 
-core::Result<RebuildAttempt> planAndExecute(const PlanSource& source, const RepairRequest& request,
+core::Result<RebuildAttempt> planAndExecute(const PlanSource& source, const core::RepairRequest& request,
                                             const core::RunContext& context)
 {
     const core::Result<PlannedRepair> planned = makePlan(source, request, context);
@@ -112,7 +113,7 @@ bool QuickRebuild::allows(const core::Finding& finding) const
     }
     // Live: a broker holds the lock. The lab's files are not on disk, but the lab rebuilds them itself.
     const bool isWritable = !document.isLive() && (!pathOnDisk(document).empty() || redirected_);
-    if (!isWritable || !hasLossless({&finding, 1}) || isOnFailingDisk(document)) {
+    if (!isWritable || !core::hasLossless({&finding, 1}) || isOnFailingDisk(document)) {
         return false;
     }
     if (namesLostOffset(finding, ShownAccount::of(context_.document).account().get())) {
@@ -210,7 +211,8 @@ void QuickRebuild::start(std::set<std::string> ids)
     }
 
     path_ = pathOnDisk(document);
-    const RepairRequest request{.verb = RepairRequest::Verb::Findings, .ids = std::move(ids), .lossless = true};
+    const core::RepairRequest request{
+        .verb = core::RepairRequest::Verb::Findings, .ids = std::move(ids), .lossless = true};
     document.run<RebuildAttempt>(
         &document, {QStringLiteral("write.rebuild"), JobSlot::Writing}, tr("Rebuilding indexes"),
         std::bind_front(planAndExecute, planSourceOf(document, backupRootOf(context_.preferences)), request),

@@ -11,6 +11,7 @@
 #include "core/diagnosis/listing/search_check.h"
 #include "core/records/query/find_query.h"
 #include "core/records/query/unsearched_values.h"
+#include "core/records/statistics/segment_times.h"
 #include "core/storage/segment/record_scan.h"
 #include "ui/bytes/byte_rows_page.h"
 #include "ui/document/log_steps.h"
@@ -677,11 +678,11 @@ void LogView::dropFilterOfOtherTopic()
 /// The table has only some of the rows. The segments tell before it does that there are several days.
 void LogView::noteDaysInView()
 {
-    std::optional<TimeSpan> times = ShownTopic::of(context_.document).log()->times;
+    std::optional<core::TimeSpan> times = ShownTopic::of(context_.document).log()->times;
     if (context_.document.partition() != nullptr) {
         for (const core::SegmentGlance& segment : context_.document.glance().segments) {
-            includeTime(times, segment.firstTimestamp);
-            includeTime(times, segment.lastTimestamp);
+            core::includeTime(times, segment.firstTimestamp);
+            core::includeTime(times, segment.lastTimestamp);
         }
     }
     if (times && shownDateTime(times->first).date() != shownDateTime(times->last).date()) {

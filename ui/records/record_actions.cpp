@@ -19,6 +19,7 @@
 #include "core/base/escape.h"
 #include "core/records/query/find_query.h"
 #include "core/records/query/time_order.h"
+#include "core/remedy/repair/record_choice.h"
 #include "core/report/listings/listed_export.h"
 #include "core/report/ticket/report_file.h"
 #include "core/storage/input/schema_files.h"
@@ -486,13 +487,13 @@ void RecordActions::exportReadable(const core::ListPlace& unit)
     menu->setActiveAction(all);
 }
 
-void RecordActions::exportChoice(const RecordChoice& choice)
+void RecordActions::exportChoice(const core::RecordChoice& choice)
 {
     const QString name = QStringLiteral("%1-offsets-%2-%3%4")
                              .arg(context_.document.title(), QString::number(choice.offsets.first().value),
                                   QString::number(choice.offsets.spans().back().to.value - 1),
                                   choice.isCorrected ? QStringLiteral("-corrected") : QString());
-    askAndExport(name, {.filter = core::parseBatchFilter(choice.filter().toStdString()).filter, .choice = choice});
+    askAndExport(name, {.filter = core::parseBatchFilter(choice.filter()).filter, .choice = choice});
 }
 
 void RecordActions::exportForStep(const StepExport& wanted)

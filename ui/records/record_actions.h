@@ -9,7 +9,7 @@
 
 #include "core/records/query/record_list.h"
 #include "core/records/query/search.h"
-#include "ui/document/record_choice.h"
+#include "core/remedy/repair/record_choice.h"
 #include "ui/document/view.h"
 
 class QMenu;
@@ -37,7 +37,7 @@ struct ExportScope {
     std::optional<core::Offset> segment = {};
     bool readCommitted = false;
     std::shared_ptr<const std::set<core::ListPlace>> places = {}; // only these records or whole batches
-    std::optional<RecordChoice> choice = {};                      // only these, whatever the Records page shows
+    std::optional<core::RecordChoice> choice = {};                // only these, whatever the Records page shows
     std::shared_ptr<const core::RecordList> exactlyFrom = {};     // byte for byte from here, instead of what is shown
     bool isMerged = false;                                        // in time order; not for chosen records
     std::shared_ptr<const core::LatestRecords> latest = {};       // only these
@@ -59,7 +59,7 @@ public:
     /// Asks for a file, and writes the readable records of a corrupt batch or range to it.
     void exportReadable(const core::ListPlace& unit);
     /// Asks for a file, and writes exactly these records to it. There must be some.
-    void exportChoice(const RecordChoice& choice);
+    void exportChoice(const core::RecordChoice& choice);
     /// Asks for a file, and does what the command of a step would do.
     void exportForStep(const StepExport& wanted);
 

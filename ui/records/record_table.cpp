@@ -13,6 +13,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/records/statistics/segment_times.h"
 #include "ui/document/shown_topic.h"
 #include "ui/records/record_delegate.h"
 #include "ui/widgets/fonts.h"
@@ -307,9 +308,9 @@ void RecordTable::keepDates()
 
 void RecordTable::noteDays()
 {
-    std::optional<TimeSpan> times;
+    std::optional<core::TimeSpan> times;
     for (int number = 0; number < model_.rowCount(); ++number) {
-        includeTime(times, model_.at(number).selection.time);
+        core::includeTime(times, model_.at(number).selection.time);
     }
     if (!times) {
         return;

@@ -11,6 +11,7 @@
 
 #include "core/diagnosis/replicas/replica_check.h"
 #include "core/diagnosis/replicas/replica_findings.h"
+#include "core/remedy/repair/planner/offered_repairs.h"
 #include "core/report/ticket/report_damage.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
@@ -97,8 +98,8 @@ void ReplicasView::planRestore()
     if (compare_->isOtherInCase()) {
         context_.pages.planFix();
     } else {
-        const RepairRequest repair{.verb = RepairRequest::Verb::Findings};
-        context_.pages.planRepair(withChoices(repair, {encodedName(compare_->other())}, /*givesUp=*/false));
+        const core::RepairRequest repair{.verb = core::RepairRequest::Verb::Findings};
+        context_.pages.planRepair(core::withChoices(repair, {encodedName(compare_->other())}, /*givesUp=*/false));
     }
 }
 

@@ -6,7 +6,7 @@
 
 #include "core/broker/startup/what_if.h"
 #include "ui/document/document.h"
-#include "ui/document/offered_steps.h"
+#include "ui/document/open_question.h"
 #include "ui/widgets/fact_list.h"
 #include "ui/widgets/fonts.h"
 #include "ui/widgets/widgets.h"

@@ -6,6 +6,7 @@
 #include <cmath>
 
 #include "core/base/clock.h"
+#include "core/records/statistics/segment_times.h"
 #include "ui/timeline/timeline_painter.h"
 #include "ui/timeline/zoom_controls.h"
 #include "ui/widgets/widgets.h"
@@ -96,7 +97,7 @@ TopicLanes TopicCanvas::lanes() const
 /// The times of the segments come from their ends, and a record between them can have any timestamp.
 ValueRange TopicCanvas::wholeRange() const
 {
-    TimeSpan all = log_->times.value_or(TimeSpan());
+    core::TimeSpan all = log_->times.value_or(core::TimeSpan());
     if (log_->times && !matches_.empty() && matches_.back().time < core::kYear10000) {
         all.include({.first = matches_.front().time, .last = matches_.back().time});
     }

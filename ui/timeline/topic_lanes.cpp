@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "core/records/statistics/segment_times.h"
 #include "ui/document/scope.h"
 
 namespace ui {
@@ -15,7 +16,7 @@ std::size_t dividedRoundingUp(std::size_t whole, std::size_t divisor)
 }
 
 /// Assumes that the segment was written at an even rate. A place in another file than the log counts as its middle.
-std::int64_t estimatedTimeOf(const core::Finding& finding, std::size_t place, const TopicSegment& segment)
+std::int64_t estimatedTimeOf(const core::Finding& finding, std::size_t place, const core::TimedSegment& segment)
 {
     double share = 0.5;
     if (place < finding.places.size() && finding.file.ends_with(".log") && segment.bytes > 0) {
@@ -31,13 +32,14 @@ std::optional<std::int64_t> timeOfFault(const core::Finding& finding, std::size_
     if (!finding.segment || partition.segments.empty()) {
         return std::nullopt;
     }
-    const auto after = std::ranges::upper_bound(partition.segments, finding.segment->value, {}, &TopicSegment::base);
+    const auto after =
+        std::ranges::upper_bound(partition.segments, finding.segment->value, {}, &core::TimedSegment::base);
     if (after == partition.segments.begin()) {
         return after->times.first;
     }
 
     // The segment of the finding may be missing, or belong to another replica that has rolled elsewhere.
-    const TopicSegment& segment = *std::prev(after);
+    const core::TimedSegment& segment = *std::prev(after);
     return segment.base == finding.segment->value ? estimatedTimeOf(finding, place, segment) : segment.times.last;
 }
 

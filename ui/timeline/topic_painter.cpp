@@ -9,6 +9,7 @@
 #include <cmath>
 #include <map>
 
+#include "core/records/statistics/segment_times.h"
 #include "ui/timeline/timeline_painter.h"
 #include "ui/widgets/icons.h"
 #include "ui/widgets/style_paint.h"
@@ -73,7 +74,7 @@ struct SegmentPixels {
 };
 
 /// Cut to the scale, and wide enough to be seen. Nothing if it is out of sight.
-std::optional<SegmentPixels> pixelsOfSegment(const TopicSegment& segment, const TimelineScale& scale)
+std::optional<SegmentPixels> pixelsOfSegment(const core::TimedSegment& segment, const TimelineScale& scale)
 {
     if (segment.times.last < scale.range().from || segment.times.first > scale.range().to) {
         return std::nullopt;
@@ -197,7 +198,7 @@ void TopicPainter::segmentsAsOne(std::size_t number)
     const PartitionRun run = scene_.lanes.partitionsOf(number);
     CoveredColumns covered(scene_.scale);
     for (const TopicPartition& partition : std::span(scene_.log.partitions).subspan(run.first, run.count)) {
-        for (const TopicSegment& segment : partition.segments) {
+        for (const core::TimedSegment& segment : partition.segments) {
             const std::optional<SegmentPixels> pixels = pixelsOfSegment(segment, scene_.scale);
             if (pixels && (run.count > 1 || pixels->right - pixels->left < kLeastSeparateWidth)) {
                 covered.cover(pixels->left, pixels->right);
@@ -209,8 +210,8 @@ void TopicPainter::segmentsAsOne(std::size_t number)
 
 void TopicPainter::separateSegments(std::size_t number, const TopicPartition& partition)
 {
-    std::vector<std::pair<SegmentPixels, const TopicSegment*>> wide;
-    for (const TopicSegment& segment : partition.segments) {
+    std::vector<std::pair<SegmentPixels, const core::TimedSegment*>> wide;
+    for (const core::TimedSegment& segment : partition.segments) {
         const std::optional<SegmentPixels> pixels = pixelsOfSegment(segment, scene_.scale);
         if (pixels && pixels->right - pixels->left >= kLeastSeparateWidth) {
             wide.emplace_back(*pixels, &segment);
@@ -239,7 +240,7 @@ void TopicPainter::separateSegments(std::size_t number, const TopicPartition& pa
     }
 }
 
-void TopicPainter::segmentLabel(std::size_t number, const TopicSegment& segment, QRectF box)
+void TopicPainter::segmentLabel(std::size_t number, const core::TimedSegment& segment, QRectF box)
 {
     const QString name = formatSegment(segment.base);
     const double nameWidth = boldMetrics_.horizontalAdvance(name);

@@ -4,6 +4,7 @@
 #include <QCoreApplication>
 #include <QPainter>
 
+#include "core/records/statistics/segment_times.h"
 #include "ui/timeline/topic_lanes.h"
 #include "ui/widgets/fonts.h"
 
@@ -51,7 +52,7 @@ private:
     void lane(std::size_t number);
     void segmentsAsOne(std::size_t number);
     void separateSegments(std::size_t number, const TopicPartition& partition);
-    void segmentLabel(std::size_t number, const TopicSegment& segment, QRectF box);
+    void segmentLabel(std::size_t number, const core::TimedSegment& segment, QRectF box);
     void matchMarks();
     void cursor();
     void faults();

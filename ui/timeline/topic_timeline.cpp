@@ -6,6 +6,7 @@
 #include <set>
 
 #include "core/diagnosis/offsets/account.h"
+#include "core/records/statistics/segment_times.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
 #include "ui/document/navigator.h"
@@ -30,7 +31,7 @@ constexpr int kRoomOfLanes = 120;
 constexpr int kRoomOfExpandedLanes = 336; // 24 lanes then have room for their names
 
 /// "28 to 31 Dec 2026"
-QString daysOf(const TimeSpan& times)
+QString daysOf(const core::TimeSpan& times)
 {
     const QDate first = shownDateTime(times.first).date();
     const QDate last = shownDateTime(times.last).date();

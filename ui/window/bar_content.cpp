@@ -11,6 +11,7 @@
 #include "core/diagnosis/incidents/problem_order.h"
 #include "core/diagnosis/permission/permission_words.h"
 #include "core/io/path.h"
+#include "core/remedy/repair/planner/offered_repairs.h"
 #include "core/remedy/steps/case_fixes.h"
 #include "ui/document/demo.h"
 #include "ui/document/document.h"
@@ -228,7 +229,7 @@ void chooseButton(const Document& document, const QuickRebuild& rebuild, const B
     const SharedAssessment result = document.assessment();
     const bool canWrite = result != nullptr && document.isOnDisk() && !document.isLive();
     const bool planTakesReplica =
-        canWrite && words.button == BarButton::ShowFix && !partitionsNeedingReplica(*result).empty();
+        canWrite && words.button == BarButton::ShowFix && !core::partitionsNeedingReplica(*result).empty();
     if (planTakesReplica || (canWrite && place.chosenPartitions > 1)) {
         words.button = BarButton::Plan;
         words.count = place.chosenPartitions;

@@ -11,6 +11,7 @@
 #include "core/base/release_rules.h"
 #include "core/base/typed_value.h"
 #include "core/case/known_copies.h"
+#include "core/remedy/repair/planner/offered_repairs.h"
 #include "ui/document/extract.h"
 #include "ui/document/failing_disk.h"
 #include "ui/document/names.h"
@@ -28,7 +29,7 @@ namespace ui {
 
 namespace {
 
-using Verb = RepairRequest::Verb;
+using Verb = core::RepairRequest::Verb;
 
 /// What it was a change of: a partition dir, or a log dir.
 QString nameOf(const core::ChangeRecord& change)
@@ -55,7 +56,7 @@ RepairActions::RepairActions(MainWindow& window, Preferences& preferences)
         actions_.handle(QString::fromLatin1(id), &window_, run,
                         [this, enabled] { return workspace() != nullptr && enabled(); });
     };
-    const auto plan = [this](RepairRequest request) { workspace()->pages().planRepair(std::move(request)); };
+    const auto plan = [this](core::RepairRequest request) { workspace()->pages().planRepair(std::move(request)); };
     const auto isReal = [this] { return !document().isPrediction(); };
     const auto onDisk = [this] { return !document().isPrediction() && !isOnFailingDisk(document()); };
 
@@ -75,16 +76,17 @@ RepairActions::RepairActions(MainWindow& window, Preferences& preferences)
     };
     on("repair.rebuild", planRebuild, onDisk);
 
-    const RepairRequest snapshots{.rebuild = {.kinds = {core::IndexKind::TxnIndex, core::IndexKind::Snapshot}}};
+    const core::RepairRequest snapshots{.rebuild = {.kinds = {core::IndexKind::TxnIndex, core::IndexKind::Snapshot}}};
     on("repair.other.snapshots", std::bind_front(plan, snapshots), onDisk);
-    on("repair.other.recover", std::bind_front(plan, RepairRequest{.verb = Verb::Recover}), onDisk);
-    on("repair.other.clean", std::bind_front(plan, RepairRequest{.verb = Verb::Clean}), onDisk);
-    on("repair.other.salvage", std::bind_front(plan, RepairRequest{.verb = Verb::Salvage}), isReal); // writes a copy
+    on("repair.other.recover", std::bind_front(plan, core::RepairRequest{.verb = Verb::Recover}), onDisk);
+    on("repair.other.clean", std::bind_front(plan, core::RepairRequest{.verb = Verb::Clean}), onDisk);
+    on("repair.other.salvage", std::bind_front(plan, core::RepairRequest{.verb = Verb::Salvage}),
+       isReal); // writes a copy
     on("repair.other.truncate", std::bind_front(&RepairActions::askWhereToTruncate, this), onDisk);
     for (const auto& [action, verb] : {std::pair{"repair.other.split", core::RepairVerb::Split},
                                        std::pair{"repair.other.epochs", core::RepairVerb::LeaderEpochs},
                                        std::pair{"repair.other.checkpoints", core::RepairVerb::Checkpoint}}) {
-        const auto ids = [this, verb] { return idsWith(document().findings(), verb); };
+        const auto ids = [this, verb] { return core::idsWith(document().findings(), verb); };
         const auto planIds = [plan, ids] { plan({.verb = Verb::Findings, .ids = ids()}); };
         on(action, planIds, [onDisk, ids] { return onDisk() && !ids().empty(); });
     }

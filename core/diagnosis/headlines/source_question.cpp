@@ -438,4 +438,32 @@ Text assumingCrash(const Text& statement)
     return sentence(CORE_TEXT("core", "If the broker crashed, %1"), {arg::afterComma(statement)});
 }
 
+std::vector<Step> stepsToOffer(const Assessment& assessment, const CaseIncident& incident)
+{
+    if (assessment.question == nullptr) {
+        return incident.steps;
+    }
+
+    // The advice of a note is not among the steps of the case.
+    if (incident.first.kind != Incident::Kind::Problem) {
+        std::vector<Step> advice = incident.steps;
+        std::erase_if(advice, [](const Step& step) { return step.startsBroker || step.kind == StepSpec::Start; });
+        return advice;
+    }
+    std::vector<Step> steps = stepsBeforeAnswer(assessment);
+    std::erase_if(steps,
+                  [&incident](const Step& step) { return std::ranges::count(step.incidents, incident.index) == 0; });
+    return steps;
+}
+
+bool awaitsAnswer(const Assessment& assessment, const Finding& finding)
+{
+    if (assessment.question == nullptr) {
+        return false;
+    }
+    return std::ranges::any_of(assessment.incidents.at(assessment.question->incident).findings, [&](std::size_t i) {
+        return assessment.findings[i].id == finding.id && assessment.findings[i].file == finding.file;
+    });
+}
+
 } // namespace core

@@ -61,6 +61,12 @@ std::vector<Text> answerSentences(const SourceQuestion& question, CrashSteps ste
 /// Without a question, these are all steps.
 std::vector<Step> stepsBeforeAnswer(const Assessment& assessment);
 
+/// The steps of one of the incidents that may be offered while the question is open.
+std::vector<Step> stepsToOffer(const Assessment& assessment, const CaseIncident& incident);
+
+/// Whether the finding is a problem only if the brokers crashed, and the user has not said yet whether they did.
+bool awaitsAnswer(const Assessment& assessment, const Finding& finding);
+
 /// "If the broker crashed, the last 3 records of orders-0 are missing."
 Text assumingCrash(const Text& statement);
 

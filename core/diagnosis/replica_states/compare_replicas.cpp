@@ -266,4 +266,28 @@ bool needsRestoring(const PartitionReplicas& partition, const ReplicaComparison&
     return !state.running && (state.absent || isEmptyVoter || mayBeElected);
 }
 
+std::int64_t offsetsLackedBy(const ReplicaNeeds& needs)
+{
+    // Another history is another topic ID, a divergence, or a log that ends before the others start (`outdated`).
+    std::int64_t lack = needs.otherTopic || needs.divergedAt || needs.outdated ? INT64_MAX : 0;
+    for (const ReplicaFill& fill : needs.fills) {
+        lack += std::min(fill.offsets.size(), INT64_MAX - lack);
+    }
+    return lack;
+}
+
+std::optional<std::size_t> intactSourceOf(const ReplicaNeeds& needs, Offset offset)
+{
+    // From the divergence on, the other replicas have different records at the same offsets.
+    if (needs.divergedAt && offset >= *needs.divergedAt) {
+        return std::nullopt;
+    }
+    for (const ReplicaFill& fill : needs.fills) {
+        if (offset >= fill.offsets.from && offset < fill.offsets.to) {
+            return fill.source;
+        }
+    }
+    return std::nullopt;
+}
+
 } // namespace core

@@ -19,4 +19,10 @@ bool lagsBehind(const PartitionReplicas& partition, const ReplicaComparison& com
 /// or can be elected and lacks records. False also for a damaged replica that a restore cannot help.
 bool needsRestoring(const PartitionReplicas& partition, const ReplicaComparison& comparison, std::size_t replica);
 
+/// The number of offsets that other replicas have and this one lacks. A replica of another history lacks all.
+std::int64_t offsetsLackedBy(const ReplicaNeeds& needs);
+
+/// The number of a replica that has this offset of the same history intact. Nothing if none is known to.
+std::optional<std::size_t> intactSourceOf(const ReplicaNeeds& needs, Offset offset);
+
 } // namespace core

@@ -68,4 +68,15 @@ std::vector<AssignedPartition> ClusterState::assignedTo(std::int32_t node, const
     return assigned;
 }
 
+bool hasSingleReplica(const ClusterState* cluster, const PartitionDir* partition)
+{
+    if (cluster == nullptr || partition == nullptr || !partition->name) {
+        return false;
+    }
+    const ClusterTopic* const topic = cluster->topicNamed(partition->name->topic);
+    const ClusterPartition* const assigned =
+        topic != nullptr ? cluster->partitionOf(topic->id, partition->name->partition) : nullptr;
+    return assigned != nullptr && assigned->replicas.size() == 1;
+}
+
 } // namespace core

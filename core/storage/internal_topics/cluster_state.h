@@ -19,6 +19,7 @@
 #include "core/base/run_context.h"
 #include "core/base/text.h"
 #include "core/io/directory.h"
+#include "core/storage/segment/partition.h"
 
 namespace core {
 
@@ -177,5 +178,8 @@ struct ClusterState {
 /// Io when a file cannot be read, Cancelled; damage in a file is told in `skipped`.
 Result<std::optional<ClusterState>> readClusterState(const Directory& logDir, const RunContext& context,
                                                      std::optional<Offset> asOf = {});
+
+/// Whether the cluster metadata assigns the partition to a single broker. False if that is unknown, as with a null.
+bool hasSingleReplica(const ClusterState* cluster, const PartitionDir* partition);
 
 } // namespace core

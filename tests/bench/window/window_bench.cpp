@@ -20,6 +20,7 @@
 #include <utility>
 
 #include "core/base/kafka_names.h"
+#include "core/records/statistics/segment_times.h"
 #include "tests/bench/measure.h"
 #include "tests/bench/reading.h"
 #include "tests/bench/sections.h"
@@ -391,7 +392,7 @@ private:
 
         std::vector<double> jumps;
         for (int i = 1; i <= options_.repeats; ++i) {
-            const ui::TimeSpan times = log.times.value_or(ui::TimeSpan());
+            const core::TimeSpan times = log.times.value_or(core::TimeSpan());
             const core::TimestampMs time{times.last - (times.last - times.first) * i / (options_.repeats + 1)};
             jumps.push_back(secondsOf([&] {
                 window_->workspace()->navigator().goToTime(time);

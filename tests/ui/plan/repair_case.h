@@ -105,7 +105,7 @@ public:
         QTRY_VERIFY2(plan()->executeButton()->isEnabled(), qPrintable(said(*plan(), Band::Refused)));
         plan()->executeButton()->click();
     }
-    void chooseExpertRepair(ui::RepairRequest::Verb verb) const
+    void chooseExpertRepair(core::RepairRequest::Verb verb) const
     {
         QTRY_VERIFY(isReady());
         shown->workspace().pages().planRepair({.verb = verb});

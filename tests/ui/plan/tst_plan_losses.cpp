@@ -138,7 +138,7 @@ private Q_SLOTS:
         broker.expectExportOf(27);
 
         // The last segment has the offsets 7530 to 9786.
-        broker.shown->workspace().pages().planRepair({.verb = ui::RepairRequest::Verb::Truncate, .to = {7530}});
+        broker.shown->workspace().pages().planRepair({.verb = core::RepairRequest::Verb::Truncate, .to = {7530}});
         broker.expectExportOf(9787 - 7530);
     }
 
@@ -237,7 +237,7 @@ private Q_SLOTS:
         faults.shown = std::make_unique<test::ShownWindow>(faults.logDir, faults.backups);
         QTRY_VERIFY(faults.shown->isReady());
         faults.shown->workspace().pages().planRepair(
-            {.verb = ui::RepairRequest::Verb::Findings, .lossless = true, .partitions = {"codec-lz4-0"}});
+            {.verb = core::RepairRequest::Verb::Findings, .lossless = true, .partitions = {"codec-lz4-0"}});
         QTRY_VERIFY(faults.isIn(State::Ready));
 
         test::dropOn(faults.plan(), faults.replica);

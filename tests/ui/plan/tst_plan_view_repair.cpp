@@ -24,7 +24,7 @@ using test::logsIn;
 using test::ShownWindow;
 using ui::PlanView;
 using State = PlanView::State;
-using Verb = ui::RepairRequest::Verb;
+using Verb = core::RepairRequest::Verb;
 namespace fs = std::filesystem;
 
 namespace {

@@ -9,6 +9,7 @@
 #include "core/io/directory.h"
 #include "core/remedy/repair/plan_changes.h"
 #include "core/remedy/repair/plan_rebuild.h"
+#include "core/remedy/repair/planner/offered_repairs.h"
 #include "core/remedy/repair/repair_findings.h"
 #include "core/remedy/repair/repair_verbs.h"
 #include "tests/support/step_faults.h"
@@ -53,7 +54,7 @@ Files repairedByCore(const std::string& name, RepairVerb verb)
     const Case other(name, false);
     const std::vector<core::Finding> findings = findingsOf(other);
     core::FindingRepairRequest request;
-    request.ids = ui::idsWith(findings, verb);
+    request.ids = core::idsWith(findings, verb);
     const auto outcome =
         core::repairFindings(core::diskDirectory(other.logDir(), true), nameOf(other), findings, request, {});
     return outcome ? executed(other, core::planChanges(outcome.value(), "repair", "", {})) : Files();

@@ -19,6 +19,7 @@
 
 #include "core/case/case_evidence.h"
 #include "core/case/work_counts.h"
+#include "core/remedy/repair/planner/offered_repairs.h"
 #include "tests/support/batch_builder.h"
 #include "tests/support/bytes.h"
 #include "tests/ui/more_menu.h"
@@ -319,7 +320,7 @@ private Q_SLOTS:
         QCOMPARE(texts().filter(ui::localized(stop.inHeading)).size(), 1);
         for (const int number : {0, 1}) {
             const std::vector<const core::Step*> steps =
-                ui::repairSteps(*bench_->document().assessment(), core::isProblem);
+                core::repairSteps(*bench_->document().assessment(), core::isProblem);
             QCOMPARE(steps.size(), 2U);
             const core::Step& step = *steps[static_cast<std::size_t>(number)];
             test::chooseInMore(window(), u"Plan Only: "_s + ui::localized(step.text).left(20));
@@ -722,7 +723,7 @@ private Q_SLOTS:
                         test::ByteVector(4, std::byte{'x'}));
         open(cluster());
         QCOMPARE(texts().filter(u"Click <b>Plan repair</b>"_s).size(), 2); // the first plan only restores the records
-        const core::Step& last = *ui::repairSteps(*bench_->document().assessment(), core::isProblem).back();
+        const core::Step& last = *core::repairSteps(*bench_->document().assessment(), core::isProblem).back();
         test::chooseInMore(window(), u"Plan Only: "_s + ui::localized(last.text).left(20));
         QTRY_VERIFY_WITH_TIMEOUT(readyPlan() != nullptr, 20'000);
         QCOMPARE(std::ranges::count(readyPlan()->plan()->steps, "kafka-2/replication-offset-checkpoint",

@@ -5,6 +5,7 @@
 #include <QPushButton>
 #include <QTest>
 
+#include "core/remedy/repair/planner/offered_repairs.h"
 #include "tests/support/sample.h"
 #include "tests/ui/window/clipped_text.h"
 #include "tests/ui/window_bench.h"
@@ -208,7 +209,7 @@ private Q_SLOTS:
         const auto isOfLog = [](const core::Finding& each) {
             return core::isProblem(each) && each.file.ends_with(".log");
         };
-        if (!ui::repairSteps(checked, isOfLog).empty()) {
+        if (!core::repairSteps(checked, isOfLog).empty()) {
             QCOMPARE(bench.window().verdictBar()->primaryButton()->text(), u"Plan repair…"_s);
         }
     }

@@ -359,7 +359,7 @@ private Q_SLOTS:
         overwriteInFile(w.orders() + u"/00000000000000001700.log"_s, 100, "overwritten");
         overwriteInFile(w.orders() + u"/00000000000000000554.log"_s, 9, "\x04");
         w.open(w.orders());
-        w.workspace().pages().planRepair({.verb = ui::RepairRequest::Verb::Findings, .lossless = true});
+        w.workspace().pages().planRepair({.verb = core::RepairRequest::Verb::Findings, .lossless = true});
         w.idle();
 
         const QString left = test::said(*w.window().findChild<ui::PlanView*>(), test::Band::Remains);
@@ -375,7 +375,7 @@ private Q_SLOTS:
         const QString logDir = w.demo() + u"-end"_s;
         test::writeFiles(logDir.toStdString(), log.files());
         w.open(logDir + u"/orders-0"_s);
-        w.workspace().pages().planRepair({.verb = ui::RepairRequest::Verb::Truncate, .to = core::Offset{100}});
+        w.workspace().pages().planRepair({.verb = core::RepairRequest::Verb::Truncate, .to = core::Offset{100}});
         w.idle();
         QVERIFY(!core::executeAll({w.window().findChild<ui::PlanView*>()->plan(), 1},
                                   w.demo().toStdString() + "-backups", {})

@@ -196,7 +196,7 @@ private Q_SLOTS:
         audit.window().findChild<ui::CompareView*>()->compareWith(logDir + u"/orders-0"_s);
         audit.workspace().pages().tellWritten(logDir, core::Done{});
         audit.inspect(u"compared"_s);
-        audit.workspace().pages().planRepair({.verb = ui::RepairRequest::Verb::Truncate, .to = {0}});
+        audit.workspace().pages().planRepair({.verb = core::RepairRequest::Verb::Truncate, .to = {0}});
         audit.inspect(u"plan"_s);
         for (const QString& id : {u"repair.history"_s, u"repair.other.truncate"_s, u"file.report"_s,
                                   u"analyse.topicSettings"_s, u"edit.settings"_s}) {

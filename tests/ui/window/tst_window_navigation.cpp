@@ -141,7 +141,7 @@ private Q_SLOTS:
         bench.document().openPartition(u"orders-0"_s);
         bench.settle();
         trigger(bench, u"repair.other.recover"_s);
-        QTRY_VERIFY(plan->way().verb == ui::RepairRequest::Verb::Recover && plan->facts().outcome);
+        QTRY_VERIFY(plan->way().verb == core::RepairRequest::Verb::Recover && plan->facts().outcome);
         const ui::PlanStatement remains = test::bandOf(*plan, test::Band::Remains);
         QVERIFY2(remains.look != ui::Look::Ok && remains.text.contains(u" offset "), qPrintable(remains.text));
     }

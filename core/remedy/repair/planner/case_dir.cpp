@@ -4,30 +4,6 @@
 
 namespace core {
 
-namespace {
-
-/// Makes `path` relative to `logDirPath`. The path of the log dir itself becomes empty. The slashes are added for the
-/// comparison, so that "broker-1" matches itself and "broker-1/orders-0", but not "broker-10/orders-0".
-void stripLogDirPath(std::string& path, const std::string& logDirPath)
-{
-    if (!logDirPath.empty() && (path + '/').starts_with(logDirPath + '/')) {
-        path.erase(0, logDirPath.size() + 1);
-    }
-}
-
-} // namespace
-
-void useNamesOfLogDirs(std::vector<Finding>& findings, const Case& assessed)
-{
-    for (Finding& finding : findings) {
-        const std::string& logDirPath = assessed.logDirs()[finding.logDir].path;
-        // A root file has no partition dir, so its own name begins with the path of the log dir.
-        const bool isOfRootFile = finding.dir.empty();
-        stripLogDirPath(isOfRootFile ? finding.file : finding.dir, logDirPath);
-        stripLogDirPath(finding.lineOf, logDirPath); // the partition dir, if the finding is about a checkpoint line
-    }
-}
-
 std::size_t replicaIndexIn(const SurveyedPartition& surveyed, std::size_t logDir)
 {
     const std::vector<ReplicaState>& replicas = surveyed.partition.replicas;

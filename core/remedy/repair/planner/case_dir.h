@@ -27,10 +27,6 @@ struct CaseDir {
     friend auto operator<=>(const CaseDir&, const CaseDir&) = default;
 };
 
-/// Makes the paths in each finding relative to its log dir, as CaseDir needs them: "broker-1/orders-0" becomes
-/// "orders-0".
-void useNamesOfLogDirs(std::vector<Finding>& findings, const Case& assessed);
-
 /// Returns the index of this log dir's replica in the survey, or the number of replicas if it has none there.
 std::size_t replicaIndexIn(const SurveyedPartition& surveyed, std::size_t logDir);
 

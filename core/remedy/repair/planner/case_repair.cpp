@@ -10,6 +10,7 @@
 
 #include <algorithm>
 
+#include "core/diagnosis/check_case/replica_part.h"
 #include "core/diagnosis/offsets/partial_copy.h"
 #include "core/diagnosis/replica_states/compare_replicas.h"
 #include "core/diagnosis/replicas/replica_check.h"

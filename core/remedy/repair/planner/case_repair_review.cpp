@@ -13,6 +13,7 @@
 #include "core/base/kafka_names.h"
 #include "core/change/plan_after.h"
 #include "core/diagnosis/check_case/assess.h"
+#include "core/diagnosis/check_case/replica_part.h"
 #include "core/remedy/repair/planner/case_repair.h"
 
 namespace core {

@@ -1,6 +1,5 @@
 #pragma once
-// The steps that a page may offer. While it is open whether the brokers crashed, none may start a broker or accept a
-// loss.
+// The question whether the brokers crashed, as the pages ask it.
 
 #include <QString>
 
@@ -9,12 +8,6 @@
 namespace ui {
 
 class Document;
-
-/// `incident` is one of `assessment`.
-std::vector<core::Step> stepsToOffer(const core::Assessment& assessment, const core::CaseIncident& incident);
-
-/// Whether the finding is a problem only if the brokers crashed, and the user has not said yet whether they did.
-bool awaitsAnswer(const core::Assessment& assessment, const core::Finding& finding);
 
 /// Whether the brokers crashed. Null if there is no such question, or the user has answered it.
 std::shared_ptr<const core::SourceQuestion> openQuestionOf(const Document& document);
