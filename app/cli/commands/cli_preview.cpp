@@ -1,4 +1,4 @@
-// Predicts the startup of each log dir, and prints one line for each broker and then what fails or discards records.
+// Prints the predicted startup: one line for each broker, and then what fails or discards records.
 // --verbose prints each log dir with all its notes, and the actions on each partition. JSON always has everything.
 
 #include <algorithm>
@@ -14,24 +14,16 @@
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
 #include "core/base/paragraph.h"
-#include "core/broker/startup/start_identity.h"
-#include "core/broker/startup/start_node.h"
-#include "core/broker/startup/what_if.h"
 #include "core/case/log_dir_use.h"
-#include "core/case/unsent_files.h"
 #include "core/diagnosis/adoption/old_replicas.h"
 #include "core/diagnosis/answer_types/loss_words.h"
 #include "core/diagnosis/brokers/held_segments.h"
 #include "core/diagnosis/catalogue/finding.h"
 #include "core/diagnosis/check_case/assess.h"
 #include "core/diagnosis/check_case/preview_assessment.h"
-#include "core/diagnosis/check_log_dir/startup_reading.h"
-#include "core/diagnosis/check_support/check_context.h"
-#include "core/diagnosis/headlines/mark_assumptions.h"
+#include "core/diagnosis/check_case/preview_startup.h"
 #include "core/diagnosis/headlines/source_question.h"
-#include "core/diagnosis/incidents/first_minutes.h"
 #include "core/diagnosis/offsets/affected_json.h"
-#include "core/diagnosis/offsets/partial_copy.h"
 #include "core/diagnosis/permission/permission_words.h"
 #include "core/report/analyses/info_sheet.h"
 #include "core/report/analyses/startup_sheet.h"
@@ -39,22 +31,13 @@
 #include "core/report/command_output/permission_json.h"
 #include "core/report/command_output/setting_rows.h"
 #include "core/report/command_output/start_rows.h"
-#include "core/storage/input/frozen_dir.h"
 #include "core/storage/input/log_dir_set.h"
 
 namespace app {
 
 namespace {
 
-bool becomesStray(const core::PartitionStart& partition)
-{
-    return std::ranges::count(partition.actions, core::StartOp::MarkStray, &core::StartAction::op) > 0;
-}
-
-bool losesRecords(const core::PartitionStart& partition)
-{
-    return std::ranges::any_of(partition.lost, [](const core::LostRange& lost) { return lost.to > lost.from; });
-}
+using core::LogDirPreview;
 
 bool isEmpty(const core::PartitionStart& partition)
 {
@@ -69,14 +52,6 @@ bool onlyDeletesCleanShutdownFile(const core::StartPrediction& prediction)
     });
 }
 
-/// Whether the startup renames the whole directory, as it does to remove a partition.
-bool isRenamed(const core::PartitionStart& partition)
-{
-    return std::ranges::any_of(partition.actions, [&partition](const core::StartAction& action) {
-        return action.op == core::StartOp::Rename && action.file == core::lastName(partition.dir);
-    });
-}
-
 /// Whether the next attempt fails on this partition for the same reason, and changes nothing.
 bool failsAgainAlike(const core::PartitionStart& first, const core::PartitionStart& next)
 {
@@ -84,122 +59,21 @@ bool failsAgainAlike(const core::PartitionStart& first, const core::PartitionSta
            next.lost.empty();
 }
 
-/// How bad the start is, in the words of findings.
-std::optional<core::Severity> severityOf(const core::StartPrediction& prediction, bool straysAreDeleted = false)
+void writePreview(core::JsonWriter& json, const LogDirPreview& preview)
 {
-    switch (prediction.outcome) {
-    case core::StartPrediction::Outcome::StartAborted:
-        return core::Severity::Fatal;
-    case core::StartPrediction::Outcome::DirOffline:
-        return core::Severity::Offline;
-    case core::StartPrediction::Outcome::Started:
-        break;
+    core::writeStart(json, preview.prediction);
+    if (!preview.doubt.empty() || !preview.question.empty() || preview.partial) {
+        json.key("uncertain").value(true);
     }
-    if (!straysAreDeleted && std::ranges::any_of(prediction.partitions, becomesStray)) {
-        return core::Severity::Offline;
+    json.key("notes").beginArray();
+    if (!preview.question.empty()) {
+        json.value(core::english(preview.question));
     }
-    return std::ranges::any_of(prediction.partitions, losesRecords) ? std::optional(core::Severity::Loss)
-                                                                    : std::nullopt;
+    for (const core::Text& text : preview.notes) {
+        json.value(core::english(text));
+    }
+    json.endArray();
 }
-
-struct LogDirPreview {
-    std::string path; // within a set of log dirs
-    core::StartPrediction prediction;
-    std::vector<core::Text> notes = {};
-    std::vector<core::Text> routineNotes = {}; // those of `notes` that only --verbose prints
-    core::Text doubt = {}; // why the node may fail although its logs load
-    core::Text question = {}; // the failure rests on this assumption
-    bool partial = false;
-    bool failsByOtherDisk = false;
-    bool straysAreDeleted = false;               // all are of topics that were deleted on purpose
-    std::set<std::string> removedWithTopic = {}; // partition dirs whose records go because their topic was deleted
-    std::size_t index = 0;                       // in Case::logDirs()
-
-    core::ReplicaKey replicaOf(const core::PartitionStart& partition) const
-    {
-        return {.logDir = index, .partitionDir = core::lastName(partition.dir)};
-    }
-
-    /// `partition.dir` may have the path of the log dir before it.
-    bool isRemovedWithTopic(const core::PartitionStart& partition) const
-    {
-        return removedWithTopic.contains(core::lastName(partition.dir));
-    }
-
-    void note(const core::Text& text)
-    {
-        if (!text.empty()) {
-            notes.push_back(text);
-        }
-    }
-
-    void noteRoutine(const core::Text& text)
-    {
-        note(text);
-        routineNotes.push_back(text);
-    }
-
-    /// Names the affected partitions, whose details can be hundreds of lines further down. Empty if there are none.
-    core::Text naming(const char* pattern, const std::function<bool(const core::PartitionStart&)>& affected) const
-    {
-        constexpr std::size_t kNamed = 5;
-        std::string names;
-        std::size_t count = 0;
-        for (const core::PartitionStart& partition : prediction.partitions) {
-            if (affected(partition) && ++count <= kNamed) {
-                names += (count > 1 ? ", " : "") + core::escapeName(partition.dir);
-            }
-        }
-        if (count == 0) {
-            return {};
-        }
-        const core::Text list =
-            core::sentence(count > kNamed ? CORE_TEXT("core", "%1 and %2 more") : "%1",
-                           {core::arg::name(names), core::cell::count(count - std::min(count, kNamed))});
-        return core::sentence(pattern, {core::arg::text(list)});
-    }
-
-    /// Without its segments, a partition would be predicted as empty.
-    void leaveOut(const std::function<bool(const core::PartitionStart&)>& isPartial)
-    {
-        if (const std::size_t count = std::erase_if(prediction.partitions, isPartial); count > 0) {
-            partial = true;
-            notes.push_back({{CORE_TEXT_N("core", "%n partitions are left out, because segments were not sent."),
-                              "%n partition is left out, because segments were not sent."},
-                             {},
-                             static_cast<std::int64_t>(count)});
-        }
-    }
-
-    void noteVersions(const std::shared_ptr<const core::Directory>& logDir, const core::StartOptions& options)
-    {
-        const auto root = core::readRoot(*logDir);
-        if (!prediction.failure && options.cluster == nullptr && root &&
-            core::usesKraftBy(*root.value(), prediction.release) == core::Tri::Yes) {
-            notes.push_back(core::sentence(
-                CORE_TEXT("core", "The metadata log was not read: this assumes that the KRaft metadata is intact.")));
-        }
-        noteRoutine(options.onlyDir ? core::Text{} : core::downgradeNote(options.cluster.get()));
-        doubt = prediction.failure ? core::Text{} : core::unknownInMetadata(options.cluster.get());
-        note(doubt);
-    }
-
-    void write(core::JsonWriter& json) const
-    {
-        core::writeStart(json, prediction);
-        if (!doubt.empty() || !question.empty() || partial) {
-            json.key("uncertain").value(true);
-        }
-        json.key("notes").beginArray();
-        if (!question.empty()) {
-            json.value(core::english(question));
-        }
-        for (const core::Text& text : notes) {
-            json.value(core::english(text));
-        }
-        json.endArray();
-    }
-};
 
 /// One line of the answer: the outcome of a log dir, which can stand for other disks of its broker.
 struct Outcome {
@@ -315,27 +189,27 @@ public:
                                {core::arg::name(path_.shown)});
             return;
         }
-        for (const core::Broker& broker : case_.brokers()) {
-            // No broker starts on a log dir that its settings no longer name, unless the user asks about it alone.
-            if (isCluster() && core::isUnusedLogDir(case_, broker)) {
-                continue;
-            }
-            if (!predictBroker(broker)) {
-                return;
-            }
+        core::PreviewRequest request{.withoutIndexes = !session_.arguments().whatIf.empty(),
+                                     .today = core::TimestampMs{session_.streams().todayMs}};
+        if (isOfOnePartition()) {
+            request.onlyDir = path_.opened.partitionDir;
         }
+        core::Result<core::StartupPreview> predicted = core::previewStartup(case_, request, session_.context());
+        if (!predicted) {
+            session_.fail(predicted.error());
+            return;
+        }
+        previews_ = std::move(predicted.value().logDirs);
+        predicted_ = std::move(predicted.value().replicas);
+
         if (previews_.empty()) {
             session_.fail(core::makeError(core::Errc::Io, CORE_TEXT("core", "%1 holds no partition"),
                                           {core::arg::name(path_.shown)}));
             return;
         }
-        std::ranges::stable_sort(previews_, {}, [](const LogDirPreview& each) {
-            return severityOf(each.prediction, each.straysAreDeleted).value_or(core::Severity::Info);
-        });
         for (const std::string& name : session_.arguments().alsoRead) {
             expectRepaired(partitionNameIn(name));
         }
-        predicted_.isAsOnDisk = session_.arguments().whatIf.empty();
         assessment_ = core::assessForPreview(case_, predicted_, session_.context());
         if (session_.context().stopRequested()) {
             session_.fail(core::Error{core::Errc::Cancelled, "preview stopped"});
@@ -353,8 +227,7 @@ public:
             concludeWithPermission(session_, assessment_.startPermission);
         }
         const std::optional<core::Severity> failOn = core::parseSeverity(session_.arguments().failOn);
-        const std::optional<core::Severity> worst =
-            severityOf(previews_.front().prediction, previews_.front().straysAreDeleted);
+        const std::optional<core::Severity> worst = previews_.front().severity();
         if (failOn && worst && *worst <= *failOn) {
             session_.setResult(kExitFindings);
         }
@@ -373,165 +246,13 @@ private:
         predicted_.repaired.insert(dir);
     }
 
-    /// False after a failure, which has been reported.
-    bool predictBroker(const core::Broker& broker)
-    {
-        const std::size_t before = previews_.size();
-        for (const std::size_t index : broker.logDirs) {
-            if (!case_.logDirs()[index].views.empty() && !predictLogDir(index)) {
-                return false;
-            }
-        }
-        // A fatal error on one disk stops the whole broker.
-        const std::span<LogDirPreview> disks = std::span(previews_).subspan(before);
-        const auto aborts = [](const LogDirPreview& disk) {
-            return severityOf(disk.prediction) == core::Severity::Fatal;
-        };
-        const auto fatal = std::ranges::find_if(disks, aborts);
-        for (LogDirPreview& disk : disks) {
-            if (fatal != disks.end() && !aborts(disk)) {
-                disk.failsByOtherDisk = true;
-                disk.prediction.outcome = fatal->prediction.outcome;
-                disk.prediction.failure = fatal->prediction.failure;
-                disk.notes = {core::sentence(
-                    CORE_TEXT(
-                        "core",
-                        "The cause is in %1. The actions listed here apply if this log directory is loaded first."),
-                    {core::arg::path(fatal->path)})};
-            }
-        }
-        return true;
-    }
-
-    bool predictLogDir(std::size_t index)
-    {
-        core::StartOptions options = case_.startOptions(index);
-        options.checksNode = options.checksFormats = true;
-        options.keepsFiles = false;
-        if (isOfOnePartition()) {
-            options.onlyDir = path_.opened.partitionDir;
-        }
-        const core::RunContext context = session_.context();
-        core::Result<std::shared_ptr<const core::Directory>> logDir =
-            core::frozenIfRunning(case_.logDirs()[index].directory);
-        if (!session_.arguments().whatIf.empty()) {
-            logDir = core::withoutIndexFiles(logDir.value(), options.onlyDir);
-        }
-        core::Result<core::StartPrediction> prediction =
-            logDir ? core::predictStart(logDir.value(), options, context) : logDir.error();
-        if (!prediction) {
-            session_.fail(prediction.error());
-            return false;
-        }
-        LogDirPreview preview{case_.logDirs()[index].path, std::move(prediction).value()};
-        preview.index = index;
-        preview.leaveOut([&](const core::PartitionStart& each) { return core::lacksSegments(case_, index, each.dir); });
-        noteFilesNotSent(preview, index);
-        askWhetherDisksBelongTogether(preview, options);
-        for (const core::PartitionStart& partition : preview.prediction.partitions) {
-            if (core::loadsUnharmed(partition)) {
-                predicted_.unharmed.insert(preview.replicaOf(partition));
-            }
-            const bool isWanted = !losesRecords(partition) || !isOfDeletedTopic(index, partition.dir);
-            if (isWanted) {
-                predicted_.add(*logDir.value(), partition, context);
-            } else if (isRenamed(partition) || becomesStray(partition)) {
-                preview.removedWithTopic.insert(partition.dir);
-            }
-        }
-        preview.noteRoutine(
-            preview.naming(CORE_TEXT("core", "Startup truncates the logs of %1."), [&preview](const auto& each) {
-                return losesRecords(each) && !preview.isRemovedWithTopic(each);
-            }));
-        preview.note(preview.naming(
-            CORE_TEXT("core", "Startup removes the directories of deleted topics: %1."),
-            [&preview](const auto& each) { return preview.isRemovedWithTopic(each) && !becomesStray(each); }));
-        preview.straysAreDeleted = std::ranges::all_of(preview.prediction.partitions, [&](const auto& each) {
-            return !becomesStray(each) || isOfDeletedTopic(index, each.dir);
-        });
-        preview.note(preview.naming(preview.straysAreDeleted
-                                   ? CORE_TEXT("core", "Startup sets aside the directories of deleted topics: %1.")
-                                   : CORE_TEXT("core", "Stray partitions, which the broker no longer serves: %1."),
-                               becomesStray));
-        preview.noteVersions(logDir.value(), options);
-        if (preview.prediction.failure && core::isOfUnfinishedChange(*preview.prediction.failure)) {
-            preview.note(core::sentence(CORE_TEXT("core", "Run seglens check for the steps that fix this.")));
-        }
-        const core::TimestampMs today{session_.streams().todayMs};
-        const core::FirstMinutes soon =
-            core::predictFirstMinutes(case_, index, logDir.value(), preview.prediction, today, context);
-        std::ranges::copy(soon.notes, std::back_inserter(preview.notes));
-        std::ranges::copy(soon.routine, std::back_inserter(preview.routineNotes));
-        previews_.push_back(std::move(preview));
-        return true;
-    }
-
-    bool isOfDeletedTopic(std::size_t index, const std::string& dir) const
-    {
-        const auto partition =
-            core::glancePartition(case_.logDirs()[index].directory, dir, std::make_shared<const core::RootState>());
-        return partition && case_.brokerOf(index).hasDeletedTopicOf(partition.value());
-    }
-
-    /// The prediction has taken the files that this copy leaves out for missing on the broker.
-    void noteFilesNotSent(LogDirPreview& preview, std::size_t index) const
-    {
-        using core::FileKind;
-        const auto noteKind = [&preview](FileKind kind) {
-            preview.partial = true;
-            preview.note(core::sentence(
-                CORE_TEXT("core",
-                          "No %1 file was provided, so the broker's actual startup may differ from this preview."),
-                {core::arg::name(std::string(core::kindName(kind)))}));
-        };
-        const auto isNotSent = [&](FileKind kind) { return core::isKindNotSent(case_, index, {}, kind); };
-
-        // Old Kafka versions write neither of these two, so they only count if the prediction misses them.
-        core::StartPrediction& prediction = preview.prediction;
-        if (isNotSent(FileKind::PartitionMetadata) && std::erase_if(prediction.partitions, becomesStray) > 0) {
-            noteKind(FileKind::PartitionMetadata);
-        }
-        if (prediction.failure && prediction.failure->file == core::kMetaPropertiesFile &&
-            isNotSent(FileKind::MetaProperties)) {
-            preview.question = core::sentence(
-                CORE_TEXT("core", "meta.properties was not sent. Is that file missing on the broker too?"));
-            preview.partial = true;
-        }
-
-        if (!prediction.partitions.empty() && isNotSent(FileKind::OffsetIndex)) {
-            noteKind(FileKind::OffsetIndex);
-        }
-        // Only a folder is predicted without any .log file, because it can be the broker's own.
-        const auto isOfData = [](const core::PartitionStart& each) { return each.dir != core::kClusterMetadataDir; };
-        if (std::ranges::any_of(prediction.partitions, isOfData) && core::segmentsWereNotSent(case_)) {
-            preview.partial = true;
-            preview.note(core::sentence(CORE_TEXT("core", "No partition here has a .log file. This prediction holds "
-                                                          "only if the .log files are also missing on the broker.")));
-        }
-    }
-
-    /// The failure is a question if this log dir starts alone, and nothing shows that the others are in log.dirs.
-    void askWhetherDisksBelongTogether(LogDirPreview& preview, core::StartOptions options) const
-    {
-        const core::Text names = core::logDirsTakenForOneBroker(case_, case_.brokerOf(preview.index));
-        if (names.empty() || !preview.prediction.failure) {
-            return;
-        }
-        options.otherLogDirs.clear();
-        const auto alone = core::predictStart(case_.logDirs()[preview.index].directory, options, session_.context());
-        if (alone && !alone.value().failure) {
-            preview.question = core::sentence(CORE_TEXT("core", "Are %1 in the same broker's log.dirs?"),
-                                              {core::arg::text(names)});
-        }
-    }
-
     bool isCluster() const { return std::ranges::count_if(case_.brokers(), &core::Broker::inView) > 1; }
     bool hasReadLogs() const { return assessment_.coverage.depth != core::Depth::Glance; }
     bool isOfOnePartition() const { return path_.opened.what == core::Opened::What::PartitionDir; }
 
     void writeOutcomes(core::JsonWriter& json) const
     {
-        previews_.front().write(json);
+        writePreview(json, previews_.front());
         core::writeStartPermission(json.key("startPermission"), assessment_.startPermission);
         json.key("loss").beginObject();
         core::writeLoss(json, assessment_.verdict.affected());
@@ -547,7 +268,7 @@ private:
         for (const LogDirPreview& preview : previews_) {
             json.beginObject();
             json.member("path", core::escapeName(preview.path));
-            preview.write(json);
+            writePreview(json, preview);
             json.endObject();
         }
         json.endArray();
