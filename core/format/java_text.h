@@ -76,7 +76,4 @@ std::vector<std::byte> bytesOf(std::string_view text);
 std::optional<Text> encodingProblem(std::string_view file);
 
 
-/// Appends a code point as UTF-8; what is none (surrogates) becomes U+FFFD.
-void appendUtf8(std::string& out, std::uint32_t codePoint);
-
 } // namespace core

@@ -1,5 +1,6 @@
 #include <charconv>
 
+#include "core/base/unicode.h"
 #include "core/format/java_text.h"
 #include "core/format/text_files.h"
 #include "core/format/unfinished_line.h"
@@ -108,14 +109,13 @@ private:
 
     void unit(std::uint32_t value)
     {
-        const bool low = value >= 0xdc00 && value <= 0xdfff;
-        if (high_ && low) {
-            appendUtf8(out_, 0x10000 + ((*high_ - 0xd800) << 10) + (value - 0xdc00));
+        if (high_ && isLowSurrogate(value)) {
+            appendUtf8(out_, codePointOfPair(*high_, value));
             high_.reset();
             return;
         }
         flush();
-        if (value >= 0xd800 && value <= 0xdbff) {
+        if (isHighSurrogate(value)) {
             high_ = value;
         } else {
             appendUtf8(out_, value);

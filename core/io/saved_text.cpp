@@ -9,6 +9,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "core/base/unicode.h"
 #include "core/io/archive_reader.h"
 #include "core/io/archive_signature.h"
 #include "core/io/content_parts.h"
@@ -75,51 +76,25 @@ Result<FileContent> unpackedText(const FileContent& content, const std::string& 
     return tree.value().open(files.front());
 }
 
-unsigned utf8ContinuationBytes(unsigned codePoint)
-{
-    if (codePoint < 0x80) {
-        return 0;
-    }
-    if (codePoint < 0x800) {
-        return 1;
-    }
-    return codePoint < 0x10000 ? 2 : 3;
-}
-
-void appendAsUtf8(std::vector<std::byte>& text, unsigned codePoint)
-{
-    // The first byte tells by its high bits how many bytes follow, each of which has 6 bits.
-    unsigned trailing = utf8ContinuationBytes(codePoint);
-    const unsigned lead = trailing == 0 ? 0 : 0xFF80U >> trailing;
-    text.push_back(static_cast<std::byte>((lead | codePoint >> (6 * trailing)) & 0xFFU));
-    while (trailing-- > 0) {
-        text.push_back(static_cast<std::byte>(0x80U | (codePoint >> (6 * trailing) & 0x3FU)));
-    }
-}
-
 std::vector<std::byte> utf8OfUtf16(Bytes wide, bool bigEndian)
 {
-    constexpr unsigned kReplacementCharacter = 0xFFFD;
     const auto unitAt = [&](std::size_t i) {
         const auto highByte = std::to_integer<unsigned>(wide[bigEndian ? i : i + 1]);
         const auto lowByte = std::to_integer<unsigned>(wide[bigEndian ? i + 1 : i]);
         return highByte << 8U | lowByte;
     };
-    const auto isHighSurrogate = [](unsigned unit) { return unit >= 0xD800 && unit <= 0xDBFF; };
-    const auto isLowSurrogate = [](unsigned unit) { return unit >= 0xDC00 && unit <= 0xDFFF; };
 
-    std::vector<std::byte> text;
+    std::string text;
     for (std::size_t i = 0; i + 1 < wide.size(); i += 2) {
         unsigned code = unitAt(i);
         if (isHighSurrogate(code) && i + 3 < wide.size() && isLowSurrogate(unitAt(i + 2))) {
             i += 2;
-            code = 0x10000 + ((code & 0x3FFU) << 10U | (unitAt(i) & 0x3FFU));
-        } else if (isHighSurrogate(code) || isLowSurrogate(code)) { // half of a pair
-            code = kReplacementCharacter;
+            code = codePointOfPair(code, unitAt(i));
         }
-        appendAsUtf8(text, code);
+        appendUtf8(text, code);
     }
-    return text;
+    const Bytes bytes = textAsBytes(text);
+    return {bytes.begin(), bytes.end()};
 }
 
 /// PowerShell redirects output as UTF-16. Without a byte order mark, the zeros beside ASCII characters show it.

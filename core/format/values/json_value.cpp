@@ -7,6 +7,8 @@
 #include <algorithm>
 #include <array>
 
+#include "core/base/unicode.h"
+
 namespace core {
 
 namespace {
@@ -25,48 +27,16 @@ std::optional<unsigned> codeUnitAt(std::string_view text)
     return std::from_chars(text.data() + 2, end, code, 16).ptr == end ? std::optional(code) : std::nullopt;
 }
 
-bool isHighSurrogate(unsigned unit)
-{
-    return unit >= 0xd800 && unit <= 0xdbff;
-}
-
-bool isLowSurrogate(unsigned unit)
-{
-    return unit >= 0xdc00 && unit <= 0xdfff;
-}
-
 /// Takes the escape of `unit` off `text`, and that of the second half if they are a surrogate pair.
 unsigned takeCodePoint(std::string_view& text, unsigned unit)
 {
-    constexpr unsigned kReplacementCodePoint = 0xfffd;
     text.remove_prefix(kUnicodeEscapeLength);
     const unsigned next = codeUnitAt(text).value_or(0);
     if (isHighSurrogate(unit) && isLowSurrogate(next)) {
         text.remove_prefix(kUnicodeEscapeLength);
-        return 0x10000 + ((unit & 0x3ffU) << 10U) + (next & 0x3ffU);
+        return codePointOfPair(unit, next);
     }
-    return isHighSurrogate(unit) || isLowSurrogate(unit) ? kReplacementCodePoint : unit;
-}
-
-unsigned continuationBytesInUtf8(unsigned code)
-{
-    if (code < 0x80) {
-        return 0;
-    }
-    if (code < 0x800) {
-        return 1;
-    }
-    return code < 0x10000 ? 2 : 3;
-}
-
-/// As UTF-8: the lead byte has as many high bits set as the sequence has bytes, and each further byte has 6 bits.
-void appendCodePoint(std::string& out, unsigned code)
-{
-    const unsigned more = continuationBytesInUtf8(code);
-    out += static_cast<char>(more == 0 ? code : (0xff80U >> more) | code >> (6 * more));
-    for (unsigned i = more; i > 0; --i) {
-        out += static_cast<char>(0x80U | (code >> (6 * (i - 1)) & 0x3fU));
-    }
+    return unit;
 }
 
 /// The content of a JSON string. False at an invalid escape.
@@ -77,7 +47,7 @@ bool appendUnescaped(std::string& out, std::string_view text)
         out += text.substr(0, slash);
         text.remove_prefix(slash);
         if (const std::optional<unsigned> unit = codeUnitAt(text)) {
-            appendCodePoint(out, takeCodePoint(text, *unit));
+            appendUtf8(out, takeCodePoint(text, *unit));
         } else if (text.size() > 1 && kLetters.find(text[1]) != std::string_view::npos) {
             out += "\"\\/\b\f\n\r\t"[kLetters.find(text[1])];
             text.remove_prefix(2);

@@ -8,6 +8,7 @@
 #include <algorithm>
 
 #include "core/base/escape.h"
+#include "core/base/unicode.h"
 #include "core/format/codec/codec.h"
 #include "core/format/java_text.h"
 #include "core/format/values/binary_json.h"
@@ -73,19 +74,13 @@ std::optional<WideText> guessWideText(Bytes bytes)
 /// Returns the number of units that are text, which are all unless one is a control code or half a surrogate pair.
 std::size_t appendWideText(std::string& utf8, const WideText& text)
 {
-    const auto isHalf = [&text](std::size_t index, unsigned first) {
-        return index < text.size() && text.at(index) >= first && text.at(index) < first + 0x400;
-    };
-    constexpr unsigned kHighHalves = 0xd800;
-    constexpr unsigned kLowHalves = 0xdc00;
-
     std::size_t index = 0;
     while (index < text.size()) {
         const unsigned unit = text.at(index);
-        if (isHalf(index, kHighHalves) && isHalf(index + 1, kLowHalves)) {
-            appendUtf8(utf8, 0x10000 + ((unit - kHighHalves) << 10U) + (text.at(index + 1) - kLowHalves));
+        if (isHighSurrogate(unit) && index + 1 < text.size() && isLowSurrogate(text.at(index + 1))) {
+            appendUtf8(utf8, codePointOfPair(unit, text.at(index + 1)));
             index += 2;
-        } else if (isHalf(index, kHighHalves) || isHalf(index, kLowHalves) || isControlOtherThanSpace(unit)) {
+        } else if (isHighSurrogate(unit) || isLowSurrogate(unit) || isControlOtherThanSpace(unit)) {
             break;
         } else {
             appendUtf8(utf8, unit);
