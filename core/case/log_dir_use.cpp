@@ -15,9 +15,6 @@
 #include "core/case/log_dir_use.h"
 
 #include <algorithm>
-#include <ctime>
-#include <iomanip>
-#include <sstream>
 #include <utility>
 
 #include "core/base/kafka_names.h"
@@ -70,28 +67,11 @@ struct FolderAtHand {
     }
 };
 
-/// Java heads meta.properties with "#Fri Jan 01 02:20:01 UTC 2027". Unlike the time of the file, that survives a copy
-/// and is in the time zone of the server log.
+/// Unlike the time of the file, its comment survives a copy and is in the time zone of the server log.
 std::optional<std::int64_t> timeInMetaProperties(const Directory& logDir)
 {
-    constexpr std::size_t kHeadBytes = 256;
     const Result<FileContent> content = logDir.open(kMetaPropertiesFile);
-    if (!content) {
-        return std::nullopt;
-    }
-
-    for (const std::string_view line : piecesOf(textOf(content.value().bytes()).substr(0, kHeadBytes), "\n")) {
-        std::istringstream words{std::string(line)};
-        words.imbue(std::locale::classic());
-        std::tm time{};
-        std::string zone;
-        std::int16_t year = 0;
-        if (words >> std::get_time(&time, "#%a %b %d %H:%M:%S") >> zone >> year) {
-            time.tm_year = year - 1900;
-            return std::int64_t{timegm(&time)} * 1000;
-        }
-    }
-    return std::nullopt;
+    return content ? timeInJavaComment(content.value().bytes()) : std::nullopt;
 }
 
 /// With KRaft, meta.properties is written before the first start in a log dir, and with ZooKeeper during it.

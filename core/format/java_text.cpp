@@ -1,6 +1,11 @@
 #include "core/format/java_text.h"
 
+#include <ctime>
+#include <iomanip>
+#include <sstream>
+
 #include "core/base/escape.h"
+#include "core/base/pieces.h"
 
 namespace core {
 
@@ -54,6 +59,23 @@ std::optional<Text> encodingProblem(std::string_view file)
     if (file.starts_with("\xff\xfe") || file.starts_with("\xfe\xff") || unmarked) {
         return sentence(
             CORE_TEXT("core", "The file is encoded in UTF-16. Save it as UTF-8 without a byte order mark."));
+    }
+    return std::nullopt;
+}
+
+std::optional<std::int64_t> timeInJavaComment(Bytes properties)
+{
+    constexpr std::size_t kHeadBytes = 256;
+    for (const std::string_view line : piecesOf(textOf(properties).substr(0, kHeadBytes), "\n")) {
+        std::istringstream words{std::string(line)};
+        words.imbue(std::locale::classic());
+        std::tm time{};
+        std::string zone;
+        std::int16_t year = 0;
+        if (words >> std::get_time(&time, "#%a %b %d %H:%M:%S") >> zone >> year) {
+            time.tm_year = year - 1900;
+            return std::int64_t{timegm(&time)} * 1000;
+        }
     }
     return std::nullopt;
 }

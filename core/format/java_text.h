@@ -75,5 +75,8 @@ std::vector<std::byte> bytesOf(std::string_view text);
 /// Says so if a file begins with a byte order mark or is in UTF-16, neither of which a broker decodes.
 std::optional<Text> encodingProblem(std::string_view file);
 
+/// The time in the comment with which Java heads a properties file, "#Sat Dec 26 15:06:13 UTC 2026", as ms since 1970.
+/// It is read as if it were in UTC, because the names of zones are ambiguous.
+std::optional<std::int64_t> timeInJavaComment(Bytes properties);
 
 } // namespace core

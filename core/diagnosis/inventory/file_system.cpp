@@ -4,16 +4,13 @@
 #include "core/diagnosis/inventory/file_system.h"
 
 #include <algorithm>
-#include <array>
-#include <chrono>
 #include <cstdlib>
 #include <set>
-#include <sstream>
 
 #include "core/base/kafka_names.h"
-#include "core/base/pieces.h"
 #include "core/case/case_evidence.h"
 #include "core/case/configured_path.h"
+#include "core/format/java_text.h"
 #include "core/io/path_status.h"
 
 namespace core {
@@ -22,33 +19,6 @@ namespace {
 
 /// Between writing a file and renaming it, which includes a sync.
 constexpr std::int64_t kWriteTakesMs = 5000;
-
-/// Reads the comment with which Java begins a properties file, "#Sat Dec 26 15:06:13 UTC 2026", as if it were in UTC.
-std::optional<std::int64_t> timeInJavaComment(std::string_view line)
-{
-    constexpr std::array<std::string_view, 12> kMonths{"Jan", "Feb", "Mar", "Apr", "May", "Jun",
-                                                       "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"};
-    std::istringstream words{std::string(line)};
-    std::string weekday;
-    std::string month;
-    std::string zone;
-    unsigned day = 0;
-    int hours = 0;
-    int minutes = 0;
-    int seconds = 0;
-    int year = 0;
-    char colon = 0;
-    words >> weekday >> month >> day >> hours >> colon >> minutes >> colon >> seconds >> zone >> year;
-
-    const auto monthNumber = static_cast<unsigned>(std::ranges::find(kMonths, month) - kMonths.begin()) + 1;
-    const std::chrono::year_month_day date{std::chrono::year(year), std::chrono::month(monthNumber),
-                                           std::chrono::day(day)};
-    if (words.fail() || !date.ok()) {
-        return std::nullopt;
-    }
-    const std::int64_t days = std::chrono::sys_days(date).time_since_epoch().count();
-    return (((days * 24 + hours) * 60 + minutes) * 60 + seconds) * 1000;
-}
 
 /// Whether meta.properties still has the modification time that its comment states, in any time zone.
 bool keepsTimeOfWriting(const Directory& logDir, const std::string& path)
@@ -66,15 +36,13 @@ bool keepsTimeOfWriting(const Directory& logDir, const std::string& path)
         return false;
     }
 
-    return std::ranges::any_of(piecesOf(textOf(head.value().bytes()), "\n"), [&status](std::string_view line) {
-        const std::optional<std::int64_t> stated = timeInJavaComment(line);
-        if (!stated || std::abs(status->modifiedMs - *stated) > kLargestZoneMs + kWriteTakesMs) {
-            return false;
-        }
+    const std::optional<std::int64_t> stated = timeInJavaComment(head.value().bytes());
+    if (!stated || std::abs(status->modifiedMs - *stated) > kLargestZoneMs + kWriteTakesMs) {
+        return false;
+    }
 
-        // The remainder is the delay without the zone's offset. The added zones only keep the dividend positive.
-        return (status->modifiedMs - *stated + kLargestZoneMs + kZoneStepMs) % kZoneStepMs <= kWriteTakesMs;
-    });
+    // The remainder is the delay without the zone's offset. The added zones only keep the dividend positive.
+    return (status->modifiedMs - *stated + kLargestZoneMs + kZoneStepMs) % kZoneStepMs <= kWriteTakesMs;
 }
 
 /// A plain copy gives the files new modification times. One that preserves them cannot preserve the ctime.
