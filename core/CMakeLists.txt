@@ -80,4 +80,5 @@ add_custom_command(OUTPUT ${embedded}
   COMMAND ${CMAKE_COMMAND} -DCATALOGUE=${catalogue} -DOUTPUT=${embedded} -P ${script}
   DEPENDS ${catalogue} ${script} VERBATIM)
 add_library(seglens_catalogue STATIC ${embedded})
+target_link_libraries(seglens_catalogue PRIVATE seglens_options)
 target_link_libraries(seglens_report PRIVATE seglens_catalogue)

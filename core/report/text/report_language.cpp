@@ -1,5 +1,4 @@
-// Translates reports into Chinese without Qt. The build embeds the context "core" of the Qt Linguist file, which
-// chinesePatterns() parses into a map from English patterns to Chinese ones.
+// Translates reports into Chinese without Qt. The sentences are those of chinese_catalogue.h.
 //
 // A Text normally has its pattern and its arguments apart, so it is translated by one lookup (inChinese). A sentence
 // from a result file is finished English instead. StoredTranslator has to find its pattern and arguments again.
@@ -13,10 +12,9 @@
 #include <utility>
 
 #include "core/diagnosis/catalogue/check_row.h"
+#include "core/report/text/chinese_catalogue.h"
 
 namespace core {
-
-const char* chineseCatalogue(); // from embed_catalogue.cmake
 
 namespace {
 
@@ -27,33 +25,13 @@ void replaceEach(std::string& text, std::string_view from, std::string_view to)
     }
 }
 
-/// The text between the first `tag` and the next one; empty without that tag.
-std::string elementText(std::string_view xml, std::string_view tag)
-{
-    const std::size_t start = xml.find(tag);
-    if (start == std::string_view::npos) {
-        return {};
-    }
-    xml.remove_prefix(start + tag.size());
-    std::string text(xml.substr(0, xml.find('<')));
-    for (const auto& [entity, character] :
-         {std::pair("&lt;", "<"), {"&gt;", ">"}, {"&quot;", "\""}, {"&apos;", "'"}, {"&amp;", "&"}}) {
-        replaceEach(text, entity, character);
-    }
-    return text;
-}
-
-/// The Chinese pattern for each English one. The catalogue is parsed on first use.
+/// The Chinese pattern for each English one.
 const auto& chinesePatterns()
 {
     static const auto patterns = [] {
         std::map<std::string, std::string, std::less<>> all;
-        std::string_view rest = chineseCatalogue();
-        for (std::size_t end = 0; (end = rest.find("</message>")) != std::string_view::npos;
-             rest.remove_prefix(end + 1)) {
-            const std::string_view message = rest.substr(0, end);
-            const std::string counted = elementText(message, "<numerusform>");
-            all[elementText(message, "<source>")] = counted.empty() ? elementText(message, "<translation>") : counted;
+        for (const CatalogueEntry& entry : chineseCatalogue()) {
+            all[entry.english] = entry.chinese;
         }
 
         // The singular of a finding can have other words than its plural, which is the key of the translation.
