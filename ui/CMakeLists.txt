@@ -33,16 +33,12 @@ qt_add_resources(seglens_ui "icons" PREFIX "/" BASE ${PROJECT_SOURCE_DIR}/resour
 
 # The catalogues. `cmake --build --preset dev --target translations` brings them up to date with the sources: all
 # sentences for Chinese; for English those of the window that have a count (core has its own forms for one and many).
-# Sentences of core are marked with CORE_TEXT and CORE_TEXT_N (core/base/text.h).
 set(SEGLENS_CHINESE ${PROJECT_SOURCE_DIR}/resources/i18n/app_zh_CN.ts)
 set(SEGLENS_ENGLISH ${PROJECT_SOURCE_DIR}/resources/i18n/app_en.ts)
-set(SEGLENS_LUPDATE Qt6::lupdate -silent -no-obsolete -I ${PROJECT_SOURCE_DIR} -extensions h,cpp
-  -locations none -no-ui-lines
-  -tr-function-alias QT_TRANSLATE_NOOP+=CORE_TEXT -tr-function-alias QT_TRANSLATE_N_NOOP+=CORE_TEXT_N)
 add_custom_target(translations
-  COMMAND ${SEGLENS_LUPDATE} ${PROJECT_SOURCE_DIR}/core ${PROJECT_SOURCE_DIR}/ui ${PROJECT_SOURCE_DIR}/app/cli
-    -ts ${SEGLENS_CHINESE}
-  COMMAND ${SEGLENS_LUPDATE} -pluralonly ${PROJECT_SOURCE_DIR}/ui -ts ${SEGLENS_ENGLISH}
+  COMMAND ${PROJECT_SOURCE_DIR}/packaging/collect-sentences $<TARGET_FILE:Qt6::lupdate> ${SEGLENS_CHINESE}
+  COMMAND Qt6::lupdate -silent -no-obsolete -I ${PROJECT_SOURCE_DIR} -extensions h,cpp -locations none -no-ui-lines
+    -pluralonly ${PROJECT_SOURCE_DIR}/ui -ts ${SEGLENS_ENGLISH}
   VERBATIM)
 qt_add_lrelease(seglens_ui TS_FILES ${SEGLENS_CHINESE} ${SEGLENS_ENGLISH} QM_FILES_OUTPUT_VARIABLE SEGLENS_QM_FILES)
 qt_add_resources(seglens_ui "translations" PREFIX "/i18n" BASE ${CMAKE_CURRENT_BINARY_DIR} FILES ${SEGLENS_QM_FILES})

@@ -90,7 +90,7 @@ int runCli(const std::vector<std::string>& args, const CliStreams& streams)
     } catch (const core::Error& error) {
         session.fail(error);
     } catch (const std::bad_alloc&) {
-        session.fail(core::makeError(core::Errc::Io, CORE_TEXT("core", "out of memory")));
+        session.fail(core::makeError(core::Errc::Io, TR("out of memory")));
     }
     return session.finish();
 }

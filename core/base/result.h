@@ -27,7 +27,7 @@ struct Error {
     friend bool operator==(const Error& a, const Error& b);
 };
 
-/// An error that can be translated: `pattern` is a CORE_TEXT. Only what the window never shows may be a plain string.
+/// An error that can be translated: `pattern` is a TR(). Only what the window never shows may be a plain string.
 Error makeError(Errc code, const char* pattern, TextArgs args = {}, std::optional<std::uint64_t> filePos = {});
 
 namespace arg {

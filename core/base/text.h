@@ -3,9 +3,9 @@
 // The command line fills the English in with english(); the window translates the same sentence (its English text is
 // the key, context "core") and fills it in with QLocale.
 //
-// Sentences are marked where they are written, so that lupdate finds them:
-//     CORE_TEXT("core", "The last batch is torn: %1 of %2 bytes were written.")
-//     Sentence{CORE_TEXT_N("core", "%n records are lost."), "%n record is lost."}   // many, one
+// Sentences are marked where they are written, so that packaging/collect-sentences finds them:
+//     TR("The last batch is torn: %1 of %2 bytes were written.")
+//     Sentence{TR_N("%n records are lost."), "%n record is lost."}   // many, one
 // %1..%9 are the arguments in order, {key} is the argument with that key, and %n is the count.
 
 #include <cstdint>
@@ -19,13 +19,13 @@
 
 #include "core/base/byte_cursor.h"
 
-#define CORE_TEXT(context, sentence) sentence
-#define CORE_TEXT_N(context, sentence) sentence
+#define TR(sentence) sentence
+#define TR_N(sentence) sentence
 
 namespace core {
 
 struct Sentence {
-    const char* many = ""; // English, with CORE_TEXT or CORE_TEXT_N; the key of the translation
+    const char* many = ""; // English, with TR() or TR_N(); the key of the translation
     const char* one = "";  // English for a count of one; empty when the sentence has no %n
 };
 

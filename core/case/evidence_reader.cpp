@@ -190,10 +190,9 @@ void EvidenceReader::addLog(LogDigest log)
 {
     // A log with the newest line first must be held in memory to be turned round, so its length is limited.
     if (log.oldestLeftOut) {
-        evidence_.unread.push_back(
-            makeError(Errc::Unsupported,
-                      CORE_TEXT("core", "%1 lists the newest lines first, so only the first %2 of the file were read"),
-                      {arg::path(source_), arg::fileSize(kMostReversedBytes)}));
+        evidence_.unread.push_back(makeError(
+            Errc::Unsupported, TR("%1 lists the newest lines first, so only the first %2 of the file were read"),
+            {arg::path(source_), arg::fileSize(kMostReversedBytes)}));
     }
     evidence_.logs.push_back(std::move(log));
 }
@@ -204,15 +203,15 @@ void EvidenceReader::addFileList()
         evidence_.fileLists.push_back(std::move(*list));
     } else {
         evidence_.unread.push_back(
-            makeError(Errc::Unsupported, CORE_TEXT("core", "%1 lists too many segments"), {arg::path(source_)}));
+            makeError(Errc::Unsupported, TR("%1 lists too many segments"), {arg::path(source_)}));
     }
 }
 
 void EvidenceReader::addSettings()
 {
     if (heldText_.size() > roomForSettings(evidence_)) {
-        evidence_.unread.push_back(makeError(
-            Errc::Unsupported, CORE_TEXT("core", "%1 exceeds the limit of 64 MiB for settings"), {arg::path(source_)}));
+        evidence_.unread.push_back(
+            makeError(Errc::Unsupported, TR("%1 exceeds the limit of 64 MiB for settings"), {arg::path(source_)}));
         return;
     }
 
@@ -250,7 +249,7 @@ void noteModifiedTime(CaseEvidence& evidence, const std::string& source, const s
 
 Error notTextError(const std::string& name)
 {
-    return makeError(Errc::Unsupported, CORE_TEXT("core", "%1 is not a text file"), {arg::path(name)});
+    return makeError(Errc::Unsupported, TR("%1 is not a text file"), {arg::path(name)});
 }
 
 } // namespace core

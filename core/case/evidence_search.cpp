@@ -103,8 +103,8 @@ public:
         if (firstSkipped_) {
             evidence_.unread.push_back(
                 makeError(Errc::Unsupported,
-                          CORE_TEXT("core", "%1 has too many files or nested folders to search completely for server "
-                                            "logs; the first path that was skipped is %2"),
+                          TR("%1 has too many files or nested folders to search completely for server "
+                             "logs; the first path that was skipped is %2"),
                           {arg::path(top_.displayPath("")), arg::path(*firstSkipped_)}));
         }
     }
@@ -246,9 +246,8 @@ private:
     {
         const bool isNested = !archiveName_.empty();
         if (isNested || content.size() > kMaxInnerArchiveBytes) {
-            evidence_.unread.push_back(makeError(Errc::Unsupported,
-                                                 CORE_TEXT("core", "%1 was not unpacked: pass it as a separate path"),
-                                                 {arg::path(source)}));
+            evidence_.unread.push_back(makeError(
+                Errc::Unsupported, TR("%1 was not unpacked: pass it as a separate path"), {arg::path(source)}));
             return;
         }
 
@@ -282,7 +281,7 @@ private:
         const auto more = static_cast<std::int64_t>(evidence_.unread.size() - kept);
         evidence_.unread.resize(kept);
         evidence_.unread.push_back(
-            makeError(Errc::Io, CORE_TEXT("core", "%1 more files or folders were not read"), {arg::count(more)}));
+            makeError(Errc::Io, TR("%1 more files or folders were not read"), {arg::count(more)}));
     }
 
     CaseEvidence& evidence_;

@@ -95,10 +95,9 @@ Error errorOfUncollected(const UncollectedPath& path, std::size_t errorsBefore)
 {
     constexpr std::size_t kMostNamedPaths = 10;
     if (errorsBefore >= kMostNamedPaths) {
-        return makeError(Errc::Unsupported,
-                         CORE_TEXT("core", "The collector could not read further files, which manifest.txt names"));
+        return makeError(Errc::Unsupported, TR("The collector could not read further files, which manifest.txt names"));
     }
-    return makeError(Errc::Unsupported, CORE_TEXT("core", "The collector could not read %1 on the broker's host (%2)"),
+    return makeError(Errc::Unsupported, TR("The collector could not read %1 on the broker's host (%2)"),
                      {arg::path(path.pathOnHost), arg::path(path.reason)});
 }
 

@@ -13,7 +13,7 @@ namespace core {
 inline constexpr std::string_view kExtractedSuffix = ".extracted";
 
 inline constexpr const char* kOnlyCopyWasRepaired =
-    CORE_TEXT("core", "Only a copy was repaired. The broker's own files are unchanged.");
+    TR("Only a copy was repaired. The broker's own files are unchanged.");
 
 bool isKnownCopy(const CaseLogDir& logDir);
 /// Whether it is such a copy, and Seglens has changed it. A change that is only planned does not count.

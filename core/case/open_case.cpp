@@ -48,8 +48,7 @@ public:
         // enough.
         for (GivenPath& given : sorted_.evidence.given) {
             if (given.role == Role::EmptyFolder && !sorted_.inputs.empty()) {
-                given.why = makeError(Errc::Unsupported, CORE_TEXT("core", "%1 contains no Kafka data"),
-                                      {arg::path(given.path)});
+                given.why = makeError(Errc::Unsupported, TR("%1 contains no Kafka data"), {arg::path(given.path)});
             }
         }
         leaveOutEarlierArchives();
@@ -82,18 +81,15 @@ private:
                 return {path, Role::Unread,
                         makeError(
                             Errc::Unsupported,
-                            CORE_TEXT(
-                                "core",
-                                "%1 is a stored result of Seglens; seglens report --from reads those of check --jsonl"),
+                            TR("%1 is a stored result of Seglens; seglens report --from reads those of check --jsonl"),
                             {arg::path(path)})};
             }
             if (choices_.takesEvidence && isShortTextFile(path)) {
-                skippable_[path] = CORE_TEXT("core", "%1 was skipped. It contains no known log message or setting.");
+                skippable_[path] = TR("%1 was skipped. It contains no known log message or setting.");
             }
             return {path, Role::Unread,
                     makeError(Errc::Unsupported,
-                              CORE_TEXT("core",
-                                        "%1 is not one of the files that Kafka keeps in a partition or log directory"),
+                              TR("%1 is not one of the files that Kafka keeps in a partition or log directory"),
                               {arg::path(path)})};
         }
         if (opened.match == Opened::Match::Nothing) {
@@ -145,15 +141,15 @@ private:
         }
 
         if (choices_.takesEvidence && mayBeOfZooKeeper(opened)) {
-            skippable_[path] = CORE_TEXT(
-                "core", "%1 was skipped. It contains no broker data or server log, and may belong to ZooKeeper.");
+            skippable_[path] =
+                TR("%1 was skipped. It contains no broker data or server log, and may belong to ZooKeeper.");
         }
 
         const bool isEmpty =
             opened.archive == nullptr && isEmptyFolder(*diskDirectory(path, /*hasRootFiles=*/false), "");
         // Where no data was found, `takenAs` is the sentence that says so.
         return {path, isEmpty ? Role::EmptyFolder : Role::Unread,
-                makeError(Errc::Unsupported, CORE_TEXT("core", "%1"), {arg::text(opened.takenAs)})};
+                makeError(Errc::Unsupported, TR("%1"), {arg::text(opened.takenAs)})};
     }
 
     /// For a folder without data or evidence. Kafka's scripts give ZooKeeper the same log files as a broker.

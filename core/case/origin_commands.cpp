@@ -18,18 +18,17 @@ struct Placeholder {
 };
 
 constexpr Placeholder kPlaceholdersOfOrigin[] = {
-    {"KAFKA_USER", CORE_TEXT("core", "KAFKA_USER is the user that runs the broker.")},
-    {kLogDirPlaceholder, CORE_TEXT("core", "LOG_DIR is the path of the log directory.")},
-    {"SETTINGS", CORE_TEXT("core", "SETTINGS is the broker's server.properties.")},
-    {"SERVER_PROPERTIES", CORE_TEXT("core", "SERVER_PROPERTIES is the node's own server.properties.")},
-    {"LOGS", CORE_TEXT("core", "LOGS is the folder with server.log.")},
-    {"HOST:PORT", CORE_TEXT("core", "HOST:PORT is the address of a running broker.")},
+    {"KAFKA_USER", TR("KAFKA_USER is the user that runs the broker.")},
+    {kLogDirPlaceholder, TR("LOG_DIR is the path of the log directory.")},
+    {"SETTINGS", TR("SETTINGS is the broker's server.properties.")},
+    {"SERVER_PROPERTIES", TR("SERVER_PROPERTIES is the node's own server.properties.")},
+    {"LOGS", TR("LOGS is the folder with server.log.")},
+    {"HOST:PORT", TR("HOST:PORT is the address of a running broker.")},
 };
 
 constexpr Placeholder kPlaceholdersOfAccess[] = {
-    {kClientPropertiesPlaceholder,
-     CORE_TEXT("core", "CLIENT_PROPERTIES is a file with an administrator's SASL or TLS settings.")},
-    {kZooKeeperPlaceholder, CORE_TEXT("core", "ZOOKEEPER_CONNECT is the value of zookeeper.connect.")},
+    {kClientPropertiesPlaceholder, TR("CLIENT_PROPERTIES is a file with an administrator's SASL or TLS settings.")},
+    {kZooKeeperPlaceholder, TR("ZOOKEEPER_CONNECT is the value of zookeeper.connect.")},
 };
 
 void explainPlaceholders(std::vector<Text>& notes, const Command& command, std::span<const Placeholder> known)
@@ -124,13 +123,12 @@ Text bringProgramText(const CommandPlace& place)
 {
     const TextArgs folderAndUser{arg::path(parentPath(place.program)), arg::path(place.user)};
     if (place.kind == CommandPlace::Kind::Container) {
-        return sentence(CORE_TEXT("core", "Copy the static program seglens into a lasting folder that user %2 owns, "
-                                          "and make it executable. That folder becomes %1 in the commands."),
+        return sentence(TR("Copy the static program seglens into a lasting folder that user %2 owns, "
+                           "and make it executable. That folder becomes %1 in the commands."),
                         folderAndUser);
     }
-    return sentence(CORE_TEXT("core",
-                              "Copy the static program seglens into a new folder, %1, that user %2 owns, and make it "
-                              "executable. If that place is noexec, use another outside the log directories."),
+    return sentence(TR("Copy the static program seglens into a new folder, %1, that user %2 owns, and make it "
+                       "executable. If that place is noexec, use another outside the log directories."),
                     folderAndUser);
 }
 
@@ -164,17 +162,16 @@ std::vector<Text> notesOnCommand(const Command& command)
     const CommandPlace& place = command.place;
     std::vector<Text> notes;
     if (place.kind == CommandPlace::Kind::Container) {
-        notes.push_back(sentence(
-            CORE_TEXT("core", "Run all commands in a helper container with the image, volumes and user of the broker's "
-                              "container, and with its settings and server logs at the same paths. Mount a lasting "
-                              "folder at %1 and work in it, so that backups and results outlive the helper."),
-            {arg::path(kWorkFolderInContainer)}));
+        notes.push_back(
+            sentence(TR("Run all commands in a helper container with the image, volumes and user of the broker's "
+                        "container, and with its settings and server logs at the same paths. Mount a lasting "
+                        "folder at %1 and work in it, so that backups and results outlive the helper."),
+                     {arg::path(kWorkFolderInContainer)}));
     }
 
     const bool usesKafkaTool = std::ranges::count(command.words, CommandWord::Kind::KafkaTool, &CommandWord::kind) > 0;
     if (usesKafkaTool && place.kafkaToolsFolder.empty()) {
-        notes.push_back(
-            sentence(CORE_TEXT("core", "Kafka's bin folder must be on the PATH. Confluent's tools have no .sh.")));
+        notes.push_back(sentence(TR("Kafka's bin folder must be on the PATH. Confluent's tools have no .sh.")));
     }
     explainPlaceholders(notes, command, kPlaceholdersOfOrigin);
     explainPlaceholders(notes, command, kPlaceholdersOfAccess);

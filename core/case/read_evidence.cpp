@@ -38,7 +38,7 @@ std::string sourceNameOf(const std::string& path)
 Status requireMoreLogsThan(std::size_t logsBefore, const CaseEvidence& evidence, const std::string& name)
 {
     if (evidence.logs.size() == logsBefore) {
-        return makeError(Errc::Unsupported, CORE_TEXT("core", "%1 contains no server log"), {arg::path(name)});
+        return makeError(Errc::Unsupported, TR("%1 contains no server log"), {arg::path(name)});
     }
     return Done{};
 }
@@ -72,11 +72,11 @@ Status addLogsOfArchive(CaseEvidence& evidence, const FileContent& content, cons
     // A named archive only gets here from a pipe, which cannot be read a second time as data.
     const auto isKafkaFile = [](const std::string& path) { return isKafkaFileName(lastName(path)); };
     if (origin == EvidenceOrigin::Named && std::ranges::any_of(archive->files(), isKafkaFile)) {
-        evidence.unread.push_back(makeError(
-            Errc::Unsupported,
-            CORE_TEXT("core", "The Kafka data in the archive from the pipe %1 was not checked. Save the archive to a "
-                              "file, or pass it on standard input with -"),
-            {arg::path(name)}));
+        evidence.unread.push_back(
+            makeError(Errc::Unsupported,
+                      TR("The Kafka data in the archive from the pipe %1 was not checked. Save the archive to a "
+                         "file, or pass it on standard input with -"),
+                      {arg::path(name)}));
     }
 
     const std::size_t logsBefore = evidence.logs.size();
@@ -175,9 +175,8 @@ Status addPipedEvidence(CaseEvidence& evidence, int fd, const RunContext& contex
         evidence.paths.emplace_back("-");
     } else if (added.error().code == Errc::Unsupported) {
         // Standard input may also be data, so the error names all that it could have been.
-        return makeError(
-            Errc::Unsupported,
-            CORE_TEXT("core", "standard input (-) is not a supported archive, a server log or a settings file"));
+        return makeError(Errc::Unsupported,
+                         TR("standard input (-) is not a supported archive, a server log or a settings file"));
     }
     return added;
 }

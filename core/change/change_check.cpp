@@ -23,20 +23,17 @@ namespace {
 
 constexpr int kMostListedDepth = 8;
 
-constexpr Sentence kChangedAgain{
-    CORE_TEXT("core", "%1 was modified after this change; undo would overwrite those modifications.")};
+constexpr Sentence kChangedAgain{TR("%1 was modified after this change; undo would overwrite those modifications.")};
 constexpr Sentence kLogsChanged{
-    CORE_TEXT("core", "Segments in %1 were added, removed or written to after this change, so they no longer match the "
-                      "files that undo would restore. If a later change caused this, undo that change first.")};
-constexpr Sentence kBackupGone{CORE_TEXT("core", "The backup %1 of %2 is missing or corrupt.")};
-constexpr Sentence kChangedMeanwhile{CORE_TEXT("core", "%1 has changed since the repair was interrupted.")};
-constexpr Sentence kNotStaged{
-    CORE_TEXT("core", "The staged file %1 is missing or corrupt. Undo reverts the completed steps.")};
-constexpr Sentence kEnded{CORE_TEXT("core", "The change has already completed.")};
-constexpr Sentence kTakenBack{CORE_TEXT("core", "The change was undone, so there is nothing to resume.")};
-constexpr Sentence kBeingTakenBack{CORE_TEXT("core", "The change is partly undone. Run undo again to finish.")};
-constexpr Sentence kNotBegun{
-    CORE_TEXT("core", "The change was interrupted before its first step. Undo removes its temporary files.")};
+    TR("Segments in %1 were added, removed or written to after this change, so they no longer match the "
+       "files that undo would restore. If a later change caused this, undo that change first.")};
+constexpr Sentence kBackupGone{TR("The backup %1 of %2 is missing or corrupt.")};
+constexpr Sentence kChangedMeanwhile{TR("%1 has changed since the repair was interrupted.")};
+constexpr Sentence kNotStaged{TR("The staged file %1 is missing or corrupt. Undo reverts the completed steps.")};
+constexpr Sentence kEnded{TR("The change has already completed.")};
+constexpr Sentence kTakenBack{TR("The change was undone, so there is nothing to resume.")};
+constexpr Sentence kBeingTakenBack{TR("The change is partly undone. Run undo again to finish.")};
+constexpr Sentence kNotBegun{TR("The change was interrupted before its first step. Undo removes its temporary files.")};
 
 struct Absent {};
 struct Present {}; // a directory
@@ -423,8 +420,8 @@ Objection objectionToUndo(const Journal& journal, const std::string& journalPath
         return step.kind == StepKind::MakeDir || (step.kind >= StepKind::RenameDir && step.kind <= StepKind::MoveIn);
     });
     if (const std::string& dir = movesDirs ? journal.rootPath : journal.partitionPath; touched > 0 && !statusOf(dir)) {
-        return std::optional(sentence(CORE_TEXT("core", "%1 no longer exists. If it was renamed or moved, put it back "
-                                                        "before the undo."),
+        return std::optional(sentence(TR("%1 no longer exists. If it was renamed or moved, put it back "
+                                         "before the undo."),
                                       {arg::path(dir)}));
     }
     const StepWork work(journal, journalPath);
@@ -542,7 +539,7 @@ Status checkDone(const Journal& journal, const RunContext& context)
     if (!other) {
         return other.error();
     }
-    return other.value() ? Status(makeError(Errc::Io, CORE_TEXT("core", "%1 does not match the data written to it"),
+    return other.value() ? Status(makeError(Errc::Io, TR("%1 does not match the data written to it"),
                                             {arg::path(*other.value())}))
                          : Status(Done{});
 }

@@ -217,7 +217,7 @@ private:
 
     static Error changed(const std::string& path)
     {
-        return makeError(Errc::Refused, CORE_TEXT("core", "%1 has changed since the plan was made"), {arg::path(path)});
+        return makeError(Errc::Refused, TR("%1 has changed since the plan was made"), {arg::path(path)});
     }
 
     const RepairPlan& plan_;

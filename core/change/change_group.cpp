@@ -155,11 +155,11 @@ std::optional<Text> objectionToResumeAll(const std::vector<GroupMember>& members
     ChangeRecord record = recordOf(first->path, first->journal.value());
     statesOf(members).apply(first->journal.value().group, record);
     if (record.state == ChangeRecord::State::Undoing) {
-        return sentence(CORE_TEXT("core", "The change is partly undone. Undo it again to continue."));
+        return sentence(TR("The change is partly undone. Undo it again to continue."));
     }
     if (record.state == ChangeRecord::State::Started && !record.resumable) {
-        return sentence(CORE_TEXT("core", "The change cannot be completed, because it was not prepared in all %1 log "
-                                          "directories. Undo it, and run the original command again."),
+        return sentence(TR("The change cannot be completed, because it was not prepared in all %1 log "
+                           "directories. Undo it, and run the original command again."),
                         {arg::count(first->journal.value().groupSize)});
     }
     return std::nullopt;
@@ -169,7 +169,7 @@ Result<ChangeOutlook> outlookByFiles(const std::vector<GroupMember>& members, co
 {
     using State = ChangeRecord::State;
     if (std::ranges::all_of(members, [](const GroupMember& each) { return isIn(each, State::Undone); })) {
-        const Text undone = sentence(CORE_TEXT("core", "The change has already been undone."));
+        const Text undone = sentence(TR("The change has already been undone."));
         return ChangeOutlook{undone, undone};
     }
 
@@ -181,7 +181,7 @@ Result<ChangeOutlook> outlookByFiles(const std::vector<GroupMember>& members, co
     for (const GroupMember& member : members) {
         if (!member.journal) {
             const Text unreadable =
-                sentence(CORE_TEXT("core", "The journal is unreadable: %1."), {arg::error(member.journal.error())});
+                sentence(TR("The journal is unreadable: %1."), {arg::error(member.journal.error())});
             return ChangeOutlook{unreadable, unreadable};
         }
         const Journal& journal = member.journal.value();

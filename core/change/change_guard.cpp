@@ -33,13 +33,13 @@ bool wasWrittenBetween(const FileStamp& before, FileStamp after)
 
 Error modifiedByAnotherProcess(const std::string& path)
 {
-    return makeError(Errc::Refused, CORE_TEXT("core", "another process, such as a starting broker, is writing to %1"),
+    return makeError(Errc::Refused, TR("another process, such as a starting broker, is writing to %1"),
                      {arg::path(path)});
 }
 
 Error stoppedHalfway(const Error& why)
 {
-    return makeError(Errc::Io, CORE_TEXT("core", "the change was stopped: %1"), {arg::error(why)});
+    return makeError(Errc::Io, TR("the change was stopped: %1"), {arg::error(why)});
 }
 
 /// Nothing if `dir` is no partition.

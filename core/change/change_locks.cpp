@@ -15,7 +15,7 @@ namespace {
 
 Error anotherProcessModifies(const std::string& path)
 {
-    return makeError(Errc::Refused, CORE_TEXT("core", "another Seglens process is modifying %1"), {arg::path(path)});
+    return makeError(Errc::Refused, TR("another Seglens process is modifying %1"), {arg::path(path)});
 }
 
 /// The owner is that of any new file there. Whoever may write to the log dir may be the broker, and so gets access.

@@ -106,7 +106,7 @@ Result<ChangeRecord> takeSteps(OpenChange& change, const RunContext& context)
             if (Result<ChangeRecord> back = takeBackSteps(change, {}); !back) {
                 return back;
             }
-            return makeError(Errc::Cancelled, CORE_TEXT("core", "cancelled; all files are unchanged"));
+            return makeError(Errc::Cancelled, TR("cancelled; all files are unchanged"));
         }
         if (Status moved = advanceToStep(change, mark, i); !moved) {
             return moved.error();
@@ -172,7 +172,7 @@ Result<ChangeRecord> takeBackSteps(OpenChange& change, const RunContext& context
     for (std::size_t i = touched; i > 0; --i) {
         if (context.stopRequested()) {
             return makeError(
-                Errc::Cancelled, CORE_TEXT("core", "cancelled after %1 of %2 steps; run undo again to continue"),
+                Errc::Cancelled, TR("cancelled after %1 of %2 steps; run undo again to continue"),
                 {arg::count(static_cast<std::int64_t>(touched - i)), arg::count(static_cast<std::int64_t>(touched))});
         }
         if (Status moved = advanceToStep(change, mark, i - 1); !moved) {
@@ -212,25 +212,24 @@ Result<std::string> journalFor(const std::string& pathOrJournal, const std::stri
     const std::optional<ChangeRecord> last = lastChange(pathOrJournal, backupRoot);
     if (last && last->state == ChangeRecord::State::Unreadable) {
         return makeError(Errc::Refused,
-                         CORE_TEXT("core", "cannot read the journal %1, which may describe the last change to %2. Pass "
-                                           "the journal of another change instead (seglens history lists them), or "
-                                           "move the unreadable journal's directory out of the backup directory"),
+                         TR("cannot read the journal %1, which may describe the last change to %2. Pass "
+                            "the journal of another change instead (seglens history lists them), or "
+                            "move the unreadable journal's directory out of the backup directory"),
                          {arg::path(last->journal), arg::path(pathOrJournal)});
     }
     if (last && (!resumable || last->state != ChangeRecord::State::Done)) {
         return realPath(last->journal).value_or(last->journal);
     }
     const Error none = makeError(Errc::Refused,
-                                 resumable ? CORE_TEXT("core", "no change to %1 was interrupted, so there is nothing to resume")
-                                           : CORE_TEXT("core", "there is no change to %1 that can be undone"),
+                                 resumable ? TR("no change to %1 was interrupted, so there is nothing to resume")
+                                           : TR("there is no change to %1 that can be undone"),
                                  {arg::path(pathOrJournal)});
     if (realPath(backupRoot)) {
         return none;
     }
     return makeError(
         Errc::Refused,
-        CORE_TEXT("core",
-                  "%1: the backup folder %2 does not exist. If it was moved, specify its new location with --backup"),
+        TR("%1: the backup folder %2 does not exist. If it was moved, specify its new location with --backup"),
         {arg::error(none), arg::path(backupRoot)});
 }
 

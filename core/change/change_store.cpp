@@ -200,7 +200,7 @@ Status requireReadableBackups(const std::string& backupRoot)
         return Done{};
     }
     const Error why = ioError("list", backupRoot, errno);
-    return makeError(Errc::Io, CORE_TEXT("core", "cannot read the history of changes: %1"), {arg::error(why)});
+    return makeError(Errc::Io, TR("cannot read the history of changes: %1"), {arg::error(why)});
 }
 
 std::vector<ChangeRecord> changesOf(const std::string& path, const std::string& backupRoot)
@@ -276,7 +276,7 @@ Result<ChangeRecord> dropChange(const std::string& journalPath)
     }
     const std::string changeDir = parentPath(path);
     if (path != journalPathIn(changeDir)) {
-        return makeError(Errc::Refused, CORE_TEXT("core", "%1 is not in a backup directory"), {arg::path(journalPath)});
+        return makeError(Errc::Refused, TR("%1 is not in a backup directory"), {arg::path(journalPath)});
     }
     const Result<HeldLock> own = HeldLock::take(lockPathIn(parentPath(changeDir), journal.value().rootPath), true);
     if (!own) {
@@ -288,8 +288,7 @@ Result<ChangeRecord> dropChange(const std::string& journalPath)
     }
     const ChangeRecord& record = change.value();
     if (record.state != ChangeRecord::State::Done && record.state != ChangeRecord::State::Undone) {
-        return makeError(Errc::Refused,
-                         CORE_TEXT("core", "the change is incomplete: its backup is needed to resume or undo it"));
+        return makeError(Errc::Refused, TR("the change is incomplete: its backup is needed to resume or undo it"));
     }
     // The journal goes last: without it, nobody would know what the rest is.
     for (std::size_t i = 0; i < journal.value().steps.size(); ++i) {

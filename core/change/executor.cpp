@@ -20,7 +20,7 @@ using PlanList = std::vector<const RepairPlan*>;
 
 Error stopped()
 {
-    return makeError(Errc::Cancelled, CORE_TEXT("core", "cancelled before the first change"));
+    return makeError(Errc::Cancelled, TR("cancelled before the first change"));
 }
 
 std::string realRootOf(const RepairPlan& plan)
@@ -136,8 +136,7 @@ private:
             return copied.error();
         }
         if (copied.value() != step.backup) {
-            return makeError(Errc::Refused, CORE_TEXT("core", "%1 has changed since the plan was made"),
-                             {arg::path(from)});
+            return makeError(Errc::Refused, TR("%1 has changed since the plan was made"), {arg::path(from)});
         }
         progress_(plan_.steps[i].backupBytes);
         return Done{};
@@ -344,7 +343,7 @@ Executed executeAll(std::span<const RepairPlan> plans, const std::string& backup
 Result<ChangeRecord> execute(const RepairPlan& plan, const std::string& backupRoot, const RunContext& context)
 {
     if (plan.isEmpty() && !context.stopRequested()) {
-        return makeError(Errc::Refused, CORE_TEXT("core", "the plan changes nothing"));
+        return makeError(Errc::Refused, TR("the plan changes nothing"));
     }
     ChangeLocks locks;
     Execution execution({&plan}, locks, context);

@@ -8,8 +8,8 @@
 namespace core {
 
 inline constexpr const char* kNoRepairOnFailingDisk =
-    CORE_TEXT("core", "files on a failing disk are not repaired. Run seglens check for the steps that copy them to "
-                      "another disk");
+    TR("files on a failing disk are not repaired. Run seglens check for the steps that copy them to "
+       "another disk");
 
 inline bool hasDiskFailed(const ReadFailures& failures, const std::string& logDirPath)
 {

@@ -46,7 +46,7 @@ Result<std::optional<Fingerprint>> fingerprintOfFile(const std::string& path, co
     std::vector<std::byte> block(std::clamp<std::uint64_t>(longest, 1, kHashBlockBytes));
     for (std::uint64_t done = 0; done < part.length;) {
         if (context.stopRequested()) {
-            return makeError(Errc::Cancelled, CORE_TEXT("core", "cancelled while reading files"));
+            return makeError(Errc::Cancelled, TR("cancelled while reading files"));
         }
         const std::size_t wanted = std::min<std::uint64_t>(block.size(), part.length - done);
         const std::int64_t got = sys::readAt(file.fd(), std::span(block).first(wanted), part.from + done);

@@ -84,7 +84,7 @@ Result<Journal> loadJournal(const std::string& path)
     const bool isObject = std::ranges::count(content.value().bytes(0, 64), std::byte{'{'}) > 0;
     std::optional<Journal> journal = isObject ? parseJournal(content.value().bytes()) : std::nullopt;
     if (!journal) {
-        return makeError(Errc::Malformed, CORE_TEXT("core", "%1 is not a valid journal"), {arg::path(path)});
+        return makeError(Errc::Malformed, TR("%1 is not a valid journal"), {arg::path(path)});
     }
     if (statusOf(progressPath(path))) {
         const Result<FileContent> progress = openDiskFile(progressPath(path));

@@ -43,59 +43,57 @@ Text defaultWhat(const PlanStep& step)
 {
     switch (step.kind) {
     case StepKind::MakeDir:
-        return {{CORE_TEXT("core", "Create the directory")}};
+        return {{TR("Create the directory")}};
     case StepKind::Unlink:
-        return {{CORE_TEXT("core", "Delete the file")}};
+        return {{TR("Delete the file")}};
     case StepKind::Rename:
-        return {{CORE_TEXT("core", "Rename the file to %1")}, {arg::name(escapeName(step.to))}};
+        return {{TR("Rename the file to %1")}, {arg::name(escapeName(step.to))}};
     case StepKind::Truncate:
-        return {{CORE_TEXT("core", "Truncate the file")}};
+        return {{TR("Truncate the file")}};
     case StepKind::Extend:
-        return {{CORE_TEXT("core", "Pad the file with zeros")}};
+        return {{TR("Pad the file with zeros")}};
     case StepKind::Write:
-        return step.before.exists ? Text{{CORE_TEXT("core", "Rewrite the file")}}
-                                  : Text{{CORE_TEXT("core", "Write a new file")}};
+        return step.before.exists ? Text{{TR("Rewrite the file")}} : Text{{TR("Write a new file")}};
     case StepKind::RenameDir:
-        return {{CORE_TEXT("core", "Rename the directory to %1")}, {arg::name(escapeName(step.to))}};
+        return {{TR("Rename the directory to %1")}, {arg::name(escapeName(step.to))}};
     case StepKind::MoveOut:
-        return {{CORE_TEXT("core", "Move the directory into the backup")}};
+        return {{TR("Move the directory into the backup")}};
     case StepKind::Attributes:
-        return {{CORE_TEXT("core", "Set owner, permissions and modification time")}};
+        return {{TR("Set owner, permissions and modification time")}};
     case StepKind::MoveIn:
         break;
     }
-    return {{CORE_TEXT("core", "Replace it with %1")}, {arg::name(escapeName(step.to))}};
+    return {{TR("Replace it with %1")}, {arg::name(escapeName(step.to))}};
 }
 
 Text defaultWhy(const PlanStep& step)
 {
     switch (step.kind) {
     case StepKind::Truncate:
-        return {{CORE_TEXT("core", "Keeps %1 of %2.")},
-                {arg::fileSize(step.sizeAfter), arg::fileSize(step.before.size)}};
+        return {{TR("Keeps %1 of %2.")}, {arg::fileSize(step.sizeAfter), arg::fileSize(step.before.size)}};
     case StepKind::Extend:
-        return {{CORE_TEXT("core", "The file grows from %1 to %2.")},
+        return {{TR("The file grows from %1 to %2.")},
                 {arg::fileSize(step.before.size), arg::fileSize(step.sizeAfter)}};
     case StepKind::Write:
-        return step.before.exists ? Text{{CORE_TEXT("core", "The content changes (size %1 before, %2 after).")},
-                                         {arg::fileSize(step.before.size), arg::fileSize(step.sizeAfter)}}
-                                  : Text{{CORE_TEXT("core", "The file does not exist yet; its size will be %1.")},
-                                         {arg::fileSize(step.sizeAfter)}};
+        return step.before.exists
+                   ? Text{{TR("The content changes (size %1 before, %2 after).")},
+                          {arg::fileSize(step.before.size), arg::fileSize(step.sizeAfter)}}
+                   : Text{{TR("The file does not exist yet; its size will be %1.")}, {arg::fileSize(step.sizeAfter)}};
     case StepKind::Unlink:
-        return {{CORE_TEXT("core", "The file is not part of the repaired log directory.")}};
+        return {{TR("The file is not part of the repaired log directory.")}};
     case StepKind::Rename:
     case StepKind::RenameDir:
-        return {{CORE_TEXT("core", "The content is unchanged.")}};
+        return {{TR("The content is unchanged.")}};
     case StepKind::MakeDir:
-        return {{CORE_TEXT("core", "It does not exist yet.")}};
+        return {{TR("It does not exist yet.")}};
     case StepKind::MoveOut:
-        return {{CORE_TEXT("core", "The directory is kept intact so that undo can restore it.")}};
+        return {{TR("The directory is kept intact so that undo can restore it.")}};
     case StepKind::Attributes:
-        return {{CORE_TEXT("core", "The content is unchanged.")}};
+        return {{TR("The content is unchanged.")}};
     case StepKind::MoveIn:
         break;
     }
-    return {{CORE_TEXT("core", "The replacement gets the name, owner and permissions of the original.")}};
+    return {{TR("The replacement gets the name, owner and permissions of the original.")}};
 }
 
 std::uint64_t PlanStep::bytesChanged() const

@@ -13,8 +13,7 @@ namespace {
 
 Error notThePlannedBytes(const PlanStep& step)
 {
-    return makeError(Errc::Refused,
-                     CORE_TEXT("core", "the data for %1 has changed since the plan was made, or could not be read"),
+    return makeError(Errc::Refused, TR("the data for %1 has changed since the plan was made, or could not be read"),
                      {arg::path(step.path())});
 }
 

@@ -30,72 +30,69 @@ namespace {
 constexpr std::uint64_t kJournalRoom = std::uint64_t{1} << 20;
 
 constexpr Sentence kNotInPlace{
-    CORE_TEXT("core", "Seglens changes files in place only on Linux. Use --output DIR to write the result to a copy.")};
-constexpr Sentence kLockFree{CORE_TEXT("core", "No broker has locked %1.")};
-constexpr Sentence kLockAbsent{CORE_TEXT("core", "There is no %1, so no broker has this log directory open.")};
-constexpr Sentence kLockHeld{CORE_TEXT("core", "A broker has locked %1. Stop the broker first.")};
+    TR("Seglens changes files in place only on Linux. Use --output DIR to write the result to a copy.")};
+constexpr Sentence kLockFree{TR("No broker has locked %1.")};
+constexpr Sentence kLockAbsent{TR("There is no %1, so no broker has this log directory open.")};
+constexpr Sentence kLockHeld{TR("A broker has locked %1. Stop the broker first.")};
 constexpr Sentence kHoldsDeletedFiles{
-    CORE_TEXT("core", "A broker has locked %1, and has deleted segments open. Do not stop it before you have run "
-                      "seglens check.")};
-constexpr Sentence kLockUnknown{CORE_TEXT("core", "%1 cannot be read, so a broker may have this log directory open.")};
+    TR("A broker has locked %1, and has deleted segments open. Do not stop it before you have run "
+       "seglens check.")};
+constexpr Sentence kLockUnknown{TR("%1 cannot be read, so a broker may have this log directory open.")};
 constexpr Sentence kNoRoot{
-    CORE_TEXT("core", "The log directory's top-level files are missing, so a running broker cannot be detected.")};
-constexpr Sentence kUnchanged{CORE_TEXT("core", "No file has changed since the plan was made.")};
-constexpr Sentence kChanged{CORE_TEXT("core", "%1 has changed since the plan was made. Plan again.")};
-constexpr Sentence kWritable{CORE_TEXT("core", "%1 is writable.")};
-constexpr Sentence kNotWritable{CORE_TEXT("core", "%1 is not writable by this user.")};
+    TR("The log directory's top-level files are missing, so a running broker cannot be detected.")};
+constexpr Sentence kUnchanged{TR("No file has changed since the plan was made.")};
+constexpr Sentence kChanged{TR("%1 has changed since the plan was made. Plan again.")};
+constexpr Sentence kWritable{TR("%1 is writable.")};
+constexpr Sentence kNotWritable{TR("%1 is not writable by this user.")};
 constexpr Sentence kNotKeptOwner{
-    CORE_TEXT("core", "%1 must belong to user %2 and group %3, and only root can preserve that ownership. Run Seglens "
-                      "as root, or with that user and group.")};
+    TR("%1 must belong to user %2 and group %3, and only root can preserve that ownership. Run Seglens "
+       "as root, or with that user and group.")};
 constexpr Sentence kSharedByGroup{
-    CORE_TEXT("core", "The broker must be in group %1, because the files that are written will belong to user %2 "
-                      "instead of %3.")};
-constexpr Sentence kNoRoomThere{CORE_TEXT("core", "%1 has %2 free, and the change temporarily needs %3.")};
-constexpr Sentence kBackup{CORE_TEXT("core", "The backup (%1) is written to %2.")};
+    TR("The broker must be in group %1, because the files that are written will belong to user %2 "
+       "instead of %3.")};
+constexpr Sentence kNoRoomThere{TR("%1 has %2 free, and the change temporarily needs %3.")};
+constexpr Sentence kBackup{TR("The backup (%1) is written to %2.")};
 constexpr Sentence kBackupInside{
-    CORE_TEXT("core", "The backup would be inside %1, where the broker may read or delete it. Choose another folder.")};
-constexpr Sentence kBackupUnusable{CORE_TEXT("core", "The backup folder %1 is not writable by this user.")};
-constexpr Sentence kBackupElsewhere{CORE_TEXT("core", "%1 must be moved into the backup, but %2 is on another file "
-                                                      "system. Use --backup to choose a folder on the same one.")};
-constexpr Sentence kNoRoom{
-    CORE_TEXT("core", "The backup needs %1, but %2 has %3 free. Choose another folder with --backup.")};
+    TR("The backup would be inside %1, where the broker may read or delete it. Choose another folder.")};
+constexpr Sentence kBackupUnusable{TR("The backup folder %1 is not writable by this user.")};
+constexpr Sentence kBackupElsewhere{TR("%1 must be moved into the backup, but %2 is on another file "
+                                       "system. Use --backup to choose a folder on the same one.")};
+constexpr Sentence kNoRoom{TR("The backup needs %1, but %2 has %3 free. Choose another folder with --backup.")};
 
-constexpr Sentence kFinished{CORE_TEXT("core", "No earlier change is incomplete.")};
-constexpr Sentence kInterrupted{CORE_TEXT("core", "An earlier change was interrupted: %1. Resume or undo it first.")};
+constexpr Sentence kFinished{TR("No earlier change is incomplete.")};
+constexpr Sentence kInterrupted{TR("An earlier change was interrupted: %1. Resume or undo it first.")};
 constexpr Sentence kMarkedUnfinished{
-    CORE_TEXT("core", "%1 shows that an earlier change was interrupted. Run seglens check for the steps that end it.")};
+    TR("%1 shows that an earlier change was interrupted. Run seglens check for the steps that end it.")};
 constexpr Sentence kCannotBeMarked{
-    CORE_TEXT("core", "This user cannot modify %1, which must keep the broker from starting until the change is "
-                      "complete. Run Seglens as the owner of that file, or as root.")};
-constexpr Sentence kLeftover{CORE_TEXT(
-    "core",
-    "%1 is left over from an interrupted change. Undo that change using its backup folder, or remove the file.")};
-constexpr Sentence kPlain{CORE_TEXT("core", "All files are regular files on one file system.")};
-constexpr Sentence kGone{CORE_TEXT("core", "%1 does not exist.")};
-constexpr Sentence kReadOnly{CORE_TEXT("core", "%1 is on a read-only file system.")};
+    TR("This user cannot modify %1, which must keep the broker from starting until the change is "
+       "complete. Run Seglens as the owner of that file, or as root.")};
+constexpr Sentence kLeftover{
+    TR("%1 is left over from an interrupted change. Undo that change using its backup folder, or remove the file.")};
+constexpr Sentence kPlain{TR("All files are regular files on one file system.")};
+constexpr Sentence kGone{TR("%1 does not exist.")};
+constexpr Sentence kReadOnly{TR("%1 is on a read-only file system.")};
 constexpr Sentence kOddSystem{
-    CORE_TEXT("core", "%1 is on a %2 file system, which cannot replace files atomically. Use --output DIR to write the "
-                      "result to a local disk, or copy the directory there first.")};
-constexpr Sentence kMountPoint{CORE_TEXT("core", "%1 is a mount point and cannot be moved. Unmount it first.")};
+    TR("%1 is on a %2 file system, which cannot replace files atomically. Use --output DIR to write the "
+       "result to a local disk, or copy the directory there first.")};
+constexpr Sentence kMountPoint{TR("%1 is a mount point and cannot be moved. Unmount it first.")};
 constexpr Sentence kImmutable{
-    CORE_TEXT("core", "%1 is immutable or append-only and cannot be modified. Clear the attribute with chattr first.")};
-constexpr Sentence kNotOwner{
-    CORE_TEXT("core", "Only the owner of %1, or root, may change its owner and mode. Run this as root.")};
+    TR("%1 is immutable or append-only and cannot be modified. Clear the attribute with chattr first.")};
+constexpr Sentence kNotOwner{TR("Only the owner of %1, or root, may change its owner and mode. Run this as root.")};
 constexpr Sentence kOtherDevice{
-    CORE_TEXT("core", "%1 and %2 are on different file systems, but the broker expects them on the same one.")};
-constexpr Sentence kLink{CORE_TEXT("core", "%1 is a symbolic link. A change would break the link or modify a file "
-                                           "elsewhere. Replace it with its target first.")};
-constexpr Sentence kHardLink{CORE_TEXT(
-    "core", "%1 has %2 hard links. A change would also modify the other links, or detach them. Copy the file first.")};
+    TR("%1 and %2 are on different file systems, but the broker expects them on the same one.")};
+constexpr Sentence kLink{TR("%1 is a symbolic link. A change would break the link or modify a file "
+                            "elsewhere. Replace it with its target first.")};
+constexpr Sentence kHardLink{
+    TR("%1 has %2 hard links. A change would also modify the other links, or detach them. Copy the file first.")};
 
-constexpr Sentence kNoRoomForBoth{CORE_TEXT(
-    "core", "The backup and the new files together need %1, but %2 has %3 free. Choose another folder with --backup.")};
+constexpr Sentence kNoRoomForBoth{
+    TR("The backup and the new files together need %1, but %2 has %3 free. Choose another folder with --backup.")};
 
-constexpr Sentence kUploaded{CORE_TEXT(
-    "core", "%1 is an uploaded copy, which is deleted when this session ends. Repair the original files instead.")};
+constexpr Sentence kUploaded{
+    TR("%1 is an uploaded copy, which is deleted when this session ends. Repair the original files instead.")};
 constexpr Sentence kBackupTemporary{
-    CORE_TEXT("core", "The backup in %1 would be deleted when this session ends. Use a backup folder that is kept. In "
-                      "a container, mount one at /backup.")};
+    TR("The backup in %1 would be deleted when this session ends. Use a backup folder that is kept. In "
+       "a container, mount one at /backup.")};
 
 bool liesIn(const std::string& path, const std::string& dir)
 {

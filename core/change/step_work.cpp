@@ -92,7 +92,7 @@ Status verifyCopy(const std::string& path, std::uint64_t pos, const Fingerprint&
         return found.error();
     }
     if (found.value() != expected) {
-        return makeError(Errc::Io, CORE_TEXT("core", "%1 does not match the data written to it"), {arg::path(path)});
+        return makeError(Errc::Io, TR("%1 does not match the data written to it"), {arg::path(path)});
     }
     return Done{};
 }
@@ -227,7 +227,7 @@ Status StepWork::rename(const std::string& from, const std::string& to) const
 {
     const bool there = isThere(from);
     if (there && isThere(to)) {
-        return makeError(Errc::Refused, CORE_TEXT("core", "%1 was created in the meantime"), {arg::path(to)});
+        return makeError(Errc::Refused, TR("%1 was created in the meantime"), {arg::path(to)});
     }
     if (there) {
         return renameFile(from, to);

@@ -143,7 +143,7 @@ Result<ChangeOutlook> outlookOf(const std::string& journalPath, const RunContext
         }
         const Journal& journal = member.journal.value();
         if (isBeingChanged(parentPath(parentPath(member.path)), journal.rootPath)) {
-            const Text busy = sentence(CORE_TEXT("core", "Another Seglens process is modifying %1."),
+            const Text busy = sentence(TR("Another Seglens process is modifying %1."),
                                        {arg::name(escapeName(journal.partitionPath))});
             return ChangeOutlook{busy, busy, true};
         }

@@ -69,19 +69,18 @@ std::optional<Text> whyDiskRefusesUndo(const DiskOfUndo& disk)
 {
     const std::optional<DiskSpace> space = spaceAt(disk.path);
     if (space && space->readOnly) {
-        return sentence(CORE_TEXT("core", "%1 is on a read-only file system."), {arg::path(disk.path)});
+        return sentence(TR("%1 is on a read-only file system."), {arg::path(disk.path)});
     }
     if (!space || !space->tellsFreeSpace) {
         return std::nullopt;
     }
 
     if (const auto needed = static_cast<std::uint64_t>(disk.bytes.peak); needed > space->freeBytes) {
-        return sentence(CORE_TEXT("core", "%1 has %2 free, and the undo needs %3. Make room there first."),
+        return sentence(TR("%1 has %2 free, and the undo needs %3. Make room there first."),
                         {arg::path(disk.path), arg::fileSize(space->freeBytes), arg::fileSize(needed)});
     }
     if (space->freeInodes && static_cast<std::uint64_t>(disk.inodes.peak) > *space->freeInodes) {
-        return sentence(CORE_TEXT("core", "%1 has too few free inodes for the undo. Make room there first."),
-                        {arg::path(disk.path)});
+        return sentence(TR("%1 has too few free inodes for the undo. Make room there first."), {arg::path(disk.path)});
     }
     return std::nullopt;
 }

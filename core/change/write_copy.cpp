@@ -16,10 +16,10 @@ namespace core {
 
 namespace {
 
-constexpr Sentence kCopyRefused{CORE_TEXT("core", "Cannot write the copy: %1.")};
-constexpr Sentence kCopyPlace{CORE_TEXT("core", "The result is written to %1; %2 is not modified.")};
-constexpr Sentence kCopyRoom{CORE_TEXT("core", "The copy needs at most %1; free space is %2.")};
-constexpr Sentence kCopyNotWritable{CORE_TEXT("core", "%1 is not writable by this user.")};
+constexpr Sentence kCopyRefused{TR("Cannot write the copy: %1.")};
+constexpr Sentence kCopyPlace{TR("The result is written to %1; %2 is not modified.")};
+constexpr Sentence kCopyRoom{TR("The copy needs at most %1; free space is %2.")};
+constexpr Sentence kCopyNotWritable{TR("%1 is not writable by this user.")};
 
 std::uint64_t bytesIn(const std::string& dir)
 {
@@ -192,7 +192,7 @@ Status takeStepsInCopy(const RepairPlan& plan, const std::string& original, cons
     }
     for (std::size_t i = 0; i < steps.size(); ++i) {
         if (context.stopRequested()) {
-            return makeError(Errc::Cancelled, CORE_TEXT("core", "cancelled; the copy is incomplete"));
+            return makeError(Errc::Cancelled, TR("cancelled; the copy is incomplete"));
         }
         if (steps[i].kind == StepKind::MoveOut) { // the original has it
             if (const std::string path = work.pathOf(i); !sys::removeTree(path)) {

@@ -31,14 +31,12 @@ std::vector<Text> replicaNotes(const ClusterReport& report)
     const ReplicaCounts& counts = report.counts;
     std::vector<Text> notes;
     if (counts.hasComparedAny()) {
-        notes.push_back(sentence(
-            CORE_TEXT("core", "Replicas were compared by topic ID, leader epochs and offsets, not by content.")));
+        notes.push_back(sentence(TR("Replicas were compared by topic ID, leader epochs and offsets, not by content.")));
     }
 
     if (counts.clusters > 1) {
-        notes.push_back(sentence(
-            CORE_TEXT("core", "The results are from %1 clusters. Replicas were compared only within each one."),
-            {arg::count(static_cast<std::int64_t>(counts.clusters))}));
+        notes.push_back(sentence(TR("The results are from %1 clusters. Replicas were compared only within each one."),
+                                 {arg::count(static_cast<std::int64_t>(counts.clusters))}));
     }
 
     // A note is left out if its count is 0.
@@ -47,34 +45,33 @@ std::vector<Text> replicaNotes(const ClusterReport& report)
             notes.push_back({forms, std::move(args), static_cast<std::int64_t>(count)});
         }
     };
-    note(counts.single,
-         {CORE_TEXT_N("core", "%n partitions were found on only one node, so there is nothing to compare."),
-          "%n partition was found on only one node, so there is nothing to compare."});
-    note(counts.unusable, {CORE_TEXT_N("core", "%n partitions have a replica that was not compared, because its log "
-                                               "end or leader epochs are corrupt or unreadable."),
+    note(counts.single, {TR_N("%n partitions were found on only one node, so there is nothing to compare."),
+                         "%n partition was found on only one node, so there is nothing to compare."});
+    note(counts.unusable, {TR_N("%n partitions have a replica that was not compared, because its log "
+                                "end or leader epochs are corrupt or unreadable."),
                            "%n partition has a replica that was not compared, because its log end or leader epochs are "
                            "corrupt or unreadable."});
-    note(counts.withoutEpochs, {CORE_TEXT_N("core", "%n partitions have no leader epochs for the offsets that the "
-                                                    "replicas share, so divergence cannot be detected."),
+    note(counts.withoutEpochs, {TR_N("%n partitions have no leader epochs for the offsets that the "
+                                     "replicas share, so divergence cannot be detected."),
                                 "%n partition has no leader epochs for the offsets that the replicas share, so "
                                 "divergence cannot be detected."});
     note(counts.behindCleaner,
-         {CORE_TEXT_N("core", "%n compacted partitions have a replica that lags behind the other replicas' compaction. "
-                              "If it missed tombstones or transaction markers, this comparison cannot detect that. To "
-                              "compare the keys, run seglens check on copies of all replicas."),
+         {TR_N("%n compacted partitions have a replica that lags behind the other replicas' compaction. "
+               "If it missed tombstones or transaction markers, this comparison cannot detect that. To "
+               "compare the keys, run seglens check on copies of all replicas."),
           "%n compacted partition has a replica that lags behind the other replicas' compaction. If it missed "
           "tombstones or transaction markers, this comparison cannot detect that. To compare the keys, run seglens "
           "check on copies of all replicas."});
     note(counts.running,
-         {CORE_TEXT_N("core", "%n replicas on running brokers were compared up to the high watermark. Their log end "
-                              "offsets were not evaluated, because they were read at different times."),
+         {TR_N("%n replicas on running brokers were compared up to the high watermark. Their log end "
+               "offsets were not evaluated, because they were read at different times."),
           "%n replica on a running broker was compared up to the high watermark. Its log end offset was not evaluated, "
           "because the replicas were read at different times."});
 
     if (const RunningLag& lag = report.largestRunningLag; lag.offsets > 0) {
         note(lag.offsets,
-             {CORE_TEXT_N("core", "%1 on %2 lags the most, by %n offsets. Confirm with kafka-topics.sh --describe "
-                                  "--under-replicated-partitions."),
+             {TR_N("%1 on %2 lags the most, by %n offsets. Confirm with kafka-topics.sh --describe "
+                   "--under-replicated-partitions."),
               "%1 on %2 lags the most, by %n offset. Confirm with kafka-topics.sh --describe "
               "--under-replicated-partitions."},
              {arg::name(lag.partition), arg::name(report.hosts[lag.host].name)});
@@ -185,8 +182,8 @@ void writeClusterSummary(JsonWriter& json, const ClusterReport& report)
     const Problem& problem = assessment.verdict.problem;
     // The verdict has a severity if there is a problem, and the first incident is then the leading one. The verdict's
     // own title has no period.
-    const Text headline = problem.severity ? assessment.incidents.front().title
-                                           : sentence(CORE_TEXT("core", "%1."), {arg::text(problem.title)});
+    const Text headline =
+        problem.severity ? assessment.incidents.front().title : sentence(TR("%1."), {arg::text(problem.title)});
 
     json.beginObject();
     writeOptionalText(json, "severity", problem.severity ? severityName(*problem.severity) : "");
@@ -242,8 +239,8 @@ void writeClusterText(DocumentWriter& document, const ClusterReport& report, std
     for (const CaseIncident& incident : assessment.incidents) {
         if (incident.first.kind != Incident::Kind::Problem) {
             const std::size_t host = assessment.findings[incident.first.cause].input;
-            notes.push_back(sentence(CORE_TEXT("core", "NOTE  %1: %2"),
-                                     {arg::name(report.hosts[host].name), arg::text(incident.title)}));
+            notes.push_back(
+                sentence(TR("NOTE  %1: %2"), {arg::name(report.hosts[host].name), arg::text(incident.title)}));
         }
     }
     for (const Text& note : notes) {

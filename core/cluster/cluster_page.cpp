@@ -64,9 +64,8 @@ void addCoverage(FrontPage& page, const ClusterReport& report)
 {
     page.scope = report.assessment.summary;
     page.openQuestions = report.assessment.verdict.notChecked;
-    page.notChecked = {sentence(CORE_TEXT("core", "whether the replicas have the same content")),
-                       sentence(CORE_TEXT("core", "disks, network, clients")),
-                       sentence(CORE_TEXT("core", "later changes to the files"))};
+    page.notChecked = {sentence(TR("whether the replicas have the same content")),
+                       sentence(TR("disks, network, clients")), sentence(TR("later changes to the files"))};
 }
 
 void addAnswer(FrontPage& page, const ClusterReport& report)
@@ -79,14 +78,14 @@ void addAnswer(FrontPage& page, const ClusterReport& report)
     page.deletions = report.assessment.deletions;
 
     const Verdict& verdict = report.assessment.verdict;
-    page.headline = page.incidents.empty() ? sentence(CORE_TEXT("core", "%1."), {arg::text(verdict.problem.title)})
-                                           : page.incidents.front().title;
+    page.headline =
+        page.incidents.empty() ? sentence(TR("%1."), {arg::text(verdict.problem.title)}) : page.incidents.front().title;
     page.style = headlineStyle(verdict);
     page.outlook = permissionAfterHeadline(report.assessment);
     addPastRepairs(page, report.assessment);
     const bool isSettled = verdict.complete && std::ranges::none_of(report.hosts, &HostSummary::unsettled);
     if (!page.done.empty() && page.incidents.empty() && isSettled) {
-        page.headline = sentence(CORE_TEXT("core", "The files are repaired."));
+        page.headline = sentence(TR("The files are repaired."));
     }
     addFollowUps(page, report.assessment);
     if (page.incidents.empty() && page.done.empty() && !page.loss.empty()) { // a reader stops at "No problems found"
@@ -108,7 +107,7 @@ public:
 
     void add()
     {
-        blocks_.push_back({.kind = Kind::Heading, .text = translated(CORE_TEXT("core", "Evidence")), .level = 1});
+        blocks_.push_back({.kind = Kind::Heading, .text = translated(TR("Evidence")), .level = 1});
         for (const CaseIncident& incident : report_.assessment.incidents) {
             addCause(incident);
             addHostsOfCause(incident);
@@ -142,10 +141,10 @@ private:
 
         ReportBlock explanation{.kind = Kind::Pairs};
         if (const std::string likelyCause = translated(cause.cause); !likelyCause.empty()) {
-            explanation.rows.push_back({translated(CORE_TEXT("core", "Likely cause")), likelyCause});
+            explanation.rows.push_back({translated(TR("Likely cause")), likelyCause});
         }
         if (const std::string fix = translated(fixesOf(&report_.assessment).fixOf(cause).how); !fix.empty()) {
-            explanation.rows.push_back({translated(CORE_TEXT("core", "Fix")), fix});
+            explanation.rows.push_back({translated(TR("Fix")), fix});
         }
         blocks_.push_back(std::move(explanation));
     }
@@ -154,8 +153,8 @@ private:
     void addHostsOfCause(const CaseIncident& incident)
     {
         ReportBlock table{.kind = Kind::Table};
-        table.rows.push_back({translated(CORE_TEXT("core", "Host")), translated(CORE_TEXT("core", "Count")),
-                              translated(CORE_TEXT("core", "First place")), translated(CORE_TEXT("core", "Finding"))});
+        table.rows.push_back({translated(TR("Host")), translated(TR("Count")), translated(TR("First place")),
+                              translated(TR("Finding"))});
         for (const auto& [host, ownFindings] : report_.byHost(incident)) {
             const std::size_t example = ownFindings.front();
             table.rows.push_back({fromResult(report_.hosts[host].name), std::to_string(report_.countOf(ownFindings)),
@@ -172,21 +171,18 @@ private:
             list.rows.push_back({translated(each)});
         }
         if (!list.rows.empty()) {
-            blocks_.push_back(
-                {.kind = Kind::Heading, .text = translated(CORE_TEXT("core", "What was not checked")), .level = 3});
+            blocks_.push_back({.kind = Kind::Heading, .text = translated(TR("What was not checked")), .level = 3});
             blocks_.push_back(std::move(list));
         }
     }
 
     void addAllHosts()
     {
-        blocks_.push_back(
-            {.kind = Kind::Heading, .text = translated(CORE_TEXT("core", "Hosts")), .level = 2, .id = "hosts"});
+        blocks_.push_back({.kind = Kind::Heading, .text = translated(TR("Hosts")), .level = 2, .id = "hosts"});
 
         ReportBlock table{.kind = Kind::Table};
-        table.rows.push_back({translated(CORE_TEXT("core", "Host")), translated(CORE_TEXT("core", "Result")),
-                              translated(CORE_TEXT("core", "Next startup")),
-                              translated(CORE_TEXT("core", "What was not checked"))});
+        table.rows.push_back({translated(TR("Host")), translated(TR("Result")), translated(TR("Next startup")),
+                              translated(TR("What was not checked"))});
         for (const HostSummary& host : report_.hosts) {
             std::string notChecked = fromResult(host.reason);
             for (const std::string& note : host.notes) {
@@ -208,8 +204,8 @@ private:
 std::vector<ReportBlock> clusterBlocks(const ClusterReport& report, const ReportOptions& options, TimestampMs made,
                                        const ReportLanguage& language)
 {
-    FrontPage page{.subject = language.text(sentence(CORE_TEXT("core", "merged results"))),
-                   .origin = {sentence(CORE_TEXT("core", "Hosts: %1, partitions: %2"),
+    FrontPage page{.subject = language.text(sentence(TR("merged results"))),
+                   .origin = {sentence(TR("Hosts: %1, partitions: %2"),
                                        {cell::count(report.hosts.size()), cell::count(report.counts.partitions)})},
                    .madeMs = made.value,
                    .ticket = options.ticket,

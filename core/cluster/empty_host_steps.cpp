@@ -20,8 +20,8 @@ constexpr FindingText kDescribeAndMergeAgain{
     .steps = {kHoldEmptyBroker,
               kStartBrokersWithData,
               kSaveDescribeOutput,
-              {.text = CORE_TEXT("core", "Copy that file to every host and add it to the paths of each check. Then "
-                                         "merge the new results, and follow the steps of that merge."),
+              {.text = TR("Copy that file to every host and add it to the paths of each check. Then "
+                          "merge the new results, and follow the steps of that merge."),
                .kind = StepSpec::Recheck}}};
 
 /// Whether other hosts have replicas, but neither a metadata log nor the output of --describe, as in ZooKeeper mode.
@@ -42,7 +42,7 @@ Text brokerOfEmptyHost(const Finding& cause, const HostedLogDir& folder)
     if (node && std::in_range<std::int32_t>(node->number)) {
         return nodesPhrase({static_cast<std::int32_t>(node->number)});
     }
-    return sentence(CORE_TEXT("core", "the broker on %1"), {arg::name(folder.hostName)});
+    return sentence(TR("the broker on %1"), {arg::name(folder.hostName)});
 }
 
 } // namespace

@@ -85,12 +85,12 @@ void withdrawQuestionIfCrashed(HostResult& result)
 const char* allClearTitle(std::span<const HostSummary> hosts, bool allChecked)
 {
     if (allChecked && std::ranges::none_of(hosts, &HostSummary::unsettled)) {
-        return CORE_TEXT("core", "No problems found");
+        return TR("No problems found");
     }
     if (std::ranges::count(hosts, HostSummary::Status::NotChecked, &HostSummary::status) == std::ssize(hosts)) {
-        return CORE_TEXT("core", "No host was checked");
+        return TR("No host was checked");
     }
-    return CORE_TEXT("core", "Not fully checked");
+    return TR("Not fully checked");
 }
 
 /// Says what was not checked: first why hosts were not fully checked, then their notes. Each sentence appears once,
@@ -112,11 +112,11 @@ std::vector<Text> limitsOf(std::span<const HostSummary> hosts)
     std::vector<Text> limits;
     for (const HostsBySentence* const group : {&reasons, &notes}) {
         for (const auto& [limit, hostNames] : *group) {
-            const Text stated = sentence(CORE_TEXT("core", "%1: %2"),
-                                         {arg::text(hostsPhrase(hostNames)), arg::text(storedSentence(limit))});
+            const Text stated =
+                sentence(TR("%1: %2"), {arg::text(hostsPhrase(hostNames)), arg::text(storedSentence(limit))});
             // An error has no period, and would run into the next sentence.
             const bool lacksPeriod = group == &reasons && !limit.ends_with('.');
-            limits.push_back(lacksPeriod ? sentence(CORE_TEXT("core", "%1."), {arg::text(stated)}) : stated);
+            limits.push_back(lacksPeriod ? sentence(TR("%1."), {arg::text(stated)}) : stated);
         }
     }
     return limits;
@@ -140,12 +140,12 @@ void addVerdict(ClusterReport& report)
         }
     }
 
-    assessment.summary = sentence(CORE_TEXT("core", "Hosts fully checked: %1 of %2. Partitions: %3, replicas: %4."),
+    assessment.summary = sentence(TR("Hosts fully checked: %1 of %2. Partitions: %3, replicas: %4."),
                                   {arg::count(checkedHosts), arg::count(std::ssize(report.hosts)),
                                    arg::count(static_cast<std::int64_t>(report.counts.partitions)),
                                    arg::count(static_cast<std::int64_t>(report.counts.replicas))});
     if (const Text gaps = unverifiedGapsClause(report.counts.compacted); !gaps.empty()) {
-        assessment.summary = sentence(CORE_TEXT("core", "%1 %2"), {arg::text(assessment.summary), arg::text(gaps)});
+        assessment.summary = sentence(TR("%1 %2"), {arg::text(assessment.summary), arg::text(gaps)});
     }
 }
 
@@ -160,8 +160,7 @@ QuestionedBrokers brokersOnHostsOf(const std::vector<const Finding*>& findings, 
     for (const std::size_t host : hosts) {
         names.push_back(report.hosts[host].name);
     }
-    const char* const pattern =
-        names.size() == 1 ? CORE_TEXT("core", "the broker on %1") : CORE_TEXT("core", "the brokers on %1");
+    const char* const pattern = names.size() == 1 ? TR("the broker on %1") : TR("the brokers on %1");
     return {.names = sentence(pattern, {arg::text(hostsPhrase(names))}), .count = names.size(), .areHosts = true};
 }
 

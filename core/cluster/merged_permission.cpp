@@ -119,9 +119,8 @@ void MergedPermission::addBroker(const HostedLogDir& logDir)
     const std::vector<BrokerPermission>& stored = hosts_[logDir.host].startPermission.brokers;
     const auto own = std::ranges::find(stored, info.broker.node, &BrokerPermission::node);
     if (std::ranges::count(stored, info.broker.node, &BrokerPermission::node) != 1) {
-        broker.facts.startup.reason = sentence(CORE_TEXT(
-            "core",
-            "The result does not cover the startup, which can truncate logs. Run seglens preview on the host."));
+        broker.facts.startup.reason = sentence(
+            TR("The result does not cover the startup, which can truncate logs. Run seglens preview on the host."));
         return;
     }
 

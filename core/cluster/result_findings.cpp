@@ -63,8 +63,7 @@ OwnRepairs ownRepairOf(const Finding& finding, const std::optional<Finding>& adv
     OwnRepairs own{.ids = {finding.id}, .mustBeNamed = !isAutomatic, .changesOwner = is(RepairVerb::Permissions)};
     if (!textOf(repair["loses"]).empty()) {
         const bool knowsLoss = advised && !advised->repair.loses.empty();
-        own.loses =
-            knowsLoss ? advised->repair.loses : sentence(CORE_TEXT("core", "What the plan of this repair lists."));
+        own.loses = knowsLoss ? advised->repair.loses : sentence(TR("What the plan of this repair lists."));
     }
     if (!parsePartitionDirName(dir)) {
         own.rootFiles.insert(finding.file.empty() && finding.dir.empty() ? finding.id : joinPath(dir, finding.file));

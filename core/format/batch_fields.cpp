@@ -10,9 +10,9 @@ namespace {
 void noteSize(Field* field, const Frame& frame, std::size_t left)
 {
     if (frame.state == Frame::State::BadSize) {
-        damageNote(field, {{CORE_TEXT("core", "An entry cannot be shorter than 14 bytes.")}});
+        damageNote(field, {{TR("An entry cannot be shorter than 14 bytes.")}});
     } else if (frame.state == Frame::State::Torn) {
-        damageNote(field, {{CORE_TEXT("core", "The entry extends %1 past the end.")},
+        damageNote(field, {{TR("The entry extends %1 past the end.")},
                            {arg::size(static_cast<std::int64_t>(frame.size - left))}});
     }
 }
@@ -23,29 +23,28 @@ void noteBatch(std::vector<Field>& children, const BatchHeader& header)
     const auto child = [&](const FieldSpec& spec) { return childOf(children, spec); };
     if (header.magic > 2) {
         damageNote(child(specOf(kBatchV2, "magic")),
-                   {{CORE_TEXT("core", "Unknown magic value; the broker reads this batch as magic 2.")}});
+                   {{TR("Unknown magic value; the broker reads this batch as magic 2.")}});
     }
     noteAttributes(child(specOf(kBatchV2, "attributes")), header);
     setNote(child(specOf(kBatchV2, "lastOffsetDelta")),
-            {{CORE_TEXT("core", "last offset %1")}, {arg::offset(header.lastOffset.value)}});
+            {{TR("last offset %1")}, {arg::offset(header.lastOffset.value)}});
     setNote(child(specOf(kBatchV2, "baseTimestamp")),
-            header.hasDeleteHorizon()
-                ? Text{{CORE_TEXT("core", "delete horizon %1")}, {arg::time(header.baseTimestamp.value)}}
-                : timeNote(header.baseTimestamp.value));
+            header.hasDeleteHorizon() ? Text{{TR("delete horizon %1")}, {arg::time(header.baseTimestamp.value)}}
+                                      : timeNote(header.baseTimestamp.value));
     setNote(child(specOf(kBatchV2, "maxTimestamp")), timeNote(header.maxTimestamp.value));
     if (header.baseSequence >= 0) {
         setNote(child(specOf(kBatchV2, "baseSequence")),
-                {{CORE_TEXT("core", "last sequence %1")}, {arg::number(header.lastSequence())}});
+                {{TR("last sequence %1")}, {arg::number(header.lastSequence())}});
     }
     if (header.lastOffsetDelta < 0) {
         damageNote(child(specOf(kBatchV2, "lastOffsetDelta")),
-                   {{CORE_TEXT("core", "The last offset would be less than the base offset.")}});
+                   {{TR("The last offset would be less than the base offset.")}});
     }
     if (header.count > 0 && header.size == kMinBatchBytesV2) {
         damageNote(child(specOf(kBatchV2, "recordsCount")), faultText(RecordFault::CountMismatch));
     }
     if (header.count < 0) {
-        damageNote(child(specOf(kBatchV2, "recordsCount")), {{CORE_TEXT("core", "A count cannot be negative.")}});
+        damageNote(child(specOf(kBatchV2, "recordsCount")), {{TR("A count cannot be negative.")}});
     }
 }
 
@@ -75,12 +74,12 @@ Field batchTree(Bytes entry, std::uint64_t pos, const Frame& frame, std::size_t 
     }
     Field root = builder.group(kBatchGroup);
     if (!header) {
-        damageNote(&root, {{CORE_TEXT("core", "A batch header is 61 bytes long.")}});
+        damageNote(&root, {{TR("A batch header is 61 bytes long.")}});
     }
     noteSize(childOf(root.children, specOf(kBatchV2, "batchLength")), frame, entry.size());
     if (header) {
         noteBatch(root.children, *header);
-        root.note = {{CORE_TEXT("core", "offsets %1 to %2")},
+        root.note = {{TR("offsets %1 to %2")},
                      {arg::offset(header->baseOffset.value), arg::offset(header->lastOffset.value)}};
     }
     if (frame.state == Frame::State::Whole) {
@@ -95,7 +94,7 @@ Field messageTree(Bytes entry, std::uint64_t pos, const Frame& frame)
     Field root = messageField(entry, pos, header, frame.state == Frame::State::Whole);
     noteSize(childOf(root.children, specOf(kMessageV0, "size"), specOf(kMessageV1, "size")), frame, entry.size());
     if (header) {
-        root.note = {{CORE_TEXT("core", "offset %1")}, {arg::offset(header->lastOffset.value)}};
+        root.note = {{TR("offset %1")}, {arg::offset(header->lastOffset.value)}};
     }
     return root;
 }
@@ -110,8 +109,7 @@ Field batchFields(Bytes log, std::uint64_t pos, std::size_t maxRecords)
     case Frame::State::End:
     case Frame::State::ShortTail: {
         FieldBuilder builder(left, pos);
-        builder.rest(kDamagedSpec,
-                     {{CORE_TEXT("core", "Too few bytes for a batch. The broker treats this as the end of the log.")}});
+        builder.rest(kDamagedSpec, {{TR("Too few bytes for a batch. The broker treats this as the end of the log.")}});
         return builder.group(kBatchGroup);
     }
     case Frame::State::BadSize: {

@@ -9,105 +9,98 @@ namespace core {
 
 inline constexpr auto kBatchV2 = std::to_array<FieldSpec>({
     {"baseOffset", FieldType::Int64, 0, FieldKind::Frame, unit::kOffset,
-     CORE_TEXT("core", "Offset of the first record when the batch was appended. Compaction keeps this value even if it "
-                       "removes that record. The CRC does not cover this field."),
+     TR("Offset of the first record when the batch was appended. Compaction keeps this value even if it "
+        "removes that record. The CRC does not cover this field."),
      "record batches 3.2"},
     {"batchLength", FieldType::Int32, 8, FieldKind::Frame, unit::kBytes,
-     CORE_TEXT("core", "Number of bytes after this field: the batch size minus 12, or 49 for an empty batch. The "
-                       "broker treats a value below 14 as corruption. If the batch would extend past the end of the "
-                       "file, the broker treats it as the end of the data. The CRC does not cover this field."),
+     TR("Number of bytes after this field: the batch size minus 12, or 49 for an empty batch. The "
+        "broker treats a value below 14 as corruption. If the batch would extend past the end of the "
+        "file, the broker treats it as the end of the data. The CRC does not cover this field."),
      "record batches 1"},
     {"partitionLeaderEpoch", FieldType::Int32, 12, FieldKind::Epoch, "",
-     CORE_TEXT("core", "Epoch of the leader that appended the batch; -1 when unknown. The CRC does not cover this "
-                       "field, because the leader sets it after the producer has computed the CRC."),
+     TR("Epoch of the leader that appended the batch; -1 when unknown. The CRC does not cover this "
+        "field, because the leader sets it after the producer has computed the CRC."),
      "record batches 3"},
     {"magic", FieldType::Int8, 16, FieldKind::MagicAttributes, "",
-     CORE_TEXT("core", "Message format version: 2 since Kafka 0.11. It is byte 16 in every version, so it can be read "
-                       "before the layout is known. The CRC does not cover it."),
+     TR("Message format version: 2 since Kafka 0.11. It is byte 16 in every version, so it can be read "
+        "before the layout is known. The CRC does not cover it."),
      "record batches 3"},
     {"crc", FieldType::UInt32, 17, FieldKind::Crc, "",
-     CORE_TEXT("core", "CRC-32C (Castagnoli) of everything from the attributes to the end of the batch. Base offset, "
-                       "length, leader epoch and magic are not covered, so it cannot detect corruption in them."),
+     TR("CRC-32C (Castagnoli) of everything from the attributes to the end of the batch. Base offset, "
+        "length, leader epoch and magic are not covered, so it cannot detect corruption in them."),
      "record batches 2"},
     {"attributes", FieldType::Int16, 21, FieldKind::MagicAttributes, unit::kBits,
-     CORE_TEXT(
-         "core",
-         "Bits 0 to 2 are the codec, and bit 3 is the timestamp type. Bit 4 marks a transactional batch, bit 5 marks a "
-         "control batch, and bit 6 means that the base timestamp holds a delete horizon. The other bits are unused."),
+     TR("Bits 0 to 2 are the codec, and bit 3 is the timestamp type. Bit 4 marks a transactional batch, bit 5 marks a "
+        "control batch, and bit 6 means that the base timestamp holds a delete horizon. The other bits are unused."),
      "record batches 3.1"},
     {"lastOffsetDelta", FieldType::Int32, 23, FieldKind::Count, unit::kOffsetDelta,
-     CORE_TEXT("core", "Last offset of the batch as it was appended, minus its base offset. Compaction keeps it, so it "
-                       "may be larger than the number of records minus one."),
+     TR("Last offset of the batch as it was appended, minus its base offset. Compaction keeps it, so it "
+        "may be larger than the number of records minus one."),
      "record batches 3.2"},
     {"baseTimestamp", FieldType::Int64, 27, FieldKind::Time, unit::kTime,
-     CORE_TEXT("core", "Timestamp of the first record when the batch was built, not necessarily the smallest. Records "
-                       "store deltas from it. If attribute bit 6 is set, this is the delete horizon instead."),
+     TR("Timestamp of the first record when the batch was built, not necessarily the smallest. Records "
+        "store deltas from it. If attribute bit 6 is set, this is the delete horizon instead."),
      "record batches 3.3"},
     {"maxTimestamp", FieldType::Int64, 35, FieldKind::Time, unit::kTime,
-     CORE_TEXT("core", "Largest record timestamp. With LogAppendTime it is the broker's append time and applies to "
-                       "every record. Used by time-based retention and the time index."),
+     TR("Largest record timestamp. With LogAppendTime it is the broker's append time and applies to "
+        "every record. Used by time-based retention and the time index."),
      "record batches 3.3"},
     {"producerId", FieldType::Int64, 43, FieldKind::Producer, "",
-     CORE_TEXT("core", "Id of the idempotent or transactional producer; -1 for others."), "record batches 3"},
+     TR("Id of the idempotent or transactional producer; -1 for others."), "record batches 3"},
     {"producerEpoch", FieldType::Int16, 51, FieldKind::Producer, "",
-     CORE_TEXT("core", "Producer epoch; a newer epoch fences older ones. -1 without a producer id."),
-     "record batches 3"},
+     TR("Producer epoch; a newer epoch fences older ones. -1 without a producer id."), "record batches 3"},
     {"baseSequence", FieldType::Int32, 53, FieldKind::Producer, "",
-     CORE_TEXT("core", "Sequence number of the first record. It increases by one per record and wraps from 2147483647 "
-                       "to 0. The broker uses it to detect duplicates and gaps. -1 if there is none."),
+     TR("Sequence number of the first record. It increases by one per record and wraps from 2147483647 "
+        "to 0. The broker uses it to detect duplicates and gaps. -1 if there is none."),
      "record batches 3.2"},
     {"recordsCount", FieldType::Int32, 57, FieldKind::Count, unit::kRecords,
-     CORE_TEXT("core", "Number of records in the batch. 0 in a batch that compaction emptied; never more than the last "
-                       "offset delta plus one."),
+     TR("Number of records in the batch. 0 in a batch that compaction emptied; never more than the last "
+        "offset delta plus one."),
      "record batches 3.2"},
     {"records", FieldType::Raw, 61, FieldKind::Value, "",
-     CORE_TEXT("core", "The records in sequence, or a single compressed stream of them. The batch header does not "
-                       "store the decompressed size."),
+     TR("The records in sequence, or a single compressed stream of them. The batch header does not "
+        "store the decompressed size."),
      "record batches 6.1"},
 });
 
 inline constexpr auto kRecord = std::to_array<FieldSpec>({
     {"length", FieldType::Varint, 0, FieldKind::Frame, unit::kBytes,
-     CORE_TEXT("core", "Length of the record after this field, in bytes. The fields must fill it exactly."),
-     "record batches 4"},
+     TR("Length of the record after this field, in bytes. The fields must fill it exactly."), "record batches 4"},
     {"attributes", FieldType::Int8, kAfterPrevious, FieldKind::MagicAttributes, unit::kBits,
-     CORE_TEXT("core", "Unused; 0. The batch attributes apply to all its records."), "record batches 4"},
+     TR("Unused; 0. The batch attributes apply to all its records."), "record batches 4"},
     {"timestampDelta", FieldType::Varlong, kAfterPrevious, FieldKind::Time, unit::kTimeDelta,
-     CORE_TEXT(
-         "core",
-         "Timestamp minus the batch's base timestamp; may be negative. Ignored when the batch has LogAppendTime."),
+     TR("Timestamp minus the batch's base timestamp; may be negative. Ignored when the batch has LogAppendTime."),
      "record batches 3.3"},
     {"offsetDelta", FieldType::Varint, kAfterPrevious, FieldKind::Count, unit::kOffsetDelta,
-     CORE_TEXT("core", "Offset of the record minus the batch's base offset. The sequence number of the record is the "
-                       "batch's base sequence plus the same number."),
+     TR("Offset of the record minus the batch's base offset. The sequence number of the record is the "
+        "batch's base sequence plus the same number."),
      "record batches 3.2"},
     {"keyLength", FieldType::Varint, kAfterPrevious, FieldKind::Count, unit::kBytes,
-     CORE_TEXT("core", "Key length in bytes; negative (-1) when there is no key. Compacted topics need keys."),
-     "record batches 4"},
+     TR("Key length in bytes; negative (-1) when there is no key. Compacted topics need keys."), "record batches 4"},
     {"key", FieldType::Raw, kAfterPrevious, FieldKind::Key, unit::kBytes,
-     CORE_TEXT("core", "The key as the producer's serializer wrote it. Compaction keeps the last record of each key."),
+     TR("The key as the producer's serializer wrote it. Compaction keeps the last record of each key."),
      "record batches 4"},
     {"valueLength", FieldType::Varint, kAfterPrevious, FieldKind::Count, unit::kBytes,
-     CORE_TEXT("core", "Value length in bytes; negative (-1) when there is none. On a compacted topic a record with a "
-                       "null value is a tombstone: it deletes its key."),
+     TR("Value length in bytes; negative (-1) when there is none. On a compacted topic a record with a "
+        "null value is a tombstone: it deletes its key."),
      "record batches 4"},
     {"value", FieldType::Raw, kAfterPrevious, FieldKind::Value, unit::kBytes,
-     CORE_TEXT("core", "The value as the producer's serializer wrote it."), "record batches 4"},
+     TR("The value as the producer's serializer wrote it."), "record batches 4"},
     {"headersCount", FieldType::Varint, kAfterPrevious, FieldKind::Count, "",
-     CORE_TEXT("core", "Number of headers that follow; never negative."), "record batches 4"},
+     TR("Number of headers that follow; never negative."), "record batches 4"},
     {"headers", FieldType::Group, kAfterPrevious, FieldKind::Headers, "",
-     CORE_TEXT("core", "Headers in the producer's order. The same key may occur more than once."), "record batches 4"},
+     TR("Headers in the producer's order. The same key may occur more than once."), "record batches 4"},
 });
 
 inline constexpr auto kRecordHeader = std::to_array<FieldSpec>({
     {"headerKeyLength", FieldType::Varint, 0, FieldKind::Headers, unit::kBytes,
-     CORE_TEXT("core", "Header key length in bytes; must not be negative."), "record batches 4"},
-    {"headerKey", FieldType::Utf8, kAfterPrevious, FieldKind::Headers, unit::kBytes,
-     CORE_TEXT("core", "Key of the header, UTF-8."), "record batches 4"},
+     TR("Header key length in bytes; must not be negative."), "record batches 4"},
+    {"headerKey", FieldType::Utf8, kAfterPrevious, FieldKind::Headers, unit::kBytes, TR("Key of the header, UTF-8."),
+     "record batches 4"},
     {"headerValueLength", FieldType::Varint, kAfterPrevious, FieldKind::Headers, unit::kBytes,
-     CORE_TEXT("core", "Header value length in bytes; negative (-1) when there is none."), "record batches 4"},
+     TR("Header value length in bytes; negative (-1) when there is none."), "record batches 4"},
     {"headerValue", FieldType::Raw, kAfterPrevious, FieldKind::Headers, unit::kBytes,
-     CORE_TEXT("core", "Value of the header; any bytes."), "record batches 4"},
+     TR("Value of the header; any bytes."), "record batches 4"},
 });
 
 namespace detail {
@@ -118,8 +111,8 @@ inline constexpr FieldSpec kMessageOffset{
     0,
     FieldKind::Frame,
     unit::kOffset,
-    CORE_TEXT("core", "Offset of the message. A compressed wrapper message has the offset of its last inner message; "
-                      "with magic 1, inner offsets are relative to the first. The CRC does not cover it."),
+    TR("Offset of the message. A compressed wrapper message has the offset of its last inner message; "
+       "with magic 1, inner offsets are relative to the first. The CRC does not cover it."),
     "record batches 7.1"};
 inline constexpr FieldSpec kMessageSize{
     "size",
@@ -127,8 +120,8 @@ inline constexpr FieldSpec kMessageSize{
     8,
     FieldKind::Frame,
     unit::kBytes,
-    CORE_TEXT("core", "Number of bytes after this field: the entry size minus 12. The broker treats a value below 14 "
-                      "as corruption. The CRC does not cover it."),
+    TR("Number of bytes after this field: the entry size minus 12. The broker treats a value below 14 "
+       "as corruption. The CRC does not cover it."),
     "record batches 1"};
 inline constexpr FieldSpec kMessageCrc{
     "crc",
@@ -136,7 +129,7 @@ inline constexpr FieldSpec kMessageCrc{
     12,
     FieldKind::Crc,
     "",
-    CORE_TEXT("core", "CRC-32 (IEEE, as in zlib) of everything from the magic byte to the end of the message."),
+    TR("CRC-32 (IEEE, as in zlib) of everything from the magic byte to the end of the message."),
     "record batches 7.1"};
 inline constexpr FieldSpec kMessageMagic{
     "magic",
@@ -144,9 +137,7 @@ inline constexpr FieldSpec kMessageMagic{
     16,
     FieldKind::MagicAttributes,
     "",
-    CORE_TEXT(
-        "core",
-        "Message format version: 0 up to Kafka 0.9, 1 in 0.10. It is byte 16 in every version. The CRC covers it."),
+    TR("Message format version: 0 up to Kafka 0.9, 1 in 0.10. It is byte 16 in every version. The CRC covers it."),
     "record batches 7.1"};
 constexpr FieldSpec messageAttributes(const char* doc)
 {
@@ -158,8 +149,8 @@ inline constexpr FieldSpec kMessageTimestamp{
     18,
     FieldKind::Time,
     unit::kTime,
-    CORE_TEXT("core", "When the producer created the message, or with LogAppendTime when the broker appended it; -1 if "
-                      "there is none. A wrapper has the largest timestamp of its inner messages, or the append time."),
+    TR("When the producer created the message, or with LogAppendTime when the broker appended it; -1 if "
+       "there is none. A wrapper has the largest timestamp of its inner messages, or the append time."),
     "record batches 7.3"};
 constexpr FieldSpec messageKeyLength(std::int32_t at)
 {
@@ -168,7 +159,7 @@ constexpr FieldSpec messageKeyLength(std::int32_t at)
             at,
             FieldKind::Count,
             unit::kBytes,
-            CORE_TEXT("core", "Key length in bytes; negative (-1) when there is no key. A wrapper has none."),
+            TR("Key length in bytes; negative (-1) when there is no key. A wrapper has none."),
             "record batches 7.1"};
 }
 inline constexpr FieldSpec kMessageKey{
@@ -177,7 +168,7 @@ inline constexpr FieldSpec kMessageKey{
     kAfterPrevious,
     FieldKind::Key,
     unit::kBytes,
-    CORE_TEXT("core", "The key as the producer's serializer wrote it. Compaction keeps the last message of each key."),
+    TR("The key as the producer's serializer wrote it. Compaction keeps the last message of each key."),
     "record batches 7.1"};
 inline constexpr FieldSpec kMessageValueLength{
     "valueLength",
@@ -185,8 +176,8 @@ inline constexpr FieldSpec kMessageValueLength{
     kAfterPrevious,
     FieldKind::Count,
     unit::kBytes,
-    CORE_TEXT("core", "Value length in bytes; negative (-1) when there is none. On a compacted topic a message with a "
-                      "null value is a tombstone: it deletes its key."),
+    TR("Value length in bytes; negative (-1) when there is none. On a compacted topic a message with a "
+       "null value is a tombstone: it deletes its key."),
     "record batches 7.4"};
 inline constexpr FieldSpec kMessageValue{
     "value",
@@ -194,8 +185,7 @@ inline constexpr FieldSpec kMessageValue{
     kAfterPrevious,
     FieldKind::Value,
     unit::kBytes,
-    CORE_TEXT("core",
-              "The value as the producer's serializer wrote it; in a wrapper message, the compressed inner messages."),
+    TR("The value as the producer's serializer wrote it; in a wrapper message, the compressed inner messages."),
     "record batches 7.3"};
 } // namespace detail
 
@@ -205,7 +195,7 @@ inline constexpr auto kMessageV0 = std::to_array<FieldSpec>({
     detail::kMessageCrc,
     detail::kMessageMagic,
     detail::messageAttributes(
-        CORE_TEXT("core", "Bits 0 to 2 are the codec: 0 none, 1 gzip, 2 snappy, 3 lz4. The other bits are unused.")),
+        TR("Bits 0 to 2 are the codec: 0 none, 1 gzip, 2 snappy, 3 lz4. The other bits are unused.")),
     detail::messageKeyLength(18),
     detail::kMessageKey,
     detail::kMessageValueLength,
@@ -218,8 +208,8 @@ inline constexpr auto kMessageV1 = std::to_array<FieldSpec>({
     detail::kMessageCrc,
     detail::kMessageMagic,
     detail::messageAttributes(
-        CORE_TEXT("core", "Bits 0 to 2 are the codec: 0 none, 1 gzip, 2 snappy, 3 lz4; bit 3 is the timestamp type, "
-                          "which also applies to the inner messages. The other bits are unused.")),
+        TR("Bits 0 to 2 are the codec: 0 none, 1 gzip, 2 snappy, 3 lz4; bit 3 is the timestamp type, "
+           "which also applies to the inner messages. The other bits are unused.")),
     detail::kMessageTimestamp,
     detail::messageKeyLength(26),
     detail::kMessageKey,
@@ -233,33 +223,26 @@ inline constexpr FieldSpec kBatchGroup{
     0,
     FieldKind::Frame,
     "",
-    CORE_TEXT(
-        "core",
-        "A record batch: records that a producer wrote together. It is stored, checksummed and compressed as a unit."),
+    TR("A record batch: records that a producer wrote together. It is stored, checksummed and compressed as a unit."),
     "record batches 3"};
-inline constexpr FieldSpec kRecordGroup{
-    "record",
-    FieldType::Group,
-    0,
-    FieldKind::Frame,
-    "",
-    CORE_TEXT("core", "One record. It has no checksum of its own; the batch CRC covers it."),
+inline constexpr FieldSpec kRecordGroup{"record",
+                                        FieldType::Group,
+                                        0,
+                                        FieldKind::Frame,
+                                        "",
+                                        TR("One record. It has no checksum of its own; the batch CRC covers it."),
+                                        "record batches 4"};
+inline constexpr FieldSpec kRecordHeaderGroup{
+    "header",          FieldType::Group, 0, FieldKind::Headers, "", TR("A header of the record: a key and a value."),
     "record batches 4"};
-inline constexpr FieldSpec kRecordHeaderGroup{"header",
-                                              FieldType::Group,
-                                              0,
-                                              FieldKind::Headers,
-                                              "",
-                                              CORE_TEXT("core", "A header of the record: a key and a value."),
-                                              "record batches 4"};
 inline constexpr FieldSpec kMessageGroup{
     "message",
     FieldType::Group,
     0,
     FieldKind::Frame,
     "",
-    CORE_TEXT("core", "A message in the legacy format (magic 0 or 1). A compressed message is a wrapper whose value "
-                      "contains the inner messages."),
+    TR("A message in the legacy format (magic 0 or 1). A compressed message is a wrapper whose value "
+       "contains the inner messages."),
     "record batches 7"};
 
 /// The same in every message format.

@@ -20,7 +20,7 @@ TextFileFault faultAt(const TextLine& line, std::size_t at, Text what)
 
 TextFileFault numberFault(const TextLine& line, const TextPart& part)
 {
-    TextFileFault fault = faultAt(line, part.at, sentence(CORE_TEXT("core", "A field is not a number, or out of range.")));
+    TextFileFault fault = faultAt(line, part.at, sentence(TR("A field is not a number, or out of range.")));
     fault.numberFormat = true;
     return fault;
 }
@@ -31,9 +31,7 @@ TextFileFault numberLineFault(const TextLine& line, const char* otherwise)
     const std::vector<TextPart> parts = splitAtSpace(line.text, 3);
     const bool padded = parts.size() == (line.text.empty() || isJavaSpace(line.text.front()) ? 2U : 1U) &&
                         parts.back().text != line.text && parseJavaInteger<std::int32_t>(parts.back().text);
-    return faultAt(
-        line, 0,
-        sentence(padded ? CORE_TEXT("core", "The number has a space or tab before or after it.") : otherwise));
+    return faultAt(line, 0, sentence(padded ? TR("The number has a space or tab before or after it.") : otherwise));
 }
 
 // The frame that all checkpoints share (files 4.1). `readEntry(line)` takes an entry or returns its fault.
@@ -47,10 +45,9 @@ std::optional<TextFileFault> readCheckpoint(Bytes file, ReadEntry readEntry)
     const auto notText = [&](const TextLine& line) { return isZeros(line) || !isUtf8(line.text); };
     const auto brokenText = [&](const TextLine& line) {
         return faultAt(line, 0,
-                       sentence(!isZeros(line) ? CORE_TEXT("core", "The line is not valid UTF-8.")
-                                : line.text.size() == file.size()
-                                    ? CORE_TEXT("core", "The file contains only zeros.")
-                                    : CORE_TEXT("core", "The line contains only zeros.")));
+                       sentence(!isZeros(line)                    ? TR("The line is not valid UTF-8.")
+                                : line.text.size() == file.size() ? TR("The file contains only zeros.")
+                                                                  : TR("The line contains only zeros.")));
     };
 
     const std::optional<TextLine> versionLine = lines.next();
@@ -65,7 +62,7 @@ std::optional<TextFileFault> readCheckpoint(Bytes file, ReadEntry readEntry)
     }
     const auto version = parseJavaInteger<std::int32_t>(versionLine->text);
     if (version != 0) {
-        return numberLineFault(*versionLine, CORE_TEXT("core", "The line is not the version number 0."));
+        return numberLineFault(*versionLine, TR("The line is not the version number 0."));
     }
 
     const std::optional<TextLine> countLine = lines.next();
@@ -77,11 +74,10 @@ std::optional<TextFileFault> readCheckpoint(Bytes file, ReadEntry readEntry)
     }
     const auto count = parseJavaInteger<std::int32_t>(countLine->text);
     if (!count) {
-        return numberLineFault(*countLine, CORE_TEXT("core", "The entry count is not a number."));
+        return numberLineFault(*countLine, TR("The entry count is not a number."));
     }
     if (*count < 0) {
-        TextFileFault fault =
-            faultAt(*countLine, 0, {{CORE_TEXT("core", "The entry count is negative: %1")}, {arg::number(*count)}});
+        TextFileFault fault = faultAt(*countLine, 0, {{TR("The entry count is negative: %1")}, {arg::number(*count)}});
         fault.numberFormat = true;
         return fault;
     }
@@ -97,9 +93,9 @@ std::optional<TextFileFault> readCheckpoint(Bytes file, ReadEntry readEntry)
         ++entries;
     }
     if (entries != *count) {
-        return faultAt(*countLine, 0,
-                       {{CORE_TEXT("core", "The entry count is %1, but the file contains %2.")},
-                        {arg::count(*count), arg::count(entries)}});
+        return faultAt(
+            *countLine, 0,
+            {{TR("The entry count is %1, but the file contains %2.")}, {arg::count(*count), arg::count(entries)}});
     }
     return std::nullopt;
 }
@@ -112,8 +108,7 @@ std::optional<TextFileFault> splitEntry(const TextLine& line, std::size_t wanted
         return std::nullopt;
     }
     return faultAt(line, 0,
-                   {{CORE_TEXT("core", "The line does not consist of %1 fields.")},
-                    {arg::count(static_cast<std::int64_t>(wanted))}});
+                   {{TR("The line does not consist of %1 fields.")}, {arg::count(static_cast<std::int64_t>(wanted))}});
 }
 
 std::string frameOf(std::size_t entries)

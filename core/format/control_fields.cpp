@@ -67,7 +67,7 @@ private:
             size = field.rule == FlexField::Rule::Size ? *value : *value - 1;
             if (*size < 0) {
                 sawNull_ = true;
-                builder.last().note = {{CORE_TEXT("core", "null")}};
+                builder.last().note = {{TR("null")}};
             }
         } else if (std::string_view(field.spec.name) == "version") {
             version_ = ignoresVersion_ ? 0 : *value;
@@ -136,7 +136,7 @@ Field controlKeyField(const FieldSpec& spec, Bytes bytes, std::uint64_t pos)
     builder.rest(whole ? kUnparsedSpec : kDamagedSpec);
     Field key = builder.group(spec);
     if (!whole) {
-        damageNote(&key, {{CORE_TEXT("core", "A control record key must be at least 4 bytes long.")}});
+        damageNote(&key, {{TR("A control record key must be at least 4 bytes long.")}});
     }
     if (Field* const type = childOf(key.children, specOf(kControlKey, "type"))) {
         type->note = {{"%1"}, {arg::words(std::string(controlTypeName(load(bytes.data(), kControlKeyType))))}};
@@ -155,7 +155,7 @@ Field controlValueField(const FieldSpec& spec, std::optional<std::int16_t> type,
     builder.rest(whole ? kUnparsedSpec : kDamagedSpec);
     Field value = builder.group(spec);
     if (!whole) {
-        damageNote(&value, {{CORE_TEXT("core", "The value is too short for its fields.")}});
+        damageNote(&value, {{TR("The value is too short for its fields.")}});
     }
     return value;
 }

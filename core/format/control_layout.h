@@ -11,12 +11,11 @@ namespace core {
 
 inline constexpr auto kControlKey = std::to_array<FieldSpec>({
     {"version", FieldType::Int16, 0, FieldKind::Key, "",
-     CORE_TEXT("core",
-               "Version of the key, currently 0. A higher version is read as 0, and a negative version is rejected."),
+     TR("Version of the key, currently 0. A higher version is read as 0, and a negative version is rejected."),
      "record batches 5"},
     {"type", FieldType::Int16, 2, FieldKind::Key, "",
-     CORE_TEXT("core", "Control record type: 0 (ABORT) and 1 (COMMIT) are transaction markers, 2 to 6 belong to the "
-                       "KRaft metadata log. Other types are ignored."),
+     TR("Control record type: 0 (ABORT) and 1 (COMMIT) are transaction markers, 2 to 6 belong to the "
+        "KRaft metadata log. Other types are ignored."),
      "record batches 5"},
 });
 
@@ -25,10 +24,10 @@ inline constexpr auto kControlKeyType = place<std::int16_t>(kControlKey, "type")
 
 /// The value of ABORT and COMMIT. Readers accept a longer one.
 inline constexpr auto kTransactionMarker = std::to_array<FieldSpec>({
-    {"version", FieldType::Int16, 0, FieldKind::Value, "", CORE_TEXT("core", "Version of the transaction marker; 0."),
+    {"version", FieldType::Int16, 0, FieldKind::Value, "", TR("Version of the transaction marker; 0."),
      "record batches 5.1"},
     {"coordinatorEpoch", FieldType::Int32, 2, FieldKind::Value, "",
-     CORE_TEXT("core", "Epoch of the transaction coordinator that ended the transaction."), "record batches 5.1"},
+     TR("Epoch of the transaction coordinator that ended the transaction."), "record batches 5.1"},
 });
 
 /// A field of a flexible message.
@@ -48,16 +47,13 @@ namespace detail {
 inline constexpr const char* kFlexible = "record batches 5.2";
 constexpr FlexField flexVersion()
 {
-    return {{"version", FieldType::Int16, 0, FieldKind::Value, "", CORE_TEXT("core", "Version of the message."),
-             kFlexible}};
+    return {{"version", FieldType::Int16, 0, FieldKind::Value, "", TR("Version of the message."), kFlexible}};
 }
 constexpr FlexField flexSize(const char* name, FlexField::Rule rule)
 {
     return {
         {name, FieldType::UnsignedVarint, kAfterPrevious, FieldKind::Value, "",
-         CORE_TEXT(
-             "core",
-             "Number of elements or bytes that follow. Strings and arrays store their length plus one; 0 means null."),
+         TR("Number of elements or bytes that follow. Strings and arrays store their length plus one; 0 means null."),
          kFlexible},
         rule};
 }
@@ -75,22 +71,21 @@ constexpr FlexField flexPlain(const char* name, FieldType type, const char* unit
 } // namespace detail
 
 inline constexpr auto kTaggedField = std::to_array<FlexField>({
-    detail::flexPlain("tag", FieldType::UnsignedVarint, "", CORE_TEXT("core", "Number of the tagged field.")),
+    detail::flexPlain("tag", FieldType::UnsignedVarint, "", TR("Number of the tagged field.")),
     detail::flexSize("size", FlexField::Rule::Size),
-    detail::flexPlain("data", FieldType::Raw, unit::kBytes, CORE_TEXT("core", "Bytes of the tagged field.")),
+    detail::flexPlain("data", FieldType::Raw, unit::kBytes, TR("Bytes of the tagged field.")),
 });
 
 namespace detail {
 inline constexpr FlexField kTagCount = flexSize("taggedFieldsCount", FlexField::Rule::Size);
 inline constexpr FlexField kTags =
-    flexGroup("taggedFields", CORE_TEXT("core", "Optional tagged fields; normally none."), kTaggedField);
-inline constexpr FlexField kVoterId =
-    flexPlain("voterId", FieldType::Int32, "", CORE_TEXT("core", "Node id of the controller."));
+    flexGroup("taggedFields", TR("Optional tagged fields; normally none."), kTaggedField);
+inline constexpr FlexField kVoterId = flexPlain("voterId", FieldType::Int32, "", TR("Node id of the controller."));
 constexpr FlexField flexDirectoryId(std::int16_t sinceVersion)
 {
     return flexPlain("voterDirectoryId", FieldType::Uuid, "",
-                     CORE_TEXT("core", "Id of the directory that holds the controller's metadata log, as in its "
-                                       "meta.properties."),
+                     TR("Id of the directory that holds the controller's metadata log, as in its "
+                        "meta.properties."),
                      sinceVersion);
 }
 } // namespace detail
@@ -105,12 +100,11 @@ inline constexpr auto kLeaderChangeVoter = std::to_array<FlexField>({
 inline constexpr auto kLeaderChange = std::to_array<FlexField>({
     detail::flexVersion(),
     detail::flexPlain("leaderId", FieldType::Int32, "",
-                      CORE_TEXT("core", "Node id of the controller that was elected leader of the metadata log.")),
+                      TR("Node id of the controller that was elected leader of the metadata log.")),
     detail::flexSize("votersCount", FlexField::Rule::SizePlusOne),
-    detail::flexGroup("voters", CORE_TEXT("core", "Controllers that may vote."), kLeaderChangeVoter),
+    detail::flexGroup("voters", TR("Controllers that may vote."), kLeaderChangeVoter),
     detail::flexSize("grantingVotersCount", FlexField::Rule::SizePlusOne),
-    detail::flexGroup("grantingVoters", CORE_TEXT("core", "Controllers that voted for the leader."),
-                      kLeaderChangeVoter),
+    detail::flexGroup("grantingVoters", TR("Controllers that voted for the leader."), kLeaderChangeVoter),
     detail::kTagCount,
     detail::kTags,
 });
@@ -118,7 +112,7 @@ inline constexpr auto kLeaderChange = std::to_array<FlexField>({
 inline constexpr auto kSnapshotHeaderRecord = std::to_array<FlexField>({
     detail::flexVersion(),
     FlexField{{"lastContainedLogTimestamp", FieldType::Int64, kAfterPrevious, FieldKind::Time, unit::kTime,
-               CORE_TEXT("core", "Append time of the last record that the snapshot replaces."), detail::kFlexible}},
+               TR("Append time of the last record that the snapshot replaces."), detail::kFlexible}},
     detail::kTagCount,
     detail::kTags,
 });
@@ -133,27 +127,26 @@ inline constexpr auto kKRaftVersionRecord = std::to_array<FlexField>({
     detail::flexVersion(),
     detail::flexPlain(
         "kRaftVersion", FieldType::Int16, "",
-        CORE_TEXT("core",
-                  "The kraft.version in effect from this offset: 0 for a static quorum, 1 for a dynamic quorum.")),
+        TR("The kraft.version in effect from this offset: 0 for a static quorum, 1 for a dynamic quorum.")),
     detail::kTagCount,
     detail::kTags,
 });
 
 inline constexpr auto kVoterEndpoint = std::to_array<FlexField>({
     detail::flexSize("nameLength", FlexField::Rule::SizePlusOne),
-    detail::flexPlain("name", FieldType::Utf8, "", CORE_TEXT("core", "Name of the listener.")),
+    detail::flexPlain("name", FieldType::Utf8, "", TR("Name of the listener.")),
     detail::flexSize("hostLength", FlexField::Rule::SizePlusOne),
-    detail::flexPlain("host", FieldType::Utf8, "", CORE_TEXT("core", "Host name or address.")),
-    detail::flexPlain("port", FieldType::UInt16, "", CORE_TEXT("core", "TCP port.")),
+    detail::flexPlain("host", FieldType::Utf8, "", TR("Host name or address.")),
+    detail::flexPlain("port", FieldType::UInt16, "", TR("TCP port.")),
     detail::kTagCount,
     detail::kTags,
 });
 
 inline constexpr auto kVoterVersionRange = std::to_array<FlexField>({
     detail::flexPlain("minSupportedVersion", FieldType::Int16, "",
-                      CORE_TEXT("core", "Lowest kraft.version that the controller supports.")),
+                      TR("Lowest kraft.version that the controller supports.")),
     detail::flexPlain("maxSupportedVersion", FieldType::Int16, "",
-                      CORE_TEXT("core", "Highest kraft.version that the controller supports.")),
+                      TR("Highest kraft.version that the controller supports.")),
     detail::kTagCount,
     detail::kTags,
 });
@@ -162,9 +155,8 @@ inline constexpr auto kVoter = std::to_array<FlexField>({
     detail::kVoterId,
     detail::flexDirectoryId(0),
     detail::flexSize("endpointsCount", FlexField::Rule::SizePlusOne),
-    detail::flexGroup("endpoints", CORE_TEXT("core", "The controller's listener endpoints."), kVoterEndpoint),
-    detail::flexGroup("kRaftVersionFeature", CORE_TEXT("core", "Versions that the controller supports."),
-                      kVoterVersionRange),
+    detail::flexGroup("endpoints", TR("The controller's listener endpoints."), kVoterEndpoint),
+    detail::flexGroup("kRaftVersionFeature", TR("Versions that the controller supports."), kVoterVersionRange),
     detail::kTagCount,
     detail::kTags,
 });
@@ -172,8 +164,7 @@ inline constexpr auto kVoter = std::to_array<FlexField>({
 inline constexpr auto kVotersRecord = std::to_array<FlexField>({
     detail::flexVersion(),
     detail::flexSize("votersCount", FlexField::Rule::SizePlusOne),
-    detail::flexGroup("voters", CORE_TEXT("core", "The controllers that form the quorum from this point onwards."),
-                      kVoter),
+    detail::flexGroup("voters", TR("The controllers that form the quorum from this point onwards."), kVoter),
     detail::kTagCount,
     detail::kTags,
 });

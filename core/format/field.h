@@ -53,8 +53,8 @@ struct FieldSpec {
     FieldType type = FieldType::Raw;
     std::int32_t at = kAfterPrevious; // byte in its structure, or directly after the field before
     FieldKind kind = FieldKind::Unparsed;
-    const char* unit = "";    // "offset", "bytes", "ms since 1970" ...: CORE_TEXT
-    const char* doc = "";     // what it is and what rule it obeys, one or two sentences: CORE_TEXT
+    const char* unit = "";    // "offset", "bytes", "ms since 1970" ...: TR()
+    const char* doc = "";     // what it is and what rule it obeys, one or two sentences: TR()
     const char* section = ""; // "record batches 3" or a KIP
 };
 

@@ -7,20 +7,11 @@
 
 namespace core {
 
-const FieldSpec kUnparsedSpec{"unparsed",
-                              FieldType::Raw,
-                              kAfterPrevious,
-                              FieldKind::Unparsed,
-                              "",
-                              CORE_TEXT("core", "Bytes that are not decoded here."),
-                              ""};
-const FieldSpec kDamagedSpec{"damaged",
-                             FieldType::Raw,
-                             kAfterPrevious,
-                             FieldKind::Damaged,
-                             "",
-                             CORE_TEXT("core", "Bytes that are invalid at this position."),
-                             ""};
+const FieldSpec kUnparsedSpec{
+    "unparsed", FieldType::Raw, kAfterPrevious, FieldKind::Unparsed, "", TR("Bytes that are not decoded here."), ""};
+const FieldSpec kDamagedSpec{
+    "damaged", FieldType::Raw, kAfterPrevious, FieldKind::Damaged, "", TR("Bytes that are invalid at this position."),
+    ""};
 
 namespace {
 
@@ -141,7 +132,7 @@ bool readFields(FieldBuilder& builder, std::span<const FieldSpec> fields)
         }
         if (spec.type == FieldType::Raw || spec.type == FieldType::Utf8) {
             if (length < 0) {
-                builder.last().note = {{CORE_TEXT("core", "null")}};
+                builder.last().note = {{TR("null")}};
             } else if (length > 0 && !builder.blob(spec, static_cast<std::uint64_t>(length))) {
                 return false;
             }
@@ -186,16 +177,16 @@ void damageNote(Field* field, Text text)
 void checksumNote(Field* field, std::uint32_t stored, std::uint32_t computed)
 {
     if (stored == computed) {
-        setNote(field, {{CORE_TEXT("core", "%1, matches the computed value")}, {arg::hex32(stored)}});
+        setNote(field, {{TR("%1, matches the computed value")}, {arg::hex32(stored)}});
     } else {
-        damageNote(field, {{CORE_TEXT("core", "stored %1, computed %2")}, {arg::hex32(stored), arg::hex32(computed)}});
+        damageNote(field, {{TR("stored %1, computed %2")}, {arg::hex32(stored), arg::hex32(computed)}});
     }
 }
 
 Text timeNote(std::int64_t ms)
 {
     if (ms == -1) {
-        return {{CORE_TEXT("core", "none")}};
+        return {{TR("none")}};
     }
     return {{"%1"}, {arg::time(ms)}};
 }

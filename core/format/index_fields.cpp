@@ -15,8 +15,7 @@ constexpr FieldSpec kOffsetIndexGroup{
     0,
     FieldKind::IndexEntry,
     "",
-    CORE_TEXT("core",
-              "Maps offsets to positions in the .log file. Entries are 8 bytes; there is no header or checksum."),
+    TR("Maps offsets to positions in the .log file. Entries are 8 bytes; there is no header or checksum."),
     "indexes 1"};
 constexpr FieldSpec kTimeIndexGroup{
     "time index",
@@ -24,34 +23,30 @@ constexpr FieldSpec kTimeIndexGroup{
     0,
     FieldKind::IndexEntry,
     "",
-    CORE_TEXT("core", "Maps timestamps to offsets. Entries are 12 bytes; there is no header or checksum."),
+    TR("Maps timestamps to offsets. Entries are 12 bytes; there is no header or checksum."),
     "indexes 1.1"};
 constexpr FieldSpec kTxnIndexGroup{"transaction index",
                                    FieldType::Group,
                                    0,
                                    FieldKind::IndexEntry,
                                    "",
-                                   CORE_TEXT("core", "Lists the segment's aborted transactions so that read_committed "
-                                                     "consumers can skip them. Entries are 34 bytes."),
+                                   TR("Lists the segment's aborted transactions so that read_committed "
+                                      "consumers can skip them. Entries are 34 bytes."),
                                    "indexes 2"};
-constexpr FieldSpec kEntryGroup{
-    "entry", FieldType::Group, 0, FieldKind::IndexEntry, "", CORE_TEXT("core", "An index entry."), "indexes 1"};
+constexpr FieldSpec kEntryGroup{"entry", FieldType::Group,      0,          FieldKind::IndexEntry,
+                                "",      TR("An index entry."), "indexes 1"};
 constexpr FieldSpec kPadding{
     "padding",
     FieldType::Raw,
     kAfterPrevious,
     FieldKind::Unparsed,
     unit::kBytes,
-    CORE_TEXT("core",
-              "Zeros preallocated by the broker. They are trimmed when the segment is rolled or on a clean shutdown."),
+    TR("Zeros preallocated by the broker. They are trimmed when the segment is rolled or on a clean shutdown."),
     "indexes 1.2"};
 constexpr FieldSpec kSurplus{
-    "surplus",
-    FieldType::Raw,
-    kAfterPrevious,
-    FieldKind::Damaged,
-    unit::kBytes,
-    CORE_TEXT("core", "Bytes after the last complete entry. The file size should be a multiple of the entry size."),
+    "surplus",      FieldType::Raw,
+    kAfterPrevious, FieldKind::Damaged,
+    unit::kBytes,   TR("Bytes after the last complete entry. The file size should be a multiple of the entry size."),
     "indexes 1.3"};
 
 // `noteEntry(children, slot)` says what the values of an entry mean.
@@ -74,8 +69,7 @@ Field indexFields(const IndexView<Entry>& view, const FieldSpec& spec, std::span
     }
     if (used < to) {
         const auto empty = static_cast<std::int64_t>(to - used);
-        builder.skip(kPadding, (to - used) * entryBytes,
-                     {{CORE_TEXT_N("core", "%n empty entries"), CORE_TEXT("core", "%n empty entry")}, {}, empty});
+        builder.skip(kPadding, (to - used) * entryBytes, {{TR_N("%n empty entries"), TR("%n empty entry")}, {}, empty});
     }
     builder.rest(kSurplus);
     return builder.group(spec);
@@ -83,7 +77,7 @@ Field indexFields(const IndexView<Entry>& view, const FieldSpec& spec, std::span
 
 Text offsetNote(Offset offset)
 {
-    return {{CORE_TEXT("core", "offset %1")}, {arg::offset(offset.value)}};
+    return {{TR("offset %1")}, {arg::offset(offset.value)}};
 }
 
 } // namespace
@@ -113,7 +107,7 @@ Field txnIndexFields(Bytes file, std::size_t firstSlot, std::size_t count)
                        [](std::vector<Field>& children, const TxnEntry& entry) {
                            if (entry.version != 0) {
                                damageNote(childOf(children, specOf(kTxnIndexEntry, "version")),
-                                          {{CORE_TEXT("core", "The version must be 0.")}});
+                                          {{TR("The version must be 0.")}});
                            }
                        });
 }

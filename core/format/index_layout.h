@@ -9,83 +9,79 @@ namespace core {
 
 inline constexpr auto kOffsetIndexEntry = std::to_array<FieldSpec>({
     {"relativeOffset", FieldType::Int32, 0, FieldKind::IndexEntry, unit::kOffsetDelta,
-     CORE_TEXT("core",
-               "Offset minus the base offset in the file name. This is the last offset of the batch at the entry's "
-               "position, or of several batches if one append wrote them together. It increases from entry to entry."),
+     TR("Offset minus the base offset in the file name. This is the last offset of the batch at the entry's "
+        "position, or of several batches if one append wrote them together. It increases from entry to entry."),
      "indexes 1"},
     {"position", FieldType::Int32, 4, FieldKind::IndexEntry, unit::kFilePos,
-     CORE_TEXT("core", "Position of a batch in the .log file. A lookup scans from there, so all earlier batches must "
-                       "end below the entry's offset. Never 0: the first batch of a segment is not indexed."),
+     TR("Position of a batch in the .log file. A lookup scans from there, so all earlier batches must "
+        "end below the entry's offset. Never 0: the first batch of a segment is not indexed."),
      "indexes 1"},
 });
 
 inline constexpr auto kTimeIndexEntry = std::to_array<FieldSpec>({
     {"timestamp", FieldType::Int64, 0, FieldKind::Time, unit::kTime,
-     CORE_TEXT("core", "The largest timestamp of the segment up to the entry's offset; it increases from entry to "
-                       "entry. Time-based retention uses the last entry of a rolled segment."),
+     TR("The largest timestamp of the segment up to the entry's offset; it increases from entry to "
+        "entry. Time-based retention uses the last entry of a rolled segment."),
      "indexes 1.1"},
     {"relativeOffset", FieldType::Int32, 8, FieldKind::IndexEntry, unit::kOffsetDelta,
-     CORE_TEXT("core", "Offset of the first batch that reached this timestamp, minus the base offset in the file name. "
-                       "Old Kafka versions store the offset of the record instead."),
+     TR("Offset of the first batch that reached this timestamp, minus the base offset in the file name. "
+        "Old Kafka versions store the offset of the record instead."),
      "indexes 1.1"},
 });
 
 inline constexpr auto kTxnIndexEntry = std::to_array<FieldSpec>({
     {"version", FieldType::Int16, 0, FieldKind::MagicAttributes, "",
-     CORE_TEXT("core", "Version of the entry; 0. With any other version the broker cannot load the partition."),
+     TR("Version of the entry; 0. With any other version the broker cannot load the partition."), "indexes 2"},
+    {"producerId", FieldType::Int64, 2, FieldKind::Producer, "", TR("Producer whose transaction was aborted."),
      "indexes 2"},
-    {"producerId", FieldType::Int64, 2, FieldKind::Producer, "",
-     CORE_TEXT("core", "Producer whose transaction was aborted."), "indexes 2"},
     {"firstOffset", FieldType::Int64, 10, FieldKind::IndexEntry, unit::kOffset,
-     CORE_TEXT("core", "First offset of the transaction in this partition; may be in an earlier segment. Absolute, "
-                       "unlike the offsets of the other indexes."),
+     TR("First offset of the transaction in this partition; may be in an earlier segment. Absolute, "
+        "unlike the offsets of the other indexes."),
      "indexes 2"},
     {"lastOffset", FieldType::Int64, 18, FieldKind::IndexEntry, unit::kOffset,
-     CORE_TEXT("core", "Offset of the ABORT marker, in this segment; it increases from entry to entry."), "indexes 2"},
+     TR("Offset of the ABORT marker, in this segment; it increases from entry to entry."), "indexes 2"},
     {"lastStableOffset", FieldType::Int64, 26, FieldKind::IndexEntry, unit::kOffset,
-     CORE_TEXT("core", "First offset of the oldest transaction that another producer still had open when the ABORT "
-                       "marker was appended. If there was none, this is the offset after the marker."),
+     TR("First offset of the oldest transaction that another producer still had open when the ABORT "
+        "marker was appended. If there was none, this is the offset after the marker."),
      "indexes 2"},
 });
 
 inline constexpr auto kSnapshotHeader = std::to_array<FieldSpec>({
     {"version", FieldType::Int16, 0, FieldKind::MagicAttributes, "",
-     CORE_TEXT("core", "Version of the snapshot; 1. With any other version the broker deletes the file and uses the "
-                       "previous snapshot."),
+     TR("Version of the snapshot; 1. With any other version the broker deletes the file and uses the "
+        "previous snapshot."),
      "indexes 3"},
     {"crc", FieldType::UInt32, 2, FieldKind::Crc, "",
-     CORE_TEXT("core", "CRC-32C of everything from the entry count to the end of the file. On a mismatch the broker "
-                       "deletes the snapshot and uses the previous one."),
+     TR("CRC-32C of everything from the entry count to the end of the file. On a mismatch the broker "
+        "deletes the snapshot and uses the previous one."),
      "indexes 3"},
     {"entryCount", FieldType::Int32, 6, FieldKind::Count, unit::kEntries,
-     CORE_TEXT("core", "Number of producers that follow, 46 bytes each."), "indexes 3"},
+     TR("Number of producers that follow, 46 bytes each."), "indexes 3"},
 });
 
 inline constexpr auto kSnapshotEntry = std::to_array<FieldSpec>({
     {"producerId", FieldType::Int64, 0, FieldKind::Producer, "",
-     CORE_TEXT("core", "Producer id. The entries are in no particular order."), "indexes 3"},
-    {"producerEpoch", FieldType::Int16, 8, FieldKind::Producer, "",
-     CORE_TEXT("core", "Latest known epoch of this producer."), "indexes 3"},
+     TR("Producer id. The entries are in no particular order."), "indexes 3"},
+    {"producerEpoch", FieldType::Int16, 8, FieldKind::Producer, "", TR("Latest known epoch of this producer."),
+     "indexes 3"},
     {"lastSequence", FieldType::Int32, 10, FieldKind::Producer, "",
-     CORE_TEXT(
-         "core",
-         "Sequence number of the producer's last record; -1 when none is known. The next batch must continue from it."),
+     TR("Sequence number of the producer's last record; -1 when none is known. The next batch must continue from it."),
      "indexes 3"},
     {"lastOffset", FieldType::Int64, 14, FieldKind::Frame, unit::kOffset,
-     CORE_TEXT("core", "Last offset of the producer's last batch; -1 when none is known."), "indexes 3"},
+     TR("Last offset of the producer's last batch; -1 when none is known."), "indexes 3"},
     {"offsetDelta", FieldType::Int32, 22, FieldKind::Count, "",
-     CORE_TEXT("core", "Last offset minus base offset of the producer's last batch."), "indexes 3"},
+     TR("Last offset minus base offset of the producer's last batch."), "indexes 3"},
     {"timestamp", FieldType::Int64, 26, FieldKind::Time, unit::kTime,
-     CORE_TEXT("core", "Largest timestamp of the producer's last batch, or timestamp of its last transaction marker. "
-                       "Producers idle for longer than producer.id.expiration.ms are dropped."),
+     TR("Largest timestamp of the producer's last batch, or timestamp of its last transaction marker. "
+        "Producers idle for longer than producer.id.expiration.ms are dropped."),
      "indexes 3"},
     {"coordinatorEpoch", FieldType::Int32, 34, FieldKind::Epoch, "",
-     CORE_TEXT("core", "Epoch of the transaction coordinator that wrote the last transaction marker; -1 if there is "
-                       "none. Markers from an older epoch are rejected."),
+     TR("Epoch of the transaction coordinator that wrote the last transaction marker; -1 if there is "
+        "none. Markers from an older epoch are rejected."),
      "indexes 3"},
     {"currentTxnFirstOffset", FieldType::Int64, 38, FieldKind::Frame, unit::kOffset,
-     CORE_TEXT("core", "First offset of the open transaction; -1 if there is none. Consumers using read_committed "
-                       "cannot read past it."),
+     TR("First offset of the open transaction; -1 if there is none. Consumers using read_committed "
+        "cannot read past it."),
      "indexes 3"},
 });
 

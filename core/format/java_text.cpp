@@ -51,14 +51,13 @@ std::vector<std::byte> bytesOf(std::string_view text)
 std::optional<Text> encodingProblem(std::string_view file)
 {
     if (file.starts_with("\xef\xbb\xbf")) {
-        return sentence(CORE_TEXT("core", "The file begins with a byte order mark. Save it as UTF-8 without one."));
+        return sentence(TR("The file begins with a byte order mark. Save it as UTF-8 without one."));
     }
     const auto isAscii = [&](std::size_t at) { return file[at] >= '\n' && file[at] <= '~' && file[at ^ 1U] == '\0'; };
     const bool unmarked =
         file.size() >= 6 && ((isAscii(0) && isAscii(2) && isAscii(4)) || (isAscii(1) && isAscii(3) && isAscii(5)));
     if (file.starts_with("\xff\xfe") || file.starts_with("\xfe\xff") || unmarked) {
-        return sentence(
-            CORE_TEXT("core", "The file is encoded in UTF-16. Save it as UTF-8 without a byte order mark."));
+        return sentence(TR("The file is encoded in UTF-16. Save it as UTF-8 without a byte order mark."));
     }
     return std::nullopt;
 }

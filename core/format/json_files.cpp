@@ -149,7 +149,7 @@ QuorumState readQuorumState(Bytes file)
     const std::string_view text = textOf(file);
     if (text.size() > kMostJsonBytes) {
         out.fault = faultAt(text, 0,
-                            {{CORE_TEXT("core", "The file is too large for the expected JSON object: %1.")},
+                            {{TR("The file is too large for the expected JSON object: %1.")},
                              {arg::size(static_cast<std::int64_t>(text.size()))}});
         return out;
     }
@@ -157,11 +157,11 @@ QuorumState readQuorumState(Bytes file)
     if (json.is_discarded()) {
         FaultFinder finder;
         Json::sax_parse(text, &finder);
-        out.fault = faultAt(text, finder.at, {{CORE_TEXT("core", "Invalid JSON at this position.")}});
+        out.fault = faultAt(text, finder.at, {{TR("Invalid JSON at this position.")}});
         return out;
     }
     if (!json.is_object()) {
-        out.fault = faultAt(text, 0, {{CORE_TEXT("core", "The JSON value is not an object.")}});
+        out.fault = faultAt(text, 0, {{TR("The JSON value is not an object.")}});
         return out;
     }
     QuorumFields fields(json);
@@ -176,13 +176,12 @@ QuorumState readQuorumState(Bytes file)
     if (fields.wrong() != nullptr) {
         const std::size_t at = text.find(std::string("\"") + fields.wrong() + '"');
         out.fault = faultAt(text, at == std::string_view::npos ? 0 : at,
-                            {{CORE_TEXT("core", "%1 has an invalid value.")}, {arg::name(fields.wrong())}});
+                            {{TR("%1 has an invalid value.")}, {arg::name(fields.wrong())}});
     } else if (!out.dataVersion) {
-        out.fault = faultAt(text, 0, {{CORE_TEXT("core", "data_version is missing.")}});
+        out.fault = faultAt(text, 0, {{TR("data_version is missing.")}});
     } else if (*out.dataVersion != 0 && *out.dataVersion != 1) {
-        out.fault =
-            faultAt(text, std::min(text.find("\"data_version\""), text.size()),
-                    {{CORE_TEXT("core", "data_version is %1; expected 0 or 1.")}, {arg::number(*out.dataVersion)}});
+        out.fault = faultAt(text, std::min(text.find("\"data_version\""), text.size()),
+                            {{TR("data_version is %1; expected 0 or 1.")}, {arg::number(*out.dataVersion)}});
     }
     return out;
 }

@@ -13,15 +13,15 @@
 namespace core {
 
 namespace unit {
-inline constexpr const char* kBytes = CORE_TEXT("core", "bytes");
-inline constexpr const char* kOffset = CORE_TEXT("core", "offset");
-inline constexpr const char* kOffsetDelta = CORE_TEXT("core", "relative to the base offset");
-inline constexpr const char* kTime = CORE_TEXT("core", "ms since 1970 UTC");
-inline constexpr const char* kTimeDelta = CORE_TEXT("core", "ms after the base timestamp");
-inline constexpr const char* kFilePos = CORE_TEXT("core", "position in the .log file");
-inline constexpr const char* kRecords = CORE_TEXT("core", "records");
-inline constexpr const char* kEntries = CORE_TEXT("core", "entries");
-inline constexpr const char* kBits = CORE_TEXT("core", "bits");
+inline constexpr const char* kBytes = TR("bytes");
+inline constexpr const char* kOffset = TR("offset");
+inline constexpr const char* kOffsetDelta = TR("relative to the base offset");
+inline constexpr const char* kTime = TR("ms since 1970 UTC");
+inline constexpr const char* kTimeDelta = TR("ms after the base timestamp");
+inline constexpr const char* kFilePos = TR("position in the .log file");
+inline constexpr const char* kRecords = TR("records");
+inline constexpr const char* kEntries = TR("entries");
+inline constexpr const char* kBits = TR("bits");
 } // namespace unit
 
 /// Where a field of a fixed type stands in its structure.

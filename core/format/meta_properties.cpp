@@ -168,19 +168,17 @@ public:
         const std::string* const version = meta_.find("version");
         const auto number = version ? parseJavaInteger<std::int32_t>(*version) : 0;
         if (number != 0 && number != 1) {
-            return faultAt("version", {{CORE_TEXT("core", "The version is neither 0 nor 1.")}});
+            return faultAt("version", {{TR("The version is neither 0 nor 1.")}});
         }
         const bool first = number == 0;
         const std::string id = first ? "broker.id" : "node.id";
         const std::string* const value = meta_.find(id);
         if (value && !parseJavaInteger<std::int32_t>(*value)) {
-            return faultAt(
-                id, {{CORE_TEXT("core", "%1 is not a number.")}, {arg::name(id)}});
+            return faultAt(id, {{TR("%1 is not a number.")}, {arg::name(id)}});
         }
         for (const char* required : {"node.id", "cluster.id"}) {
             if (!first && !meta_.find(required)) {
-                return faultAt(required,
-                               {{CORE_TEXT("core", "%1 is missing; version 1 requires it.")}, {arg::name(required)}});
+                return faultAt(required, {{TR("%1 is missing; version 1 requires it.")}, {arg::name(required)}});
             }
         }
         return std::nullopt;
@@ -226,9 +224,8 @@ MetaProperties readMetaProperties(Bytes file)
         std::optional<std::string> key = Unescaper().decode(raw.key);
         std::optional<std::string> value = Unescaper().decode(raw.value);
         if (!key || !value) {
-            out.fault = TextFileFault{line->first.number,
-                                      line->first.pos,
-                                      {{CORE_TEXT("core", "\\u is not followed by four hexadecimal digits.")}}};
+            out.fault = TextFileFault{
+                line->first.number, line->first.pos, {{TR("\\u is not followed by four hexadecimal digits.")}}};
             return out;
         }
         out.properties.emplace_back(std::move(*key), std::move(*value));

@@ -62,12 +62,12 @@ TextFileFault metadataFaultAt(const TextLine& line, std::size_t at, Sentence sen
 
 TextFileFault missingLine(const LineReader& lines)
 {
-    TextFileFault fault{lines.linesRead() + 1, lines.pos(), {{CORE_TEXT("core", "The line is missing.")}}};
+    TextFileFault fault{lines.linesRead() + 1, lines.pos(), {{TR("The line is missing.")}}};
     fault.missingLine = true;
     return fault;
 }
 
-constexpr Sentence kNoTwoParts{CORE_TEXT("core", "The line does not have the form NAME: VALUE.")};
+constexpr Sentence kNoTwoParts{TR("The line does not have the form NAME: VALUE.")};
 
 } // namespace
 
@@ -93,8 +93,7 @@ PartitionMetadata readPartitionMetadata(Bytes file)
     }
     const auto version = parseJavaInteger<std::int32_t>(versionText->text);
     if (!version || *version < 0) {
-        out.fault = metadataFaultAt(*versionLine, versionText->at,
-                            {CORE_TEXT("core", "The version is not a non-negative integer.")});
+        out.fault = metadataFaultAt(*versionLine, versionText->at, {TR("The version is not a non-negative integer.")});
         return out;
     }
     out.version = *version;
@@ -114,11 +113,10 @@ PartitionMetadata readPartitionMetadata(Bytes file)
         out.topicId = id->text;
         break;
     case IdState::Zero:
-        out.fault = metadataFaultAt(*idLine, id->at, {CORE_TEXT("core", "The topic ID is all zeros.")});
+        out.fault = metadataFaultAt(*idLine, id->at, {TR("The topic ID is all zeros.")});
         break;
     case IdState::Malformed:
-        out.fault =
-            metadataFaultAt(*idLine, id->at, {CORE_TEXT("core", "The topic ID is not 22 characters of base64.")});
+        out.fault = metadataFaultAt(*idLine, id->at, {TR("The topic ID is not 22 characters of base64.")});
         out.fault->badId = true;
         break;
     }

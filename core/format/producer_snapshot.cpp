@@ -54,7 +54,7 @@ void writeEntry(std::byte* to, const ProducerEntry& entry)
 Result<ProducerSnapshot> readProducerSnapshot(Bytes file)
 {
     if (file.size() < kSnapshotHeaderBytes) {
-        return makeError(Errc::Malformed, CORE_TEXT("core", "a snapshot needs at least %1 bytes, but the file has %2"),
+        return makeError(Errc::Malformed, TR("a snapshot needs at least %1 bytes, but the file has %2"),
                          {arg::count(static_cast<std::int64_t>(kSnapshotHeaderBytes)),
                           arg::count(static_cast<std::int64_t>(file.size()))},
                          file.size());
@@ -64,14 +64,13 @@ Result<ProducerSnapshot> readProducerSnapshot(Bytes file)
     snapshot.storedCrc = load(file.data(), kSnapshotCrc);
     snapshot.computedCrc = crc32c(file.subspan(kEntryCount.at));
     if (snapshot.version != kOnlyVersion) {
-        return makeError(Errc::Malformed, CORE_TEXT("core", "the version of the snapshot is %1, not 1"),
+        return makeError(Errc::Malformed, TR("the version of the snapshot is %1, not 1"),
                          {arg::number(snapshot.version)}, kVersion.at);
     }
     const std::int32_t count = load(file.data(), kEntryCount);
     const std::size_t room = (file.size() - kSnapshotHeaderBytes) / kSnapshotEntryBytes;
     if (count < 0 || static_cast<std::size_t>(count) > room) {
-        return makeError(Errc::Malformed,
-                         CORE_TEXT("core", "the snapshot's entry count is %1, but the file has room for only %2"),
+        return makeError(Errc::Malformed, TR("the snapshot's entry count is %1, but the file has room for only %2"),
                          {arg::number(count), arg::count(static_cast<std::int64_t>(room))}, kEntryCount.at);
     }
     snapshot.entries.reserve(static_cast<std::size_t>(count));

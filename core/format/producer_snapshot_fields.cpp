@@ -16,10 +16,10 @@ constexpr FieldSpec kSnapshotGroup{
     0,
     FieldKind::Producer,
     "",
-    CORE_TEXT("core", "The state of each idempotent or transactional producer up to the offset in the file name."),
+    TR("The state of each idempotent or transactional producer up to the offset in the file name."),
     "indexes 3"};
-constexpr FieldSpec kProducerGroup{
-    "entry", FieldType::Group, 0, FieldKind::Producer, "", CORE_TEXT("core", "One producer."), "indexes 3"};
+constexpr FieldSpec kProducerGroup{"entry", FieldType::Group,    0,          FieldKind::Producer,
+                                   "",      TR("One producer."), "indexes 3"};
 
 void noteHeader(std::vector<Field>& children, Bytes file)
 {
@@ -28,8 +28,7 @@ void noteHeader(std::vector<Field>& children, Bytes file)
                  crc32c(file.subspan(at(kSnapshotHeader, "entryCount"))));
     const std::int16_t version = load(file.data(), place<std::int16_t>(kSnapshotHeader, "version"));
     if (version != 1) {
-        damageNote(childOf(children, specOf(kSnapshotHeader, "version")),
-                   {{CORE_TEXT("core", "The version must be 1.")}});
+        damageNote(childOf(children, specOf(kSnapshotHeader, "version")), {{TR("The version must be 1.")}});
     }
 }
 
@@ -39,7 +38,7 @@ Field producerSnapshotFields(Bytes file, std::size_t firstEntry, std::size_t cou
 {
     FieldBuilder builder(file, 0);
     if (!readFields(builder, kSnapshotHeader)) {
-        builder.rest(kDamagedSpec, {{CORE_TEXT("core", "A snapshot header is 10 bytes long.")}});
+        builder.rest(kDamagedSpec, {{TR("A snapshot header is 10 bytes long.")}});
         return builder.group(kSnapshotGroup);
     }
     const std::size_t room = builder.left() / kSnapshotEntryBytes;
@@ -62,13 +61,13 @@ Field producerSnapshotFields(Bytes file, std::size_t firstEntry, std::size_t cou
     if (to < entries) {
         builder.skip(kUnparsedSpec, (entries - to) * kSnapshotEntryBytes);
     }
-    builder.rest(kDamagedSpec, {{CORE_TEXT("core", "Extra bytes beyond the entry count.")}});
+    builder.rest(kDamagedSpec, {{TR("Extra bytes beyond the entry count.")}});
     Field root = builder.group(kSnapshotGroup);
     noteHeader(root.children, file);
     if (claimed < 0 || static_cast<std::size_t>(claimed) > room) {
-        damageNote(childOf(root.children, specOf(kSnapshotHeader, "entryCount")),
-                   {{CORE_TEXT("core", "The number of entries that fit in the file is %1.")},
-                    {arg::count(static_cast<std::int64_t>(room))}});
+        damageNote(
+            childOf(root.children, specOf(kSnapshotHeader, "entryCount")),
+            {{TR("The number of entries that fit in the file is %1.")}, {arg::count(static_cast<std::int64_t>(room))}});
     }
     return root;
 }

@@ -383,21 +383,21 @@ Text faultText(RecordFault fault)
     case RecordFault::None:
         break;
     case RecordFault::Truncated:
-        return {{CORE_TEXT("core", "A record extends past the end of the record data.")}};
+        return {{TR("A record extends past the end of the record data.")}};
     case RecordFault::BadVarint:
-        return {{CORE_TEXT("core", "A varint is not terminated.")}};
+        return {{TR("A varint is not terminated.")}};
     case RecordFault::BodyLength:
-        return {{CORE_TEXT("core", "A record's length does not match its fields.")}};
+        return {{TR("A record's length does not match its fields.")}};
     case RecordFault::HeaderCount:
-        return {{CORE_TEXT("core", "The header count is negative or exceeds the remaining bytes.")}};
+        return {{TR("The header count is negative or exceeds the remaining bytes.")}};
     case RecordFault::HeaderKeyLength:
-        return {{CORE_TEXT("core", "The length of a header's key is negative.")}};
+        return {{TR("The length of a header's key is negative.")}};
     case RecordFault::CountMismatch:
-        return {{CORE_TEXT("core", "The number of records does not match the count in the batch header.")}};
+        return {{TR("The number of records does not match the count in the batch header.")}};
     case RecordFault::BytesLeft:
-        return {{CORE_TEXT("core", "There are extra bytes after the last record.")}};
+        return {{TR("There are extra bytes after the last record.")}};
     case RecordFault::InnerEntry:
-        return {{CORE_TEXT("core", "An inner message is invalid.")}};
+        return {{TR("An inner message is invalid.")}};
     }
     return {};
 }

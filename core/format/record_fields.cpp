@@ -61,8 +61,8 @@ private:
     // Why readers leave bytes behind the last record alone.
     Text restNote() const
     {
-        return header_.isLegacy() ? Text{{CORE_TEXT("core", "Incomplete message: consumers stop here.")}}
-                                  : Text{{CORE_TEXT("core", "The record count in the batch header is 0.")}};
+        return header_.isLegacy() ? Text{{TR("Incomplete message: consumers stop here.")}}
+                                  : Text{{TR("The record count in the batch header is 0.")}};
     }
 
     Bytes bytesOf(std::uint64_t pos, std::size_t length) const
@@ -76,7 +76,7 @@ private:
         const Bytes bytes = bytesOf(pos, static_cast<std::size_t>(record.length));
         Field field = header_.isLegacy() ? innerMessage(bytes, pos) : v2Record(bytes, pos, bytes.size());
         field.label = fmt::format("{} {}", field.spec->name, number);
-        field.note = {{CORE_TEXT("core", "offset %1")}, {arg::offset(record.offset.value)}};
+        field.note = {{TR("offset %1")}, {arg::offset(record.offset.value)}};
         setNote(childOf(field.children, specOf(kRecord, "timestampDelta")), timeNote(record.timestamp.value));
         setNote(childOf(field.children, specOf(kRecord, "offsetDelta")), field.note);
         setNote(childOf(field.children, specOf(kMessageV1, "timestamp")), timeNote(record.timestamp.value));
@@ -181,9 +181,9 @@ Text attributesNote(const BatchHeader& header)
         words += fmt::format(", {}", timestampTypeName(header.timestampType()));
     }
     Text note = sentence("%1", {arg::words(words)});
-    for (const auto& [is, pattern] : {std::pair(header.isTransactional(), CORE_TEXT("core", "%1, transactional")),
-                                      std::pair(header.isControl(), CORE_TEXT("core", "%1, control")),
-                                      std::pair(header.hasDeleteHorizon(), CORE_TEXT("core", "%1, delete horizon"))}) {
+    for (const auto& [is, pattern] : {std::pair(header.isTransactional(), TR("%1, transactional")),
+                                      std::pair(header.isControl(), TR("%1, control")),
+                                      std::pair(header.hasDeleteHorizon(), TR("%1, delete horizon"))}) {
         if (is) {
             note = sentence(pattern, {arg::text(note)});
         }
@@ -208,7 +208,7 @@ Field messageField(Bytes entry, std::uint64_t pos, const std::optional<BatchHead
     builder.rest(complete ? kUnparsedSpec : kDamagedSpec);
     Field root = builder.group(kMessageGroup);
     if (!complete) {
-        damageNote(&root, {{CORE_TEXT("core", "The fields of the message extend past its end.")}});
+        damageNote(&root, {{TR("The fields of the message extend past its end.")}});
     }
     if (!header) {
         return root;
@@ -216,7 +216,7 @@ Field messageField(Bytes entry, std::uint64_t pos, const std::optional<BatchHead
     std::vector<Field>& children = root.children;
     if (header->magic < 0) {
         damageNote(childOf(children, specOf(kMessageV1, "magic")),
-                   {{CORE_TEXT("core", "Unknown magic value; the broker reads this message as magic 1.")}});
+                   {{TR("Unknown magic value; the broker reads this message as magic 1.")}});
     }
     noteAttributes(childOf(children, specOf(kMessageV0, "attributes"), specOf(kMessageV1, "attributes")), *header);
     setNote(childOf(children, specOf(kMessageV1, "timestamp")), timeNote(header->maxTimestamp.value));
@@ -236,7 +236,7 @@ void noteAttributes(Field* field, const BatchHeader& header)
     setNote(field, attributesNote(header));
     const bool zstdInMessage = header.isLegacy() && header.codec() == CodecId::Zstd;
     if (header.codec() == CodecId::Unknown || zstdInMessage) {
-        damageNote(field, {{CORE_TEXT("core", "%1 is not a valid compression codec for this message format.")},
+        damageNote(field, {{TR("%1 is not a valid compression codec for this message format.")},
                            {arg::number(header.attributes & 0x07)}});
     }
 }
@@ -248,7 +248,7 @@ void noteCrc(Field* field, Bytes entry, std::int8_t magic)
 
 Text compressedNote(std::size_t bytes, CodecId codec)
 {
-    return {{CORE_TEXT("core", "%1, compressed with %2")},
+    return {{TR("%1, compressed with %2")},
             {arg::size(static_cast<std::int64_t>(bytes)), arg::words(std::string(codecName(codec)))}};
 }
 

@@ -19,16 +19,13 @@ constexpr FieldSpec kTextSpec{"text",
                               kAfterPrevious,
                               FieldKind::Unparsed,
                               "",
-                              CORE_TEXT("core", "Text that carries no data: a comment, a bracket or an empty line."),
+                              TR("Text that carries no data: a comment, a bracket or an empty line."),
                               ""};
-constexpr FieldSpec kFileGroup{"text file", FieldType::Group,
-                               0,           FieldKind::Frame,
-                               "",          CORE_TEXT("core", "A UTF-8 text file written by the broker."),
-                               "files 4"};
-constexpr FieldSpec kLineGroup{"line",     FieldType::Group,
-                               0,          FieldKind::Frame,
-                               "",         CORE_TEXT("core", "One entry; its fields are separated by a space."),
-                               "files 4.1"};
+constexpr FieldSpec kFileGroup{
+    "text file", FieldType::Group, 0, FieldKind::Frame, "", TR("A UTF-8 text file written by the broker."), "files 4"};
+constexpr FieldSpec kLineGroup{
+    "line",     FieldType::Group, 0, FieldKind::Frame, "", TR("One entry; its fields are separated by a space."),
+    "files 4.1"};
 constexpr int kMostMembers = 1000;
 constexpr int kMostTextLines = 50'000; // that get a node; real files have as many as the broker has partitions
 
@@ -213,7 +210,7 @@ Field partitionMetadataFields(Bytes file)
                     trimmed(line->text.substr(colon == std::string_view::npos ? 0 : colon + 1)));
         }
     }
-    builder.rest(kUnparsedSpec, {{CORE_TEXT("core", "Everything after the second line is ignored.")}});
+    builder.rest(kUnparsedSpec, {{TR("Everything after the second line is ignored.")}});
     Field root = builder.group(kFileGroup);
     markFault(root, readPartitionMetadata(file).fault);
     return root;

@@ -497,8 +497,7 @@ private:
     {
         const ArchiveLimits& limits = tree_.limits();
         if (spool_->writtenBytes() > diskBudget()) {
-            return makeError(Errc::Unsupported,
-                             CORE_TEXT("core", "cannot open %1: it expands to more than %2 times its size"),
+            return makeError(Errc::Unsupported, TR("cannot open %1: it expands to more than %2 times its size"),
                              {arg::path(tree_.name()), arg::count(static_cast<std::int64_t>(limits.ratio))});
         }
         return Done{};
@@ -511,10 +510,9 @@ private:
         if ((archive_format(a) & ARCHIVE_FORMAT_BASE_MASK) == ARCHIVE_FORMAT_TAR) {
             const la_int64_t end = archive_filter_bytes(a, 0);
             if (end == archive_read_header_position(a)) {
-                tree_.setDamage(
-                    makeError(Errc::Io, CORE_TEXT("core", "%1 has no tar end-of-archive marker and may be incomplete"),
-                              {arg::path(tree_.name())}, place()),
-                    "");
+                tree_.setDamage(makeError(Errc::Io, TR("%1 has no tar end-of-archive marker and may be incomplete"),
+                                          {arg::path(tree_.name())}, place()),
+                                "");
             } else if (source_.kind() == ArchiveKind::Tar) {
                 checkPadding(place());
             }
@@ -538,9 +536,8 @@ private:
                    : containsTarHeader(content_.bytes(end, size))) {
             noteDamage({}, "it continues after an end-of-archive marker");
         } else if (isLong && (size > end + kMaxPaddingBytes || size % (lastMemberIsWhole ? kTarBlock : kMib) != 0)) {
-            tree_.setDamage(makeError(
-                Errc::Io, CORE_TEXT("core", "%1 contains more zeros than normal padding and may be incomplete"),
-                {arg::path(tree_.name())}, end));
+            tree_.setDamage(makeError(Errc::Io, TR("%1 contains more zeros than normal padding and may be incomplete"),
+                                      {arg::path(tree_.name())}, end));
         }
     }
 
@@ -590,21 +587,19 @@ private:
         if (truncated || source_.kind() == ArchiveKind::Zip) { // a zip has a checksum for each member
             member = path.empty() ? path : joinPath(tree_.name(), path);
         }
-        const char* pattern = path.empty() || decompressed_ ? CORE_TEXT("core", "%1 is corrupt: %3")
-                                                            : CORE_TEXT("core", "%1: %2 cannot be extracted: %3");
+        const char* pattern =
+            path.empty() || decompressed_ ? TR("%1 is corrupt: %3") : TR("%1: %2 cannot be extracted: %3");
         if (truncated) {
-            pattern = path.empty() ? CORE_TEXT("core", "%1 ends unexpectedly")
-                                   : CORE_TEXT("core", "%1 ends in the middle of %2");
+            pattern = path.empty() ? TR("%1 ends unexpectedly") : TR("%1 ends in the middle of %2");
         }
-        const TextArg reason = said.empty() ? arg::text(sentence(CORE_TEXT("core", "invalid data"))) : arg::path(said);
+        const TextArg reason = said.empty() ? arg::text(sentence(TR("invalid data"))) : arg::path(said);
         tree_.setDamage(makeError(Errc::Io, pattern, {arg::path(tree_.name()), arg::path(path), reason}, place()),
                         member, isWholeZip_ && !path.empty());
     }
 
     Error passwordError() const
     {
-        return makeError(Errc::Io, CORE_TEXT("core", "%1 is protected by a password. Extract it first"),
-                         {arg::path(tree_.name())});
+        return makeError(Errc::Io, TR("%1 is protected by a password. Extract it first"), {arg::path(tree_.name())});
     }
 
     bool hasUnsupportedMethod() const
@@ -615,8 +610,8 @@ private:
     Error unsupportedMethodError() const
     {
         return makeError(Errc::Io,
-                         CORE_TEXT("core", "%1 uses a compression method that Seglens cannot read, such as Deflate64, "
-                                           "which Windows chooses for large folders. Extract it first with unzip or 7z"),
+                         TR("%1 uses a compression method that Seglens cannot read, such as Deflate64, "
+                            "which Windows chooses for large folders. Extract it first with unzip or 7z"),
                          {arg::path(tree_.name())});
     }
 
@@ -650,8 +645,7 @@ Result<ArchiveTree> readFrom(ArchiveSource& source, const FileContent& content, 
     if (source.kind() == ArchiveKind::None) {
         return makeError(
             Errc::Unsupported,
-            CORE_TEXT("core",
-                      "%1 is not a supported archive (tar, zip, 7z, rar, or a tar in gzip, zstd, xz, bzip2 or lz4)"),
+            TR("%1 is not a supported archive (tar, zip, 7z, rar, or a tar in gzip, zstd, xz, bzip2 or lz4)"),
             {arg::path(name)});
     }
     ArchiveTree tree(name, limits);
@@ -682,8 +676,7 @@ Result<ArchiveTree> readArchiveStream(int fd, const std::string& name, const Run
                                     : ioError("read", name, problem);
     }
     if (source.kind() == ArchiveKind::SevenZip) {
-        return makeError(Errc::Unsupported,
-                         CORE_TEXT("core", "a 7z archive cannot be read from a pipe; pass its path instead"));
+        return makeError(Errc::Unsupported, TR("a 7z archive cannot be read from a pipe; pass its path instead"));
     }
     return readFrom(source, {}, name, context, limits);
 }
@@ -704,8 +697,7 @@ Result<std::size_t> openInnerArchives(ArchiveTree& tree, const RunContext& conte
 {
     const std::vector<std::string> paths = innerArchives(tree);
     if (paths.size() > kMostInnerArchives) {
-        return makeError(Errc::Unsupported,
-                         CORE_TEXT("core", "cannot open %1: it contains too many archives (the limit is %2)"),
+        return makeError(Errc::Unsupported, TR("cannot open %1: it contains too many archives (the limit is %2)"),
                          {arg::path(tree.name()), arg::count(static_cast<std::int64_t>(kMostInnerArchives))});
     }
     std::size_t opened = 0;

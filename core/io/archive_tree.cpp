@@ -139,8 +139,7 @@ ArchiveLimits ArchiveTree::limitsLeft() const
 Status ArchiveTree::mayUnpack(std::uint64_t bytes) const
 {
     return bytes > limits_.unpackedBytes - unpackedBytes_
-               ? Status(limitError(name_,
-                                   CORE_TEXT("core", "cannot open %1: it expands to too many bytes (the limit is %2)"),
+               ? Status(limitError(name_, TR("cannot open %1: it expands to too many bytes (the limit is %2)"),
                                    limits_.unpackedBytes))
                : Status(Done{});
 }
@@ -156,8 +155,7 @@ Status ArchiveTree::insert(const std::string& path, Member member)
 {
     nameBytes_ += path.size() + member.target.size();
     if (nameBytes_ > limits_.nameBytes) {
-        return limitError(name_,
-                          CORE_TEXT("core", "cannot open %1: it contains names that are too long (the limit is %2)"),
+        return limitError(name_, TR("cannot open %1: it contains names that are too long (the limit is %2)"),
                           limits_.nameBytes);
     }
     const auto at = members_.find(path);
@@ -171,9 +169,8 @@ Status ArchiveTree::insert(const std::string& path, Member member)
         return Done{};
     }
     if (members_.size() + falseLinks_.size() >= limits_.members) {
-        return limitError(
-            name_, CORE_TEXT("core", "cannot open %1: it contains too many files and directories (the limit is %2)"),
-            limits_.members);
+        return limitError(name_, TR("cannot open %1: it contains too many files and directories (the limit is %2)"),
+                          limits_.members);
     }
     members_.emplace(path, std::move(member));
     return Done{};
@@ -388,8 +385,7 @@ Result<FileContent> ArchiveTree::open(const std::string& path) const
         }
     }
     if (!known->entry.readable) {
-        return makeError(Errc::Io,
-                         CORE_TEXT("core", "cannot open %1: it is encrypted or uses an unsupported compression method"),
+        return makeError(Errc::Io, TR("cannot open %1: it is encrypted or uses an unsupported compression method"),
                          {arg::path(shown)});
     }
     if (known->entry.size == 0) {

@@ -92,7 +92,7 @@ private:
     Result<std::uint64_t> copyBlock(std::uint64_t at, std::uint64_t end)
     {
         if (context_.stopRequested()) {
-            return makeError(Errc::Cancelled, CORE_TEXT("core", "the copy was cancelled"), {}, at);
+            return makeError(Errc::Cancelled, TR("the copy was cancelled"), {}, at);
         }
 #ifdef __linux__
         constexpr std::uint64_t kMostCopiedAtOnce = std::uint64_t{64} << 20; // between two looks at the stop token

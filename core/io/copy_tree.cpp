@@ -78,7 +78,7 @@ private:
     Status forEach(const std::string& dir, int depth, Visit visit)
     {
         if (depth > kMostDepth) {
-            return makeError(Errc::Io, CORE_TEXT("core", "%1 is nested too deeply to copy"), {arg::path(dir)});
+            return makeError(Errc::Io, TR("%1 is nested too deeply to copy"), {arg::path(dir)});
         }
         const Result<std::vector<DirEntry>> entries = diskDirectory(dir, false)->list("");
         if (!entries) {
@@ -86,7 +86,7 @@ private:
         }
         for (const DirEntry& entry : entries.value()) {
             if (context_.stopRequested()) {
-                return makeError(Errc::Cancelled, CORE_TEXT("core", "the copy was cancelled"));
+                return makeError(Errc::Cancelled, TR("the copy was cancelled"));
             }
             if (Status done = visit(entry); !done) {
                 return done;
@@ -180,7 +180,7 @@ Status mayCopyTree(const std::string& from, const std::string& to)
     }
     const std::string parent = parentPath(resolvedPath(to).value_or(to));
     if (isAtOrBelow(parent, *source)) {
-        return makeError(Errc::Refused, CORE_TEXT("core", "%1 is inside the directory being copied"), {arg::path(to)});
+        return makeError(Errc::Refused, TR("%1 is inside the directory being copied"), {arg::path(to)});
     }
     if (Status may = mayWriteDirectory(to); !may) {
         return may;
@@ -201,7 +201,7 @@ Status copyTree(const std::string& from, const std::string& to, const RunContext
     Status copied = copy.copyDir(from, to, 0);
     setMark(to, kCopyOfMark, realPath(from).value_or(from));
     if (!copied && copied.error().code == Errc::Io) {
-        return makeError(Errc::Io, CORE_TEXT("core", "%1; the copy is incomplete"), {arg::error(copied.error())},
+        return makeError(Errc::Io, TR("%1; the copy is incomplete"), {arg::error(copied.error())},
                          copied.error().filePos);
     }
     return copied;
@@ -213,8 +213,7 @@ Status mayWriteDirectory(const std::string& dir)
     if (::stat(dir.c_str(), &status) == 0) {
         const Result<std::vector<DirEntry>> entries = diskDirectory(dir, false)->list("");
         if (!S_ISDIR(status.st_mode) || !entries || !entries.value().empty()) {
-            return makeError(Errc::Refused, CORE_TEXT("core", "%1 already exists and is not an empty directory"),
-                             {arg::path(dir)});
+            return makeError(Errc::Refused, TR("%1 already exists and is not an empty directory"), {arg::path(dir)});
         }
     }
     return requireOutsideLogDir(dir);
@@ -241,11 +240,10 @@ std::optional<std::string> logDirAround(const std::string& path)
 Status requireOutsideLogDir(const std::string& path)
 {
     if (const std::optional<std::string> logDir = logDirAround(path)) {
-        return makeError(
-            Errc::Refused,
-            CORE_TEXT("core", "%1 is inside the log directory %2. Files placed there can be deleted, or can prevent "
-                              "the broker from starting. Choose a location outside the log directory"),
-            {arg::path(path), arg::path(*logDir)});
+        return makeError(Errc::Refused,
+                         TR("%1 is inside the log directory %2. Files placed there can be deleted, or can prevent "
+                            "the broker from starting. Choose a location outside the log directory"),
+                         {arg::path(path), arg::path(*logDir)});
     }
     return resolvedPath(path) ? Status(Done{}) : ioError("create", path, ENOENT);
 }

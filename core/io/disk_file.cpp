@@ -467,7 +467,7 @@ Result<FileContent> openPatchedFile(const std::string& path, std::uint64_t size,
     const bool inside = std::ranges::all_of(
         patches, [&](const FilePatch& patch) { return patch.pos <= size && patch.bytes.size() <= size - patch.pos; });
     if (!S_ISREG(status.st_mode) || static_cast<std::uint64_t>(status.st_size) != size || size == 0 || !inside) {
-        return makeError(Errc::Refused, CORE_TEXT("core", "%1 changed while it was being read"), {arg::path(path)});
+        return makeError(Errc::Refused, TR("%1 changed while it was being read"), {arg::path(path)});
     }
     void* const address = ::mmap(nullptr, static_cast<std::size_t>(size), PROT_READ | PROT_WRITE,
                                  MAP_PRIVATE | MAP_NORESERVE, file.fd(), 0);

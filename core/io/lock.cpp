@@ -96,7 +96,7 @@ Result<HeldLock> HeldLock::take(const std::string& file, bool create)
         struct flock lock = wholeFile();
         if (::fcntl(held.file_.fd(), F_OFD_SETLK, &lock) != 0) {
             if (errno == EAGAIN || errno == EACCES) {
-                return makeError(Errc::Refused, CORE_TEXT("core", "another process has locked %1"), {arg::path(file)});
+                return makeError(Errc::Refused, TR("another process has locked %1"), {arg::path(file)});
             }
             return ioError("lock", file, errno);
         }

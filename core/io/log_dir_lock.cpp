@@ -173,7 +173,7 @@ Result<LogDirLock> LogDirLock::take(const std::string& logDir, const FileAttribu
         }
         if (!lockAgainstBrokers(file)) {
             if (errno == EAGAIN || errno == EACCES) {
-                return makeError(Errc::Refused, CORE_TEXT("core", "another process has locked %1"), {arg::path(path)});
+                return makeError(Errc::Refused, TR("another process has locked %1"), {arg::path(path)});
             }
             return ioError("lock", path, errno);
         }

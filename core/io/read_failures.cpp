@@ -166,8 +166,8 @@ Result<FileContent> unlessOversizedText(Result<FileContent> content, std::string
     }
     return ReadFailures::record(
         path, makeError(Errc::Io,
-                        CORE_TEXT("core", "cannot read %1: it exceeds the limit of %2 MiB or %3 lines and is probably "
-                                          "corrupt. Check a copy of the directory without this file"),
+                        TR("cannot read %1: it exceeds the limit of %2 MiB or %3 lines and is probably "
+                           "corrupt. Check a copy of the directory without this file"),
                         {arg::path(path), arg::count(maxMib), arg::count(std::int64_t{kMaxLines})}));
 }
 

@@ -24,8 +24,7 @@ constexpr std::size_t kMaxSavedTextBytes = std::size_t{256} << 20;
 
 Error savedTextTooLarge(const std::string& path)
 {
-    return makeError(Errc::Unsupported,
-                     CORE_TEXT("core", "cannot open %1: it expands to too many bytes (the limit is %2)"),
+    return makeError(Errc::Unsupported, TR("cannot open %1: it expands to too many bytes (the limit is %2)"),
                      {arg::path(path), arg::count(kMaxSavedTextBytes)});
 }
 
@@ -70,7 +69,7 @@ Result<FileContent> unpackedText(const FileContent& content, const std::string& 
 
     const std::vector<std::string> files = tree.value().files();
     if (files.size() != 1) {
-        return makeError(Errc::Unsupported, CORE_TEXT("core", "%1 is an archive of %2 files; extract the one to read"),
+        return makeError(Errc::Unsupported, TR("%1 is an archive of %2 files; extract the one to read"),
                          {arg::path(path), arg::count(std::ssize(files))});
     }
     return tree.value().open(files.front());

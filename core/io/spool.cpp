@@ -163,8 +163,8 @@ Status Spool::lookForRoom()
     const std::uint64_t room = roomBeside(file_).value_or(UINT64_MAX);
     if (room < kRoomForOthers) {
         return makeError(Errc::Io,
-                         CORE_TEXT("core", "cannot extract into %1: %2 bytes are free, and %3 must stay free; set "
-                                           "TMPDIR to use another directory"),
+                         TR("cannot extract into %1: %2 bytes are free, and %3 must stay free; set "
+                            "TMPDIR to use another directory"),
                          {arg::path(dir_), arg::count(static_cast<std::int64_t>(room)),
                           arg::count(static_cast<std::int64_t>(kRoomForOthers))});
     }

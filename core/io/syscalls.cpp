@@ -14,48 +14,48 @@ namespace {
 std::atomic<StepObserver*> theObserver = nullptr;
 
 constexpr std::array kFailedOperations = {
-    CORE_TEXT("core", "cannot create %1: %2"),
-    CORE_TEXT("core", "cannot create a temporary file in %1: %2"),
-    CORE_TEXT("core", "cannot extract into %1: %2"),
-    CORE_TEXT("core", "cannot list %1: %2"),
-    CORE_TEXT("core", "cannot lock %1: %2"),
-    CORE_TEXT("core", "cannot make %1: %2"),
-    CORE_TEXT("core", "cannot map %1: %2"),
-    CORE_TEXT("core", "cannot open %1: %2"),
-    CORE_TEXT("core", "cannot read %1: %2"),
-    CORE_TEXT("core", "cannot read the attributes of %1: %2"),
-    CORE_TEXT("core", "cannot remove %1: %2"),
-    CORE_TEXT("core", "cannot rename %1: %2"),
-    CORE_TEXT("core", "cannot resize %1: %2"),
-    CORE_TEXT("core", "cannot set the modification time of %1: %2"),
-    CORE_TEXT("core", "cannot set the owner of %1: %2"),
-    CORE_TEXT("core", "cannot set the permissions of %1: %2"),
-    CORE_TEXT("core", "cannot write %1: %2"),
+    TR("cannot create %1: %2"),
+    TR("cannot create a temporary file in %1: %2"),
+    TR("cannot extract into %1: %2"),
+    TR("cannot list %1: %2"),
+    TR("cannot lock %1: %2"),
+    TR("cannot make %1: %2"),
+    TR("cannot map %1: %2"),
+    TR("cannot open %1: %2"),
+    TR("cannot read %1: %2"),
+    TR("cannot read the attributes of %1: %2"),
+    TR("cannot remove %1: %2"),
+    TR("cannot rename %1: %2"),
+    TR("cannot resize %1: %2"),
+    TR("cannot set the modification time of %1: %2"),
+    TR("cannot set the owner of %1: %2"),
+    TR("cannot set the permissions of %1: %2"),
+    TR("cannot write %1: %2"),
 };
 
 // The C library's descriptions of errno, listed so that they are translated.
 [[maybe_unused]] constexpr std::array kSystemReasons = {
-    CORE_TEXT("core", "Operation not permitted"),
-    CORE_TEXT("core", "No such file or directory"),
-    CORE_TEXT("core", "Input/output error"),
-    CORE_TEXT("core", "Cannot allocate memory"),
-    CORE_TEXT("core", "Permission denied"),
-    CORE_TEXT("core", "Device or resource busy"),
-    CORE_TEXT("core", "File exists"),
-    CORE_TEXT("core", "Invalid cross-device link"),
-    CORE_TEXT("core", "Not a directory"),
-    CORE_TEXT("core", "Is a directory"),
-    CORE_TEXT("core", "Invalid argument"),
-    CORE_TEXT("core", "Too many open files"),
-    CORE_TEXT("core", "File too large"),
-    CORE_TEXT("core", "No space left on device"),
-    CORE_TEXT("core", "Read-only file system"),
-    CORE_TEXT("core", "File name too long"),
-    CORE_TEXT("core", "Directory not empty"),
-    CORE_TEXT("core", "Too many levels of symbolic links"),
-    CORE_TEXT("core", "Operation not supported"),
-    CORE_TEXT("core", "Stale file handle"),
-    CORE_TEXT("core", "Disk quota exceeded"),
+    TR("Operation not permitted"),
+    TR("No such file or directory"),
+    TR("Input/output error"),
+    TR("Cannot allocate memory"),
+    TR("Permission denied"),
+    TR("Device or resource busy"),
+    TR("File exists"),
+    TR("Invalid cross-device link"),
+    TR("Not a directory"),
+    TR("Is a directory"),
+    TR("Invalid argument"),
+    TR("Too many open files"),
+    TR("File too large"),
+    TR("No space left on device"),
+    TR("Read-only file system"),
+    TR("File name too long"),
+    TR("Directory not empty"),
+    TR("Too many levels of symbolic links"),
+    TR("Operation not supported"),
+    TR("Stale file handle"),
+    TR("Disk quota exceeded"),
 };
 
 Error failedOperation(std::string_view doing, const std::string& path, const TextArg& reason)
@@ -95,7 +95,7 @@ Error ioError(std::string_view doing, const std::string& path, int errorNumber)
 
 Error notRegularFile(std::string_view doing, const std::string& path)
 {
-    return failedOperation(doing, path, arg::text(sentence(CORE_TEXT("core", "not a regular file"))));
+    return failedOperation(doing, path, arg::text(sentence(TR("not a regular file"))));
 }
 
 OpenFile::OpenFile(OpenFile&& other) noexcept

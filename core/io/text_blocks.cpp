@@ -46,12 +46,11 @@ Status readCompressedText(const FileContent& content, const std::string& name, c
         return textReadingStopped();
     }
     if (stream.overLimit()) {
-        return makeError(Errc::Unsupported,
-                         CORE_TEXT("core", "cannot open %1: it expands to too many bytes (the limit is %2)"),
+        return makeError(Errc::Unsupported, TR("cannot open %1: it expands to too many bytes (the limit is %2)"),
                          {arg::path(name), arg::count(static_cast<std::int64_t>(maxBytes))});
     }
     if (!stream.failure().empty()) {
-        return makeError(Errc::Io, CORE_TEXT("core", "%1 is truncated or corrupt (%2)"),
+        return makeError(Errc::Io, TR("%1 is truncated or corrupt (%2)"),
                          {arg::path(name), arg::path(stream.failure())});
     }
     return Done{};
@@ -171,9 +170,7 @@ Result<FileContent> readPipedText(int fd, const std::string& name, const RunCont
         if (held.size() > kMaxPackedBytes) {
             return makeError(
                 Errc::Unsupported,
-                CORE_TEXT(
-                    "core",
-                    "%1 has over 256 MiB of compressed data: pass the file's path instead, or decompress it first"),
+                TR("%1 has over 256 MiB of compressed data: pass the file's path instead, or decompress it first"),
                 {arg::path(name)});
         }
     }

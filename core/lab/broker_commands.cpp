@@ -35,7 +35,7 @@ void checkTopicSetting(const std::string& name, const std::string& value)
                                name.starts_with("producer.") || name.starts_with("transaction.") ||
                                name.ends_with(".level");
     if (isUnsupported) {
-        labMistake(CORE_TEXT("core", "the lab does not support %1 as a topic setting"), {labQuote(name)});
+        labMistake(TR("the lab does not support %1 as a topic setting"), {labQuote(name)});
     } else if (kChoices.contains(name)) {
         labChoice(value, kChoices.at(name));
     } else if (name.ends_with(".ms") || name == "flush.messages") {
@@ -67,7 +67,7 @@ LabLog& createLog(LabCall& call, const std::string& topic, const std::string& id
     LabLog& log = call.broker.addTopic({topic}, id, settings);
     log.create(call.files, base);
     call.state.focus.topic = topic;
-    call.say(CORE_TEXT("core", "Created the partition directory %1."), {arg::path(log.dir())});
+    call.say(TR("Created the partition directory %1."), {arg::path(log.dir())});
     return log;
 }
 
@@ -90,9 +90,8 @@ void doTopic(LabCall& call)
     const Offset base{labNumber(call.words.option("--offset").value_or("0"), 0, kMaxLabOffset)};
     const std::string topic = call.words.next("NAME").text;
     if (!isLegalLabTopic(topic)) {
-        labMistake(
-            CORE_TEXT("core", "expected a topic name of up to 249 ASCII letters, digits, '.', '_' and '-', found '%1'"),
-            {labQuote(topic)});
+        labMistake(TR("expected a topic name of up to 249 ASCII letters, digits, '.', '_' and '-', found '%1'"),
+                   {labQuote(topic)});
     }
     if (!id.empty() && !isTopicId(id)) {
         labExpected("--id TOPIC_ID", id);
@@ -134,7 +133,7 @@ void doWait(LabCall& call)
             log.expireProducers(call.files.now());
         }
     }
-    call.say(CORE_TEXT("core", "The broker's clock shows %1."), {arg::time(call.files.now().value)});
+    call.say(TR("The broker's clock shows %1."), {arg::time(call.files.now().value)});
 }
 
 /// The options of `append` and `fill`, and the bytes that the records of a batch refer to.
@@ -214,7 +213,7 @@ private:
     Bytes keep(std::string text)
     {
         totalBytes_ += text.size() + headerBytes_;
-        checkLabLimit(totalBytes_, kMaxLabTextBytes, CORE_TEXT("core", "one command can append at most %1 bytes"));
+        checkLabLimit(totalBytes_, kMaxLabTextBytes, TR("one command can append at most %1 bytes"));
         return textAsBytes(texts_.emplace_back(std::move(text)));
     }
 
@@ -266,8 +265,7 @@ void doFill(LabCall& call)
         }
     }
     if (!isOneBatch) {
-        call.say(CORE_TEXT("core", "Appended offsets %1 to %2."),
-                 {arg::offset(first.value), arg::offset(log.end - Offset{1})});
+        call.say(TR("Appended offsets %1 to %2."), {arg::offset(first.value), arg::offset(log.end - Offset{1})});
     }
 }
 
@@ -303,15 +301,14 @@ void doPaste(LabCall& call)
     log.appendRaw(call.files, bytes);
 
     call.state.focus.view = "bytes";
-    call.say(CORE_TEXT("core", "Pasted %1 bytes. Complete batches: %2."),
+    call.say(TR("Pasted %1 bytes. Complete batches: %2."),
              {arg::count(std::ssize(bytes)), arg::count(std::ssize(framedBatches(bytes)))});
 }
 
 void doBegin(LabCall& call)
 {
     const std::string name = call.words.next("PRODUCER").text;
-    call.say(CORE_TEXT("core", "%1 (producer ID %2) begins a transaction."),
-             {labQuote(name), arg::number(call.broker.begin(name))});
+    call.say(TR("%1 (producer ID %2) begins a transaction."), {labQuote(name), arg::number(call.broker.begin(name))});
 }
 
 template <ControlType kType>
@@ -351,12 +348,12 @@ void interruptCleaning(LabCall& call, const LabLog& log, bool force, const std::
             call.files.replace(pathOf(kind) + suffix, finished.read(pathOf(kind)).bytes());
         }
     }
-    call.say(CORE_TEXT("core", "The cleaner wrote %1 and its indexes."), {arg::path(pathOf(".log") + suffix)});
+    call.say(TR("The cleaner wrote %1 and its indexes."), {arg::path(pathOf(".log") + suffix)});
 }
 
 void doKill(LabCall& call)
 {
-    call.say(CORE_TEXT("core", "The broker was killed and left no clean shutdown file."));
+    call.say(TR("The broker was killed and left no clean shutdown file."));
     if (const std::optional<std::string> bytes = call.words.option("--torn")) {
         call.broker.tearLastBatch(call, *bytes);
     }
@@ -393,7 +390,7 @@ void doCheckpoint(LabCall& call)
         if (kFlushes) {
             log->recoveryPoint = log->end;
         }
-        call.say(CORE_TEXT("core", "The checkpointed recovery point of %1 is %2."),
+        call.say(TR("The checkpointed recovery point of %1 is %2."),
                  {arg::path(log->dir()), arg::offset(log->recoveryPoint.value)});
     }
     call.broker.checkpoint();
@@ -401,7 +398,7 @@ void doCheckpoint(LabCall& call)
 
 Text offsetsText(const LabLog& log)
 {
-    return sentence(CORE_TEXT("core", "%1 has log start offset %2 and log end offset %3."),
+    return sentence(TR("%1 has log start offset %2 and log end offset %3."),
                     {arg::path(log.dir()), arg::offset(log.start.value), arg::offset(log.end.value)});
 }
 
@@ -439,8 +436,7 @@ void doTruncate(LabCall& call)
 void doStop(LabCall& call)
 {
     call.broker.stop();
-    call.say(CORE_TEXT(
-        "core", "Clean shutdown: the broker flushed its logs, trimmed the indexes and wrote .kafka_cleanshutdown."));
+    call.say(TR("Clean shutdown: the broker flushed its logs, trimmed the indexes and wrote .kafka_cleanshutdown."));
 }
 
 Text startupStep(const StartAction& action)
@@ -448,22 +444,21 @@ Text startupStep(const StartAction& action)
     const ActionText text = actionText(action);
     const Text what = cell::list({text.subject, text.change});
     return what.empty() ? action.reason
-                        : sentence(CORE_TEXT("core", "%1: %2. %3"),
-                                   {arg::text(text.name), arg::text(what), arg::text(action.reason)});
+                        : sentence(TR("%1: %2. %3"), {arg::text(text.name), arg::text(what), arg::text(action.reason)});
 }
 
 /// What the broker makes of the clean shutdown file. %1 is its version.
 const char* startupOpening(const StartPrediction& startup, bool rebuildsIndexes)
 {
     if (!startup.clean) {
-        return CORE_TEXT("core", "Kafka %1 finds no clean shutdown file and verifies every batch, starting with the "
-                                 "segment that contains the recovery point.");
+        return TR("Kafka %1 finds no clean shutdown file and verifies every batch, starting with the "
+                  "segment that contains the recovery point.");
     }
     if (rebuildsIndexes) {
-        return CORE_TEXT("core", "Kafka %1 finds the clean shutdown file, but still runs log "
-                                 "recovery on each segment that has no usable index.");
+        return TR("Kafka %1 finds the clean shutdown file, but still runs log "
+                  "recovery on each segment that has no usable index.");
     }
-    return CORE_TEXT("core", "Kafka %1 finds the clean shutdown file and skips log recovery.");
+    return TR("Kafka %1 finds the clean shutdown file and skips log recovery.");
 }
 
 std::vector<Text> startupSteps(const StartPrediction& startup)
@@ -512,7 +507,7 @@ std::optional<std::int64_t> takeRollOverride(LabCall& call)
         return std::nullopt;
     }
     if (!call.state.cluster.others.empty()) { // the lab's brokers share their settings
-        labMistake(CORE_TEXT("core", "--override needs a single broker"));
+        labMistake(TR("--override needs a single broker"));
     }
 
     const std::size_t equals = assignment->find('=');
@@ -522,7 +517,7 @@ std::optional<std::int64_t> takeRollOverride(LabCall& call)
         labExpected("--override log.roll.ms=N", *assignment);
     }
     if (isIgnored) {
-        call.say(CORE_TEXT("core", "The broker has no setting %1, and ignores it."), {labQuote(name)});
+        call.say(TR("The broker has no setting %1, and ignores it."), {labQuote(name)});
         return std::nullopt;
     }
     return labNumber(assignment->substr(equals + 1), 1, INT64_MAX);
@@ -555,8 +550,8 @@ void doStart(LabCall& call)
     }
 
     if (startup.failure) {
-        throw LabRefusal{"startup", sentence(CORE_TEXT("core", "The broker does not start. %1"),
-                                             {arg::text(startup.failure->reason)})};
+        throw LabRefusal{"startup",
+                         sentence(TR("The broker does not start. %1"), {arg::text(startup.failure->reason)})};
     }
     for (const auto& [topic, log] : call.broker.logs) {
         call.lines.push_back(offsetsText(log));

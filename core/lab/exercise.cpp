@@ -33,49 +33,44 @@ struct ExerciseChoice {
 /// The answers to the first question. Each value is the index of its text in kFaultKinds.
 enum class FaultKind : std::uint8_t { Flip, Zeros, Segment, Torn, Index, TimeIndex, Open, Name, Short };
 constexpr std::array<ExerciseChoice, 9> kFaultKinds = {{
-    {CORE_TEXT("core", "A bit has flipped in a record"),
-     CORE_TEXT("core", "In that case, every batch would have its full length, and one would differ in a single byte.")},
-    {CORE_TEXT("core", "Part of a log is overwritten with zeros"),
-     CORE_TEXT("core", "In that case, a .log file would have zeros where a batch header should be.")},
-    {CORE_TEXT("core", "All files of a segment are gone"),
-     CORE_TEXT("core", "In that case, the offsets would jump between two segments, and no file would be named after "
-                       "the first missing offset.")},
-    {CORE_TEXT("core", "The last batch is incomplete"),
-     CORE_TEXT("core", "In that case, the last .log file would end in the middle of a batch, and the complete batches "
-                       "would not add up to its size.")},
-    {CORE_TEXT("core", "An offset index is corrupt"),
-     CORE_TEXT("core", "In that case, an index entry would not point to the batch that contains its offset.")},
-    {CORE_TEXT("core", "A time index is incomplete"),
-     CORE_TEXT("core",
-               "Time index entries are 12 bytes long, and the size of every time index here is a multiple of 12.")},
-    {CORE_TEXT("core", "A transaction has no marker"),
-     CORE_TEXT(
-         "core",
-         "In that case, a transactional batch would not be followed by a COMMIT or ABORT marker from its producer.")},
-    {CORE_TEXT("core", "A file has an invalid name"),
-     CORE_TEXT("core", "Every segment file here has a valid name: 20 digits and a suffix.")},
-    {CORE_TEXT("core", "A log has lost whole batches at its end"),
-     CORE_TEXT("core", "In that case, a log would end with a complete batch, but below its high watermark.")},
+    {TR("A bit has flipped in a record"),
+     TR("In that case, every batch would have its full length, and one would differ in a single byte.")},
+    {TR("Part of a log is overwritten with zeros"),
+     TR("In that case, a .log file would have zeros where a batch header should be.")},
+    {TR("All files of a segment are gone"),
+     TR("In that case, the offsets would jump between two segments, and no file would be named after "
+        "the first missing offset.")},
+    {TR("The last batch is incomplete"),
+     TR("In that case, the last .log file would end in the middle of a batch, and the complete batches "
+        "would not add up to its size.")},
+    {TR("An offset index is corrupt"),
+     TR("In that case, an index entry would not point to the batch that contains its offset.")},
+    {TR("A time index is incomplete"),
+     TR("Time index entries are 12 bytes long, and the size of every time index here is a multiple of 12.")},
+    {TR("A transaction has no marker"),
+     TR("In that case, a transactional batch would not be followed by a COMMIT or ABORT marker from its producer.")},
+    {TR("A file has an invalid name"), TR("Every segment file here has a valid name: 20 digits and a suffix.")},
+    {TR("A log has lost whole batches at its end"),
+     TR("In that case, a log would end with a complete batch, but below its high watermark.")},
 }};
 
 /// The answers to the third question. Each value is the index of its text in kFaultEffects.
 enum class FaultEffect : std::uint8_t { Stops, Skips, Waits, NoStart, IfLeader, Recovered };
 constexpr std::array<ExerciseChoice, 6> kFaultEffects = {{
-    {CORE_TEXT("core", "Consumers stop there with an error"),
-     CORE_TEXT("core",
-               "That happens only if the leader serves bytes that are not a valid batch, which it does not do here.")},
-    {CORE_TEXT("core", "Consumers can miss records without any error"),
-     CORE_TEXT("core", "That happens if a wrong index or a gap between segments makes a fetch skip records.")},
-    {CORE_TEXT("core", "Only read_committed consumers wait there"),
-     CORE_TEXT("core", "read_committed consumers are blocked only while a transaction stays open.")},
-    {CORE_TEXT("core", "The broker does not start"),
-     CORE_TEXT("core", "This fault does not prevent startup. The broker trusts closed segments, and truncates an "
-                       "incomplete last batch.")},
-    {CORE_TEXT("core", "No harm, unless another broker becomes the leader"),
-     CORE_TEXT("core", "That applies only to a fault on a follower, and this partition has no follower.")},
-    {CORE_TEXT("core", "No harm: no acknowledged record is affected"),
-     CORE_TEXT("core", "That applies only to the last write of a broker that was killed. This fault affects records "
-                       "that were acknowledged.")},
+    {TR("Consumers stop there with an error"),
+     TR("That happens only if the leader serves bytes that are not a valid batch, which it does not do here.")},
+    {TR("Consumers can miss records without any error"),
+     TR("That happens if a wrong index or a gap between segments makes a fetch skip records.")},
+    {TR("Only read_committed consumers wait there"),
+     TR("read_committed consumers are blocked only while a transaction stays open.")},
+    {TR("The broker does not start"),
+     TR("This fault does not prevent startup. The broker trusts closed segments, and truncates an "
+        "incomplete last batch.")},
+    {TR("No harm, unless another broker becomes the leader"),
+     TR("That applies only to a fault on a follower, and this partition has no follower.")},
+    {TR("No harm: no acknowledged record is affected"),
+     TR("That applies only to the last write of a broker that was killed. This fault affects records "
+        "that were acknowledged.")},
 }};
 
 /// Which places the second question offers.
@@ -91,81 +86,74 @@ struct ExerciseFault {
     const char* repaired; // like `solution`
 };
 
-constexpr const char* kIndexRebuilt = CORE_TEXT(
-    "core",
+constexpr const char* kIndexRebuilt = TR(
     "The index is derived from the log, so no record has changed. On real files, run seglens repair with --lossless.");
 constexpr const char* kReplicaRestored =
-    CORE_TEXT("core", "Broker %3 now has the same records as an intact replica and can safely be elected leader. On "
-                      "real files, run seglens repair with --lossless on the log directories of all brokers.");
+    TR("Broker %3 now has the same records as an intact replica and can safely be elected leader. On "
+       "real files, run seglens repair with --lossless on the log directories of all brokers.");
 
 /// Each solution follows the steps that `seglens check` prints for the same files, and names the same options and
 /// tools. tst_lab_command.cpp compares them.
 constexpr std::array<ExerciseFault, 10> kExerciseFaults = {{
     {FaultKind::Flip, FaultPlaces::Batch, FaultEffect::Stops, "flip orders/{segment}.log {key}.2",
-     CORE_TEXT("core",
-               "One bit has flipped in the key at offset %2. The CRC of its batch no longer matches, so consumers stop "
-               "there. The CRC also shows which bit it was, so keep the broker stopped and restore that bit."),
+     TR("One bit has flipped in the key at offset %2. The CRC of its batch no longer matches, so consumers stop "
+        "there. The CRC also shows which bit it was, so keep the broker stopped and restore that bit."),
      "repair --restore-bits",
-     CORE_TEXT("core", "With the bit flipped back, the CRC matches again and nothing is lost. On real files, run "
-                       "seglens repair with --lossless and --restore-bits.")},
+     TR("With the bit flipped back, the CRC matches again and nothing is lost. On real files, run "
+        "seglens repair with --lossless and --restore-bits.")},
     {FaultKind::Zeros, FaultPlaces::Batch, FaultEffect::Stops, "zero orders/{segment}.log {batch} 100",
-     CORE_TEXT("core", "Zeros have replaced the batch at offset %2, in segment %1. The batches after it are intact, "
-                       "but the broker cannot read past the zeros. Keep the broker stopped. Restore the batch from "
-                       "another replica if there is one, or else remove the zeros."),
+     TR("Zeros have replaced the batch at offset %2, in segment %1. The batches after it are intact, "
+        "but the broker cannot read past the zeros. Keep the broker stopped. Restore the batch from "
+        "another replica if there is one, or else remove the zeros."),
      "repair --accept-loss",
-     CORE_TEXT("core", "There is no other replica, so offset %2 is lost. The gap remains, but an accepted loss no "
-                       "longer counts as a problem. With the zeros removed, consumers can reach the batches after the "
-                       "gap. On real files, run seglens repair with --accept-loss.")},
+     TR("There is no other replica, so offset %2 is lost. The gap remains, but an accepted loss no "
+        "longer counts as a problem. With the zeros removed, consumers can reach the batches after the "
+        "gap. On real files, run seglens repair with --accept-loss.")},
     {FaultKind::Segment, FaultPlaces::Segment, FaultEffect::Skips, "remove orders/*0{segment}.*",
-     CORE_TEXT("core",
-               "All files of segment %1 were deleted. The broker starts without complaint, and consumers skip its "
-               "records. Compaction leaves gaps too, so confirm with kafka-configs.sh that the topic is not compacted. "
-               "Then copy the partition from an intact replica, because replication never fills a gap."),
+     TR("All files of segment %1 were deleted. The broker starts without complaint, and consumers skip its "
+        "records. Compaction leaves gaps too, so confirm with kafka-configs.sh that the topic is not compacted. "
+        "Then copy the partition from an intact replica, because replication never fills a gap."),
      "repair --accept-loss\nstart\nread orders",
-     CORE_TEXT("core", "There is no other replica, so only a backup can bring segment %1 back. The broker runs without "
-                       "it, and consumers skip the gap. Tell the owners of the topic. On real files, run seglens "
-                       "repair with --accept-loss before the start, which records the loss.")},
+     TR("There is no other replica, so only a backup can bring segment %1 back. The broker runs without "
+        "it, and consumers skip the gap. Tell the owners of the topic. On real files, run seglens "
+        "repair with --accept-loss before the start, which records the loss.")},
     {FaultKind::Torn, FaultPlaces::Tail, FaultEffect::Recovered, "kill --torn 70",
-     CORE_TEXT("core", "The broker was killed during its last write. That batch was never acknowledged, and log "
-                       "recovery removes it at the next startup."),
+     TR("The broker was killed during its last write. That batch was never acknowledged, and log "
+        "recovery removes it at the next startup."),
      "start",
-     CORE_TEXT("core", "Starting the broker was the only repair needed. The producer sends the batch again, because it "
-                       "got no acknowledgement.")},
+     TR("Starting the broker was the only repair needed. The producer sends the batch again, because it "
+        "got no acknowledgement.")},
     {FaultKind::Index, FaultPlaces::Entry, FaultEffect::Skips, "flip orders/{segment}.index {entry}.2",
-     CORE_TEXT("core", "The index entry for offset %2 points beyond the end of segment %1. A consumer that asks for "
-                       "this offset gets the next segment instead. Rebuilding the index loses nothing."),
+     TR("The index entry for offset %2 points beyond the end of segment %1. A consumer that asks for "
+        "this offset gets the next segment instead. Rebuilding the index loses nothing."),
      "rebuild", kIndexRebuilt},
     {FaultKind::TimeIndex, FaultPlaces::Segment, FaultEffect::Skips, "cut orders/{segment}.timeindex -5",
-     CORE_TEXT("core", "The time index of segment %1 ends in the middle of its last entry. The segment looks older "
-                       "than it is, so a lookup by time can skip its last records, and retention can delete it too "
-                       "early. Rebuild the index before the broker starts. Rebuilding it loses no data."),
+     TR("The time index of segment %1 ends in the middle of its last entry. The segment looks older "
+        "than it is, so a lookup by time can skip its last records, and retention can delete it too "
+        "early. Rebuild the index before the broker starts. Rebuilding it loses no data."),
      "rebuild", kIndexRebuilt},
     {FaultKind::Open, FaultPlaces::Transaction, FaultEffect::Waits, "",
-     CORE_TEXT(
-         "core",
-         "The transaction that starts at offset %2 has neither a COMMIT nor an ABORT marker. The last stable offset "
-         "stays at %2, and read_committed consumers wait there. Run kafka-transactions.sh find-hanging, and abort the "
-         "transaction only if it is listed. Aborting discards its records, even if the producer committed them."),
+     TR("The transaction that starts at offset %2 has neither a COMMIT nor an ABORT marker. The last stable offset "
+        "stays at %2, and read_committed consumers wait there. Run kafka-transactions.sh find-hanging, and abort the "
+        "transaction only if it is listed. Aborting discards its records, even if the producer committed them."),
      "abort {txn}",
-     CORE_TEXT("core", "The ABORT marker lets the last stable offset advance. On a real cluster, seglens check prints "
-                       "the command for kafka-transactions.sh.")},
+     TR("The ABORT marker lets the last stable offset advance. On a real cluster, seglens check prints "
+        "the command for kafka-transactions.sh.")},
     {FaultKind::Name, FaultPlaces::Segment, FaultEffect::NoStart, "rename orders/{segment}.log {segment:020}-old.log",
-     CORE_TEXT("core", "Someone renamed the .log file of segment %1. The broker reads the name of every .log file as a "
-                       "number, fails on this one and does not start. Restore the original file name."),
+     TR("Someone renamed the .log file of segment %1. The broker reads the name of every .log file as a "
+        "number, fails on this one and does not start. Restore the original file name."),
      "rename orders/{segment:020}-old.log {segment:020}.log\nstart",
-     CORE_TEXT("core",
-               "With its original name restored, the file is recognised as segment %1 again and the broker starts. "
-               "Deleting the file would have lost its records. On real files, run seglens repair with --lossless.")},
+     TR("With its original name restored, the file is recognised as segment %1 again and the broker starts. "
+        "Deleting the file would have lost its records. On real files, run seglens repair with --lossless.")},
     {FaultKind::Flip, FaultPlaces::Replica, FaultEffect::IfLeader, "flip orders/0.log {key}.2 --broker {broker}",
-     CORE_TEXT("core", "On broker %3, one bit has flipped in the key at offset %2. Replication never compares old "
-                       "batches, so consumers stop there only once this broker is the leader. Restore the batch "
-                       "from another replica."),
+     TR("On broker %3, one bit has flipped in the key at offset %2. Replication never compares old "
+        "batches, so consumers stop there only once this broker is the leader. Restore the batch "
+        "from another replica."),
      "repair --broker {broker}", kReplicaRestored},
     {FaultKind::Short, FaultPlaces::Replica, FaultEffect::IfLeader, "cut orders/0.log {batch} --broker {broker}",
-     CORE_TEXT("core",
-               "Broker %3 has lost the committed records starting at offset %2. If it is elected leader, the other "
-               "replicas truncate these records too. Starting the brokers in a particular order does not reliably "
-               "prevent that. Keep all brokers stopped, and copy the missing batches from another replica."),
+     TR("Broker %3 has lost the committed records starting at offset %2. If it is elected leader, the other "
+        "replicas truncate these records too. Starting the brokers in a particular order does not reliably "
+        "prevent that. Keep all brokers stopped, and copy the missing batches from another replica."),
      "repair --broker {broker}", kReplicaRestored},
 }};
 
@@ -205,22 +193,21 @@ PracticeTask practiceTaskOf(FaultKind kind)
 {
     switch (kind) {
     case FaultKind::Segment:
-        return {CORE_TEXT("core",
-                          "No repair can bring back a deleted segment without a replica. Open a private copy of "
-                          "the files, and find the lost offsets that you would report to the owners of the topic."),
+        return {TR("No repair can bring back a deleted segment without a replica. Open a private copy of "
+                   "the files, and find the lost offsets that you would report to the owners of the topic."),
                 false};
     case FaultKind::Open:
-        return {CORE_TEXT("core", "Only a running broker can abort a transaction. Open a private copy of the files, "
-                                  "and find the command that you would run."),
+        return {TR("Only a running broker can abort a transaction. Open a private copy of the files, "
+                   "and find the command that you would run."),
                 false};
     case FaultKind::Torn:
-        return {CORE_TEXT("core", "Open a private copy of the faulty files in the ordinary window. No broker will "
-                                  "start on them, so do its work: choose More > Other Repairs > Plan Broker "
-                                  "Recovery. Then come back and check your repair."),
+        return {TR("Open a private copy of the faulty files in the ordinary window. No broker will "
+                   "start on them, so do its work: choose More > Other Repairs > Plan Broker "
+                   "Recovery. Then come back and check your repair."),
                 true};
     default:
-        return {CORE_TEXT("core", "Open a private copy of the faulty files in the ordinary window. Find the problem, "
-                                  "and repair it there. Then come back and check your repair."),
+        return {TR("Open a private copy of the faulty files in the ordinary window. Find the problem, "
+                   "and repair it there. Then come back and check your repair."),
                 true};
     }
 }
@@ -240,32 +227,31 @@ public:
     {
         LessonStep where = placeQuestion(); // first, because the scripts need place_
 
-        LessonStep what = question(CORE_TEXT("core", "The fault"), CORE_TEXT("core", "What is wrong?"), kFaultKinds,
-                                   static_cast<std::size_t>(fault_.kind));
-        what.introduction = say(
-            isReplicated() ? CORE_TEXT("core", "The three replicas of orders-0 have exactly one fault. Broker 1 "
-                                               "was the leader, and all records were committed.")
-                           : CORE_TEXT("core", "The partition orders-0 has exactly one fault. Each record was "
-                                               "written in its own batch of 100 bytes, with its offset in the key."));
+        LessonStep what =
+            question(TR("The fault"), TR("What is wrong?"), kFaultKinds, static_cast<std::size_t>(fault_.kind));
+        what.introduction =
+            say(isReplicated() ? TR("The three replicas of orders-0 have exactly one fault. Broker 1 "
+                                    "was the leader, and all records were committed.")
+                               : TR("The partition orders-0 has exactly one fault. Each record was "
+                                    "written in its own batch of 100 bytes, with its offset in the key."));
         what.commands = script(scene() + fault_.damage);
         // All of these commands run before the question is asked.
         what.prepared = what.commands.size();
 
-        LessonStep effect = question(CORE_TEXT("core", "The effect"),
-                                     CORE_TEXT("core", "What happens if Kafka is started on these files?"),
+        LessonStep effect = question(TR("The effect"), TR("What happens if Kafka is started on these files?"),
                                      kFaultEffects, static_cast<std::size_t>(fault_.effect));
 
-        LessonStep solution{.title = say(CORE_TEXT("core", "Solution")),
+        LessonStep solution{.title = say(TR("Solution")),
                             .introduction = say(fault_.solution, argsOf(place_)),
                             .commands = solutionCommands()};
-        LessonStep repair{.title = say(CORE_TEXT("core", "The repair")),
+        LessonStep repair{.title = say(TR("The repair")),
                           .commands = script(std::string(fault_.repair) + "\ncheck"),
                           .explanation = say(fault_.repaired, argsOf(place_))};
         const PracticeTask task = practiceTaskOf(fault_.kind);
-        LessonStep practice{.title = say(CORE_TEXT("core", "On real files")), .introduction = say(task.text)};
+        LessonStep practice{.title = say(TR("On real files")), .introduction = say(task.text)};
 
         return {.file = fmt::format("{}{}", kExercisePrefix, seed_),
-                .title = say(CORE_TEXT("core", "Exercise %1"), {arg::name(std::to_string(seed_))}),
+                .title = say(TR("Exercise %1"), {arg::name(std::to_string(seed_))}),
                 .steps = {std::move(what), std::move(where), std::move(effect), std::move(solution), std::move(repair)},
                 .next = nameAfterExercise(seed_),
                 .isExercise = true,
@@ -306,8 +292,7 @@ private:
     /// Chooses place_, and asks for it.
     LessonStep placeQuestion()
     {
-        LessonStep where{.title = say(CORE_TEXT("core", "The place")),
-                         .question = say(CORE_TEXT("core", "Where is it?"))};
+        LessonStep where{.title = say(TR("The place")), .question = say(TR("Where is it?"))};
         const std::vector<FaultPlace> all = places();
         where.answer = drawPlace(all.size());
         place_ = all.at(*where.answer);
@@ -333,38 +318,38 @@ private:
     const char* placeChoice() const
     {
         if (fault_.places == FaultPlaces::Segment) {
-            return CORE_TEXT("core", "In segment %1");
+            return TR("In segment %1");
         }
-        return isReplicated() ? CORE_TEXT("core", "On broker %3, at offset %2") : CORE_TEXT("core", "At offset %2");
+        return isReplicated() ? TR("On broker %3, at offset %2") : TR("At offset %2");
     }
 
     const char* objectionToReplica(const FaultPlace& chosen) const
     {
         if (chosen.broker != place_.broker) {
-            return CORE_TEXT("core", "The log of broker %3 is identical to the leader's.");
+            return TR("The log of broker %3 is identical to the leader's.");
         }
         if (fault_.kind == FaultKind::Short && chosen.offset > place_.offset) {
-            return CORE_TEXT("core", "Broker %3 lacks offset %2, but that is not the first offset it lacks.");
+            return TR("Broker %3 lacks offset %2, but that is not the first offset it lacks.");
         }
-        return CORE_TEXT("core", "At offset %2, broker %3 has the same batch as the leader.");
+        return TR("At offset %2, broker %3 has the same batch as the leader.");
     }
 
     const char* objectionToPlace(const FaultPlace& chosen) const
     {
         switch (fault_.places) {
         case FaultPlaces::Segment:
-            return CORE_TEXT("core", "Segment %1 has all its files, with valid names and sizes.");
+            return TR("Segment %1 has all its files, with valid names and sizes.");
         case FaultPlaces::Entry:
-            return CORE_TEXT("core", "The index entry for offset %2 points to the batch with that offset.");
+            return TR("The index entry for offset %2 points to the batch with that offset.");
         case FaultPlaces::Transaction:
-            return CORE_TEXT("core", "The transaction that starts at offset %2 ends with a marker.");
+            return TR("The transaction that starts at offset %2 ends with a marker.");
         case FaultPlaces::Replica:
             return objectionToReplica(chosen);
         case FaultPlaces::Batch:
         case FaultPlaces::Tail:
             break;
         }
-        return CORE_TEXT("core", "The batch at offset %2 is complete, and its key contains that offset.");
+        return TR("The batch at offset %2 is complete, and its key contains that offset.");
     }
 
     /// The places that the second question offers. The overview above explains the offsets.
@@ -486,7 +471,7 @@ Result<Text> problemLeftInExercise(const std::string& dir, const std::string& ba
     const Case subject =
         openCase(std::vector{dir}, {.source = StartOptions::Source::Crashed}, context, {.backupRoot = backupRoot});
     if (!subject.unread().empty()) {
-        return makeError(Errc::Io, CORE_TEXT("core", "The files in %1 cannot be read."), {arg::path(dir)});
+        return makeError(Errc::Io, TR("The files in %1 cannot be read."), {arg::path(dir)});
     }
     const Problem problem = assess(subject, {}, context).verdict.problem;
     return problem.severity ? problem.title : Text();

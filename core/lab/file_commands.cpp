@@ -39,7 +39,7 @@ void doFlip(LabCall& call)
     const std::string place = call.words.next("BYTE.BIT").text;
     const std::size_t dot = place.find('.');
     if (fileBytes(call, path) == 0) {
-        labMistake(CORE_TEXT("core", "%1 is empty, so there is no bit to flip"), {arg::path(path)});
+        labMistake(TR("%1 is empty, so there is no bit to flip"), {arg::path(path)});
     }
     const std::int64_t pos = labNumber(place.substr(0, dot), 0, fileBytes(call, path) - 1);
     const std::int64_t bit = dot == std::string::npos ? 0 : labNumber(place.substr(dot + 1), 0, 7);
@@ -49,8 +49,7 @@ void doFlip(LabCall& call)
     call.files.write(path, static_cast<std::uint64_t>(pos), {&after, 1});
 
     const auto bits = [](std::byte value) { return arg::name(fmt::format("{:08b}", static_cast<int>(value))); };
-    call.say(CORE_TEXT("core", "The byte at position %1 changed from %2 to %3."),
-             {arg::byte(pos), bits(before), bits(after)});
+    call.say(TR("The byte at position %1 changed from %2 to %3."), {arg::byte(pos), bits(before), bits(after)});
 }
 
 /// A positive number is the new size, and a negative one counts from the end.
@@ -60,8 +59,7 @@ void doCut(LabCall& call)
     const std::int64_t size = fileBytes(call, path);
     const std::int64_t bytes = call.words.number("BYTES", -size, size);
     call.files.resize(path, static_cast<std::uint64_t>(bytes < 0 ? size + bytes : bytes));
-    call.say(CORE_TEXT("core", "Truncated the file from %1 to %2 bytes."),
-             {arg::count(size), arg::count(fileBytes(call, path))});
+    call.say(TR("Truncated the file from %1 to %2 bytes."), {arg::count(size), arg::count(fileBytes(call, path))});
 }
 
 void doZero(LabCall& call)
@@ -88,7 +86,7 @@ void doRemove(LabCall& call)
     for (const std::string& path : paths) {
         call.files.remove(path);
     }
-    call.say(CORE_TEXT("core", "Files removed: %1."), {arg::count(std::ssize(paths))});
+    call.say(TR("Files removed: %1."), {arg::count(std::ssize(paths))});
 }
 
 void doRename(LabCall& call)
@@ -160,7 +158,7 @@ void doCheck(LabCall& call)
     std::vector<CaseIncident> problems = std::move(checked.incidents);
     std::erase_if(problems, [](const CaseIncident& each) { return each.first.kind != Incident::Kind::Problem; });
     call.setResult("problems", std::ssize(problems));
-    call.say(CORE_TEXT("core", "Problems found: %1."), {arg::count(std::ssize(problems))});
+    call.say(TR("Problems found: %1."), {arg::count(std::ssize(problems))});
     for (const CaseIncident& problem : problems) {
         sayFinding(call, checked.findings.at(problem.first.cause));
         for (const std::size_t repeat : problem.repeats) {
@@ -178,7 +176,7 @@ void applyRepair(LabCall& call, const Result<RepairOutcome>& result)
         call.say("%1: %2", {arg::path(note.path), arg::text(note.what)});
     }
     for (const PlanOmission& omission : outcome.omissions) {
-        call.say(CORE_TEXT("core", "Not repaired: %1"), {arg::text(omission.why)});
+        call.say(TR("Not repaired: %1"), {arg::text(omission.why)});
     }
 }
 
@@ -206,7 +204,7 @@ bool restoreInLab(LabCall& call, const LabLog& log)
 void sayIfUnchanged(const LabCall& call)
 {
     if (call.lines.empty()) {
-        call.say(CORE_TEXT("core", "No file needed a change."));
+        call.say(TR("No file needed a change."));
     }
 }
 

@@ -128,7 +128,7 @@ public:
 
         html_ += proseHtml(step.explanation);
         if (!step.kafka.empty()) {
-            html_ += fmt::format("<p>{}</p><pre>{}</pre>\n", shown(sentence(CORE_TEXT("core", "With real Kafka:"))),
+            html_ += fmt::format("<p>{}</p><pre>{}</pre>\n", shown(sentence(TR("With real Kafka:"))),
                                  htmlEscaped(step.kafka));
         }
     }
@@ -165,9 +165,8 @@ private:
     void addAnswer(const LessonStep& step)
     {
         if (step.answer) {
-            html_ += "<p><b>" +
-                     shown(sentence(CORE_TEXT("core", "Answer: %1"), {arg::words(step.choices[*step.answer])})) +
-                     "</b></p>\n";
+            html_ +=
+                "<p><b>" + shown(sentence(TR("Answer: %1"), {arg::words(step.choices[*step.answer])})) + "</b></p>\n";
         }
         for (std::size_t i = 0; i < step.objections.size(); ++i) {
             if (i != step.answer) {
@@ -324,9 +323,7 @@ private:
 
     std::string sizeOf(const DiagramFile& file) const
     {
-        return "(" +
-               shown(file.size ? sentence("%1", {arg::fileSize(*file.size)}) : sentence(CORE_TEXT("core", "removed"))) +
-               ")";
+        return "(" + shown(file.size ? sentence("%1", {arg::fileSize(*file.size)}) : sentence(TR("removed"))) + ")";
     }
 
     void addSegment(const DiagramSegment& segment)

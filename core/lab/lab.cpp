@@ -33,8 +33,7 @@ const LabCommand& labCommand(const std::string& name)
             names.append(command.name()).append(", ");
         }
     }
-    labMistake(CORE_TEXT("core", "unknown command '%1'; expected one of %2"),
-               {labQuote(name), arg::name(names + "undo, redo")});
+    labMistake(TR("unknown command '%1'; expected one of %2"), {labQuote(name), arg::name(names + "undo, redo")});
 }
 
 void requireEnd(const LabWords& words, std::string_view usage)
@@ -73,7 +72,7 @@ Status saveLabBroker(const LabBroker& broker, const std::string& dir)
         return ioError("create", dir, errno);
     }
     if (const Status written = files.directory()->writeOut(dir); !written) {
-        return makeError(Errc::Io, CORE_TEXT("core", "%1; the copy is incomplete"), {arg::error(written.error())});
+        return makeError(Errc::Io, TR("%1; the copy is incomplete"), {arg::error(written.error())});
     }
 
     // Retention can depend on the file times, so the copy gets those of the lab's clock.
@@ -107,7 +106,7 @@ LabLog& LabCall::log()
     const std::string topic = words.next("TOPIC").text;
     LabLog* const found = findLog(topic);
     if (found == nullptr) {
-        labMistake(CORE_TEXT("core", "unknown topic; create it first with 'topic %1'"), {labQuote(topic)});
+        labMistake(TR("unknown topic; create it first with 'topic %1'"), {labQuote(topic)});
     }
     return *found;
 }
@@ -138,7 +137,7 @@ std::string LabCall::pathOf(const std::string& word)
     const bool isOnlyDots = name.find_first_not_of('.') == std::string::npos;
     const bool hasSlashOrNul = name.find_first_of(std::string("/\0", 2)) != std::string::npos;
     if (!isValidPlace || name.size() > kMaxNameBytes || isOnlyDots || hasSlashOrNul) {
-        labMistake(CORE_TEXT("core", "expected a lab file in the form TOPIC/NAME, found '%1'"), {labQuote(word)});
+        labMistake(TR("expected a lab file in the form TOPIC/NAME, found '%1'"), {labQuote(word)});
     }
     return inRoot ? name : joinPath(owner->dir(), name);
 }
@@ -148,7 +147,7 @@ std::string LabCall::file()
     const std::string word = words.next("FILE").text;
     std::string path = withFullOffset(files, pathOf(word));
     if (!files.exists(path)) {
-        labMistake(CORE_TEXT("core", "the lab has no file '%1'; run 'files' to list its files"), {labQuote(word)});
+        labMistake(TR("the lab has no file '%1'; run 'files' to list its files"), {labQuote(word)});
     }
     return path;
 }
@@ -202,7 +201,7 @@ Result<LabReply> Lab::run(const std::string& line, const RunContext& context)
     } catch (const BrokerFailure& failed) {
         return makeError(Errc::Refused, "%1", {arg::text(failed.failure.reason)});
     } catch (const InvalidControlRecord& invalid) {
-        return makeError(Errc::Refused, CORE_TEXT("core", "the transaction marker at offset %1 is corrupt"),
+        return makeError(Errc::Refused, TR("the transaction marker at offset %1 is corrupt"),
                          {arg::offset(invalid.batch.baseOffset.value)});
     }
 }
@@ -218,7 +217,7 @@ LabReply Lab::step(const std::string& line, const RunContext& context)
     if (words.empty()) {
         return reply;
     }
-    checkLabLimit(++commands_, kMaxLabCommands, CORE_TEXT("core", "a lab can run at most %1 commands"));
+    checkLabLimit(++commands_, kMaxLabCommands, TR("a lab can run at most %1 commands"));
 
     const std::string name = words.next("COMMAND").text;
     if (name == "undo" || name == "redo") {
@@ -252,7 +251,7 @@ LabReply Lab::step(const std::string& line, const RunContext& context)
         requireEnd(words, command.usage);
         reply.outcome = call.unexpected ? LabReply::Outcome::Unexpected : LabReply::Outcome::Done;
     } catch (const LabRefusal& refusal) {
-        call.say(CORE_TEXT("core", "Refused: %1"), {arg::text(refusal.message)});
+        call.say(TR("Refused: %1"), {arg::text(refusal.message)});
         state_.results["refused"] = refusal.exception;
         reply.outcome = LabReply::Outcome::Refused;
     }
@@ -273,7 +272,7 @@ LabReply Lab::step(const std::string& line, const RunContext& context)
 LabReply Lab::undo(const RunContext& context)
 {
     if (done_.empty()) {
-        labMistake(CORE_TEXT("core", "there is no command to undo"));
+        labMistake(TR("there is no command to undo"));
     }
     // step() adds to done_ and clears undone_, so both are copied first.
     Lines replayed = done_;
@@ -288,13 +287,13 @@ LabReply Lab::undo(const RunContext& context)
         step(*each, context);
     }
     undone_ = std::move(redoable);
-    return {.lines = {sentence(CORE_TEXT("core", "Restored the state before '%1'."), {labQuote(*line)})}};
+    return {.lines = {sentence(TR("Restored the state before '%1'."), {labQuote(*line)})}};
 }
 
 LabReply Lab::redo(const RunContext& context)
 {
     if (undone_.empty()) {
-        labMistake(CORE_TEXT("core", "there is no command to redo"));
+        labMistake(TR("there is no command to redo"));
     }
     Lines redoable = undone_; // step() clears undone_
     const auto line = redoable.back();

@@ -50,9 +50,8 @@ LabBroker::LabBroker(int node)
 void LabBroker::requireRunning(bool wanted) const
 {
     if (running_ != wanted) {
-        throw running_
-            ? LabRefusal{"running", sentence(CORE_TEXT("core", "The broker is running; use stop or kill first."))}
-            : LabRefusal{"stopped", sentence(CORE_TEXT("core", "The broker is not running; use start first."))};
+        throw running_ ? LabRefusal{"running", sentence(TR("The broker is running; use stop or kill first."))}
+                       : LabRefusal{"stopped", sentence(TR("The broker is not running; use start first."))};
     }
 }
 
@@ -67,7 +66,7 @@ Settings LabBroker::settings() const
 
 LabLog& LabBroker::addTopic(const PartitionDirName& name, std::string topicId, Settings topicSettings)
 {
-    checkLabLimit(logs.size() + 1, 100, CORE_TEXT("core", "a lab can have at most %1 topics"));
+    checkLabLimit(logs.size() + 1, 100, TR("a lab can have at most %1 topics"));
     topicSettings.release = release_;
     if (rollMs_) {
         topicSettings.given[kLabRollSetting] = std::to_string(*rollMs_);
@@ -86,8 +85,7 @@ LabLog& LabBroker::addTopic(const PartitionDirName& name, std::string topicId, S
 
 void LabBroker::copyIn(const PartitionDir& partition, const Settings& topicSettings)
 {
-    checkLabLimit(partition.logBytes(), kMaxLabFileBytes,
-                  CORE_TEXT("core", "a lab can copy a partition of at most %1 bytes"));
+    checkLabLimit(partition.logBytes(), kMaxLabFileBytes, TR("a lab can copy a partition of at most %1 bytes"));
 
     // A directory without a usable name becomes the topic "log".
     const bool named = partition.name && partition.name->topic != kMetadataTopic;
@@ -156,7 +154,7 @@ LabBroker::Client& LabBroker::transactionOf(const std::string& name)
 {
     Client& producer = client({.name = name, .transactional = true});
     if (!producer.inTransaction) {
-        labMistake(CORE_TEXT("core", "%1 has no open transaction; run 'begin %1' first"), {labQuote(name)});
+        labMistake(TR("%1 has no open transaction; run 'begin %1' first"), {labQuote(name)});
     }
     return producer;
 }
@@ -337,7 +335,7 @@ void LabBroker::tearLastBatch(const LabWork& work, const std::string& bytes)
     const std::string path = lastAppended_.empty() ? "" : logs.at(lastAppended_).active().path(".log");
     const std::vector<BatchHeader> batches = framedBatches(files.read(path).bytes());
     if (batches.empty()) {
-        labMistake(CORE_TEXT("core", "--torn needs a batch in the active segment; run 'append' first"));
+        labMistake(TR("--torn needs a batch in the active segment; run 'append' first"));
     }
 
     const BatchHeader& last = batches.back();
@@ -352,7 +350,7 @@ void LabBroker::tearLastBatch(const LabWork& work, const std::string& bytes)
     LabLog& log = logs.at(lastAppended_);
     log.committed = std::min(log.highWatermark(), last.baseOffset);
     checkpointHighWatermarks();
-    work.say(CORE_TEXT("core", "Only %1 of the %2 bytes of the batch at offset %3 reached the disk."),
+    work.say(TR("Only %1 of the %2 bytes of the batch at offset %3 reached the disk."),
              {arg::count(kept), arg::count(static_cast<std::int64_t>(last.size)), arg::offset(last.baseOffset.value)});
 }
 

@@ -33,7 +33,7 @@ LabBroker& labBrokerOf(LabState& state, int node)
 
 void sayIsr(const LabCall& call)
 {
-    call.say(CORE_TEXT("core", "The in-sync replicas (ISR) are now on these brokers: %1."),
+    call.say(TR("The in-sync replicas (ISR) are now on these brokers: %1."),
              {arg::name(fmt::format("{}", fmt::join(call.state.cluster.isr, ", ")))});
 }
 
@@ -87,9 +87,8 @@ void electLabLeader(LabCall& call)
     if (leader != cluster.leader) {
         cluster.leader = leader;
         ++cluster.leaderEpoch;
-        call.say(leader == kNoLabLeader
-                     ? CORE_TEXT("core", "There is no leader until the last in-sync replica returns.")
-                     : CORE_TEXT("core", "Broker %1 becomes the leader, with leader epoch %2."),
+        call.say(leader == kNoLabLeader ? TR("There is no leader until the last in-sync replica returns.")
+                                        : TR("Broker %1 becomes the leader, with leader epoch %2."),
                  {arg::number(leader), arg::number(cluster.leaderEpoch)});
     }
     if (leader != kNoLabLeader && leader != cluster.lastLeader) {
@@ -158,7 +157,7 @@ void truncateToLeader(LabCall& call, LabBroker& follower, LabLog& log, const Lab
         // highWatermark() is capped at the new end. Storing that keeps it from rising again with the next fetched
         // batch.
         log.committed = log.highWatermark();
-        call.say(CORE_TEXT("core", "On the leader, epoch %1 ends at offset %2. Broker %3 truncates offsets %4 to %5."),
+        call.say(TR("On the leader, epoch %1 ends at offset %2. Broker %3 truncates offsets %4 to %5."),
                  {arg::number(common.epoch), arg::offset(common.end.value), arg::number(follower.node()),
                   arg::offset(log.end.value), arg::offset(end.value - 1)});
     }
@@ -168,13 +167,12 @@ void truncateToLeader(LabCall& call, LabBroker& follower, LabLog& log, const Lab
 const char* labFetchSentence(bool intact, Offset endBefore, Offset endAfter)
 {
     if (!intact) {
-        return CORE_TEXT("core", "Broker %1 stops at offset %2: the leader's batch is corrupt.");
+        return TR("Broker %1 stops at offset %2: the leader's batch is corrupt.");
     }
     if (endAfter == endBefore) {
-        return CORE_TEXT("core", "Broker %1 has nothing to fetch.");
+        return TR("Broker %1 has nothing to fetch.");
     }
-    return endAfter == endBefore + 1 ? CORE_TEXT("core", "Broker %1 fetches offset %2.")
-                                     : CORE_TEXT("core", "Broker %1 fetches offsets %2 to %3.");
+    return endAfter == endBefore + 1 ? TR("Broker %1 fetches offset %2.") : TR("Broker %1 fetches offsets %2 to %3.");
 }
 
 /// Appends the leader's batches from the follower's log end offset on. Stops at a corrupt batch, which a follower
@@ -209,7 +207,7 @@ void doFetch(LabCall& call)
     LabState& state = call.state;
     LabCluster& cluster = state.cluster;
     if (cluster.others.empty()) {
-        labMistake(CORE_TEXT("core", "there is no follower; run 'brokers 3' first"));
+        labMistake(TR("there is no follower; run 'brokers 3' first"));
     }
     // Without a broker, which is 0 here, all running followers fetch.
     const std::int64_t only = call.words.empty() ? 0 : call.words.number("BROKER", 1, std::ssize(cluster.others) + 1);
@@ -245,8 +243,7 @@ void doFetch(LabCall& call)
             copy.committed = std::min(copy.end, log.highWatermark());
             follower->checkpointHighWatermarks();
         }
-        call.say(CORE_TEXT("core", "The high watermark of %1 is %2."),
-                 {arg::path(log.dir()), arg::offset(log.highWatermark().value)});
+        call.say(TR("The high watermark of %1 is %2."), {arg::path(log.dir()), arg::offset(log.highWatermark().value)});
     }
 }
 
@@ -255,15 +252,14 @@ void doBrokers(LabCall& call)
     const auto count = static_cast<int>(call.words.number("COUNT", 2, kMostLabBrokers));
     LabCluster& cluster = call.state.cluster;
     if (!call.broker.logs.empty() || !cluster.others.empty()) {
-        labMistake(CORE_TEXT("core", "'brokers' can be run only once, before the first topic is created"));
+        labMistake(TR("'brokers' can be run only once, before the first topic is created"));
     }
     for (int node = 2; node <= count; ++node) {
         cluster.others.emplace(node, LabBroker(node));
         cluster.isr.insert(node);
     }
-    call.say(
-        CORE_TEXT("core", "%1 brokers are running. Each gets a replica of every topic, and broker 1 is the leader."),
-        {arg::number(count)});
+    call.say(TR("%1 brokers are running. Each gets a replica of every topic, and broker 1 is the leader."),
+             {arg::number(count)});
 }
 
 } // namespace
@@ -299,7 +295,7 @@ void addressLabCommand(LabCall& call, std::string_view command)
     }
 
     if (isAmongCommands(command, kUnreplicatedCommands)) {
-        labMistake(CORE_TEXT("core", "the lab supports %1 only with a single broker"), {labQuote(command)});
+        labMistake(TR("the lab supports %1 only with a single broker"), {labQuote(command)});
     }
     if (isAmongCommands(command, kLeaderCommands) && call.broker.node() != cluster.leader) {
         labRefuse("NotLeaderOrFollowerException", "This server is not the leader for that topic-partition.");

@@ -80,7 +80,7 @@ DiagramCell batchCell(Bytes log, const BatchHeader& header, bool showsFaults)
     cell.time = clockLabel(header.maxTimestamp);
 
     if (showsFaults && computeBatchCrc(log.subspan(pos, header.size), header.magic) != header.crc) {
-        cell.detail = sentence(CORE_TEXT("core", "bad CRC"));
+        cell.detail = sentence(TR("bad CRC"));
         cell.kind = DiagramCell::Kind::Corrupt;
     } else if (header.codec() != CodecId::None) {
         cell.detail = // Chinese translates "%1 %2" without the space
@@ -230,25 +230,25 @@ Text markNote(const DiagramCell& cell)
     using Mark = DiagramCell::Mark;
     switch (cell.mark) {
     case Mark::Removed:
-        return sentence(CORE_TEXT("core", "removed"));
+        return sentence(TR("removed"));
     case Mark::Committed:
-        return sentence(CORE_TEXT("core", "committed"));
+        return sentence(TR("committed"));
     case Mark::Aborted:
-        return sentence(CORE_TEXT("core", "aborted"));
+        return sentence(TR("aborted"));
     case Mark::Open:
-        return sentence(CORE_TEXT("core", "open"));
+        return sentence(TR("open"));
     case Mark::Blocked:
-        return sentence(CORE_TEXT("core", "blocked"));
+        return sentence(TR("blocked"));
     case Mark::OutOfTime:
         return sentence("%1", {arg::name(cell.time)});
     case Mark::Expired:
-        return sentence(CORE_TEXT("core", "expired"));
+        return sentence(TR("expired"));
     case Mark::Passed:
-        return sentence(CORE_TEXT("core", "skipped"));
+        return sentence(TR("skipped"));
     case Mark::Found:
-        return sentence(CORE_TEXT("core", "found"));
+        return sentence(TR("found"));
     case Mark::Missed:
-        return sentence(CORE_TEXT("core", "missed"));
+        return sentence(TR("missed"));
     case Mark::None:
         break;
     }
@@ -270,17 +270,17 @@ Text closedText(const SegmentRoll& roll)
 {
     switch (roll.reason) {
     case RollReason::Size:
-        return sentence(CORE_TEXT("core", "closed: it was full"));
+        return sentence(TR("closed: it was full"));
     case RollReason::Time:
-        return sentence(CORE_TEXT("core", "closed: older than segment.ms"));
+        return sentence(TR("closed: older than segment.ms"));
     case RollReason::IndexFull:
-        return sentence(CORE_TEXT("core", "closed: an index was full"));
+        return sentence(TR("closed: an index was full"));
     case RollReason::Offsets:
-        return sentence(CORE_TEXT("core", "closed: the next offset was too far away"));
+        return sentence(TR("closed: the next offset was too far away"));
     case RollReason::Unknown:
         break;
     }
-    return sentence(roll.compacted ? CORE_TEXT("core", "closed and compacted") : CORE_TEXT("core", "closed segment"));
+    return sentence(roll.compacted ? TR("closed and compacted") : TR("closed segment"));
 }
 
 class ReplicaDrawing {
@@ -400,12 +400,12 @@ private:
             const auto& [base, fileState] = key;
             if (segment.live) {
                 const auto roll = std::ranges::find(rolls, *base, &SegmentRoll::segment);
-                segment.state = roll != rolls.end() ? closedText(*roll) : sentence(CORE_TEXT("core", "active segment"));
+                segment.state = roll != rolls.end() ? closedText(*roll) : sentence(TR("active segment"));
                 addCells(segment);
             } else if (segment.log.size && (fileState == FileState::Cleaned || fileState == FileState::Swap)) {
-                segment.state = sentence(fileState == FileState::Cleaned
-                                             ? CORE_TEXT("core", "output of the cleaner, not marked as complete")
-                                             : CORE_TEXT("core", "complete output of the cleaner, not yet in place"));
+                segment.state =
+                    sentence(fileState == FileState::Cleaned ? TR("output of the cleaner, not marked as complete")
+                                                             : TR("complete output of the cleaner, not yet in place"));
                 addCells(segment);
             }
             replica_.segments.push_back(std::move(segment));
@@ -490,7 +490,7 @@ private:
 
         for (DiagramSegment& segment : replica_.segments) {
             if (const std::optional<std::string> newName = newNameOf(segment.log)) {
-                segment.state = sentence(CORE_TEXT("core", "its batches are now in %1"), {arg::path(*newName)});
+                segment.state = sentence(TR("its batches are now in %1"), {arg::path(*newName)});
                 continue;
             }
 
@@ -562,7 +562,7 @@ private:
             next = header.maxTimestamp;
             // Replicas are compared by leader epoch, so the epoch replaces the mark's words. The mark itself stays.
             if (log_.replicated && !header.isTransactional()) {
-                cell.note = sentence(CORE_TEXT("core", "epoch %1"), {arg::number(header.partitionLeaderEpoch)});
+                cell.note = sentence(TR("epoch %1"), {arg::number(header.partitionLeaderEpoch)});
             }
         }
     }
@@ -611,8 +611,8 @@ private:
     {
         if (step.kind == LookupStep::Kind::OffsetIndex) {
             const std::uint64_t pos = step.pos.value_or(0);
-            segment.flags.push_back({pos, sentence(CORE_TEXT("core", "reading starts at position %1"),
-                                                   {arg::byte(static_cast<std::int64_t>(pos))})});
+            segment.flags.push_back(
+                {pos, sentence(TR("reading starts at position %1"), {arg::byte(static_cast<std::int64_t>(pos))})});
         }
 
         if (step.taken && step.kind == LookupStep::Kind::OffsetIndex) {
@@ -686,15 +686,15 @@ private:
         if (log_.replicated) {
             // On a single broker the high watermark is always the log end offset, so the recovery point is shown there
             // instead.
-            addFlag(CORE_TEXT("core", "high watermark %1"), log_.highWatermark());
+            addFlag(TR("high watermark %1"), log_.highWatermark());
         } else if (const Offset point = log_.partition(after_).recoveryPoint.value_or(Offset{}); point > log_.start) {
-            addFlag(CORE_TEXT("core", "recovery point %1"), point);
+            addFlag(TR("recovery point %1"), point);
         }
         if (showsFaults_ && running_ && log_.lastStable() < log_.highWatermark()) {
-            addFlag(CORE_TEXT("core", "last stable offset %1: read_committed consumers wait here"), log_.lastStable());
+            addFlag(TR("last stable offset %1: read_committed consumers wait here"), log_.lastStable());
         }
         if (log_.start > Offset{}) {
-            addFlag(CORE_TEXT("core", "log start offset %1"), log_.start);
+            addFlag(TR("log start offset %1"), log_.start);
         }
     }
 
@@ -710,15 +710,15 @@ Text replicaRole(const LabBroker& broker, const LabCluster& cluster)
 {
     const TextArgs args = {arg::number(broker.node()), arg::number(cluster.leaderEpoch)};
     if (!broker.isRunning()) {
-        return sentence(CORE_TEXT("core", "Broker %1: stopped"), args);
+        return sentence(TR("Broker %1: stopped"), args);
     }
     if (broker.node() == cluster.leader) {
-        return sentence(CORE_TEXT("core", "Broker %1: leader in epoch %2"), args);
+        return sentence(TR("Broker %1: leader in epoch %2"), args);
     }
     if (cluster.isr.contains(broker.node())) {
-        return sentence(CORE_TEXT("core", "Broker %1: follower, in sync"), args);
+        return sentence(TR("Broker %1: follower, in sync"), args);
     }
-    return sentence(CORE_TEXT("core", "Broker %1: follower, not in sync"), args);
+    return sentence(TR("Broker %1: follower, not in sync"), args);
 }
 
 std::vector<DiagramCell*> drawnBatches(LabDiagram& diagram)
@@ -767,12 +767,12 @@ void groupBatches(LabDiagram& diagram, const LabBroker& broker, const LabLog& lo
         for (DiagramCell* const cell : cells) {
             cell->label += " · " + name;
         }
-        add(cells, sentence(CORE_TEXT("core", "producer %1"), {arg::name(name)}));
+        add(cells, sentence(TR("producer %1"), {arg::name(name)}));
     }
 
     for (const auto& [epoch, cells] : epochs) {
         if (producers.empty() && epochs.size() > 1) {
-            add(cells, sentence(CORE_TEXT("core", "epoch %1"), {arg::number(epoch)}));
+            add(cells, sentence(TR("epoch %1"), {arg::number(epoch)}));
         }
     }
 
@@ -781,7 +781,7 @@ void groupBatches(LabDiagram& diagram, const LabBroker& broker, const LabLog& lo
         const Offset first = cells.front()->batch->baseOffset;
         if (producers.empty() &&
             std::ranges::any_of(cells, [&](const DiagramCell* cell) { return cell->batch->baseOffset != first; })) {
-            add(cells, sentence(CORE_TEXT("core", "key %1"), {labQuote(key)}));
+            add(cells, sentence(TR("key %1"), {labQuote(key)}));
         }
     }
 }

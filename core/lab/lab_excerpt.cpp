@@ -81,8 +81,8 @@ std::vector<LabExcerpt> labExcerpts(const LabFiles& files, const LabFocus& focus
         length = stream->storedBytes();
     }
 
-    std::vector<LabExcerpt> excerpts = {{sentence(
-        CORE_TEXT("core", "%1, position %2"), {arg::path(focus.file), arg::byte(static_cast<std::int64_t>(from))})}};
+    std::vector<LabExcerpt> excerpts = {
+        {sentence(TR("%1, position %2"), {arg::path(focus.file), arg::byte(static_cast<std::int64_t>(from))})}};
     const std::uint64_t to = std::min(from + std::min(length, kLabExcerptBytes), of.file.size());
     for (std::uint64_t pos = from; pos < to;) {
         const Result<Field> unit = fieldsAt(of, pos, {}, {});
@@ -94,7 +94,7 @@ std::vector<LabExcerpt> labExcerpts(const LabFiles& files, const LabFocus& focus
     }
 
     if (stream != nullptr && stream->isCompressed()) {
-        excerpts.push_back({sentence(CORE_TEXT("core", "Decompressed from %1 to %2"),
+        excerpts.push_back({sentence(TR("Decompressed from %1 to %2"),
                                      {arg::fileSize(length), arg::fileSize(stream->bytes().size())})});
         addExcerptRows(excerpts.back().rows, stream->fields(0, kLabExcerptBytes), stream->bytes(), 0, kLabExcerptBytes);
     }

@@ -104,7 +104,7 @@ std::shared_ptr<const Overlay> LabFiles::directory() const
 void LabFiles::charge(std::uint64_t bytes)
 {
     writtenBytes_ += bytes;
-    checkLabLimit(writtenBytes_, kMaxLabWrittenBytes, CORE_TEXT("core", "a lab can write at most %1 bytes"));
+    checkLabLimit(writtenBytes_, kMaxLabWrittenBytes, TR("a lab can write at most %1 bytes"));
 }
 
 std::vector<std::byte>& LabFiles::ownHead(LabFile& file)
@@ -119,7 +119,7 @@ std::vector<std::byte>& LabFiles::ownHead(LabFile& file)
 void LabFiles::replace(const std::string& path, Bytes content)
 {
     files_[path] = LabFile{};
-    checkLabLimit(files_.size(), kMaxLabFiles, CORE_TEXT("core", "a lab can have at most %1 files"));
+    checkLabLimit(files_.size(), kMaxLabFiles, TR("a lab can have at most %1 files"));
     write(path, 0, content);
 }
 
@@ -140,7 +140,7 @@ void LabFiles::write(const std::string& path, std::uint64_t pos, Bytes bytes)
 
 void LabFiles::resize(const std::string& path, std::uint64_t bytes)
 {
-    checkLabLimit(bytes, kMaxLabFileBytes, CORE_TEXT("core", "a file in the lab can have at most %1 bytes"));
+    checkLabLimit(bytes, kMaxLabFileBytes, TR("a file in the lab can have at most %1 bytes"));
     if (exists(path) && size(path) != bytes) {
         LabFile& file = files_.at(path);
         if (bytes < file.head->size()) {

@@ -63,7 +63,7 @@ void doLookup(LabCall& call)
     const std::optional<std::string> time = call.words.option("--timestamp");
     const LabLog& log = call.log();
     if (offset.has_value() == time.has_value()) {
-        labMistake(CORE_TEXT("core", "expected either --offset N or --timestamp TIME"));
+        labMistake(TR("expected either --offset N or --timestamp TIME"));
     }
     const std::int64_t target = time ? labTime(*time).value : labNumber(*offset, 0, INT64_MAX);
 
@@ -135,13 +135,13 @@ std::int64_t labConsume(LabCall& call, const LabLog& log, bool committed)
 
     if (end.reason == ConsumerEnd::Reason::Stopped) {
         call.say(log.replicated && limit == log.highWatermark()
-                     ? CORE_TEXT("core", "The consumer waits at the high watermark %1.")
-                     : CORE_TEXT("core", "The consumer waits at the last stable offset %1."),
+                     ? TR("The consumer waits at the high watermark %1.")
+                     : TR("The consumer waits at the last stable offset %1."),
                  {arg::offset(limit.value)});
     } else if (end.reason != ConsumerEnd::Reason::LogEnd) {
         call.say(end.reason == ConsumerEnd::Reason::Exception
-                     ? CORE_TEXT("core", "The consumer stops with an error at offset %1.")
-                     : CORE_TEXT("core", "The consumer makes no progress at offset %1, and gets no error."),
+                     ? TR("The consumer stops with an error at offset %1.")
+                     : TR("The consumer makes no progress at offset %1, and gets no error."),
                  {arg::offset(end.position.value)});
     }
     return records - end.withheldRecords;
@@ -155,7 +155,7 @@ void doRead(LabCall& call)
     }
     const std::int64_t records = labConsume(call, call.log(), committed);
     call.setResult("read", records);
-    call.say(CORE_TEXT("core", "Records received: %1."), {arg::count(records)});
+    call.say(TR("Records received: %1."), {arg::count(records)});
 }
 
 /// The offsets of the records from the log start offset on, without transaction markers.
@@ -326,7 +326,7 @@ void doExpect(LabCall& call)
         const std::string found = factOf(call, subject, word.substr(0, equals));
         if (!matchesExpected(found, word.substr(equals + 1))) {
             call.unexpected = true;
-            call.say(CORE_TEXT("core", "expected %1, but it is %2"),
+            call.say(TR("expected %1, but it is %2"),
                      {labQuote(hasSubject ? fmt::format("{} {}", subject, word) : word), labQuote(found)});
         }
     } while (!call.words.empty());

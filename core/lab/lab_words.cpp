@@ -1,6 +1,6 @@
 // The lab is a simulated broker that is driven by commands, one on each line. LabWords splits a line into words, up to
 // a word that begins with '#'. The command then takes the words that it knows, and converts them with labNumber() and
-// its like. CORE_TEXT marks a message for translation, and arg:: gives its placeholders %1, %2 a type.
+// its like. TR() marks a message for translation, and arg:: gives its placeholders %1, %2 a type.
 
 #include "core/lab/lab_words.h"
 
@@ -79,7 +79,7 @@ LabWord takeWord(std::string_view& rest)
     }
 
     if (quote != 0) {
-        labMistake(CORE_TEXT("core", "expected a closing quote"));
+        labMistake(TR("expected a closing quote"));
     }
     return word;
 }
@@ -90,14 +90,14 @@ LabWords::LabWords(std::string_view line)
 {
     for (line = withoutBlanks(line); !line.empty() && line.front() != '#'; line = withoutBlanks(line)) {
         words_.push_back(takeWord(line));
-        checkLabLimit(words_.size(), 20'000, CORE_TEXT("core", "a command can have at most %1 words"));
+        checkLabLimit(words_.size(), 20'000, TR("a command can have at most %1 words"));
     }
 }
 
 LabWord LabWords::next(const char* what)
 {
     if (words_.empty()) {
-        labMistake(CORE_TEXT("core", "expected %1 before the end of the line"), {arg::name(what)});
+        labMistake(TR("expected %1 before the end of the line"), {arg::name(what)});
     }
     LabWord word = std::move(words_.front());
     words_.pop_front();
@@ -139,7 +139,7 @@ void labMistake(const char* english, TextArgs args)
 
 void labExpected(const std::string& expected, const std::string& found)
 {
-    labMistake(CORE_TEXT("core", "expected %1, found '%2'"), {arg::name(expected), labQuote(found)});
+    labMistake(TR("expected %1, found '%2'"), {arg::name(expected), labQuote(found)});
 }
 
 void checkLabLimit(std::uint64_t value, std::uint64_t limit, const char* english)
@@ -159,7 +159,7 @@ std::int64_t labNumber(const std::string& text, std::int64_t least, std::int64_t
 {
     const std::optional<std::int64_t> number = parseTypedNumber(text);
     if (!number || *number < least || *number > most) {
-        labMistake(CORE_TEXT("core", "expected a number from %1 to %2, found '%3'"),
+        labMistake(TR("expected a number from %1 to %2, found '%3'"),
                    {arg::number(least), arg::number(most), labQuote(text)});
     }
     return *number;
@@ -169,8 +169,7 @@ TimestampMs labTime(const std::string& text)
 {
     const std::optional<TimestampMs> time = parseTypedTime(text).time;
     if (!time || time->value < 0 || time->value > kMaxLabTimeMs) {
-        labMistake(CORE_TEXT("core", "expected a time such as 2025-01-01T12:00:00Z or 1735732800000, found '%1'"),
-                   {labQuote(text)});
+        labMistake(TR("expected a time such as 2025-01-01T12:00:00Z or 1735732800000, found '%1'"), {labQuote(text)});
     }
     return *time;
 }
@@ -189,8 +188,7 @@ std::int64_t labDurationMs(const std::string& text)
         const auto unit = kUnits.find(std::string_view(suffix, next));
         const bool isCount = count >= 0; // false also for "nan"
         if (unit == kUnits.end() || !isCount || total + count * unit->second > static_cast<double>(kMaxLabTimeMs)) {
-            labMistake(CORE_TEXT("core", "expected a duration such as 500ms, 4s, 10m, 2h or 7d, found '%1'"),
-                       {labQuote(text)});
+            labMistake(TR("expected a duration such as 500ms, 4s, 10m, 2h or 7d, found '%1'"), {labQuote(text)});
         }
         total += count * unit->second;
     } while (next != end);

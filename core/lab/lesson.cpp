@@ -66,10 +66,10 @@ public:
     {
         if (fenceLine_ != 0) {
             line_ = fenceLine_;
-            labMistake(CORE_TEXT("core", "expected ``` to close this block"));
+            labMistake(TR("expected ``` to close this block"));
         }
         if (markdown_ && commands_ == 0) {
-            labMistake(CORE_TEXT("core", "expected at least one block of commands, starting with ```lab"));
+            labMistake(TR("expected at least one block of commands, starting with ```lab"));
         }
         finishStep();
         trimProse(lesson_.summary);
@@ -83,7 +83,7 @@ private:
 
     static void checkProse(std::size_t bytes)
     {
-        checkLabLimit(bytes, kMaxProseBytes, CORE_TEXT("core", "a text in a lesson can have at most %1 bytes"));
+        checkLabLimit(bytes, kMaxProseBytes, TR("a text in a lesson can have at most %1 bytes"));
     }
 
     /// Takes a line inside a code fence, or the one that closes it.
@@ -148,8 +148,7 @@ private:
         } else if (text.starts_with("## ")) {
             finishStep();
             lesson_.steps.push_back({std::string(text.substr(3))});
-            checkLabLimit(lesson_.steps.size(), kMaxLessonSteps,
-                          CORE_TEXT("core", "a lesson can have at most %1 steps"));
+            checkLabLimit(lesson_.steps.size(), kMaxLessonSteps, TR("a lesson can have at most %1 steps"));
         } else if (text.starts_with("# ") && lesson_.title.empty()) {
             lesson_.title = text.substr(2);
         } else if (text.starts_with("- [ ] ") || text.starts_with("- [x] ") || text.starts_with("- [X] ")) {
@@ -171,7 +170,7 @@ private:
     void addCommand(std::string_view text)
     {
         if (!text.empty() && text.front() != '#') {
-            checkLabLimit(++commands_, kMaxLabCommands, CORE_TEXT("core", "a lab can run at most %1 commands"));
+            checkLabLimit(++commands_, kMaxLabCommands, TR("a lab can run at most %1 commands"));
             step().commands.push_back({line_, std::string(text)});
         }
     }
@@ -209,7 +208,7 @@ private:
         const bool startsSecondQuestion = !current.choices.empty() && (current.commands.size() > current.prepared ||
                                                                        !withoutBlanks(current.explanation).empty());
         if (startsSecondQuestion) {
-            labMistake(CORE_TEXT("core", "expected a new step (## TITLE): a step has one question"));
+            labMistake(TR("expected a new step (## TITLE): a step has one question"));
         }
         if (current.choices.empty()) {
             startQuestion(current);
@@ -220,7 +219,7 @@ private:
             current.answer = current.choices.size();
         }
         current.choices.emplace_back(text);
-        checkLabLimit(current.choices.size(), kMaxChoices, CORE_TEXT("core", "a question can have at most %1 answers"));
+        checkLabLimit(current.choices.size(), kMaxChoices, TR("a question can have at most %1 answers"));
     }
 
     void finishStep()
@@ -230,7 +229,7 @@ private:
         }
         if (std::exchange(correctChoices_, 0) != 1 && !step().choices.empty()) {
             line_ = questionLine_;
-            labMistake(CORE_TEXT("core", "expected exactly one answer marked with [x]"));
+            labMistake(TR("expected exactly one answer marked with [x]"));
         }
 
         // If a step begins by creating a topic, that happens before the question, so that the question has a diagram.
@@ -295,8 +294,7 @@ Error errorAtLine(const std::string& file, int line, const Error& error)
 Result<Lesson> parseLesson(const std::string& file, std::string_view text)
 {
     if (text.starts_with("\xFF\xFE") || text.starts_with("\xFE\xFF")) {
-        return errorAtLine(
-            file, 1, makeError(Errc::Malformed, CORE_TEXT("core", "the file is in UTF-16; save it as UTF-8"), {}));
+        return errorAtLine(file, 1, makeError(Errc::Malformed, TR("the file is in UTF-16; save it as UTF-8"), {}));
     }
 
     constexpr std::string_view kUtf8Bom = "\xEF\xBB\xBF";
@@ -306,7 +304,7 @@ Result<Lesson> parseLesson(const std::string& file, std::string_view text)
     const bool isMarkdown = file.ends_with(".md") || hasCodeFence(text);
     LessonParser parser(file, isMarkdown, lastLineEndingNote(text));
     try {
-        checkLabLimit(bytes, kMaxLabTextBytes, CORE_TEXT("core", "a lesson or script can have at most %1 bytes"));
+        checkLabLimit(bytes, kMaxLabTextBytes, TR("a lesson or script can have at most %1 bytes"));
         LineReader lines(text);
         while (const std::optional<TextLine> line = lines.next()) {
             parser.take(line->text);
@@ -340,7 +338,7 @@ Result<Lesson> loadLesson(const std::string& name, std::string_view language)
     if (const auto number = parseTypedNumber(name); number && !isOfKind(name, PathKind::File)) {
         std::vector<Lesson> lessons = builtInLessons(language);
         if (*number < 1 || *number > std::ssize(lessons)) {
-            return makeError(Errc::Malformed, CORE_TEXT("core", "the built-in lessons are numbered 1 to %1"),
+            return makeError(Errc::Malformed, TR("the built-in lessons are numbered 1 to %1"),
                              {arg::number(std::ssize(lessons))});
         }
         return std::move(lessons[static_cast<std::size_t>(*number - 1)]);

@@ -137,10 +137,8 @@ core::RepairOutcome ChangeBench::mixed() const
     orThrow(after.write("fresh-2/partition.metadata", ofText("version: 0\n")));
     orThrow(after.write("log-start-offset-checkpoint", ofText("0\n1\norders 0 3\n")));
     outcome.logChanged = true;
-    outcome.notes = {{cut,
-                      core::Offset{24},
-                      {{CORE_TEXT("core", "Cut the log behind its last good batch")}},
-                      {{CORE_TEXT("core", "What follows is damaged.")}}}};
+    outcome.notes = {
+        {cut, core::Offset{24}, {{TR("Cut the log behind its last good batch")}}, {{TR("What follows is damaged.")}}}};
     outcome.lost = {{core::Offset{36}, core::Offset{72}, 12345}};
     return outcome;
 }

@@ -46,8 +46,8 @@ auto clusterWork(const Document& document, core::Sheet (*answer)(const core::Clu
         core::Sheet sheet = answer(files, context);
         // The hint is needless once the user has chosen a partition or a broker, and with it a cluster.
         if (files.logDirs.size() < subject->logDirs().size() && !reader.open && !reader.scope.broker) {
-            sheet.answer.push_back(core::sentence(CORE_TEXT(
-                "core", "Only one of the opened clusters is shown. To see another, choose one of its brokers.")));
+            sheet.answer.push_back(core::sentence(
+                TR("Only one of the opened clusters is shown. To see another, choose one of its brokers.")));
         }
         if (partitions.value().unreadable > 0) {
             sheet.markIncomplete();

@@ -306,8 +306,7 @@ void SheetView::setSheet(core::Sheet sheet, bool failed)
 {
     // The facts are shown as one more table.
     if (!sheet.facts.empty()) {
-        sheet.tables.push_back(
-            {"facts", CORE_TEXT("core", "Summary"), {CORE_TEXT("core", "Property"), CORE_TEXT("core", "Value")}});
+        sheet.tables.push_back({"facts", TR("Summary"), {TR("Property"), TR("Value")}});
     }
     for (const core::SheetFact& fact : sheet.facts) {
         sheet.tables.back().add({.cells = {fact.label, fact.value}, .details = {fact.value}});

@@ -115,7 +115,7 @@ core::Result<core::Bytes> ByteSource::read(const ByteSpan& span) const
     const core::Bytes rest = bytes().subspan(std::min<std::uint64_t>(span.from, bytes().size()));
     const core::Bytes part = rest.first(std::min<std::uint64_t>(span.length, rest.size()));
     if (!isStream() && file != nullptr && core::failsToRead(file->content, {span.from, span.from + part.size()})) {
-        return core::makeError(core::Errc::Io, CORE_TEXT("core", "the disk fails to read some of these bytes"), {});
+        return core::makeError(core::Errc::Io, TR("the disk fails to read some of these bytes"), {});
     }
     return part;
 }

@@ -81,7 +81,7 @@ void DensityPlot::drawTitle(QPainter& painter) const
     const QColor quiet = tints.color(Tint::Text2);
     QRectF line(kEdgeMargin, 0, viewport()->width() - kEdgeMargin - scaled(40), scaled(kTitleHeight));
     writeAlong(painter, line, accessibleName(), bold(bodyFont()), tints.color(Tint::Text));
-    writeAlong(painter, line, localizedSource(CORE_TEXT("core", "entries per MiB of log")), secondaryFont(), quiet);
+    writeAlong(painter, line, localizedSource(TR("entries per MiB of log")), secondaryFont(), quiet);
 
     // The legend is written from the right.
     const double middle = std::round(line.center().y());
@@ -160,7 +160,7 @@ void DensityPlot::drawStalls(QPainter& painter) const
 {
     const QColor ink = Tints::current().color(Tint::Text2);
     const QRectF lane = laneOf(IndexFile::TimeIndex);
-    const QString title = localizedSource(CORE_TEXT("core", "Stalled"));
+    const QString title = localizedSource(TR("Stalled"));
     const double textHeight = QFontMetricsF(smallFont()).height() + 2;
     for (const core::IndexPicture::Stall& stall : picture().stalls) {
         painter.fillRect(QRectF(std::round(stall.left), lane.top() - 3, 1, lane.height() + 3), ink);

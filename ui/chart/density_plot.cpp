@@ -82,7 +82,7 @@ void DensityPlot::arrange()
     for (const IndexFile file : core::kSparseIndexes) {
         fillSeries(file);
     }
-    setAccessibleName(localizedSource(CORE_TEXT("core", "Index density")));
+    setAccessibleName(localizedSource(TR("Index density")));
     viewport()->update();
 }
 

@@ -58,8 +58,7 @@ core::Result<QString> prepareDemo(const QString& source, const core::RunContext&
     const QString target = demoCopyPath(QFileInfo(source).fileName());
     QDir(target).removeRecursively();
     if (!QDir().mkpath(target)) {
-        return core::makeError(core::Errc::Io, CORE_TEXT("core", "cannot create %1"),
-                               {core::arg::path(target.toStdString())});
+        return core::makeError(core::Errc::Io, TR("cannot create %1"), {core::arg::path(target.toStdString())});
     }
     const bool isCluster = !QFileInfo::exists(source + QStringLiteral("/orders-0"));
     QDirIterator entries(source, QDir::Files | QDir::Dirs | QDir::Hidden | QDir::NoDotAndDotDot,
@@ -82,8 +81,7 @@ core::Result<QString> prepareDemo(const QString& source, const core::RunContext&
             copy.setFileTime(QDateTime::fromSecsSinceEpoch(kDemoClusterTime), QFile::FileModificationTime);
         }
         if (!ok) {
-            return core::makeError(core::Errc::Io, CORE_TEXT("core", "cannot write %1"),
-                                   {core::arg::path(to.toStdString())});
+            return core::makeError(core::Errc::Io, TR("cannot write %1"), {core::arg::path(to.toStdString())});
         }
     }
     return isCluster ? target : QDir(target).filePath(QStringLiteral("orders-0"));
@@ -114,8 +112,7 @@ core::Result<QString> newExerciseFolder()
     QTemporaryDir folder(all.filePath(QStringLiteral("XXXXXX")));
     folder.setAutoRemove(false);
     if (!folder.isValid()) {
-        return core::makeError(core::Errc::Io, CORE_TEXT("core", "cannot create %1"),
-                               {core::arg::path(all.path().toStdString())});
+        return core::makeError(core::Errc::Io, TR("cannot create %1"), {core::arg::path(all.path().toStdString())});
     }
     return folder.path();
 }

@@ -17,7 +17,7 @@ void exportFile(const ViewContext& context, const QString& file, const QString& 
         [path = encodedName(file), source,
          glance = context.document.sharedGlance()](const core::RunContext& run) -> core::Status {
             if (core::liesIn(path, glance->opened)) {
-                return core::makeError(core::Errc::Refused, CORE_TEXT("core", "it is inside the opened directory"), {});
+                return core::makeError(core::Errc::Refused, TR("it is inside the opened directory"), {});
             }
             return source([&path](core::Bytes bytes) { return core::writeUserFile(path, core::textOf(bytes)); }, run);
         },

@@ -22,7 +22,7 @@ namespace {
 
 core::Error cannotExtractTo(const std::string& path)
 {
-    return core::makeError(core::Errc::Io, CORE_TEXT("core", "%1 cannot be written"), {core::arg::path(path)});
+    return core::makeError(core::Errc::Io, TR("%1 cannot be written"), {core::arg::path(path)});
 }
 
 core::Status writeWithTime(const std::string& path, core::Bytes bytes, std::int64_t mtimeMs)

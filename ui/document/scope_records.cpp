@@ -68,7 +68,7 @@ public:
         }
         const auto found = std::ranges::find(listedTopic_, names_[number], &ScopedPartition::name);
         if (found == listedTopic_.end()) {
-            return core::makeError(core::Errc::Io, CORE_TEXT("core", "no replica of %1 can be read"),
+            return core::makeError(core::Errc::Io, TR("no replica of %1 can be read"),
                                    {core::arg::path(names_[number])});
         }
         return listed(found->dir, *found->files, context);

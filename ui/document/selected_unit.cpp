@@ -273,7 +273,7 @@ void dropUnreadableValues(core::Field& field, const core::FileContent& file)
     }
     field.value = {};
     field.damaged = false;
-    field.note = core::sentence(CORE_TEXT("core", "read error"));
+    field.note = core::sentence(TR("read error"));
     for (core::Field& child : field.children) {
         dropUnreadableValues(child, file);
     }

@@ -12,7 +12,7 @@ namespace ui {
 
 namespace {
 
-constexpr const char* kNeedFollowUp = CORE_TEXT("core", "need a follow-up");
+constexpr const char* kNeedFollowUp = TR("need a follow-up");
 
 bool overlapsOffsets(const core::OffsetSet& set, core::OffsetSpan offsets)
 {
@@ -30,9 +30,8 @@ void addRangesOfEntry(std::vector<AffectedRange>& ranges, const core::AffectedEn
         const std::int64_t count = std::min(entry.count, span.size());
         ranges.push_back({.offsets = span,
                           .look = look,
-                          .count = isUpperBound
-                                       ? core::sentence(CORE_TEXT("core", "up to %1"), {core::arg::count(count)})
-                                       : core::boundedRecordsPhrase(count, core::CountBound::Exact),
+                          .count = isUpperBound ? core::sentence(TR("up to %1"), {core::arg::count(count)})
+                                                : core::boundedRecordsPhrase(count, core::CountBound::Exact),
                           .state = core::sentence(state)});
     }
 }
@@ -60,7 +59,7 @@ void nameSkippedRanges(std::vector<AffectedRange>& ranges, std::span<const core:
     const core::OffsetSet skipped(std::move(spans));
     for (AffectedRange& range : ranges) {
         if (overlapsOffsets(skipped, range.offsets)) {
-            range.effect = core::sentence(CORE_TEXT("core", "can be skipped"));
+            range.effect = core::sentence(TR("can be skipped"));
         }
     }
 }
@@ -186,7 +185,7 @@ void ShownAffected::catchUp(const Document& document)
                 addRangesOfEntry(missable_, rest, lookOf(core::RecordState::Skipped), kNeedFollowUp);
             } else {
                 addRangesOfEntry(missable_, entry.within(core::commonOffsets(entry.offsets, readable) - taken),
-                                 lookOf(core::RecordState::Gone), CORE_TEXT("core", "were lost here"));
+                                 lookOf(core::RecordState::Gone), TR("were lost here"));
             }
             taken = taken | entry.offsets;
         }

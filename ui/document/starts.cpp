@@ -186,7 +186,7 @@ void Starts::predictCurrent()
         [predictor = predictorFor(key), partition = document_.sharedPartition(),
          subject = document_.subject()](const core::RunContext& context) -> core::Result<StartHandle> {
             if (core::lacksSegments(*subject, subject->indexOf(), partition->dir)) {
-                return core::makeError(core::Errc::Unsupported, CORE_TEXT("core", "segments of %1 were not sent"),
+                return core::makeError(core::Errc::Unsupported, TR("segments of %1 were not sent"),
                                        {core::arg::path(partition->dir)});
             }
             return predictor().ofLogDir(*partition, context);

@@ -23,9 +23,9 @@ QString withGivenUp(const QString& allClear, const VerdictWords& words)
     if (words.givenUp.isEmpty()) {
         return allClear;
     }
-    const core::Text ended = core::sentence(CORE_TEXT("core", "%1."), {core::arg::words(allClear.toStdString())});
-    return localized(core::sentence(CORE_TEXT("core", "%1 %2"),
-                                    {core::arg::text(ended), core::arg::words(words.givenUp.toStdString())}));
+    const core::Text ended = core::sentence(TR("%1."), {core::arg::words(allClear.toStdString())});
+    return localized(
+        core::sentence(TR("%1 %2"), {core::arg::text(ended), core::arg::words(words.givenUp.toStdString())}));
 }
 
 /// What stands beside an all-clear. As in the terminal, that is the note that may explain what the user saw, or what
@@ -42,7 +42,7 @@ static QString besideAllClear(const core::Verdict& verdict, const core::Coverage
     if (!verdict.scope.empty()) {
         return localized(verdict.scope.front());
     }
-    return words.givenUp.isEmpty() ? localized(core::sentence(CORE_TEXT("core", "Nothing to do"))) : QString();
+    return words.givenUp.isEmpty() ? localized(core::sentence(TR("Nothing to do"))) : QString();
 }
 
 VerdictWords wordVerdict(const core::Verdict& verdict, const core::Coverage& coverage,
@@ -71,9 +71,9 @@ VerdictWords wordVerdict(const core::Verdict& verdict, const core::Coverage& cov
     const auto first = std::ranges::find_if(steps, [](const auto& step) { return step.repair || !step.isShared(); });
     const bool reading = coverage.progress == Progress::Reading;
     const auto say = [](const char* text) { return localized(core::sentence(text)); };
-    words.adviceText = coverage.live ? say(CORE_TEXT("core", "Broker is running: do not modify files"))
-                       : reading     ? say(CORE_TEXT("core", "The check is still running"))
-                       : first != steps.end() && !first->repair          ? splitSentence(localized(first->text)).first
+    words.adviceText = coverage.live                            ? say(TR("Broker is running: do not modify files"))
+                       : reading                                ? say(TR("The check is still running"))
+                       : first != steps.end() && !first->repair ? splitSentence(localized(first->text)).first
                        : verdict.problem.rating == core::Rating::Healthy ? besideAllClear(verdict, coverage, words)
                                                                          : QString();
     words.keepsAdvice = verdict.problem.rating == core::Rating::Healthy && coverage.remoteSegments;
@@ -92,8 +92,7 @@ VerdictWords wordScope(const core::Assessment& whole, std::span<const core::Case
     for (const core::CaseIncident* const note : notes) {
         for (const std::size_t number : note->findings) {
             if (const core::Finding& finding = whole.findings.at(number); finding.has(core::Trait::Unsettled)) {
-                return {.headline = localizedSource(CORE_TEXT("core", "Not fully checked")),
-                        .details = {localized(finding.sentence)}};
+                return {.headline = localizedSource(TR("Not fully checked")), .details = {localized(finding.sentence)}};
             }
         }
     }
@@ -108,8 +107,8 @@ bool isAllClearOfCopy(const core::Assessment* assessment)
 
 VerdictWords wordRepairedCopy()
 {
-    const QString advice = localizedSource(
-        CORE_TEXT("core", "The broker still needs the steps. The report of the original archive has them."));
+    const QString advice =
+        localizedSource(TR("The broker still needs the steps. The report of the original archive has them."));
     return {.look = lookOf(core::Severity::Degraded),
             .headline = localizedSource(core::kOnlyCopyWasRepaired),
             .details = {advice},

@@ -130,8 +130,8 @@ core::DensityRemark IndexHealthModel::stateOf(const core::SegmentIndexHealth& se
     }
     const core::IndexFileHealth& worst = segment.of(segment.worstFile());
     if (const auto due = dueEntries_.find(segment.base); due != dueEntries_.end()) {
-        return {worst.headline, core::sentence(CORE_TEXT("core", "%1 expected"),
-                                               {core::arg::count(static_cast<std::int64_t>(due->second))})};
+        return {worst.headline,
+                core::sentence(TR("%1 expected"), {core::arg::count(static_cast<std::int64_t>(due->second))})};
     }
     return {worst.headline, worst.detail};
 }

@@ -92,7 +92,7 @@ core::Text shortTitleOf(const core::Finding& cause)
     const std::optional<core::TextArg> required = cause.evidence.find("required");
     const bool hasLostRecords = cause.sentence.args.find("lastDeleted").has_value();
     if (required && cause.has(core::Trait::DependsOnSettings) && !hasLostRecords) {
-        return core::sentence(CORE_TEXT("core", "Needs %1"), {*required});
+        return core::sentence(TR("Needs %1"), {*required});
     }
 
     // All findings that quote a server log share a few titles, but each known message has its own.
@@ -242,7 +242,7 @@ void ReplicaStates::addEmptyBroker(const core::Finding& finding, const SharedRow
 /// A status ranks after the incidents, so it shows only while the check runs, and for what the check could not read.
 void ReplicaStates::addStatuses()
 {
-    const core::Text unchecked = core::sentence(CORE_TEXT("core", "Not fully checked"));
+    const core::Text unchecked = core::sentence(TR("Not fully checked"));
     for (std::size_t i = 0; i < status_.size(); ++i) {
         const ReplicaStatus& status = status_[i];
         const Look look = status.look.value_or(Look::Ok);

@@ -53,8 +53,7 @@ QString instructionOf(const core::ListedStep& listed)
     if (listed.places.size() > 1 || step.isShared() || text.contains(escapedName(partition))) {
         return text;
     }
-    return localized(
-        core::sentence(CORE_TEXT("core", "%1: %2"), {core::arg::path(partition), core::arg::text(step.text)}));
+    return localized(core::sentence(TR("%1: %2"), {core::arg::path(partition), core::arg::text(step.text)}));
 }
 
 class StepSectionWriter {
@@ -86,7 +85,7 @@ public:
                 continue;
             }
             const bool onlyChecksAgain =
-                listed.step().text == core::sentence(CORE_TEXT("core", "Check again.")) && listed.step().note.empty();
+                listed.step().text == core::sentence(TR("Check again.")) && listed.step().note.empty();
             if (onlyChecksAgain && !planned_.empty()) {
                 continue;
             }

@@ -226,9 +226,9 @@ void PlanView::refresh()
     facts_.answers = openQuestionOf(document);
     facts_.note.clear();
     if (const auto subject = document.subject(); subject != nullptr && subject->hasLiveCopy()) {
-        facts_.note = localizedSource(
-            CORE_TEXT("core", "These files were copied from a running broker. They are treated as if the broker had "
-                              "crashed, which is also how Kafka treats them at startup."));
+        facts_.note =
+            localizedSource(TR("These files were copied from a running broker. They are treated as if the broker had "
+                               "crashed, which is also how Kafka treats them at startup."));
     }
     page_->setContent(wordPlan(facts_));
     setAccessibleName(paragraphOf({page_->content().title, page_->content().subtitle}));

@@ -513,7 +513,7 @@ QString inWindowTerms(const QString& text)
     if (!said.contains(u"seglens ")) {
         return said;
     }
-    said.replace(localizedSource(CORE_TEXT("core", "Run seglens check for the steps that fix this.")),
+    said.replace(localizedSource(TR("Run seglens check for the steps that fix this.")),
                  Say::tr("Health and the Overview have the steps that fix this."));
     return withoutSpacesInChinese(said.replace(check, Say::tr("the check")).replace(repair, Say::tr("“Plan repair”")));
 }

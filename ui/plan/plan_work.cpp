@@ -68,10 +68,9 @@ Preflight checkPlan(const PlannedRepair& planned, const std::string& backupRoot)
     if (planned.parts != nullptr) { // there is no room for the lines of every broker
         constexpr std::size_t kMostObjections = 4;
         std::erase_if(checks.lines, [](const core::PreflightLine& line) { return line.ok && !line.unverified; });
-        checks.lines.resize(
-            std::clamp<std::size_t>(checks.lines.size(), 1, kMostObjections),
-            {true, core::sentence(CORE_TEXT("core", "No broker holds .lock in the affected directories, the files "
-                                                    "match the plan, and there is space for the backup"))});
+        checks.lines.resize(std::clamp<std::size_t>(checks.lines.size(), 1, kMostObjections),
+                            {true, core::sentence(TR("No broker holds .lock in the affected directories, the files "
+                                                     "match the plan, and there is space for the backup"))});
     }
     return checks;
 }
@@ -93,7 +92,7 @@ core::Result<PlannedRepair> makeDirectoryPlan(const PlanSource& source, core::Re
     const core::Case& subject = *source.subject;
     request.start = subject.contextOf(subject.indexOf());
     if (request.downgrade && source.partition != nullptr) {
-        return core::makeError(core::Errc::Refused, CORE_TEXT("core", "a downgrade applies to a whole log directory"));
+        return core::makeError(core::Errc::Refused, TR("a downgrade applies to a whole log directory"));
     }
     if (const core::Status allowed = request.downgrade ? core::checkDowngrade(request.start) : core::Done{}; !allowed) {
         return allowed.error();

@@ -48,8 +48,7 @@ core::Result<RebuildAttempt> planAndExecute(const PlanSource& source, const core
     // Nor is the only evidence of a loss replaced unseen, although the journal keeps it.
     const bool involvesLoss = !plan.lost.empty() || !plan.transactions.empty() || !plan.openGaps.empty();
     if (plan.steps.empty() || involvesLoss || forcesRecovery) {
-        return core::makeError(core::Errc::Refused,
-                               CORE_TEXT("core", "a rebuild alone does not fix this; see the plan"));
+        return core::makeError(core::Errc::Refused, TR("a rebuild alone does not fix this; see the plan"));
     }
 
     // Only the user knows whether the broker can use files that get another owner.

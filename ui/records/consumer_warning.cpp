@@ -55,8 +55,7 @@ void ConsumerWarning::showDifferences()
 
         core::Text effect = core::consumersText(finding);
         if (document_.isLogDir()) {
-            effect =
-                core::sentence(CORE_TEXT("core", "%1: %2"), {core::arg::path(finding.dir), core::arg::text(effect)});
+            effect = core::sentence(TR("%1: %2"), {core::arg::path(finding.dir), core::arg::text(effect)});
         }
         show({.id = QString::number(told.size()), .text = localized(core::differenceWarning(effect))});
     }

@@ -77,7 +77,7 @@ core::Result<QString> formatRecord(const core::RecordList& list, const RecordAdd
     QString text;
     const core::Status read = useRecord(list, address, context, [&](const core::ListEntry& entry) -> core::Status {
         if (entry.record->length > kMaxCopiedRecord) {
-            return core::makeError(core::Errc::Refused, CORE_TEXT("core", "it is larger than %1; export it instead"),
+            return core::makeError(core::Errc::Refused, TR("it is larger than %1; export it instead"),
                                    {core::arg::fileSize(kMaxCopiedRecord)});
         }
         text = format(core::hitOfRecord(entry), *entry.partition);
@@ -303,7 +303,7 @@ core::Result<Exported> writeRecords(const Glance& glance, const std::shared_ptr<
                                     const QString& path, const core::RunContext& context)
 {
     if (core::liesIn(QFile::encodeName(path).toStdString(), glance.opened)) {
-        return core::makeError(core::Errc::Refused, CORE_TEXT("core", "it is inside the opened directory"), {});
+        return core::makeError(core::Errc::Refused, TR("it is inside the opened directory"), {});
     }
 
     const bool csv = path.endsWith(u".csv", Qt::CaseInsensitive);

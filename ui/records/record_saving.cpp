@@ -16,7 +16,7 @@ using SavedPart = std::optional<core::Bytes> core::Record::*; // null: the whole
 
 core::Error segmentHasChanged()
 {
-    return core::makeError(core::Errc::Io, CORE_TEXT("core", "the segment has changed"), {});
+    return core::makeError(core::Errc::Io, TR("the segment has changed"), {});
 }
 
 core::Status saveBatch(const core::PartitionDir& partition, const RecordAddress& address, const FileWriter& write)
@@ -39,7 +39,7 @@ core::Status saveBatch(const core::PartitionDir& partition, const RecordAddress&
 core::Status savePart(const core::Record& record, SavedPart part, const FileWriter& write)
 {
     if (!(record.*part)) { // an empty file would not tell null from empty
-        return core::makeError(core::Errc::Refused, CORE_TEXT("core", "it is null in this record"));
+        return core::makeError(core::Errc::Refused, TR("it is null in this record"));
     }
     return write(*(record.*part));
 }

@@ -49,10 +49,9 @@ void RestoreBar::offer(const core::Difference* difference, bool isRightSideInCas
 
     const core::Text& source = difference->input().sides[*donor].name;
     restore_->setIcon(icon(QStringLiteral("wrench"), Tint::OnAccent));
-    restore_->setText(
-        localized(core::Text{{CORE_TEXT_N("core", "Restore %n records from %1…"), "Restore %n record from %1…"},
-                             {core::arg::afterComma(source)},
-                             difference->totals().sides[core::oppositeOf(*donor)].restorable}));
+    restore_->setText(localized(core::Text{{TR_N("Restore %n records from %1…"), "Restore %n record from %1…"},
+                                           {core::arg::afterComma(source)},
+                                           difference->totals().sides[core::oppositeOf(*donor)].restorable}));
     show();
 }
 

@@ -714,7 +714,7 @@ void ReportPages::paint(QPainter& painter, std::size_t page) const
 
     const qreal foot = kBody.height() + 18;
     const core::Text number =
-        core::sentence(CORE_TEXT("core", "Page %1 of %2"),
+        core::sentence(TR("Page %1 of %2"),
                        {core::arg::count(static_cast<std::int64_t>(page + 1)), core::arg::count(std::ssize(pages_))});
     painter.fillRect(QRectF(0, foot, kBody.width(), 0.8), QColor(kPageRule));
     const TextBox footer(0, kBody.width() - 110, {{page == 0 ? title_.rows.front().at(2) : title_.aside, kSmallType}});

@@ -109,7 +109,7 @@ core::Status writeMergedReport(const ReportSource& source, const ReportRequest& 
     const std::string file = encodedName(request.file);
     const auto isTarget = [&file](const std::string& result) { return core::isSameFile(result, file); };
     if (std::ranges::any_of(source.resultFiles, isTarget)) {
-        return core::makeError(core::Errc::Refused, CORE_TEXT("core", "it is one of the opened results"), {});
+        return core::makeError(core::Errc::Refused, TR("it is one of the opened results"), {});
     }
     if (request.form != ReportForm::Json) {
         return writePages(mergedBlocks(source, reportLanguage(request.language)), request, context);
@@ -217,7 +217,7 @@ core::Status writeReport(const ReportSource& source, const ReportRequest& reques
     }
     const std::string file = encodedName(request.file);
     if (core::liesIn(file, source.subject->inputs().front().opened)) {
-        return core::makeError(core::Errc::Refused, CORE_TEXT("core", "%1 is inside the directory being reported on"),
+        return core::makeError(core::Errc::Refused, TR("%1 is inside the directory being reported on"),
                                {core::arg::path(file)});
     }
     const core::Result<core::Report> report = reportOf(source, context);

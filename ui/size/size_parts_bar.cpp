@@ -50,12 +50,12 @@ void SizePartsBar::setProfile(const core::SizeProfile& profile)
 {
     using core::FieldKind;
     const core::SizeParts& parts = profile.parts;
-    parts_ = {{CORE_TEXT("core", "Values"), parts.values, FieldKind::Value},
-              {CORE_TEXT("core", "Headers"), parts.headers, FieldKind::Headers},
-              {CORE_TEXT("core", "Keys"), parts.keys, FieldKind::Key},
-              {CORE_TEXT("core", "Overhead"), parts.overhead, FieldKind::Count}};
+    parts_ = {{TR("Values"), parts.values, FieldKind::Value},
+              {TR("Headers"), parts.headers, FieldKind::Headers},
+              {TR("Keys"), parts.keys, FieldKind::Key},
+              {TR("Overhead"), parts.overhead, FieldKind::Count}};
     if (parts.unreadable > 0) {
-        parts_.push_back({CORE_TEXT("core", "Unreadable"), parts.unreadable, FieldKind::Crc});
+        parts_.push_back({TR("Unreadable"), parts.unreadable, FieldKind::Crc});
     }
 
     total_ = parts.total() - parts.indexes;

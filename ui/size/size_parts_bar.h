@@ -23,7 +23,7 @@ protected:
 
 private:
     struct Part {
-        const char* name = nullptr; // a CORE_TEXT
+        const char* name = nullptr; // a TR()
         std::uint64_t bytes = 0;
         core::FieldKind colour = core::FieldKind::Value;
     };

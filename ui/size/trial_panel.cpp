@@ -29,10 +29,9 @@ core::Text invalidValueText(const std::string& name)
     } else if (name == "cleanup.policy") {
         example = "compact,delete";
     }
-    return name == kTrialDateRow
-               ? core::sentence(CORE_TEXT("core", "Enter the date like this: 2025-11-28 09:00."))
-               : core::sentence(CORE_TEXT("core", "This is not a valid value for %1. Enter one such as %2."),
-                                {core::arg::name(name), core::arg::name(example)});
+    return name == kTrialDateRow ? core::sentence(TR("Enter the date like this: 2025-11-28 09:00."))
+                                 : core::sentence(TR("This is not a valid value for %1. Enter one such as %2."),
+                                                  {core::arg::name(name), core::arg::name(example)});
 }
 
 } // namespace
@@ -200,8 +199,8 @@ void TrialPanel::refresh()
 
     using Style = core::SizeLine::Style;
     const core::Text invitation =
-        core::sentence(CORE_TEXT("core", "Type a limit, such as 3 d or 10 GiB, to see what it would free and which "
-                                         "records it would delete."));
+        core::sentence(TR("Type a limit, such as 3 d or 10 GiB, to see what it would free and which "
+                          "records it would delete."));
     if (!invalid_.empty()) {
         lines_->setLines({{.style = Style::Warning, .text = invalid_}});
     } else {

@@ -40,7 +40,7 @@ private:
 
 QString localized(const core::Text& text);
 QString localized(const core::TextArg& arg);
-QString localizedSource(const char* coreText); // a CORE_TEXT without arguments
+QString localizedSource(const char* coreText); // a TR() without arguments
 
 /// A path or file name with its control characters escaped.
 QString shownName(const QString& name);

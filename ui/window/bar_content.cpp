@@ -33,7 +33,7 @@ QString closedParagraphOf(QStringList sentences)
 {
     for (QString& each : sentences) {
         if (!each.isEmpty() && !QStringView(u".?!…。？！").contains(each.back())) {
-            each = localized(core::sentence(CORE_TEXT("core", "%1."), {core::arg::words(each.toStdString())}));
+            each = localized(core::sentence(TR("%1."), {core::arg::words(each.toStdString())}));
         }
     }
     return paragraphOf(sentences);

@@ -37,7 +37,7 @@ void CheckSoFar::printGlance()
     }
 
     printOmittedCount();
-    printLine(core::sentence(CORE_TEXT("core", "The check now reads all %1. Press Ctrl+C to stop it."),
+    printLine(core::sentence(TR("The check now reads all %1. Press Ctrl+C to stop it."),
                              {core::arg::fileSize(size_.logBytes)}),
               core::Tone::Dim);
     session_.document().line();
@@ -100,7 +100,7 @@ void CheckSoFar::add(const core::PartitionChecked& partition)
 
 void CheckSoFar::printAfterInterrupt()
 {
-    printLine({{CORE_TEXT_N("core", "The check was interrupted after %n partitions (%1)."),
+    printLine({{TR_N("The check was interrupted after %n partitions (%1)."),
                 "The check was interrupted after %n partition (%1)."},
                {core::arg::fileSize(checkedBytes_)},
                std::ssize(checked_)},
@@ -120,12 +120,12 @@ void CheckSoFar::printAfterInterrupt()
     printOmittedCount();
 
     if (worstByPartition_.empty()) {
-        printLine(core::sentence(CORE_TEXT("core", "No problem had been found by then.")), core::Tone::Plain);
+        printLine(core::sentence(TR("No problem had been found by then.")), core::Tone::Plain);
     }
     const auto isStopped = [](const core::Broker& broker) { return broker.rootFiles && !broker.wasRunning(); };
     if (std::ranges::any_of(case_.brokers(), isStopped)) {
-        printLine(core::sentence(CORE_TEXT("core", "Before you start a broker, run seglens preview. It reads only "
-                                                   "what the startup needs.")),
+        printLine(core::sentence(TR("Before you start a broker, run seglens preview. It reads only "
+                                    "what the startup needs.")),
                   core::Tone::Plain);
     }
 }
@@ -142,9 +142,9 @@ void CheckSoFar::printLine(const core::Text& text, core::Tone tone, const std::s
 void CheckSoFar::printProblem(const std::string& partition, const KnownProblem& problem)
 {
     const core::Text placed =
-        core::sentence(CORE_TEXT("core", "%1: %2"), {core::arg::path(partition), core::arg::text(problem.sentence)});
+        core::sentence(TR("%1: %2"), {core::arg::path(partition), core::arg::text(problem.sentence)});
     printLine(partition.empty() ? problem.sentence : placed, core::Tone::Warning,
-              session_.say(CORE_TEXT("core", "PRELIMINARY")) + "  ");
+              session_.say(TR("PRELIMINARY")) + "  ");
     if (size_.partitions.size() == 1 || options_.partitions.size() == 1) {
         return;
     }
@@ -161,14 +161,13 @@ void CheckSoFar::printProblem(const std::string& partition, const KnownProblem& 
         narrowed.depth = core::Depth::Glance;
     }
     const std::string command = core::render(core::CaseCommands(case_, narrowed).check());
-    session_.document().line("  " +
-                             session_.say(CORE_TEXT("core", "To get its steps: %1"), {core::arg::words(command)}));
+    session_.document().line("  " + session_.say(TR("To get its steps: %1"), {core::arg::words(command)}));
 }
 
 void CheckSoFar::printOmittedCount()
 {
     if (worstByPartition_.size() > kMostProblemsSoFar) {
-        printLine({{CORE_TEXT_N("core", "%n more partitions have a problem."), "%n more partition has a problem."},
+        printLine({{TR_N("%n more partitions have a problem."), "%n more partition has a problem."},
                    {},
                    static_cast<std::int64_t>(worstByPartition_.size() - kMostProblemsSoFar)},
                   core::Tone::Warning);
@@ -191,7 +190,7 @@ void CheckSoFar::printUnreadPartitions()
         bytes += each.logBytes;
     }
     if (!names.empty()) {
-        printLine(core::sentence(CORE_TEXT("core", "Not fully read: %1 (%2)."),
+        printLine(core::sentence(TR("Not fully read: %1 (%2)."),
                                  {core::arg::text(core::listPhrase(names)), core::arg::fileSize(bytes)}),
                   core::Tone::Plain);
     }

@@ -42,23 +42,22 @@ bool mayBeRepairable(const core::Finding& finding)
 const char* reasonForEmptyPlan(const core::Finding& finding)
 {
     if (mayBeRepairable(finding)) {
-        return CORE_TEXT("core", "This plan changes no file, so this problem remains:");
+        return TR("This plan changes no file, so this problem remains:");
     }
     if (finding.has(core::Trait::Logged)) {
-        return CORE_TEXT("core", "This plan changes no file, because the problem was found in a server log and not in "
-                                 "the data files:");
+        return TR("This plan changes no file, because the problem was found in a server log and not in "
+                  "the data files:");
     }
     if (finding.has(core::Trait::Topic)) {
-        return CORE_TEXT("core", "This plan changes no file, because the problem is in the state of the cluster or its "
-                                 "clients, and not in a corrupt file:");
+        return TR("This plan changes no file, because the problem is in the state of the cluster or its "
+                  "clients, and not in a corrupt file:");
     }
-    return CORE_TEXT("core", "This plan changes no file, because the problem needs manual steps:");
+    return TR("This plan changes no file, because the problem needs manual steps:");
 }
 
 core::Text titleWithId(const core::LeadingProblem& leading)
 {
-    return core::sentence(CORE_TEXT("core", "%1 (%2)"),
-                          {core::arg::text(leading.title), core::arg::words(leading.fix.id)});
+    return core::sentence(TR("%1 (%2)"), {core::arg::text(leading.title), core::arg::words(leading.fix.id)});
 }
 
 /// A plan that only removes leftovers, for example, must not be taken for the fix of a problem that no repair fixes.
@@ -90,19 +89,17 @@ void printNumberOfChanges(Session& session, std::span<const core::RepairPlan> pl
         return;
     }
 
-    const core::Text safety =
-        makesBackup ? core::backupSentence(files)
-                    : core::sentence(CORE_TEXT("core", "No data is overwritten, and the repair can be undone."));
-    session.print(CORE_TEXT("core", "%1 %2"),
-                  {core::arg::text(core::fileChangesSentence(files)), core::arg::text(safety)});
+    const core::Text safety = makesBackup ? core::backupSentence(files)
+                                          : core::sentence(TR("No data is overwritten, and the repair can be undone."));
+    session.print(TR("%1 %2"), {core::arg::text(core::fileChangesSentence(files)), core::arg::text(safety)});
 }
 
 const char* patternOfPrecondition(const core::PreflightLine& line)
 {
     if (line.unverified) {
-        return CORE_TEXT("core", "not checked: %1");
+        return TR("not checked: %1");
     }
-    return line.ok ? CORE_TEXT("core", "ok: %1") : CORE_TEXT("core", "failed: %1");
+    return line.ok ? TR("ok: %1") : TR("failed: %1");
 }
 
 void printPreflight(Session& session, const std::vector<core::PreflightLine>& checks)
@@ -120,7 +117,7 @@ void printPreflight(Session& session, const std::vector<core::PreflightLine>& ch
 
 core::TextArg fileCount(std::size_t files)
 {
-    return core::arg::text(core::sentence(files == 1 ? CORE_TEXT("core", "%1 file") : CORE_TEXT("core", "%1 files"),
+    return core::arg::text(core::sentence(files == 1 ? TR("%1 file") : TR("%1 files"),
                                           {core::arg::count(static_cast<std::int64_t>(files))}));
 }
 
@@ -134,8 +131,8 @@ bool mayChange(Session& session, const std::string& question)
         return true;
     }
     if (!session.streams().inIsTerminal || !session.streams().errIsTerminal) {
-        session.failUsage(session.say(core::sentence(
-            CORE_TEXT("core", "nothing was changed: --yes is required when there is no terminal for confirmation"))));
+        session.failUsage(session.say(
+            core::sentence(TR("nothing was changed: --yes is required when there is no terminal for confirmation"))));
         return false;
     }
     session.document().flush();
@@ -146,7 +143,7 @@ bool mayChange(Session& session, const std::string& question)
     if (::strcasecmp(answer.c_str(), "y") == 0 || ::strcasecmp(answer.c_str(), "yes") == 0 || answer == "是") {
         return true;
     }
-    session.document().line(session.say(core::sentence(CORE_TEXT("core", "Nothing was changed."))));
+    session.document().line(session.say(core::sentence(TR("Nothing was changed."))));
     return false;
 }
 
@@ -165,16 +162,16 @@ void tellUnfinished(Session& session, const core::Error& error, const std::strin
                         change->state == core::ChangeRecord::State::Undoing;
     const auto outlook = isOpen ? core::outlookOf(change->journal, session.context()) : core::ChangeOutlook();
     if (outlook && outlook.value().undo && outlook.value().resume) { // each has an objection
-        session.note(CORE_TEXT("core", "the change is incomplete: make sure that the broker is stopped, and run "
-                                       "seglens check"),
+        session.note(TR("the change is incomplete: make sure that the broker is stopped, and run "
+                        "seglens check"),
                      {});
     } else if (change->state == core::ChangeRecord::State::Started && change->resumable) {
-        session.note(CORE_TEXT("core", "the change is incomplete: run %2 to complete it, or %1 to revert it"),
+        session.note(TR("the change is incomplete: run %2 to complete it, or %1 to revert it"),
                      {undo, core::arg::name("seglens resume " + journal)});
     } else if (change->state == core::ChangeRecord::State::Started) {
-        session.note(CORE_TEXT("core", "the change is incomplete: run %1 to revert it"), {undo});
+        session.note(TR("the change is incomplete: run %1 to revert it"), {undo});
     } else if (change->state == core::ChangeRecord::State::Undoing) {
-        session.note(CORE_TEXT("core", "the change is only partly undone: run %1 to continue"), {undo});
+        session.note(TR("the change is only partly undone: run %1 to continue"), {undo});
     }
 }
 
@@ -195,7 +192,7 @@ bool PlanRun::begin()
     }
     if (!outputDir_.empty()) {
         if (path_.opened.what == core::Opened::What::File) {
-            session_.failUsage(CORE_TEXT("core", "--output requires PATH to be a directory"));
+            session_.failUsage(TR("--output requires PATH to be a directory"));
             return false;
         }
         if (const core::Status may = core::mayCopyTree(session_.arguments().paths.front(), outputDir_); !may) {
@@ -294,10 +291,9 @@ void PlanRun::keepReasonForEmptyPlan(const core::LeadingProblem& leading)
 
 void PlanRun::warnThatProblemRemains(const core::LeadingProblem& leading)
 {
-    session_.print(
-        core::sentence(CORE_TEXT("core", "This plan only makes minor changes. It does not fix this problem:")));
+    session_.print(core::sentence(TR("This plan only makes minor changes. It does not fix this problem:")));
     document_.line("  " + session_.say(titleWithId(leading)));
-    document_.line(session_.say(CORE_TEXT("core", "Run seglens check for the steps that fix this.")));
+    document_.line(session_.say(TR("Run seglens check for the steps that fix this.")));
     document_.line();
     repeated_.addProblem(leading.fix);
 }
@@ -336,9 +332,8 @@ void PlanRun::printFiles(const core::RepairPlan& plan)
 {
     if (plan.steps.empty() && !plan.lost.empty() && outputDir_.empty()) {
         document_.line(core::escapeName(plan.partitionPath), core::Tone::Strong);
-        document_.line("  " +
-                       session_.say(CORE_TEXT("core", "No files are changed. The journal records the loss, so that "
-                                                      "later checks do not report it as a problem.")));
+        document_.line("  " + session_.say(TR("No files are changed. The journal records the loss, so that "
+                                              "later checks do not report it as a problem.")));
     }
 
     core::FileListStyle style = isRepair() ? core::kBriefFileList : core::kFileListWithSizes;
@@ -361,7 +356,7 @@ void PlanRun::printFiles(const core::RepairPlan& plan)
 void PlanRun::printNotes()
 {
     if (hasShortenedList_) {
-        document_.line(session_.say(CORE_TEXT("core", "Add --verbose to list every file.")));
+        document_.line(session_.say(TR("Add --verbose to list every file.")));
     }
 
     const std::vector<core::Text> notes = omissions_.sentences(session_.arguments().verbose);
@@ -455,7 +450,7 @@ void PlanRun::tellWhyNothingChanges()
     if (left_) {
         document_.line(session_.say(left_->reason));
         document_.line("  " + session_.say(left_->title));
-        document_.line(session_.say(CORE_TEXT("core", "Run seglens check for the steps that fix this.")));
+        document_.line(session_.say(TR("Run seglens check for the steps that fix this.")));
         return;
     }
 
@@ -464,19 +459,17 @@ void PlanRun::tellWhyNothingChanges()
     const std::string& command = session_.arguments().command;
     const char* why = nullptr;
     if (hasAdvised_ || (skipsSomething && (command == "repair" || command == "rebuild"))) {
-        why = CORE_TEXT("core", "This plan changes no file.");
+        why = TR("This plan changes no file.");
     } else if (command != "repair") {
-        why = CORE_TEXT("core", "Nothing to do.");
+        why = TR("Nothing to do.");
     } else if (foundNoProblem_) {
-        why = CORE_TEXT("core", "Nothing to repair.");
+        why = TR("Nothing to repair.");
     } else {
-        why = CORE_TEXT(
-            "core", "This plan changes no file. Run seglens check to see the remaining problems and their fixes.");
+        why = TR("This plan changes no file. Run seglens check to see the remaining problems and their fixes.");
     }
     document_.line(session_.say(why));
     if (foundNoProblem_ && onlyWalks_ && command == "repair") {
-        document_.line(
-            session_.say(CORE_TEXT("core", "Only batch headers and checksums were read. Records were not decoded.")));
+        document_.line(session_.say(TR("Only batch headers and checksums were read. Records were not decoded.")));
     }
 }
 
@@ -504,13 +497,11 @@ std::string PlanRun::question(std::size_t steps) const
                std::ranges::any_of(plan.lost, [](const core::LostRange& range) { return range.from < range.to; });
     });
     if (loses && outputDir_.empty()) {
-        return session_.say(
-            steps == 0
-                ? core::sentence(CORE_TEXT("core", "Accept the loss that the plan lists?"))
-                : core::sentence(CORE_TEXT("core", "Accept the loss that the plan lists, and change %1?"), {files}));
+        return session_.say(steps == 0
+                                ? core::sentence(TR("Accept the loss that the plan lists?"))
+                                : core::sentence(TR("Accept the loss that the plan lists, and change %1?"), {files}));
     }
-    return session_.say(core::sentence(outputDir_.empty() ? CORE_TEXT("core", "Change %1?")
-                                                          : CORE_TEXT("core", "Copy to %2 and change %1 there?"),
+    return session_.say(core::sentence(outputDir_.empty() ? TR("Change %1?") : TR("Copy to %2 and change %1 there?"),
                                        {files, core::arg::path(outputDir_)}));
 }
 
@@ -543,12 +534,11 @@ void PlanRun::executeAll()
         }
         document_.object([&](core::JsonWriter& json) { core::writeChange(json, change); });
         const std::string undo = "seglens undo " + core::shellPath(change.journal);
-        const core::Sentence done =
-            plan.steps.empty()
-                ? core::Sentence{CORE_TEXT("core", "The journal records the loss in %1. No file was changed.")}
-                : core::Sentence{CORE_TEXT_N("core", "Changed %n files in %1."), "Changed %n file in %1."};
+        const core::Sentence done = plan.steps.empty()
+                                        ? core::Sentence{TR("The journal records the loss in %1. No file was changed.")}
+                                        : core::Sentence{TR_N("Changed %n files in %1."), "Changed %n file in %1."};
         const core::Text changed{done, {core::arg::path(plan.partitionPath)}, std::ssize(change.files)};
-        document_.line(session_.say(core::sentence(plan.group.empty() ? CORE_TEXT("core", "%1 To revert: %2") : "%1",
+        document_.line(session_.say(core::sentence(plan.group.empty() ? TR("%1 To revert: %2") : "%1",
                                                    {core::arg::text(changed), core::arg::name(undo)})));
         undoAll = plan.group.empty() ? "" : undo;
     };
@@ -563,8 +553,8 @@ void PlanRun::executeAll()
         }
     }
     if (!undoAll.empty()) {
-        document_.line(session_.say(
-            core::sentence(CORE_TEXT("core", "To revert all of these changes: %1"), {core::arg::name(undoAll)})));
+        document_.line(
+            session_.say(core::sentence(TR("To revert all of these changes: %1"), {core::arg::name(undoAll)})));
     }
     if (listing) {
         document_.endRows();
@@ -615,13 +605,13 @@ void PlanRun::writeCopy()
         const core::Status written = core::takeStepsInCopy(plan, source, outputDir_, session_.context());
         if (!written) {
             const core::Error& error = written.error();
-            session_.fail(core::makeError(error.code, CORE_TEXT("core", "%1; the copy is incomplete"),
-                                          {core::arg::error(error)}, error.filePos));
+            session_.fail(core::makeError(error.code, TR("%1; the copy is incomplete"), {core::arg::error(error)},
+                                          error.filePos));
             return;
         }
     }
     document_.member("output", [&](core::JsonWriter& json) { json.value(core::escapeName(outputDir_)); });
-    document_.line(session_.say(core::sentence(CORE_TEXT("core", "Written to %1; %2 is unchanged."),
+    document_.line(session_.say(core::sentence(TR("Written to %1; %2 is unchanged."),
                                                {core::arg::path(outputDir_), core::arg::name(path_.shown)})));
     if (session_.arguments().command == "salvage" && path_.opened.what == core::Opened::What::LogDir) {
         recordLossInCopy();
@@ -636,7 +626,7 @@ void PlanRun::recordLossInCopy()
         return;
     }
     if (const auto written = core::execute(record, backupRoot_, session_.context()); !written) {
-        session_.note(CORE_TEXT("core", "the loss was not recorded, so a check of the copy reports it again: %1"),
+        session_.note(TR("the loss was not recorded, so a check of the copy reports it again: %1"),
                       {core::arg::error(written.error())});
     }
 }

@@ -51,7 +51,7 @@ std::optional<core::AssessOptions> assessOptionsOf(Session& session)
     }
     for (const std::string& id : session.arguments().only) {
         if (core::findCheck(id) == nullptr) {
-            session.failUsage(CORE_TEXT("core", "--only: there is no finding %1"), {core::arg::path(id)});
+            session.failUsage(TR("--only: there is no finding %1"), {core::arg::path(id)});
             return std::nullopt;
         }
         options.only.insert(id);
@@ -97,8 +97,7 @@ bool hasNamedPartitions(Session& session, const core::Case& subject, const std::
         const bool isKnown = core::parsePartitionDirName(dir) && (std::ranges::any_of(subject.logDirs(), hasIt) ||
                                                                   std::ranges::any_of(subject.brokers(), hasLostIt));
         if (!isKnown) {
-            session.failUsage(CORE_TEXT("core", "--partition: these paths have no partition %1"),
-                              {core::arg::path(dir)});
+            session.failUsage(TR("--partition: these paths have no partition %1"), {core::arg::path(dir)});
             return false;
         }
     }
@@ -516,8 +515,7 @@ void runCheck(Session& session)
     const core::Case subject = core::openCaseWithCorrectedCopies(std::move(sorted), *given,
                                                                  backupRootOf(session.arguments()), session.context());
     if (!first.empty() && subject.peerCopies().empty() && holdsNothing(subject)) {
-        session.fail(
-            core::makeError(core::Errc::Io, CORE_TEXT("core", "%1 holds no partition"), {core::arg::path(first)}));
+        session.fail(core::makeError(core::Errc::Io, TR("%1 holds no partition"), {core::arg::path(first)}));
     }
 
     if (!hasOnlyCopiesOfOwnCluster(session, subject)) {

@@ -49,30 +49,28 @@ core::Text mergeUsageProblem(const Arguments& arguments)
                                  !arguments.payload.empty() || !arguments.source.empty() || !arguments.config.empty() ||
                                  !arguments.configFiles.empty() || arguments.start != "auto";
     if (hasCheckOptions) {
-        return core::sentence(CORE_TEXT(
-            "core",
-            "--from only merges existing results; pass options that affect the check to seglens check instead"));
+        return core::sentence(
+            TR("--from only merges existing results; pass options that affect the check to seglens check instead"));
     }
     if (!arguments.backup.empty()) {
-        return core::sentence(CORE_TEXT("core", "--from cannot be combined with --backup"));
+        return core::sentence(TR("--from cannot be combined with --backup"));
     }
 
     const bool isPage =
         isHtmlName(file) || file.ends_with(".md") || (file == "-" && !arguments.json && !arguments.jsonl);
     const bool hasPageOptions = !arguments.reportLength.empty() || !arguments.ticket.empty() || !arguments.note.empty();
     if (!isPage && hasPageOptions) {
-        return core::sentence(CORE_TEXT(
-            "core", "with --from, the options --length, --ticket and --note need --output with a .html or .md file"));
+        return core::sentence(
+            TR("with --from, the options --length, --ticket and --note need --output with a .html or .md file"));
     }
     if (!file.empty() && !isPage && !file.ends_with(".json")) {
-        return core::sentence(CORE_TEXT("core", "--output expects a file that ends in .html, .md or .json, not %1"),
+        return core::sentence(TR("--output expects a file that ends in .html, .md or .json, not %1"),
                               {core::arg::path(file)});
     }
 
     const auto isOutput = [&file](const std::string& path) { return file != "-" && core::isSameFile(path, file); };
     return std::ranges::any_of(arguments.paths, isOutput)
-               ? core::sentence(CORE_TEXT("core", "--output: %1 is one of the result files being merged"),
-                                {core::arg::path(file)})
+               ? core::sentence(TR("--output: %1 is one of the result files being merged"), {core::arg::path(file)})
                : core::Text();
 }
 
@@ -109,7 +107,7 @@ void runClusterReport(Session& session)
         if (const core::Status written = core::writeUserFile(arguments.reportFile, mergedFileContent(session, report));
             written) {
             session.document().member("file", [&shown](core::JsonWriter& json) { json.value(shown); });
-            session.print(CORE_TEXT("core", "Written: %1"), {core::arg::name(shown)});
+            session.print(TR("Written: %1"), {core::arg::name(shown)});
         } else {
             session.fail(written.error());
         }
@@ -124,7 +122,7 @@ void runAnyReport(Session& session)
     if (arguments.fromResults) {
         runClusterReport(session);
     } else if (arguments.reportFile.empty()) {
-        session.failUsage(CORE_TEXT("core", "--output is required, such as -o report.html, or -o - to print Markdown"));
+        session.failUsage(TR("--output is required, such as -o report.html, or -o - to print Markdown"));
     } else {
         runReport(session);
     }

@@ -30,8 +30,7 @@ void compareLogs(Session& session)
         const bool firstIsWhole = targets.size() > 1 && targets[0].path == targets[1].path;
         session.fail(core::makeError(
             core::Errc::Unsupported,
-            CORE_TEXT("core",
-                      "%1 contains more than one partition; compare expects a partition directory or one of its files"),
+            TR("%1 contains more than one partition; compare expects a partition directory or one of its files"),
             {core::arg::path(session.arguments().paths[firstIsWhole ? 0 : 1])}));
         return;
     }
@@ -78,7 +77,7 @@ void compareFiles(Session& session, const OpenedPath& pathA, const OpenedPath& p
     const core::EntryComparison& comparison = result.value();
     const core::Sheet sheet = core::compareAnswer(comparison);
     core::DocumentWriter& document = session.document();
-    printComparison(session, sheet, {pathA.shown, pathB.shown}, CORE_TEXT("core", "--limit lists more"));
+    printComparison(session, sheet, {pathA.shown, pathB.shown}, TR("--limit lists more"));
     document.members([&](core::JsonWriter& json) {
         json.member("outcome", comparison.first ? "different" : "same");
         json.member("sentence", core::english(sheet.answer.front()));
@@ -108,8 +107,8 @@ void runCompare(Session& session)
 {
     const std::vector<std::string>& paths = session.arguments().paths;
     if (paths.size() != 2) {
-        session.failUsage(CORE_TEXT(
-            "core", "compare requires two paths: A and B. To compare more replicas, give them all to seglens check"));
+        session.failUsage(
+            TR("compare requires two paths: A and B. To compare more replicas, give them all to seglens check"));
         return;
     }
     std::vector<OpenedPath> small;
@@ -131,9 +130,7 @@ void runCompare(Session& session)
         core::parseFileName(small[0].opened.file).kind != core::parseFileName(small[1].opened.file).kind) {
         session.fail(core::makeError(
             core::Errc::Unsupported,
-            CORE_TEXT(
-                "core",
-                "compare expects two partition directories, two log files, or two other files of the same type")));
+            TR("compare expects two partition directories, two log files, or two other files of the same type")));
         return;
     }
     compareFiles(session, small[0], small[1]);

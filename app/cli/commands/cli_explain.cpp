@@ -137,8 +137,7 @@ private:
 
         const auto isOperandPath = [this](const std::string& operand) { return isPath(operand); };
         if (others_.size() > 1 && !std::ranges::all_of(others_, isOperandPath)) {
-            session_.failUsage(
-                CORE_TEXT("core", "explain takes only paths after WHAT; put quotes around a log line or a term"));
+            session_.failUsage(TR("explain takes only paths after WHAT; put quotes around a log line or a term"));
             return false;
         }
         diagnoses_ = core::diagnosesOf(matches_);
@@ -196,8 +195,7 @@ private:
         } else if (const core::LogPlace place = core::placeOfPath(what_); matches_.empty() && !place.file.empty()) {
             diagnoses_.push_back({.place = place});
         } else if (matches_.empty()) {
-            session_.note(CORE_TEXT(
-                "core", "PATH is used only to explain a log message, a finding id, a file name or a setting"));
+            session_.note(TR("PATH is used only to explain a log message, a finding id, a file name or a setting"));
             return;
         }
 
@@ -287,7 +285,7 @@ private:
         request.lossless = true; // as in the steps of check
         request.start.settings = given_->settings;
         const std::string path = (std::filesystem::path(*diskPath_) / finding.dir).string();
-        return say_(core::sentence(CORE_TEXT("core", "To plan the repair: %1"),
+        return say_(core::sentence(TR("To plan the repair: %1"),
                                    {core::arg::name(core::markdownEscaped(
                                        session_.withLanguage(core::commandLineOf(request, path))))})) +
                "\n\n";
@@ -391,17 +389,16 @@ private:
         if (!logs_.logs.empty()) {
             std::int64_t lines = 0;
             std::ranges::for_each(logs_.logs, [&](const core::LogDigest& log) { lines += log.end.line; });
-            session_.print(CORE_TEXT("core", "This server log contains no known messages (lines read: "
-                                             "%1). That does not mean that the broker is healthy."),
+            session_.print(TR("This server log contains no known messages (lines read: "
+                              "%1). That does not mean that the broker is healthy."),
                            {core::arg::count(lines)});
             return;
         }
 
-        session_.print(
-            CORE_TEXT("core", "This text is not recognised as a known message, a log file or an entry of the manual."));
+        session_.print(TR("This text is not recognised as a known message, a log file or an entry of the manual."));
         const std::vector<core::ManualEntry> hits = manual_.search(what_);
         if (!hits.empty()) {
-            session_.print(CORE_TEXT("core", "These sections of the manual contain the same words:"));
+            session_.print(TR("These sections of the manual contain the same words:"));
         }
         for (std::size_t i = 0; i < std::min(hits.size(), kMaxHits); ++i) {
             document_.line("  " + session_.withLanguage("seglens explain " + hits[i].link));

@@ -111,8 +111,7 @@ void runFollow(Session& session)
         return;
     }
     if (partitions.size() != 1 || !partitions.front().directory->diskPath()) {
-        session.failUsage(
-            CORE_TEXT("core", "follow expects one partition directory on disk, such as /var/lib/kafka/orders-0"));
+        session.failUsage(TR("follow expects one partition directory on disk, such as /var/lib/kafka/orders-0"));
         return;
     }
 

@@ -37,10 +37,9 @@ std::map<std::string, ClusterFiles> clustersOf(Session& session)
         files.addLogDir(partition.directory, broker);
         files.select(partition, broker, now, session.context());
         if (!partition.name) {
-            session.fail(core::makeError(
-                core::Errc::Unsupported,
-                CORE_TEXT("core", "%1 is skipped: this command needs a directory named TOPIC-PARTITION"),
-                {core::arg::path(partition.dir)}));
+            session.fail(core::makeError(core::Errc::Unsupported,
+                                         TR("%1 is skipped: this command needs a directory named TOPIC-PARTITION"),
+                                         {core::arg::path(partition.dir)}));
         }
         return !session.mustEnd();
     });
@@ -69,8 +68,8 @@ void listGroups(Session& session, const ClusterFiles& files, const core::GroupQu
     const auto isBroken = [](const auto& source) { return !source.second.intact; };
     if (const auto count = std::ranges::count_if(table.sources, isBroken); count > 0) {
         constexpr core::Sentence kIncomplete{
-            CORE_TEXT_N("core", "offsets may be missing or outdated, because %n partitions (including %1) are corrupt "
-                                "or unreadable, lack their .log files, or have too many groups"),
+            TR_N("offsets may be missing or outdated, because %n partitions (including %1) are corrupt "
+                 "or unreadable, lack their .log files, or have too many groups"),
             "offsets may be missing or outdated, because %1 is corrupt or unreadable, lacks its .log files, or has "
             "too many groups"};
         const core::PartitionKey& example = std::ranges::find_if(table.sources, isBroken)->first;
@@ -99,9 +98,8 @@ void listTransactions(Session& session, const ClusterFiles& files)
     const auto visited = [&](const core::PartitionKey& key, std::uint64_t bytes, bool whole) {
         if (!whole && !session.mustEnd()) {
             intact = false;
-            session.note(
-                CORE_TEXT("core", "%1 is corrupt or unreadable: transactions that began earlier may be missing"),
-                {core::arg::name(key.shown())});
+            session.note(TR("%1 is corrupt or unreadable: transactions that began earlier may be missing"),
+                         {core::arg::name(key.shown())});
         }
         session.progress().pieceDone(bytes);
         return !session.mustEnd();

@@ -139,7 +139,7 @@ private:
         const std::vector<std::string>& dirs = listing.value().partitionDirs;
         if (document_.isText() && !session_.arguments().verbose && dirs.size() > kFewPartitions) {
             std::ranges::for_each(all->errors, [this](const core::Error& error) { session_.fail(error); });
-            session_.print(CORE_TEXT("core", "Add --verbose to list the partitions."), {}, core::Tone::Dim);
+            session_.print(TR("Add --verbose to list the partitions."), {}, core::Tone::Dim);
             return;
         }
         showPartitionsOf(path, member, dirs, root);
@@ -203,8 +203,7 @@ private:
         }
         const auto entry = std::ranges::find(entries.value(), path.opened.file, &core::DirEntry::name);
         if (entry == entries.value().end()) {
-            session_.fail(core::makeError(core::Errc::Io, CORE_TEXT("core", "%1 no longer exists"),
-                                          {core::arg::name(path.shown)}));
+            session_.fail(core::makeError(core::Errc::Io, TR("%1 no longer exists"), {core::arg::name(path.shown)}));
             return;
         }
         const core::FileName name = core::parseFileName(entry->name);

@@ -83,8 +83,8 @@ public:
         document_.endRows();
 
         if (!output.empty() && !session_.failed() && succeeded(lab_.save(output))) {
-            session_.print(CORE_TEXT("core", "Wrote %1. The topic settings of each log directory are in its %2, "
-                                             "which you can pass to --config-file."),
+            session_.print(TR("Wrote %1. The topic settings of each log directory are in its %2, "
+                              "which you can pass to --config-file."),
                            {core::arg::path(output), core::arg::name(core::kLabTopicsFile)});
         }
     }
@@ -97,25 +97,25 @@ private:
     const char* wrongUsage() const
     {
         if (arguments_.paths.size() > 1) {
-            return CORE_TEXT("core", "lab takes one FILE");
+            return TR("lab takes one FILE");
         }
         if (!arguments_.handout.empty() && !arguments_.handout.ends_with(".html")) {
-            return CORE_TEXT("core", "--handout expects a name that ends in .html");
+            return TR("--handout expects a name that ends in .html");
         }
         if (arguments_.noAnswers && arguments_.handout.empty()) {
-            return CORE_TEXT("core", "--no-answers requires --handout HTML");
+            return TR("--no-answers requires --handout HTML");
         }
         if (arguments_.speakerNotes && (arguments_.handout.empty() || arguments_.noAnswers)) {
-            return CORE_TEXT("core", "--speaker-notes requires --handout HTML, without --no-answers");
+            return TR("--speaker-notes requires --handout HTML, without --no-answers");
         }
         if (!arguments_.exercise) {
-            return arguments_.answer ? CORE_TEXT("core", "--answer requires --exercise N") : nullptr;
+            return arguments_.answer ? TR("--answer requires --exercise N") : nullptr;
         }
         if (!arguments_.paths.empty() || !arguments_.copyOf.empty()) {
-            return CORE_TEXT("core", "--exercise cannot be combined with FILE or --copy");
+            return TR("--exercise cannot be combined with FILE or --copy");
         }
         if (arguments_.outputDir.empty() && !arguments_.answer && arguments_.handout.empty()) {
-            return CORE_TEXT("core", "--exercise requires --output DIR for its files, or --answer");
+            return TR("--exercise requires --output DIR for its files, or --answer");
         }
         return nullptr;
     }
@@ -167,9 +167,9 @@ private:
         const std::string presenter = fmt::format("seglens-gui --lesson {} --presenter{}", core::kTalkLesson,
                                                   session_.speaksChinese() ? " --lang zh_CN" : "");
         document_.line();
-        session_.print(CORE_TEXT("core", "To give the talk: %1"), {core::arg::name(presenter)});
-        session_.print(CORE_TEXT("core", "To read a lesson: %1"), commandFor("1"));
-        session_.print(CORE_TEXT("core", "To get an exercise: %1"), commandFor("exercise:1"));
+        session_.print(TR("To give the talk: %1"), {core::arg::name(presenter)});
+        session_.print(TR("To read a lesson: %1"), commandFor("1"));
+        session_.print(TR("To get an exercise: %1"), commandFor("exercise:1"));
     }
 
     void runExercise(const core::Lesson& exercise)
@@ -201,7 +201,7 @@ private:
         print(exercise.title, core::Tone::Strong);
         print(exercise.steps.front().introduction);
         std::ranges::for_each(exercise.steps, [this](const core::LessonStep& step) { ask(step); });
-        session_.print(CORE_TEXT("core", "To see the answer: %1"), commandFor(exercise.file, " --answer"));
+        session_.print(TR("To see the answer: %1"), commandFor(exercise.file, " --answer"));
     }
 
     core::HandoutAnswers handoutAnswers() const
@@ -219,7 +219,7 @@ private:
         if (!succeeded(page) || !succeeded(core::writeUserFile(arguments_.handout, page.value()))) {
             return false;
         }
-        session_.print(CORE_TEXT("core", "Wrote the handout %1."), {core::arg::path(arguments_.handout)});
+        session_.print(TR("Wrote the handout %1."), {core::arg::path(arguments_.handout)});
         return true;
     }
 
@@ -242,12 +242,11 @@ private:
             return false;
         }
         if (path->opened.partitionDir.empty()) {
-            session_.failUsage(CORE_TEXT("core", "--copy expects a partition directory"));
+            session_.failUsage(TR("--copy expects a partition directory"));
             return false;
         }
         if (const std::string& output = arguments_.outputDir; !output.empty() && core::liesIn(output, path->opened)) {
-            session_.failUsage(CORE_TEXT("core", "--output: %1 is inside the directory being copied"),
-                               {core::arg::path(output)});
+            session_.failUsage(TR("--output: %1 is inside the directory being copied"), {core::arg::path(output)});
             return false;
         }
 
@@ -277,8 +276,7 @@ private:
 
     void converse()
     {
-        session_.streams().err(session_.say(CORE_TEXT("core", "Type 'help' for the commands. Ctrl-D ends the lab.")) +
-                               "\n");
+        session_.streams().err(session_.say(TR("Type 'help' for the commands. Ctrl-D ends the lab.")) + "\n");
         for (int number = 1; !session_.mustEnd(); ++number) {
             session_.streams().err("lab> ");
             const std::optional<std::string> line = session_.streams().readLine();
@@ -346,8 +344,8 @@ private:
     void printFile(const core::DiagramFile& file, const std::string& title, const std::string& lead,
                    const core::Text& state = {})
     {
-        const std::string size = file.size ? session_.say("%1", {core::arg::fileSize(*file.size)})
-                                           : session_.say(CORE_TEXT("core", "removed"));
+        const std::string size =
+            file.size ? session_.say("%1", {core::arg::fileSize(*file.size)}) : session_.say(TR("removed"));
         document_.line(fmt::format("{}{}  {}{}{}", lead, core::escapeName(title), size, state.empty() ? "" : "  ",
                                    session_.say(state)));
     }
@@ -431,7 +429,7 @@ private:
             }
         }
         if (!lesson.next.empty()) {
-            session_.print(CORE_TEXT("core", "Next: %1"), commandFor(lesson.next));
+            session_.print(TR("Next: %1"), commandFor(lesson.next));
         }
     }
 
@@ -462,7 +460,7 @@ private:
     void printAnswer(const core::LessonStep& step)
     {
         if (step.answer) {
-            print(session_.say(CORE_TEXT("core", "Answer: %1"), {core::arg::words(lettered(step, *step.answer))}));
+            print(session_.say(TR("Answer: %1"), {core::arg::words(lettered(step, *step.answer))}));
         }
         for (std::size_t choice = 0; choice < step.objections.size(); ++choice) {
             if (choice != step.answer) {
@@ -471,7 +469,7 @@ private:
         }
         print(step.explanation);
         if (!step.kafka.empty()) {
-            print(session_.say(CORE_TEXT("core", "With real Kafka:")) + "\n```\n" + step.kafka + "\n```");
+            print(session_.say(TR("With real Kafka:")) + "\n```\n" + step.kafka + "\n```");
         }
     }
 

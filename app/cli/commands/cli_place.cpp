@@ -38,7 +38,7 @@ void placeMoved(Session& session)
 {
     const Arguments& arguments = session.arguments();
     if (arguments.paths.size() != 1 || !arguments.adopt.empty()) {
-        session.failUsage(CORE_TEXT("core", "--moved-from takes only the log directory that has got the partitions"));
+        session.failUsage(TR("--moved-from takes only the log directory that has got the partitions"));
         return;
     }
     core::Result<core::RepairPlan> plan =
@@ -64,8 +64,7 @@ void runPlace(Session& session)
     }
     const std::vector<std::string>& paths = session.arguments().paths;
     if (paths.size() != 2) {
-        session.failUsage(
-            CORE_TEXT("core", "place requires two directories: the copy and the directory that it replaces"));
+        session.failUsage(TR("place requires two directories: the copy and the directory that it replaces"));
         return;
     }
     const std::optional<OpenedPath> original = openTarget(session, paths[1], PathUse::Write);

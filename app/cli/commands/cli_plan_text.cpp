@@ -48,7 +48,7 @@ void printPlanLine(Session& session, const std::string& indent, const core::Text
 void printUnlisted(Session& session, const std::string& indent, const core::Text& unlisted)
 {
     if (!unlisted.empty()) {
-        const core::Text hint = core::sentence(CORE_TEXT("core", "Add --verbose for the full list."));
+        const core::Text hint = core::sentence(TR("Add --verbose for the full list."));
         printPlanLine(session, indent, core::followedBy(unlisted, hint));
     }
 }
@@ -93,7 +93,7 @@ core::Text whyFewerRecords(const core::PlanSummary& summary, const core::PlanSum
     });
     if (hasFewerRecords && hasOtherTopicId) {
         return core::sentence(
-            CORE_TEXT("core", "The present records belong to an earlier topic of this name, and go into the backup."));
+            TR("The present records belong to an earlier topic of this name, and go into the backup."));
     }
 
     if (growthOf(core::OffsetState::Compacted) <= 0) {
@@ -101,18 +101,17 @@ core::Text whyFewerRecords(const core::PlanSummary& summary, const core::PlanSum
     }
     if (hasFewerRecords) {
         return core::sentence(
-            CORE_TEXT("core", "Fewer records remain because the source replica is more compacted. No data is lost."));
+            TR("Fewer records remain because the source replica is more compacted. No data is lost."));
     }
 
     const bool replacesRecords = std::ranges::any_of(summary.copies, [&](const core::CopiedBatches& copy) {
         return goesToReplica(copy) && replica.hadRecordsIn(copy.offsets);
     });
     if (replacesRecords) {
-        return core::sentence(CORE_TEXT("core", "The source's compacted log replaces this one, so records that "
-                                                "compaction has removed there are removed here too."));
+        return core::sentence(TR("The source's compacted log replaces this one, so records that "
+                                 "compaction has removed there are removed here too."));
     }
-    return core::sentence(
-        CORE_TEXT("core", "The source replica is compacted, so some of the restored offsets have no record."));
+    return core::sentence(TR("The source replica is compacted, so some of the restored offsets have no record."));
 }
 
 /// Returns "2,894 readable, 123 lost".
@@ -132,13 +131,13 @@ core::Text sumInPlanPhrase(const core::Account& account, const core::AffectedPar
             }
         }
         if (total.count > 0) {
-            const char* const figure = total.bound == core::CountBound::UpTo ? CORE_TEXT("core", "up to %1") : "%1";
-            sum = core::sentence(CORE_TEXT("core", "%1. %2: %3"),
+            const char* const figure = total.bound == core::CountBound::UpTo ? TR("up to %1") : "%1";
+            sum = core::sentence(TR("%1. %2: %3"),
                                  {core::arg::text(sum), core::arg::text(core::sentence(core::namesOf(state).title)),
                                   core::arg::text(core::sentence(figure, {core::arg::count(total.count)}))});
         }
     }
-    return sum.empty() ? core::sentence(CORE_TEXT("core", "no offsets")) : sum;
+    return sum.empty() ? core::sentence(TR("no offsets")) : sum;
 }
 
 void printAccountChange(Session& session, const core::PlanSummary::Replica& replica, const core::AffectedRecords& list)
@@ -147,14 +146,13 @@ void printAccountChange(Session& session, const core::PlanSummary::Replica& repl
     const core::Text now = sumInPlanPhrase(core::offsetsBeforePlan(replica, list), listed);
     core::Text after = sumInPlanPhrase(core::offsetsAfterPlan(replica, list), core::unchangedByPlan(replica, list));
     if (after == now) {
-        after = core::sentence(CORE_TEXT("core", "the same"));
+        after = core::sentence(TR("the same"));
     }
     if (replica.partitionAfter != replica.partition()) {
-        after = core::sentence(CORE_TEXT("core", "%1 (as %2)"),
-                               {core::arg::text(after), core::arg::path(replica.partitionAfter)});
+        after = core::sentence(TR("%1 (as %2)"), {core::arg::text(after), core::arg::path(replica.partitionAfter)});
     }
-    printPlanLine(session, "  ", core::sentence(CORE_TEXT("core", "Now:    %1"), {core::arg::text(now)}));
-    printPlanLine(session, "  ", core::sentence(CORE_TEXT("core", "After:  %1"), {core::arg::text(after)}));
+    printPlanLine(session, "  ", core::sentence(TR("Now:    %1"), {core::arg::text(now)}));
+    printPlanLine(session, "  ", core::sentence(TR("After:  %1"), {core::arg::text(after)}));
 }
 
 /// Whether the account would contradict the number of records that the plan discards.
@@ -188,15 +186,15 @@ void printAccounts(Session& session, const core::PlanSummary& summary, std::span
         // Replicas of the same name are told apart by their paths.
         const auto isNamesake = [replica](const auto& each) { return each.before.name == replica->before.name; };
         const bool ambiguous = std::ranges::count_if(summary.replicas, isNamesake) > 1;
-        session.print(CORE_TEXT("core", "Offsets of %1"),
-                      {core::arg::path(ambiguous ? replica->path : replica->before.name)}, core::Tone::Strong);
+        session.print(TR("Offsets of %1"), {core::arg::path(ambiguous ? replica->path : replica->before.name)},
+                      core::Tone::Strong);
         printAccountChange(session, *replica, summary.affected);
         printPlanLine(session, "  ", whyFewerRecords(summary, *replica, problems));
     }
 
     if (listed < replicas.size()) {
         printUnlisted(session, "",
-                      {{CORE_TEXT_N("core", "%n more replicas are affected."), "%n more replica is affected."},
+                      {{TR_N("%n more replicas are affected."), "%n more replica is affected."},
                        {},
                        static_cast<std::int64_t>(replicas.size() - listed)});
     }
@@ -206,8 +204,7 @@ void printAccounts(Session& session, const core::PlanSummary& summary, std::span
 void printForcedRecoveryWarnings(Session& session, const core::PlanSummary& summary)
 {
     for (const core::Text& warning : summary.forcedRecoveryWarnings) {
-        printPlanLine(session, "", core::sentence(CORE_TEXT("core", "Warning: %1"), {core::arg::text(warning)}),
-                      core::Tone::Bad);
+        printPlanLine(session, "", core::sentence(TR("Warning: %1"), {core::arg::text(warning)}), core::Tone::Bad);
     }
     if (!summary.forcedRecoveryWarnings.empty()) {
         session.document().line();

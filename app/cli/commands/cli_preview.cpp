@@ -97,7 +97,7 @@ std::vector<core::Text> harmTo(const core::PartitionStart& partition, const core
     const bool isToldAbove =
         partition.failure && ofLogDir.failure && partition.failure->reason == ofLogDir.failure->reason;
     if (isToldAbove && partition.lost.empty()) {
-        return {core::sentence(CORE_TEXT("core", "The startup fails on this partition."))};
+        return {core::sentence(TR("The startup fails on this partition."))};
     }
 
     // Each of thousands of segments can be truncated.
@@ -105,8 +105,7 @@ std::vector<core::Text> harmTo(const core::PartitionStart& partition, const core
     std::vector<core::Text> sentences = core::startupAnswer(partition).answer;
     if (const std::ptrdiff_t omitted = std::ssize(sentences) - kMostSentences; omitted > 0) {
         sentences.resize(kMostSentences);
-        sentences.push_back(
-            core::sentence(CORE_TEXT("core", "Add --verbose to see %1 more."), {core::arg::count(omitted)}));
+        sentences.push_back(core::sentence(TR("Add --verbose to see %1 more."), {core::arg::count(omitted)}));
     }
 
     const auto cut = std::ranges::find_if(partition.actions, [](const core::StartAction& action) {
@@ -121,9 +120,8 @@ std::vector<core::Text> harmTo(const core::PartitionStart& partition, const core
 /// Where the permission speaks of the start, no other sentence does.
 const char* adviceToCheck(const core::StartPermission& permission)
 {
-    return permission.brokers.empty()
-               ? CORE_TEXT("core", "Run seglens check before you start a broker. It lists the steps to take.")
-               : CORE_TEXT("core", "Run seglens check for the steps that fix this.");
+    return permission.brokers.empty() ? TR("Run seglens check before you start a broker. It lists the steps to take.")
+                                      : TR("Run seglens check for the steps that fix this.");
 }
 
 /// Its title, or nothing.
@@ -185,7 +183,7 @@ public:
     void run()
     {
         if (case_.brokers().size() > 1 && !session_.arguments().logDirs.empty()) {
-            session_.failUsage(CORE_TEXT("core", "--log-dir adds a disk to one broker, but %1 holds several brokers"),
+            session_.failUsage(TR("--log-dir adds a disk to one broker, but %1 holds several brokers"),
                                {core::arg::name(path_.shown)});
             return;
         }
@@ -203,8 +201,7 @@ public:
         predicted_ = std::move(predicted.value().replicas);
 
         if (previews_.empty()) {
-            session_.fail(core::makeError(core::Errc::Io, CORE_TEXT("core", "%1 holds no partition"),
-                                          {core::arg::name(path_.shown)}));
+            session_.fail(core::makeError(core::Errc::Io, TR("%1 holds no partition"), {core::arg::name(path_.shown)}));
             return;
         }
         for (const std::string& name : session_.arguments().alsoRead) {
@@ -239,8 +236,7 @@ private:
     {
         const auto hasIt = [&dir](const core::CaseLogDir& each) { return core::logDirContains(*each.directory, dir); };
         if (std::ranges::none_of(case_.logDirs(), hasIt)) {
-            session_.noteOnce(core::makeError(core::Errc::Io,
-                                              CORE_TEXT("core", "--repaired: these paths have no partition %1"),
+            session_.noteOnce(core::makeError(core::Errc::Io, TR("--repaired: these paths have no partition %1"),
                                               {core::arg::path(dir)}));
         }
         predicted_.repaired.insert(dir);
@@ -280,8 +276,8 @@ private:
         if (core::checkHeldSegments(case_).findings.empty()) {
             return;
         }
-        const core::Text warning = core::sentence(
-            CORE_TEXT("core", "Do not stop the broker. It has deleted segments open, which this preview counts as "
+        const core::Text warning =
+            core::sentence(TR("Do not stop the broker. It has deleted segments open, which this preview counts as "
                               "lost. Run seglens check for the steps that rescue them."));
         session_.print(core::Sheet{.answer = {warning}, .tone = core::SheetTone::Loss});
         document_.line();
@@ -293,8 +289,8 @@ private:
     {
         if (const std::string& whatIf = session_.arguments().whatIf; !whatIf.empty()) {
             document_.member("whatIf", [&](core::JsonWriter& json) { json.value(whatIf); });
-            session_.print(CORE_TEXT("core", "This preview assumes that all .index and .timeindex files are deleted "
-                                             "first. The command seglens rebuild replaces them without truncating any log."));
+            session_.print(TR("This preview assumes that all .index and .timeindex files are deleted "
+                              "first. The command seglens rebuild replaces them without truncating any log."));
         }
         document_.members([&](core::JsonWriter& json) { writeOutcomes(json); });
 
@@ -352,11 +348,10 @@ private:
     core::Sheet unusedLogDirSheet(const LogDirPreview& preview) const
     {
         const std::string path = case_.logDirs()[preview.index].directory->displayPath("");
-        return {
-            .answer = {core::sentence(CORE_TEXT("core", "log.dirs does not point at %1."), {core::arg::path(path)})},
-            .explanation = {core::sentence(
-                CORE_TEXT("core", "This preview holds only once it does. Run seglens check for the steps."))},
-            .tone = core::SheetTone::Loss};
+        return {.answer = {core::sentence(TR("log.dirs does not point at %1."), {core::arg::path(path)})},
+                .explanation = {core::sentence(
+                    TR("This preview holds only once it does. Run seglens check for the steps."))},
+                .tone = core::SheetTone::Loss};
     }
 
     bool showsLoggedFailure() const { return !loggedFailureIn(assessment_).empty() && !previews_.front().prediction.failure; }
@@ -439,7 +434,7 @@ private:
             if (!isCluster()) {
                 sibling->name = {};
             } else if (broker.nodeId) {
-                sibling->name = core::sentence(CORE_TEXT("core", "Broker %1"), {core::arg::number(*broker.nodeId)});
+                sibling->name = core::sentence(TR("Broker %1"), {core::arg::number(*broker.nodeId)});
             }
         }
         return outcomes;
@@ -452,16 +447,15 @@ private:
         core::Sheet sheet = core::startupAnswer(preview.prediction);
         core::Text& outcome = sheet.answer.front();
         if (!preview.question.empty()) {
-            return {.answer = {core::sentence(CORE_TEXT("core", "%1 If so, %2"),
+            return {.answer = {core::sentence(TR("%1 If so, %2"),
                                               {core::arg::text(preview.question), core::arg::afterComma(outcome)})},
                     .tone = core::SheetTone::Info};
         }
         if (preview.partial && !preview.prediction.failure) {
-            outcome = core::sentence(CORE_TEXT("core", "It is not known whether the broker can start."));
+            outcome = core::sentence(TR("It is not known whether the broker can start."));
         } else if (!preview.doubt.empty()) {
-            outcome = core::sentence(
-                CORE_TEXT("core", "It is not known whether the broker can start. Kafka %1 can load the logs."),
-                {core::arg::name(core::releaseText(preview.prediction.release))});
+            outcome = core::sentence(TR("It is not known whether the broker can start. Kafka %1 can load the logs."),
+                                     {core::arg::name(core::releaseText(preview.prediction.release))});
         } else if (isOfOnePartition() && !preview.prediction.failure) {
             outcome = core::loadableSentence(preview.prediction);
         }
@@ -469,8 +463,7 @@ private:
             outcome = core::followedBy(outcome, permissionOf(preview));
         }
         if (!shown.name.empty()) {
-            outcome =
-                core::sentence(CORE_TEXT("core", "%1: %2"), {core::arg::text(shown.name), core::arg::text(outcome)});
+            outcome = core::sentence(TR("%1: %2"), {core::arg::text(shown.name), core::arg::text(outcome)});
         }
 
         if (!isVerbose() || onlyDeletesCleanShutdownFile(preview.prediction)) {
@@ -506,11 +499,11 @@ private:
 
     core::Sheet loggedFailureSheet() const
     {
-        return {.answer = {core::sentence(CORE_TEXT("core", "The server log shows a failure that can happen again: %1"),
+        return {.answer = {core::sentence(TR("The server log shows a failure that can happen again: %1"),
                                           {core::arg::text(loggedFailureIn(assessment_))})},
-                .explanation = {core::sentence(CORE_TEXT(
-                    "core", "This preview covers only the loading of the files. Run seglens check for the steps to "
-                            "take."))},
+                .explanation = {core::sentence(
+                    TR("This preview covers only the loading of the files. Run seglens check for the steps to "
+                       "take."))},
                 .tone = core::SheetTone::Loss};
     }
 
@@ -519,8 +512,8 @@ private:
         // The check of a large broker takes hours.
         const char* const advice = hasReadLogs() || assessment_.startPermission.brokers.empty()
                                        ? adviceToCheck(assessment_.startPermission)
-                                       : CORE_TEXT("core", "Run seglens check with --partition for its steps.");
-        return {.answer = {core::sentence(CORE_TEXT("core", "However, the check finds a problem: %1"),
+                                       : TR("Run seglens check with --partition for its steps.");
+        return {.answer = {core::sentence(TR("However, the check finds a problem: %1"),
                                           {core::arg::text(worstProblemIn(assessment_))})},
                 .explanation = {core::sentence(advice)},
                 .tone = core::SheetTone::Degraded};
@@ -531,20 +524,19 @@ private:
         core::Sheet sheet{.answer = core::lossSentences(assessment_.verdict.affected()), .tone = core::SheetTone::Loss};
         if (!sheet.answer.empty() && core::copyExplainsLoss(assessment_)) {
             sheet.answer.front() = core::assumingCrash(sheet.answer.front());
-            sheet.explanation.push_back(core::sentence(
-                CORE_TEXT("core", "If these files were copied from a running broker, that broker has lost nothing.")));
+            sheet.explanation.push_back(
+                core::sentence(TR("If these files were copied from a running broker, that broker has lost nothing.")));
         }
         if (endangersRecords()) {
             sheet.explanation.push_back(core::sentence(adviceToCheck(assessment_.startPermission)));
         }
         if (!hasReadLogs() && isCluster() && assessment_.startPermission.state() != core::StartState::Safe) {
-            sheet.explanation.push_back(core::sentence(
-                CORE_TEXT("core", "The replicas were not compared, because the logs are large. Run seglens check "
+            sheet.explanation.push_back(
+                core::sentence(TR("The replicas were not compared, because the logs are large. Run seglens check "
                                   "to see whether an election can discard records.")));
         } else if (!hasReadLogs()) {
-            sheet.explanation.push_back(core::sentence(CORE_TEXT(
-                "core",
-                "Records that are already corrupt or missing were not counted. Run seglens check to count them.")));
+            sheet.explanation.push_back(core::sentence(
+                TR("Records that are already corrupt or missing were not counted. Run seglens check to count them.")));
         }
         return sheet;
     }
@@ -626,8 +618,7 @@ private:
             if (sentences.empty()) {
                 return;
             }
-            core::Text line =
-                core::sentence(CORE_TEXT("core", "%1: %2"), {subject, core::arg::text(sentences.front())});
+            core::Text line = core::sentence(TR("%1: %2"), {subject, core::arg::text(sentences.front())});
             for (const core::Text& further : std::span(sentences).subspan(1)) {
                 line = core::followedBy(line, further);
             }
@@ -642,8 +633,8 @@ private:
                 add(core::arg::path(partition.dir), harmTo(partition, preview.prediction));
                 const core::PartitionStart* const next = core::nextOf(preview.prediction, partition);
                 if (next != nullptr && !failsAgainAlike(partition, *next)) {
-                    const core::Text subject = core::sentence(CORE_TEXT("core", "%1 at the subsequent startup"),
-                                                              {core::arg::path(partition.dir)});
+                    const core::Text subject =
+                        core::sentence(TR("%1 at the subsequent startup"), {core::arg::path(partition.dir)});
                     add(core::arg::text(subject), harmTo(*next, *preview.prediction.next));
                 }
             }
@@ -658,7 +649,7 @@ private:
         if (lines.size() > kMostLines) {
             const std::size_t rest = lines.size() - (kMostLines - 1);
             lines.resize(kMostLines - 1);
-            lines.push_back(core::sentence(CORE_TEXT("core", "Add --verbose to see %1 more."), {core::cell::count(rest)}));
+            lines.push_back(core::sentence(TR("Add --verbose to see %1 more."), {core::cell::count(rest)}));
         }
         if (!lines.empty()) {
             document_.line();
@@ -695,10 +686,10 @@ private:
 
         if (unlistedWithLoss > 0) {
             document_.line();
-            session_.print(core::cell::counted(
-                {CORE_TEXT_N("core", "The loss concerns %n more partition directories; --json lists them."),
-                 "The loss concerns %n more partition directory; --json lists it."},
-                unlistedWithLoss));
+            session_.print(
+                core::cell::counted({TR_N("The loss concerns %n more partition directories; --json lists them."),
+                                     "The loss concerns %n more partition directory; --json lists it."},
+                                    unlistedWithLoss));
         }
         if (routine.size() == 1 && !eventful) {
             document_.line();
@@ -728,21 +719,20 @@ private:
         const core::PartitionStart* const next = core::nextOf(preview.prediction, partition);
         core::Sheet sheet = partitionSheet(partition);
         if (preview.isRemovedWithTopic(partition)) {
-            sheet.answer = {core::sentence(
-                CORE_TEXT("core", "The topic was deleted, so the broker will not serve these records again."))};
+            sheet.answer = {
+                core::sentence(TR("The topic was deleted, so the broker will not serve these records again."))};
             sheet.tone = core::SheetTone::Info;
             sheet.explanation.clear();
         } else if (replicasInLoss_.contains(preview.replicaOf(partition)) && !core::isEventful(partition) && next == nullptr) {
-            sheet.answer = {core::sentence(
-                CORE_TEXT("core", "The loss above affects this partition, but is not caused by loading this log."))};
+            sheet.answer = {
+                core::sentence(TR("The loss above affects this partition, but is not caused by loading this log."))};
         }
         document_.line();
         session_.print(sheet);
 
         if (next != nullptr && !failsAgainAlike(partition, *next)) {
             core::Sheet second = core::startupAnswer(*next);
-            second.subject =
-                session_.say(CORE_TEXT("core", "%1 at the subsequent startup"), {core::arg::path(partition.dir)});
+            second.subject = session_.say(TR("%1 at the subsequent startup"), {core::arg::path(partition.dir)});
             document_.line();
             session_.print(second);
         }
@@ -776,7 +766,7 @@ void runPreview(Session& session)
     }
     if (sorted.inputs.empty()) {
         const core::Case subject = openCase(session, std::move(sorted), std::move(*options));
-        session.print(CORE_TEXT("core", "The log directory is empty."));
+        session.print(TR("The log directory is empty."));
         const core::StartPermission permission = core::assess(subject, {}, session.context()).startPermission;
         session.document().member("startPermission",
                                   [&](core::JsonWriter& json) { core::writeStartPermission(json, permission); });
@@ -786,10 +776,9 @@ void runPreview(Session& session)
 
     const OpenedPath path{core::escapeName(sorted.inputs.front().paths.front()), sorted.inputs.front().opened};
     if (path.opened.what == core::Opened::What::File) {
-        session.fail(
-            core::makeError(core::Errc::Unsupported,
-                            CORE_TEXT("core", "%1 is a file; preview expects a partition directory or a log directory"),
-                            {core::arg::name(path.shown)}));
+        session.fail(core::makeError(core::Errc::Unsupported,
+                                     TR("%1 is a file; preview expects a partition directory or a log directory"),
+                                     {core::arg::name(path.shown)}));
         return;
     }
     if (path.opened.logDirs != nullptr) {

@@ -92,7 +92,7 @@ private:
         if (!target.file.empty()) {
             const std::optional<core::Offset> base = core::parseFileName(target.file).base;
             if (!base) {
-                session_.fail(core::makeError(core::Errc::Unsupported, CORE_TEXT("core", "%1 is not a segment file"),
+                session_.fail(core::makeError(core::Errc::Unsupported, TR("%1 is not a segment file"),
                                               {core::arg::name(path_.shown)}));
                 return false;
             }

@@ -29,10 +29,9 @@ std::optional<OpenedPath> openDirectory(Session& session)
 {
     std::optional<OpenedPath> path = openTarget(session, session.arguments().paths.front(), PathUse::Write);
     if (path && path->opened.what == core::Opened::What::File) {
-        session.fail(
-            core::makeError(core::Errc::Unsupported,
-                            CORE_TEXT("core", "%1 is a file; %2 expects a partition directory or a log directory"),
-                            {core::arg::name(path->shown), core::arg::name(session.arguments().command)}));
+        session.fail(core::makeError(core::Errc::Unsupported,
+                                     TR("%1 is a file; %2 expects a partition directory or a log directory"),
+                                     {core::arg::name(path->shown), core::arg::name(session.arguments().command)}));
         return std::nullopt;
     }
     return path && refuseArchive(session, *path) ? std::nullopt : path;
@@ -43,13 +42,13 @@ bool hasValidLossBounds(Session& session)
 {
     const Arguments& arguments = session.arguments();
     if (!arguments.onlyOffsets.empty() && !arguments.acceptLoss && arguments.findings.empty()) {
-        session.failUsage(CORE_TEXT("core", "--only-offsets requires --accept-loss or --finding"));
+        session.failUsage(TR("--only-offsets requires --accept-loss or --finding"));
         return false;
     }
     for (const std::string& value : arguments.onlyOffsets) {
         if (!core::parseLossBounds(value)) {
-            session.failUsage(CORE_TEXT("core", "--only-offsets: expected FROM-TO or PARTITION:FROM-TO, such as "
-                                                "orders-0:100-199, but got '%1'"),
+            session.failUsage(TR("--only-offsets: expected FROM-TO or PARTITION:FROM-TO, such as "
+                                 "orders-0:100-199, but got '%1'"),
                               {core::arg::path(value)});
             return false;
         }
@@ -205,14 +204,14 @@ void runRequest(Session& session, RequestVerb verb)
     }
     if (verb == RequestVerb::Truncate && path->opened.what != core::Opened::What::PartitionDir) {
         session.fail(core::makeError(core::Errc::Unsupported,
-                                     CORE_TEXT("core", "%1 is a log directory; truncate expects a partition directory"),
+                                     TR("%1 is a log directory; truncate expects a partition directory"),
                                      {core::arg::name(path->shown)}));
         return;
     }
     if (session.arguments().downgrade &&
         (path->opened.what != core::Opened::What::LogDir || core::rulesOf(start->settings.release).directoryIds)) {
-        session.failUsage(CORE_TEXT("core", "--downgrade needs a log directory and a --release below 3.7; later "
-                                            "versions need no change to meta.properties"));
+        session.failUsage(TR("--downgrade needs a log directory and a --release below 3.7; later "
+                             "versions need no change to meta.properties"));
         return;
     }
     if (!addLogDirs(session, *start)) {
@@ -249,8 +248,8 @@ bool isCase(Session& session)
 std::optional<OpenedPath> changedPathOf(Session& session, const core::Case& subject)
 {
     if (!subject.hasData()) {
-        session.fail(core::makeError(core::Errc::Unsupported,
-                                     CORE_TEXT("core", "repair needs a log directory or a partition directory")));
+        session.fail(
+            core::makeError(core::Errc::Unsupported, TR("repair needs a log directory or a partition directory")));
         return std::nullopt;
     }
     std::optional<OpenedPath> path;
@@ -279,8 +278,8 @@ void repairCase(Session& session)
     if (!arguments.outputDir.empty() || arguments.downgrade ||
         (!oneDirectory && (!copiesToRestoreFrom(arguments).empty() ||
                            (!arguments.topicId.empty() && arguments.partitionNames.empty())))) {
-        session.failUsage(CORE_TEXT(
-            "core", "--replica, --output, --topic-id and --downgrade take one log directory or partition directory"));
+        session.failUsage(
+            TR("--replica, --output, --topic-id and --downgrade take one log directory or partition directory"));
         return;
     }
     const core::RepairRequest request = repairRequestOf(session, RequestVerb::Findings, subject->given());
@@ -318,20 +317,19 @@ void runRecover(Session& session)
 void runRepair(Session& session)
 {
     if (session.arguments().downgrade && !session.arguments().findings.empty()) {
-        session.failUsage(CORE_TEXT("core", "--downgrade cannot be combined with --finding"));
+        session.failUsage(TR("--downgrade cannot be combined with --finding"));
         return;
     }
     for (const std::string& id : session.arguments().findings) {
         if (core::findCheck(id) == nullptr) {
-            session.failUsage(CORE_TEXT("core", "--finding: unknown finding id %1"), {core::arg::path(id)});
+            session.failUsage(TR("--finding: unknown finding id %1"), {core::arg::path(id)});
             return;
         }
     }
     const Arguments& arguments = session.arguments();
     if ((!copiesToRestoreFrom(arguments).empty() || arguments.acceptLoss) &&
         (!arguments.findings.empty() || arguments.downgrade)) {
-        session.failUsage(
-            CORE_TEXT("core", "--replica and --accept-loss cannot be combined with --finding or --downgrade"));
+        session.failUsage(TR("--replica and --accept-loss cannot be combined with --finding or --downgrade"));
         return;
     }
     if (!hasValidLossBounds(session)) {
@@ -343,7 +341,7 @@ void runRepair(Session& session)
 void runSalvage(Session& session)
 {
     if (session.arguments().outputDir.empty()) {
-        session.failUsage(CORE_TEXT("core", "salvage never writes in place and requires --output DIR"));
+        session.failUsage(TR("salvage never writes in place and requires --output DIR"));
         return;
     }
     runRequest(session, RequestVerb::Salvage);
@@ -352,7 +350,7 @@ void runSalvage(Session& session)
 void runTruncate(Session& session)
 {
     if (!session.arguments().toOffset) {
-        session.failUsage(CORE_TEXT("core", "truncate requires --to-offset O"));
+        session.failUsage(TR("truncate requires --to-offset O"));
         return;
     }
     runRequest(session, RequestVerb::Truncate);

@@ -79,7 +79,7 @@ void runReport(Session& session)
     const std::string& file = session.arguments().reportFile;
     const std::optional<Form> form = formOf(file);
     if (!form || (file == "-" && !session.document().isText())) {
-        session.failUsage(CORE_TEXT("core", "--output expects a file that ends in .html, .md or .json, not %1"),
+        session.failUsage(TR("--output expects a file that ends in .html, .md or .json, not %1"),
                           {core::arg::path(file)});
         return;
     }
@@ -96,14 +96,12 @@ void runReport(Session& session)
         return;
     }
     if (file != "-" && !sorted.inputs.empty() && core::liesIn(file, sorted.inputs.front().opened)) {
-        session.failUsage(CORE_TEXT("core", "--output: %1 is inside the directory being reported on"),
-                          {core::arg::path(file)});
+        session.failUsage(TR("--output: %1 is inside the directory being reported on"), {core::arg::path(file)});
         return;
     }
     const auto isOutput = [&file](const std::string& path) { return core::isSameFile(path, file); };
     if (std::ranges::any_of(sorted.evidence.paths, isOutput)) {
-        session.failUsage(CORE_TEXT("core", "--output: %1 is one of the files being reported on"),
-                          {core::arg::path(file)});
+        session.failUsage(TR("--output: %1 is one of the files being reported on"), {core::arg::path(file)});
         return;
     }
     if (!addLogDirs(session, *given)) {
@@ -144,7 +142,7 @@ void runReport(Session& session)
     session.document().member("file", [&](core::JsonWriter& json) { json.value(core::escapeName(file)); });
     const core::FrontPage page = core::frontPageOf(report.value(), say);
     session.document().line(say(core::sentencesAsOneText({page.headline, page.loss})), core::Tone::Strong);
-    session.print(CORE_TEXT("core", "Written: %1"), {core::arg::path(file)});
+    session.print(TR("Written: %1"), {core::arg::path(file)});
 }
 
 } // namespace app

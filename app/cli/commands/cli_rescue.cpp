@@ -28,14 +28,14 @@ void putRescuedBack(Session& session, const core::RescueRequest& request,
     for (const std::string& copy : putBack.unplaced) {
         session.fail(core::makeError(
             core::Errc::Refused,
-            CORE_TEXT("core", "%1 was not put back, because nothing proves where it belongs. "
-                              "If its records tell you, make it the only copy of its segment "
-                              "in %2, and repeat this command before you start the broker"),
+            TR("%1 was not put back, because nothing proves where it belongs. "
+               "If its records tell you, make it the only copy of its segment "
+               "in %2, and repeat this command before you start the broker"),
             {core::arg::path(copy), core::arg::path(core::joinPath(request.folder, "TOPIC-PARTITION"))}));
     }
     if (!session.failed() && !session.arguments().dryRun) {
-        session.print(CORE_TEXT("core", "Run seglens check before you start the broker. Keep %1 until consumers can "
-                                        "read the rescued records."),
+        session.print(TR("Run seglens check before you start the broker. Keep %1 until consumers can "
+                         "read the rescued records."),
                       {core::arg::path(request.folder)});
     }
 }
@@ -55,7 +55,7 @@ void runRescue(Session& session)
         return;
     }
     if (arguments.dryRun) {
-        session.failUsage(CORE_TEXT("core", "--dry-run needs --put-back"));
+        session.failUsage(TR("--dry-run needs --put-back"));
         return;
     }
 

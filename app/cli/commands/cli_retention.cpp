@@ -39,9 +39,9 @@ private:
     std::optional<core::Sheet> analyse(const Target& target)
     {
         if (!target.file.empty()) {
-            session_.fail(core::makeError(
-                core::Errc::Unsupported,
-                CORE_TEXT("core", "retention expects a log directory or a partition directory, not a single file")));
+            session_.fail(
+                core::makeError(core::Errc::Unsupported,
+                                TR("retention expects a log directory or a partition directory, not a single file")));
             refused_ = true;
         }
         if (refused_) {
@@ -110,7 +110,7 @@ private:
         for (const std::string& name : settingsWithoutValue(case_.get(), broker)) {
             const std::string ofTopic = retentionSettingOf(name);
             if (!ofTopic.empty() && settings.sourceOf(ofTopic) == core::SettingSource::Default) {
-                session_.failUsage(CORE_TEXT("core", "retention needs the broker's value of %1; add --config %1=VALUE"),
+                session_.failUsage(TR("retention needs the broker's value of %1; add --config %1=VALUE"),
                                    {core::arg::name(name)});
                 return true;
             }
@@ -130,7 +130,7 @@ private:
         if (summarised_ == 1) {
             session_.print(first_);
         } else if (summarised_ > 1) {
-            session_.print(summary_.answer(), CORE_TEXT("core", "--json lists all"));
+            session_.print(summary_.answer(), TR("--json lists all"));
             for (const core::Sheet& sheet : held_) {
                 document.line();
                 session_.print(sheet);

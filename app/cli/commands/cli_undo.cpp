@@ -27,8 +27,7 @@ bool isFile(const std::string& path)
 std::optional<core::ChangeRecord> changeOf(Session& session, const std::string& path, const std::string& backupRoot)
 {
     if (isFile(path) && core::isArchive(path)) {
-        session.fail(core::makeError(core::Errc::Refused,
-                                     CORE_TEXT("core", "%1 is an archive, and Seglens never modifies archives"),
+        session.fail(core::makeError(core::Errc::Refused, TR("%1 is an archive, and Seglens never modifies archives"),
                                      {core::arg::path(path)}));
         return std::nullopt;
     }
@@ -43,8 +42,8 @@ std::optional<core::ChangeRecord> changeOf(Session& session, const std::string& 
     return std::move(change).value();
 }
 
-constexpr const char* kWillBeRestored = CORE_TEXT("core", "%1: will be restored");
-constexpr const char* kWillBeChanged = CORE_TEXT("core", "%1: will be changed as planned");
+constexpr const char* kWillBeRestored = TR("%1: will be restored");
+constexpr const char* kWillBeChanged = TR("%1: will be changed as planned");
 
 /// `what` is a sentence about the file %1.
 void showChange(Session& session, const core::ChangeRecord& change, const char* what)
@@ -125,24 +124,21 @@ void dropFrom(Session& session, const std::vector<core::ChangeRecord>& changes)
         return core::journalPathIn(core::realPath(core::parentPath(each.journal)).value_or("")) == wanted;
     });
     if (change == changes.end()) {
-        session.fail(core::makeError(core::Errc::Refused,
-                                     CORE_TEXT("core", "%1 is not the journal of a change to this directory"),
+        session.fail(core::makeError(core::Errc::Refused, TR("%1 is not the journal of a change to this directory"),
                                      {core::arg::path(session.arguments().drop)}));
         return;
     }
     if (change->state == core::ChangeRecord::State::Unreadable) {
-        session.fail(core::makeError(
-            core::Errc::Refused,
-            CORE_TEXT("core", "cannot read the journal %1, so its backups may be the only copy of the original files. "
-                              "If you no longer need them, delete the journal's directory manually"),
-            {core::arg::path(change->journal)}));
+        session.fail(
+            core::makeError(core::Errc::Refused,
+                            TR("cannot read the journal %1, so its backups may be the only copy of the original files. "
+                               "If you no longer need them, delete the journal's directory manually"),
+                            {core::arg::path(change->journal)}));
         return;
     }
     writeMember(session, "plan", *change);
-    showChange(session, *change,
-               CORE_TEXT("core", "%1: its backup will be deleted, so the change can no longer be undone"));
-    if (!mayChange(session, session.say(CORE_TEXT("core", "Delete the backup (%1)?"),
-                                        {core::arg::fileSize(change->backupBytes)}))) {
+    showChange(session, *change, TR("%1: its backup will be deleted, so the change can no longer be undone"));
+    if (!mayChange(session, session.say(TR("Delete the backup (%1)?"), {core::arg::fileSize(change->backupBytes)}))) {
         return;
     }
     const core::Result<core::ChangeRecord> dropped = core::dropChange(wanted);
@@ -151,7 +147,7 @@ void dropFrom(Session& session, const std::vector<core::ChangeRecord>& changes)
         return;
     }
     writeMember(session, "dropped", dropped.value());
-    session.print(CORE_TEXT("core", "Deleted."));
+    session.print(TR("Deleted."));
 }
 
 } // namespace
@@ -164,7 +160,7 @@ void runUndo(Session& session)
         return;
     }
     if (change->state == core::ChangeRecord::State::Undone) {
-        session.fail(core::makeError(core::Errc::Refused, CORE_TEXT("core", "the change has already been undone")));
+        session.fail(core::makeError(core::Errc::Refused, TR("the change has already been undone")));
         return;
     }
     writeMember(session, "plan", *change);
@@ -176,7 +172,7 @@ void runUndo(Session& session)
         showChange(session, other, kWillBeRestored);
         files += other.files.size();
     }
-    if (!mayChange(session, session.say(CORE_TEXT("core", "Restore %1?"), {fileCount(files)}))) {
+    if (!mayChange(session, session.say(TR("Restore %1?"), {fileCount(files)}))) {
         return;
     }
     const Changing changing(session);
@@ -187,10 +183,9 @@ void runUndo(Session& session)
         return;
     }
     writeMember(session, "undone", undone.value());
-    session.print(CORE_TEXT("core", "The change was undone."));
+    session.print(TR("The change was undone."));
     if (const auto earlier = core::lastChange(session.arguments().paths.front(), backupRoot)) {
-        session.print(CORE_TEXT("core", "An earlier change is still in effect: %1"),
-                      {core::arg::text(core::changeLine(*earlier))});
+        session.print(TR("An earlier change is still in effect: %1"), {core::arg::text(core::changeLine(*earlier))});
     }
 }
 
@@ -202,9 +197,8 @@ void runResume(Session& session)
         return;
     }
     if (change->state == core::ChangeRecord::State::Done) {
-        session.fail(
-            core::makeError(core::Errc::Refused,
-                            CORE_TEXT("core", "the last change was not interrupted, so there is nothing to resume")));
+        session.fail(core::makeError(core::Errc::Refused,
+                                     TR("the last change was not interrupted, so there is nothing to resume")));
         return;
     }
     writeMember(session, "plan", *change);
@@ -214,7 +208,7 @@ void runResume(Session& session)
     for (const core::ChangeRecord& other : core::companionsOf(change->journal)) {
         showChange(session, other, kWillBeChanged);
     }
-    if (!mayChange(session, session.say(CORE_TEXT("core", "Resume the interrupted change?")))) {
+    if (!mayChange(session, session.say(TR("Resume the interrupted change?")))) {
         return;
     }
     const Changing changing(session);
@@ -227,14 +221,13 @@ void runResume(Session& session)
     writeMember(session, "resumed", resumed.value());
     const std::string revert = "seglens undo " + core::shellPath(resumed.value().journal);
     if (resumed.value().mayLackBrokers) {
-        session.print(CORE_TEXT("core", "Completed in %1. To revert: %2"),
+        session.print(TR("Completed in %1. To revert: %2"),
                       {core::arg::path(resumed.value().partitionPath), core::arg::name(revert)});
-        session.print(
-            CORE_TEXT("core", "An earlier version of Seglens started this change and did not record which brokers were "
-                              "still to be changed. Run the same %1 command again before you start any broker."),
-            {core::arg::name(resumed.value().verb)});
+        session.print(TR("An earlier version of Seglens started this change and did not record which brokers were "
+                         "still to be changed. Run the same %1 command again before you start any broker."),
+                      {core::arg::name(resumed.value().verb)});
     } else {
-        session.print(CORE_TEXT("core", "Completed as planned. To revert: %1"), {core::arg::name(revert)});
+        session.print(TR("Completed as planned. To revert: %1"), {core::arg::name(revert)});
     }
 }
 
@@ -262,11 +255,11 @@ void runHistory(Session& session)
     }
     document.endRows();
     if (!core::realPath(backupRoot)) {
-        session.print(CORE_TEXT("core", "The backup folder %1 does not exist. Either nothing has been changed yet, or "
-                                        "the folder was moved. Use --backup to specify another folder."),
+        session.print(TR("The backup folder %1 does not exist. Either nothing has been changed yet, or "
+                         "the folder was moved. Use --backup to specify another folder."),
                       {core::arg::path(backupRoot)});
     } else if (changes.empty()) {
-        session.print(CORE_TEXT("core", "No changes are recorded in %1."), {core::arg::path(backupRoot)});
+        session.print(TR("No changes are recorded in %1."), {core::arg::path(backupRoot)});
     }
 }
 

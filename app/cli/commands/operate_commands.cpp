@@ -53,8 +53,7 @@ public:
         noteInvalidSettings(session, rest_);
         for (core::CaseInput& input : sorted.inputs) {
             if (input.opened.what == core::Opened::What::File) {
-                session.fail(core::makeError(core::Errc::Unsupported,
-                                             CORE_TEXT("core", "%1 is a single file; pass its directory"),
+                session.fail(core::makeError(core::Errc::Unsupported, TR("%1 is a single file; pass its directory"),
                                              {core::arg::path(input.paths.front())}));
             } else {
                 inputs_.push_back(std::move(input));
@@ -65,8 +64,7 @@ public:
         if (!file.empty() && std::ranges::any_of(inputs_, [&](const core::CaseInput& input) {
                 return core::liesIn(file, input.opened);
             })) {
-            session.failUsage(CORE_TEXT("core", "--output: %1 is inside a directory being read"),
-                              {core::arg::path(file)});
+            session.failUsage(TR("--output: %1 is inside a directory being read"), {core::arg::path(file)});
             inputs_.clear();
         }
     }
@@ -108,17 +106,17 @@ const char* monitorUsageError(const Arguments& arguments)
 {
     const bool metrics = arguments.metricsFormat == "prometheus";
     if (metrics && (arguments.json || arguments.jsonl)) {
-        return CORE_TEXT("core", "--format prometheus cannot be combined with --json or --jsonl");
+        return TR("--format prometheus cannot be combined with --json or --jsonl");
     }
     if (!arguments.reportFile.empty() && !(metrics && arguments.reportFile.ends_with(".prom"))) {
-        return CORE_TEXT("core", "--output needs --format prometheus and a file name that ends in .prom");
+        return TR("--output needs --format prometheus and a file name that ends in .prom");
     }
     if (!arguments.watch && (arguments.limit || arguments.intervalSeconds)) {
-        return CORE_TEXT("core", "--interval and --limit need --watch");
+        return TR("--interval and --limit need --watch");
     }
     // Both are optional, and one that is not given passes these comparisons.
     if (arguments.intervalSeconds == 0U || arguments.intervalSeconds > 86'400U || arguments.limit == 0U) {
-        return CORE_TEXT("core", "--interval must be between 1 and 86400 seconds, and --limit must be at least 1");
+        return TR("--interval must be between 1 and 86400 seconds, and --limit must be at least 1");
     }
     return nullptr;
 }
@@ -149,7 +147,7 @@ bool readAssignments(Session& session, const std::string& path, core::Reassignme
 {
     const core::Result<core::Reassignment> read = core::loadReassignment(path);
     if (!read && read.error().code == core::Errc::Malformed) {
-        session.failUsage(CORE_TEXT("core", "%1: %2"), {core::arg::path(path), core::arg::error(read.error())});
+        session.failUsage(TR("%1: %2"), {core::arg::path(path), core::arg::error(read.error())});
     } else if (succeeded(session, read)) {
         into = read.value();
     }
@@ -162,7 +160,7 @@ bool readMoveRequest(Session& session, const core::Storage& storage, core::MoveR
     const auto logDir = [&](const std::string& path) {
         const std::optional<std::size_t> found = core::findLogDir(storage, path);
         if (!path.empty() && !found) {
-            session.failUsage(CORE_TEXT("core", "%1 is not one of the given log directories"), {core::arg::path(path)});
+            session.failUsage(TR("%1 is not one of the given log directories"), {core::arg::path(path)});
         }
         return found;
     };
@@ -174,20 +172,20 @@ bool readMoveRequest(Session& session, const core::Storage& storage, core::MoveR
                 core::liveKeyOf(core::parsePartitionDirName(partitionNameIn(name)))) {
             request.partitions.insert(*key);
         } else {
-            session.failUsage(CORE_TEXT("core", "--partition takes TOPIC-PARTITION, not %1"), {core::arg::path(name)});
+            session.failUsage(TR("--partition takes TOPIC-PARTITION, not %1"), {core::arg::path(name)});
         }
     }
 
     if (request.drain && request.drain == request.target) {
-        session.failUsage(CORE_TEXT("core", "--drain and --to name the same log directory"));
+        session.failUsage(TR("--drain and --to name the same log directory"));
     }
     if (!arguments.verifiedPlan.empty() &&
         (request.drain || request.target || !request.partitions.empty() || !arguments.reportFile.empty())) {
-        session.failUsage(CORE_TEXT("core", "--verify cannot be combined with --drain, --to, --partition or --output"));
+        session.failUsage(TR("--verify cannot be combined with --drain, --to, --partition or --output"));
     }
     for (const auto& [path, opened] : session.openedPaths()) {
         if (opened.what != core::Opened::What::LogDir) {
-            session.failUsage(CORE_TEXT("core", "move takes log directories; select a partition with --partition"));
+            session.failUsage(TR("move takes log directories; select a partition with --partition"));
         }
     }
     return !session.failed() && readAssignments(session, arguments.assignmentFile, request.current);
@@ -213,11 +211,9 @@ void printMoves(Session& session, const core::Storage& storage, const core::Move
     core::writeMoves(document, storage, plan, commands);
     if (!plan.reassignment.empty()) {
         document.line();
-        session.print(
-            commands.empty()
-                ? CORE_TEXT("core",
-                            "Nothing was moved. Add --output FILE to get the reassignment JSON and the commands.")
-                : CORE_TEXT("core", "Nothing was moved. To start, monitor and finish the moves:"));
+        session.print(commands.empty()
+                          ? TR("Nothing was moved. Add --output FILE to get the reassignment JSON and the commands.")
+                          : TR("Nothing was moved. To start, monitor and finish the moves:"));
     }
     for (const std::string& command : commands) {
         document.line("  " + session.withLanguage(command));
@@ -328,8 +324,7 @@ void runScrub(Session& session)
         core::Sheet{.explanation = core::scrubSummary(result.value()), .notes = {{"", core::scrubPromise()}}});
     core::writeScrub(session.document(), result.value(), session.arguments().outputDir);
     if (result.value().losses.contains(core::ScrubLoss::Unreadable)) {
-        session.fail(core::makeError(core::Errc::Io,
-                                     CORE_TEXT("core", "the copy is incomplete, because some files cannot be read")));
+        session.fail(core::makeError(core::Errc::Io, TR("the copy is incomplete, because some files cannot be read")));
     }
 }
 

@@ -71,7 +71,7 @@ core::Text CheckedIndex::verdictOn(std::size_t slot)
     const core::IndexFault* const fault = health_->of(file_).faultOf(slot);
     if (fault == nullptr || !fault->isWrong()) {
         const bool isUnlisted = slot >= health_->of(file_).listedUpTo && slot < health_->of(file_).entries;
-        return isUnlisted ? core::sentence(CORE_TEXT("core", "may be wrong too")) : core::Text();
+        return isUnlisted ? core::sentence(TR("may be wrong too")) : core::Text();
     }
 
     core::Text reason = core::indexBrief(fault->finding);
@@ -83,7 +83,7 @@ core::Text CheckedIndex::verdictOn(std::size_t slot)
             reason = rows.value().front().should;
         }
     }
-    return core::sentence(CORE_TEXT("core", "wrong: %1"), {core::arg::text(reason)});
+    return core::sentence(TR("wrong: %1"), {core::arg::text(reason)});
 }
 
 core::Text CheckedIndex::densityText()
@@ -103,9 +103,8 @@ core::Text CheckedIndex::densityText()
             core::entriesPerMib(static_cast<double>(entries), static_cast<double>(health_->logBytes)));
     };
     if (!density.expectedEntries) {
-        return core::sentence(
-            CORE_TEXT("core", "Density: %1 entries per MiB of log. Not all entries were compared with the log."),
-            {perMib(density.entries)});
+        return core::sentence(TR("Density: %1 entries per MiB of log. Not all entries were compared with the log."),
+                              {perMib(density.entries)});
     }
 
     const core::DensityVerdicts verdicts = core::judgeDensity(
@@ -114,7 +113,7 @@ core::Text CheckedIndex::densityText()
     const core::TextArg median =
         gaps.value().bins.empty() ? core::arg::name("-") : core::arg::size(gaps.value().median);
     return core::sentence(
-        CORE_TEXT("core", "Density: %1 entries per MiB of log, expected %2; median gap %3. %4"),
+        TR("Density: %1 entries per MiB of log, expected %2; median gap %3. %4"),
         {perMib(density.entries), perMib(*density.expectedEntries), median, core::arg::text(verdict)});
 }
 
@@ -131,7 +130,7 @@ void CheckedIndex::reportOnStandardError()
     int named = 0;
     for (std::size_t slot = 0; slot < file.entries && named < kMostNamed; ++slot) {
         if (const core::IndexFault* const fault = file.faultOf(slot); fault != nullptr && fault->isWrong()) {
-            session_.note(CORE_TEXT("core", "entry %1 is %2"),
+            session_.note(TR("entry %1 is %2"),
                           {core::arg::number(static_cast<std::int64_t>(slot)), core::arg::text(verdictOn(slot))});
             ++named;
         }

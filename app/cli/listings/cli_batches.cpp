@@ -93,7 +93,7 @@ private:
         if (!summary) {
             session_.fail(summary.error());
         } else if (summary.value().fileChanged) {
-            session_.note(CORE_TEXT("core", "%1 changed while it was being read"), {core::arg::path(segment.log.name)});
+            session_.note(TR("%1 changed while it was being read"), {core::arg::path(segment.log.name)});
         }
         return goOn();
     }

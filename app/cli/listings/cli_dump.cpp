@@ -46,12 +46,11 @@ std::optional<core::DumpOptions> dumpOptions(Session& session)
     const auto keyDecoder = decoderOf(arguments.keyDecoder);
     const auto valueDecoder = decoderOf(arguments.valueDecoder);
     if (!keyDecoder || !valueDecoder) {
-        session.failUsage(
-            CORE_TEXT("core", "the supported decoder classes are StringDecoder, IntegerDecoder and LongDecoder"));
+        session.failUsage(TR("the supported decoder classes are StringDecoder, IntegerDecoder and LongDecoder"));
         return std::nullopt;
     }
     if (arguments.maxBytes < 0) {
-        session.failUsage(CORE_TEXT("core", "--max-bytes expects a number of bytes"));
+        session.failUsage(TR("--max-bytes expects a number of bytes"));
         return std::nullopt;
     }
     core::DumpOptions options;
@@ -135,7 +134,7 @@ void runDump(Session& session)
     std::erase(files, std::string()); // between two commas
     files.insert(files.end(), session.arguments().paths.begin(), session.arguments().paths.end());
     if (files.empty() || std::ranges::count(files, std::string()) > 0) {
-        session.failUsage(CORE_TEXT("core", "dump requires a file"));
+        session.failUsage(TR("dump requires a file"));
         return;
     }
     const std::optional<core::DumpOptions> options = dumpOptions(session);

@@ -66,8 +66,8 @@ public:
             return false;
         }
         const auto pos = static_cast<std::uint64_t>(range.from.value);
-        const std::string words = session_.say(
-            core::sentence(CORE_TEXT("core", "no batch: %1"), {core::arg::text(core::damageWords(range))}));
+        const std::string words =
+            session_.say(core::sentence(TR("no batch: %1"), {core::arg::text(core::damageWords(range))}));
         std::string text;
         if (session_.document().isText()) {
             core::appendGapLine(text, format_, row_, pos, range.bytes, words);
@@ -135,7 +135,7 @@ void showInside(Session& session, const FieldFile& file, std::uint64_t at)
         return;
     }
     if (!batch.value()) {
-        session.fail(core::makeError(core::Errc::Malformed, CORE_TEXT("core", "%1 has no batch at that position"),
+        session.fail(core::makeError(core::Errc::Malformed, TR("%1 has no batch at that position"),
                                      {core::arg::name(file.shown)}, at));
         return;
     }
@@ -152,15 +152,14 @@ void showInside(Session& session, const FieldFile& file, std::uint64_t at)
     const std::uint64_t count = session.arguments().record ? 1 : records.records();
     if (session.arguments().record && first >= records.records()) {
         session.fail(core::makeError(core::Errc::Malformed,
-                                     CORE_TEXT("core", "%1: no such record; readable records in this batch: %2"),
+                                     TR("%1: no such record; readable records in this batch: %2"),
                                      {core::arg::name(file.shown), core::arg::name(std::to_string(records.records()))},
                                      static_cast<std::uint64_t>(records.header().pos.value)));
         return;
     }
     if (records.fault() != core::RecordFault::None || records.state() != core::Decompressed::State::Whole) {
-        session.note(
-            CORE_TEXT("core", "%1: the records of this batch cannot be read beyond byte %2 of the record data"),
-            {core::arg::name(file.shown), core::arg::name(std::to_string(records.faultPos()))});
+        session.note(TR("%1: the records of this batch cannot be read beyond byte %2 of the record data"),
+                     {core::arg::name(file.shown), core::arg::name(std::to_string(records.faultPos()))});
     }
     for (std::uint64_t next = first; next < first + count; next += kRecordsAtOnce) {
         const bool last = next + kRecordsAtOnce >= first + count;
@@ -198,7 +197,7 @@ void showFile(Session& session, const FieldFile& file, CheckedIndex checked)
     if (!done) {
         session.fail(done.error());
     } else if (options.at && list.added() == 0) {
-        session.fail(core::makeError(core::Errc::Malformed, CORE_TEXT("core", "%1 ends before that position"),
+        session.fail(core::makeError(core::Errc::Malformed, TR("%1 ends before that position"),
                                      {core::arg::name(file.shown)}, *options.at));
     }
     list.finish();
@@ -229,7 +228,7 @@ void runFields(Session& session)
                          subject.schemasOf(partition)};
     const bool inside = session.arguments().record || session.arguments().decompressed;
     if (inside && !file.name.holdsBatches()) {
-        session.failUsage(CORE_TEXT("core", "--record and --decompressed apply only to .log and .checkpoint files"));
+        session.failUsage(TR("--record and --decompressed apply only to .log and .checkpoint files"));
         return;
     }
     session.document().member("file", [&](core::JsonWriter& json) { json.value(file.shown); });

@@ -34,12 +34,12 @@ std::optional<Wanted> wantedOf(Session& session, LazyCase& subject)
     const int given = (arguments.offset ? 1 : 0) + (arguments.timestamp.empty() ? 0 : 1) + (arguments.key ? 1 : 0) +
                       (arguments.bytes.empty() ? 0 : 1) + (arguments.producer ? 1 : 0) + (arguments.filter ? 1 : 0);
     if (given != 1) {
-        session.failUsage(CORE_TEXT(
-            "core", "find expects exactly one of --offset, --timestamp, --key, --bytes, --producer and --filter"));
+        session.failUsage(
+            TR("find expects exactly one of --offset, --timestamp, --key, --bytes, --producer and --filter"));
         return std::nullopt;
     }
     if (arguments.readCommitted && (arguments.offset || !arguments.timestamp.empty())) {
-        session.failUsage(CORE_TEXT("core", "--read-committed works with --key, --bytes, --producer and --filter"));
+        session.failUsage(TR("--read-committed works with --key, --bytes, --producer and --filter"));
         return std::nullopt;
     }
     if (!arguments.offset && arguments.timestamp.empty()) {
@@ -199,8 +199,8 @@ private:
         };
         if (const auto offset = unverifiedRecordMissedBy(session_, partition, result, isWanted)) {
             unsearched_.push_back(
-                core::sentence(CORE_TEXT("core", "The corrupt data still has an unverified record at offset %1. To see "
-                                                 "it, run seglens records with --offset %1."),
+                core::sentence(TR("The corrupt data still has an unverified record at offset %1. To see "
+                                  "it, run seglens records with --offset %1."),
                                {core::arg::words(std::to_string(offset->value))}));
         }
     }
@@ -210,11 +210,11 @@ private:
         core::ServedLog log(partition, {.start = offset, .end = {INT64_MAX}}, rules, session_.context());
         const auto read = core::readAsCommitted(log, {.from = offset, .to = offset + 1});
         if (read && read->effects.first(core::FetchEffect::Kind::ShowsAborted) != nullptr) {
-            unsearched_.push_back(core::sentence(CORE_TEXT(
-                "core", "With these transaction indexes, a read_committed consumer gets this aborted record.")));
+            unsearched_.push_back(core::sentence(
+                TR("With these transaction indexes, a read_committed consumer gets this aborted record.")));
         } else if (read && read->effects.first(core::FetchEffect::Kind::HidesCommitted) != nullptr) {
-            unsearched_.push_back(core::sentence(CORE_TEXT(
-                "core", "With these transaction indexes, a read_committed consumer misses this committed record.")));
+            unsearched_.push_back(core::sentence(
+                TR("With these transaction indexes, a read_committed consumer misses this committed record.")));
         }
     }
 
@@ -226,8 +226,8 @@ private:
         const bool reaches = wanted.offset ? *wanted.offset < local : result.truth && result.truth->offset == local;
         if (reaches && start < local && core::isTiered(case_.settingsOf(target.partition))) {
             unsearched_.push_back(
-                core::sentence(CORE_TEXT("core", "Offsets %1 to %2 of %3 exist only in tiered storage, which the "
-                                                 "broker also searches. This result covers only the local segments."),
+                core::sentence(TR("Offsets %1 to %2 of %3 exist only in tiered storage, which the "
+                                  "broker also searches. This result covers only the local segments."),
                                {core::arg::offset(start.value), core::arg::offset(local.value - 1),
                                 core::arg::path(target.partition.dir)}));
         }
@@ -292,9 +292,9 @@ private:
             marked_ = true;
         }
         if (session_.arguments().includeDeleted && place.offset < core::provenLogStart(target.partition)) {
-            unsearched_.push_back(core::sentence(
-                CORE_TEXT("core", "The record at offset %1 of %2 is deleted: it lies below the log start offset."),
-                {core::arg::offset(place.offset.value), core::arg::path(target.partition.dir)}));
+            unsearched_.push_back(
+                core::sentence(TR("The record at offset %1 of %2 is deleted: it lies below the log start offset."),
+                               {core::arg::offset(place.offset.value), core::arg::path(target.partition.dir)}));
         }
         if (!document_.isText()) {
             write(row);
@@ -326,15 +326,14 @@ private:
                     document_.line(note);
                 }
                 if (std::holds_alternative<core::BatchFilter>(wanted_) && session_.arguments().payload.empty()) {
-                    session_.print(CORE_TEXT("core", "Add --payload text to see the keys and values."), {},
-                                   core::Tone::Dim);
+                    session_.print(TR("Add --payload text to see the keys and values."), {}, core::Tone::Dim);
                 }
                 if (left_ == 0 && !session_.arguments().limit) {
-                    session_.print(CORE_TEXT("core", "The search stopped at the first match. --limit N lists more."),
-                                   {}, core::Tone::Dim);
+                    session_.print(TR("The search stopped at the first match. --limit N lists more."), {},
+                                   core::Tone::Dim);
                 }
             } else if (!session_.failed()) {
-                session_.print(CORE_TEXT("core", "not found"));
+                session_.print(TR("not found"));
             }
             for (const core::Text& note : unsearched_) {
                 session_.print(note, core::Tone::Warning);

@@ -70,10 +70,10 @@ void noteOffsetHabits(Session& session)
 {
     const Arguments& arguments = session.arguments();
     if (const std::int64_t start = arguments.from.value_or(arguments.offset.value_or(0)); start < 0) {
-        session.note(CORE_TEXT("core", "a negative offset does not count from the end; for that, use --last %1"),
+        session.note(TR("a negative offset does not count from the end; for that, use --last %1"),
                      {core::arg::name(std::to_string(start).substr(1))});
     } else if (arguments.offset && arguments.limit > std::uint64_t{1}) {
-        session.note(CORE_TEXT("core", "--offset selects one record; to start there, use --from %1"),
+        session.note(TR("--offset selects one record; to start there, use --from %1"),
                      {core::arg::name(std::to_string(*arguments.offset))});
     }
 }
@@ -87,8 +87,8 @@ void noteMisreadOperand(Session& session)
         return;
     }
     session.note(word.find_first_not_of("0123456789") == std::string::npos
-                     ? CORE_TEXT("core", "to list at most %1 records, use --limit %1")
-                     : CORE_TEXT("core", "for a topic, use --topic %1; to search for a text, use --filter %1"),
+                     ? TR("to list at most %1 records, use --limit %1")
+                     : TR("for a topic, use --topic %1; to search for a text, use --filter %1"),
                  {core::arg::name(core::shellWord(word))});
 }
 
@@ -113,31 +113,28 @@ public:
         const Arguments& arguments = session_.arguments();
         const int searches = (arguments.key ? 1 : 0) + (arguments.bytes.empty() ? 0 : 1) + (arguments.filter ? 1 : 0);
         if (searches > 1) {
-            session_.failUsage(CORE_TEXT(
-                "core",
+            session_.failUsage(TR(
                 "records takes only one of --key, --bytes and --filter; a filter can combine conditions with 'and'"));
             return false;
         }
         if (arguments.last && (arguments.from || arguments.offset || !arguments.timestamp.empty())) {
-            session_.failUsage(CORE_TEXT(
-                "core", "--last counts from the end, and cannot be combined with --from, --offset or --timestamp"));
+            session_.failUsage(
+                TR("--last counts from the end, and cannot be combined with --from, --offset or --timestamp"));
             return false;
         }
         if (!arguments.timestamp.empty()) {
             since_ = readTimeOption(session_, "--timestamp", arguments.timestamp);
         }
         if (arguments.csv && (arguments.count || !session_.document().isText())) {
-            session_.failUsage(CORE_TEXT("core", "--csv cannot be combined with --count, --json or --jsonl"));
+            session_.failUsage(TR("--csv cannot be combined with --count, --json or --jsonl"));
             return false;
         }
         if (raw_ && (arguments.count || arguments.csv || !session_.document().isText())) {
-            session_.failUsage(
-                CORE_TEXT("core", "--payload raw cannot be combined with --count, --csv, --json or --jsonl"));
+            session_.failUsage(TR("--payload raw cannot be combined with --count, --csv, --json or --jsonl"));
             return false;
         }
         if (arguments.includeDeleted && (arguments.readCommitted || arguments.latestPerKey)) {
-            session_.failUsage(
-                CORE_TEXT("core", "--include-deleted cannot be combined with --read-committed or --latest-per-key"));
+            session_.failUsage(TR("--include-deleted cannot be combined with --read-committed or --latest-per-key"));
             return false;
         }
         noteOffsetHabits(session_);
@@ -176,17 +173,16 @@ public:
         session_.document().member("count", [this](core::JsonWriter& json) { json.value(matches_); });
         session_.document().flush();
         if (countsReplicas_) {
-            addNote(core::sentence(CORE_TEXT("core", "A record is counted once for each replica that has it. To count "
-                                                     "it once, pass only one directory of each partition.")));
+            addNote(core::sentence(TR("A record is counted once for each replica that has it. To count "
+                                      "it once, pass only one directory of each partition.")));
         }
         if (const core::Text uncommitted = uncommitted_.note(); !uncommitted.empty()) {
             addNote(core::sentencesAsOneText(
-                {uncommitted, core::sentence(CORE_TEXT("core", "To leave those out, add --read-committed."))}));
+                {uncommitted, core::sentence(TR("To leave those out, add --read-committed."))}));
         }
         if (controlRecords_ > 0) {
-            addNote(core::sentence(CORE_TEXT("core",
-                                             "Control records, such as transaction markers, make up %1 of these. "
-                                             "--read-committed leaves them out, along with aborted records."),
+            addNote(core::sentence(TR("Control records, such as transaction markers, make up %1 of these. "
+                                      "--read-committed leaves them out, along with aborted records."),
                                    {core::arg::count(controlRecords_)}));
         }
     }
@@ -258,8 +254,8 @@ public:
     {
         if (marked_ && !raw_) { // a raw value has its own warning
             addNote(printsTable() ? core::unverifiedRecordsWarning()
-                                  : core::sentence(CORE_TEXT("core", "Some of these records are in corrupt data, and "
-                                                                     "may be wrong. Run seglens check for details.")));
+                                  : core::sentence(TR("Some of these records are in corrupt data, and "
+                                                      "may be wrong. Run seglens check for details.")));
         }
     }
 
@@ -271,15 +267,15 @@ public:
         const bool hasNoMatch = selects && matches_ == 0 && !raw_;
         const bool isEmptyTable = !hasRows_ && (!waitingTitle_.empty() || (hasNoMatch && printsTable()));
         if (isEmptyTable && session_.document().isText() && !arguments.latestPerKey) { // which has its own summary
-            session_.note(CORE_TEXT("core", "No records found."));
+            session_.note(TR("No records found."));
         }
 
         if (arguments.latestPerKey && arguments.filter) {
             const std::string& filter = *arguments.filter;
             const bool asksForEarlierTime = filter.find("time <") != filter.npos || filter.find("time<") != filter.npos;
             if (hasNoMatch || asksForEarlierTime) {
-                session_.note(CORE_TEXT("core", "The filter applies only to the latest record of each key. For the "
-                                                "state at an earlier time, use --until."));
+                session_.note(TR("The filter applies only to the latest record of each key. For the "
+                                 "state at an earlier time, use --until."));
             }
         }
     }
@@ -470,8 +466,7 @@ private:
             std::vector<core::Text> notes = goOn() ? consumer_->notes() : std::vector<core::Text>();
             std::ranges::copy(consumer_->differences(session_.context()), std::back_inserter(notes));
             for (const core::Text& note : notes) {
-                addNote(core::sentence(CORE_TEXT("core", "%1: %2"),
-                                       {core::arg::path(target.partition.dir), core::arg::text(note)}));
+                addNote(core::sentence(TR("%1: %2"), {core::arg::path(target.partition.dir), core::arg::text(note)}));
             }
         }
     }
@@ -617,7 +612,7 @@ private:
         if (!summary) {
             session_.fail(summary.error());
         } else if (summary.value().fileChanged) {
-            session_.note(CORE_TEXT("core", "%1 changed while it was being read"), {core::arg::path(segment.log.name)});
+            session_.note(TR("%1 changed while it was being read"), {core::arg::path(segment.log.name)});
         }
     }
 
@@ -727,7 +722,7 @@ void runRecords(Session& session)
     const bool wantsRows =
         session.arguments().limit != std::uint64_t{0} && session.arguments().last != std::uint64_t{0};
     if (!wantsRows && session.arguments().count) {
-        session.failUsage(CORE_TEXT("core", "--count cannot be combined with --limit 0 or --last 0"));
+        session.failUsage(TR("--count cannot be combined with --limit 0 or --last 0"));
     }
     if (wantsRows && records.prepare()) {
         
@@ -772,7 +767,7 @@ void runRecords(Session& session)
     // Only for people: a script counts the lines.
     if (session.streams().outIsTerminal && records.printsTable() && session.arguments().payload.empty() &&
         !session.failed()) {
-        session.print(CORE_TEXT("core", "Add --payload text to see the keys and values."), {}, core::Tone::Dim);
+        session.print(TR("Add --payload text to see the keys and values."), {}, core::Tone::Dim);
     }
     if (!records.notes().empty()) {
         session.document().member("notes", [&](core::JsonWriter& json) {

@@ -453,7 +453,7 @@ private:
         ++olderRows_;
         mostOlderMs_ = std::max(mostOlderMs_, ms);
         if (look_.isTable() && session_.document().isText()) {
-            const std::string mark = session_.say(CORE_TEXT("core", "%1 older"), {core::arg::duration(ms)});
+            const std::string mark = session_.say(TR("%1 older"), {core::arg::duration(ms)});
             text_.insert(text_.size() - 1, "  [" + mark + ']');
         }
     }
@@ -461,8 +461,8 @@ private:
     void addNotesOf(std::size_t number, const std::vector<core::Text>& notes)
     {
         for (const core::Text& note : notes) {
-            listed_.notes.push_back(core::sentence(CORE_TEXT("core", "%1: %2"),
-                                                   {core::arg::name(list_->names()[number]), core::arg::text(note)}));
+            listed_.notes.push_back(
+                core::sentence(TR("%1: %2"), {core::arg::name(list_->names()[number]), core::arg::text(note)}));
         }
     }
 
@@ -507,18 +507,18 @@ private:
             notes.push_back(core::unsearchedValuesNote(unsearched_));
         }
         if (olderRows_ > 0 && !arguments_.count) {
-            notes.push_back({{CORE_TEXT_N("core", "%n records are older than the row above, by up to %1, because each "
-                                                  "partition keeps its offset order."),
+            notes.push_back({{TR_N("%n records are older than the row above, by up to %1, because each "
+                                   "partition keeps its offset order."),
                               "%n record is %1 older than the row above, because each partition keeps its offset "
                               "order."},
                              {core::arg::duration(mostOlderMs_)},
                              olderRows_});
         }
         if (latest_ != nullptr && latest_->keyless() > 0) {
-            notes.push_back({{CORE_TEXT_N("core", "%n records have no key, and are left out."),
-                              "%n record has no key, and is left out."},
-                             {},
-                             latest_->keyless()});
+            notes.push_back(
+                {{TR_N("%n records have no key, and are left out."), "%n record has no key, and is left out."},
+                 {},
+                 latest_->keyless()});
         }
         if (latest_ != nullptr && partitionsRead_ == targets_.size() && !session_.failed()) {
             const bool hasAllKeys = !core::seeksKeys(look_.listing.search);
@@ -526,7 +526,7 @@ private:
                 notes.push_back(latest_->summary());
             }
             if ((latest_->keys() > 0 || !hasAllKeys) && listed_.records == 0 && look_.listing.raw == nullptr) {
-                notes.push_back(core::sentence(CORE_TEXT("core", "No key's latest record matches.")));
+                notes.push_back(core::sentence(TR("No key's latest record matches.")));
             }
         }
     }

@@ -37,7 +37,7 @@ std::optional<core::BatchFilter> askedFor(Session& session)
             .filter;
     }
     if (!core::parseHexBytes(arguments.bytes)) {
-        session.failUsage(CORE_TEXT("core", "--bytes expects pairs of hexadecimal digits"));
+        session.failUsage(TR("--bytes expects pairs of hexadecimal digits"));
         return std::nullopt;
     }
     return core::compileQuery({core::FindQuery::Mode::Hex, arguments.bytes}).filter;
@@ -122,7 +122,7 @@ void suggestOtherReading(Session& session, LazyCase& subject, const core::BatchF
     }
 
     const core::Text advice =
-        core::sentence(CORE_TEXT("core", "%1; did you mean --filter %2?"),
+        core::sentence(TR("%1; did you mean --filter %2?"),
                        {core::arg::clause(reading->advice), core::arg::name(core::shellWord(reading->search))});
     if (reading->isLikelier && arguments.filter) { // --key has only one meaning
         session.failUsage("--filter: %1", {core::arg::text(advice)});
@@ -169,9 +169,8 @@ core::Text unsearchableFieldsNote(Session& session, const core::PartitionDir& pa
 
 core::Text unsearchedCorruptionNote(const core::PartitionDir& partition)
 {
-    return core::sentence(
-        CORE_TEXT("core", "Some corrupt data in %1 could not be searched. Run seglens check for details."),
-        {core::arg::path(partition.dir)});
+    return core::sentence(TR("Some corrupt data in %1 could not be searched. Run seglens check for details."),
+                          {core::arg::path(partition.dir)});
 }
 
 std::shared_ptr<const core::ListedPartition> listedPartitionOf(const Target& target, core::InternalDecoder decoder,
@@ -200,13 +199,12 @@ std::vector<core::Text> searchIn(Session& session, const Target& target, const c
     const auto gaps = core::searchRecords(listed, listed.adapted(filter), session.context(), sink, scope);
 
     for (const core::Text& note : gaps ? gaps.value().notes : std::vector<core::Text>()) {
-        notes.push_back(
-            core::sentence(CORE_TEXT("core", "%1: %2"), {core::arg::path(partition.dir), core::arg::text(note)}));
+        notes.push_back(core::sentence(TR("%1: %2"), {core::arg::path(partition.dir), core::arg::text(note)}));
     }
     if (gaps && gaps.value().unsearched > 0) {
-        notes.push_back(core::sentence(
-            CORE_TEXT("core", "%1: %2"),
-            {core::arg::path(partition.dir), core::arg::text(core::unsearchedValuesNote(gaps.value().unsearched))}));
+        notes.push_back(
+            core::sentence(TR("%1: %2"), {core::arg::path(partition.dir),
+                                          core::arg::text(core::unsearchedValuesNote(gaps.value().unsearched))}));
     }
     if (!gaps || gaps.value().unreadable) {
         session.fail(gaps ? *gaps.value().unreadable : gaps.error());

@@ -107,7 +107,7 @@ private:
         if (const std::optional<std::uint64_t> limit = session_.arguments().limit) {
             sheet.tables.front().keepFirst(*limit);
         }
-        session_.print(std::move(sheet), CORE_TEXT("core", "--limit lists more"));
+        session_.print(std::move(sheet), TR("--limit lists more"));
     }
 
     Densities densitiesOf(const Target& target, const core::Settings& settings)

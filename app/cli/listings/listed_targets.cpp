@@ -88,8 +88,8 @@ void ListedTargets::forEach(const std::function<bool(const Target&)>& action)
     if (!hasOthers) {
         waiting = std::move(marked);
     } else if (!marked.empty()) {
-        notes_.push_back(core::sentence(CORE_TEXT("core", "-delete, -future and -stray directories such as %1 are left "
-                                                          "out. To read one, pass only its path."),
+        notes_.push_back(core::sentence(TR("-delete, -future and -stray directories such as %1 are left "
+                                           "out. To read one, pass only its path."),
                                         {core::arg::name(marked.front().heading())}));
     }
     for (const Target& target : oneReplicaOfEach(std::move(waiting))) {
@@ -123,8 +123,8 @@ std::vector<Target> ListedTargets::oneReplicaOfEach(std::vector<Target> targets)
         chosen.push_back(replicas[choice.chosen]);
         const std::string name = shownNameOf(chosen.back());
         if (!std::exchange(hasNamedExample, true)) {
-            notes_.push_back(core::sentence(CORE_TEXT("core", "Of several replicas, only one is read, such as %1. To "
-                                                              "read another one, pass only its path."),
+            notes_.push_back(core::sentence(TR("Of several replicas, only one is read, such as %1. To "
+                                               "read another one, pass only its path."),
                                             {core::arg::name(name)}));
         }
         std::ranges::copy(choice.notes, std::back_inserter(notes_));
@@ -190,8 +190,7 @@ void ListedTargets::noteLeftOut(const Target& target, core::OffsetSpan span, cor
     const core::Text lacks =
         target.file.empty() ? core::missingOffsetsNote(shownNameOf(target), missing.in(span)) : core::Text();
     if (!lacks.empty()) {
-        notes_.push_back(
-            core::sentencesAsOneText({lacks, core::sentence(CORE_TEXT("core", "Run seglens check for details."))}));
+        notes_.push_back(core::sentencesAsOneText({lacks, core::sentence(TR("Run seglens check for details."))}));
     }
 }
 
@@ -216,7 +215,7 @@ std::vector<core::Text> ListedTargets::notes() const
     std::vector<core::Text> all = notes_;
     if (const core::Text leftOut = deleted_.leftOutNote(); !leftOut.empty()) {
         const bool isAsConsumer = session_.arguments().readCommitted || session_.arguments().latestPerKey;
-        const core::Text hint = core::sentence(CORE_TEXT("core", "To include them, add --include-deleted."));
+        const core::Text hint = core::sentence(TR("To include them, add --include-deleted."));
         all.push_back(isAsConsumer ? leftOut : core::sentencesAsOneText({leftOut, hint}));
     }
     if (core::Text doubt = deleted_.doubtNote(); !doubt.empty()) {

@@ -98,7 +98,7 @@ void RawValue::lookForHiddenRecords(const Target& target, bool hasRecord)
     core::MissingOffsets missing(
         target.partition, [] { return nullptr; }, session_.context());
     if (target.file.empty() && !missing.in(spanOf(later)).empty()) {
-        hiddenRecordsNote_ = core::sentence(CORE_TEXT("core", "A later record may be among the missing ones of %1."),
+        hiddenRecordsNote_ = core::sentence(TR("A later record may be among the missing ones of %1."),
                                             {core::arg::path(target.partition.dir)});
         return;
     }
@@ -113,9 +113,9 @@ void RawValue::lookForHiddenRecords(const Target& target, bool hasRecord)
                                       ? later.meets(*hit.damage) && !isUnwrittenTailOfHit(target.partition, hit)
                                       : later.meets(batch.baseOffset.value, batch.lastOffset.value);
         if (hidesRecords) {
-            hiddenRecordsNote_ = core::sentence(
-                CORE_TEXT("core", "Corrupt data in %1 may hide a later record. Run seglens check for details."),
-                {core::arg::path(target.partition.dir)});
+            hiddenRecordsNote_ =
+                core::sentence(TR("Corrupt data in %1 may hide a later record. Run seglens check for details."),
+                               {core::arg::path(target.partition.dir)});
         }
         return !hidesRecords;
     };
@@ -127,8 +127,8 @@ void RawValue::lookForHiddenRecords(const Target& target, bool hasRecord)
 void RawValue::write()
 {
     if (hasSeveral_) {
-        session_.failUsage(CORE_TEXT("core", "--payload raw writes the value of one record, but several are selected. "
-                                             "Choose one with --partition and --offset, --limit 1 or --last 1."));
+        session_.failUsage(TR("--payload raw writes the value of one record, but several are selected. "
+                              "Choose one with --partition and --offset, --limit 1 or --last 1."));
         return;
     }
     if (!hiddenRecordsNote_.empty()) {
@@ -136,9 +136,9 @@ void RawValue::write()
         session_.setResult(kExitFindings);
     }
     if (row_.empty()) {
-        session_.note(hasControlRecord_ ? CORE_TEXT("core", "Only a control record, such as a transaction marker, is "
-                                                            "selected. --read-committed leaves those out.")
-                                        : CORE_TEXT("core", "No records found."));
+        session_.note(hasControlRecord_ ? TR("Only a control record, such as a transaction marker, is "
+                                             "selected. --read-committed leaves those out.")
+                                        : TR("No records found."));
         session_.setResult(kExitFindings);
         return;
     }
@@ -146,17 +146,17 @@ void RawValue::write()
     const RawRowHead head = headOfRawRow(row_);
     const core::TextArgs offset = {core::arg::offset(head.offset)};
     if (!head.crcValid) {
-        session_.note(CORE_TEXT("core", "The record at offset %1 is in corrupt data, so its value may be wrong. Run "
-                                        "seglens check for details."),
+        session_.note(TR("The record at offset %1 is in corrupt data, so its value may be wrong. Run "
+                         "seglens check for details."),
                       offset);
         session_.setResult(kExitFindings);
     }
     if (head.isUncommitted) {
-        session_.note(CORE_TEXT("core", "The record at offset %1 is in a transaction that is not committed."), offset);
+        session_.note(TR("The record at offset %1 is in a transaction that is not committed."), offset);
     }
     // An empty value writes nothing either, so the exit code has to tell them apart.
     if (head.isNull) {
-        session_.note(CORE_TEXT("core", "The record at offset %1 has a null value (a tombstone)."), offset);
+        session_.note(TR("The record at offset %1 has a null value (a tombstone)."), offset);
         session_.setResult(kExitFindings);
         return;
     }
@@ -164,8 +164,8 @@ void RawValue::write()
     const std::string_view value = std::string_view(row_).substr(sizeof head);
     const bool isTerminal = session_.streams().outIsTerminal;
     if (isTerminal && !isSafeForTerminal(value)) {
-        session_.failUsage(CORE_TEXT("core", "The value is binary or has control characters, so it is not written to a "
-                                             "terminal. Redirect the output, or use --payload decoded."));
+        session_.failUsage(TR("The value is binary or has control characters, so it is not written to a "
+                              "terminal. Redirect the output, or use --payload decoded."));
         return;
     }
     session_.write(value);

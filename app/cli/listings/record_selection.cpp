@@ -72,13 +72,13 @@ void refuseTimeWithoutDate(Session& session, const char* option, const std::stri
     if (arguments.latestPerKey || arguments.key || arguments.filter || !arguments.bytes.empty()) {
         const std::string dated = "2025-03-04 " + time;
         const std::string example = core::parseTypedTime(dated).time ? dated : "2025-03-04 14:30";
-        session.failUsage(CORE_TEXT("core", "%1 takes one time with its date, as in %1 %2"),
+        session.failUsage(TR("%1 takes one time with its date, as in %1 %2"),
                           {core::arg::name(option), core::arg::name(core::shellWord(example))});
         return;
     }
     const char* const ofOneTime = std::string_view(option) == "--since" ? "time >= " : "time <= ";
     const std::string filter = (time.find("..") == std::string::npos ? ofOneTime : "time = ") + time;
-    session.failUsage(CORE_TEXT("core", "%1 takes one time with its date; did you mean --filter %2?"),
+    session.failUsage(TR("%1 takes one time with its date; did you mean --filter %2?"),
                       {core::arg::name(option), core::arg::name(core::shellWord(filter))});
 }
 
@@ -91,8 +91,7 @@ std::optional<std::int64_t> readTimeBound(Session& session, const char* option, 
     }
     if (const std::optional<std::int64_t> time = parseTimeBefore(nowMs, *text)) {
         // A copy is often older than its reader thinks, and then has no such records.
-        session.note(CORE_TEXT("core", "%1 %2 is %3"),
-                     {core::arg::name(option), core::arg::path(*text), core::arg::time(*time)});
+        session.note(TR("%1 %2 is %3"), {core::arg::name(option), core::arg::path(*text), core::arg::time(*time)});
         return time;
     }
 
@@ -104,9 +103,8 @@ std::optional<std::int64_t> readTimeBound(Session& session, const char* option, 
         return std::nullopt;
     }
     if (typed.form == core::TypedTime::Form::Invalid || (typed.time && typed.time->value < 0)) {
-        session.failUsage(
-            CORE_TEXT("core", "%1 takes an age such as -2h, a time such as 2025-03-04T14:30+08:00, or ms since 1970"),
-            {core::arg::name(option)});
+        session.failUsage(TR("%1 takes an age such as -2h, a time such as 2025-03-04T14:30+08:00, or ms since 1970"),
+                          {core::arg::name(option)});
         return std::nullopt;
     }
     return core::valueOf(readTimeOption(session, option, *text));
@@ -157,7 +155,7 @@ void PartitionSelection::reportUnmatched(Session& session) const
     if (!lacksTopic && unmatchedPartitions_.empty()) {
         return;
     }
-    session.failUsage(CORE_TEXT("core", "no partition matches %1 %2. To list the partitions: %3"),
+    session.failUsage(TR("no partition matches %1 %2. To list the partitions: %3"),
                       {core::arg::name(lacksTopic ? "--topic" : "--partition"),
                        core::arg::path(*(lacksTopic ? unmatchedTopics_ : unmatchedPartitions_).begin()),
                        core::arg::name("seglens info -v " + core::shellPath(session.arguments().paths.front()))});
@@ -185,13 +183,12 @@ TimeBounds timeBoundsOf(Session& session)
     const std::string typedUntil = session.arguments().until.value_or("");
     const std::int64_t end = until ? endOfUnit(typedUntil, *until) : 0;
     if (since && until && *since >= *until && *since < end) {
-        session.failUsage(
-            CORE_TEXT("core", "--until stops at the first millisecond of %1; to include all of it, use --until %2"),
-            {core::arg::path(typedUntil), core::arg::name(core::shellWord(core::englishTime(end)))});
+        session.failUsage(TR("--until stops at the first millisecond of %1; to include all of it, use --until %2"),
+                          {core::arg::path(typedUntil), core::arg::name(core::shellWord(core::englishTime(end)))});
         return {};
     }
     if (since && until && *since > *until) {
-        session.failUsage(CORE_TEXT("core", "--since is later than --until"));
+        session.failUsage(TR("--since is later than --until"));
         return {};
     }
     return {since ? std::optional(core::TimestampMs{*since}) : std::nullopt,

@@ -20,7 +20,7 @@ void answerForEachPartition(Session& session, const std::function<std::optional<
             if (shown++ > 0) {
                 document.line();
             }
-            session.print(std::move(*sheet), CORE_TEXT("core", "--limit lists more"));
+            session.print(std::move(*sheet), TR("--limit lists more"));
             document.flush();
         }
         return !session.mustEnd();
@@ -38,7 +38,7 @@ void noteEmptyPartitions(Session& session, std::uint64_t count)
     if (count > 0) {
         session.document().line();
         session.document().line(session.wording(core::readable)(
-            core::cell::counted({CORE_TEXT_N("core", "%n empty partitions are not listed; --json lists them."),
+            core::cell::counted({TR_N("%n empty partitions are not listed; --json lists them."),
                                  "%n empty partition is not listed; --json lists it."},
                                 count)));
     }

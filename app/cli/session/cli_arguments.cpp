@@ -29,8 +29,7 @@ core::Text problem(const char* english, const std::string& name, const std::stri
 ParsedArguments usageFailure(const core::Text& what, const CommandSpec* command, const Wording& say)
 {
     const std::string help = command == nullptr ? "seglens --help" : fmt::format("seglens {} --help", command->name);
-    const core::Text text =
-        core::sentence(CORE_TEXT("core", "%1 (see %2)"), {core::arg::text(what), core::arg::name(help)});
+    const core::Text text = core::sentence(TR("%1 (see %2)"), {core::arg::text(what), core::arg::name(help)});
     return {.exitCode = 2, .err = "seglens: " + core::escapeName(say(text)) + "\n"};
 }
 
@@ -55,16 +54,13 @@ core::Text readNumber(std::string& text)
     const char* const end = text.data() + text.size();
     const auto [stop, error] = std::from_chars(begin, end, number);
     if (stop != end || error == std::errc::invalid_argument) {
-        return problem(text.empty() ? CORE_TEXT("core", "an empty value is not an integer")
-                                    : CORE_TEXT("core", "%1 is not an integer"),
-                       text);
+        return problem(text.empty() ? TR("an empty value is not an integer") : TR("%1 is not an integer"), text);
     }
     if (below) {
-        return problem(CORE_TEXT("core", "%1 must not be negative"), text);
+        return problem(TR("%1 must not be negative"), text);
     }
     if (error != std::errc{}) {
-        return problem(
-            text.starts_with('-') ? CORE_TEXT("core", "%1 is too small") : CORE_TEXT("core", "%1 is too large"), text);
+        return problem(text.starts_with('-') ? TR("%1 is too small") : TR("%1 is too large"), text);
     }
     text = std::to_string(number);
     return {};
@@ -92,7 +88,7 @@ core::Text checkValues(const CommandSpec& command, std::vector<std::string>& arg
     bool onlyPaths = false;
     for (std::size_t i = first + 1; i < args.size(); ++i) {
         if (args[i].empty()) {
-            return problem(CORE_TEXT("core", "%1: the name is empty"), command.positional);
+            return problem(TR("%1: the name is empty"), command.positional);
         }
         // CLI11 splits "[a,b]" into a list. A log line begins with its time in brackets, and a stack frame ends in some.
         const bool looksLikeList = args[i].starts_with('[') && args[i].ends_with(']');
@@ -119,12 +115,11 @@ core::Text checkValues(const CommandSpec& command, std::vector<std::string>& arg
         }
         const std::string& value = args[i];
         if (option->path && value.empty()) {
-            return problem(CORE_TEXT("core", "%1 requires a path, but its value is empty"), name);
+            return problem(TR("%1 requires a path, but its value is empty"), name);
         }
         if (isMisplacedOption(command, *option, value)) {
-            return problem(
-                CORE_TEXT("core", "%1 requires a value, but is followed by %2; if that is the value, write %1=%2"),
-                name, value);
+            return problem(TR("%1 requires a value, but is followed by %2; if that is the value, write %1=%2"), name,
+                           value);
         }
     }
     return {};
@@ -170,8 +165,8 @@ ParsedArguments helpOn(const std::vector<std::string>& args, const Wording& say)
     if (const CommandSpec* const command = commandNamed(name)) {
         return {.out = commandHelp(*command, say)};
     }
-    const core::Text text = core::sentence(CORE_TEXT("core", "%1 (seglens explain looks up terms)"),
-                                           {core::arg::text(unknownCommandText(name))});
+    const core::Text text =
+        core::sentence(TR("%1 (seglens explain looks up terms)"), {core::arg::text(unknownCommandText(name))});
     return {.exitCode = 2, .err = "seglens: " + core::escapeName(say(text)) + "\n"};
 }
 
@@ -277,7 +272,7 @@ private:
                     }
                     choices += (choices.empty() ? "" : ", ") + std::string(choice);
                 }
-                return say_(problem(CORE_TEXT("core", "%1 is not one of %2"), value, choices));
+                return say_(problem(TR("%1 is not one of %2"), value, choices));
             });
         }
     }
@@ -308,12 +303,11 @@ private:
         if (chosen() == nullptr) {
             const auto word = std::ranges::find_if(args, [](const std::string& arg) { return !arg.starts_with('-'); });
             const bool isValue = word != args.end() && word != args.begin() && *(word - 1) == "--lang";
-            return word == args.end() || isValue ? core::sentence(CORE_TEXT("core", "a command is required"))
+            return word == args.end() || isValue ? core::sentence(TR("a command is required"))
                                                  : unknownCommandText(*word);
         }
         if (args.front().starts_with('-')) {
-            return problem(CORE_TEXT("core", "options go after the command: seglens %1 %2 ..."), chosen()->name,
-                           args.front());
+            return problem(TR("options go after the command: seglens %1 %2 ..."), chosen()->name, args.front());
         }
         // A mistyped option is also the reason why a required one is missing.
         for (const std::string& extra : app_.get_subcommands().front()->remaining()) {
@@ -327,30 +321,28 @@ private:
             const OptionSpec* const option = optionNamed(*chosen(), arg);
             if (option != nullptr && option->isFlag() && arg.find('=') != std::string::npos &&
                 text.find(option->name) != std::string::npos) {
-                return problem(CORE_TEXT("core", "--%1 takes no value"), option->name);
+                return problem(TR("--%1 takes no value"), option->name);
             }
         }
         if (dynamic_cast<const CLI::ArgumentMismatch*>(&error) != nullptr) {
             const std::string name = text.substr(0, text.find(':'));
             if (name == "PATH" && optionNamed(*chosen(), "--log-dir") != nullptr) {
-                return problem(CORE_TEXT("core", "%1 can only be given once. Add the broker's other disks with "
-                                                 "--log-dir, or pass a folder that contains all log directories"),
+                return problem(TR("%1 can only be given once. Add the broker's other disks with "
+                                  "--log-dir, or pass a folder that contains all log directories"),
                                name);
             }
             if (const OptionSpec* const option = optionNamed(*chosen(), name); option && !option->choices.empty()) {
-                return problem(CORE_TEXT("core", "%1 requires a value, such as %1 %2"), name, option->choices.front());
+                return problem(TR("%1 requires a value, such as %1 %2"), name, option->choices.front());
             }
-            return problem(name.starts_with('-') ? CORE_TEXT("core", "%1 requires a value")
-                                                 : CORE_TEXT("core", "%1 can only be given once"),
-                           name);
+            return problem(name.starts_with('-') ? TR("%1 requires a value") : TR("%1 can only be given once"), name);
         }
         if (const std::size_t end = text.rfind(" is required");
             dynamic_cast<const CLI::RequiredError*>(&error) != nullptr) {
-            return problem(CORE_TEXT("core", "%1 is required"), text.substr(0, end));
+            return problem(TR("%1 is required"), text.substr(0, end));
         }
         if (const std::vector<std::string> extra = app_.remaining(true);
             dynamic_cast<const CLI::ExtrasError*>(&error) != nullptr && !extra.empty()) {
-            return problem(CORE_TEXT("core", "%1 was not expected"),
+            return problem(TR("%1 was not expected"),
                            extra.front().substr(extra.front().starts_with(kOperandMark) ? 1 : 0));
         }
         return problem("%1", text);
@@ -385,7 +377,7 @@ std::optional<std::string> answerToHabit(const std::vector<std::string>& words, 
     if (!parseOwnSyntax(suggested->words, say).arguments) {
         return std::nullopt;
     }
-    return fmt::format("{} {} {}\n", problem, say(core::sentence(CORE_TEXT("core", "Try:"))), suggested->line);
+    return fmt::format("{} {} {}\n", problem, say(core::sentence(TR("Try:"))), suggested->line);
 }
 
 } // namespace

@@ -2,7 +2,7 @@
 // feed them: commandSpecs() has each command's one-line description and its options, and kGuides below adds its group,
 // examples and effect. A new command needs a row in both, because the overview lists only those in kGuides.
 //
-// CORE_TEXT marks an English text for translation, and a Wording (`say`) renders a sentence in the user's language.
+// TR() marks an English text for translation, and a Wording (`say`) renders a sentence in the user's language.
 
 #include "app/cli/session/cli_help.h"
 
@@ -24,20 +24,18 @@ namespace {
 constexpr std::size_t kHelpWidth = 100;
 constexpr std::size_t kOptionColumn = 30;
 
-constexpr const char* kDiagnose = CORE_TEXT("core", "Diagnose");
-constexpr const char* kRepair =
-    CORE_TEXT("core", "Repair (stop the broker first; each shows its plan and asks to proceed)");
-constexpr const char* kSpecial = CORE_TEXT("core", "Special repairs (each does one job; check says when you need one)");
-constexpr const char* kInspect = CORE_TEXT("core", "Inspect");
-constexpr const char* kOperate = CORE_TEXT("core", "Operate");
-constexpr const char* kLearn = CORE_TEXT("core", "Learn");
+constexpr const char* kDiagnose = TR("Diagnose");
+constexpr const char* kRepair = TR("Repair (stop the broker first; each shows its plan and asks to proceed)");
+constexpr const char* kSpecial = TR("Special repairs (each does one job; check says when you need one)");
+constexpr const char* kInspect = TR("Inspect");
+constexpr const char* kOperate = TR("Operate");
+constexpr const char* kLearn = TR("Learn");
 
-constexpr const char* kOnlyReads =
-    CORE_TEXT("core", "Only reads, so it cannot lose records. The broker may be running.");
+constexpr const char* kOnlyReads = TR("Only reads, so it cannot lose records. The broker may be running.");
 constexpr const char* kWritesOutput =
-    CORE_TEXT("core", "Writes only its output, so it cannot lose records. The broker may be running.");
+    TR("Writes only its output, so it cannot lose records. The broker may be running.");
 
-constexpr const char* kDidYouMean = CORE_TEXT("core", "%1; did you mean %2?");
+constexpr const char* kDidYouMean = TR("%1; did you mean %2?");
 
 /// In the order of the overview.
 constexpr CommandGuide kGuides[] = {
@@ -49,45 +47,40 @@ constexpr CommandGuide kGuides[] = {
     {"scrub", kDiagnose, "/var/lib/kafka/orders-0 -o for-support", kWritesOutput, "-o DIR"},
 
     {"repair", kRepair, "/var/lib/kafka --dry-run\nbroker-1 broker-2 broker-3",
-     CORE_TEXT("core",
-               "Can lose records: a repair may remove corrupt data, in which case its plan lists the offsets as lost. "
-               "With --lossless, no intact batch is lost. It does remove a log end that a crash has destroyed, with "
-               "any records that can still be read in its corrupt batches. seglens undo reverts the repair.")},
+     TR("Can lose records: a repair may remove corrupt data, in which case its plan lists the offsets as lost. "
+        "With --lossless, no intact batch is lost. It does remove a log end that a crash has destroyed, with "
+        "any records that can still be read in its corrupt batches. seglens undo reverts the repair.")},
     {"undo", kRepair, "/var/lib/kafka/orders-0",
-     CORE_TEXT("core", "Restores the state before the change, so any records that the change recovered will be missing "
-                       "again. It refuses to run if the files have changed since.")},
+     TR("Restores the state before the change, so any records that the change recovered will be missing "
+        "again. It refuses to run if the files have changed since.")},
     {"resume", kRepair, "/var/lib/kafka/orders-0",
-     CORE_TEXT("core", "Can lose the records that the interrupted plan listed as lost.")},
+     TR("Can lose the records that the interrupted plan listed as lost.")},
     {"history", kRepair, "/var/lib/kafka/orders-0",
-     CORE_TEXT("core", "Cannot lose records unless --drop is given: a dropped backup may hold the only copy of what a "
-                       "change removed.")},
+     TR("Cannot lose records unless --drop is given: a dropped backup may hold the only copy of what a "
+        "change removed.")},
 
     {"rebuild", kSpecial, "/var/lib/kafka/orders-0 --dry-run",
-     CORE_TEXT("core", "Cannot lose records: it does not change .log files. seglens undo reverts it.")},
+     TR("Cannot lose records: it does not change .log files. seglens undo reverts it.")},
     {"clean", kSpecial, "/var/lib/kafka --dry-run",
-     CORE_TEXT("core",
-               "Cannot lose records that the broker serves: it removes only leftover files. seglens undo reverts it.")},
+     TR("Cannot lose records that the broker serves: it removes only leftover files. seglens undo reverts it.")},
     {"salvage", kSpecial, "/var/lib/kafka/orders-0 -o salvaged",
-     CORE_TEXT("core", "Leaves PATH unchanged. The copy lacks the corrupt records, and the plan lists them as lost. "
-                       "seglens place puts "
-                       "the copy into service."),
+     TR("Leaves PATH unchanged. The copy lacks the corrupt records, and the plan lists them as lost. "
+        "seglens place puts "
+        "the copy into service."),
      "-o DIR"},
     {"place", kSpecial, "salvaged /var/lib/kafka/orders-0 --dry-run",
-     CORE_TEXT(
-         "core",
-         "Can lose records: the broker no longer sees records that are not in the copy. seglens undo reverts it.")},
+     TR("Can lose records: the broker no longer sees records that are not in the copy. seglens undo reverts it.")},
     {"rescue", kSpecial, "/var/lib/kafka -o /var/tmp/rescued\n/var/lib/kafka -o /var/tmp/rescued --put-back",
-     CORE_TEXT("core", "Cannot lose records. Run it before the broker stops, with the broker's user and group, and "
-                       "outside its container. It says when you can stop the broker, and ends after the broker. "
-                       "seglens undo reverts --put-back."),
+     TR("Cannot lose records. Run it before the broker stops, with the broker's user and group, and "
+        "outside its container. It says when you can stop the broker, and ends after the broker. "
+        "seglens undo reverts --put-back."),
      "-o DIR"},
     {"truncate", kSpecial, "/var/lib/kafka/orders-0 --to-offset 1700 --dry-run",
-     CORE_TEXT("core", "Removes all records at or after the given offset. You can restore them with seglens undo."),
-     "--to-offset O"},
+     TR("Removes all records at or after the given offset. You can restore them with seglens undo."), "--to-offset O"},
     {"recover", kSpecial, "/var/lib/kafka --dry-run",
-     CORE_TEXT("core", "Can lose records: like the broker, it discards the first corrupt batch that it reads and "
-                       "everything after it, "
-                       "intact or not. Try seglens repair first. seglens undo reverts it.")},
+     TR("Can lose records: like the broker, it discards the first corrupt batch that it reads and "
+        "everything after it, "
+        "intact or not. Try seglens repair first. seglens undo reverts it.")},
 
     {"info", kInspect, "/var/lib/kafka/orders-0", kOnlyReads},
     {"records", kInspect,
@@ -181,7 +174,7 @@ core::TextArg eitherOf(const std::vector<std::string>& names, const std::string&
 {
     core::TextArg all = core::arg::name(prefix + names.front());
     for (const std::string& name : std::span(names).subspan(1)) {
-        all = core::arg::text(core::sentence(CORE_TEXT("core", "%1 or %2"), {all, core::arg::name(prefix + name)}));
+        all = core::arg::text(core::sentence(TR("%1 or %2"), {all, core::arg::name(prefix + name)}));
     }
     return all;
 }
@@ -217,16 +210,14 @@ std::string programHelp(bool all, const Wording& say)
         return say(core::sentence(english, std::move(args)));
     };
     const auto heading = [&said](const char* english) {
-        return '\n' + said(CORE_TEXT("core", "%1:"), {core::arg::words(said(english))}) + '\n';
+        return '\n' + said(TR("%1:"), {core::arg::words(said(english))}) + '\n';
     };
 
-    std::string text =
-        said(CORE_TEXT("core", "Start here. It only reads, and tells you what is wrong and what to do:"));
+    std::string text = said(TR("Start here. It only reads, and tells you what is wrong and what to do:"));
     text += "\n\n  seglens check /var/lib/kafka /var/log/kafka/server.log\n\n";
-    text +=
-        wrappedHelp(said(CORE_TEXT("core", "Seglens inspects, checks and repairs the files of Apache Kafka brokers. A "
-                                           "PATH is a log directory, a partition, a file or an archive.")));
-    text += '\n' + said(CORE_TEXT("core", "Usage: %1"), {core::arg::name("seglens COMMAND PATH... [options]")}) + '\n';
+    text += wrappedHelp(said(TR("Seglens inspects, checks and repairs the files of Apache Kafka brokers. A "
+                                "PATH is a log directory, a partition, a file or an archive.")));
+    text += '\n' + said(TR("Usage: %1"), {core::arg::name("seglens COMMAND PATH... [options]")}) + '\n';
 
     // The commands, with a heading wherever their group changes.
     std::string_view group;
@@ -241,18 +232,16 @@ std::string programHelp(bool all, const Wording& say)
         text += helpEntry(guide.name, said(spec->help), kCommandColumn);
     }
 
-    text += heading(CORE_TEXT("core", "More"));
-    text += helpEntry("seglens-gui [PATH]",
-                      said(CORE_TEXT("core", "The GUI, with a timeline, index charts and a byte view")), kMoreColumn);
-    text += helpEntry("seglens help COMMAND",
-                      said(CORE_TEXT("core", "An example, the options, and whether it can lose records")), kMoreColumn);
-    if (!all) {
-        text +=
-            helpEntry("seglens help --all",
-                      said(CORE_TEXT("core", "All %1 commands"), {core::arg::count(std::ssize(kGuides))}), kMoreColumn);
-    }
-    text += helpEntry("seglens explain cases", said(CORE_TEXT("core", "Worked cases (中文: add --lang zh_CN)")),
+    text += heading(TR("More"));
+    text += helpEntry("seglens-gui [PATH]", said(TR("The GUI, with a timeline, index charts and a byte view")),
                       kMoreColumn);
+    text += helpEntry("seglens help COMMAND", said(TR("An example, the options, and whether it can lose records")),
+                      kMoreColumn);
+    if (!all) {
+        text += helpEntry("seglens help --all", said(TR("All %1 commands"), {core::arg::count(std::ssize(kGuides))}),
+                          kMoreColumn);
+    }
+    text += helpEntry("seglens explain cases", said(TR("Worked cases (中文: add --lang zh_CN)")), kMoreColumn);
     return text + "  seglens --version\n";
 }
 
@@ -265,22 +254,21 @@ std::string commandHelp(const CommandSpec& command, const Wording& say)
     const CommandGuide guide = known != nullptr ? *known : CommandGuide{};
     const std::string usage = commandUsageLine(command, guide);
 
-    std::string text =
-        fmt::format("{}\n\n{}\n{}\n\n{}\n", said(CORE_TEXT("core", "%1."), {core::arg::words(said(command.help))}),
-                    wrappedHelp(said(guide.effect)), said(CORE_TEXT("core", "Usage: %1"), {core::arg::name(usage)}),
-                    said(CORE_TEXT("core", "Example:")));
+    std::string text = fmt::format("{}\n\n{}\n{}\n\n{}\n", said(TR("%1."), {core::arg::words(said(command.help))}),
+                                   wrappedHelp(said(guide.effect)), said(TR("Usage: %1"), {core::arg::name(usage)}),
+                                   said(TR("Example:")));
     for (const std::string_view example : core::piecesOf(guide.example, "\n")) {
         text += fmt::format("  seglens {} {}\n", command.name, example);
     }
 
-    text += '\n' + said(CORE_TEXT("core", "Arguments:")) + '\n';
+    text += '\n' + said(TR("Arguments:")) + '\n';
     text += helpEntry(command.positional, said(command.positionalHelp), kOptionColumn);
     for (const OptionSpec& option : command.options) {
         const std::string letter = *option.letter == '\0' ? "" : fmt::format("-{},", option.letter);
         text += helpEntry(fmt::format("{}--{}{}{}", letter, option.name, option.isFlag() ? "" : " ", option.value),
                           said(option.help), kOptionColumn);
     }
-    return text + helpEntry("-h,--help", said(CORE_TEXT("core", "Print this help and exit")), kOptionColumn);
+    return text + helpEntry("-h,--help", said(TR("Print this help and exit")), kOptionColumn);
 }
 
 core::Text unknownCommandText(const std::string& word)
@@ -301,7 +289,7 @@ core::Text unknownCommandText(const std::string& word)
     } else if (names.empty() && core::statusOf(word)) { // a path without a command
         names = {"seglens check " + core::shellPath(word)};
     }
-    const core::Text text = core::sentence(CORE_TEXT("core", "unknown command %1"), {core::arg::name(word)});
+    const core::Text text = core::sentence(TR("unknown command %1"), {core::arg::name(word)});
     return names.empty() ? text : core::sentence(kDidYouMean, {core::arg::text(text), eitherOf(names, "")});
 }
 
@@ -310,8 +298,8 @@ core::Text unknownOptionText(const CommandSpec& command, const std::string& word
     constexpr std::size_t kMostOwners = 4;
     const std::string typed = word.substr(0, word.find('='));
     const std::string name = typed.substr(std::min(typed.find_first_not_of('-'), typed.size()));
-    const core::Text text = core::sentence(CORE_TEXT("core", "%1 has no option %2"),
-                                           {core::arg::name(command.name), core::arg::name(typed)});
+    const core::Text text =
+        core::sentence(TR("%1 has no option %2"), {core::arg::name(command.name), core::arg::name(typed)});
     if (const std::vector<std::string> names = likelyNames(name, command.options); !names.empty() && name.size() > 1) {
         return core::sentence(kDidYouMean, {core::arg::text(text), eitherOf(names, "--")});
     }
@@ -328,7 +316,7 @@ core::Text unknownOptionText(const CommandSpec& command, const std::string& word
     }
     return owners.empty() || owners.size() > kMostOwners
                ? text
-               : core::sentence(CORE_TEXT("core", "%1; that option belongs to %2"),
+               : core::sentence(TR("%1; that option belongs to %2"),
                                 {core::arg::text(text), core::arg::name(fmt::format("{}", fmt::join(owners, ", ")))});
 }
 

@@ -46,7 +46,7 @@ std::string progressText(std::uint64_t done, std::uint64_t total, std::chrono::m
     const bool known = total > 0 && done <= total;
     if (known) {
         text = say(core::sentence(
-            CORE_TEXT("core", "%1 of %2, %3 %"),
+            TR("%1 of %2, %3 %"),
             {core::arg::words(text), core::arg::words(sizeText(static_cast<double>(total))),
              core::arg::number(static_cast<int>(100.0 * static_cast<double>(done) / static_cast<double>(total)))}));
     }
@@ -55,7 +55,7 @@ std::string progressText(std::uint64_t done, std::uint64_t total, std::chrono::m
         // Thousands of tiny partitions can come first, and say nothing about the speed of the disk.
         if (known && done >= std::min(total / 20, kBytesForEstimate)) {
             text = say(core::sentence(
-                CORE_TEXT("core", "%1, %2 left"),
+                TR("%1, %2 left"),
                 {core::arg::words(text), core::arg::words(timeText(static_cast<double>(total - done) / rate))}));
         }
     }

@@ -50,7 +50,7 @@ int exitCodeOf(core::Errc code)
 
 core::Text sentenceOf(const core::Error& error)
 {
-    return error.filePos ? core::sentence(CORE_TEXT("core", "%1 (position %2)"),
+    return error.filePos ? core::sentence(TR("%1 (position %2)"),
                                           {core::arg::error(error), core::arg::name(std::to_string(*error.filePos))})
                          : error.message();
 }
@@ -164,7 +164,7 @@ bool Session::write(std::string_view text)
     }
     outputProblem_ = problem;
     if (problem != EPIPE) {
-        fail(kExitIo, say(CORE_TEXT("core", "cannot write to standard output: %1"),
+        fail(kExitIo, say(TR("cannot write to standard output: %1"),
                           {core::arg::words(std::generic_category().message(problem))}));
     }
     return false;
@@ -240,8 +240,7 @@ void Session::tellReadFailures()
     const std::set<std::string_view> tellThemselves = {"batches", "records", "check", "follow"};
     for (const std::string& file : readFailures_.shrunkFiles()) {
         if (!file.ends_with("index") && !tellThemselves.contains(arguments_.command)) { // each roll trims the indexes
-            note(CORE_TEXT("core", "%1 changed while it was being read; the result may be incomplete"),
-                 {core::arg::path(file)});
+            note(TR("%1 changed while it was being read; the result may be incomplete"), {core::arg::path(file)});
         }
     }
 }

@@ -21,15 +21,13 @@ bool readRelease(Session& session, core::Settings& settings)
     const std::string& text = session.arguments().release;
     const std::optional<core::TypedRelease> typed = core::parseTypedRelease(text);
     if (!typed) {
-        session.failUsage(
-            CORE_TEXT("core", "--release takes a Kafka version from 0.8 to %1, such as 3.9 or 3.9.1, not %2"),
-            {core::arg::name(core::releaseLines().front()), core::arg::path(text)});
+        session.failUsage(TR("--release takes a Kafka version from 0.8 to %1, such as 3.9 or 3.9.1, not %2"),
+                          {core::arg::name(core::releaseLines().front()), core::arg::path(text)});
         return false;
     }
     if (typed->confluent) {
-        session.note(
-            CORE_TEXT("core", "--release: reading %1 as a Confluent Platform version, which contains Kafka %2"),
-            {core::arg::path(text), core::arg::name(core::releaseText(typed->release))});
+        session.note(TR("--release: reading %1 as a Confluent Platform version, which contains Kafka %2"),
+                     {core::arg::path(text), core::arg::name(core::releaseText(typed->release))});
     }
     settings.release = typed->release;
     settings.releaseSource = core::SettingSource::Given;
@@ -46,7 +44,7 @@ void noteMistakenNames(Session& session, const std::string& path, std::string_vi
         const std::string_view meant = core::isSettingName(name) ? "" : core::settingMeantBy(name);
         if (core::isSettingName(meant) && told.insert(meant).second) {
             session.note(
-                CORE_TEXT("core", "--config-file %1: Kafka has no setting %2 and ignores it; did you mean %3?"),
+                TR("--config-file %1: Kafka has no setting %2 and ignores it; did you mean %3?"),
                 {core::arg::path(path), core::arg::path(std::string(name)), core::arg::name(std::string(meant))});
         }
     }
@@ -69,8 +67,8 @@ bool addConfigFile(Session& session, const std::string& path, core::Settings& se
         session.note("--config-file: %1", {core::arg::error(unread)});
     }
     if (read.value().used == 0) {
-        session.note(CORE_TEXT("core", "--config-file %1: no log settings found; expected server.properties, or the "
-                                       "output of kafka-configs.sh or kafka-topics.sh with --describe"),
+        session.note(TR("--config-file %1: no log settings found; expected server.properties, or the "
+                        "output of kafka-configs.sh or kafka-topics.sh with --describe"),
                      {core::arg::path(path)});
     }
     return true;
@@ -104,7 +102,7 @@ std::optional<core::Settings> settingsOf(Session& session)
                    : path;
     }
     if (settings.topics && settings.topics->size() == 1) {
-        session.note(CORE_TEXT("core", "--config-file: the topic settings apply only to partitions of %1"),
+        session.note(TR("--config-file: the topic settings apply only to partitions of %1"),
                      {core::arg::path(settings.topics->begin()->first)});
     }
     if (!arguments.release.empty()) {
@@ -121,19 +119,18 @@ std::optional<core::TimestampMs> readTimeOption(Session& session, const std::str
     const std::optional<std::string> plain = core::plainTime(text);
     const auto [form, time] = core::parseTypedTime(plain.value_or(""));
     if (!plain) {
-        session.failUsage(CORE_TEXT("core", "%1: %2 is no time of these years; use the form 2025-03-04T14:30Z, or "
-                                            "CreateTime:%2 for so many milliseconds since 1970"),
+        session.failUsage(TR("%1: %2 is no time of these years; use the form 2025-03-04T14:30Z, or "
+                             "CreateTime:%2 for so many milliseconds since 1970"),
                           {core::arg::name(option), core::arg::path(text)});
     } else if (form == Form::Ambiguous) {
-        session.failUsage(CORE_TEXT("core", "%1: day and month are ambiguous in %2; use YYYY-MM-DD"),
+        session.failUsage(TR("%1: day and month are ambiguous in %2; use YYYY-MM-DD"),
                           {core::arg::name(option), core::arg::path(text)});
     } else if (!time) {
-        session.failUsage(CORE_TEXT("core", "%1 takes ms since 1970 or ISO 8601, such as 2023-11-14T22:13:20+08:00"),
+        session.failUsage(TR("%1 takes ms since 1970 or ISO 8601, such as 2023-11-14T22:13:20+08:00"),
                           {core::arg::name(option)});
     } else if (form == Form::NoZone) {
-        session.note(
-            CORE_TEXT("core", "%1: no time zone given, assuming %2; for local time, append an offset such as +08:00"),
-            {core::arg::name(option), core::arg::time(time->value)});
+        session.note(TR("%1: no time zone given, assuming %2; for local time, append an offset such as +08:00"),
+                     {core::arg::name(option), core::arg::time(time->value)});
     }
     return time;
 }

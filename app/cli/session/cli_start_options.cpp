@@ -54,8 +54,7 @@ std::optional<std::set<std::string>> topicIdsOf(Session& session, const std::str
     const std::string_view text = core::textOf(content.value().bytes());
     if (text.size() > std::size_t{64} << 20 || core::hasMoreLinesThan(1'000'000, text) ||
         text.find('\0') != std::string_view::npos) {
-        session.failUsage(
-            CORE_TEXT("core", "--topic-ids: expected a UTF-8 text file of at most 64 MiB and 1 million lines"));
+        session.failUsage(TR("--topic-ids: expected a UTF-8 text file of at most 64 MiB and 1 million lines"));
         return std::nullopt;
     }
     core::LineReader lines(text);
@@ -72,9 +71,8 @@ std::optional<std::set<std::string>> topicIdsOf(Session& session, const std::str
             continue;
         }
         if (!(words >> second) || words >> surplus || !(isTopicId(first) || isTopicId(second))) {
-            session.failUsage(
-                CORE_TEXT("core", "--topic-ids: line %1 of %2 is not a topic name followed by a topic ID"),
-                {core::arg::name(std::to_string(line->number)), core::arg::path(path)});
+            session.failUsage(TR("--topic-ids: line %1 of %2 is not a topic name followed by a topic ID"),
+                              {core::arg::name(std::to_string(line->number)), core::arg::path(path)});
             return std::nullopt;
         }
         // The columns may be swapped, and a topic may be named like an ID. One ID too many makes no difference.
@@ -85,7 +83,7 @@ std::optional<std::set<std::string>> topicIdsOf(Session& session, const std::str
         }
     }
     if (ids.empty()) {
-        session.failUsage(CORE_TEXT("core", "--topic-ids: %1 lists no topic, so every partition would be a stray"),
+        session.failUsage(TR("--topic-ids: %1 lists no topic, so every partition would be a stray"),
                           {core::arg::path(path)});
         return std::nullopt;
     }
@@ -130,8 +128,7 @@ bool addLogDirs(Session& session, core::StartOptions& options)
             return false;
         }
         if (opened->opened.what != core::Opened::What::LogDir) {
-            session.failUsage(CORE_TEXT("core", "--log-dir expects a log directory, not %1"),
-                              {core::arg::name(opened->shown)});
+            session.failUsage(TR("--log-dir expects a log directory, not %1"), {core::arg::name(opened->shown)});
             return false;
         }
         options.otherLogDirs.push_back(opened->opened.directory);
@@ -186,7 +183,7 @@ bool hasOnlyCopiesOfOwnCluster(Session& session, const core::Case& subject)
         };
         if (logDir.isPeerCopy && std::ranges::none_of(subject.brokers(), mayBeItsPeer)) {
             session.fail(core::makeError(core::Errc::Refused,
-                                         CORE_TEXT("core", "--replica: %1 is from another cluster, with the ID %2"),
+                                         TR("--replica: %1 is from another cluster, with the ID %2"),
                                          {core::arg::path(logDir.directory->displayPath("")), core::arg::path(id)}));
             return false;
         }
@@ -215,17 +212,15 @@ void noteUnreadMetadata(Session& session, const core::Case& subject)
 {
     for (const core::Broker& broker : subject.brokers()) {
         if (broker.clusterError && broker.clusterError->code != core::Errc::Cancelled) {
-            session.note(CORE_TEXT("core", "The cluster metadata cannot be read and is ignored: %1"),
+            session.note(TR("The cluster metadata cannot be read and is ignored: %1"),
                          {core::arg::error(*broker.clusterError)});
         } else if (broker.cluster != nullptr && broker.cluster->skippedCount > 0) {
             const core::ClusterState::Skipped& first = broker.cluster->skipped.front();
             session.note(
                 broker.cluster->skippedCount == 1
-                    ? CORE_TEXT(
-                          "core",
-                          "The cluster metadata is only partly readable. It has %1 error, at position %2 of %3: %4")
-                    : CORE_TEXT("core", "The cluster metadata is only partly readable. It has %1 errors, the first at "
-                                        "position %2 of %3: %4"),
+                    ? TR("The cluster metadata is only partly readable. It has %1 error, at position %2 of %3: %4")
+                    : TR("The cluster metadata is only partly readable. It has %1 errors, the first at "
+                         "position %2 of %3: %4"),
                 {core::arg::name(std::to_string(broker.cluster->skippedCount)),
                  core::arg::name(std::to_string(first.pos.value)),
                  core::arg::path(pathOfMetadataFile(subject, broker, first.file)), core::arg::text(first.why)});
@@ -236,8 +231,8 @@ void noteUnreadMetadata(Session& session, const core::Case& subject)
 core::Case caseToStart(Session& session, const core::Case& subject)
 {
     if (subject.hasLiveCopy()) {
-        session.note(CORE_TEXT("core", "These files were copied from a running broker. They are treated as if the "
-                                       "broker had crashed, which is also how Kafka treats them at startup."));
+        session.note(TR("These files were copied from a running broker. They are treated as if the "
+                        "broker had crashed, which is also how Kafka treats them at startup."));
     }
     return subject.asCrashed();
 }
@@ -260,7 +255,7 @@ bool LazyCase::readSchemaFiles(bool filters)
     const Arguments& arguments = session_.arguments();
     if (!filters && !arguments.csv && payloadForm(arguments) != core::PayloadForm::Decoded) {
         if (!arguments.schemas.empty()) {
-            session_.note(CORE_TEXT("core", "--schema has no effect without --payload decoded"));
+            session_.note(TR("--schema has no effect without --payload decoded"));
         }
         return true;
     }

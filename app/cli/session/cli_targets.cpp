@@ -44,12 +44,11 @@ std::vector<core::Segment> segmentsOfFile(const core::PartitionDir& partition, c
 const char* whyNoBatches(FileKind kind)
 {
     if (core::isIndexKind(kind)) {
-        return CORE_TEXT("core", "%1 is not a .log or .checkpoint file. An index holds no records: seglens index lists "
-                                 "its entries, and the .log file of the same name has the records");
+        return TR("%1 is not a .log or .checkpoint file. An index holds no records: seglens index lists "
+                  "its entries, and the .log file of the same name has the records");
     }
-    return kind == FileKind::Foreign
-               ? CORE_TEXT("core", "%1 is not a .log or .checkpoint file")
-               : CORE_TEXT("core", "%1 is not a .log or .checkpoint file. seglens fields shows what is in it");
+    return kind == FileKind::Foreign ? TR("%1 is not a .log or .checkpoint file")
+                                     : TR("%1 is not a .log or .checkpoint file. seglens fields shows what is in it");
 }
 
 /// What people call archives so. Only tells them why a file that is none is not opened.
@@ -66,13 +65,11 @@ core::Error noSegments(const OpenedPath& path, const core::PartitionDir& partiti
         if (isArchiveName(file.entry.name) && file.entry.name.find(".log.") != std::string::npos) {
             return core::makeError(
                 core::Errc::Io,
-                CORE_TEXT("core",
-                          "%1 contains no log segments, only compressed files such as %2: decompress them first"),
+                TR("%1 contains no log segments, only compressed files such as %2: decompress them first"),
                 {core::arg::name(path.shown), core::arg::path(file.entry.name)});
         }
     }
-    return core::makeError(core::Errc::Io, CORE_TEXT("core", "%1 contains no log segments"),
-                           {core::arg::name(path.shown)});
+    return core::makeError(core::Errc::Io, TR("%1 contains no log segments"), {core::arg::name(path.shown)});
 }
 
 core::Result<Opened> openOnDisk(Session& session, const std::string& path, PathUse use)
@@ -91,7 +88,7 @@ core::Result<Opened> openOnDisk(Session& session, const std::string& path, PathU
         }
         return core::makeError(
             core::Errc::Refused,
-            CORE_TEXT("core", "%1 is not a log directory itself; pass the log directory that you want to change: %2"),
+            TR("%1 is not a log directory itself; pass the log directory that you want to change: %2"),
             {core::arg::path(path), core::arg::name(logDirPaths(opened))});
     }
     if (opened.match == Opened::Match::Nothing) {
@@ -116,8 +113,8 @@ core::Result<Opened> openOnDisk(Session& session, const std::string& path, PathU
     const core::Result<core::LogDirListing> listing = core::listLogDir(*literal.value().directory);
     if (listing && listing.value().partitionDirs.empty()) {
         return core::makeError(core::Errc::Refused,
-                               CORE_TEXT("core", "%1 contains only saved files; pass the partition or log directory "
-                                                 "that you want to change"),
+                               TR("%1 contains only saved files; pass the partition or log directory "
+                                  "that you want to change"),
                                {core::arg::path(path)});
     }
     return literal;
@@ -139,8 +136,7 @@ core::Result<Opened> openAny(Session& session, const std::string& path, PathUse 
     }
     if (session.streams().inIsTerminal || session.streams().in < 0) {
         return core::makeError(
-            core::Errc::Io,
-            CORE_TEXT("core", "- reads a tar stream from standard input, but standard input is not a pipe or file"));
+            core::Errc::Io, TR("- reads a tar stream from standard input, but standard input is not a pipe or file"));
     }
     return core::openStream(session.streams().in, "-", session.context());
 }
@@ -152,7 +148,7 @@ void tell(Session& session, const core::OpenedArchive& archive)
         session.note(note);
     }
     if (archive.damage) {
-        session.fail(core::makeError(archive.damage->code, CORE_TEXT("core", "%1; the output can be incomplete"),
+        session.fail(core::makeError(archive.damage->code, TR("%1; the output can be incomplete"),
                                      {core::arg::error(*archive.damage)}, archive.damage->filePos));
     }
 }
@@ -209,8 +205,8 @@ public:
         }
         // One of a broker's disks can still be empty.
         if (!empty_.empty() && empty_.size() == session_.arguments().paths.size()) {
-            session_.fail(core::makeError(core::Errc::Io, CORE_TEXT("core", "%1 holds no partition"),
-                                          {core::arg::name(empty_.front())}));
+            session_.fail(
+                core::makeError(core::Errc::Io, TR("%1 holds no partition"), {core::arg::name(empty_.front())}));
         }
     }
 
@@ -277,8 +273,7 @@ private:
         target.segments = target.partition.segments;
         for (const core::DirEntry& entry : target.partition.oddEntries) {
             if (opened.what != Opened::What::File && core::parseFileName(entry.name).holdsBatches()) {
-                session_.note(CORE_TEXT("core", "skipped %1: not a regular file"),
-                              {core::arg::path(core::joinPath(dir, entry.name))});
+                session_.note(TR("skipped %1: not a regular file"), {core::arg::path(core::joinPath(dir, entry.name))});
             }
         }
         if (session_.arguments().paths.size() > 1) {
@@ -291,10 +286,10 @@ private:
             target.file = opened.file;
             target.segments = segmentsOfFile(target.partition, opened.file);
             if (!batchesWanted_ && core::parseFileName(opened.file).kind == FileKind::Foreign) {
-                session_.fail(core::makeError(
-                    core::Errc::Unsupported,
-                    CORE_TEXT("core", "%1 is not one of the files that Kafka keeps in a partition or log directory"),
-                    {core::arg::name(path.shown)}));
+                session_.fail(
+                    core::makeError(core::Errc::Unsupported,
+                                    TR("%1 is not one of the files that Kafka keeps in a partition or log directory"),
+                                    {core::arg::name(path.shown)}));
                 return;
             }
             if (batchesWanted_ && target.segments.empty()) {
@@ -343,12 +338,11 @@ core::Result<Opened> openOnce(Session& session, const std::string& path, PathUse
         tell(session, *opened.value().archive);
     } else if (opened.value().what == Opened::What::File && isArchiveName(opened.value().file)) {
         const core::Result<core::FileContent> content = core::openDiskFile(path);
-        return !content ? content.error()
-                        : core::makeError(
-                              core::Errc::Unsupported,
-                              CORE_TEXT("core",
-                                        "%1 has an archive extension but is not an archive, or its header is corrupt"),
-                              {core::arg::path(path)});
+        return !content
+                   ? content.error()
+                   : core::makeError(core::Errc::Unsupported,
+                                     TR("%1 has an archive extension but is not an archive, or its header is corrupt"),
+                                     {core::arg::path(path)});
     }
     tellTakenAs(session, opened.value());
     session.openedPaths().emplace(path, opened.value());
@@ -390,11 +384,11 @@ bool refuseManyFiles(Session& session, const OpenedPath& path)
     }
     session.fail(core::makeError(core::Errc::Io,
                                  path.opened.archive != nullptr
-                                     ? CORE_TEXT("core", "%1 contains more than one file; %2 expects a file")
-                                     : CORE_TEXT("core", "%1 is a directory; %2 expects a file"),
+                                     ? TR("%1 contains more than one file; %2 expects a file")
+                                     : TR("%1 is a directory; %2 expects a file"),
                                  {core::arg::name(path.shown), core::arg::name(session.arguments().command)}));
     if (const std::string command = commandForOneFile(session.arguments(), path.opened); !command.empty()) {
-        session.note(session.say(CORE_TEXT("core", "Try:")) + ' ' + command);
+        session.note(session.say(TR("Try:")) + ' ' + command);
     }
     return true;
 }
@@ -404,8 +398,7 @@ bool refuseArchive(Session& session, const OpenedPath& path)
     if (path.opened.archive == nullptr) {
         return false;
     }
-    session.fail(core::makeError(core::Errc::Refused,
-                                 CORE_TEXT("core", "%1 is an archive and cannot be modified: extract it first"),
+    session.fail(core::makeError(core::Errc::Refused, TR("%1 is an archive and cannot be modified: extract it first"),
                                  {core::arg::name(path.shown)}));
     return true;
 }

@@ -61,7 +61,7 @@ constexpr CommandHabit kCommandHabits[] = {
     {"produce console-producer delete-records compact acls leader-election", kNeedsCluster},
 };
 
-constexpr const char* kPrintReport = CORE_TEXT("core", "%1 For a PDF, print the HTML report from a browser.");
+constexpr const char* kPrintReport = TR("%1 For a PDF, print the HTML report from a browser.");
 
 constexpr OptionHabit kOptionHabits[] = {
     // Unix. "-5" arrives as "-n 5".
@@ -170,9 +170,9 @@ constexpr OptionHabit kOptionHabits[] = {
     {"", "--no-color --no-colour", "", "--color never"},
     {"records find", "--payload", "json avro protobuf msgpack cbor bson string utf8", "--payload decoded"},
     {"find", "--payload", "raw", "--payload decoded",
-     CORE_TEXT("core", "%1 To get one value as it is stored, use seglens records with --payload raw.")},
+     TR("%1 To get one value as it is stored, use seglens records with --payload raw.")},
     {"records", "-f --format", "<format>", "",
-     CORE_TEXT("core", "%1 There is no format string: to choose fields, add --csv, or --jsonl and use jq.")},
+     TR("%1 There is no format string: to choose fields, add --csv, or --jsonl and use jq.")},
     {"records",
      "-K -D -s -r --property --formatter-property --formatter --key-deserializer --value-deserializer "
      "--key-decoder-class --value-decoder-class --schema-registry --schema-registry-url",

@@ -16,36 +16,34 @@ using namespace option_groups;
 CommandSpec monitorSpec()
 {
     const Options own = {
-        {.name = "watch",
-         .target = &Arguments::watch,
-         .help = CORE_TEXT("core", "Sample repeatedly and show the growth")},
+        {.name = "watch", .target = &Arguments::watch, .help = TR("Sample repeatedly and show the growth")},
         {.name = "interval",
          .value = "SECONDS",
          .target = &Arguments::intervalSeconds,
-         .help = CORE_TEXT("core", "Time between samples (default: 5)")},
+         .help = TR("Time between samples (default: 5)")},
         {.name = "format",
          .value = "FORMAT",
          .target = &Arguments::metricsFormat,
-         .help = CORE_TEXT("core", "Print text (default) or prometheus metrics"),
+         .help = TR("Print text (default) or prometheus metrics"),
          .choices = {"text", "prometheus"}},
         {.name = "output",
          .value = "FILE",
          .target = &Arguments::reportFile,
-         .help = CORE_TEXT("core", "Replace this .prom file atomically with the metrics"),
+         .help = TR("Replace this .prom file atomically with the metrics"),
          .path = true,
          .letter = "o"},
         {.name = "now",
          .value = "T",
          .target = &Arguments::now,
-         .help = CORE_TEXT("core", "Reference time (default: the current time if a broker is running, otherwise the "
-                                   "time of the newest file)")},
+         .help = TR("Reference time (default: the current time if a broker is running, otherwise the "
+                    "time of the newest file)")},
     };
 
     return {.name = "monitor",
-            .help = CORE_TEXT("core", "Show disk use by topic and its growth, also as Prometheus metrics"),
+            .help = TR("Show disk use by topic and its growth, also as Prometheus metrics"),
             .positionalHelp = kDirHelp,
-            .options = joined({own, limit(CORE_TEXT("core", "With --watch, stop after N samples")), config(), release(),
-                               source(), threads(), output()})};
+            .options = joined({own, limit(TR("With --watch, stop after N samples")), config(), release(), source(),
+                               threads(), output()})};
 }
 
 CommandSpec moveSpec()
@@ -54,55 +52,54 @@ CommandSpec moveSpec()
         {.name = "partition",
          .value = "TOPIC-N",
          .target = &Arguments::partitionNames,
-         .help = CORE_TEXT("core", "Move this partition instead of balancing; repeatable"),
+         .help = TR("Move this partition instead of balancing; repeatable"),
          .list = true},
         {.name = "drain",
          .value = "DIR",
          .target = &Arguments::drainDir,
-         .help = CORE_TEXT("core", "Move all partitions out of this log directory"),
+         .help = TR("Move all partitions out of this log directory"),
          .path = true},
         {.name = "to",
          .value = "DIR",
          .target = &Arguments::targetDir,
-         .help = CORE_TEXT("core", "Move only into this log directory"),
+         .help = TR("Move only into this log directory"),
          .path = true},
         {.name = "assignment",
          .value = "FILE",
          .target = &Arguments::assignmentFile,
-         .help =
-             CORE_TEXT("core", "Current replicas, from kafka-topics.sh --describe (default: from the metadata log)"),
+         .help = TR("Current replicas, from kafka-topics.sh --describe (default: from the metadata log)"),
          .path = true},
         {.name = "output",
          .value = "FILE",
          .target = &Arguments::reportFile,
-         .help = CORE_TEXT("core", "Write the reassignment JSON to this new file"),
+         .help = TR("Write the reassignment JSON to this new file"),
          .path = true,
          .letter = "o"},
         {.name = "bootstrap-server",
          .value = "ADDRESS",
          .target = &Arguments::bootstrapServer,
-         .help = CORE_TEXT("core", "The broker address to use in the printed commands (default: localhost:9092)")},
+         .help = TR("The broker address to use in the printed commands (default: localhost:9092)")},
         {.name = "throttle",
          .value = "BYTES",
          .target = &Arguments::throttleBytes,
-         .help = CORE_TEXT("core", "The throttle rate per second to use in the printed commands")},
+         .help = TR("The throttle rate per second to use in the printed commands")},
         {.name = "verify",
          .value = "FILE",
          .target = &Arguments::verifiedPlan,
-         .help = CORE_TEXT("core", "Show the progress of this reassignment and verify the moved replicas"),
+         .help = TR("Show the progress of this reassignment and verify the moved replicas"),
          .path = true},
     };
 
     return {.name = "move",
-            .help = CORE_TEXT("core", "Plan and verify moving partitions between a broker's disks"),
-            .positionalHelp = CORE_TEXT("core", "The log directories of one broker, as in its log.dirs"),
+            .help = TR("Plan and verify moving partitions between a broker's disks"),
+            .positionalHelp = TR("The log directories of one broker, as in its log.dirs"),
             .options = joined({own, threads(), output()})};
 }
 
 CommandSpec adviseSpec()
 {
     return {.name = "advise",
-            .help = CORE_TEXT("core", "Suggest segment, index, batching and compression settings"),
+            .help = TR("Suggest segment, index, batching and compression settings"),
             .positionalHelp = kDirHelp,
             .options = joined({config(), release(), source(), threads(), output()})};
 }
@@ -112,12 +109,12 @@ CommandSpec scrubSpec()
     const Options own = {{.name = "output",
                           .value = "DIR",
                           .target = &Arguments::outputDir,
-                          .help = CORE_TEXT("core", "A new or empty directory for the copy"),
+                          .help = TR("A new or empty directory for the copy"),
                           .path = true,
                           .letter = "o",
                           .needed = true}};
     return {.name = "scrub",
-            .help = CORE_TEXT("core", "Write a copy without keys, values, headers and credentials"),
+            .help = TR("Write a copy without keys, values, headers and credentials"),
             .positionalHelp = kPathHelp,
             .single = true,
             .options = joined({own, threads(), output()})};

@@ -21,14 +21,12 @@ Options joined(std::initializer_list<Options> parts)
 Options output()
 {
     const Options formats = {
-        {.name = "json", .target = &Arguments::json, .help = CORE_TEXT("core", "Print one JSON document")},
-        {.name = "jsonl",
-         .target = &Arguments::jsonl,
-         .help = CORE_TEXT("core", "Stream the results as JSON, one object per line")},
+        {.name = "json", .target = &Arguments::json, .help = TR("Print one JSON document")},
+        {.name = "jsonl", .target = &Arguments::jsonl, .help = TR("Stream the results as JSON, one object per line")},
         {.name = "color",
          .value = "WHEN",
          .target = &Arguments::color,
-         .help = CORE_TEXT("core", "Use colours: auto (on a terminal), always or never"),
+         .help = TR("Use colours: auto (on a terminal), always or never"),
          .choices = {"auto", "always", "never"}},
     };
     return joined({language(), formats});
@@ -39,8 +37,7 @@ Options language()
     return {{.name = "lang",
              .value = "LANGUAGE",
              .target = &Arguments::reportLanguage,
-             .help = CORE_TEXT(
-                 "core", "en or zh_CN (default: the locale on a terminal, otherwise en). JSON is always in English"),
+             .help = TR("en or zh_CN (default: the locale on a terminal, otherwise en). JSON is always in English"),
              .choices = {"en", "zh_CN"}}};
 }
 
@@ -49,33 +46,31 @@ Options threads()
     return {{.name = "threads",
              .value = "N",
              .target = &Arguments::threads,
-             .help = CORE_TEXT("core", "Use up to N threads (default: one per core)")}};
+             .help = TR("Use up to N threads (default: one per core)")}};
 }
 
 Options payload()
 {
-    return {
-        {.name = "payload",
-         .value = "FORM",
-         .target = &Arguments::payload,
-         .help = CORE_TEXT("core", "Show keys, values and headers as text, hex or base64 (default: sizes and a hash)"),
-         .choices = {"text", "hex", "base64"}}};
+    return {{.name = "payload",
+             .value = "FORM",
+             .target = &Arguments::payload,
+             .help = TR("Show keys, values and headers as text, hex or base64 (default: sizes and a hash)"),
+             .choices = {"text", "hex", "base64"}}};
 }
 
 Options decodedPayload()
 {
     Options options = payload();
     options.front().help =
-        CORE_TEXT("core", "Show keys, values and headers as text, hex, base64, or decoded by their schema or format "
-                          "(default: sizes and a hash)");
+        TR("Show keys, values and headers as text, hex, base64, or decoded by their schema or format "
+           "(default: sizes and a hash)");
     options.front().choices.push_back("decoded");
-    options.push_back(
-        {.name = "schema",
-         .value = "FILE",
-         .target = &Arguments::schemas,
-         .help = CORE_TEXT("core", "An .avsc or .proto file, a JSON Schema, a descriptor set or a registry export to "
-                                   "use if _schemas is not available. Repeatable; use key=FILE for keys"),
-         .path = true});
+    options.push_back({.name = "schema",
+                       .value = "FILE",
+                       .target = &Arguments::schemas,
+                       .help = TR("An .avsc or .proto file, a JSON Schema, a descriptor set or a registry export to "
+                                  "use if _schemas is not available. Repeatable; use key=FILE for keys"),
+                       .path = true});
     return options;
 }
 
@@ -87,8 +82,8 @@ Options limit(const char* help)
 Options range()
 {
     return {
-        {.name = "from", .value = "O", .target = &Arguments::from, .help = CORE_TEXT("core", "Start at offset O")},
-        {.name = "to", .value = "O", .target = &Arguments::to, .help = CORE_TEXT("core", "Stop after offset O")},
+        {.name = "from", .value = "O", .target = &Arguments::from, .help = TR("Start at offset O")},
+        {.name = "to", .value = "O", .target = &Arguments::to, .help = TR("Stop after offset O")},
     };
 }
 
@@ -97,11 +92,11 @@ Options config()
     return {{.name = "config",
              .value = "NAME=VALUE",
              .target = &Arguments::config,
-             .help = CORE_TEXT("core", "A topic or broker config, by its Kafka name; repeatable")},
+             .help = TR("A topic or broker config, by its Kafka name; repeatable")},
             {.name = "config-file",
              .value = "FILE",
              .target = &Arguments::configFiles,
-             .help = CORE_TEXT("core", "Read settings from server.properties or saved --describe output; repeatable"),
+             .help = TR("Read settings from server.properties or saved --describe output; repeatable"),
              .path = true}};
 }
 
@@ -110,8 +105,7 @@ Options release()
     return {{.name = "release",
              .value = "R",
              .target = &Arguments::release,
-             .help = CORE_TEXT("core",
-                               "The broker's Kafka version, such as 3.9 or 3.9.1 (default: inferred from the files)")}};
+             .help = TR("The broker's Kafka version, such as 3.9 or 3.9.1 (default: inferred from the files)")}};
 }
 
 Options failOn()
@@ -119,7 +113,7 @@ Options failOn()
     return {{.name = "fail-on",
              .value = "SEVERITY",
              .target = &Arguments::failOn,
-             .help = CORE_TEXT("core", "Exit with 1 on findings of this severity or worse (default: degraded)"),
+             .help = TR("Exit with 1 on findings of this severity or worse (default: degraded)"),
              .choices = {"fatal", "offline", "loss", "wrong", "degraded", "info", "never"}}};
 }
 
@@ -128,7 +122,7 @@ Options backup()
     return {{.name = "backup",
              .value = "DIR",
              .target = &Arguments::backup,
-             .help = CORE_TEXT("core", "Directory for backups and journals (default: $XDG_STATE_HOME/seglens)"),
+             .help = TR("Directory for backups and journals (default: $XDG_STATE_HOME/seglens)"),
              .path = true}};
 }
 
@@ -137,26 +131,24 @@ Options intoCopy()
     return {{.name = "output",
              .value = "DIR",
              .target = &Arguments::outputDir,
-             .help = CORE_TEXT("core", "Write the result to a copy and leave PATH unchanged"),
+             .help = TR("Write the result to a copy and leave PATH unchanged"),
              .path = true,
              .letter = "o"}};
 }
 
 Options changing()
 {
-    return joined({{{.name = "dry-run",
-                     .target = &Arguments::dryRun,
-                     .help = CORE_TEXT("core", "Print the plan without changing anything"),
-                     .letter = "n"},
-                    {.name = "yes",
-                     .target = &Arguments::yes,
-                     .help = CORE_TEXT("core", "Do not ask for confirmation"),
-                     .letter = "y"},
-                    {.name = "verbose",
-                     .target = &Arguments::verbose,
-                     .help = CORE_TEXT("core", "List every file in the plan, and the preconditions that are met"),
-                     .letter = "v"}},
-                   backup()});
+    return joined(
+        {{{.name = "dry-run",
+           .target = &Arguments::dryRun,
+           .help = TR("Print the plan without changing anything"),
+           .letter = "n"},
+          {.name = "yes", .target = &Arguments::yes, .help = TR("Do not ask for confirmation"), .letter = "y"},
+          {.name = "verbose",
+           .target = &Arguments::verbose,
+           .help = TR("List every file in the plan, and the preconditions that are met"),
+           .letter = "v"}},
+         backup()});
 }
 
 Options start()
@@ -164,8 +156,7 @@ Options start()
     return {{.name = "start",
              .value = "KIND",
              .target = &Arguments::start,
-             .help = CORE_TEXT("core",
-                               "Assume a clean or unclean shutdown; auto (default) checks for the clean shutdown file"),
+             .help = TR("Assume a clean or unclean shutdown; auto (default) checks for the clean shutdown file"),
              .choices = {"clean", "unclean", "auto"}}};
 }
 
@@ -175,8 +166,7 @@ Options source()
         {.name = "source",
          .value = "SOURCE",
          .target = &Arguments::source,
-         .help = CORE_TEXT(
-             "core",
+         .help = TR(
              "Why there is no clean shutdown file: live-copy (the files were copied from a running broker) or crashed"),
          .choices = {"live-copy", "crashed"}}};
 }
@@ -187,13 +177,13 @@ Options brokerStart()
         {.name = "topic-ids",
          .value = "FILE",
          .target = &Arguments::topicIds,
-         .help = CORE_TEXT("core", "The cluster's topics, one name and topic ID per line (default: read from the "
-                                   "metadata log; if there is no metadata log, any id is accepted)"),
+         .help = TR("The cluster's topics, one name and topic ID per line (default: read from the "
+                    "metadata log; if there is no metadata log, any id is accepted)"),
          .path = true},
         {.name = "log-dir",
          .value = "DIR",
          .target = &Arguments::logDirs,
-         .help = CORE_TEXT("core", "Another log directory of the same broker; repeatable"),
+         .help = TR("Another log directory of the same broker; repeatable"),
          .path = true},
     };
     return joined({start(), own});
@@ -204,7 +194,7 @@ Options fileNow()
     return {{.name = "now",
              .value = "T",
              .target = &Arguments::now,
-             .help = CORE_TEXT("core", "Reference time for ages (default: the time of the newest file)")}};
+             .help = TR("Reference time for ages (default: the time of the newest file)")}};
 }
 
 Options judging()
@@ -213,17 +203,15 @@ Options judging()
         {.name = "depth",
          .value = "DEPTH",
          .target = &Arguments::depth,
-         .help = CORE_TEXT(
-             "core",
-             "How much to read: glance (no log scan), walk (batch headers and checksums) or decode (every record, "
-             "the default)"),
+         .help =
+             TR("How much to read: glance (no log scan), walk (batch headers and checksums) or decode (every record, "
+                "the default)"),
          .choices = {"glance", "walk", "decode"}},
         {.name = "now",
          .value = "T",
          .target = &Arguments::now,
-         .help = CORE_TEXT(
-             "core",
-             "Reference time for ages (default: the latest time in the files, or now if the broker is running)")},
+         .help =
+             TR("Reference time for ages (default: the latest time in the files, or now if the broker is running)")},
     };
 }
 
@@ -232,8 +220,7 @@ Options startupTime()
     return {{.name = "now",
              .value = "T",
              .target = &Arguments::now,
-             .help = CORE_TEXT(
-                 "core",
+             .help = TR(
                  "The time of the startup, which decides whether producers have expired (default: the current time)")}};
 }
 

@@ -10,10 +10,10 @@ namespace app::option_groups {
 
 using Options = std::vector<OptionSpec>;
 
-constexpr const char* kDiskPathHelp = CORE_TEXT("core", "A log directory, a partition directory or a single file");
+constexpr const char* kDiskPathHelp = TR("A log directory, a partition directory or a single file");
 constexpr const char* kPathHelp =
-    CORE_TEXT("core", "A log directory, a partition directory, a single file, an archive, or - for a tar stream");
-constexpr const char* kDirHelp = CORE_TEXT("core", "A log directory or a partition directory");
+    TR("A log directory, a partition directory, a single file, an archive, or - for a tar stream");
+constexpr const char* kDirHelp = TR("A log directory or a partition directory");
 
 Options joined(std::initializer_list<Options> parts);
 /// --lang, --json, --jsonl and --color.

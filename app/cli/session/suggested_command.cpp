@@ -382,9 +382,8 @@ private:
 
 SuggestedCommand referralToKafka()
 {
-    return {core::sentence(CORE_TEXT(
-        "core",
-        "Seglens works on a broker's files, and does not connect to a cluster. Use Kafka's own tools for that."))};
+    return {core::sentence(
+        TR("Seglens works on a broker's files, and does not connect to a cluster. Use Kafka's own tools for that."))};
 }
 
 /// What is wrong with the line as it was typed. Empty if it has no habit.
@@ -392,7 +391,7 @@ core::Text habitProblem(const std::string& typedCommand, std::string_view sugges
 {
     using core::arg::name;
     if (!typedCommand.empty() && commandNamed(typedCommand) == nullptr) {
-        return core::sentence(CORE_TEXT("core", "unknown command %1; did you mean %2?"),
+        return core::sentence(TR("unknown command %1; did you mean %2?"),
                               {name(typedCommand), name(std::string(suggested))});
     }
     const bool isOfDumpLog = typedCommand.empty() && suggested == "dump";
@@ -400,11 +399,11 @@ core::Text habitProblem(const std::string& typedCommand, std::string_view sugges
         return {};
     }
     if (typedCommand.empty()) {
-        return core::sentence(CORE_TEXT("core", "a command is required."));
+        return core::sentence(TR("a command is required."));
     }
-    return asMeant.foreignOption().empty() ? core::sentence(CORE_TEXT("core", "PATH is required."))
-                                           : core::sentence(CORE_TEXT("core", "%1 does not take %2."),
-                                                            {name(typedCommand), name(asMeant.foreignOption())});
+    return asMeant.foreignOption().empty()
+               ? core::sentence(TR("PATH is required."))
+               : core::sentence(TR("%1 does not take %2."), {name(typedCommand), name(asMeant.foreignOption())});
 }
 
 /// The tool whose syntax the line has. For one of our commands, it only names that.
@@ -477,11 +476,10 @@ std::optional<SuggestedCommand> suggestedCommand(std::vector<std::string> args)
         if (!isUnderstood && command == "repair" && std::ranges::count(result.words, "--dry-run") == 0) {
             continue;
         }
-        result.problem =
-            translation.lacksPath()
-                ? core::sentence(CORE_TEXT("core", "%1 Seglens reads files: LOG_DIR is one of the broker's log.dirs."),
-                                 {core::arg::text(problem)})
-                : problem;
+        result.problem = translation.lacksPath()
+                             ? core::sentence(TR("%1 Seglens reads files: LOG_DIR is one of the broker's log.dirs."),
+                                              {core::arg::text(problem)})
+                             : problem;
         if (translation.remark() != nullptr) {
             result.problem = core::sentence(translation.remark(), {core::arg::text(result.problem)});
         }

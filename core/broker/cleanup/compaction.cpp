@@ -94,54 +94,46 @@ Text cleanerStateText(const CompactionForecast& forecast)
         arg::number(std::lround(forecast.settings.minDirtyRatio * 100))};
     switch (forecast.state) {
     case CleanerState::Due:
-        return sentence(
-            CORE_TEXT("core", "Compaction is due: the dirty ratio of %1 % exceeds min.cleanable.dirty.ratio (%2 %)."),
-            ratios);
+        return sentence(TR("Compaction is due: the dirty ratio of %1 % exceeds min.cleanable.dirty.ratio (%2 %)."),
+                        ratios);
     case CleanerState::DueByLag:
-        return sentence(
-            CORE_TEXT("core", "Compaction is due: a dirty segment is older than max.compaction.lag.ms (%1)."),
-            {arg::duration(forecast.settings.maxLagMs.value_or(0))});
+        return sentence(TR("Compaction is due: a dirty segment is older than max.compaction.lag.ms (%1)."),
+                        {arg::duration(forecast.settings.maxLagMs.value_or(0))});
     case CleanerState::NotCompacted:
-        return sentence(
-            forecast.policy.known
-                ? CORE_TEXT("core", "The log cleaner skips this log: cleanup.policy does not include compact.")
-                : CORE_TEXT("core", "This log is assumed not to be compacted: cleanup.policy is unknown, and there is "
-                                    "no cleaner checkpoint."));
+        return sentence(forecast.policy.known
+                            ? TR("The log cleaner skips this log: cleanup.policy does not include compact.")
+                            : TR("This log is assumed not to be compacted: cleanup.policy is unknown, and there is "
+                                 "no cleaner checkpoint."));
     case CleanerState::Disabled:
-        return sentence(CORE_TEXT("core", "The log cleaner is disabled on this broker."));
+        return sentence(TR("The log cleaner is disabled on this broker."));
     case CleanerState::Corrupt:
-        return sentence(CORE_TEXT("core", "Segment %1 is corrupt, so compaction can't be predicted. The log cleaner "
-                                          "may mark the partition as uncleanable."),
+        return sentence(TR("Segment %1 is corrupt, so compaction can't be predicted. The log cleaner "
+                           "may mark the partition as uncleanable."),
                         {arg::offset(forecast.firstCorrupt.value_or(Offset{}).value)});
     case CleanerState::BelowRatio:
         return sentence(
-            CORE_TEXT(
-                "core",
-                "The log cleaner is idle: the dirty ratio of %1 % does not exceed min.cleanable.dirty.ratio (%2 %)."),
+            TR("The log cleaner is idle: the dirty ratio of %1 % does not exceed min.cleanable.dirty.ratio (%2 %)."),
             ratios);
     case CleanerState::NothingCleanable:
         break;
     }
-    return sentence(
-        CORE_TEXT("core", "The log cleaner is idle: there is no dirty data below the first uncleanable offset %1."),
-        {arg::offset(forecast.range.firstUncleanable.value)});
+    return sentence(TR("The log cleaner is idle: there is no dirty data below the first uncleanable offset %1."),
+                    {arg::offset(forecast.range.firstUncleanable.value)});
 }
 
 Text uncleanableText(const CompactionForecast& forecast)
 {
     const TextArg offset = arg::offset(forecast.range.firstUncleanable.value);
     if (forecast.range.reason == UncleanableReason::OpenTransaction && forecast.oldestOpen) {
-        return sentence(
-            CORE_TEXT("core", "Cleaning stops at offset %1: producer %2 has an open transaction from offset %3."),
-            {offset, arg::number(forecast.oldestOpen->producerId),
-             arg::offset(forecast.oldestOpen->currentTxnFirstOffset.value)});
+        return sentence(TR("Cleaning stops at offset %1: producer %2 has an open transaction from offset %3."),
+                        {offset, arg::number(forecast.oldestOpen->producerId),
+                         arg::offset(forecast.oldestOpen->currentTxnFirstOffset.value)});
     }
     if (forecast.range.tooYoungUntil) {
-        return sentence(
-            CORE_TEXT("core", "Cleaning stops at offset %1: min.compaction.lag.ms protects that segment until %2."),
-            {offset, arg::time(forecast.range.tooYoungUntil->value)});
+        return sentence(TR("Cleaning stops at offset %1: min.compaction.lag.ms protects that segment until %2."),
+                        {offset, arg::time(forecast.range.tooYoungUntil->value)});
     }
-    return sentence(CORE_TEXT("core", "Cleaning stops at offset %1: the active segment is never compacted."), {offset});
+    return sentence(TR("Cleaning stops at offset %1: the active segment is never compacted."), {offset});
 }
 
 Text cleanerPassText(const CompactionForecast& forecast)
@@ -150,11 +142,11 @@ Text cleanerPassText(const CompactionForecast& forecast)
         return {};
     }
     const SegmentCleaning& total = forecast.total;
-    return sentence(
-        CORE_TEXT("core", "One pass up to offset %1 removes %2 of %3 records and changes the log size from %4 to %5."),
-        {arg::offset(forecast.passEnd->value), arg::count(static_cast<std::int64_t>(total.removedRecords())),
-         arg::count(static_cast<std::int64_t>(total.records)), arg::fileSize(total.bytes),
-         arg::fileSize(total.bytesAfter)});
+    return sentence(TR("One pass up to offset %1 removes %2 of %3 records and changes the log size from %4 to %5."),
+                    {arg::offset(forecast.passEnd->value),
+                     arg::count(static_cast<std::int64_t>(total.removedRecords())),
+                     arg::count(static_cast<std::int64_t>(total.records)), arg::fileSize(total.bytes),
+                     arg::fileSize(total.bytesAfter)});
 }
 
 } // namespace core

@@ -74,8 +74,7 @@ private:
             SegmentFate& fate = out_.segments[i];
             fate.sentence = sentenceOf(fate);
             if (fate.rule == RetentionRule::Time && out_.isLimitAssumed) {
-                fate.sentence =
-                    sentence(CORE_TEXT("core", "%1 %2"), {arg::text(fate.sentence), arg::text(assumedLimitSentence())});
+                fate.sentence = sentence(TR("%1 %2"), {arg::text(fate.sentence), arg::text(assumedLimitSentence())});
             }
         }
         sumUp();
@@ -123,7 +122,7 @@ private:
 
     Error unknownWithout(const DirEntry& file) const
     {
-        return makeError(Errc::Io, CORE_TEXT("core", "what retention deletes is unknown, because %1 cannot be read"),
+        return makeError(Errc::Io, TR("what retention deletes is unknown, because %1 cannot be read"),
                          {arg::path(joinPath(partition_.dir, file.name))});
     }
 
@@ -281,13 +280,12 @@ private:
     {
         if (fate.rule == RetentionRule::Size || fate.rule == RetentionRule::Time) {
             return sentence(
-                CORE_TEXT("core", "To be deleted locally: it is in tiered storage and exceeds %1."),
+                TR("To be deleted locally: it is in tiered storage and exceeds %1."),
                 {arg::name(fate.rule == RetentionRule::Size ? "local.retention.bytes" : "local.retention.ms")});
         }
         return fate.rule == RetentionRule::Young
-                   ? sentence(CORE_TEXT(
-                         "core",
-                         "Retained until it is uploaded and exceeds local.retention.ms or local.retention.bytes."))
+                   ? sentence(
+                         TR("Retained until it is uploaded and exceeds local.retention.ms or local.retention.bytes."))
                    : Text{};
     }
 
@@ -299,60 +297,54 @@ private:
         const TextArg age = fate.age ? arg::time(fate.age->value) : arg::words("-");
         switch (fate.rule) {
         case RetentionRule::LogStart:
-            return {{CORE_TEXT("core", "To be deleted: it ends below the log start offset %1.")},
-                    {arg::offset(out_.logStart->value)},
-                    {}};
+            return {
+                {TR("To be deleted: it ends below the log start offset %1.")}, {arg::offset(out_.logStart->value)}, {}};
         case RetentionRule::Size:
-            return {{CORE_TEXT("core",
-                               "To be deleted: the log is still at least %1 (retention.bytes) without this segment.")},
+            return {{TR("To be deleted: the log is still at least %1 (retention.bytes) without this segment.")},
                     {arg::count(out_.limitBytes)},
                     {}};
         case RetentionRule::Time:
             if (fate.byFileTime) {
-                return {{CORE_TEXT("core", "To be deleted: it has no timestamps, and its .log file was last modified "
-                                           "at %1, more than %2 ago (retention.ms).")},
+                return {{TR("To be deleted: it has no timestamps, and its .log file was last modified "
+                            "at %1, more than %2 ago (retention.ms).")},
                         {age, arg::duration(out_.limitMs)},
                         {}};
             }
-            return {{CORE_TEXT("core", "To be deleted: its largest timestamp is %1, more than %2 ago (retention.ms).")},
+            return {{TR("To be deleted: its largest timestamp is %1, more than %2 ago (retention.ms).")},
                     {age, arg::duration(out_.limitMs)},
                     {}};
         case RetentionRule::EmptyActive:
-            return {{CORE_TEXT("core", "Retained: an empty active segment is never deleted.")}, {}, {}};
+            return {{TR("Retained: an empty active segment is never deleted.")}, {}, {}};
         case RetentionRule::NotCommitted:
-            return {{CORE_TEXT("core", "Retained: it is due for deletion, but extends beyond the high watermark %1.")},
+            return {{TR("Retained: it is due for deletion, but extends beyond the high watermark %1.")},
                     {arg::offset(out_.highWatermark.value_or(Offset{}).value)},
                     {}};
         case RetentionRule::HeldBack:
             return {
-                {CORE_TEXT(
-                    "core",
-                    "Retained: the earlier segment %1 is retained, and deletion stops at the first retained segment.")},
+                {TR("Retained: the earlier segment %1 is retained, and deletion stops at the first retained segment.")},
                 {arg::offset(out_.segments[gone_].segment.value)},
                 {}};
         case RetentionRule::NotUploaded:
-            return sentence(
-                out_.tiered->uploadedOffset || !fate.nextBase
-                    ? CORE_TEXT("core", "Retained until the next upload: it exceeds local retention, but is "
-                                        "not completely in tiered storage.")
-                    : CORE_TEXT("core", "This segment exceeds local retention, so it is deleted once it has been "
-                                        "uploaded. This log directory has no readable record of its uploads."));
+            return sentence(out_.tiered->uploadedOffset || !fate.nextBase
+                                ? TR("Retained until the next upload: it exceeds local retention, but is "
+                                     "not completely in tiered storage.")
+                                : TR("This segment exceeds local retention, so it is deleted once it has been "
+                                     "uploaded. This log directory has no readable record of its uploads."));
         case RetentionRule::Policy:
             if (!out_.policy.deletes && !out_.policy.compacts) {
-                return sentence(
-                    CORE_TEXT("core", "Retained: cleanup.policy is empty, so nothing is deleted by time or size."));
+                return sentence(TR("Retained: cleanup.policy is empty, so nothing is deleted by time or size."));
             }
-            return out_.policy.deletes ? Text{{CORE_TEXT("core", "Retained: there is no time or size limit.")}, {}, {}}
-                                       : Text{{CORE_TEXT("core", "Retained: cleanup.policy is compact, so only "
-                                                                 "segments below the log start offset are deleted.")},
+            return out_.policy.deletes ? Text{{TR("Retained: there is no time or size limit.")}, {}, {}}
+                                       : Text{{TR("Retained: cleanup.policy is compact, so only "
+                                                  "segments below the log start offset are deleted.")},
                                               {},
                                               {}};
         case RetentionRule::OwnRules:
             if (isStray()) {
-                return sentence(CORE_TEXT("core", "Retained: retention does not apply to a stray partition."));
+                return sentence(TR("Retained: retention does not apply to a stray partition."));
             }
-            return {{CORE_TEXT("core", "Topic retention does not apply to the metadata log; its segments are deleted "
-                                       "based on snapshots.")},
+            return {{TR("Topic retention does not apply to the metadata log; its segments are deleted "
+                        "based on snapshots.")},
                     {},
                     {}};
         case RetentionRule::Young:
@@ -364,33 +356,27 @@ private:
     Text youngText(const SegmentFate& fate, const TextArg& age) const
     {
         if (fate.goesAt && out_.isLimitAssumed && !fate.isAheadOf(out_.now)) {
-            return sentence(CORE_TEXT("core", "Retained: it expires %1, counted from %2."),
+            return sentence(TR("Retained: it expires %1, counted from %2."),
                             {arg::text(assumedExpiryText(*fate.goesAt - out_.now)), age});
         }
         if (fate.goesAt && fate.byFileTime) {
-            return {{CORE_TEXT("core",
-                               "Retained until %1: it has no timestamps, and its .log file was last modified at %2.")},
+            return {{TR("Retained until %1: it has no timestamps, and its .log file was last modified at %2.")},
                     {arg::time(fate.goesAt->value), age},
                     {}};
         }
         if (fate.goesAt && fate.isAheadOf(out_.now)) {
-            return {{CORE_TEXT("core", "Retained until %1: its largest timestamp, %2, is in the future and blocks the "
-                                       "deletion of all later segments.")},
+            return {{TR("Retained until %1: its largest timestamp, %2, is in the future and blocks the "
+                        "deletion of all later segments.")},
                     {arg::time(fate.goesAt->value), age},
                     {}};
         }
         if (fate.goesAt) {
-            return {{CORE_TEXT("core", "Retained until %1: its largest timestamp is %2.")},
-                    {arg::time(fate.goesAt->value), age},
-                    {}};
+            return {{TR("Retained until %1: its largest timestamp is %2.")}, {arg::time(fate.goesAt->value), age}, {}};
         }
         if (out_.limitMs >= 0) {
-            return {
-                {CORE_TEXT("core", "Retained for an unknown time: this segment or an earlier one has no timestamp.")},
-                {},
-                {}};
+            return {{TR("Retained for an unknown time: this segment or an earlier one has no timestamp.")}, {}, {}};
         }
-        return {{CORE_TEXT("core", "Retained: without it the log would be smaller than %1 (retention.bytes).")},
+        return {{TR("Retained: without it the log would be smaller than %1 (retention.bytes).")},
                 {arg::count(out_.limitBytes)},
                 {}};
     }
@@ -410,7 +396,7 @@ private:
         }
         const auto segments = signedAmount(out_.segments.size());
         if (out_.going == 0) {
-            out_.sentence = {{CORE_TEXT_N("core", "As of %1, retention deletes nothing: all %n segments are retained."),
+            out_.sentence = {{TR_N("As of %1, retention deletes nothing: all %n segments are retained."),
                               "As of %1, retention deletes nothing: the only segment is retained."},
                              {arg::time(out_.now.value)},
                              segments};
@@ -419,7 +405,7 @@ private:
         const std::int64_t percent = out_.bytes == 0 ? 100
                                                      : static_cast<std::int64_t>(static_cast<double>(out_.goingBytes) *
                                                                                  100 / static_cast<double>(out_.bytes));
-        out_.sentence = {{CORE_TEXT_N("core", "As of %1, retention deletes %2 of %n segments, %3 of %4 bytes (%5 %)."),
+        out_.sentence = {{TR_N("As of %1, retention deletes %2 of %n segments, %3 of %4 bytes (%5 %)."),
                           "As of %1, retention deletes the only segment, %3 of %4 bytes (%5 %)."},
                          {arg::time(out_.now.value), arg::count(signedAmount(out_.going)),
                           arg::count(signedAmount(out_.goingBytes)), arg::count(signedAmount(out_.bytes)),
@@ -454,13 +440,12 @@ Text assumedExpiryText(std::int64_t inMs)
 {
     const std::int64_t unit = inMs >= kMsPerDay ? kMsPerDay : kMsPerHour;
     const std::int64_t units = std::max<std::int64_t>((inMs - unit / 2) / unit + 1, 1);
-    return sentence(CORE_TEXT("core", "in about %1 (assumed)"),
-                    {arg::duration(std::min(units, INT64_MAX / unit) * unit)});
+    return sentence(TR("in about %1 (assumed)"), {arg::duration(std::min(units, INT64_MAX / unit) * unit)});
 }
 
 Text assumedLimitSentence()
 {
-    return sentence(CORE_TEXT("core", "That is with Kafka's default retention.ms of %1, which is assumed."),
+    return sentence(TR("That is with Kafka's default retention.ms of %1, which is assumed."),
                     {arg::duration(Settings().retentionMs)});
 }
 
@@ -507,8 +492,7 @@ std::optional<TriedDeletion> tryDeletingFutureSegments(const PartitionDir& parti
 
 Text freedBytesText(const TriedDeletion& deletion, const RetentionForecast& forecast)
 {
-    return sentence(forecast.isLimitAssumed ? CORE_TEXT("core", "%1 (assumed)") : "%1",
-                    {arg::fileSize(deletion.freedBytes)});
+    return sentence(forecast.isLimitAssumed ? TR("%1 (assumed)") : "%1", {arg::fileSize(deletion.freedBytes)});
 }
 
 std::int64_t unexpiredRecordsDeleted(const RetentionForecast& forecast, const RetentionForecast& changed)

@@ -119,8 +119,7 @@ bool isSegmentMsAssumed(const Settings& settings)
 
 Text segmentMsText(const Settings& settings)
 {
-    return sentence(isSegmentMsAssumed(settings) ? CORE_TEXT("core", "%1 (assumed)") : "%1",
-                    {arg::duration(segmentMsOf(settings))});
+    return sentence(isSegmentMsAssumed(settings) ? TR("%1 (assumed)") : "%1", {arg::duration(segmentMsOf(settings))});
 }
 
 std::vector<SegmentRoll> segmentRolls(const PartitionDir& partition, const Settings& settings)
@@ -156,12 +155,12 @@ Text nextRollText(const PartitionDir& partition, const Settings& settings)
     const std::int64_t first = glanceSegment(partition, active).firstTimestamp.value_or(TimestampMs{-1}).value;
     const std::int64_t limitMs = segmentMsOf(settings);
     if (first < 0 || isSegmentMsAssumed(settings) || limitMs > std::numeric_limits<std::int64_t>::max() - first) {
-        return sentence(CORE_TEXT("core", "The active segment rolls at the next write once it has grown by another %1, "
-                                          "segment.ms of %2 has elapsed, or an index is full."),
+        return sentence(TR("The active segment rolls at the next write once it has grown by another %1, "
+                           "segment.ms of %2 has elapsed, or an index is full."),
                         {room, arg::text(segmentMsText(settings))});
     }
-    return sentence(CORE_TEXT("core", "The active segment rolls at the next write if it has grown by another %1, the "
-                                      "write has a timestamp after %2, or an index is full."),
+    return sentence(TR("The active segment rolls at the next write if it has grown by another %1, the "
+                       "write has a timestamp after %2, or an index is full."),
                     {room, arg::time(first + limitMs)});
 }
 
@@ -186,49 +185,40 @@ Text rollText(const SegmentRoll& roll, const Settings& settings)
 {
     switch (roll.reason) {
     case RollReason::Size:
-        return {
-            {CORE_TEXT("core", "Rolled by size: it had %1 bytes, and %2 more would have exceeded segment.bytes (%3).")},
-            {arg::count(roll.bytes), arg::count(roll.nextBytes.value_or(0)), arg::count(settings.segmentBytes)},
-            {}};
+        return {{TR("Rolled by size: it had %1 bytes, and %2 more would have exceeded segment.bytes (%3).")},
+                {arg::count(roll.bytes), arg::count(roll.nextBytes.value_or(0)), arg::count(settings.segmentBytes)},
+                {}};
     case RollReason::Time:
-        return {
-            {CORE_TEXT("core",
-                       "Rolled by time: the next batch was %1 newer than the first one, more than segment.ms (%2).")},
-            {arg::duration(roll.waitedMs.value_or(0)), arg::duration(segmentMsOf(settings))},
-            {}};
+        return {{TR("Rolled by time: the next batch was %1 newer than the first one, more than segment.ms (%2).")},
+                {arg::duration(roll.waitedMs.value_or(0)), arg::duration(segmentMsOf(settings))},
+                {}};
     case RollReason::IndexFull:
-        return {{CORE_TEXT("core",
-                           "Rolled because an index was full: %1 entries in the offset index, %2 in the time index, "
-                           "with segment.index.bytes %3.")},
+        return {{TR("Rolled because an index was full: %1 entries in the offset index, %2 in the time index, "
+                    "with segment.index.bytes %3.")},
                 {arg::count(static_cast<std::int64_t>(roll.indexEntries)),
                  arg::count(static_cast<std::int64_t>(roll.timeEntries)), arg::count(settings.segmentIndexBytes)},
                 {}};
     case RollReason::Offsets:
-        return {{CORE_TEXT("core", "Rolled because the next offset was more than 2147483647 above the base offset.")},
-                {},
-                {}};
+        return {{TR("Rolled because the next offset was more than 2147483647 above the base offset.")}, {}, {}};
     case RollReason::Unknown:
         break;
     }
     if (roll.compacted) {
-        return sentence(
-            CORE_TEXT("core", "Log compaction has rewritten this segment, so the reason for the roll is unknown."));
+        return sentence(TR("Log compaction has rewritten this segment, so the reason for the roll is unknown."));
     }
     if (roll.nextBytes && roll.waitedMs && *roll.waitedMs > 0) {
-        return {{CORE_TEXT("core", "These settings do not explain why the segment rolled. A segment.bytes below %1 or "
-                                   "a segment.ms below %2 would explain it.")},
+        return {{TR("These settings do not explain why the segment rolled. A segment.bytes below %1 or "
+                    "a segment.ms below %2 would explain it.")},
                 {arg::count(roll.bytes + *roll.nextBytes), arg::duration(*roll.waitedMs)},
                 {}};
     }
     if (roll.nextBytes) {
         return {
-            {CORE_TEXT(
-                "core",
-                "These settings do not explain why the segment rolled. A segment.bytes below %1 would explain it.")},
+            {TR("These settings do not explain why the segment rolled. A segment.bytes below %1 would explain it.")},
             {arg::count(roll.bytes + *roll.nextBytes)},
             {}};
     }
-    return {{CORE_TEXT("core", "Nothing was appended after the roll, so the reason for the roll is unknown.")}, {}, {}};
+    return {{TR("Nothing was appended after the roll, so the reason for the roll is unknown.")}, {}, {}};
 }
 
 } // namespace core

@@ -35,10 +35,9 @@ EndMarker readEndMarker(BatchDecoder& decoder, Bytes log, const BatchHeader& hea
     }
     if (*type != static_cast<std::int16_t>(ControlType::Abort) &&
         *type != static_cast<std::int16_t>(ControlType::Commit)) {
-        abortStart(
-            {{CORE_TEXT("core", "The control record at offset %1 should be a transaction marker, but has type %2.")},
-             {arg::offset(header.baseOffset.value), arg::number(*type)}},
-            "4");
+        abortStart({{TR("The control record at offset %1 should be a transaction marker, but has type %2.")},
+                    {arg::offset(header.baseOffset.value), arg::number(*type)}},
+                   "4");
     }
     if (!marker) {
         throw InvalidControlRecord{header};
@@ -59,8 +58,8 @@ void takeData(ProducerEntry& entry, const BatchHeader& header)
 void rejectFenced(const ProducerState::Followed& followed, const BatchHeader& header)
 {
     if (followed.fenced) {
-        abortStart({{CORE_TEXT("core", "The transaction marker at offset %1 has an old producer or coordinator epoch, "
-                                       "which Kafka 2.4.0 and older reject.")},
+        abortStart({{TR("The transaction marker at offset %1 has an old producer or coordinator epoch, "
+                        "which Kafka 2.4.0 and older reject.")},
                     {arg::offset(header.baseOffset.value)}},
                    "4");
     }
@@ -142,7 +141,7 @@ void ProducerState::put(const Step& step)
 {
     if (find(step.producerId) == nullptr) {
         if (order_.size() == kMostProducers) {
-            throw makeError(Errc::Unsupported, CORE_TEXT("core", "the log has too many producers to track"));
+            throw makeError(Errc::Unsupported, TR("the log has too many producers to track"));
         }
         lastFound_ = producers_.size();
         places_.emplace(step.producerId, lastFound_);
@@ -189,8 +188,8 @@ std::optional<ProducerState::Completed> ProducerState::append(Step& step, Bytes 
     step.hasBatch = true;
     const bool open = entry.currentTxnFirstOffset >= Offset{0};
     if (open && !header.isTransactional()) {
-        abortStart({{CORE_TEXT("core", "The batch at offset %1 is not transactional, but its producer %2 has an open "
-                                       "transaction.")},
+        abortStart({{TR("The batch at offset %1 is not transactional, but its producer %2 has an open "
+                        "transaction.")},
                     {arg::offset(header.baseOffset.value), arg::number(header.producerId)}},
                    "4");
     }
@@ -294,7 +293,7 @@ void ProducerState::Replay::take(Bytes log, const BatchHeader& header)
             step.entry.producerId = header.producerId;
         }
         if (steps_.size() == kMostProducers) {
-            throw makeError(Errc::Unsupported, CORE_TEXT("core", "the log has too many producers to track"));
+            throw makeError(Errc::Unsupported, TR("the log has too many producers to track"));
         }
         steps_.push_back(std::move(step));
     }

@@ -15,7 +15,8 @@ namespace core {
 namespace {
 
 constexpr const char* kIdentitySection = "2.2";
-constexpr const char* kStoppedByUnfinishedChange = CORE_TEXT("core", "A line in meta.properties keeps the broker from loading an unfinished repair.");
+constexpr const char* kStoppedByUnfinishedChange =
+    TR("A line in meta.properties keeps the broker from loading an unfinished repair.");
 
 StartFailure stops(Text reason)
 {
@@ -106,10 +107,10 @@ std::optional<StartFailure> identityFailure(const StartIdentity& own, const std:
     std::vector<StartIdentity> all = others;
     all.insert(all.begin(), own);
     if (std::ranges::none_of(all, [](const StartIdentity& each) { return each.file == File::Read; })) {
-        return stops({{CORE_TEXT("core", "No log directory of this broker has a readable meta.properties.")}});
+        return stops({{TR("No log directory of this broker has a readable meta.properties.")}});
     }
     if (std::ranges::count_if(all, &StartIdentity::metadataLog) > 1) {
-        return stops({{CORE_TEXT("core", "Two log directories contain %1.")}, {arg::name(kClusterMetadataDir)}});
+        return stops({{TR("Two log directories contain %1.")}, {arg::name(kClusterMetadataDir)}});
     }
     std::string clusterId = options.clusterId.value_or("");
     std::optional<std::int32_t> nodeId = options.nodeId ? options.nodeId : configuredNodeId(options.settings);
@@ -117,60 +118,58 @@ std::optional<StartFailure> identityFailure(const StartIdentity& own, const std:
         const StartIdentity& each = all[i];
         if (each.file == File::Unreadable) {
             if (each.metadataLog) {
-                return stops(
-                    {{CORE_TEXT("core", "meta.properties cannot be read in the log directory that contains %1.")},
-                     {arg::name(kClusterMetadataDir)}});
+                return stops({{TR("meta.properties cannot be read in the log directory that contains %1.")},
+                              {arg::name(kClusterMetadataDir)}});
             }
             continue;
         }
         if (i > 0 && each.isPartialCopy()) { // no file of this log dir is at fault
             return StartFailure{StartFailure::Effect::AbortStart,
-                                {{CORE_TEXT("core", "Another log directory of this broker is not formatted.")}},
+                                {{TR("Another log directory of this broker is not formatted.")}},
                                 kIdentitySection};
         }
         if (each.file == File::Absent) {
-            return stops({{CORE_TEXT("core", "A log directory has no meta.properties.")}});
+            return stops({{TR("A log directory has no meta.properties.")}});
         }
         if (each.blank) {
             return stops(sentence(kBlankMeta));
         }
         if (!each.nodeId || !each.hasClusterId) {
             const TextArg key = arg::name(each.nodeId ? "cluster.id" : "node.id");
-            return stops(each.encoding ? sentence(CORE_TEXT("core", "The broker finds no %1 in meta.properties. %2"),
+            return stops(each.encoding ? sentence(TR("The broker finds no %1 in meta.properties. %2"),
                                                   {key, arg::text(*each.encoding)})
-                                       : sentence(CORE_TEXT("core", "meta.properties has no %1."), {key}));
+                                       : sentence(TR("meta.properties has no %1."), {key}));
         }
         if (!clusterId.empty() && each.clusterId != clusterId) {
-            return stops({{CORE_TEXT("core", "meta.properties has cluster.id %1, not %2.")},
+            return stops({{TR("meta.properties has cluster.id %1, not %2.")},
                           {arg::words(shownIdentifier(each.clusterId)), arg::words(shownIdentifier(clusterId))}});
         }
         if (nodeId && *each.nodeId != *nodeId) {
-            return stops({{CORE_TEXT("core", "meta.properties has node.id %1, not %2.")},
-                          {arg::number(*each.nodeId), arg::number(*nodeId)}});
+            return stops(
+                {{TR("meta.properties has node.id %1, not %2.")}, {arg::number(*each.nodeId), arg::number(*nodeId)}});
         }
         clusterId = each.clusterId;
         nodeId = each.nodeId;
         if (rules.kraftComparesAllProperties && own.file == File::Read && each.directoryId != own.directoryId) {
-            return stops(
-                {{CORE_TEXT("core", "This Kafka version requires identical meta.properties in all log directories. "
-                                    "Remove the directory.id lines with seglens repair --downgrade.")}});
+            return stops({{TR("This Kafka version requires identical meta.properties in all log directories. "
+                              "Remove the directory.id lines with seglens repair --downgrade.")}});
         }
         if (!rules.directoryIds || each.directoryId.empty()) {
             continue;
         }
         if (isReserved(each.directoryId)) {
-            return stops({{CORE_TEXT("core", "meta.properties has the reserved directory.id %1.")},
+            return stops({{TR("meta.properties has the reserved directory.id %1.")},
                           {arg::words(shownIdentifier(each.directoryId))}});
         }
         if (std::any_of(all.begin(), all.begin() + static_cast<std::ptrdiff_t>(i),
                         [&](const StartIdentity& other) { return other.directoryId == each.directoryId; })) {
-            return stops(
-                {{CORE_TEXT("core", "Two log directories have the directory.id %1.")}, {arg::words(shownIdentifier(each.directoryId))}});
+            return stops({{TR("Two log directories have the directory.id %1.")},
+                          {arg::words(shownIdentifier(each.directoryId))}});
         }
     }
     if (own.file == File::Unreadable) {
         return StartFailure{StartFailure::Effect::DirOffline,
-                            {{CORE_TEXT("core", "meta.properties cannot be read.")}},
+                            {{TR("meta.properties cannot be read.")}},
                             kIdentitySection,
                             kMetaPropertiesFile};
     }
@@ -212,7 +211,7 @@ std::optional<StartFailure> brokerIdFailure(const StartIdentity& own, const Sett
     if (!configured || !own.nodeId || own.nodeId == configured) {
         return std::nullopt;
     }
-    return stops(sentence(CORE_TEXT("core", "meta.properties has broker.id %1, not %2."),
+    return stops(sentence(TR("meta.properties has broker.id %1, not %2."),
                           {arg::number(*own.nodeId), arg::number(*configured)}));
 }
 

@@ -35,7 +35,7 @@ struct StartIdentity {
     bool isPartialCopy() const { return file == File::Absent && !recoveryPoints && !metadataLog; }
 };
 
-inline constexpr const char* kBlankMeta = CORE_TEXT("core", "meta.properties is empty.");
+inline constexpr const char* kBlankMeta = TR("meta.properties is empty.");
 
 StartIdentity identityOf(const Directory& logDir, const Release& release);
 

@@ -24,8 +24,7 @@ Offset numberOf(const std::string& file, const char* section)
 {
     const std::optional<std::int64_t> number = parseJavaInteger<std::int64_t>(file.substr(0, file.find('.')));
     if (!number || file.find('.') == std::string::npos) {
-        abortStart({{CORE_TEXT("core", "The broker cannot parse a base offset from the name %1.")},
-                    {arg::name(escapeName(file))}},
+        abortStart({{TR("The broker cannot parse a base offset from the name %1.")}, {arg::name(escapeName(file))}},
                    section, file);
     }
     return {*number};
@@ -126,13 +125,13 @@ void PartitionLoad::construct()
 void PartitionLoad::readLeaderEpochs()
 {
     if (!model_.exists(kLeaderEpochFile)) {
-        model_.create(kLeaderEpochFile, 0, {{{CORE_TEXT("core", "The missing checkpoint file is created.")}}, "3.0"});
+        model_.create(kLeaderEpochFile, 0, {{{TR("The missing checkpoint file is created.")}}, "3.0"});
         return;
     }
     const FileContent content = model_.open(kLeaderEpochFile);
     const LeaderEpochCheckpoint checkpoint = readLeaderEpochCheckpoint(content.bytes());
     if (checkpoint.fault) {
-        const Text reason{{CORE_TEXT("core", "leader-epoch-checkpoint is malformed at line %1.")},
+        const Text reason{{TR("leader-epoch-checkpoint is malformed at line %1.")},
                           {arg::number(checkpoint.fault->line)}};
         const bool leaks = checkpoint.fault->numberFormat && rules_.numberFormatLeaks;
         if (leaks || rules_.epochFaultStopsStart) {
@@ -142,7 +141,7 @@ void PartitionLoad::readLeaderEpochs()
     }
     for (const EpochEntry& entry : checkpoint.entries) {
         if (entry.epoch < 0 || entry.startOffset < Offset{0}) {
-            abortStart({{CORE_TEXT("core", "leader-epoch-checkpoint has a negative entry: epoch %1 from offset %2.")},
+            abortStart({{TR("leader-epoch-checkpoint has a negative entry: epoch %1 from offset %2.")},
                         {arg::number(entry.epoch), arg::offset(entry.startOffset.value)}},
                        "3.0", kLeaderEpochFile);
         }
@@ -186,20 +185,18 @@ void PartitionLoad::recoverUnflushed()
         try {
             cut = recoverSegment(segment, why, Epochs::Learn);
         } catch (const InvalidOffset&) {
-            cut = emptySegment(
-                segment, {{CORE_TEXT("core", "Offsets in segment %1 are out of order, so the segment is emptied.")},
-                          {arg::offset(segment.base().value)}});
+            cut = emptySegment(segment, {{TR("Offsets in segment %1 are out of order, so the segment is emptied.")},
+                                         {arg::offset(segment.base().value)}});
         } catch (const BrokerIo& io) {
             if (!rules_.ioIsInvalidOffset) {
                 throw;
             }
-            cut = emptySegment(
-                segment,
-                {{io.diskFull ? CORE_TEXT("core", "The disk is full during recovery of segment %1. The broker treats "
+            cut = emptySegment(segment,
+                               {{io.diskFull ? TR("The disk is full during recovery of segment %1. The broker treats "
                                                   "this as an invalid offset and empties the segment.")
-                              : CORE_TEXT("core", "A write is denied during recovery of segment %1. The broker treats "
+                                             : TR("A write is denied during recovery of segment %1. The broker treats "
                                                   "this as an invalid offset and empties the segment.")},
-                 {arg::offset(segment.base().value)}});
+                                {arg::offset(segment.base().value)}});
         }
         if (cut > 0) {
             deleteSegments(std::next(at), {{{kLaterSegmentsReason}, {arg::offset(segment.base().value)}},
@@ -234,10 +231,9 @@ void PartitionLoad::dropAllBelowLogStart()
         knownEnd_ = end;
         return;
     }
-    const Note note{
-        {{CORE_TEXT("core", "Log end offset %1 is below log start offset %2 in log-start-offset-checkpoint.")},
-         {arg::offset(end.value), arg::offset(logStartCheckpoint_.value)}},
-        "3.5"};
+    const Note note{{{TR("Log end offset %1 is below log start offset %2 in log-start-offset-checkpoint.")},
+                     {arg::offset(end.value), arg::offset(logStartCheckpoint_.value)}},
+                    "3.5"};
     for (const auto& [base, segment] : segments_) {
         model_.noteLost(base, base, model_.size(segment.logFile()));
         model_.renameToDeleted(base, note);
@@ -260,8 +256,7 @@ void PartitionLoad::dropAllBelowLogStart()
 
 void PartitionLoad::makeEmptySegment(Offset base)
 {
-    const Note note{{{CORE_TEXT("core", "No segment is left, so an empty one is created at offset %1.")},
-                     {arg::offset(base.value)}},
+    const Note note{{{TR("No segment is left, so an empty one is created at offset %1.")}, {arg::offset(base.value)}},
                     "3.5"};
     StartSegment segment(model_, base);
     if (!model_.exists(segment.logFile())) {
@@ -302,15 +297,14 @@ void PartitionLoad::setResultOffsets()
 void PartitionLoad::growActiveIndexes()
 {
     StartSegment& active = segments_.rbegin()->second;
-    const Note note{{{CORE_TEXT("core", "The indexes of the active segment are preallocated to segment.index.bytes.")}},
-                    "3.6"};
+    const Note note{{{TR("The indexes of the active segment are preallocated to segment.index.bytes.")}}, "3.6"};
     active.openIndexes(note);
     active.holdOffsetEntries(active.offsetEntries()); // the room that is added holds none
     const auto grow = [&](const std::string& file, std::size_t entryBytes, std::uint64_t maxBytes,
                           std::uint64_t entries) {
         model_.resize(file, maxBytes, note);
         if (entries * entryBytes > maxBytes) {
-            abortStart({{CORE_TEXT("core", "%1 has %2 bytes of entries, more than segment.index.bytes (%3).")},
+            abortStart({{TR("%1 has %2 bytes of entries, more than segment.index.bytes (%3).")},
                         {arg::name(file), arg::count(static_cast<std::int64_t>(entries * entryBytes)),
                          arg::count(static_cast<std::int64_t>(maxBytes))}},
                        "3.6", file);
@@ -335,8 +329,8 @@ void PartitionLoad::cutLeaderEpochs()
     bool cut = epochs_.cutEnd(nextOffset_);
     cut = epochs_.cutStart(rules_.epochsCutAtCheckpointedStart ? logStartCheckpoint_ : logStart()) || cut;
     if (cut && (rules_.epochsRewrittenUnchanged || epochs_.entries() != before)) {
-        writeEpochs({{{CORE_TEXT("core", "Leader epochs are truncated to the range between the log start offset and "
-                                         "the log end offset (%1).")},
+        writeEpochs({{{TR("Leader epochs are truncated to the range between the log start offset and "
+                          "the log end offset (%1).")},
                       {arg::offset(nextOffset_.value)}},
                      "3.7"});
     }
@@ -357,7 +351,7 @@ void PartitionLoad::checkTopicId() const
     if (!metadata.fault) {
         return;
     }
-    const Text reason{{CORE_TEXT("core", "partition.metadata is incomplete or malformed at line %1.")},
+    const Text reason{{TR("partition.metadata is incomplete or malformed at line %1.")},
                       {arg::number(metadata.fault->line)}};
     if (metadata.fault->missingLine || metadata.fault->badId) {
         abortStart(reason, "3.10", kPartitionMetadataFile);

@@ -17,13 +17,12 @@ namespace core {
 
 // Reasons that more is known by than what they say.
 inline constexpr const char* kUnflushedReason =
-    CORE_TEXT("core", "Log recovery reads segment %1 because it may have unflushed records (recovery point %2).");
-inline constexpr const char* kLaterSegmentsReason =
-    CORE_TEXT("core", "Segment %1 was truncated, so all later segments are deleted.");
-inline constexpr const char* kTornReason = CORE_TEXT("core", "The last batch of %1, at position %2, is incomplete.");
-inline constexpr const char* kMissingIndexReason = CORE_TEXT("core", "The offset index of segment %1 is missing.");
-inline constexpr const char* kRejectedIndexReason = CORE_TEXT("core", "%1 fails the sanity check.");
-inline constexpr const char* kOrphanedIndexReason = CORE_TEXT("core", "Orphaned index: %1 does not exist.");
+    TR("Log recovery reads segment %1 because it may have unflushed records (recovery point %2).");
+inline constexpr const char* kLaterSegmentsReason = TR("Segment %1 was truncated, so all later segments are deleted.");
+inline constexpr const char* kTornReason = TR("The last batch of %1, at position %2, is incomplete.");
+inline constexpr const char* kMissingIndexReason = TR("The offset index of segment %1 is missing.");
+inline constexpr const char* kRejectedIndexReason = TR("%1 fails the sanity check.");
+inline constexpr const char* kOrphanedIndexReason = TR("Orphaned index: %1 does not exist.");
 
 /// The producer snapshots of a dir, as one holder of producer state has listed them.
 class SnapshotFiles {

@@ -108,7 +108,7 @@ private:
             StartAction action;
             action.op = StartOp::Rewrite;
             action.file = kMetaPropertiesFile;
-            action.reason = {{CORE_TEXT("core", "The log directory has no directory.id, so a new ID is assigned.")}};
+            action.reason = {{TR("The log directory has no directory.id, so a new ID is assigned.")}};
             action.section = "2.2";
             prediction_.rootActions.push_back(std::move(action));
         }
@@ -165,10 +165,9 @@ private:
             fail(failureOf({std::move(reason), "2.2", file}, rules_));
         };
         if (!mayUseRoot(Access::Read | Access::Search)) {
-            io({{CORE_TEXT("core", "The broker does not have permission to read the log directory.")}});
+            io({{TR("The broker does not have permission to read the log directory.")}});
         } else if (!mayUse(kLockFile, Access::Write)) {
-            io({{CORE_TEXT("core", "The broker does not have permission to write to %1.")}, {arg::name(kLockFile)}},
-               kLockFile);
+            io({{TR("The broker does not have permission to write to %1.")}, {arg::name(kLockFile)}}, kLockFile);
         } else if (!mayUseRoot(Access::Write)) {
             std::vector<const char*> made = {kLockFile, kRecoveryPointFile};
             if (rules_.producerStates) {
@@ -176,11 +175,11 @@ private:
             }
             const auto missing = std::ranges::find_if(made, [&](const char* file) { return !exists(file); });
             if (missing != made.end()) {
-                io({{CORE_TEXT("core", "The broker does not have permission to create %1 in the log directory.")},
+                io({{TR("The broker does not have permission to create %1 in the log directory.")},
                     {arg::name(*missing)}},
                    *missing);
             } else if (exists(kCleanShutdownFile)) {
-                io({{CORE_TEXT("core", "The broker does not have permission to delete %1 from the log directory.")},
+                io({{TR("The broker does not have permission to delete %1 from the log directory.")},
                     {arg::name(kCleanShutdownFile)}},
                    kCleanShutdownFile);
             }
@@ -233,9 +232,7 @@ private:
             return {};
         }
         if (!mayUse(name, Access::Read)) {
-            fail(failureOf({{{CORE_TEXT("core", "The broker does not have permission to read %1.")}, {arg::name(name)}},
-                            "2.5",
-                            name},
+            fail(failureOf({{{TR("The broker does not have permission to read %1.")}, {arg::name(name)}}, "2.5", name},
                            rules_));
             return {};
         }
@@ -245,8 +242,7 @@ private:
             const bool leaks = checkpoint.fault->numberFormat && rules_.numberFormatLeaks;
             if (rules_.ioTakesDirOffline && !leaks) {
                 fail({StartFailure::Effect::DirOffline,
-                      {{CORE_TEXT("core", "%2 is malformed at line %1.")},
-                       {arg::number(checkpoint.fault->line), arg::name(name)}},
+                      {{TR("%2 is malformed at line %1.")}, {arg::number(checkpoint.fault->line), arg::name(name)}},
                       "2.5",
                       name});
             }
@@ -274,8 +270,7 @@ private:
                 isKnownDirName(entry.name, rules_) && !failsOnDottedDeleteDir(entry.name, prediction_.release);
             if (entry.kind == EntryKind::Directory && overlay_->hasRootFiles() && !canParse) {
                 fail({StartFailure::Effect::AbortStart,
-                      {{CORE_TEXT("core", "This Kafka version cannot parse the directory name %1.")},
-                       {arg::path(entry.name)}},
+                      {{TR("This Kafka version cannot parse the directory name %1.")}, {arg::path(entry.name)}},
                       "2.3",
                       entry.name});
             }
@@ -296,7 +291,7 @@ private:
             }
             if (!name) {
                 fail({StartFailure::Effect::AbortStart,
-                      {{CORE_TEXT("core", "%1 is not a valid partition directory name (expected TOPIC-PARTITION).")},
+                      {{TR("%1 is not a valid partition directory name (expected TOPIC-PARTITION).")},
                        {arg::name(escapeName(entry.name))}},
                       "2.3",
                       entry.name});
@@ -307,7 +302,7 @@ private:
                 std::int64_t{name->partition} * 2 + (name->state == PartitionDirState::Future ? 1 : 0);
             if (counted && !seen.emplace(name->topic, key).second) {
                 fail({StartFailure::Effect::AbortStart,
-                      {{CORE_TEXT("core", "Duplicate directories for partition %1 of topic %2.")},
+                      {{TR("Duplicate directories for partition %1 of topic %2.")},
                        {arg::number(name->partition), arg::name(name->topic)}},
                       "2.2",
                       entry.name});
@@ -459,8 +454,7 @@ private:
             isReplacedByFutureLog(options, others_, *elsewhere_, name, topicId)) {
             action.op = StartOp::Rename;
             action.to = markedDirName(name, "<random>", "-delete");
-            action.reason = {
-                {CORE_TEXT("core", "The replica has moved to another log directory, so this copy is deleted.")}};
+            action.reason = {{TR("The replica has moved to another log directory, so this copy is deleted.")}};
             action.section = kMovedReplicaSection;
             action.phase = StartPhase::MovedReplica;
             renameDir(model, markedDirName(name, kRandom, "-delete"));
@@ -471,8 +465,8 @@ private:
             isAssignedHere(options, identity_, topicId, name.partition) && !exists(plain)) {
             action.op = StartOp::Rename;
             action.to = plain;
-            action.reason = {{CORE_TEXT(
-                "core", "The replica is assigned to this log directory, so the future log becomes the current log.")}};
+            action.reason = {
+                {TR("The replica is assigned to this log directory, so the future log becomes the current log.")}};
             renameDir(model, plain);
             return action;
         }
@@ -486,7 +480,7 @@ private:
         }
         if (const auto other = elsewhere_->find({name.topic, name.partition, name.state}); other != elsewhere_->end()) {
             fail({StartFailure::Effect::AbortStart,
-                  {{CORE_TEXT("core", "Duplicate partition: %1 also exists in another log directory, as %2.")},
+                  {{TR("Duplicate partition: %1 also exists in another log directory, as %2.")},
                    {arg::path(dir), arg::path(other->second.front().dir)}},
                   "2.2f"});
         }
@@ -503,7 +497,7 @@ private:
         if (!withoutTopicId_.empty()) {
             if (rules_.missingTopicId == ReleaseRules::MissingTopicId::StopsStart) {
                 fail({StartFailure::Effect::AbortStart,
-                      {{CORE_TEXT("core", "%1 has no topic ID, which this Kafka version requires.")},
+                      {{TR("%1 has no topic ID, which this Kafka version requires.")},
                        {arg::name(escapeName(withoutTopicId_.front()))}},
                       "3.10",
                       kPartitionMetadataFile});
@@ -560,7 +554,7 @@ private:
         if (marker && !exists(kCleanShutdownFile)) {
             StartAction action;
             action.file = kCleanShutdownFile;
-            action.reason = {{CORE_TEXT("core", "Startup deletes the clean shutdown file.")}};
+            action.reason = {{TR("Startup deletes the clean shutdown file.")}};
             action.section = "2.4";
             prediction_.rootActions.push_back(std::move(action));
         }

@@ -15,10 +15,9 @@ void cleanUpMetadataSnapshots(StartModel& model, Offset logStart)
         return liveBase(parseFileName(entry.name), FileKind::KraftSnapshot) >= logStart;
     };
     if (logStart > Offset{0} && std::ranges::none_of(model.files(), covers)) {
-        abortStart(
-            {{CORE_TEXT("core", "The metadata log starts at offset %1, and no snapshot covers the earlier records.")},
-             {arg::offset(logStart.value)}},
-            kMetadataSection);
+        abortStart({{TR("The metadata log starts at offset %1, and no snapshot covers the earlier records.")},
+                    {arg::offset(logStart.value)}},
+                   kMetadataSection);
     }
 
     for (const DirEntry& entry : model.files()) {
@@ -27,14 +26,13 @@ void cleanUpMetadataSnapshots(StartModel& model, Offset logStart)
             continue;
         }
         if (name.state == FileState::Partial) {
-            model.unlink(entry.name, {{{CORE_TEXT("core", "The snapshot is incomplete.")}}, kMetadataSection});
+            model.unlink(entry.name, {{{TR("The snapshot is incomplete.")}}, kMetadataSection});
         } else if (name.state == FileState::Deleted) {
-            model.unlink(entry.name,
-                         {{{CORE_TEXT("core", "The file was already marked for deletion.")}}, kMetadataSection});
+            model.unlink(entry.name, {{{TR("The file was already marked for deletion.")}}, kMetadataSection});
         } else if (name.state == FileState::Live && *name.base < logStart) {
-            model.unlink(entry.name, {{{CORE_TEXT("core", "The snapshot ends before log start offset %1.")},
-                                       {arg::offset(logStart.value)}},
-                                      kMetadataSection});
+            model.unlink(entry.name,
+                         {{{TR("The snapshot ends before log start offset %1.")}, {arg::offset(logStart.value)}},
+                          kMetadataSection});
         }
     }
 }

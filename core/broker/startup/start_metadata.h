@@ -10,8 +10,8 @@ namespace core {
 inline constexpr const char* kMetadataSection = "2.7";
 
 inline constexpr const char* kSnapshotAheadReason =
-    CORE_TEXT("core", "The metadata log is behind its newest snapshot. The node keeps what the snapshot holds and "
-                      "continues with an empty log at offset %1.");
+    TR("The metadata log is behind its newest snapshot. The node keeps what the snapshot holds and "
+       "continues with an empty log at offset %1.");
 
 /// After its segments were loaded. Aborts the start when the log begins above 0 without a snapshot for what is gone.
 void cleanUpMetadataSnapshots(StartModel& model, Offset logStart);

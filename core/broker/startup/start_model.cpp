@@ -78,8 +78,8 @@ bool StartModel::may(const DirEntry& entry, Access access) const
 void StartModel::requireDirWritable() const
 {
     if (!dirWritable_) {
-        throw BrokerIo{{{CORE_TEXT("core", "The broker does not have permission to create or delete files in %1.")},
-                        {arg::name(dir_)}}};
+        throw BrokerIo{
+            {{TR("The broker does not have permission to create or delete files in %1.")}, {arg::name(dir_)}}};
     }
 }
 
@@ -93,9 +93,7 @@ void StartModel::requireWritable(const std::string& file) const
     // what the broker itself has made it may write
     if (!may(*entry, Access::Write) && orThrow(overlay().origin(path(file)))->basePath) {
         throw BrokerIo{
-            {{CORE_TEXT("core", "The broker does not have permission to write to %1.")}, {arg::name(escapeName(file))}},
-            "2.6",
-            file};
+            {{TR("The broker does not have permission to write to %1.")}, {arg::name(escapeName(file))}}, "2.6", file};
     }
 }
 
@@ -108,7 +106,7 @@ void StartModel::takeRoom(const std::string& file, std::uint64_t bytes)
     }
     const std::uint64_t needed = (bytes + kDiskBlockBytes - 1) / kDiskBlockBytes * kDiskBlockBytes;
     if (needed > *context_.freeBytes) {
-        throw BrokerIo{{{CORE_TEXT("core", "The disk is full: %1 needs %2, and %3 are free.")},
+        throw BrokerIo{{{TR("The disk is full: %1 needs %2, and %3 are free.")},
                         {arg::name(escapeName(file)), arg::size(static_cast<std::int64_t>(needed)),
                          arg::size(static_cast<std::int64_t>(*context_.freeBytes))}},
                        "2.6",

@@ -198,22 +198,19 @@ Text unknownInMetadata(const ClusterState* cluster)
     }
     if (hasUnknownLevel(*cluster)) {
         return sentence(
-            CORE_TEXT(
-                "core",
-                "metadata.version %1 is newer than any that Seglens knows, so the next startup cannot be predicted."),
+            TR("metadata.version %1 is newer than any that Seglens knows, so the next startup cannot be predicted."),
             {arg::number(*metadataLevelOf(*cluster))});
     }
     if (const std::optional<UnknownRecord>& record = cluster->quorum.unknownRecord) {
-        return sentence(
-            CORE_TEXT("core", "The metadata log has records of type %1, which Seglens does not know. These records may "
-                              "change the topics. Apache Kafka %2 and older do not start with them."),
-            {arg::name(std::to_string(record->type)), arg::name(releaseText(kNewestRelease))});
+        return sentence(TR("The metadata log has records of type %1, which Seglens does not know. These records may "
+                           "change the topics. Apache Kafka %2 and older do not start with them."),
+                        {arg::name(std::to_string(record->type)), arg::name(releaseText(kNewestRelease))});
     }
     if (cluster->unknownCount == 0) {
         return {};
     }
-    return {{CORE_TEXT_N("core", "Seglens cannot decode %n records of the metadata log, so the next startup is not "
-                                 "predicted."),
+    return {{TR_N("Seglens cannot decode %n records of the metadata log, so the next startup is not "
+                  "predicted."),
              "Seglens cannot decode %n record of the metadata log, so the next startup is not predicted."},
             {},
             static_cast<std::int64_t>(cluster->unknownCount)};
@@ -294,10 +291,10 @@ NodeStart startNode(const StartIdentity& own, const std::vector<StartIdentity>& 
     const bool metadataLog = own.metadataLog || std::ranges::any_of(others, &StartIdentity::metadataLog);
     NodeStart node;
     if (rulesOf(release).kraftOnly && !metadataLog && isZooKeeperDir(own, options.cluster.get())) {
-        node.incompatible = sentence(
-            CORE_TEXT("core", "This log directory is from ZooKeeper mode and has no KRaft metadata. Kafka %1 cannot "
-                              "serve it unless the cluster was migrated to KRaft with Kafka 3.9 or older."),
-            {arg::name(releaseText(release))});
+        node.incompatible =
+            sentence(TR("This log directory is from ZooKeeper mode and has no KRaft metadata. Kafka %1 cannot "
+                        "serve it unless the cluster was migrated to KRaft with Kafka 3.9 or older."),
+                     {arg::name(releaseText(release))});
     } else if (metadataLog && options.cluster != nullptr) {
         for (const NodeFault& fault : nodeFaults(*options.cluster, options.settings, own.nodeId)) {
             // A level fault means that the files are intact and the Kafka version is the wrong one. It becomes the
@@ -347,10 +344,10 @@ Text unreadableFormat(const Directory& logDir, const std::string& dir, const Rel
         const TextArgs args = {arg::name(releaseText(release)), arg::path(joinPath(dir, entry.name)),
                                arg::number(first->magic)};
         if (first->magic > rules.newestMagic) {
-            return sentence(CORE_TEXT("core", "Kafka %1 cannot read %2, which has message format %3."), args);
+            return sentence(TR("Kafka %1 cannot read %2, which has message format %3."), args);
         }
         if (first->codec() == CodecId::Zstd) {
-            return sentence(CORE_TEXT("core", "Kafka %1 cannot read %2, which is compressed with zstd."), args);
+            return sentence(TR("Kafka %1 cannot read %2, which is compressed with zstd."), args);
         }
     }
     return {};
@@ -406,7 +403,7 @@ Text downgradeNote(const ClusterState* cluster)
         return {};
     }
     return sentence(
-        CORE_TEXT("core", "%1 %2 requires Kafka %3 or newer: an older version fails at startup."),
+        TR("%1 %2 requires Kafka %3 or newer: an older version fails at startup."),
         {arg::name(required->feature), arg::number(required->level), arg::name(releaseText(required->release))});
 }
 

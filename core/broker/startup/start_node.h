@@ -7,32 +7,31 @@ namespace core {
 
 // The prediction and the catalogue of findings share these sentences.
 inline constexpr const char* kLevelTooNew =
-    CORE_TEXT("core", "The metadata log has metadata.version {level}, but Kafka {release} supports at most {limit}.");
+    TR("The metadata log has metadata.version {level}, but Kafka {release} supports at most {limit}.");
 inline constexpr const char* kLevelTooOld =
-    CORE_TEXT("core", "The metadata log has metadata.version {level}, but Kafka {release} requires at least {limit}.");
+    TR("The metadata log has metadata.version {level}, but Kafka {release} requires at least {limit}.");
 inline constexpr const char* kLevelMissing =
-    CORE_TEXT("core", "The metadata log has no metadata.version, which Kafka {release} requires.");
+    TR("The metadata log has no metadata.version, which Kafka {release} requires.");
 inline constexpr const char* kFeatureReplayed =
-    CORE_TEXT("core", "{feature} was lowered, but the controller also replays the earlier level {level}, which Kafka "
-                      "{release} does not support.");
+    TR("{feature} was lowered, but the controller also replays the earlier level {level}, which Kafka "
+       "{release} does not support.");
 inline constexpr const char* kFeatureTooNew =
-    CORE_TEXT("core", "The metadata log has {feature} {level}, which Kafka {release} does not support.");
+    TR("The metadata log has {feature} {level}, which Kafka {release} does not support.");
 inline constexpr const char* kBootstrapLevelUnknown =
-    CORE_TEXT("core", "bootstrap.checkpoint has metadata.version {level}, which Kafka {release} does not know.");
-inline constexpr const char* kDuplicateTopicRecord = CORE_TEXT(
-    "core", "Duplicate TopicRecord: offset {offset} of the metadata log creates {topic} again, with a different ID.");
+    TR("bootstrap.checkpoint has metadata.version {level}, which Kafka {release} does not know.");
+inline constexpr const char* kDuplicateTopicRecord =
+    TR("Duplicate TopicRecord: offset {offset} of the metadata log creates {topic} again, with a different ID.");
 inline constexpr const char* kMetadataLogGap =
-    CORE_TEXT("core", "The metadata log lacks offset {offset}, so the node fails when it replays the log.");
+    TR("The metadata log lacks offset {offset}, so the node fails when it replays the log.");
 inline constexpr const char* kUnknownRecordType =
-    CORE_TEXT("core", "The metadata log has a record of type {type}, which Kafka {release} does not know.");
+    TR("The metadata log has a record of type {type}, which Kafka {release} does not know.");
 inline constexpr const char* kNodeFileCorrupt =
-    CORE_TEXT("core", "{name} is corrupt or incomplete, and a KRaft node reads it at every startup.");
-inline constexpr const char* kMetadataTopicIdWrong = CORE_TEXT(
-    "core", "The metadata log's partition.metadata has topic ID {topicId} instead of AAAAAAAAAAAAAAAAAAAAAQ.");
-inline constexpr const char* kVotersDiffer = CORE_TEXT(
-    "core",
-    "controller.quorum.voters has the IDs {configured}, but quorum-state has {stored}. Kafka {release} does not "
-    "start unless they are the same.");
+    TR("{name} is corrupt or incomplete, and a KRaft node reads it at every startup.");
+inline constexpr const char* kMetadataTopicIdWrong =
+    TR("The metadata log's partition.metadata has topic ID {topicId} instead of AAAAAAAAAAAAAAAAAAAAAQ.");
+inline constexpr const char* kVotersDiffer =
+    TR("controller.quorum.voters has the IDs {configured}, but quorum-state has {stored}. Kafka {release} does not "
+       "start unless they are the same.");
 
 inline constexpr std::string_view kLevelCheck = "kraft-metadata-version";
 inline constexpr std::string_view kDuplicateTopicCheck = "kraft-duplicate-topic";

@@ -14,8 +14,7 @@ constexpr const char* kProducersSection = "6";
 
 Note outOfRange()
 {
-    return {{{CORE_TEXT("core", "Producer snapshots outside the offset range being loaded are deleted.")}},
-            kProducersSection};
+    return {{{TR("Producer snapshots outside the offset range being loaded are deleted.")}}, kProducersSection};
 }
 
 /// Replays the intact batches from the position `start` on, if the log has an outline. Returns where to read on.
@@ -89,8 +88,7 @@ void SnapshotFiles::write(Offset offset, const ProducerState& state, const Note&
 void ProducerStates::takeSnapshot(const char* section)
 {
     if (mapEnd > lastSnapshot) {
-        snapshots.write(mapEnd, state,
-                        {{{CORE_TEXT("core", "The producer state at this offset is saved as a snapshot.")}}, section});
+        snapshots.write(mapEnd, state, {{{TR("The producer state at this offset is saved as a snapshot.")}}, section});
         lastSnapshot = mapEnd;
     }
 }
@@ -103,8 +101,7 @@ void PartitionLoad::loadSnapshot(ProducerStates& states, Offset logStart)
         const auto snapshot = readProducerSnapshot(content.bytes());
         if (!snapshot || !snapshot.value().crcValid()) {
             states.snapshots.unlink(
-                *newest, {{{CORE_TEXT("core", "The producer snapshot is corrupt; the next older one is used.")}},
-                          kProducersSection});
+                *newest, {{{TR("The producer snapshot is corrupt; the next older one is used.")}}, kProducersSection});
             continue;
         }
         for (const ProducerEntry& entry : snapshot.value().entries) {
@@ -201,7 +198,7 @@ void PartitionLoad::replaySegment(ProducerStates& states, StartSegment& segment,
         thrown.failure.segment = segment.base();
         throw;
     } catch (const InvalidControlRecord& invalid) {
-        abortStart({{CORE_TEXT("core", "The control record at position %1 of %2 (offset %3) cannot be decoded.")},
+        abortStart({{TR("The control record at position %1 of %2 (offset %3) cannot be decoded.")},
                     {arg::byte(invalid.batch.pos.value), arg::name(segment.logFile()),
                      arg::offset(invalid.batch.baseOffset.value)}},
                    "4", segment.logFile());
@@ -212,8 +209,7 @@ void PartitionLoad::replaySegment(ProducerStates& states, StartSegment& segment,
 // 3.9 and 3.6 of the files: those that belong to no segment, but for the newest at the log end.
 void PartitionLoad::pruneStraySnapshots()
 {
-    const Note note{{{CORE_TEXT("core", "The producer snapshot belongs to no segment and is not the newest one.")}},
-                    "3.9"};
+    const Note note{{{TR("The producer snapshot belongs to no segment and is not the newest one.")}}, "3.9"};
     states_.snapshots.list();
     std::vector<Offset> strays;
     for (const auto& [offset, file] : states_.snapshots.files()) {

@@ -35,11 +35,11 @@ Note whyCut(const std::string& file, std::uint64_t pos, Frame::State state)
                 StartCause::IncompleteBatch};
     }
     if (state == Frame::State::BadSize) {
-        return {{{CORE_TEXT("core", "The batch at position %2 of %1 has a size below the minimum.")},
+        return {{{TR("The batch at position %2 of %1 has a size below the minimum.")},
                  {arg::name(file), arg::byte(static_cast<std::int64_t>(pos))}},
                 kRecoverSection};
     }
-    return {{{CORE_TEXT("core", "The batch at position %2 of %1 is corrupt.")},
+    return {{{TR("The batch at position %2 of %1 is corrupt.")},
              {arg::name(file), arg::byte(static_cast<std::int64_t>(pos))}},
             kRecoverSection};
 }
@@ -57,7 +57,7 @@ void PartitionLoad::learnEpochs(const std::vector<EpochEntry>& found, Epochs epo
         }
     }
     if (learnt) { // the broker writes each new epoch at once; the last write is the one that stays
-        writeEpochs({{{CORE_TEXT("core", "The batch at offset %1 starts the new leader epoch %2.")},
+        writeEpochs({{{TR("The batch at offset %1 starts the new leader epoch %2.")},
                       {arg::offset(found.back().startOffset.value), arg::number(found.back().epoch)}},
                      kRecoverSection});
     }
@@ -159,7 +159,7 @@ std::uint64_t PartitionLoad::recoverSegment(StartSegment& segment, const std::op
         throw InvalidOffset{};
     case Stop::IndexFull:
         leaveRecoveryByException(segment, built, txnEntries);
-        abortStart({{CORE_TEXT("core", "An index of segment %1 is full: segment.index.bytes is too small for it.")},
+        abortStart({{TR("An index of segment %1 is full: segment.index.bytes is too small for it.")},
                     {arg::offset(base.value)}},
                    kRecoverSection, base);
     default:
@@ -169,9 +169,8 @@ std::uint64_t PartitionLoad::recoverSegment(StartSegment& segment, const std::op
         model_.resize(segment.logFile(), validBytes, whyCut(segment.logFile(), validBytes, batches.lastFrame));
         model_.noteLost(base, batches.end, size - validBytes);
     }
-    const Note note{
-        {{CORE_TEXT("core", "Log recovery rebuilds the indexes of segment %1.")}, {arg::offset(base.value)}},
-        kRecoverSection};
+    const Note note{{{TR("Log recovery rebuilds the indexes of segment %1.")}, {arg::offset(base.value)}},
+                    kRecoverSection};
     segment.holdOffsetEntries(built.offsetIndex.size() / kOffsetEntryBytes);
     model_.noteRebuilt(base, built.offsetIndex.size() / kOffsetEntryBytes);
     model_.write(segment.indexFile(), built.offsetIndex, note);
@@ -196,7 +195,7 @@ void PartitionLoad::writeTxnIndex(const StartSegment& segment, const std::vector
 void PartitionLoad::leaveRecoveryByException(StartSegment& segment, const RebuiltIndexes& built,
                                              const std::vector<std::byte>& txnEntries)
 {
-    const Note note{{{CORE_TEXT("core", "Recovery of segment %1 fails and leaves its indexes partly rebuilt.")},
+    const Note note{{{TR("Recovery of segment %1 fails and leaves its indexes partly rebuilt.")},
                      {arg::offset(segment.base().value)}},
                     kRecoverSection};
     const auto leave = [&](const std::string& file, const std::vector<std::byte>& entries, std::uint64_t maxBytes) {

@@ -60,7 +60,7 @@ void StartSegment::openOffsetIndex()
 {
     if (!model_->exists(indexFile())) {
         model_->create(indexFile(), maxOffsetIndexBytes(model_->settings()),
-                       {{{CORE_TEXT("core", "The missing offset index is created and preallocated on first use.")}},
+                       {{{TR("The missing offset index is created and preallocated on first use.")}},
                         "3.2",
                         StartCause::Other,
                         StartPhase::InterruptedSwap});
@@ -78,7 +78,7 @@ std::optional<BatchHeader> StartSegment::headerAt(const FileContent& log, std::u
 {
     const Frame frame = frameAt(log.bytes(), pos);
     if (frame.state == Frame::State::BadSize) {
-        abortStart({{CORE_TEXT("core", "The batch at position %1 of %2 has size %3, less than the minimum of 14.")},
+        abortStart({{TR("The batch at position %1 of %2 has size %3, less than the minimum of 14.")},
                     {arg::byte(static_cast<std::int64_t>(pos)), arg::name(logFile()), arg::number(frame.sizeField)}},
                    "5", logFile());
     }
@@ -88,7 +88,7 @@ std::optional<BatchHeader> StartSegment::headerAt(const FileContent& log, std::u
     // The header is read whatever the size field says, as long as the file has its bytes.
     std::optional<BatchHeader> header = readTornHeader(log.bytes().subspan(static_cast<std::size_t>(pos)));
     if (!header) {
-        abortStart({{CORE_TEXT("core", "The batch at position %1 of %2 is shorter than its header.")},
+        abortStart({{TR("The batch at position %1 of %2 is shorter than its header.")},
                     {arg::byte(static_cast<std::int64_t>(pos)), arg::name(logFile())}},
                    "5", logFile());
     }

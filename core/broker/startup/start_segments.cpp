@@ -48,19 +48,17 @@ void PartitionLoad::openSegment(Offset base)
     if (!log) {
         model_.create(
             segment.logFile(), 0,
-            {{{CORE_TEXT("core",
-                         "The broker expects a 20-digit file name for segment %1, and creates a file with that name.")},
+            {{{TR("The broker expects a 20-digit file name for segment %1, and creates a file with that name.")},
               {arg::number(base.value)}},
              kSegmentsSection});
     }
     model_.requireWritable(segment.logFile());
     if (log && log->size > kMostLogBytes) {
-        abortStart({{CORE_TEXT("core", "%1 has %2 bytes, more than the maximum segment size.")},
+        abortStart({{TR("%1 has %2 bytes, more than the maximum segment size.")},
                     {arg::name(segment.logFile()), arg::count(static_cast<std::int64_t>(log->size))}},
                    kSegmentsSection, segment.logFile());
     }
-    const Note opened{{{CORE_TEXT("core", "Missing index files are created when the segment is opened.")}},
-                      kSegmentsSection};
+    const Note opened{{{TR("Missing index files are created when the segment is opened.")}}, kSegmentsSection};
     if (!rules_.indexesOpenedLazily) {
         segment.openIndexes(opened);
         model_.requireWritable(segment.indexFile());
@@ -99,7 +97,7 @@ void PartitionLoad::recoverWhileOpening(StartSegment& segment, const Note& why)
         overflowed_ = segment;
         throw;
     } catch (const InvalidOffset&) {
-        abortStart({{CORE_TEXT("core", "Offsets in segment %1 are out of order, so its index cannot be rebuilt.")},
+        abortStart({{TR("Offsets in segment %1 are out of order, so its index cannot be rebuilt.")},
                     {arg::offset(segment.base().value)}},
                    kSegmentsSection, segment.base());
     }
@@ -123,7 +121,7 @@ void PartitionLoad::checkIndexes(StartSegment& segment, bool timeIndexIsNew)
         }
     }
     if (timeIndexIsNew) {
-        const Note note{{{CORE_TEXT("core", "The time index of segment %1 is missing; an empty one is created.")},
+        const Note note{{{TR("The time index of segment %1 is missing; an empty one is created.")},
                          {arg::offset(segment.base().value)}},
                         kSegmentsSection};
         if (!model_.exists(segment.timeIndexFile())) {
@@ -159,7 +157,7 @@ void PartitionLoad::checkTxnIndex(const StartSegment& segment) const
         const TxnEntry entry = index.at(slot);
         const int firstByte = static_cast<std::int8_t>(static_cast<std::uint16_t>(entry.version) >> 8);
         if (rules_.txnVersionIsTwoBytes ? entry.version != 0 : firstByte > 0) {
-            abortStart({{CORE_TEXT("core", "Entry %1 of %2 has an unknown version, %3.")},
+            abortStart({{TR("Entry %1 of %2 has an unknown version, %3.")},
                         {arg::number(static_cast<std::int64_t>(slot)), arg::name(file),
                          arg::number(rules_.txnVersionIsTwoBytes ? entry.version : firstByte)}},
                        kSegmentsSection, file);
@@ -178,8 +176,7 @@ void PartitionLoad::checkAllIndexes()
         const OffsetIndexView index(content.bytes(), base);
         const std::size_t entries = segment.offsetEntries();
         if ((entries > 0 && index.at(entries - 1).offset <= base) || index.surplusBytes() != 0) {
-            abortStart({{CORE_TEXT("core", "%1 fails the sanity check after the log is loaded.")}, {arg::name(file)}},
-                       "10", file);
+            abortStart({{TR("%1 fails the sanity check after the log is loaded.")}, {arg::name(file)}}, "10", file);
         }
     }
 }

@@ -95,10 +95,9 @@ void PartitionLoad::splitSegment(Offset base)
     if (end <= base || fits(end + -1, base)) {
         const std::optional<BatchHeader> first = source.headerAt(log, 0);
         const Offset start = first ? first->baseOffset : base;
-        abortStart(sentence(start < base
-                                ? CORE_TEXT("core", "The segment file is named %1, but its records start at offset %2.")
-                                : CORE_TEXT("core", "Segment %1 has offsets that do not fit its file name, and the "
-                                                    "broker cannot fix that by splitting it."),
+        abortStart(sentence(start < base ? TR("The segment file is named %1, but its records start at offset %2.")
+                                         : TR("Segment %1 has offsets that do not fit its file name, and the "
+                                              "broker cannot fix that by splitting it."),
                             {arg::offset(base.value), arg::offset(start.value)}),
                    kSplitSection, base);
     }
@@ -118,17 +117,15 @@ void PartitionLoad::splitSegment(Offset base)
             pos += bytes;
         }
         if (pos == started || parts.back().full) {
-            abortStart(
-                {{CORE_TEXT("core", "Splitting segment %1 fails at position %2, where there is no valid batch.")},
-                 {arg::offset(base.value), arg::byte(static_cast<std::int64_t>(pos))}},
-                kSplitSection, base);
+            abortStart({{TR("Splitting segment %1 fails at position %2, where there is no valid batch.")},
+                        {arg::offset(base.value), arg::byte(static_cast<std::int64_t>(pos))}},
+                       kSplitSection, base);
         }
         parts.back().from = started;
     }
 
-    const Note note{
-        {{CORE_TEXT("core", "Segment %1 is split because its relative offsets overflow.")}, {arg::offset(base.value)}},
-        kSplitSection};
+    const Note note{{{TR("Segment %1 is split because its relative offsets overflow.")}, {arg::offset(base.value)}},
+                    kSplitSection};
     model_.noteSplit(base, note);
     model_.renameToDeleted(base, note);
     segments_.erase(base);

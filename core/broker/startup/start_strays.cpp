@@ -39,16 +39,15 @@ Text strayReason(Belonging belonging, std::int32_t partition)
 {
     switch (belonging) {
     case Belonging::NoTopicId:
-        return {{CORE_TEXT("core", "The directory has no topic ID, which KRaft needs to identify the replica.")}};
+        return {{TR("The directory has no topic ID, which KRaft needs to identify the replica.")}};
     case Belonging::NoReplica:
-        return {
-            {CORE_TEXT("core", "The cluster does not assign a replica of partition %1 to this broker.")},
-            {arg::number(partition)}};
+        return {{TR("The cluster does not assign a replica of partition %1 to this broker.")},
+                {arg::number(partition)}};
     case Belonging::Here:
     case Belonging::UnknownTopic:
         break;
     }
-    return {{CORE_TEXT("core", "The topic ID of this directory is not in the cluster metadata.")}};
+    return {{TR("The topic ID of this directory is not in the cluster metadata.")}};
 }
 
 bool isAssignedHere(const StartOptions& options, const StartIdentity& broker, const std::string& topicId,

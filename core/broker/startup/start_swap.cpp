@@ -17,15 +17,12 @@ constexpr std::string_view kSwap = ".swap";
 
 Note leftover()
 {
-    return {{{CORE_TEXT("core", "The file was already marked for deletion.")}},
-            "3.1",
-            StartCause::Other,
-            StartPhase::TemporaryFiles};
+    return {{{TR("The file was already marked for deletion.")}}, "3.1", StartCause::Other, StartPhase::TemporaryFiles};
 }
 
 Note unfinished()
 {
-    return {{{CORE_TEXT("core", "The file is left over from an interrupted log compaction or segment split.")}},
+    return {{{TR("The file is left over from an interrupted log compaction or segment split.")}},
             "3.1",
             StartCause::Other,
             StartPhase::TemporaryFiles};
@@ -33,7 +30,7 @@ Note unfinished()
 
 Note completes()
 {
-    return {{{CORE_TEXT("core", "Startup completes an interrupted segment swap.")}},
+    return {{{TR("Startup completes an interrupted segment swap.")}},
             "3.2",
             StartCause::Other,
             StartPhase::InterruptedSwap};
@@ -47,8 +44,7 @@ std::string withoutSwap(const std::string& file)
 void requireReadable(const StartModel& model, const DirEntry& entry)
 {
     if (!model.mayRead(entry)) {
-        throw BrokerIo{{{CORE_TEXT("core", "The broker does not have permission to read %1.")},
-                        {arg::name(escapeName(entry.name))}},
+        throw BrokerIo{{{TR("The broker does not have permission to read %1.")}, {arg::name(escapeName(entry.name))}},
                        "3.1",
                        entry.name};
     }
@@ -107,7 +103,7 @@ void PartitionLoad::finishSwaps(const std::set<std::string>& swaps)
         const auto number = parseJavaInteger<std::int64_t>(entry.name.substr(0, entry.name.find('.')));
         if (!entry.name.ends_with(kSwap) && entry.name.find('.') != std::string::npos && number &&
             Offset{*number} >= low && Offset{*number} < high) {
-            model_.unlink(entry.name, {{{CORE_TEXT("core", "The swapped-in segments replace offsets %1 to %2.")},
+            model_.unlink(entry.name, {{{TR("The swapped-in segments replace offsets %1 to %2.")},
                                         {arg::offset(low.value), arg::offset(high.value)}},
                                        "3.2",
                                        StartCause::Other,

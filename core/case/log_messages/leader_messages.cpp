@@ -36,7 +36,7 @@ Text recordsAheadOfLeader(const LogValues& values)
     if (!leaderEnd || !followerEnd || *leaderEnd < 0 || *leaderEnd >= *followerEnd) {
         return {};
     }
-    return sentence(CORE_TEXT("core", "The leader is missing offsets %1 to %2 (up to %3 records)."),
+    return sentence(TR("The leader is missing offsets %1 to %2 (up to %3 records)."),
                     {arg::offset(*leaderEnd), arg::offset(*followerEnd - 1), arg::count(*followerEnd - *leaderEnd)});
 }
 
@@ -49,14 +49,12 @@ CORE_TABLE LogMessage kLeaderMessages[] = {
                   "log truncation is not allowed"},
      .versions = "0.8.2–2.0",
      .findings = {.traits = Trait::Replicas},
-     .title = CORE_TEXT("core", "The follower has records that its leader has lost"),
-     .meaning = CORE_TEXT("core", "The leader came back with a shorter log. The follower stops instead of discarding "
-                                  "records, and may have the only remaining copy."),
-     .fix = CORE_TEXT(
-         "core",
-         "Back up the follower's partition directory, stop the leader, and check both brokers' log directories "
-         "together to get the repair. Deleting the directory or enabling unclean.leader.election.enable lets the "
-         "follower start, but discards the records."),
+     .title = TR("The follower has records that its leader has lost"),
+     .meaning = TR("The leader came back with a shorter log. The follower stops instead of discarding "
+                   "records, and may have the only remaining copy."),
+     .fix = TR("Back up the follower's partition directory, stop the leader, and check both brokers' log directories "
+               "together to get the repair. Deleting the directory or enabling unclean.leader.election.enable lets the "
+               "follower start, but discards the records."),
      .impact = Impact::Replication,
      .detail = recordsAheadOfLeader},
 
@@ -64,13 +62,10 @@ CORE_TABLE LogMessage kLeaderMessages[] = {
      .patterns = {"under strategy PreferredReplica", "is either not alive or not in the isr",
                   "PREFERRED_LEADER_NOT_AVAILABLE", "under strategy ControlledShutdown", "No other replicas in ISR"},
      .versions = "0.8+",
-     .title = CORE_TEXT("core", "The leadership of a partition cannot move to another replica"),
-     .meaning = CORE_TEXT("core",
-                          "The replica that should take over is down or not in the ISR. The partition keeps its leader "
-                          "for as long as that broker runs."),
-     .fix = CORE_TEXT(
-         "core",
-         "Compare Replicas and Isr in kafka-topics --describe, and read the log of the broker that is missing."),
+     .title = TR("The leadership of a partition cannot move to another replica"),
+     .meaning = TR("The replica that should take over is down or not in the ISR. The partition keeps its leader "
+                   "for as long as that broker runs."),
+     .fix = TR("Compare Replicas and Isr in kafka-topics --describe, and read the log of the broker that is missing."),
      .impact = Impact::Note},
 
     // For each partition that this message names, MatchCounter takes back the message of the next row, no-leader.
@@ -79,9 +74,9 @@ CORE_TABLE LogMessage kLeaderMessages[] = {
                   "changed partition {dir} from OfflinePartition to OnlinePartition",
                   "Selected new leader and ISR *for offline partition {dir}"},
      .versions = "0.8–3.9",
-     .title = CORE_TEXT("core", "A partition has a leader again"),
-     .meaning = CORE_TEXT("core", "An in-sync replica has come back, or the controller has chosen another."),
-     .fix = CORE_TEXT("core", "Nothing to do."),
+     .title = TR("A partition has a leader again"),
+     .meaning = TR("An in-sync replica has come back, or the controller has chosen another."),
+     .fix = TR("Nothing to do."),
      .impact = Impact::Note},
 
     {.id = "no-leader",
@@ -90,13 +85,13 @@ CORE_TABLE LogMessage kLeaderMessages[] = {
                   "Cannot trigger unclean leader election for offline partition {dir}", "NoReplicaOnlineException",
                   "No assigned replica is alive"},
      .versions = "0.8+",
-     .title = CORE_TEXT("core", "A partition has no leader"),
-     .meaning = CORE_TEXT("core", "No in-sync replica is running, so nobody can read from or write to the "
-                                  "partition. kafka-topics --describe lists those that can be elected under Isr "
-                                  "and, in Kafka 4, under Elr. Add that output to the check."),
-     .fix = CORE_TEXT("core", "Check all brokers' files together first: an empty or outdated leader erases the "
-                              "other replicas. Start a broker of the ISR or ELR, with its old ID and data. An "
-                              "unclean election discards records."),
+     .title = TR("A partition has no leader"),
+     .meaning = TR("No in-sync replica is running, so nobody can read from or write to the "
+                   "partition. kafka-topics --describe lists those that can be elected under Isr "
+                   "and, in Kafka 4, under Elr. Add that output to the check."),
+     .fix = TR("Check all brokers' files together first: an empty or outdated leader erases the "
+               "other replicas. Start a broker of the ISR or ELR, with its old ID and data. An "
+               "unclean election discards records."),
      .fixEffect = FixEffect::StartsBroker,
      .impact = Impact::Unavailable,
      .runEffect = RunEffect::Lasting},
@@ -107,13 +102,11 @@ CORE_TABLE LogMessage kLeaderMessages[] = {
                   "LeaderNotAvailableError", "Broker: Leader not available", "currently no leader for this partition",
                   "LISTENER_NOT_FOUND"},
      .versions = "0.8+",
-     .title = CORE_TEXT("core", "A client is told that a partition has no leader"),
-     .meaning =
-         CORE_TEXT("core", "Its in-sync replicas are down, or the controller cannot reach the broker at its advertised "
-                           "address. For a few seconds after a topic is created this is normal."),
-     .fix =
-         CORE_TEXT("core", "Run kafka-topics --describe. If the leader is none or -1, start a broker listed under Isr, "
-                           "with its old ID and volume. Otherwise correct advertised.listeners."),
+     .title = TR("A client is told that a partition has no leader"),
+     .meaning = TR("Its in-sync replicas are down, or the controller cannot reach the broker at its advertised "
+                   "address. For a few seconds after a topic is created this is normal."),
+     .fix = TR("Run kafka-topics --describe. If the leader is none or -1, start a broker listed under Isr, "
+               "with its old ID and volume. Otherwise correct advertised.listeners."),
      .fixEffect = FixEffect::StartsBroker,
      .impact = Impact::Unavailable,
      .runEffect = RunEffect::Transient},
@@ -124,10 +117,10 @@ CORE_TABLE LogMessage kLeaderMessages[] = {
      .patterns = {"UNCLEAN partition change for {dir}*addingReplicas: [{n:added...}] -> []*leader: {n:oldLeader} -> "
                   "{n:newLeader}"},
      .versions = "3.3+ (KRaft)",
-     .title = CORE_TEXT("core", "A reassignment has moved the leader"),
-     .meaning = CORE_TEXT("core", "Kafka logs the change as unclean if the new leader joins the ISR in the same step. "
-                                  "The new leader had caught up, so no records are lost."),
-     .fix = CORE_TEXT("core", "Nothing to do."),
+     .title = TR("A reassignment has moved the leader"),
+     .meaning = TR("Kafka logs the change as unclean if the new leader joins the ISR in the same step. "
+                   "The new leader had caught up, so no records are lost."),
+     .fix = TR("Nothing to do."),
      .impact = Impact::Note,
      .onlyIf = electsAddedReplica},
 
@@ -136,34 +129,31 @@ CORE_TABLE LogMessage kLeaderMessages[] = {
      .patterns = {"UNCLEAN partition change for {dir}*leader: *-> {n:newLeader}*, lastKnownElr: [{n:eligible}] ->",
                   "UNCLEAN partition change for {dir}*leader: *-> {n:newLeader}*, elr: [{n:eligible...}] ->"},
      .versions = "4.0+",
-     .title = CORE_TEXT("core", "The last known leader, or an eligible replica, was elected"),
-     .meaning = CORE_TEXT("core",
-                          "Kafka logs the election as unclean because the ISR was empty, for example after all "
-                          "replicas crashed. The new leader had all committed records, unless it lost the end of its "
-                          "log in a power failure. In that case, followers log a truncation below the high watermark."),
-     .fix = CORE_TEXT("core", "Nothing to do."),
+     .title = TR("The last known leader, or an eligible replica, was elected"),
+     .meaning = TR("Kafka logs the election as unclean because the ISR was empty, for example after all "
+                   "replicas crashed. The new leader had all committed records, unless it lost the end of its "
+                   "log in a power failure. In that case, followers log a truncation below the high watermark."),
+     .fix = TR("Nothing to do."),
      .impact = Impact::Note,
      .onlyIf = electsCandidate},
 
     {.id = "unclean-election",
      .patterns = {"UNCLEAN partition change for {dir}*leader: *-> {n:newLeader}", "There's potential data loss"},
      .versions = "0.8+",
-     .title = CORE_TEXT("core", "A replica outside the ISR became leader"),
-     .meaning = CORE_TEXT(
-         "core", "Records that only the previous ISR had are discarded when those replicas follow the new leader."),
-     .fix = CORE_TEXT("core",
-                      "Back up the partition on the previous leader before that broker starts again, then compare the "
-                      "replicas with seglens compare."),
+     .title = TR("A replica outside the ISR became leader"),
+     .meaning = TR("Records that only the previous ISR had are discarded when those replicas follow the new leader."),
+     .fix = TR("Back up the partition on the previous leader before that broker starts again, then compare the "
+               "replicas with seglens compare."),
      .impact = Impact::Loss,
      .onlyIf = namesNewLeader},
 
     {.id = "recovering-partition-changed",
      .patterns = {"UNCLEAN partition change for {dir}"},
      .versions = "3.3+ (KRaft)",
-     .title = CORE_TEXT("core", "A partition changed while it was recovering from an election"),
-     .meaning = CORE_TEXT("core", "Kafka logs every change to a recovering partition as unclean. Only a line that "
-                                  "names a new leader, as in leader: -1 -> 2, is an election and can lose records."),
-     .fix = CORE_TEXT("core", "Nothing to do."),
+     .title = TR("A partition changed while it was recovering from an election"),
+     .meaning = TR("Kafka logs every change to a recovering partition as unclean. Only a line that "
+                   "names a new leader, as in leader: -1 -> 2, is an election and can lose records."),
+     .fix = TR("Nothing to do."),
      .impact = Impact::Note},
 
     {.id = "leader-epoch-went-back",
@@ -171,22 +161,21 @@ CORE_TABLE LogMessage kLeaderMessages[] = {
                   "Received a PartitionLeaderEpoch assignment for an offset"},
      .versions = "0.11–2.0",
      .findings = {.traits = Trait::LeaderEpochs},
-     .title = CORE_TEXT("core", "A batch has an older leader epoch than the log"),
-     .meaning =
-         CORE_TEXT("core", "leader-epoch-checkpoint has a higher epoch than the leader uses. The topic or the data in "
-                           "ZooKeeper was recreated, or the partition was copied from another cluster."),
-     .fix = CORE_TEXT("core", "Run seglens check to compare the leader epoch checkpoint with the batches."),
+     .title = TR("A batch has an older leader epoch than the log"),
+     .meaning = TR("leader-epoch-checkpoint has a higher epoch than the leader uses. The topic or the data in "
+                   "ZooKeeper was recreated, or the partition was copied from another cluster."),
+     .fix = TR("Run seglens check to compare the leader epoch checkpoint with the batches."),
      .impact = Impact::Replication},
 
     {.id = "reassignment-running",
      .patterns = {"There is an existing assignment running", "there is an existing partition assignment",
                   "ReassignmentInProgressException", "A partition reassignment is in progress"},
      .versions = "0.8+",
-     .title = CORE_TEXT("core", "An earlier reassignment has not finished"),
-     .meaning = CORE_TEXT("core", "A reassignment finishes when all new replicas are in the ISR. It cannot finish "
-                                  "while a target broker is down or the throttle is below the write rate."),
-     .fix = CORE_TEXT("core", "Find the reassignment with kafka-reassign-partitions --list. Start its target brokers, "
-                              "raise its throttle, or end it with --cancel."),
+     .title = TR("An earlier reassignment has not finished"),
+     .meaning = TR("A reassignment finishes when all new replicas are in the ISR. It cannot finish "
+                   "while a target broker is down or the throttle is below the write rate."),
+     .fix = TR("Find the reassignment with kafka-reassign-partitions --list. Start its target brokers, "
+               "raise its throttle, or end it with --cancel."),
      .fixEffect = FixEffect::StartsBroker,
      .impact = Impact::Problem},
 
@@ -194,12 +183,11 @@ CORE_TABLE LogMessage kLeaderMessages[] = {
      .patterns = {"Proceeding to do an unclean shutdown as all",
                   "waiting for the controller to approve controlled shutdown", "Error during controlled shutdown"},
      .versions = "0.8+",
-     .title = CORE_TEXT("core", "The broker stopped without handing over its partitions"),
-     .meaning = CORE_TEXT(
-         "core", "The controller did not answer, or a partition had no other in-sync replica. This is expected "
-                 "when a whole cluster is stopped."),
-     .fix = CORE_TEXT("core", "Stop brokers one at a time, and only while no partition is under-replicated. Stop "
-                              "ZooKeeper or the controllers last."),
+     .title = TR("The broker stopped without handing over its partitions"),
+     .meaning = TR("The controller did not answer, or a partition had no other in-sync replica. This is expected "
+                   "when a whole cluster is stopped."),
+     .fix = TR("Stop brokers one at a time, and only while no partition is under-replicated. Stop "
+               "ZooKeeper or the controllers last."),
      .impact = Impact::Note},
 };
 

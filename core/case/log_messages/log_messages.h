@@ -103,7 +103,7 @@ struct LogMessage {
     /// The findings about the data files that confirm the message. If empty, the files cannot.
     FindingSet findings = {};
 
-    // What the user reads, each as CORE_TEXT.
+    // What the user reads, each as TR().
     const char* title = nullptr;
     const char* meaning = nullptr;
     const char* fix = nullptr;

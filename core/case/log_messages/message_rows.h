@@ -66,30 +66,30 @@ extern const LogMessage kCleanerRepeats;
 
 // A meaning and the fixes that several rows share.
 inline constexpr const char* kSlowRecovery =
-    CORE_TEXT("core", "After an unclean shutdown, the broker reads every segment after the recovery point. Before "
-                      "Kafka 4.0, it uses one thread for each log directory.");
-inline constexpr const char* kFixRebuild = CORE_TEXT(
-    "core", "Stop the broker and rebuild the index from the log with seglens rebuild. No records are lost. Do not "
-            "delete index files in bulk: that triggers log recovery, which truncates corrupt segments.");
+    TR("After an unclean shutdown, the broker reads every segment after the recovery point. Before "
+       "Kafka 4.0, it uses one thread for each log directory.");
+inline constexpr const char* kFixRebuild =
+    TR("Stop the broker and rebuild the index from the log with seglens rebuild. No records are lost. Do not "
+       "delete index files in bulk: that triggers log recovery, which truncates corrupt segments.");
 inline constexpr const char* kFixRefetch =
-    CORE_TEXT("core", "Check the files of all replicas together, to restore the records from an intact one. Do not "
-                      "remove the partition to let Kafka copy it again. Never salvage the metadata log.");
-inline constexpr const char* kFixRescue = CORE_TEXT(
-    "core", "If this is the only replica, copy the .deleted files at once: they are removed after file.delete.delay.ms "
-            "(60 seconds by default) or at the next startup. A follower fetches the records from its leader again.");
-inline constexpr const char* kFixRepair = CORE_TEXT(
-    "core", "Stop the broker and run seglens repair on the log directory. Review the plan before you confirm it.");
+    TR("Check the files of all replicas together, to restore the records from an intact one. Do not "
+       "remove the partition to let Kafka copy it again. Never salvage the metadata log.");
+inline constexpr const char* kFixRescue =
+    TR("If this is the only replica, copy the .deleted files at once: they are removed after file.delete.delay.ms "
+       "(60 seconds by default) or at the next startup. A follower fetches the records from its leader again.");
+inline constexpr const char* kFixRepair =
+    TR("Stop the broker and run seglens repair on the log directory. Review the plan before you confirm it.");
 inline constexpr const char* kFixRecovery =
-    CORE_TEXT("core", "Let recovery finish, and give any probe or service timeout enough time for it. To shorten it, "
-                      "raise num.recovery.threads.per.data.dir. Never create the clean shutdown file by hand.");
-inline constexpr const char* kFixNothing = CORE_TEXT("core", "No action is needed if the broker starts afterwards.");
+    TR("Let recovery finish, and give any probe or service timeout enough time for it. To shorten it, "
+       "raise num.recovery.threads.per.data.dir. Never create the clean shutdown file by hand.");
+inline constexpr const char* kFixNothing = TR("No action is needed if the broker starts afterwards.");
 inline constexpr const char* kFixCompare =
-    CORE_TEXT("core", "Compare the replicas with seglens compare before you change any of them.");
+    TR("Compare the replicas with seglens compare before you change any of them.");
 inline constexpr const char* kFixMetadataLog =
-    CORE_TEXT("core", "Back up __cluster_metadata-0 on every controller, and run seglens check on their log "
-                      "directories together. Do not delete __cluster_metadata-0: it may be the newest copy.");
+    TR("Back up __cluster_metadata-0 on every controller, and run seglens check on their log "
+       "directories together. Do not delete __cluster_metadata-0: it may be the newest copy.");
 inline constexpr const char* kFixQuorum =
-    CORE_TEXT("core", "Start a majority of the controllers and read their logs. Compare controller.quorum.voters or "
-                      "controller.quorum.bootstrap.servers with the controllers' listeners.");
+    TR("Start a majority of the controllers and read their logs. Compare controller.quorum.voters or "
+       "controller.quorum.bootstrap.servers with the controllers' listeners.");
 
 } // namespace core

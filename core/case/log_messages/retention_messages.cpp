@@ -16,25 +16,23 @@ bool namesUserTopic(const LogValues& values)
 
 Text timeLimit(const LogValues& values)
 {
-    return sentenceIfLogged(CORE_TEXT("core", "retention.ms was %1."), arg::duration,
-                            values.numbers.find(Quantity::RetentionMs));
+    return sentenceIfLogged(TR("retention.ms was %1."), arg::duration, values.numbers.find(Quantity::RetentionMs));
 }
 
 Text sizeLimit(const LogValues& values)
 {
-    return sentenceIfLogged(CORE_TEXT("core", "retention.bytes was %1."), arg::size,
-                            values.numbers.find(Quantity::RetentionBytes));
+    return sentenceIfLogged(TR("retention.bytes was %1."), arg::size, values.numbers.find(Quantity::RetentionBytes));
 }
 
 Text newLogStart(const LogValues& values)
 {
-    return sentenceIfLogged(CORE_TEXT("core", "The records below offset %1 are gone."), arg::offset,
+    return sentenceIfLogged(TR("The records below offset %1 are gone."), arg::offset,
                             values.numbers.find(Quantity::LogStartOffset));
 }
 
 Text newLogEnd(const LogValues& values)
 {
-    return sentenceIfLogged(CORE_TEXT("core", "The records from offset %1 onwards were removed."), arg::offset,
+    return sentenceIfLogged(TR("The records from offset %1 onwards were removed."), arg::offset,
                             values.numbers.find(Quantity::TruncatedTo));
 }
 
@@ -61,7 +59,7 @@ bool expiredOnArrival(const LogValues& values)
 
 Text ageOnArrival(const LogValues& values)
 {
-    return sentence(CORE_TEXT("core", "The segment was written at %1, but its newest timestamp is %2."),
+    return sentence(TR("The segment was written at %1, but its newest timestamp is %2."),
                     {arg::time(values.numbers.at(Quantity::LastModified)),
                      arg::time(values.numbers.at(Quantity::LargestTimestamp))});
 }
@@ -73,12 +71,10 @@ CORE_TABLE LogMessage kRetentionMessages[] = {
      .patterns = {"contains future timestamp(s)"},
      .versions = "4.x",
      .findings = {.ids = "ts-far-future"},
-     .title = CORE_TEXT("core", "Retention cannot delete a segment with a timestamp in the future"),
-     .meaning = CORE_TEXT("core", "The segment and all later ones stay until that time has passed, so the disk fills. "
-                                  "A producer's clock is wrong, or it sent timestamps in microseconds."),
-     .fix = CORE_TEXT(
-         "core",
-         "Correct the producer. seglens retention shows the segment, and what deleting it would free and lose."),
+     .title = TR("Retention cannot delete a segment with a timestamp in the future"),
+     .meaning = TR("The segment and all later ones stay until that time has passed, so the disk fills. "
+                   "A producer's clock is wrong, or it sent timestamps in microseconds."),
+     .fix = TR("Correct the producer. seglens retention shows the segment, and what deleting it would free and lose."),
      .impact = Impact::Problem},
 
     {.id = "cleaner-buffer-too-small",
@@ -86,23 +82,20 @@ CORE_TABLE LogMessage kRetentionMessages[] = {
                   "Attempt to add a new entry to a full offset map"},
      .versions = "0.8.1+",
      .findings = {.ids = "compaction-pending"},
-     .title = CORE_TEXT("core", "The cleaner's buffer is too small for the keys of one segment"),
-     .meaning = CORE_TEXT("core", "The cleaner thread exits, and no topic is compacted until the broker restarts. "
-                                  "__consumer_offsets keeps growing, and groups take longer and longer to load."),
-     .fix = CORE_TEXT("core",
-                      "Raise log.cleaner.dedupe.buffer.size or lower log.cleaner.threads, and restart the broker."),
+     .title = TR("The cleaner's buffer is too small for the keys of one segment"),
+     .meaning = TR("The cleaner thread exits, and no topic is compacted until the broker restarts. "
+                   "__consumer_offsets keeps growing, and groups take longer and longer to load."),
+     .fix = TR("Raise log.cleaner.dedupe.buffer.size or lower log.cleaner.threads, and restart the broker."),
      .fixEffect = FixEffect::StartsBroker,
      .impact = Impact::Compaction},
 
     {.id = "cleaner-batch-too-large",
      .patterns = {"This log contains a message larger than maximum allowable size"},
      .versions = "0.8.1–2.0",
-     .title = CORE_TEXT("core", "The log cleaner failed on a batch larger than max.message.bytes"),
-     .meaning = CORE_TEXT(
-         "core", "The limit was lowered after the batch was written, or the batch grew when it was compressed again."),
-     .fix = CORE_TEXT(
-         "core",
-         "On the brokers, raise message.max.bytes above the size of the largest batch, and restart this broker."),
+     .title = TR("The log cleaner failed on a batch larger than max.message.bytes"),
+     .meaning =
+         TR("The limit was lowered after the batch was written, or the batch grew when it was compressed again."),
+     .fix = TR("On the brokers, raise message.max.bytes above the size of the largest batch, and restart this broker."),
      .fixEffect = FixEffect::StartsBroker,
      .impact = Impact::Compaction},
 
@@ -111,11 +104,10 @@ CORE_TABLE LogMessage kRetentionMessages[] = {
      .patterns = {"cannot be aborted and paused since it is in", "cannot be resumed since it is",
                   "In-progress partition *cannot be in"},
      .versions = "0.8.1+",
-     .title = CORE_TEXT("core", "The log cleaner's state for a partition is inconsistent"),
-     .meaning = CORE_TEXT(
-         "core", "A truncation, deletion or move raced with log compaction. The state is only in memory, and no "
-                 "file is corrupt."),
-     .fix = CORE_TEXT("core", "Restart this broker. Upgrade Kafka if it happens again."),
+     .title = TR("The log cleaner's state for a partition is inconsistent"),
+     .meaning = TR("A truncation, deletion or move raced with log compaction. The state is only in memory, and no "
+                   "file is corrupt."),
+     .fix = TR("Restart this broker. Upgrade Kafka if it happens again."),
      .fixEffect = FixEffect::StartsBroker,
      .impact = Impact::Problem},
 
@@ -123,22 +115,19 @@ CORE_TABLE LogMessage kRetentionMessages[] = {
      .patterns = {"can not be safely converted to relative offset"},
      .versions = "0.10.2 to 1.1",
      .findings = {.ids = "batch-offset-overflow"},
-     .title = CORE_TEXT("core", "A segment spans more offsets than its index can hold"),
-     .meaning =
-         CORE_TEXT("core", "Old log cleaners merged segments that are more than 2147483647 offsets apart, usually in "
-                           "__consumer_offsets. Compaction stops at that segment."),
-     .fix = CORE_TEXT("core", "Upgrade to Kafka 2.0 or later, which splits such segments."),
+     .title = TR("A segment spans more offsets than its index can hold"),
+     .meaning = TR("Old log cleaners merged segments that are more than 2147483647 offsets apart, usually in "
+                   "__consumer_offsets. Compaction stops at that segment."),
+     .fix = TR("Upgrade to Kafka 2.0 or later, which splits such segments."),
      .impact = Impact::Compaction},
 
     {.id = "snapshot-missing-for-upload",
      .patterns = {"\"producerStateSnapshotFile\" is null", "producerSnapshotIndex can not be null"},
      .versions = "3.6+",
-     .title = CORE_TEXT("core", "Tiered storage cannot upload a segment without its producer snapshot"),
-     .meaning =
-         CORE_TEXT("core", "Each upload needs the .snapshot file at the end of the segment. Segments from before Kafka "
-                           "2.8 and restored segments may not have one. Later uploads wait, so the disk fills."),
-     .fix = CORE_TEXT(
-         "core",
+     .title = TR("Tiered storage cannot upload a segment without its producer snapshot"),
+     .meaning = TR("Each upload needs the .snapshot file at the end of the segment. Segments from before Kafka "
+                   "2.8 and restored segments may not have one. Later uploads wait, so the disk fills."),
+     .fix = TR(
          "Move the leadership to a replica that has the snapshot, or wait until retention has deleted that segment."),
      .impact = Impact::Problem},
 
@@ -146,11 +135,10 @@ CORE_TABLE LogMessage kRetentionMessages[] = {
      .patterns = {"Topic deletion is disabled", "TopicDeletionDisabledException", "TOPIC_DELETION_DISABLED",
                   "since topic deletion is disabled", "since delete topic is disabled"},
      .versions = "0.8.2+",
-     .title = CORE_TEXT("core", "Topics cannot be deleted, because delete.topic.enable is false"),
-     .meaning = CORE_TEXT("core", "That was the default before Kafka 1.0. The topic and its files stay."),
-     .fix = CORE_TEXT(
-         "core",
-         "Set delete.topic.enable=true on all brokers and controllers, restart them, and delete the topic again."),
+     .title = TR("Topics cannot be deleted, because delete.topic.enable is false"),
+     .meaning = TR("That was the default before Kafka 1.0. The topic and its files stay."),
+     .fix =
+         TR("Set delete.topic.enable=true on all brokers and controllers, restart them, and delete the topic again."),
      .fixEffect = FixEffect::StartsBroker,
      .impact = Impact::Problem},
 
@@ -158,12 +146,11 @@ CORE_TABLE LogMessage kRetentionMessages[] = {
      .patterns = {"Halted deletion of topics", "Not retrying deletion of topic", "is already marked for deletion",
                   "' is marked for deletion"},
      .versions = "0.8.2–3.9",
-     .title = CORE_TEXT("core", "A topic deletion is waiting for one of the replicas"),
-     .meaning = CORE_TEXT("core", "In ZooKeeper mode, a topic deletion finishes only when every replica is deleted. An "
-                                  "offline broker or log directory, or a reassignment, blocks it."),
-     .fix =
-         CORE_TEXT("core", "Start every broker that kafka-topics --describe lists under Replicas. If all of them are "
-                           "running, restart the controller."),
+     .title = TR("A topic deletion is waiting for one of the replicas"),
+     .meaning = TR("In ZooKeeper mode, a topic deletion finishes only when every replica is deleted. An "
+                   "offline broker or log directory, or a reassignment, blocks it."),
+     .fix = TR("Start every broker that kafka-topics --describe lists under Replicas. If all of them are "
+               "running, restart the controller."),
      .fixEffect = FixEffect::StartsBroker,
      .impact = Impact::Problem},
 
@@ -172,10 +159,10 @@ CORE_TABLE LogMessage kRetentionMessages[] = {
     {.id = "cleaner-dropped-keyless",
      .patterns = {"invalid messages during compaction"},
      .versions = "0.9+",
-     .title = CORE_TEXT("core", "Log compaction removed records without a key"),
-     .meaning = CORE_TEXT("core", "The records were written before the topic's cleanup.policy became compact."),
-     .fix = CORE_TEXT("core", "If that was not intended, copy any replica that is not compacted yet. Then set "
-                              "cleanup.policy=delete on the topic, with a retention.ms that keeps its records."),
+     .title = TR("Log compaction removed records without a key"),
+     .meaning = TR("The records were written before the topic's cleanup.policy became compact."),
+     .fix = TR("If that was not intended, copy any replica that is not compacted yet. Then set "
+               "cleanup.policy=delete on the topic, with a retention.ms that keeps its records."),
      .impact = Impact::Loss},
 
     // Lines whose timestamps are not unusually old fall through to the rows below.
@@ -187,10 +174,9 @@ CORE_TABLE LogMessage kRetentionMessages[] = {
           "lastModifiedTime={n:modified}, largestRecordTimestamp={n:largest}) due to *retention time {n:retentionMs}ms",
           "lastModifiedTime={n:modified}, largestTime={n:largest})"},
      .versions = "2.4+",
-     .title = CORE_TEXT("core", "Retention deletes new records at once, because their timestamps are old"),
-     .meaning = CORE_TEXT("core", "Retention uses the timestamps in the records, not the time when they were written."),
-     .fix = CORE_TEXT(
-         "core",
+     .title = TR("Retention deletes new records at once, because their timestamps are old"),
+     .meaning = TR("Retention uses the timestamps in the records, not the time when they were written."),
+     .fix = TR(
          "Correct the producer's timestamps, which are in milliseconds, or set message.timestamp.type=LogAppendTime or "
          "a longer retention.ms on the topic. Then send the records again."),
      .impact = Impact::Loss,
@@ -201,12 +187,11 @@ CORE_TABLE LogMessage kRetentionMessages[] = {
      .patterns = {"due to log retention time {n:retentionMs}ms breach",
                   "due to retention time {n:retentionMs}ms breach"},
      .versions = "1.0+",
-     .title = CORE_TEXT("core", "Retention deleted segments because of their age"),
-     .meaning =
-         CORE_TEXT("core", "A segment is deleted when its newest timestamp is older than retention.ms. Retention uses "
-                           "the producer's timestamps, so records with old timestamps expire at once."),
-     .fix = CORE_TEXT("core", "If the records were recent, correct the producer's timestamps. Otherwise raise "
-                              "retention.ms. Deleted records do not come back."),
+     .title = TR("Retention deleted segments because of their age"),
+     .meaning = TR("A segment is deleted when its newest timestamp is older than retention.ms. Retention uses "
+                   "the producer's timestamps, so records with old timestamps expire at once."),
+     .fix = TR("If the records were recent, correct the producer's timestamps. Otherwise raise "
+               "retention.ms. Deleted records do not come back."),
      .impact = Impact::Deletion,
      .detail = timeLimit},
 
@@ -215,25 +200,21 @@ CORE_TABLE LogMessage kRetentionMessages[] = {
                   "due to retention size {n:retentionBytes} breach",
                   "due to retention size in bytes {n:retentionBytes} breach"},
      .versions = "1.0+",
-     .title = CORE_TEXT("core", "Retention deleted segments because of the size of the partition"),
-     .meaning = CORE_TEXT(
-         "core",
+     .title = TR("Retention deleted segments because of the size of the partition"),
+     .meaning = TR(
          "The oldest segments are deleted when a partition exceeds retention.bytes, however young their records are."),
-     .fix = CORE_TEXT("core",
-                      "To keep more records, raise the topic's retention.bytes. Deleted records do not come back."),
+     .fix = TR("To keep more records, raise the topic's retention.bytes. Deleted records do not come back."),
      .impact = Impact::Deletion,
      .detail = sizeLimit},
 
     {.id = "deleted-by-request",
      .patterns = {"Incremented log start offset to {n:logStart} due to client delete records request"},
      .versions = "2.6+",
-     .title = CORE_TEXT("core", "A client deleted records"),
-     .meaning =
-         CORE_TEXT("core", "A DeleteRecords request raised the log start offset. Such requests come from "
-                           "kafka-delete-records, an admin client, or Kafka Streams (for its repartition topics)."),
-     .fix = CORE_TEXT("core",
-                      "If this was not intended, copy the partition at once: the segments stay on disk only until the "
-                      "next retention check."),
+     .title = TR("A client deleted records"),
+     .meaning = TR("A DeleteRecords request raised the log start offset. Such requests come from "
+                   "kafka-delete-records, an admin client, or Kafka Streams (for its repartition topics)."),
+     .fix = TR("If this was not intended, copy the partition at once: the segments stay on disk only until the "
+               "next retention check."),
      .impact = Impact::Deletion,
      .detail = newLogStart},
 
@@ -242,12 +223,10 @@ CORE_TABLE LogMessage kRetentionMessages[] = {
     {.id = "follower-truncated",
      .patterns = {"] Truncating to offset {n:truncatedTo}"},
      .versions = "1.1+",
-     .title = CORE_TEXT("core", "A follower truncated its log to match a new leader"),
-     .meaning = CORE_TEXT("core",
-                          "The new leader did not have these records. They were written with acks=0 or 1 or were never "
-                          "acknowledged, unless the election was unclean or that leader lost its files."),
-     .fix = CORE_TEXT("core",
-                      "To prevent such a loss, produce with acks=all and set min.insync.replicas=2 on three replicas."),
+     .title = TR("A follower truncated its log to match a new leader"),
+     .meaning = TR("The new leader did not have these records. They were written with acks=0 or 1 or were never "
+                   "acknowledged, unless the election was unclean or that leader lost its files."),
+     .fix = TR("To prevent such a loss, produce with acks=all and set min.insync.replicas=2 on three replicas."),
      .impact = Impact::Deletion,
      .detail = newLogEnd},
 
@@ -255,11 +234,10 @@ CORE_TABLE LogMessage kRetentionMessages[] = {
      .patterns = {"Sent auto-creation request for Set({name}", "Sent auto-creation request for [{name}",
                   "Auto creation of topic {name} with"},
      .versions = "0.10.2+",
-     .title = CORE_TEXT("core", "A topic was created automatically"),
-     .meaning = CORE_TEXT("core", "A client asked for a topic that did not exist. The topic was created with "
-                                  "num.partitions and default.replication.factor."),
-     .fix = CORE_TEXT("core",
-                      "If that is not intended, create topics beforehand and set auto.create.topics.enable=false."),
+     .title = TR("A topic was created automatically"),
+     .meaning = TR("A client asked for a topic that did not exist. The topic was created with "
+                   "num.partitions and default.replication.factor."),
+     .fix = TR("If that is not intended, create topics beforehand and set auto.create.topics.enable=false."),
      .impact = Impact::Note,
      .onlyIf = namesUserTopic},
 
@@ -267,31 +245,30 @@ CORE_TABLE LogMessage kRetentionMessages[] = {
     // before.
     {.id = "topic-came-back",
      .versions = "0.10.2+",
-     .title = CORE_TEXT("core", "A deleted topic was created again automatically"),
-     .meaning = CORE_TEXT("core", "A client still requests the topic, and auto.create.topics.enable is true. The new "
-                                  "topic is empty and has the default settings."),
-     .fix = CORE_TEXT("core", "If the topic is still needed, restore its settings and partition count. To prevent "
-                              "automatic creation, set auto.create.topics.enable=false."),
+     .title = TR("A deleted topic was created again automatically"),
+     .meaning = TR("A client still requests the topic, and auto.create.topics.enable is true. The new "
+                   "topic is empty and has the default settings."),
+     .fix = TR("If the topic is still needed, restore its settings and partition count. To prevent "
+               "automatic creation, set auto.create.topics.enable=false."),
      .impact = Impact::Problem},
 
     {.id = "partition-deleted",
      .patterns = {"Log for partition {dir} is renamed to *is scheduled for deletion"},
      .versions = "0.10.2+",
-     .title = CORE_TEXT("core", "A partition was deleted from this broker"),
-     .meaning = CORE_TEXT("core", "Its topic was deleted, or the replica was reassigned to another broker."),
-     .fix = CORE_TEXT("core", "If the deletion was not intended, copy the directory that ends in -delete at once. "
-                              "Kafka removes it after file.delete.delay.ms, 60 seconds by default."),
+     .title = TR("A partition was deleted from this broker"),
+     .meaning = TR("Its topic was deleted, or the replica was reassigned to another broker."),
+     .fix = TR("If the deletion was not intended, copy the directory that ends in -delete at once. "
+               "Kafka removes it after file.delete.delay.ms, 60 seconds by default."),
      .impact = Impact::Deletion},
 
     {.id = "offsets-expired",
      .patterns = {"Removed {count} expired offsets", "Expired offsets from group '"},
      .versions = "0.9+",
-     .title = CORE_TEXT("core", "Committed offsets expired"),
-     .meaning = CORE_TEXT("core", "A group's offsets are removed once it has had no members or commits for "
-                                  "offsets.retention.minutes. Its consumers then start from auto.offset.reset."),
-     .fix =
-         CORE_TEXT("core", "Raise offsets.retention.minutes for groups that pause that long. seglens groups shows what "
-                           "__consumer_offsets still has."),
+     .title = TR("Committed offsets expired"),
+     .meaning = TR("A group's offsets are removed once it has had no members or commits for "
+                   "offsets.retention.minutes. Its consumers then start from auto.offset.reset."),
+     .fix = TR("Raise offsets.retention.minutes for groups that pause that long. seglens groups shows what "
+               "__consumer_offsets still has."),
      .impact = Impact::Deletion},
 
     // --- Background tasks that fail ---
@@ -301,12 +278,11 @@ CORE_TABLE LogMessage kRetentionMessages[] = {
      .patterns = {"kafka-log-cleaner-thread-*Error due to"},
      .versions = "0.8.1+",
      .findings = {.traits = Trait::CorruptLog, .ids = "batch-undecodable batch-offset-overflow compaction-pending"},
-     .title = CORE_TEXT("core", "The log cleaner thread died"),
-     .meaning = CORE_TEXT(
-         "core",
+     .title = TR("The log cleaner thread died"),
+     .meaning = TR(
          "No topic is compacted until the broker restarts, so compacted topics and __consumer_offsets keep growing."),
-     .fix = CORE_TEXT("core", "Run seglens check on the partition that the lines before this error name. "
-                              "Fix it, and restart the broker."),
+     .fix = TR("Run seglens check on the partition that the lines before this error name. "
+               "Fix it, and restart the broker."),
      .fixEffect = FixEffect::StartsBroker,
      .impact = Impact::Wrapper},
 
@@ -314,10 +290,10 @@ CORE_TABLE LogMessage kRetentionMessages[] = {
      .patterns = {"Uncaught exception in scheduled task*kafka-log-retention"},
      .versions = "0.8+",
      .findings = {.traits = Trait::CorruptLog | Trait::TimeIndex},
-     .title = CORE_TEXT("core", "The retention check fails, so the disk fills"),
-     .meaning = CORE_TEXT("core", "An exception in one partition aborts every retention check, and the partitions "
-                                  "after it keep their old segments."),
-     .fix = CORE_TEXT("core", "Run seglens check on the log directory, fix what it finds, and restart the broker."),
+     .title = TR("The retention check fails, so the disk fills"),
+     .meaning = TR("An exception in one partition aborts every retention check, and the partitions "
+                   "after it keep their old segments."),
+     .fix = TR("Run seglens check on the log directory, fix what it finds, and restart the broker."),
      .fixEffect = FixEffect::StartsBroker,
      .impact = Impact::Wrapper},
 
@@ -326,12 +302,10 @@ CORE_TABLE LogMessage kRetentionMessages[] = {
                   "Error building remote log auxiliary state", "Error occurred while reading the remote",
                   "Unable to fetch data from remote storage"},
      .versions = "3.6+",
-     .title = CORE_TEXT("core", "A request to the remote storage fails"),
-     .meaning = CORE_TEXT(
-         "core", "Local segments are deleted only after they are uploaded, so the disk fills when uploads fail."),
-     .fix = CORE_TEXT("core",
-                      "Check the credentials, the bucket and the network of the remote storage plug-in. The broker "
-                      "retries by itself."),
+     .title = TR("A request to the remote storage fails"),
+     .meaning = TR("Local segments are deleted only after they are uploaded, so the disk fills when uploads fail."),
+     .fix = TR("Check the credentials, the bucket and the network of the remote storage plug-in. The broker "
+               "retries by itself."),
      .impact = Impact::Wrapper},
 };
 
@@ -347,12 +321,10 @@ CORE_TABLE LogMessage kRetentionMessages[] = {
 CORE_TABLE LogMessage kDeletedWhenNew = {
     .id = "deleted-when-new",
     .versions = "1.0+",
-    .title = CORE_TEXT(
-        "core", "Retention deleted records of a partition that had just been created, so their timestamps are old"),
-    .meaning = CORE_TEXT("core", "Retention uses the timestamps in the records, not the time when they were written."),
-    .fix =
-        CORE_TEXT("core", "Unless this is a new replica of an old partition, correct the producer's timestamps, or set "
-                          "message.timestamp.type=LogAppendTime or a longer retention.ms on the topic."),
+    .title = TR("Retention deleted records of a partition that had just been created, so their timestamps are old"),
+    .meaning = TR("Retention uses the timestamps in the records, not the time when they were written."),
+    .fix = TR("Unless this is a new replica of an old partition, correct the producer's timestamps, or set "
+              "message.timestamp.type=LogAppendTime or a longer retention.ms on the topic."),
     .impact = Impact::Deletion,
     .detail = timeLimit};
 

@@ -19,7 +19,7 @@ bool movedBack(const LogValues& values)
 
 Text discardedByFollower(const LogValues& values)
 {
-    return sentence(CORE_TEXT("core", "The follower reset its fetch offset from %1 back to %2."),
+    return sentence(TR("The follower reset its fetch offset from %1 back to %2."),
                     {arg::offset(values.numbers.at(Quantity::OffsetBeforeReset)),
                      arg::offset(values.numbers.at(Quantity::OffsetAfterReset))});
 }
@@ -32,12 +32,11 @@ Text removedBelowHighWatermark(const LogValues& values)
     if (!logEnd || !highWatermark || *logEnd < 0 || *logEnd >= *highWatermark) {
         return {};
     }
-    return sentence(CORE_TEXT("core", "Offsets %1 to %2 were committed."),
-                    {arg::offset(*logEnd), arg::offset(*highWatermark - 1)});
+    return sentence(TR("Offsets %1 to %2 were committed."), {arg::offset(*logEnd), arg::offset(*highWatermark - 1)});
 }
 
 constexpr const char* kIndexWasRebuilt =
-    CORE_TEXT("core", "The broker rebuilt the index from the records at startup. Do not delete index files.");
+    TR("The broker rebuilt the index from the records at startup. Do not delete index files.");
 
 CORE_TABLE LogMessage kSegmentMessages[] = {
     // --- Indexes ---
@@ -49,34 +48,31 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
      .file = ".index",
      .findings = {.ids = "idx-zero-tail-active idx-zero-tail-inactive idx-all-zero idx-size-not-multiple "
                          "idx-last-offset-below-base idx-last-offset-not-above-base"},
-     .title = CORE_TEXT("core", "An offset index failed its sanity check"),
-     .meaning = CORE_TEXT("core", "Usually the broker was killed, so its preallocated index still ends in zeros. "
-                                  "Kafka mistakes these zeros for an entry at the base offset. The message says "
-                                  "nothing about the records, and Kafka 2.3 and later no longer make this check. "
-                                  "Only Kafka 0.8, or a closed segment for which kafka-dump-log reports this, "
-                                  "needs a rebuild."),
-     .fix =
-         CORE_TEXT("core", "Let startup finish: Kafka 0.9 to 2.2 rebuild the index. Otherwise stop the broker and use "
-                           "seglens rebuild. Do not delete the index files (xargs rm): that forces log recovery, which "
-                           "truncates corrupt segments."),
+     .title = TR("An offset index failed its sanity check"),
+     .meaning = TR("Usually the broker was killed, so its preallocated index still ends in zeros. "
+                   "Kafka mistakes these zeros for an entry at the base offset. The message says "
+                   "nothing about the records, and Kafka 2.3 and later no longer make this check. "
+                   "Only Kafka 0.8, or a closed segment for which kafka-dump-log reports this, "
+                   "needs a rebuild."),
+     .fix = TR("Let startup finish: Kafka 0.9 to 2.2 rebuild the index. Otherwise stop the broker and use "
+               "seglens rebuild. Do not delete the index files (xargs rm): that forces log recovery, which "
+               "truncates corrupt segments."),
      .impact = Impact::Note,
      .endedBy = EndedBy::Rebuild,
-     .whenOver =
-         CORE_TEXT("core", "After a broker is killed, its indexes end in preallocated zeros, which Kafka 2.2 and older "
-                           "call corrupt. The broker rebuilt them at startup. Do not delete index files.")},
+     .whenOver = TR("After a broker is killed, its indexes end in preallocated zeros, which Kafka 2.2 and older "
+                    "call corrupt. The broker rebuilt them at startup. Do not delete index files.")},
 
     {.id = "corrupt-time-index",
      .patterns = {"Corrupt time index found", "Time index file *is corrupt, found"},
      .versions = "0.10.1–2.2, kafka-dump-log",
      .file = ".timeindex",
      .findings = {.traits = Trait::TimeIndex},
-     .title = CORE_TEXT("core", "A time index failed its sanity check"),
-     .meaning = CORE_TEXT("core", "The last entry or the size of the .timeindex file is invalid. A last timestamp of 0 "
-                                  "means that the preallocated file was not trimmed. Kafka 2.2 and older rebuild the "
-                                  "file. Later versions trust it, so retention can delete the segment early."),
-     .fix = CORE_TEXT("core",
-                      "Kafka 2.2 and older rebuild the index automatically, so let startup finish. If kafka-dump-log "
-                      "reports this error for a closed segment, stop the broker and run seglens rebuild."),
+     .title = TR("A time index failed its sanity check"),
+     .meaning = TR("The last entry or the size of the .timeindex file is invalid. A last timestamp of 0 "
+                   "means that the preallocated file was not trimmed. Kafka 2.2 and older rebuild the "
+                   "file. Later versions trust it, so retention can delete the segment early."),
+     .fix = TR("Kafka 2.2 and older rebuild the index automatically, so let startup finish. If kafka-dump-log "
+               "reports this error for a closed segment, stop the broker and run seglens rebuild."),
      .impact = Impact::Note,
      .endedBy = EndedBy::Rebuild,
      .whenOver = kIndexWasRebuilt},
@@ -87,13 +83,12 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
      .versions = "0.11+",
      .file = ".txnindex",
      .findings = {.traits = Trait::TxnIndex},
-     .title = CORE_TEXT("core", "A transaction index has an invalid entry"),
-     .meaning =
-         CORE_TEXT("core", "An entry of the .txnindex file is invalid. An offset below the base offset triggers log "
-                           "recovery of the segment. An unknown version stops startup."),
-     .fix = CORE_TEXT("core", "Stop the broker and rebuild the transaction index, with the option --only "
-                              "txnindex. Do not just delete the file: read_committed consumers would see aborted "
-                              "records."),
+     .title = TR("A transaction index has an invalid entry"),
+     .meaning = TR("An entry of the .txnindex file is invalid. An offset below the base offset triggers log "
+                   "recovery of the segment. An unknown version stops startup."),
+     .fix = TR("Stop the broker and rebuild the transaction index, with the option --only "
+               "txnindex. Do not just delete the file: read_committed consumers would see aborted "
+               "records."),
      .impact = Impact::Problem,
      .endedBy = EndedBy::Rebuild,
      .whenOver = kIndexWasRebuilt},
@@ -102,10 +97,9 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
      .patterns = {"Found a corrupted index file", "Found an corrupted index file"},
      .versions = "0.9+",
      .findings = {.traits = Trait::OffsetIndex | Trait::TimeIndex | Trait::TxnIndex},
-     .title = CORE_TEXT("core", "An index failed its sanity check"),
-     .meaning = CORE_TEXT(
-         "core", "The broker recovers the segment and rebuilds its indexes. Since Kafka 2.3 only the transaction "
-                 "index is checked at startup."),
+     .title = TR("An index failed its sanity check"),
+     .meaning = TR("The broker recovers the segment and rebuilds its indexes. Since Kafka 2.3 only the transaction "
+                   "index is checked at startup."),
      .fix = kFixNothing,
      .impact = Impact::Note,
      .endedBy = EndedBy::Rebuild,
@@ -117,27 +111,23 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
      .versions = "0.8–1.0, 2.3+",
      .file = ".index",
      .findings = {.ids = "idx-missing"},
-     .title = CORE_TEXT("core", "An offset index was not found"),
-     .meaning = CORE_TEXT("core",
-                          "A segment has no .index file. The broker recovers the segment, even after a clean shutdown, "
-                          "and truncates it at its first corrupt batch, if any."),
+     .title = TR("An offset index was not found"),
+     .meaning = TR("A segment has no .index file. The broker recovers the segment, even after a clean shutdown, "
+                   "and truncates it at its first corrupt batch, if any."),
      .fix = kFixRebuild,
      .impact = Impact::Note,
      .endedBy = EndedBy::Rebuild,
-     .whenOver = CORE_TEXT("core", "A segment had no .index file, so the broker rebuilt its indexes from the records "
-                                   "at startup. Do not delete index files.")},
+     .whenOver = TR("A segment had no .index file, so the broker rebuilt its indexes from the records "
+                    "at startup. Do not delete index files.")},
 
     {.id = "orphaned-index",
      .patterns = {"Found an orphaned index file"},
      .versions = "0.8+",
      .findings = {.ids = "idx-orphan seg-missing seg-gap seg-active-missing"},
-     .title = CORE_TEXT("core", "An index has no .log file"),
-     .meaning = CORE_TEXT(
-         "core", "The broker deletes an index whose .log file is missing. This is harmless after an interrupted "
-                 "deletion. If the segment was in the middle or at the end of the log, its records are gone."),
-     .fix = CORE_TEXT(
-         "core",
-         "Look for an offset gap with seglens check. Restore missing records from another replica or a backup."),
+     .title = TR("An index has no .log file"),
+     .meaning = TR("The broker deletes an index whose .log file is missing. This is harmless after an interrupted "
+                   "deletion. If the segment was in the middle or at the end of the log, its records are gone."),
+     .fix = TR("Look for an offset gap with seglens check. Restore missing records from another replica or a backup."),
      .impact = Impact::Note,
      .endedBy = EndedBy::Truncation},
 
@@ -147,12 +137,11 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
      .versions = "0.8+",
      .findings = {.traits = Trait::OffsetIndex | Trait::TimeIndex,
                   .ids = "batch-offset-backwards batch-header-outside-crc-damaged"},
-     .title = CORE_TEXT("core", "An index entry is out of order"),
-     .meaning = CORE_TEXT(
-         "core", "A new index entry is lower than the last one. Either offsets go backwards in the log, or the "
-                 "index is ahead of the log. Startup or the append fails."),
-     .fix = CORE_TEXT("core", "Check the partition's directory. If offsets go backwards, copy the partition from a "
-                              "replica that has all its offsets intact. Otherwise rebuild the index."),
+     .title = TR("An index entry is out of order"),
+     .meaning = TR("A new index entry is lower than the last one. Either offsets go backwards in the log, or the "
+                   "index is ahead of the log. Startup or the append fails."),
+     .fix = TR("Check the partition's directory. If offsets go backwards, copy the partition from a "
+               "replica that has all its offsets intact. Otherwise rebuild the index."),
      .impact = Impact::Problem,
      .endedBy = EndedBy::SoundBytes},
 
@@ -161,12 +150,10 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
                   "during logs loading*newPosition > limit"},
      .versions = "0.8+",
      .findings = {.ids = "idx-unindexable idx-active-larger-than-config"},
-     .title = CORE_TEXT("core", "An index does not fit segment.index.bytes"),
-     .meaning = CORE_TEXT(
-         "core", "The segment needs more index entries than segment.index.bytes allows. Usually that setting or "
-                 "index.interval.bytes was lowered after the segment was written."),
-     .fix = CORE_TEXT("core",
-                      "Raise segment.index.bytes (log.index.size.max.bytes on the broker) and start the broker again."),
+     .title = TR("An index does not fit segment.index.bytes"),
+     .meaning = TR("The segment needs more index entries than segment.index.bytes allows. Usually that setting or "
+                   "index.interval.bytes was lowered after the segment was written."),
+     .fix = TR("Raise segment.index.bytes (log.index.size.max.bytes on the broker) and start the broker again."),
      .fixEffect = FixEffect::StartsBroker,
      .impact = Impact::Problem},
 
@@ -174,13 +161,11 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
      .patterns = {"Trying to roll a new log segment*while it already exists"},
      .versions = "1.1–2.1",
      .findings = {.ids = "idx-full-empty-segment"},
-     .title = CORE_TEXT("core", "An empty segment cannot be rolled"),
-     .meaning = CORE_TEXT("core",
-                          "The active segment is empty but its index counts as full. Kafka 1.1.0 to 2.1.0 reject every "
-                          "append. Later versions log a warning and recreate the segment."),
-     .fix = CORE_TEXT("core",
-                      "Upgrade to Kafka 2.1.1 or later, or repair the partition with the option --release set to the "
-                      "broker's version."),
+     .title = TR("An empty segment cannot be rolled"),
+     .meaning = TR("The active segment is empty but its index counts as full. Kafka 1.1.0 to 2.1.0 reject every "
+                   "append. Later versions log a warning and recreate the segment."),
+     .fix = TR("Upgrade to Kafka 2.1.1 or later, or repair the partition with the option --release set to the "
+               "broker's version."),
      .impact = Impact::Writes},
 
     // --- Log recovery, and batches that cannot be read ---
@@ -194,10 +179,9 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
      .versions = "0.8+",
      .file = ".log",
      .findings = {.traits = Trait::CorruptLog, .ids = "txn-marker-undecodable"},
-     .title = CORE_TEXT("core", "Log recovery found an invalid batch"),
-     .meaning = CORE_TEXT(
-         "core", "The broker truncates the segment at the given position. Valid batches after that position are "
-                 "discarded too. If only zeros follow, as with log.preallocate, the truncation discards no records."),
+     .title = TR("Log recovery found an invalid batch"),
+     .meaning = TR("The broker truncates the segment at the given position. Valid batches after that position are "
+                   "discarded too. If only zeros follow, as with log.preallocate, the truncation discards no records."),
      .fix = kFixRescue,
      .impact = Impact::Note,
      .endedBy = EndedBy::Truncation},
@@ -207,9 +191,8 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
      .versions = "0.8+",
      .file = ".log",
      .findings = {.traits = Trait::CorruptLog, .ids = "group-offset-beyond-end"},
-     .title = CORE_TEXT("core", "Log recovery truncated the log"),
-     .meaning = CORE_TEXT(
-         "core",
+     .title = TR("Log recovery truncated the log"),
+     .meaning = TR(
          "The broker truncates this segment and deletes all later ones. After a crash, this usually affects only an "
          "incomplete last batch. In an older segment, truncation discards every record at or after the given offset."),
      .fix = kFixRescue,
@@ -220,9 +203,9 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
     {.id = "recovery-deleted-segments",
      .patterns = {"Deleting segments as part of log recovery"},
      .versions = "2.7+",
-     .title = CORE_TEXT("core", "Log recovery deleted segments"),
-     .meaning = CORE_TEXT("core", "The broker deletes all segments after the one that log recovery has truncated. The "
-                                  "lines before this one say why."),
+     .title = TR("Log recovery deleted segments"),
+     .meaning = TR("The broker deletes all segments after the one that log recovery has truncated. The "
+                   "lines before this one say why."),
      .fix = kFixRescue,
      .impact = Impact::Note,
      .endedBy = EndedBy::Truncation},
@@ -233,11 +216,10 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
      .versions = "0.8+",
      .file = ".log",
      .findings = {.ids = "batch-offset-backwards batch-header-outside-crc-damaged fs-dir-not-writable fs-disk-full"},
-     .title = CORE_TEXT("core", "Log recovery emptied a segment"),
-     .meaning = CORE_TEXT(
-         "core",
-         "Offsets went backwards, so the broker empties the segment and deletes all later ones. Since Kafka 4.0, an "
-         "I/O error during recovery (caused by a read-only directory, for example) has the same effect."),
+     .title = TR("Log recovery emptied a segment"),
+     .meaning =
+         TR("Offsets went backwards, so the broker empties the segment and deletes all later ones. Since Kafka 4.0, an "
+            "I/O error during recovery (caused by a read-only directory, for example) has the same effect."),
      .fix = kFixRescue,
      .impact = Impact::Loss},
 
@@ -249,11 +231,11 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
      .versions = "0.11+",
      .file = ".log",
      .findings = {.traits = Trait::CorruptLog},
-     .title = CORE_TEXT("core", "A coordinator found zeros while loading its partition"),
-     .meaning = CORE_TEXT("core", "With log.preallocate=true, a coordinator reads past the last batch into unused "
-                                  "space (KAFKA-13664). Without that setting, the .log file is corrupt."),
-     .fix = CORE_TEXT("core", "If log.preallocate is true, set it to false on every broker, and restart them one at a "
-                              "time. Otherwise give seglens check the partition's directory with its .log files."),
+     .title = TR("A coordinator found zeros while loading its partition"),
+     .meaning = TR("With log.preallocate=true, a coordinator reads past the last batch into unused "
+                   "space (KAFKA-13664). Without that setting, the .log file is corrupt."),
+     .fix = TR("If log.preallocate is true, set it to false on every broker, and restart them one at a "
+               "time. Otherwise give seglens check the partition's directory with its .log files."),
      .fixEffect = FixEffect::StartsBroker,
      .impact = Impact::Reads,
      .runEffect = RunEffect::Lasting},
@@ -264,12 +246,10 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
      .versions = "0.10+",
      .file = ".log",
      .findings = {.traits = Trait::CorruptLog, .ids = "idx-position-not-batch-start"},
-     .title = CORE_TEXT("core", "A batch has an invalid length"),
-     .meaning = CORE_TEXT(
-         "core", "Kafka expected a batch and read an impossible length. A size of 0 means zeros in the .log file. "
-                 "An index entry that points into the middle of a batch has the same effect."),
-     .fix = CORE_TEXT(
-         "core",
+     .title = TR("A batch has an invalid length"),
+     .meaning = TR("Kafka expected a batch and read an impossible length. A size of 0 means zeros in the .log file. "
+                   "An index entry that points into the middle of a batch has the same effect."),
+     .fix = TR(
          "To find the cause, give seglens check the partition's directory with its .log files. Trailing zeros and an "
          "incorrect index can be repaired. Repairing corruption inside a segment requires another replica."),
      .impact = Impact::Reads},
@@ -279,13 +259,11 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
                   "UnsatisfiedLinkError: *snappy", "UnsatisfiedLinkError: *zstd", "FAILED_TO_LOAD_NATIVE_LIBRARY",
                   "Cannot unpack libzstd", "CompressionType$ZstdConstructors", "CompressionType$SnappyConstructors"},
      .versions = "0.8+",
-     .title = CORE_TEXT("core", "The broker cannot load the native library for Snappy or zstd"),
-     .meaning = CORE_TEXT("core", "The broker rejects all batches with that compression type. The library needs glibc, "
-                                  "a matching CPU architecture, and a temporary directory that allows execution."),
-     .fix = CORE_TEXT(
-         "core",
-         "If the error names ld-linux, as on Alpine, install gcompat or use an image with glibc. Otherwise point "
-         "java.io.tmpdir at a writable directory without noexec. Then restart the broker."),
+     .title = TR("The broker cannot load the native library for Snappy or zstd"),
+     .meaning = TR("The broker rejects all batches with that compression type. The library needs glibc, "
+                   "a matching CPU architecture, and a temporary directory that allows execution."),
+     .fix = TR("If the error names ld-linux, as on Alpine, install gcompat or use an image with glibc. Otherwise point "
+               "java.io.tmpdir at a writable directory without noexec. Then restart the broker."),
      .fixEffect = FixEffect::StartsBroker,
      .impact = Impact::Writes},
 
@@ -296,11 +274,11 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
                   "Error processing ProducerRequest*failed to read chunk",
                   "Error processing append operation*FAILED_TO_UNCOMPRESS"},
      .versions = "0.10+",
-     .title = CORE_TEXT("core", "A producer's batch cannot be decoded"),
-     .meaning = CORE_TEXT("core", "The producer or the network corrupted the batch, or the broker's own compression "
-                                  "library is faulty. Nothing was written."),
-     .fix = CORE_TEXT("core", "If only one producer is affected, update its client library. Otherwise update the "
-                              "broker's library for that codec. Until then, try another compression.type."),
+     .title = TR("A producer's batch cannot be decoded"),
+     .meaning = TR("The producer or the network corrupted the batch, or the broker's own compression "
+                   "library is faulty. Nothing was written."),
+     .fix = TR("If only one producer is affected, update its client library. Otherwise update the "
+               "broker's library for that codec. Until then, try another compression.type."),
      .impact = Impact::Writes},
 
     {.id = "crc-mismatch",
@@ -313,11 +291,10 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
      .versions = "0.8+",
      .file = ".log",
      .findings = {.traits = Trait::CorruptLog, .ids = "idx-position-not-batch-start legacy-inner-crc"},
-     .title = CORE_TEXT("core", "A batch failed its CRC check"),
-     .meaning = CORE_TEXT(
-         "core",
-         "The bytes of a batch changed on disk, in memory or on the network. Brokers serve batches without "
-         "verifying them, so consumers and followers usually report this first. Check the files of the leader."),
+     .title = TR("A batch failed its CRC check"),
+     .meaning =
+         TR("The bytes of a batch changed on disk, in memory or on the network. Brokers serve batches without "
+            "verifying them, so consumers and followers usually report this first. Check the files of the leader."),
      .fix = kFixRefetch,
      .impact = Impact::Reads},
 
@@ -326,10 +303,9 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
      .versions = "0.11+",
      .file = ".log",
      .findings = {.traits = Trait::CorruptLog, .ids = "idx-position-not-batch-start"},
-     .title = CORE_TEXT("core", "A batch has an unknown message format version"),
-     .meaning = CORE_TEXT(
-         "core", "The magic byte is not 0, 1 or 2. Either the batch header is corrupt, or the read did not start "
-                 "at a batch boundary."),
+     .title = TR("A batch has an unknown message format version"),
+     .meaning = TR("The magic byte is not 0, 1 or 2. Either the batch header is corrupt, or the read did not start "
+                   "at a batch boundary."),
      .fix = kFixRepair,
      .impact = Impact::Reads},
 
@@ -341,12 +317,11 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
      .versions = "0.11+",
      .file = ".log",
      .findings = {.ids = "batch-undecodable batch-count-mismatch batch-crc-mismatch"},
-     .title = CORE_TEXT("core", "The records of a batch cannot be decoded"),
-     .meaning = CORE_TEXT(
-         "core", "The records do not match the batch header or cannot be decompressed. If the CRC is valid, the "
-                 "batch was written this way and every replica has it."),
-     .fix = CORE_TEXT("core", "Find the batch with seglens check, and move the consumer past its "
-                              "last offset."),
+     .title = TR("The records of a batch cannot be decoded"),
+     .meaning = TR("The records do not match the batch header or cannot be decompressed. If the CRC is valid, the "
+                   "batch was written this way and every replica has it."),
+     .fix = TR("Find the batch with seglens check, and move the consumer past its "
+               "last offset."),
      .impact = Impact::Reads},
 
     {.id = "corrupt-fetch",
@@ -359,10 +334,9 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
      .versions = "0.8+",
      .file = ".log",
      .findings = {.traits = Trait::CorruptLog, .ids = "idx-position-not-batch-start"},
-     .title = CORE_TEXT("core", "A fetch returned corrupt data"),
-     .meaning = CORE_TEXT(
-         "core", "A follower or consumer cannot get past this offset. The data comes from the leader, so check "
-                 "the leader's files."),
+     .title = TR("A fetch returned corrupt data"),
+     .meaning = TR("A follower or consumer cannot get past this offset. The data comes from the leader, so check "
+                   "the leader's files."),
      .fix = kFixRefetch,
      .impact = Impact::Reads},
 
@@ -374,10 +348,9 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
      .findings =
          {.ids =
               "batch-offset-overflow batch-offset-below-base log-wrong-segment-name batch-header-outside-crc-damaged"},
-     .title = CORE_TEXT("core", "An offset does not fit its segment"),
-     .meaning = CORE_TEXT(
-         "core", "An offset is below the base offset or more than 2147483647 above it. Kafka 2.0 and later split "
-                 "a segment whose last batch overflows. In the other cases startup fails."),
+     .title = TR("An offset does not fit its segment"),
+     .meaning = TR("An offset is below the base offset or more than 2147483647 above it. Kafka 2.0 and later split "
+                   "a segment whose last batch overflows. In the other cases startup fails."),
      .fix = kFixRepair,
      .impact = Impact::Problem,
      .endedBy = EndedBy::SoundBytes},
@@ -387,10 +360,9 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
      .versions = "2.1+",
      .file = ".log",
      .findings = {.ids = "log-size-limit"},
-     .title = CORE_TEXT("core", "A segment exceeds 2 GiB"),
-     .meaning = CORE_TEXT(
-         "core", "Positions in a segment are 32-bit integers, so the broker cannot open this file and does not "
-                 "start. The segment has to be split."),
+     .title = TR("A segment exceeds 2 GiB"),
+     .meaning = TR("Positions in a segment are 32-bit integers, so the broker cannot open this file and does not "
+                   "start. The segment has to be split."),
      .fix = kFixRepair,
      .impact = Impact::Problem,
      .endedBy = EndedBy::SoundBytes},
@@ -399,10 +371,9 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
      .patterns = {"Deleting all segments because logEndOffset"},
      .versions = "2.2.1+",
      .findings = {.ids = "log-start-beyond-leo"},
-     .title = CORE_TEXT("core", "All segments were deleted at startup"),
-     .meaning = CORE_TEXT(
-         "core", "The offset in log-start-offset-checkpoint is above the log end offset, so the broker discards the "
-                 "whole log. This happens when segments are removed by hand or restored from an older backup."),
+     .title = TR("All segments were deleted at startup"),
+     .meaning = TR("The offset in log-start-offset-checkpoint is above the log end offset, so the broker discards the "
+                   "whole log. This happens when segments are removed by hand or restored from an older backup."),
      .fix = kFixRescue,
      .impact = Impact::Loss},
 
@@ -413,15 +384,13 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
      .versions = "0.11+",
      .file = ".snapshot",
      .findings = {.ids = "psnap-corrupt"},
-     .title = CORE_TEXT("core", "A producer snapshot cannot be loaded"),
-     .meaning = CORE_TEXT(
-         "core", "The broker deletes the snapshot and rebuilds the producer state from an older one and the log. "
-                 "Startup takes longer."),
+     .title = TR("A producer snapshot cannot be loaded"),
+     .meaning = TR("The broker deletes the snapshot and rebuilds the producer state from an older one and the log. "
+                   "Startup takes longer."),
      .fix = kFixNothing,
      .impact = Impact::Note,
      .endedBy = EndedBy::Rebuild,
-     .whenOver = CORE_TEXT(
-         "core",
+     .whenOver = TR(
          "The broker deleted the snapshot at startup, and rebuilt the producer state from an older one and the log.")},
 
     {.id = "invalid-transaction-marker",
@@ -430,10 +399,9 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
      .versions = "0.11+",
      .file = ".log",
      .findings = {.ids = "txn-marker-undecodable"},
-     .title = CORE_TEXT("core", "A transaction marker cannot be decoded"),
-     .meaning = CORE_TEXT(
-         "core",
-         "A control batch is not a valid COMMIT or ABORT marker. Startup fails whenever the broker replays it."),
+     .title = TR("A transaction marker cannot be decoded"),
+     .meaning =
+         TR("A control batch is not a valid COMMIT or ABORT marker. Startup fails whenever the broker replays it."),
      .fix = kFixRefetch,
      .impact = Impact::Problem,
      .endedBy = EndedBy::SoundBytes},
@@ -442,13 +410,11 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
      .patterns = {"Expected transactional write from producer"},
      .versions = "0.11+",
      .findings = {.ids = "txn-nontransactional-inside psnap-content-mismatch psnap-open-txn-stale"},
-     .title = CORE_TEXT("core", "An open transaction contains a non-transactional batch"),
-     .meaning = CORE_TEXT(
-         "core", "A producer with an open transaction wrote a non-transactional batch. If the batch is already "
-                 "in the log, startup fails when the broker replays it."),
-     .fix =
-         CORE_TEXT("core", "Give seglens check the partition's directory. Rebuild the producer snapshots if they are "
-                           "stale; otherwise copy the partition from a replica that has all its offsets intact."),
+     .title = TR("An open transaction contains a non-transactional batch"),
+     .meaning = TR("A producer with an open transaction wrote a non-transactional batch. If the batch is already "
+                   "in the log, startup fails when the broker replays it."),
+     .fix = TR("Give seglens check the partition's directory. Rebuild the producer snapshots if they are "
+               "stale; otherwise copy the partition from a replica that has all its offsets intact."),
      .impact = Impact::Problem},
 
     {.id = "producer-state-not-replayed",
@@ -457,13 +423,11 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
                   "during logs loading*InvalidProducerEpochException"},
      .versions = "0.11–2.4",
      .findings = {.ids = "psnap-content-mismatch"},
-     .title = CORE_TEXT("core", "Startup rejects the epoch of a stored batch"),
-     .meaning =
-         CORE_TEXT("core", "While rebuilding the producer state, the broker finds an older producer or coordinator "
-                           "epoch after a newer one, and fails to start. No running producer is involved."),
-     .fix =
-         CORE_TEXT("core", "Give seglens check the partition's directory. Rebuild the producer snapshots if they are "
-                           "stale; otherwise copy the partition from a replica that has all its offsets intact."),
+     .title = TR("Startup rejects the epoch of a stored batch"),
+     .meaning = TR("While rebuilding the producer state, the broker finds an older producer or coordinator "
+                   "epoch after a newer one, and fails to start. No running producer is involved."),
+     .fix = TR("Give seglens check the partition's directory. Rebuild the producer snapshots if they are "
+               "stale; otherwise copy the partition from a replica that has all its offsets intact."),
      .impact = Impact::Problem},
 
     {.id = "sequence-out-of-order",
@@ -472,14 +436,11 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
      .versions = "0.11+",
      .findings = {.ids =
                       "pid-sequence-gap psnap-none-clean psnap-content-mismatch ck-hw-beyond-leo seg-active-missing"},
-     .title = CORE_TEXT("core", "A batch has an unexpected producer sequence number"),
-     .meaning = CORE_TEXT(
-         "core", "The leader rejected a batch because it does not follow the producer's previous one. An earlier "
-                 "request failed, or the leader lost records or producer state."),
-     .fix = CORE_TEXT(
-         "core",
-         "Look in the producer's log for a batch that failed or exceeded delivery.timeout.ms, which leaves such "
-         "a gap. If the leader changed or crashed, compare the replicas with seglens compare."),
+     .title = TR("A batch has an unexpected producer sequence number"),
+     .meaning = TR("The leader rejected a batch because it does not follow the producer's previous one. An earlier "
+                   "request failed, or the leader lost records or producer state."),
+     .fix = TR("Look in the producer's log for a batch that failed or exceeded delivery.timeout.ms, which leaves such "
+               "a gap. If the leader changed or crashed, compare the replicas with seglens compare."),
      .impact = Impact::Writes},
 
     // --- Offsets that followers and consumers do not find ---
@@ -494,11 +455,10 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
           "{n:offsetAfter}",
           "its fetch offset *from {n:offsetBefore} to current leader *latest offset {n:offsetAfter}"},
      .versions = "0.8+",
-     .title = CORE_TEXT("core", "A follower discarded records that its leader does not have"),
-     .meaning = CORE_TEXT("core", "The leader's log is shorter. The leader lost its files or was elected uncleanly, or "
-                                  "the topic was recreated."),
-     .fix = CORE_TEXT(
-         "core",
+     .title = TR("A follower discarded records that its leader does not have"),
+     .meaning = TR("The leader's log is shorter. The leader lost its files or was elected uncleanly, or "
+                   "the topic was recreated."),
+     .fix = TR(
          "Back up the partition from any replica that has not started following this leader yet. To prevent this kind "
          "of loss, leave unclean.leader.election.enable off and keep log.dirs on a persistent volume."),
      .impact = Impact::Loss,
@@ -511,23 +471,21 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
      .patterns = {"its fetch offset *start offset", "Truncate fully and reset fetch offset for partition {name}",
                   "Reset fetch offset for partition {name}*leader's start offset"},
      .versions = "0.8+",
-     .title = CORE_TEXT("core", "A follower fell behind the leader's retention and copies the partition again"),
-     .meaning = CORE_TEXT(
-         "core", "The leader has deleted the offsets that the follower needs. For a new replica or after a long "
-                 "outage, it is normal for this to happen once."),
-     .fix = CORE_TEXT("core",
-                      "If it repeats, the follower is too slow: raise the replication throttle, num.replica.fetchers "
-                      "or the topic's retention."),
+     .title = TR("A follower fell behind the leader's retention and copies the partition again"),
+     .meaning = TR("The leader has deleted the offsets that the follower needs. For a new replica or after a long "
+                   "outage, it is normal for this to happen once."),
+     .fix = TR("If it repeats, the follower is too slow: raise the replication throttle, num.replica.fetchers "
+               "or the topic's retention."),
      .impact = Impact::Replication,
      .runEffect = RunEffect::Transient},
 
     {.id = "follower-log-start-race",
      .patterns = {"Cannot increment the log start offset to"},
      .versions = "0.11–2.0",
-     .title = CORE_TEXT("core", "A follower fails because the leader's log starts above its high watermark"),
-     .meaning = CORE_TEXT("core", "The leader deleted records during a fetch. In old Kafka versions, this race "
-                                  "condition stops the follower from replicating."),
-     .fix = CORE_TEXT("core", "Restart this broker. Upgrade Kafka if it happens again."),
+     .title = TR("A follower fails because the leader's log starts above its high watermark"),
+     .meaning = TR("The leader deleted records during a fetch. In old Kafka versions, this race "
+                   "condition stops the follower from replicating."),
+     .fix = TR("Restart this broker. Upgrade Kafka if it happens again."),
      .fixEffect = FixEffect::StartsBroker,
      .impact = Impact::Replication},
 
@@ -536,12 +494,11 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
                   "consumer.OffsetOutOfRangeException: Fetch position *offset={offset}",
                   "consumer.OffsetOutOfRangeException", "errors.OffsetOutOfRange: ", "code=_AUTO_OFFSET_RESET"},
      .versions = "0.9+",
-     .title = CORE_TEXT("core", "A consumer stops, because its offset is not in the log"),
-     .meaning = CORE_TEXT("core", "Retention deleted that offset before it was read, or the topic was recreated or "
-                                  "truncated. The consumer is configured to fail in this case."),
-     .fix = CORE_TEXT(
-         "core", "Stop the group's consumers and run kafka-consumer-groups --reset-offsets. --to-earliest reads all "
-                 "records that remain, and --to-latest skips them. Raise retention.ms if the group lags that far."),
+     .title = TR("A consumer stops, because its offset is not in the log"),
+     .meaning = TR("Retention deleted that offset before it was read, or the topic was recreated or "
+                   "truncated. The consumer is configured to fail in this case."),
+     .fix = TR("Stop the group's consumers and run kafka-consumer-groups --reset-offsets. --to-earliest reads all "
+               "records that remain, and --to-latest skips them. Raise retention.ms if the group lags that far."),
      .impact = Impact::Reads},
 
     {.id = "offset-out-of-range",
@@ -557,12 +514,11 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
                   "OFFSET_OUT_OF_RANGE", "requested offset is outside the range",
                   "requested offset is not within the range"},
      .versions = "0.8+",
-     .title = CORE_TEXT("core", "A consumer or follower asked for an offset that is not in the log"),
-     .meaning = CORE_TEXT(
-         "core", "Retention deleted the requested offset, or the topic was truncated or recreated. A consumer then "
-                 "resets its position according to auto.offset.reset, so it skips records or reads them again."),
-     .fix = CORE_TEXT("core", "If the group lags beyond retention, raise retention.ms and retention.bytes, or add "
-                              "consumers. With auto.offset.reset=earliest, a consumer skips only the deleted records."),
+     .title = TR("A consumer or follower asked for an offset that is not in the log"),
+     .meaning = TR("Retention deleted the requested offset, or the topic was truncated or recreated. A consumer then "
+                   "resets its position according to auto.offset.reset, so it skips records or reads them again."),
+     .fix = TR("If the group lags beyond retention, raise retention.ms and retention.bytes, or add "
+               "consumers. With auto.offset.reset=earliest, a consumer skips only the deleted records."),
      .impact = Impact::Note},
 
     {.id = "consumer-saw-truncation",
@@ -570,9 +526,8 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
                   "Detected truncated partitions: *fetchOffset={offset}", "Truncation detected for partition {dir}",
                   "LogTruncationException"},
      .versions = "2.3+",
-     .title = CORE_TEXT("core", "A consumer has read records that the leader no longer has"),
-     .meaning =
-         CORE_TEXT("core", "The leader was elected uncleanly or lost the end of its log, or the topic was recreated."),
+     .title = TR("A consumer has read records that the leader no longer has"),
+     .meaning = TR("The leader was elected uncleanly or lost the end of its log, or the topic was recreated."),
      .fix = kFixCompare,
      .impact = Impact::Loss},
 
@@ -580,9 +535,9 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
      .patterns = {"Truncating {dir} to offset {n:truncatedTo} below high watermark {n:highWatermark}",
                   "Truncating *below high watermark"},
      .versions = "0.11+",
-     .title = CORE_TEXT("core", "A follower removed committed records"),
-     .meaning = CORE_TEXT("core", "The leader did not have these records. This can happen after an unclean leader "
-                                  "election, or when the leader lost the end of its log."),
+     .title = TR("A follower removed committed records"),
+     .meaning = TR("The leader did not have these records. This can happen after an unclean leader "
+                   "election, or when the leader lost the end of its log."),
      .fix = kFixCompare,
      .impact = Impact::Loss,
      .detail = removedBelowHighWatermark},
@@ -592,10 +547,9 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
                   "Reset fetch offset for partition {dir}*to current leader's latest offset",
                   "Attempt to read with a maximum offset"},
      .versions = "0.11+",
-     .title = CORE_TEXT("core", "The high watermark moved backwards"),
-     .meaning =
-         CORE_TEXT("core", "A new leader can start with an older high watermark than its followers. That removes no "
-                           "records. A follower that does remove committed records logs a truncation."),
+     .title = TR("The high watermark moved backwards"),
+     .meaning = TR("A new leader can start with an older high watermark than its followers. That removes no "
+                   "records. A follower that does remove committed records logs a truncation."),
      .fix = kFixCompare,
      .impact = Impact::Replication,
      .runEffect = RunEffect::Transient},
@@ -606,10 +560,9 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
                   "Offset mismatch for partition"},
      .versions = "0.8+",
      .findings = {.ids = "batch-offset-backwards batch-overlaps-next-segment batch-header-outside-crc-damaged"},
-     .title = CORE_TEXT("core", "A follower cannot append the fetched offsets"),
-     .meaning = CORE_TEXT(
-         "core", "The fetched batches do not continue the follower's log. The replicas have diverged, or offsets "
-                 "go backwards on the leader."),
+     .title = TR("A follower cannot append the fetched offsets"),
+     .meaning = TR("The fetched batches do not continue the follower's log. The replicas have diverged, or offsets "
+                   "go backwards on the leader."),
      .fix = kFixCompare,
      .impact = Impact::Replication},
 
@@ -619,20 +572,19 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
      .patterns = {"Mismatches in :", "Found timestamp mismatch in :", "Found out of order timestamp in :"},
      .versions = "kafka-dump-log",
      .findings = {.traits = Trait::OffsetIndex | Trait::TimeIndex},
-     .title = CORE_TEXT("core", "kafka-dump-log reports index mismatches"),
-     .meaning =
-         CORE_TEXT("core", "This is often a false alarm. The tool also flags the zeros in a preallocated index, as "
-                           "well as valid entries written by followers, the log cleaner or older Kafka versions."),
-     .fix = CORE_TEXT("core", "Run seglens check, and rebuild the index only if the check reports a problem."),
+     .title = TR("kafka-dump-log reports index mismatches"),
+     .meaning = TR("This is often a false alarm. The tool also flags the zeros in a preallocated index, as "
+                   "well as valid entries written by followers, the log cleaner or older Kafka versions."),
+     .fix = TR("Run seglens check, and rebuild the index only if the check reports a problem."),
      .impact = Impact::Note,
      .endedBy = EndedBy::SoundBytes},
 
     {.id = "dump-first-batch",
      .patterns = {"Non-consecutive offsets in *.log -1 is followed by {n}{end}"},
      .versions = "kafka-dump-log 4.3+",
-     .title = CORE_TEXT("core", "kafka-dump-log reports a gap before the first batch"),
-     .meaning = CORE_TEXT("core", "The tool compares the first offset of the file with -1. No records are missing."),
-     .fix = CORE_TEXT("core", "Nothing to do."),
+     .title = TR("kafka-dump-log reports a gap before the first batch"),
+     .meaning = TR("The tool compares the first offset of the file with -1. No records are missing."),
+     .fix = TR("Nothing to do."),
      .impact = Impact::Note,
      .endedBy = EndedBy::Nothing},
 
@@ -641,13 +593,10 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
      .versions = "kafka-dump-log",
      .file = ".log",
      .findings = {.ids = "batch-offset-gap batch-offset-backwards"},
-     .title = CORE_TEXT("core", "kafka-dump-log reports offset gaps"),
-     .meaning =
-         CORE_TEXT("core", "Gaps are normal in compacted topics. In a topic that was never compacted they mean that "
-                           "records are missing."),
-     .fix = CORE_TEXT(
-         "core",
-         "Look for an offset gap with seglens check. Restore missing records from another replica or a backup."),
+     .title = TR("kafka-dump-log reports offset gaps"),
+     .meaning = TR("Gaps are normal in compacted topics. In a topic that was never compacted they mean that "
+                   "records are missing."),
+     .fix = TR("Look for an offset gap with seglens check. Restore missing records from another replica or a backup."),
      .impact = Impact::Note,
      .endedBy = EndedBy::Nothing},
 
@@ -656,12 +605,10 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
      .versions = "kafka-dump-log",
      .file = ".log",
      .findings = {.traits = Trait::CorruptLog},
-     .title = CORE_TEXT("core", "kafka-dump-log stopped before the end of the file"),
-     .meaning =
-         CORE_TEXT("core", "The last batch is incomplete, or a batch length is corrupt. An incomplete last batch is "
-                           "expected in a copy of a running broker's active segment."),
-     .fix =
-         CORE_TEXT("core", "Run seglens check, which reads past corrupt bytes and finds any valid batches after them."),
+     .title = TR("kafka-dump-log stopped before the end of the file"),
+     .meaning = TR("The last batch is incomplete, or a batch length is corrupt. An incomplete last batch is "
+                   "expected in a copy of a running broker's active segment."),
+     .fix = TR("Run seglens check, which reads past corrupt bytes and finds any valid batches after them."),
      .impact = Impact::Note,
      .endedBy = EndedBy::SoundBytes},
 };
@@ -686,13 +633,13 @@ std::span<const BrokerAct> brokerActs()
     static constexpr BrokerAct kBrokerActs[] = {
         {.messages = "recovery-emptied-segment",
          .leaves = kTracesOfTruncation,
-         .cause = CORE_TEXT("core", "The broker emptied the segment during log recovery, as %1 shows.")},
+         .cause = TR("The broker emptied the segment during log recovery, as %1 shows.")},
         {.messages = "recovery-truncated invalid-messages",
          .leaves = kTracesOfTruncation,
-         .cause = CORE_TEXT("core", "The broker truncated the log during log recovery, as %1 shows.")},
+         .cause = TR("The broker truncated the log during log recovery, as %1 shows.")},
         {.messages = "follower-truncated",
          .leaves = {.traits = Trait::BeyondLogEnd, .ids = "seg-active-missing"},
-         .cause = CORE_TEXT("core", "The broker truncated the log to follow its leader, as %1 shows.")},
+         .cause = TR("The broker truncated the log to follow its leader, as %1 shows.")},
     };
     return kBrokerActs;
 }

@@ -11,8 +11,7 @@ namespace {
 
 Text requiredReplicas(const LogValues& values)
 {
-    return sentenceIfLogged(CORE_TEXT("core", "min.insync.replicas is %1."), arg::number,
-                            values.numbers.find(Quantity::MinIsr));
+    return sentenceIfLogged(TR("min.insync.replicas is %1."), arg::number, values.numbers.find(Quantity::MinIsr));
 }
 
 CORE_TABLE LogMessage kWriteMessages[] = {
@@ -23,13 +22,12 @@ CORE_TABLE LogMessage kWriteMessages[] = {
                   "written to insufficient number of in-sync replicas"},
      .versions = "0.8.2+",
      .findings = {.ids = "topic-min-isr-unreachable setting-min-isr"},
-     .title = CORE_TEXT("core", "Fewer replicas are in sync than min.insync.replicas requires"),
-     .meaning = CORE_TEXT(
-         "core", "The leader rejects writes with acks=all. Followers are down or behind, or the topic has fewer "
-                 "replicas than the setting requires."),
-     .fix = CORE_TEXT("core", "Start or check the brokers that are missing from the partition's ISR. If the topic "
-                              "has too few replicas, add some or lower its min.insync.replicas, which makes "
-                              "acknowledged writes less durable."),
+     .title = TR("Fewer replicas are in sync than min.insync.replicas requires"),
+     .meaning = TR("The leader rejects writes with acks=all. Followers are down or behind, or the topic has fewer "
+                   "replicas than the setting requires."),
+     .fix = TR("Start or check the brokers that are missing from the partition's ISR. If the topic "
+               "has too few replicas, add some or lower its min.insync.replicas, which makes "
+               "acknowledged writes less durable."),
      .fixEffect = FixEffect::StartsBroker,
      .impact = Impact::Writes,
      .detail = requiredReplicas},
@@ -39,25 +37,23 @@ CORE_TABLE LogMessage kWriteMessages[] = {
      .patterns = {"Appending metadata message for group*RecordTooLarge",
                   "Appending metadata message for group*RecordBatchTooLarge"},
      .versions = "0.10+",
-     .title = CORE_TEXT("core", "A group cannot form, because its assignment is too large for __consumer_offsets"),
-     .meaning = CORE_TEXT("core",
-                          "All members and their partitions are stored in one record. When that write fails, the group "
-                          "rebalances again."),
-     .fix = CORE_TEXT("core", "Raise max.message.bytes for __consumer_offsets, or reduce the number of members and "
-                              "subscriptions in the group."),
+     .title = TR("A group cannot form, because its assignment is too large for __consumer_offsets"),
+     .meaning = TR("All members and their partitions are stored in one record. When that write fails, the group "
+                   "rebalances again."),
+     .fix = TR("Raise max.message.bytes for __consumer_offsets, or reduce the number of members and "
+               "subscriptions in the group."),
      .impact = Impact::Problem},
 
     {.id = "group-not-stored",
      .patterns = {"when storing group assignment", "Appending metadata message for group",
                   "Failed to persist metadata for group"},
      .versions = "0.10+",
-     .title = CORE_TEXT("core", "A group's assignment cannot be written to __consumer_offsets"),
-     .meaning = CORE_TEXT(
-         "core", "The group rebalances again after each failed write. Either its __consumer_offsets partition has too "
-                 "few in-sync replicas or a slow follower, or the assignment exceeds that topic's max.message.bytes."),
-     .fix = CORE_TEXT("core",
-                      "Compare Replicas and Isr of __consumer_offsets in kafka-topics --describe, and read the server "
-                      "logs of the followers. For a very large group, raise that topic's max.message.bytes."),
+     .title = TR("A group's assignment cannot be written to __consumer_offsets"),
+     .meaning =
+         TR("The group rebalances again after each failed write. Either its __consumer_offsets partition has too "
+            "few in-sync replicas or a slow follower, or the assignment exceeds that topic's max.message.bytes."),
+     .fix = TR("Compare Replicas and Isr of __consumer_offsets in kafka-topics --describe, and read the server "
+               "logs of the followers. For a very large group, raise that topic's max.message.bytes."),
      .impact = Impact::Problem,
      .runEffect = RunEffect::Transient},
 
@@ -66,12 +62,11 @@ CORE_TABLE LogMessage kWriteMessages[] = {
      .patterns = {"Number of alive brokers '0'", "larger than available brokers: 0",
                   "All brokers are currently fenced"},
      .versions = "0.8+",
-     .title = CORE_TEXT("core", "The cluster has no available brokers"),
-     .meaning = CORE_TEXT("core", "No broker has registered yet, or the controller cannot reach the brokers at their "
-                                  "advertised addresses. For a few seconds at startup this is normal."),
-     .fix = CORE_TEXT(
-         "core", "Make advertised.listeners reachable from the broker itself, including from inside its container. If "
-                 "a tool with --zookeeper prints this error, give it the same chroot path as zookeeper.connect."),
+     .title = TR("The cluster has no available brokers"),
+     .meaning = TR("No broker has registered yet, or the controller cannot reach the brokers at their "
+                   "advertised addresses. For a few seconds at startup this is normal."),
+     .fix = TR("Make advertised.listeners reachable from the broker itself, including from inside its container. If "
+               "a tool with --zookeeper prints this error, give it the same chroot path as zookeeper.connect."),
      .impact = Impact::Unavailable},
 
     {.id = "replication-factor-too-high",
@@ -80,13 +75,12 @@ CORE_TABLE LogMessage kWriteMessages[] = {
                   "InvalidReplicationFactorError", "INVALID_REPLICATION_FACTOR"},
      .versions = "0.8+",
      .findings = {.ids = "setting-offsets-replicas"},
-     .title = CORE_TEXT("core", "A topic needs more replicas than there are brokers"),
-     .meaning = CORE_TEXT("core", "The topic cannot be created. If it is __consumer_offsets or __transaction_state, "
-                                  "groups or transactions cannot find their coordinator."),
-     .fix = CORE_TEXT(
-         "core", "Start the missing brokers. In a cluster of one or two brokers, lower "
-                 "offsets.topic.replication.factor, transaction.state.log.replication.factor and "
-                 "transaction.state.log.min.isr. For a _confluent topic, lower its confluent.*.replication.factor."),
+     .title = TR("A topic needs more replicas than there are brokers"),
+     .meaning = TR("The topic cannot be created. If it is __consumer_offsets or __transaction_state, "
+                   "groups or transactions cannot find their coordinator."),
+     .fix = TR("Start the missing brokers. In a cluster of one or two brokers, lower "
+               "offsets.topic.replication.factor, transaction.state.log.replication.factor and "
+               "transaction.state.log.min.isr. For a _confluent topic, lower its confluent.*.replication.factor."),
      .fixEffect = FixEffect::StartsBroker,
      .impact = Impact::Unavailable},
 
@@ -94,13 +88,11 @@ CORE_TABLE LogMessage kWriteMessages[] = {
      .patterns = {"whose size is larger than the fetch size", "is greater than replica.fetch.max.bytes",
                   "Found a message larger than the maximum fetch size"},
      .versions = "0.8–0.10.0",
-     .title = CORE_TEXT("core", "A batch is larger than the fetch size"),
-     .meaning = CORE_TEXT(
-         "core",
-         "An old consumer or follower never gets past a batch that exceeds its fetch size. The batch is intact."),
-     .fix =
-         CORE_TEXT("core", "Raise max.partition.fetch.bytes, fetch.message.max.bytes or replica.fetch.max.bytes to the "
-                           "topic's max.message.bytes."),
+     .title = TR("A batch is larger than the fetch size"),
+     .meaning =
+         TR("An old consumer or follower never gets past a batch that exceeds its fetch size. The batch is intact."),
+     .fix = TR("Raise max.partition.fetch.bytes, fetch.message.max.bytes or replica.fetch.max.bytes to the "
+               "topic's max.message.bytes."),
      .impact = Impact::Reads},
 
     // This row must come before record-too-large.
@@ -108,11 +100,10 @@ CORE_TABLE LogMessage kWriteMessages[] = {
      .patterns = {"RecordBatchTooLargeException", "RECORD_LIST_TOO_LARGE", "larger than the configured segment size",
                   "larger than configured server segment size", "exceeds the maximum configured segment size"},
      .versions = "0.8.2+",
-     .title = CORE_TEXT("core", "A batch is larger than a whole segment"),
-     .meaning =
-         CORE_TEXT("core", "The topic's segment.bytes is below its max.message.bytes, and a batch must fit into one "
-                           "segment. The broker logs nothing for this."),
-     .fix = CORE_TEXT("core", "Raise the topic's segment.bytes above max.message.bytes, or send smaller batches."),
+     .title = TR("A batch is larger than a whole segment"),
+     .meaning = TR("The topic's segment.bytes is below its max.message.bytes, and a batch must fit into one "
+                   "segment. The broker logs nothing for this."),
+     .fix = TR("Raise the topic's segment.bytes above max.message.bytes, or send smaller batches."),
      .impact = Impact::Writes},
 
     {.id = "record-too-large",
@@ -120,22 +111,21 @@ CORE_TABLE LogMessage kWriteMessages[] = {
                   "MESSAGE_TOO_LARGE", "Message size too large",
                   "larger than the max message size the server will accept", "which exceeds the maximum configured"},
      .versions = "0.8+",
-     .title = CORE_TEXT("core", "A batch exceeds the size limit"),
-     .meaning = CORE_TEXT(
-         "core", "The batch is larger than the topic's max.message.bytes, the broker's message.max.bytes or the "
-                 "producer's own limit."),
-     .fix = CORE_TEXT("core", "Send smaller or compressed batches, or raise both the topic's max.message.bytes and the "
-                              "producer's max.request.size."),
+     .title = TR("A batch exceeds the size limit"),
+     .meaning = TR("The batch is larger than the topic's max.message.bytes, the broker's message.max.bytes or the "
+                   "producer's own limit."),
+     .fix = TR("Send smaller or compressed batches, or raise both the topic's max.message.bytes and the "
+               "producer's max.request.size."),
      .impact = Impact::Writes},
 
     // This row must come before record-invalid, which is the general rejection.
     {.id = "record-without-key",
      .patterns = {"Compacted topic cannot accept message without key"},
      .versions = "0.9+",
-     .title = CORE_TEXT("core", "A compacted topic rejects records without a key"),
-     .meaning = CORE_TEXT("core", "Log compaction keeps the last record of each key, so every record needs one."),
-     .fix = CORE_TEXT("core", "Give every record a key, or set cleanup.policy=delete on the topic. With that policy, "
-                              "retention deletes old records."),
+     .title = TR("A compacted topic rejects records without a key"),
+     .meaning = TR("Log compaction keeps the last record of each key, so every record needs one."),
+     .fix = TR("Give every record a key, or set cleanup.policy=delete on the topic. With that policy, "
+               "retention deletes old records."),
      .impact = Impact::Writes},
 
     // This row is only about timestamps, despite its id, which users see and which therefore stays.
@@ -143,56 +133,54 @@ CORE_TABLE LogMessage kWriteMessages[] = {
      .patterns = {"is out of range. The timestamp should be within", "InvalidTimestampException", "INVALID_TIMESTAMP",
                   "timestamp of the message is out of acceptable range", "Broker: Invalid timestamp"},
      .versions = "0.9+",
-     .title = CORE_TEXT("core", "The timestamp of a record is too far from the broker's time"),
-     .meaning = CORE_TEXT("core", "The timestamp must be within message.timestamp.before.max.ms and "
-                                  "message.timestamp.after.max.ms. Since Kafka 4.0 the latter defaults to one hour."),
-     .fix = CORE_TEXT("core", "Check the clocks, and make sure that the producer's timestamps are in milliseconds. If "
-                              "the timestamps are intentional, raise that limit on the topic."),
+     .title = TR("The timestamp of a record is too far from the broker's time"),
+     .meaning = TR("The timestamp must be within message.timestamp.before.max.ms and "
+                   "message.timestamp.after.max.ms. Since Kafka 4.0 the latter defaults to one hour."),
+     .fix = TR("Check the clocks, and make sure that the producer's timestamps are in milliseconds. If "
+               "the timestamps are intentional, raise that limit on the topic."),
      .impact = Impact::Writes},
 
     {.id = "record-invalid",
      .patterns = {"Broker failed to validate record", "This record has failed the validation on broker",
                   "records have been rejected"},
      .versions = "0.11+",
-     .title = CORE_TEXT("core", "The broker rejects a record as invalid"),
-     .meaning = CORE_TEXT("core", "Usually the topic is compacted and the record has no key. An invalid timestamp, an "
-                                  "invalid sequence number or failed schema validation causes the same error."),
-     .fix = CORE_TEXT("core", "Check that the producer's keys suit the topic's cleanup.policy. Newer clients and "
-                              "brokers give the reason in the exception."),
+     .title = TR("The broker rejects a record as invalid"),
+     .meaning = TR("Usually the topic is compacted and the record has no key. An invalid timestamp, an "
+                   "invalid sequence number or failed schema validation causes the same error."),
+     .fix = TR("Check that the producer's keys suit the topic's cleanup.policy. Newer clients and "
+               "brokers give the reason in the exception."),
      .impact = Impact::Writes},
 
     {.id = "invalid-topic-name",
      .patterns = {"InvalidTopicException", "INVALID_TOPIC_EXCEPTION", "Broker: Invalid topic",
                   "collides with existing topic", "operation on an invalid topic"},
      .versions = "0.8+",
-     .title = CORE_TEXT("core", "A topic name is not allowed"),
-     .meaning = CORE_TEXT(
-         "core", "A topic name can have up to 249 ASCII letters, digits, dots, dashes and underscores. Two names must "
-                 "not differ only in dots and underscores. Clients may not write to Kafka's internal topics."),
-     .fix = CORE_TEXT("core", "Correct the name in the client. Look for spaces, quotes and commas around it."),
+     .title = TR("A topic name is not allowed"),
+     .meaning =
+         TR("A topic name can have up to 249 ASCII letters, digits, dots, dashes and underscores. Two names must "
+            "not differ only in dots and underscores. Clients may not write to Kafka's internal topics."),
+     .fix = TR("Correct the name in the client. Look for spaces, quotes and commas around it."),
      .impact = Impact::Problem},
 
     {.id = "policy-violation",
      .patterns = {"PolicyViolationException", "POLICY_VIOLATION", "Broker: Policy violation",
                   "do not satisfy the configured policy"},
      .versions = "0.10.2+",
-     .title = CORE_TEXT("core", "A cluster policy forbids the request"),
-     .meaning = CORE_TEXT("core", "A plug-in or a managed service limits topics, settings or writes. Kafka itself "
-                                  "gives this error for a request to delete records from a compacted topic."),
-     .fix = CORE_TEXT("core", "Read the rest of the message, and compare the request with the limits of the service."),
+     .title = TR("A cluster policy forbids the request"),
+     .meaning = TR("A plug-in or a managed service limits topics, settings or writes. Kafka itself "
+                   "gives this error for a request to delete records from a compacted topic."),
+     .fix = TR("Read the rest of the message, and compare the request with the limits of the service."),
      .impact = Impact::Problem},
 
     {.id = "unknown-producer-id",
      .patterns = {"UnknownProducerIdException", "UNKNOWN_PRODUCER_ID", "could not locate the producer metadata",
                   "Found no record of producerId", "Broker: Unknown Producer Id"},
      .versions = "0.11+",
-     .title = CORE_TEXT("core", "The leader has no state for this producer ID"),
-     .meaning = CORE_TEXT(
-         "core",
-         "The producer state expired, or retention deleted the producer's last batch. No stored record is corrupt."),
-     .fix =
-         CORE_TEXT("core", "Create a new producer; clients of Kafka 2.5 and later recover by themselves. For producers "
-                           "that write rarely, raise producer.id.expiration.ms and retention.ms."),
+     .title = TR("The leader has no state for this producer ID"),
+     .meaning =
+         TR("The producer state expired, or retention deleted the producer's last batch. No stored record is corrupt."),
+     .fix = TR("Create a new producer; clients of Kafka 2.5 and later recover by themselves. For producers "
+               "that write rarely, raise producer.id.expiration.ms and retention.ms."),
      .impact = Impact::Writes},
 
     {.id = "producer-fenced",
@@ -201,34 +189,30 @@ CORE_TABLE LogMessage kWriteMessages[] = {
                   "Producer attempted an operation with an old epoch",
                   "There is a newer producer with the same transactionalId", "has been fenced by a newer instance"},
      .versions = "0.11+",
-     .title = CORE_TEXT("core", "The producer was fenced"),
-     .meaning = CORE_TEXT(
-         "core", "Another producer uses the same transactional.id, or the coordinator aborted a transaction that "
-                 "exceeded transaction.timeout.ms."),
-     .fix = CORE_TEXT(
-         "core",
-         "Give each running producer its own transactional.id, and commit sooner or raise transaction.timeout.ms."),
+     .title = TR("The producer was fenced"),
+     .meaning = TR("Another producer uses the same transactional.id, or the coordinator aborted a transaction that "
+                   "exceeded transaction.timeout.ms."),
+     .fix =
+         TR("Give each running producer its own transactional.id, and commit sooner or raise transaction.timeout.ms."),
      .impact = Impact::Writes},
 
     {.id = "topic-must-be-compacted",
      .patterns = {"is required to have 'cleanup.policy=compact'", "retention policy of the schema topic"},
      .versions = "Connect, Schema Registry",
-     .title = CORE_TEXT("core", "An application's state topic is not compacted"),
-     .meaning = CORE_TEXT("core",
-                          "The application keeps its state in this topic and refuses to start, because retention would "
-                          "delete that state. The topic was probably created automatically."),
-     .fix = CORE_TEXT("core",
-                      "Set cleanup.policy=compact on the topic with kafka-configs. Records that retention has already "
-                      "deleted do not come back."),
+     .title = TR("An application's state topic is not compacted"),
+     .meaning = TR("The application keeps its state in this topic and refuses to start, because retention would "
+                   "delete that state. The topic was probably created automatically."),
+     .fix = TR("Set cleanup.policy=compact on the topic with kafka-configs. Records that retention has already "
+               "deleted do not come back."),
      .impact = Impact::Problem},
 
     {.id = "append-failed",
      .patterns = {"Error processing append operation on partition {dir}"},
      .versions = "0.8+",
-     .title = CORE_TEXT("core", "The leader rejected a write"),
-     .meaning = CORE_TEXT("core", "The producer got an error for this batch. The exception names the reason."),
-     .fix = CORE_TEXT("core", "If only one producer is affected, check its client library and compression. "
-                              "Otherwise check the files of the affected partition."),
+     .title = TR("The leader rejected a write"),
+     .meaning = TR("The producer got an error for this batch. The exception names the reason."),
+     .fix = TR("If only one producer is affected, check its client library and compression. "
+               "Otherwise check the files of the affected partition."),
      .impact = Impact::Wrapper},
 };
 

@@ -24,7 +24,7 @@ Result<GivenSettingsFile> readGivenSettings(Settings& settings, const std::strin
     for (const SettingsFile& file : found.settings) {
         if (!file.invalid.empty()) {
             const auto& [name, invalid] = *file.invalid.begin();
-            return makeError(Errc::Malformed, CORE_TEXT("core", "%1 must be %2, not %3"),
+            return makeError(Errc::Malformed, TR("%1 must be %2, not %3"),
                              {arg::name(name), arg::text(invalid.expected), arg::name(invalid.value)});
         }
         const Result<std::size_t> used = readConfigFile(settings, file.text);

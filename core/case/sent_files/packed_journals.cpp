@@ -82,8 +82,8 @@ PackedJournals readPackedJournals(const CollectorManifest& manifest, const Direc
             packed.changes.back().doneMarks =
                 packedDoneMarks(top, joinPath(folder, fmt::format("repair-{}.done", i + 1)));
         } else if (!journal && packed.unread.size() < kMostNamedJournals) {
-            packed.unread.push_back(makeError(Errc::Malformed, CORE_TEXT("core", "%1 is not a valid journal"),
-                                              {arg::path(manifest.journals[i])}));
+            packed.unread.push_back(
+                makeError(Errc::Malformed, TR("%1 is not a valid journal"), {arg::path(manifest.journals[i])}));
         }
     }
     std::ranges::stable_sort(packed.changes, {}, &KnownChange::startedMs);

@@ -86,7 +86,7 @@ void explainEmptyStart(StoryDraft& draft)
     if (LogMatch* const outage = outageFromNewId(draft)) {
         // The outage and the new ID are one problem. So its match is relabelled, and keeps its quote and partitions.
         outage->message = &kNewBrokerId;
-        outage->conclusion = sentence(CORE_TEXT("core", "The broker loaded no partitions and was assigned the ID %1."),
+        outage->conclusion = sentence(TR("The broker loaded no partitions and was assigned the ID %1."),
                                       {arg::number(*draft.story.nodeId)});
         return;
     }

@@ -94,10 +94,9 @@ std::vector<EndlessWork> unfinishedLoadsOf(const StoryDraft& draft, const Broker
             const std::int64_t lastedMs = until.time - load.at.time;
             const bool isOpen = !load.hasEnded && run.contains(load.at) && !hasLaterLoad(draft, dir, load.at);
             if (isOpen && load.at.time != 0 && lastedMs >= kLongestUsualLoadMs) {
-                found.push_back(
-                    {.line = {.source = log->source, .at = load.at, .values = {.place = {.dir = dir}}},
-                     .conclusion = sentence(CORE_TEXT("core", "The loading of %1 had not finished after %2."),
-                                            {arg::path(dir), durationInSeconds(lastedMs)})});
+                found.push_back({.line = {.source = log->source, .at = load.at, .values = {.place = {.dir = dir}}},
+                                 .conclusion = sentence(TR("The loading of %1 had not finished after %2."),
+                                                        {arg::path(dir), durationInSeconds(lastedMs)})});
             }
         }
     }
@@ -118,7 +117,7 @@ std::vector<EndlessWork> repeatedCleaningsOf(const StoryDraft& draft, const Brok
                                           .at = last,
                                           .values = {.place = {.dir = dir, .offset = range.from}}},
                                  .conclusion = sentence(
-                                     CORE_TEXT("core", "The last %1 passes over %2 all began at offset %3."),
+                                     TR("The last %1 passes over %2 all began at offset %3."),
                                      {arg::count(range.passes.count), arg::path(dir), arg::offset(range.from.value)})});
             }
         }

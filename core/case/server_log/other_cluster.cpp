@@ -80,9 +80,9 @@ void explainOtherCluster(StoryDraft& draft)
             match.role = MessageRole::Past;
         }
     }
-    draft.conclude(kOtherCluster, other->ready, MessageRole::Past,
-                   sentence(CORE_TEXT("core", "Its ID was %1, and it used %2."),
-                            {arg::path(other->id), arg::path(other->logDirs.front())}));
+    draft.conclude(
+        kOtherCluster, other->ready, MessageRole::Past,
+        sentence(TR("Its ID was %1, and it used %2."), {arg::path(other->id), arg::path(other->logDirs.front())}));
 }
 
 void forgetTopicsOfOtherClusters(std::vector<LogDigest>& logs, const std::vector<LogStory>& stories)

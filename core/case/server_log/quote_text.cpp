@@ -81,7 +81,7 @@ Text positionOfQuote(const LogQuote& quote)
 {
     constexpr std::size_t kUpToSeconds = 19; // of "2025-03-04 10:00:00"
     const bool hasTimestamp = quote.at.time != 0;
-    return sentence(hasTimestamp ? CORE_TEXT("core", "%1, line %2 (%3)") : CORE_TEXT("core", "%1, line %2"),
+    return sentence(hasTimestamp ? TR("%1, line %2 (%3)") : TR("%1, line %2"),
                     {arg::path(quote.source), arg::number(quote.at.lineInFile()),
                      arg::name(englishTime(quote.at.time).substr(0, kUpToSeconds))});
 }
@@ -120,7 +120,7 @@ Text sentencesAsOneText(const std::vector<Text>& sentences)
     Text all;
     for (const Text& each : sentences) {
         if (!each.empty()) {
-            all = all.empty() ? each : sentence(CORE_TEXT("core", "%1 %2"), {arg::text(all), arg::text(each)});
+            all = all.empty() ? each : sentence(TR("%1 %2"), {arg::text(all), arg::text(each)});
         }
     }
     return all;
@@ -141,13 +141,13 @@ Text sentenceOf(const LogQuote& quote)
 {
     const TextArg position = arg::text(positionOfQuote(quote));
     if (quote.text.empty()) { // Seglens inferred the message, such as a kill, so there are no words to quote
-        return sentence(CORE_TEXT("core", "See %1."), {position});
+        return sentence(TR("See %1."), {position});
     }
     if (quote.cause.empty() || quotesOnlyCause(quote)) {
         const std::string& words = quote.cause.empty() ? quote.text : quote.cause;
-        return sentence(CORE_TEXT("core", "%1: \"%2\"."), {position, loggedWords(withoutFullStop(words))});
+        return sentence(TR("%1: \"%2\"."), {position, loggedWords(withoutFullStop(words))});
     }
-    return sentence(CORE_TEXT("core", "%1: \"%2\", caused by \"%3\"."),
+    return sentence(TR("%1: \"%2\", caused by \"%3\"."),
                     {position, loggedWords(withoutFullStop(quote.text)), loggedWords(withoutFullStop(quote.cause))});
 }
 

@@ -59,23 +59,20 @@ void explainEarlierFailure(StoryDraft& draft, std::size_t index)
     if (draft.streakUpTo(index, failedWhileServing) > 1) {
         cause->role = MessageRole::EndedEarlierRun;
     } else {
-        cause->conclusion = sentence(CORE_TEXT("core", "This error stopped the broker in an earlier run."));
+        cause->conclusion = sentence(TR("This error stopped the broker in an earlier run."));
     }
 }
 
 const char* sentenceOfKill(const BrokerRun& killed)
 {
     if (killed.signal) {
-        return CORE_TEXT(
-            "core",
+        return TR(
             "The previous run received a signal but did not finish shutting down. Runs without a clean shutdown: %1.");
     }
     if (killed.stopping) {
-        return CORE_TEXT("core",
-                         "The previous run began to shut down, but did not finish. Runs without a clean shutdown: %1.");
+        return TR("The previous run began to shut down, but did not finish. Runs without a clean shutdown: %1.");
     }
-    return CORE_TEXT("core",
-                     "The previous run ended without logging an error or a signal. Runs without a clean shutdown: %1.");
+    return TR("The previous run ended without logging an error or a signal. Runs without a clean shutdown: %1.");
 }
 
 void explainEarlierKill(StoryDraft& draft, const BrokerRun& killed)
@@ -95,7 +92,7 @@ void explainEarlierKill(StoryDraft& draft, const BrokerRun& killed)
     const MessageRole role = currentIf(std::ranges::count_if(earlierRuns, wasKilledLately) > 1 && !endedCleanly);
     if (killed.stopsWithoutZooKeeper) {
         draft.conclude(kShutdownWithoutZooKeeper, *killed.stopsWithoutZooKeeper, role,
-                       sentence(CORE_TEXT("core", "The previous run never finished its shutdown.")));
+                       sentence(TR("The previous run never finished its shutdown.")));
     } else {
         // A kill leaves no line, so the message points at the start that follows it.
         draft.conclude(kKilledWhileRunning, killed.next, role, sentence(sentenceOfKill(killed), {arg::count(kills)}));
@@ -166,10 +163,9 @@ void noteRepeatedStops(StoryDraft& draft)
     const bool isRegular = stops >= kFewestStopsOfProblem && lastedAlike;
     // The series is over once the log has gone on without a signal for twice as long as any of these runs.
     const bool goesOn = draft.end.time - lastSignal.time <= 2 * longestMs;
-    draft.conclude(
-        kStoppedRepeatedly, lastSignal, currentIf(isRegular && goesOn),
-        sentence(CORE_TEXT("core", "The broker got SIGTERM or SIGINT within %2 of starting, %1 times in a row."),
-                 {arg::count(stops), durationInSeconds(longestMs)}));
+    draft.conclude(kStoppedRepeatedly, lastSignal, currentIf(isRegular && goesOn),
+                   sentence(TR("The broker got SIGTERM or SIGINT within %2 of starting, %1 times in a row."),
+                            {arg::count(stops), durationInSeconds(longestMs)}));
 }
 
 void noteLongRecovery(StoryDraft& draft, const BrokerRun& run)
@@ -179,8 +175,7 @@ void noteLongRecovery(StoryDraft& draft, const BrokerRun& run)
     if (run.isStarting() && run.isLoadingLogs() && sinceStartMs >= kLongMs) {
         // Recovery ends by itself, so this gets the role that makes it a note.
         draft.conclude(kStillRecovering, run.start, MessageRole::Past,
-                       sentence(CORE_TEXT("core", "The server log ends %1 after startup began."),
-                                {durationInSeconds(sinceStartMs)}));
+                       sentence(TR("The server log ends %1 after startup began."), {durationInSeconds(sinceStartMs)}));
     }
 }
 
@@ -194,7 +189,7 @@ void noteHangingShutdown(StoryDraft& draft, const BrokerRun& run)
     }
     const LogMoment& since = *run.stopsWithoutZooKeeper;
     draft.conclude(kShutdownWithoutZooKeeper, since, currentIf(draft.end.time - since.time >= kLongMs),
-                   sentence(CORE_TEXT("core", "The server log ends during the shutdown.")));
+                   sentence(TR("The server log ends during the shutdown.")));
 }
 
 } // namespace core

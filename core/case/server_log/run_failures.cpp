@@ -164,7 +164,7 @@ bool waitsForLackOfVoters(const BrokerRun& run, const LogMatch& symptom)
 void concludeVotersMissing(StoryDraft& draft, const BrokerRun& run, MessageRole role)
 {
     draft.conclude(kVotersMissing, *run.noVoters, role,
-                   sentence(CORE_TEXT("core", "The controller started with an empty set of voters.")));
+                   sentence(TR("The controller started with an empty set of voters.")));
 }
 
 /// Whether the line says only that the start failed, as when it was pasted without its stack trace.
@@ -259,7 +259,7 @@ void explainFailure(StoryDraft& draft, std::size_t index)
     const std::int64_t failures =
         draft.streakUpTo(index, [](const BrokerRun& each) { return each.failed.has_value(); });
     if (failures > 1) {
-        cause.conclusion = sentence(CORE_TEXT("core", "The last %1 runs all failed."), {arg::count(failures)});
+        cause.conclusion = sentence(TR("The last %1 runs all failed."), {arg::count(failures)});
     }
 }
 
@@ -282,10 +282,9 @@ void explainUnfinishedStart(StoryDraft& draft, std::size_t index)
 
     // SIGKILL leaves no line, so the next start is its only trace.
     if (!run.signal) {
-        draft.conclude(
-            killed, run.next, MessageRole::EndedStart,
-            sentence(CORE_TEXT("core", "The broker restarts at this line, with no error or signal logged beforehand. "
-                                       "It was probably killed with SIGKILL, for example because of a memory limit.")));
+        draft.conclude(killed, run.next, MessageRole::EndedStart,
+                       sentence(TR("The broker restarts at this line, with no error or signal logged beforehand. "
+                                   "It was probably killed with SIGKILL, for example because of a memory limit.")));
         return;
     }
 
@@ -293,10 +292,10 @@ void explainUnfinishedStart(StoryDraft& draft, std::size_t index)
     // timeout.
     const std::int64_t starts = draft.streakUpTo(index, [](const BrokerRun& each) { return each.isStarting(); });
     if (starts > 1 || run.isLoadingLogs()) {
-        const char* const text =
-            starts > 1 ? CORE_TEXT("core", "The broker was stopped externally during %1 consecutive startups. The last "
-                                           "time, it received SIGTERM or SIGINT after %2, with no error logged.")
-                       : CORE_TEXT("core", "The broker got SIGTERM or SIGINT %2 into its startup, without an error.");
+        const char* const text = starts > 1
+                                     ? TR("The broker was stopped externally during %1 consecutive startups. The last "
+                                          "time, it received SIGTERM or SIGINT after %2, with no error logged.")
+                                     : TR("The broker got SIGTERM or SIGINT %2 into its startup, without an error.");
         draft.conclude(killed, *run.signal, MessageRole::EndedStart,
                        sentence(text, {arg::count(starts), durationInSeconds(run.signal->time - run.start.time)}));
     }

@@ -183,8 +183,8 @@ void mentionUnlistedErrors(StoryDraft& draft)
     const auto unknown = std::ranges::find_if(
         matches, [](const LogMatch& match) { return match.message == &kUnknownError && match.conclusion.empty(); });
     if (draft.unlistedErrors > 0 && unknown != matches.end()) {
-        unknown->conclusion = sentence(CORE_TEXT("core", "Earlier ERROR lines of other kinds (not listed): %1."),
-                                       {arg::count(draft.unlistedErrors)});
+        unknown->conclusion =
+            sentence(TR("Earlier ERROR lines of other kinds (not listed): %1."), {arg::count(draft.unlistedErrors)});
     }
 }
 

@@ -251,8 +251,8 @@ std::vector<Error> addDeploymentFile(SettingsEvidence& evidence, SettingsFile fi
 
 Text differingSettingNote(const SettingsFile& file, const std::string& name)
 {
-    return sentence(CORE_TEXT("core", "%1 has different values of %2 for several brokers, and it is unknown which one "
-                                      "applies."),
+    return sentence(TR("%1 has different values of %2 for several brokers, and it is unknown which one "
+                       "applies."),
                     {arg::path(file.source), arg::name(name)});
 }
 

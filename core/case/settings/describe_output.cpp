@@ -161,7 +161,7 @@ Error unreadLineOf(const SettingsFile& file, const Error& why)
     const std::string masked = safeQuote(why.detail);
     const bool hasSecret = masked.find("***") != std::string::npos;
     const Error cause = hasSecret ? Error{Errc::Malformed, masked} : why;
-    return makeError(Errc::Malformed, CORE_TEXT("core", "%1: %2"), {arg::path(file.source), arg::error(cause)});
+    return makeError(Errc::Malformed, TR("%1: %2"), {arg::path(file.source), arg::error(cause)});
 }
 
 } // namespace
@@ -186,7 +186,7 @@ std::vector<Error> addDescribeOutput(SettingsEvidence& evidence, SettingsFile fi
     }
 
     if (!readTopicsAndPartitions(evidence, file.text)) {
-        unread.push_back(makeError(Errc::Unsupported, CORE_TEXT("core", "only the first %1 partitions of %2 were read"),
+        unread.push_back(makeError(Errc::Unsupported, TR("only the first %1 partitions of %2 were read"),
                                    {arg::count(kMostDescribedPartitions), arg::path(file.source)}));
     }
     evidence.settings.push_back(std::move(file));

@@ -189,8 +189,8 @@ void judgeEncoding(SettingsFile& file, std::string_view saved)
 std::vector<Error> addPropertiesFile(SettingsEvidence& evidence, SettingsFile file)
 {
     if (hasMoreLinesThan(kMostPropertyLines, file.text)) {
-        return {makeError(Errc::Unsupported, CORE_TEXT("core", "%1 has too many lines to be a settings file"),
-                          {arg::path(file.source)})};
+        return {
+            makeError(Errc::Unsupported, TR("%1 has too many lines to be a settings file"), {arg::path(file.source)})};
     }
 
     // A no-break space in a value stops Kafka, so the values are judged before the text is cleaned. But a text with
@@ -220,7 +220,7 @@ std::vector<Error> addPropertiesFile(SettingsEvidence& evidence, SettingsFile fi
 
     std::vector<Error> unread;
     if (isTemplate) {
-        unread.push_back(makeError(Errc::Malformed, CORE_TEXT("core", "%1 has a placeholder instead of a value for %2"),
+        unread.push_back(makeError(Errc::Malformed, TR("%1 has a placeholder instead of a value for %2"),
                                    {arg::path(file.source), arg::name(verdicts.settingWithPlaceholder)}));
     }
     evidence.settings.push_back(std::move(file));

@@ -129,7 +129,7 @@ private:
             FindingDraft& finding = obstacles_.emplace_back("adopt-pending", Severity::Loss);
             finding.logDir = static_cast<std::uint32_t>(adoption_.logDirs.front());
             finding.variant("unreadable")
-                .phrase("reason", sentence(CORE_TEXT("core", "%1."), {arg::error(*adoption_.unreadOldFiles)}));
+                .phrase("reason", sentence(TR("%1."), {arg::error(*adoption_.unreadOldFiles)}));
             return;
         }
 

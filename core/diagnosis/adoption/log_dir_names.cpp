@@ -48,8 +48,8 @@ std::optional<Text> legendOfPlaceholders(const Case& kafkaCase, const std::vecto
     for (const Directory* const logDir : logDirs) {
         if (!logDir->diskPath()) {
             const std::string placeholder = distinctPathInCommand(kafkaCase, *logDir, /*workingDir=*/{});
-            meanings.push_back(sentence(CORE_TEXT("core", "%1 stands for %2"),
-                                        {arg::name(placeholder), arg::path(logDir->displayPath(""))}));
+            meanings.push_back(
+                sentence(TR("%1 stands for %2"), {arg::name(placeholder), arg::path(logDir->displayPath(""))}));
         }
     }
     if (meanings.empty()) {

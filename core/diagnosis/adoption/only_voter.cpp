@@ -25,48 +25,43 @@ namespace {
 
 constexpr FindingText kTakeMetadataFromBrokers{
     .fix = {RepairVerb::Propose, false,
-            CORE_TEXT("core", "This node is the only voter, but each broker has a copy of the metadata log. Before it "
-                              "starts, check the log directories of all nodes together.")}};
+            TR("This node is the only voter, but each broker has a copy of the metadata log. Before it "
+               "starts, check the log directories of all nodes together.")}};
 
 constexpr FindingText kRestoreBitOfOnlyVoter{
     .fix = {RepairVerb::Propose, false,
-            CORE_TEXT("core", "Do not start any node. A single flipped bit explains the corruption, and a repair "
-                              "with the option --restore-bits flips it back.")},
-    .steps = {kStopStep,
-              {CORE_TEXT("core", "A single flipped bit explains the corruption. Flip it back."),
-               "seglens repair {dirPath} --restore-bits"},
-              kCheckStep}};
+            TR("Do not start any node. A single flipped bit explains the corruption, and a repair "
+               "with the option --restore-bits flips it back.")},
+    .steps = {
+        kStopStep,
+        {TR("A single flipped bit explains the corruption. Flip it back."), "seglens repair {dirPath} --restore-bits"},
+        kCheckStep}};
 
 constexpr StepSpec kLookForMetadataBackup{
-    .text = CORE_TEXT("core",
-                      "This node is the only voter, so no other node has its metadata log. If you have an intact "
-                      "__cluster_metadata-0, as in a backup or by seglens undo, restore it and check again instead.")};
+    .text = TR("This node is the only voter, so no other node has its metadata log. If you have an intact "
+               "__cluster_metadata-0, as in a backup or by seglens undo, restore it and check again instead.")};
 
 constexpr FindingText kTruncateLogOfOnlyVoter{
     .fix = {RepairVerb::Propose, false,
-            CORE_TEXT(
-                "core",
-                "This node is the only voter. Restore the metadata log from a backup, or truncate it at the damage.")},
+            TR("This node is the only voter. Restore the metadata log from a backup, or truncate it at the damage.")},
     .steps = {kStopStep,
               kLookForMetadataBackup,
-              {CORE_TEXT("core", "Truncate the metadata log at the damage. No topic disappears."),
+              {TR("Truncate the metadata log at the damage. No topic disappears."),
                "seglens truncate {dirPath} --to-offset {damagedAt}",
-               CORE_TEXT("core", "The changes to the metadata from the damage on (the files show {truncated}), such as "
-                                 "new ACLs or users.")},
+               TR("The changes to the metadata from the damage on (the files show {truncated}), such as "
+                  "new ACLs or users.")},
               kCheckStep}};
 
 constexpr FindingText kAdoptFromOnlyVoter{
     .fix = {RepairVerb::Propose, false,
-            CORE_TEXT("core", "This node is the only voter. Restore the metadata log from a backup, or let a new "
-                              "cluster adopt the records.")},
+            TR("This node is the only voter. Restore the metadata log from a backup, or let a new "
+               "cluster adopt the records.")},
     .steps = {
         kStopStep, kLookForMetadataBackup,
         movingOut(
             MovedOut::ForAdoption,
-            {CORE_TEXT(
-                 "core",
-                 "Move the contents of the log directories aside, so that a new cluster can adopt the records. All "
-                 "topics disappear until you create them again, and their settings, ACLs, users and quotas are lost."),
+            {TR("Move the contents of the log directories aside, so that a new cluster can adopt the records. All "
+                "topics disappear until you create them again, and their settings, ACLs, users and quotas are lost."),
              "{move}"}),
         kFormatNewCluster, kCheckNewCluster}};
 

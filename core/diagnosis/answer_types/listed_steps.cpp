@@ -112,14 +112,12 @@ Text hostsOfListedStep(const ListedStep& listed)
 
 Text onHostsHeading(const Text& hosts)
 {
-    return hosts.empty() ? sentence(CORE_TEXT("core", "For the cluster"))
-                         : sentence(CORE_TEXT("core", "On %1"), {arg::text(hosts)});
+    return hosts.empty() ? sentence(TR("For the cluster")) : sentence(TR("On %1"), {arg::text(hosts)});
 }
 
 Text withCondition(const Text& title, const Text& condition)
 {
-    return condition.empty() ? title
-                             : sentence(CORE_TEXT("core", "%1, while %2"), {arg::text(title), arg::text(condition)});
+    return condition.empty() ? title : sentence(TR("%1, while %2"), {arg::text(title), arg::text(condition)});
 }
 
 void numberSteps(std::vector<ListedStep>& steps)
@@ -140,7 +138,7 @@ void numberSteps(std::vector<ListedStep>& steps)
 Text ListedStep::labelOf(const Step& place) const
 {
     const bool hasOneHost = std::ranges::all_of(places, [&](const Step& each) { return each.host == place.host; });
-    return hasOneHost ? Text() : sentence(CORE_TEXT("core", "%1:"), {arg::path(place.host)});
+    return hasOneHost ? Text() : sentence(TR("%1:"), {arg::path(place.host)});
 }
 
 std::vector<std::string> ListedStep::replays() const
@@ -154,16 +152,14 @@ std::vector<std::string> ListedStep::replays() const
 
 Text StepListing::title() const
 {
-    return withCondition(host.empty() ? sentence(CORE_TEXT("core", "What to do"))
-                                      : sentence(CORE_TEXT("core", "What to do on %1"), {arg::text(host)}),
-                         condition);
+    return withCondition(
+        host.empty() ? sentence(TR("What to do")) : sentence(TR("What to do on %1"), {arg::text(host)}), condition);
 }
 
 Text StepListing::titled(const Text& beginning) const
 {
-    return withCondition(
-        host.empty() ? beginning : sentence(CORE_TEXT("core", "%1 (on %2)"), {arg::text(beginning), arg::text(host)}),
-        condition);
+    return withCondition(host.empty() ? beginning : sentence(TR("%1 (on %2)"), {arg::text(beginning), arg::text(host)}),
+                         condition);
 }
 
 StepListing listingOf(std::span<const Step> steps)

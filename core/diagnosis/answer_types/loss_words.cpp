@@ -21,19 +21,19 @@ Sentence discardPatternFor(const FigureSum& discarded)
         discarded.partitions, [](const AffectedPartition* each) { return each->discard.isAcknowledged; });
 
     if (isUpperBound && areAcknowledged) {
-        return {CORE_TEXT_N("core", "Starting the cluster now can discard up to %n acknowledged records of %1."),
+        return {TR_N("Starting the cluster now can discard up to %n acknowledged records of %1."),
                 "Starting the cluster now can discard up to %n acknowledged record of %1."};
     }
     if (isUpperBound && someAreBy(DiscardCause::Election)) {
-        return {CORE_TEXT_N("core", "Starting the cluster now can discard up to %n records of %1."),
+        return {TR_N("Starting the cluster now can discard up to %n records of %1."),
                 "Starting the cluster now can discard up to %n record of %1."};
     }
     if (areAcknowledged) {
-        return {CORE_TEXT_N("core", "Starting the cluster now can discard %n acknowledged records of %1."),
+        return {TR_N("Starting the cluster now can discard %n acknowledged records of %1."),
                 "Starting the cluster now can discard %n acknowledged record of %1."};
     }
     if (someAreBy(DiscardCause::Election)) {
-        return {CORE_TEXT_N("core", "Starting the cluster now can discard %n records of %1."),
+        return {TR_N("Starting the cluster now can discard %n records of %1."),
                 "Starting the cluster now can discard %n record of %1."};
     }
     return recoveryDiscardPattern(someAreBy(DiscardCause::UncleanRecovery) ? DiscardCause::UncleanRecovery
@@ -51,31 +51,28 @@ Text intactShareSentence(const FigureSum& discarded)
     if (intact == 0 || intact >= discarded.count) {
         return {};
     }
-    return {{CORE_TEXT_N("core", "%n of them are still intact on disk."), "%n of them is still intact on disk."},
-            {},
-            intact};
+    return {{TR_N("%n of them are still intact on disk."), "%n of them is still intact on disk."}, {}, intact};
 }
 
 /// Each pattern takes the place of the records.
 Sentence lostForGoodPattern(LostWording wording, bool isExact)
 {
     if (wording == LostWording::SamePartition) {
-        return isExact ? Sentence{CORE_TEXT_N("core", "%n records are lost unless you have a backup."),
+        return isExact ? Sentence{TR_N("%n records are lost unless you have a backup."),
                                   "%n record is lost unless you have a backup."}
-                       : Sentence{CORE_TEXT_N("core", "Up to %n records are lost unless you have a backup."),
+                       : Sentence{TR_N("Up to %n records are lost unless you have a backup."),
                                   "Up to %n record is lost unless you have a backup."};
     }
     if (wording == LostWording::WithPlace) {
-        return isExact ? Sentence{CORE_TEXT_N("core", "%n records of %1 are lost unless you have a backup."),
+        return isExact ? Sentence{TR_N("%n records of %1 are lost unless you have a backup."),
                                   "%n record of %1 is lost unless you have a backup."}
-                       : Sentence{CORE_TEXT_N("core", "Up to %n records of %1 are lost unless you have a backup."),
+                       : Sentence{TR_N("Up to %n records of %1 are lost unless you have a backup."),
                                   "Up to %n record of %1 is lost unless you have a backup."};
     }
-    return isExact ? Sentence{CORE_TEXT_N("core", "%n other records of %1 are already lost unless you have a backup."),
+    return isExact ? Sentence{TR_N("%n other records of %1 are already lost unless you have a backup."),
                               "%n other record of %1 is already lost unless you have a backup."}
-                   : Sentence{
-                         CORE_TEXT_N("core", "Up to %n other records of %1 are already lost unless you have a backup."),
-                         "Up to %n other record of %1 is already lost unless you have a backup."};
+                   : Sentence{TR_N("Up to %n other records of %1 are already lost unless you have a backup."),
+                              "Up to %n other record of %1 is already lost unless you have a backup."};
 }
 
 } // namespace
@@ -84,15 +81,14 @@ Sentence recoveryDiscardPattern(DiscardCause cause, bool isUpperBound)
 {
     // The broker still runs, or it is not known whether its last shutdown was clean.
     if (cause == DiscardCause::UncleanRecovery) {
-        return isUpperBound
-                   ? Sentence{CORE_TEXT_N("core", "After a crash, log recovery can discard up to %n records of %1."),
-                              "After a crash, log recovery can discard up to %n record of %1."}
-                   : Sentence{CORE_TEXT_N("core", "After a crash, log recovery can discard %n records of %1."),
-                              "After a crash, log recovery can discard %n record of %1."};
+        return isUpperBound ? Sentence{TR_N("After a crash, log recovery can discard up to %n records of %1."),
+                                       "After a crash, log recovery can discard up to %n record of %1."}
+                            : Sentence{TR_N("After a crash, log recovery can discard %n records of %1."),
+                                       "After a crash, log recovery can discard %n record of %1."};
     }
-    return isUpperBound ? Sentence{CORE_TEXT_N("core", "The next startup discards up to %n records of %1."),
+    return isUpperBound ? Sentence{TR_N("The next startup discards up to %n records of %1."),
                                    "The next startup discards up to %n record of %1."}
-                        : Sentence{CORE_TEXT_N("core", "The next startup discards %n records of %1."),
+                        : Sentence{TR_N("The next startup discards %n records of %1."),
                                    "The next startup discards %n record of %1."};
 }
 
@@ -106,7 +102,7 @@ Text lossPlacePhrase(const FigureSum& sum)
     if (sum.partitions.size() == 1) {
         return sentence("%1", {arg::path(sum.partitions.front()->name)});
     }
-    return {{CORE_TEXT_N("core", "%n partitions"), "%n partition"}, {}, std::ssize(sum.partitions)};
+    return {{TR_N("%n partitions"), "%n partition"}, {}, std::ssize(sum.partitions)};
 }
 
 Text sentenceAboutFigure(const char* pattern, const FigureSum& sum)
@@ -133,8 +129,7 @@ Text placesOfDiscardPhrase(const FigureSum& discarded)
         const bool isInternal = each->name.starts_with("__");
         return std::pair(!isInternal, each->discard.count);
     });
-    return sentence(CORE_TEXT("core", "%1 partitions (including %2)"),
-                    {arg::count(std::ssize(partitions)), arg::path(example->name)});
+    return sentence(TR("%1 partitions (including %2)"), {arg::count(std::ssize(partitions)), arg::path(example->name)});
 }
 
 Text discardSentence(const FigureSum& discarded)
@@ -153,26 +148,24 @@ Text destroyedSentence(const AffectedRecords& list)
     }
 
     // Transaction markers have offsets too.
-    const Text amount =
-        destroyed.isUpperBound()
-            ? Text{{CORE_TEXT_N("core", "at least %n offsets"), "at least %n offset"}, {}, destroyed.count}
-            : boundedRecordsPhrase(destroyed.count, CountBound::AtLeast);
+    const Text amount = destroyed.isUpperBound()
+                            ? Text{{TR_N("at least %n offsets"), "at least %n offset"}, {}, destroyed.count}
+                            : boundedRecordsPhrase(destroyed.count, CountBound::AtLeast);
     return sentence(sumOfFigure(list, LossFigure::GoneOrCorrupt).count > 0
-                        ? CORE_TEXT("core", "Above the high watermark, the crash has also destroyed %1 of %2.")
-                        : CORE_TEXT("core", "The crash has destroyed %1 of %2."),
+                        ? TR("Above the high watermark, the crash has also destroyed %1 of %2.")
+                        : TR("The crash has destroyed %1 of %2."),
                     {arg::text(amount), arg::text(lossPlacePhrase(destroyed))});
 }
 
 Text givenUpSentence(const AffectedRecords& list)
 {
-    return sentenceAboutFigure(CORE_TEXT("core", "An earlier repair recorded the loss of %1 of %2."),
+    return sentenceAboutFigure(TR("An earlier repair recorded the loss of %1 of %2."),
                                sumOfFigure(list, LossFigure::GivenUp));
 }
 
 Text unreadableRecordsSentence(const AffectedRecords& list)
 {
-    return sentenceAboutFigure(CORE_TEXT("core", "The disk fails to read %1 of %2."),
-                               sumOfFigure(list, LossFigure::Unreadable));
+    return sentenceAboutFigure(TR("The disk fails to read %1 of %2."), sumOfFigure(list, LossFigure::Unreadable));
 }
 
 Text lostForGoodSentence(const FigureSum& lost, LostWording wording)
@@ -185,7 +178,7 @@ Text lostForGoodSentence(const FigureSum& lost, LostWording wording)
     Text place = lossPlacePhrase(lost);
     const OffsetSet offsets = recordsInFigure(*lost.partitions.front(), LossFigure::GoneOrCorrupt).offsets;
     if (wording == LostWording::BesidesDiscard && lost.partitions.size() == 1 && offsets.spans().size() == 1) {
-        place = sentence(CORE_TEXT("core", "%1 (%2)"), {arg::text(place), arg::text(offsetsPhrase(offsets))});
+        place = sentence(TR("%1 (%2)"), {arg::text(place), arg::text(offsetsPhrase(offsets))});
     }
     return {lostForGoodPattern(wording, /*isExact=*/!lost.isUpperBound()), {arg::text(place)}, lost.count};
 }
@@ -193,16 +186,15 @@ Text lostForGoodSentence(const FigureSum& lost, LostWording wording)
 std::vector<Text> lossSentences(const AffectedRecords& list)
 {
     const FigureSum discarded = sumOfFigure(list, LossFigure::DiscardedBesidesDestroyed);
-    std::vector<Text> sentences{
-        unreadableRecordsSentence(list),
-        discardSentence(discarded),
-        intactShareSentence(discarded),
-        sentenceAboutFigure(CORE_TEXT("core", "These files have already lost %1 of %2."),
-                            sumOfFigure(list, LossFigure::GoneOrCorrupt)),
-        sentenceAboutFigure(CORE_TEXT("core", "The files suggest the loss of %1 of %2, but do not prove it."),
-                            sumOfFigure(list, LossFigure::Suspected)),
-        destroyedSentence(list),
-        givenUpSentence(list)};
+    std::vector<Text> sentences{unreadableRecordsSentence(list),
+                                discardSentence(discarded),
+                                intactShareSentence(discarded),
+                                sentenceAboutFigure(TR("These files have already lost %1 of %2."),
+                                                    sumOfFigure(list, LossFigure::GoneOrCorrupt)),
+                                sentenceAboutFigure(TR("The files suggest the loss of %1 of %2, but do not prove it."),
+                                                    sumOfFigure(list, LossFigure::Suspected)),
+                                destroyedSentence(list),
+                                givenUpSentence(list)};
     std::erase_if(sentences, [](const Text& each) { return each.empty(); });
     return sentences;
 }

@@ -93,13 +93,13 @@ struct Step : Action {
 /// Stands above Step::replays.
 inline Text replayLabel()
 {
-    return sentence(CORE_TEXT("core", "To produce them again once the brokers run, use this with --yes:"));
+    return sentence(TR("To produce them again once the brokers run, use this with --yes:"));
 }
 
 /// Makes a sentence of what a step or a repair loses, such as "The incomplete batch."
 inline Text lossSentence(const Text& loses)
 {
-    return sentence(CORE_TEXT("core", "You lose %1"), {arg::afterComma(loses)});
+    return sentence(TR("You lose %1"), {arg::afterComma(loses)});
 }
 
 /// Returns the step's text and note, followed by what its command loses.

@@ -221,8 +221,8 @@ private:
             .fact("partitions", example.count)
             .plural(example.count)
             .fact("needed", listedIds(needed, ", "))
-            .phrase("source", metadata_ == nullptr ? sentence(CORE_TEXT("core", "%1"), {arg::name("kafka-topics")})
-                                                   : sentence(CORE_TEXT("core", "The cluster metadata of %1"),
+            .phrase("source", metadata_ == nullptr ? sentence(TR("%1"), {arg::name("kafka-topics")})
+                                                   : sentence(TR("The cluster metadata of %1"),
                                                               {arg::time(metadata_->lastTime->value)}));
         return finding;
     }

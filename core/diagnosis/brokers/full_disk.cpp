@@ -158,8 +158,8 @@ void blameFullDisk(Finding& finding, const Case& subject)
 
     // The broker names the partition of a failed append, but says nothing about the snapshots that it left empty.
     if (isIncompleteSnapshot || std::ranges::count(match->places, finding.partition(), &LogPlace::dir) > 0) {
-        finding.cause = sentence(CORE_TEXT("core", "A write failed because the disk was full, as %1 shows."),
-                                 {arg::path(match->last.source)});
+        finding.cause =
+            sentence(TR("A write failed because the disk was full, as %1 shows."), {arg::path(match->last.source)});
     }
 }
 

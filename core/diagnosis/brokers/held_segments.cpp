@@ -176,9 +176,8 @@ void warnOfAbsenceWhileRunning(Finding& finding, const Case& subject)
     const Broker& broker = subject.brokerOf(finding.logDir);
     if (broker.running && isAmong(finding.id, kJudgedByFacts) && finding.evidence.find("absentPartitions") &&
         !filesOnlyHeldBy(broker, subject)) {
-        finding.repair.how =
-            sentence(CORE_TEXT("core", "Do not stop the broker yet, because it keeps deleted segments open. To look "
-                                       "for them, check all its log directories on its host, as its user."));
+        finding.repair.how = sentence(TR("Do not stop the broker yet, because it keeps deleted segments open. To look "
+                                         "for them, check all its log directories on its host, as its user."));
     }
 }
 

@@ -57,11 +57,11 @@ bool isEmptyHostHarmless(const Case& subject, const Host& host)
 }
 
 constexpr FindingText kDescribeWithoutEmptyBroker{
-    .steps = {kHoldEmptyBroker,
-              kStartBrokersWithData,
-              kSaveDescribeOutput,
-              {CORE_TEXT("core", "Check again with that file, and follow the steps of that check."),
-               "seglens check {inputs} topics.txt"}}};
+    .steps = {
+        kHoldEmptyBroker,
+        kStartBrokersWithData,
+        kSaveDescribeOutput,
+        {TR("Check again with that file, and follow the steps of that check."), "seglens check {inputs} topics.txt"}}};
 
 bool lacksAssignmentsOfZooKeeper(const Case& subject)
 {

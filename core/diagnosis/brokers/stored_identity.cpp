@@ -37,14 +37,13 @@ Text placeOfClusterId(std::string_view line)
     // Strimzi's directory is "kafka-log" and the node ID. Others are named alike, such as Kafka's /tmp/kafka-logs.
     const std::string_view nodeId = idAfter(line, "/kafka-log");
     if (!nodeId.empty() && nodeId.find_first_not_of("0123456789") == std::string_view::npos) {
-        return sentence(CORE_TEXT(
-            "core",
-            "status.clusterId of Strimzi's Kafka and KafkaNodePool resources (pause their reconciliation first)"));
+        return sentence(
+            TR("status.clusterId of Strimzi's Kafka and KafkaNodePool resources (pause their reconciliation first)"));
     }
     if (line.find("/bitnami/") != std::string_view::npos) {
-        return sentence(CORE_TEXT("core", "KAFKA_KRAFT_CLUSTER_ID or the Helm chart's Kubernetes Secret"));
+        return sentence(TR("KAFKA_KRAFT_CLUSTER_ID or the Helm chart's Kubernetes Secret"));
     }
-    return sentence(CORE_TEXT("core", "the container's CLUSTER_ID, or --cluster-id of kafka-storage.sh format"));
+    return sentence(TR("the container's CLUSTER_ID, or --cluster-id of kafka-storage.sh format"));
 }
 
 Text fixWithStoredClusterId(std::string_view line)
@@ -57,9 +56,8 @@ Text fixWithStoredClusterId(std::string_view line)
     if (isFromServer || !isAboutClusterId || stored.size() != kClusterIdLength) {
         return {};
     }
-    return sentence(CORE_TEXT("core",
-                              "Set this volume's cluster ID %1 in %2. Do not edit or delete meta.properties: a broker "
-                              "can delete partitions that are unknown to its cluster."),
+    return sentence(TR("Set this volume's cluster ID %1 in %2. Do not edit or delete meta.properties: a broker "
+                       "can delete partitions that are unknown to its cluster."),
                     {arg::name(std::string(stored)), arg::text(placeOfClusterId(line))});
 }
 
@@ -90,8 +88,8 @@ Text fixWithStoredNodeId(std::string_view line, const Broker* broker)
     // The files show whether the node uses KRaft, provided that they are those of the node in the line.
     const bool knowsMode = broker != nullptr && broker->nodeId == node;
     const bool kraft = knowsMode ? broker->kraft : hasNewWords && *node <= kHighestConfigurableBrokerId;
-    return sentence(CORE_TEXT("core", "Set %1, or mount this broker's own volume. Do not delete meta.properties: under "
-                                      "a new ID the broker does not serve these partitions."),
+    return sentence(TR("Set %1, or mount this broker's own volume. Do not delete meta.properties: under "
+                       "a new ID the broker does not serve these partitions."),
                     {arg::text(nodeIdSettings(*node, kraft))});
 }
 

@@ -8,21 +8,21 @@ namespace core {
 namespace {
 
 constexpr const char* kAdoptionSection = "adoption 3";
-constexpr const char* kCopiedFromOldCluster = CORE_TEXT("core", "These files were written by another cluster.");
+constexpr const char* kCopiedFromOldCluster = TR("These files were written by another cluster.");
 constexpr FixSpec kPrepareFirst{
     RepairVerb::Propose, false,
-    CORE_TEXT("core", "Prepare the new cluster before starting it with the old files. seglens check lists the steps.")};
-constexpr StepSpec kCheckAdoption{CORE_TEXT("core", "Check again to get the next steps."), "{check}"};
-constexpr StepSpec kStopNewCluster{CORE_TEXT("core", "Stop all brokers of the new cluster, or keep them stopped.")};
+    TR("Prepare the new cluster before starting it with the old files. seglens check lists the steps.")};
+constexpr StepSpec kCheckAdoption{TR("Check again to get the next steps."), "{check}"};
+constexpr StepSpec kStopNewCluster{TR("Stop all brokers of the new cluster, or keep them stopped.")};
 
 CORE_TABLE std::initializer_list<FactSpec> kAdoptionFacts = {
-    {"partition", FactKind::Name, CORE_TEXT("core", "Partition")},
-    {"partitions", FactKind::Count, CORE_TEXT("core", "Partitions affected")},
-    {"epoch", FactKind::Number, CORE_TEXT("core", "Highest old leader epoch")},
-    {"leaderEpoch", FactKind::Number, CORE_TEXT("core", "Leader epoch")},
-    {"producerId", FactKind::Number, CORE_TEXT("core", "Producer ID")},
-    {"nextProducerId", FactKind::Number, CORE_TEXT("core", "Next producer ID")},
-    {"logStart", FactKind::LogOffset, CORE_TEXT("core", "Log start offset")},
+    {"partition", FactKind::Name, TR("Partition")},
+    {"partitions", FactKind::Count, TR("Partitions affected")},
+    {"epoch", FactKind::Number, TR("Highest old leader epoch")},
+    {"leaderEpoch", FactKind::Number, TR("Leader epoch")},
+    {"producerId", FactKind::Number, TR("Producer ID")},
+    {"nextProducerId", FactKind::Number, TR("Next producer ID")},
+    {"logStart", FactKind::LogOffset, TR("Log start offset")},
     {"keptFrom", FactKind::LogOffset},
     {"source", FactKind::Name},
     {"reason", FactKind::Words},
@@ -44,237 +44,210 @@ CORE_TABLE std::initializer_list<Explains> kOneAdoption = {
                              "dir-stray startup-stray marker-present-but-dirty lepoch-mismatch-batches"}}};
 
 CORE_TABLE CheckRow kAdoptionRows[] = {
-    {.info = {"adopt-topic", Depth::Walk, CORE_TEXT("core", "Old partition is unknown to the new cluster"),
-              CORE_TEXT("core", "A broker serves a partition only if its cluster has the topic under the same topic "
-                                "ID. Otherwise it renames the partition directory to -stray."),
+    {.info = {"adopt-topic", Depth::Walk, TR("Old partition is unknown to the new cluster"),
+              TR("A broker serves a partition only if its cluster has the topic under the same topic "
+                 "ID. Otherwise it renames the partition directory to -stray."),
               kAdoptionSection},
      .explains = kOneAdoption,
      .facts = kAdoptionFacts,
-     .text = {.message = {CORE_TEXT("core",
-                                    "The partition.metadata of {partition} has the topic ID of the old cluster.")},
+     .text = {.message = {TR("The partition.metadata of {partition} has the topic ID of the old cluster.")},
               .cause = kCopiedFromOldCluster,
               .effect = BrokerEffect::MakesWorse,
-              .inService = CORE_TEXT("core", "The broker renames the directory to -stray, and the topic is empty."),
+              .inService = TR("The broker renames the directory to -stray, and the topic is empty."),
               .fix = kPrepareFirst,
-              .consequence = {CORE_TEXT("core", "The new cluster would not serve the old records of {partition}.")}},
+              .consequence = {TR("The new cluster would not serve the old records of {partition}.")}},
      .variants = {{.variant = "missing",
-                   .message = {CORE_TEXT("core", "The metadata of the new cluster has no partition {partition}.")}}}},
-    {.info = {"adopt-producer-id", Depth::Walk, CORE_TEXT("core", "Old producer IDs will be reused"),
-              CORE_TEXT("core", "A new cluster assigns producer IDs from 0 again. The broker then mistakes a new "
-                                "producer's batches for duplicates from the old producer with that ID."),
+                   .message = {TR("The metadata of the new cluster has no partition {partition}.")}}}},
+    {.info = {"adopt-producer-id", Depth::Walk, TR("Old producer IDs will be reused"),
+              TR("A new cluster assigns producer IDs from 0 again. The broker then mistakes a new "
+                 "producer's batches for duplicates from the old producer with that ID."),
               kAdoptionSection},
      .explains = kOneAdoption,
      .facts = kAdoptionFacts,
-     .text = {.message = {CORE_TEXT("core", "The old records of {partition} have producer IDs up to {producerId}, but "
-                                            "the new cluster will assign ID {nextProducerId} next.")},
+     .text = {.message = {TR("The old records of {partition} have producer IDs up to {producerId}, but "
+                             "the new cluster will assign ID {nextProducerId} next.")},
               .cause = kCopiedFromOldCluster,
               .effect = BrokerEffect::DoesNotNotice,
-              .inService = CORE_TEXT("core", "The broker acknowledges new batches and drops them as duplicates."),
+              .inService = TR("The broker acknowledges new batches and drops them as duplicates."),
               .fix = kPrepareFirst,
-              .consequence = {CORE_TEXT("core", "New records for {partition} can be acknowledged and silently dropped "
-                                                "as duplicates of old ones.")}}},
-    {.info = {"adopt-retention", Depth::Walk, CORE_TEXT("core", "Retention would delete the old records"),
-              CORE_TEXT("core", "The topic settings were lost with the metadata. The new topic uses the default "
-                                "retention unless you configure a different one."),
+              .consequence = {TR("New records for {partition} can be acknowledged and silently dropped "
+                                 "as duplicates of old ones.")}}},
+    {.info = {"adopt-retention", Depth::Walk, TR("Retention would delete the old records"),
+              TR("The topic settings were lost with the metadata. The new topic uses the default "
+                 "retention unless you configure a different one."),
               kAdoptionSection},
      .explains = kOneAdoption,
      .facts = kAdoptionFacts,
-     .text = {.message = {CORE_TEXT("core", "The records of {partition} below offset {keptFrom} are past the retention "
-                                            "of the new topic.")},
+     .text = {.message = {TR("The records of {partition} below offset {keptFrom} are past the retention "
+                             "of the new topic.")},
               .cause = kCopiedFromOldCluster,
               .effect = BrokerEffect::MakesWorse,
-              .inService = CORE_TEXT("core", "The broker deletes these records about 30 seconds after startup."),
+              .inService = TR("The broker deletes these records about 30 seconds after startup."),
               .fix = kPrepareFirst,
-              .consequence = {CORE_TEXT("core", "The new cluster would delete old records of {partition} right after "
-                                                "it starts.")}}},
-    {.info = {"adopt-leader-epoch", Depth::Walk, CORE_TEXT("core", "Old leader epochs are ahead of the new cluster"),
-              CORE_TEXT("core", "The leader epoch of a new partition starts at 0. Followers reject batches whose epoch "
-                                "is higher than the current one."),
+              .consequence = {TR("The new cluster would delete old records of {partition} right after "
+                                 "it starts.")}}},
+    {.info = {"adopt-leader-epoch", Depth::Walk, TR("Old leader epochs are ahead of the new cluster"),
+              TR("The leader epoch of a new partition starts at 0. Followers reject batches whose epoch "
+                 "is higher than the current one."),
               kAdoptionSection},
      .explains = kOneAdoption,
      .facts = kAdoptionFacts,
-     .text = {.message = {CORE_TEXT("core", "The old records of {partition} have leader epochs up to {epoch}, but the "
-                                            "new partition is at epoch {leaderEpoch}.")},
+     .text = {.message = {TR("The old records of {partition} have leader epochs up to {epoch}, but the "
+                             "new partition is at epoch {leaderEpoch}.")},
               .cause = kCopiedFromOldCluster,
               .effect = BrokerEffect::LeavesIt,
-              .inService = CORE_TEXT(
-                  "core", "Followers cannot fetch these records, and consumers with old committed offsets hang."),
+              .inService = TR("Followers cannot fetch these records, and consumers with old committed offsets hang."),
               .fix = kPrepareFirst,
-              .consequence = {CORE_TEXT("core", "Followers of {partition} would never catch up in the new cluster, and "
-                                                "writes with acks=all would fail.")}},
+              .consequence = {TR("Followers of {partition} would never catch up in the new cluster, and "
+                                 "writes with acks=all would fail.")}},
      // The partition has only one replica in the new cluster.
-     .variants = {{.variant = "one-replica",
-                   .fix = fixByStart(
-                       {RepairVerb::None, false,
-                        CORE_TEXT("core",
-                                  "Before clients connect, restart the broker repeatedly until the leader epoch is "
-                                  "above {epoch}. With one replica, only a restart raises the epoch.")}),
-                   .consequence = {CORE_TEXT(
-                       "core", "Consumers of {partition} that committed offsets in the old cluster can hang.")}}}},
-    {.info = {"adopt-pending", Depth::Walk, CORE_TEXT("core", "Old records are not in the new cluster yet"),
-              CORE_TEXT("core", "Every replica of the new partition needs the same old records. If an empty replica "
-                                "becomes leader, the other replicas truncate their logs."),
+     .variants =
+         {{.variant = "one-replica",
+           .fix = fixByStart({RepairVerb::None, false,
+                              TR("Before clients connect, restart the broker repeatedly until the leader epoch is "
+                                 "above {epoch}. With one replica, only a restart raises the epoch.")}),
+           .consequence = {TR("Consumers of {partition} that committed offsets in the old cluster can hang.")}}}},
+    {.info = {"adopt-pending", Depth::Walk, TR("Old records are not in the new cluster yet"),
+              TR("Every replica of the new partition needs the same old records. If an empty replica "
+                 "becomes leader, the other replicas truncate their logs."),
               kAdoptionSection},
      .explains = {{Explains::SameLogDir, {{}, "kraft-metadata-reset dir-stray logged-error"}}},
      .facts = kAdoptionFacts,
-     .text = {.message = {CORE_TEXT("core", "The new cluster is prepared, and {partition} is still empty in it.")},
+     .text = {.message = {TR("The new cluster is prepared, and {partition} is still empty in it.")},
               .cause = kCopiedFromOldCluster,
               .effect = BrokerEffect::LeavesIt,
               .fix = {RepairVerb::Propose, false,
-                      CORE_TEXT("core", "Copy the old files into the new cluster, as "
-                                        "seglens explain adoption describes.")},
-              .consequence = {CORE_TEXT("core", "The new cluster does not have the old records yet.")}},
+                      TR("Copy the old files into the new cluster, as "
+                         "seglens explain adoption describes.")},
+              .consequence = {TR("The new cluster does not have the old records yet.")}},
      .variants =
          {{.variant = "corrupt",
-           .message = {CORE_TEXT(
-               "core",
+           .message = {TR(
                "{source}, the most complete old replica of {partition}, is corrupt, "
                "incomplete or unreadable.")},
-           .consequence = {CORE_TEXT(
-               "core",
+           .consequence = {TR(
                "The new cluster would be missing the records of {partition} that are not intact in the old files.")},
-           .steps = {{CORE_TEXT("core", "First run seglens check on the old files, and repair them."), "{checkOld}"},
-                     kCheckAdoption}},
+           .steps = {{TR("First run seglens check on the old files, and repair them."), "{checkOld}"}, kCheckAdoption}},
           {.variant = "unreadable",
-           .message = {CORE_TEXT("core", "Not all old files could be read: {reason}")},
+           .message = {TR("Not all old files could be read: {reason}")},
            .fix =
                {RepairVerb::Propose, false,
-                CORE_TEXT(
-                    "core",
-                    "Give this user access to all old log directories, or name only the readable ones with --adopt.")},
-           .consequence = {CORE_TEXT("core",
-                                     "The new cluster could be missing old partitions, or their newest records.")}},
+                TR("Give this user access to all old log directories, or name only the readable ones with --adopt.")},
+           .consequence = {TR("The new cluster could be missing old partitions, or their newest records.")}},
           {.variant = "scrubbed",
-           .message = {CORE_TEXT("core", "{source} was scrubbed, so its records are filler.")},
-           .fix = {RepairVerb::Propose, false, CORE_TEXT("core", "Adopt the original files instead.")},
-           .consequence = {CORE_TEXT("core", "The new cluster would serve filler as the records of {partition}.")}},
+           .message = {TR("{source} was scrubbed, so its records are filler.")},
+           .fix = {RepairVerb::Propose, false, TR("Adopt the original files instead.")},
+           .consequence = {TR("The new cluster would serve filler as the records of {partition}.")}},
           {.variant = "stray",
-           .message = {CORE_TEXT("core", "{source} has the records of an earlier topic with the same name. A "
-                                         "partition can adopt only one of the two logs.")},
+           .message = {TR("{source} has the records of an earlier topic with the same name. A "
+                          "partition can adopt only one of the two logs.")},
            .fix = {RepairVerb::Propose, false,
-                   CORE_TEXT("core",
-                             "Keep that directory; you can export it with seglens records. To adopt it instead, move "
-                             "the newer directories of {partition} out of the old log directories.")},
-           .consequence = {CORE_TEXT("core", "The adoption leaves out the older records of {partition}.")}},
+                   TR(
+                       "Keep that directory; you can export it with seglens records. To adopt it instead, move "
+                       "the newer directories of {partition} out of the old log directories.")},
+           .consequence = {TR("The adoption leaves out the older records of {partition}.")}},
           {.variant = "occupied",
-           .message = {CORE_TEXT("core", "{partition} already has other records in the new cluster.")},
+           .message = {TR("{partition} already has other records in the new cluster.")},
            .fix = {RepairVerb::Propose, false,
-                   CORE_TEXT("core",
-                             "Do not let clients connect. Save the new records if you need them, then delete the "
-                             "new topic and check again. Or adopt the old files into an unused cluster.")},
-           .consequence = {CORE_TEXT("core", "Adopting the old files would overwrite new records of {partition}.")}}}},
-    {.info = {"adopt-transactions", Depth::Walk, CORE_TEXT("core", "Old transactions have no coordinator"),
-              CORE_TEXT("core",
-                        "The coordinator ends an open transaction only if it is recorded in __transaction_state. "
-                        "Otherwise the transaction stays open until it is aborted manually."),
+                   TR(
+                       "Do not let clients connect. Save the new records if you need them, then delete the "
+                       "new topic and check again. Or adopt the old files into an unused cluster.")},
+           .consequence = {TR("Adopting the old files would overwrite new records of {partition}.")}}}},
+    {.info = {"adopt-transactions", Depth::Walk, TR("Old transactions have no coordinator"),
+              TR("The coordinator ends an open transaction only if it is recorded in __transaction_state. "
+                 "Otherwise the transaction stays open until it is aborted manually."),
               kAdoptionSection},
      .facts = kAdoptionFacts,
      .text =
-         {.message = {CORE_TEXT("core", "Producer {producerId} has an open transaction in {partition}, and the old "
-                                        "__transaction_state is missing.")},
+         {.message = {TR("Producer {producerId} has an open transaction in {partition}, and the old "
+                         "__transaction_state is missing.")},
           .cause = kCopiedFromOldCluster,
           .effect = BrokerEffect::LeavesIt,
           .fix =
               {RepairVerb::None, false,
-               CORE_TEXT(
-                   "core",
-                   "Adopt the old __transaction_state too, so that the transaction times out. If you do not have that "
-                   "topic, check again once the cluster runs, to get the command that aborts the transaction.")},
-          .consequence = {CORE_TEXT(
-              "core",
+               TR("Adopt the old __transaction_state too, so that the transaction times out. If you do not have that "
+                  "topic, check again once the cluster runs, to get the command that aborts the transaction.")},
+          .consequence = {TR(
               "read_committed consumers of {partition} would be blocked by an old transaction that never ends.")}}},
-    {.info = {"adopt-log-start", Depth::Walk, CORE_TEXT("core", "Log start offset was not carried over"),
-              CORE_TEXT("core",
-                        "Deleting records only raises the log start offset, which is stored outside the partition "
-                        "directory. If that offset is lost, the broker serves the deleted records again."),
+    {.info = {"adopt-log-start", Depth::Walk, TR("Log start offset was not carried over"),
+              TR("Deleting records only raises the log start offset, which is stored outside the partition "
+                 "directory. If that offset is lost, the broker serves the deleted records again."),
               kAdoptionSection},
      .explains = {{Explains::SamePartition, {{}, "lepoch-mismatch-batches"}}},
      .facts = kAdoptionFacts,
-     .text = {.message = {CORE_TEXT("core", "{partition} began at offset {logStart} in the old cluster, but that "
-                                            "offset is missing from the log-start-offset-checkpoint file here.")},
+     .text = {.message = {TR("{partition} began at offset {logStart} in the old cluster, but that "
+                             "offset is missing from the log-start-offset-checkpoint file here.")},
               .cause = kCopiedFromOldCluster,
               .effect = BrokerEffect::LeavesIt,
               .fix = {RepairVerb::Propose, false,
-                      CORE_TEXT("core", "Carry over the old log start offsets, as seglens explain adoption "
-                                        "describes.")},
-              .consequence = {CORE_TEXT("core",
-                                        "Deleted records of {partition} would return, up to offset {logStart}.")},
+                      TR("Carry over the old log start offsets, as seglens explain adoption "
+                         "describes.")},
+              .consequence = {TR("Deleted records of {partition} would return, up to offset {logStart}.")},
               .steps = {kStopNewCluster,
-                        {CORE_TEXT("core", "Carry over the old log start offsets. This can be undone."), "{place}"},
+                        {TR("Carry over the old log start offsets. This can be undone."), "{place}"},
                         kCheckStep}},
      .variants =
          {// No checkpoint has the log start offset; only the leader epochs suggest it.
           {.variant = "inferred",
-           .message = {CORE_TEXT(
-               "core",
+           .message = {TR(
                "The leader epochs of {partition} begin at offset {logStart}, so earlier records may have been deleted. "
                "Those records are visible here, because no log start offset excludes them.")},
            .fix = {RepairVerb::None, false,
-                   CORE_TEXT("core", "If these records were deleted in the old cluster and you no longer have the old "
-                                     "log directory, delete them again with kafka-delete-records.sh after startup.")},
-           .confirm =
-               {CORE_TEXT(
-                    "core",
-                    "Check again with the old log directory included. Its checkpoint has the log start offset."),
-                "{check}"}}}},
-    {.info = {"adopt-group-commits", Depth::Walk, CORE_TEXT("core", "Commits refer to the old topic ID"),
-              CORE_TEXT("core", "Since Kafka 4.1, a committed offset includes the topic ID. Consumers with "
-                                "group.protocol=consumer ignore commits that have a different topic ID."),
+                   TR("If these records were deleted in the old cluster and you no longer have the old "
+                      "log directory, delete them again with kafka-delete-records.sh after startup.")},
+           .confirm = {TR("Check again with the old log directory included. Its checkpoint has the log start offset."),
+                       "{check}"}}}},
+    {.info = {"adopt-group-commits", Depth::Walk, TR("Commits refer to the old topic ID"),
+              TR("Since Kafka 4.1, a committed offset includes the topic ID. Consumers with "
+                 "group.protocol=consumer ignore commits that have a different topic ID."),
               kAdoptionSection},
-     .facts = {{"group", FactKind::Name, CORE_TEXT("core", "Group")},
-               {"groups", FactKind::Count, CORE_TEXT("core", "Groups affected")},
+     .facts = {{"group", FactKind::Name, TR("Group")},
+               {"groups", FactKind::Count, TR("Groups affected")},
                {"command", FactKind::Name},
                {"check", FactKind::Name}},
-     .text = {.message = {CORE_TEXT(
-                  "core", "The committed offsets of group {group} predate the cluster and have different topic IDs.")},
+     .text = {.message = {TR(
+                  "The committed offsets of group {group} predate the cluster and have different topic IDs.")},
               .cause = kCopiedFromOldCluster,
               .effect = BrokerEffect::LeavesIt,
-              .fix = {RepairVerb::Propose, false, CORE_TEXT("core", "Commit the same offsets again.")},
-              .consequence = {CORE_TEXT("core", "Group {group} can lose its position and skip or repeat records.")},
-              .steps = {{CORE_TEXT("core", "With the brokers running and before the consumers start, commit the same "
-                                           "offsets again."),
+              .fix = {RepairVerb::Propose, false, TR("Commit the same offsets again.")},
+              .consequence = {TR("Group {group} can lose its position and skip or repeat records.")},
+              .steps = {{TR("With the brokers running and before the consumers start, commit the same "
+                            "offsets again."),
                          "{command}"},
-                        {CORE_TEXT("core", "Check again."), "{check}"}}}},
+                        {TR("Check again."), "{check}"}}}},
 };
 
 } // namespace
 
 const FindingText kMoveAdoptedOut{
-    .confirm = {CORE_TEXT("core",
-                          "Confirm that these files were copied in from another cluster. If not, skip these steps.")},
+    .confirm = {TR("Confirm that these files were copied in from another cluster. If not, skip these steps.")},
     .steps = {kStopNewCluster,
-              movingOut(MovedOut::ForAdoption,
-                        {CORE_TEXT("core", "Move the old partitions out of the log directories of all brokers. "
-                                           "The cluster must run without them while you prepare it."),
-                         "{move}"}),
+              movingOut(MovedOut::ForAdoption, {TR("Move the old partitions out of the log directories of all brokers. "
+                                                   "The cluster must run without them while you prepare it."),
+                                                "{move}"}),
               kCheckAdoption}};
 
 const FindingText kPrepareForAdoption{
     .steps = {
-        {.text =
-             CORE_TEXT("core", "Start the new cluster. Do not let clients connect until the old records are in it."),
+        {.text = TR("Start the new cluster. Do not let clients connect until the old records are in it."),
          .kind = StepSpec::Start},
-        {CORE_TEXT("core",
-                   "Create the old topics again. Their partition counts come from the files that you provided."),
-         "{create}"},
-        {CORE_TEXT("core", "Turn off retention."), "{keep}"},
-        {CORE_TEXT("core", "Raise the leader epochs above the old ones. Kafka can only raise them by one, so run this "
-                           "{elections} times, by hand or from a script. The next check says how many runs remain."),
+        {TR("Create the old topics again. Their partition counts come from the files that you provided."), "{create}"},
+        {TR("Turn off retention."), "{keep}"},
+        {TR("Raise the leader epochs above the old ones. Kafka can only raise them by one, so run this "
+            "{elections} times, by hand or from a script. The next check says how many runs remain."),
          "{raiseEpochs}"},
-        {CORE_TEXT("core", "Use up the old producer IDs. This needs a PLAINTEXT listener."), "{skipIds}"},
+        {TR("Use up the old producer IDs. This needs a PLAINTEXT listener."), "{skipIds}"},
         kCheckAdoption}};
 
 const FindingText kPlaceAdopted{
-    .steps = {
-        kStopNewCluster,
-        {CORE_TEXT("core", "Copy the best old replica of each partition to all its brokers. The old files stay as "
-                           "they are, and this can be undone."),
-         "{place}"},
-        {.text =
-             CORE_TEXT("core", "Start the brokers. Set the retention and the other settings of the topics again; they "
-                               "were lost with the metadata."),
-         .kind = StepSpec::Start},
-        {CORE_TEXT("core", "Check again before the clients connect."), "{check}"}}};
+    .steps = {kStopNewCluster,
+              {TR("Copy the best old replica of each partition to all its brokers. The old files stay as "
+                  "they are, and this can be undone."),
+               "{place}"},
+              {.text = TR("Start the brokers. Set the retention and the other settings of the topics again; they "
+                          "were lost with the metadata."),
+               .kind = StepSpec::Start},
+              {TR("Check again before the clients connect."), "{check}"}}};
 
 std::span<const CheckRow> adoptionRows()
 {

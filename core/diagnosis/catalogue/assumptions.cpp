@@ -8,20 +8,18 @@ namespace {
 
 constexpr AssumptionRow kAssumptionRows[] = {
     {&Assumptions::crash, "crash"},
-    {&Assumptions::oneBroker, "one-broker", CORE_TEXT("core", "Are {logDirs} in the same broker's log.dirs?"),
-     CORE_TEXT("core", "To find out, add the broker's server.properties or server log. If they are not, check each "
-                       "directory alone.")},
-    {&Assumptions::completeCopy, "complete-copy", CORE_TEXT("core", "Is this copy complete?"),
-     CORE_TEXT("core", "Other files are cut off or absent too, as in a copy that broke off. To find out, compare the "
-                       "names and sizes with the broker's.")},
-    {&Assumptions::neverCompacted, "never-compacted",
-     CORE_TEXT("core", "Has {topic} always had cleanup.policy=delete?"),
-     CORE_TEXT("core", "To find out, add the output of kafka-configs.sh --describe for the topic.")},
-    {&Assumptions::version, "version", CORE_TEXT("core", "Is the broker's Kafka version newer than {lastSpared}?"),
-     CORE_TEXT("core", "To find out, add the broker's server log. You can also state the version.")},
-    {&Assumptions::acksOne, "acks-one", CORE_TEXT("core", "Do producers use acks=1?"),
-     CORE_TEXT("core",
-               "To find out, look at the producers' settings. With acks=all, these records were never acknowledged.")},
+    {&Assumptions::oneBroker, "one-broker", TR("Are {logDirs} in the same broker's log.dirs?"),
+     TR("To find out, add the broker's server.properties or server log. If they are not, check each "
+        "directory alone.")},
+    {&Assumptions::completeCopy, "complete-copy", TR("Is this copy complete?"),
+     TR("Other files are cut off or absent too, as in a copy that broke off. To find out, compare the "
+        "names and sizes with the broker's.")},
+    {&Assumptions::neverCompacted, "never-compacted", TR("Has {topic} always had cleanup.policy=delete?"),
+     TR("To find out, add the output of kafka-configs.sh --describe for the topic.")},
+    {&Assumptions::version, "version", TR("Is the broker's Kafka version newer than {lastSpared}?"),
+     TR("To find out, add the broker's server log. You can also state the version.")},
+    {&Assumptions::acksOne, "acks-one", TR("Do producers use acks=1?"),
+     TR("To find out, look at the producers' settings. With acks=all, these records were never acknowledged.")},
 };
 
 } // namespace

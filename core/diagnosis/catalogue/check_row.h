@@ -16,8 +16,8 @@ enum class Depth : std::uint8_t { Glance, Walk, Decode };
 struct CheckInfo {
     const char* id = "";
     Depth depth = Depth::Walk;
-    const char* title = "";   // CORE_TEXT: what it is about, a few words
-    const char* meaning = ""; // CORE_TEXT: why it matters, two or three sentences
+    const char* title = "";   // TR(): what it is about, a few words
+    const char* meaning = ""; // TR(): why it matters, two or three sentences
     const char* section = ""; // "health checks 1"
 };
 
@@ -33,19 +33,19 @@ using FactKind = TextArg::Kind;
 struct FactSpec {
     const char* key = "";
     FactKind kind = FactKind::Number;
-    const char* label = nullptr; // CORE_TEXT. With a label the fact is listed as evidence, in JSON under its key
+    const char* label = nullptr; // TR(). With a label the fact is listed as evidence, in JSON under its key
 };
 
 struct FixSpec {
     RepairVerb verb = RepairVerb::None;
     bool automatic = false;    // deterministic and lossless
-    const char* how = nullptr; // CORE_TEXT
-    const char* loses = "";    // CORE_TEXT
+    const char* how = nullptr; // TR()
+    const char* loses = "";    // TR()
     bool startsBroker = false; // `how` asks to start or restart a broker, so it is withheld while none may start
     /// `how` has the user take the finding's partition or segment out of the log directory
     /// (core/remedy/steps/rules/only_copy.h).
     bool removesRecords = false;
-    /// CORE_TEXT: replaces `how` if the case shows that there is no other replica or voter.
+    /// TR(): replaces `how` if the case shows that there is no other replica or voter.
     const char* ifAlone = nullptr;
 };
 /// Returns the fix with FixSpec::removesRecords set.
@@ -95,9 +95,9 @@ struct StepSpec {
         Hold,      // no broker may start yet; without a command, it becomes the first step of the case
         Start      // start a broker, and wait for the ISR
     };
-    const char* text = nullptr; // CORE_TEXT
+    const char* text = nullptr; // TR()
     const char* command = "";
-    const char* loses = ""; // CORE_TEXT
+    const char* loses = ""; // TR()
     Kind kind = Own;
     /// The command moves, sets aside or formats the contents of a log directory. No rehearsal covers that, so all
     /// repairs wait for the check after it.
@@ -157,17 +157,17 @@ private:
 /// that sets a member wins, and traits add up. So the order of the check's calls counts, and not the order in the row.
 struct FindingText {
     const char* variant = "";
-    const char* title = nullptr; // CORE_TEXT: replaces the row's. Requires a message
+    const char* title = nullptr; // TR(): replaces the row's. Requires a message
     Sentence message = {};
-    const char* cause = nullptr; // CORE_TEXT
+    const char* cause = nullptr; // TR()
     /// Expected until the startup prediction says otherwise. Normal marks a healthy state, which needs no fix.
     std::optional<BrokerEffect> effect = {};
-    /// CORE_TEXT: what happens while the broker runs. What happens at startup comes from the prediction.
+    /// TR(): what happens while the broker runs. What happens at startup comes from the prediction.
     const char* inService = nullptr;
     FixSpec fix = {};
     Traits traits = {}; // added to the row's
 
-    /// CORE_TEXT: the title of the incident, as a sentence: who loses or cannot read what. The message is its proof.
+    /// TR(): the title of the incident, as a sentence: who loses or cannot read what. The message is its proof.
     /// A variant with its own `title` does not inherit it. Without it, or without a fact that it names, the title
     /// follows from the effect and the row's title.
     Sentence consequence = {};
@@ -229,8 +229,8 @@ extern const FindingText kCorruptMetadataLog;
 extern const FindingText kGapInMetadataLog;
 inline constexpr FixSpec kMetadataGapFix{
     RepairVerb::Propose, false,
-    CORE_TEXT("core", "If a change by Seglens caused the gap, undo that change. Otherwise replace these segments with "
-                      "those of an intact voter before the node starts.")};
+    TR("If a change by Seglens caused the gap, undo that change. Otherwise replace these segments with "
+       "those of an intact voter before the node starts.")};
 
 /// The row of an id; the id must be registered.
 const CheckRow& checkRow(std::string_view id);

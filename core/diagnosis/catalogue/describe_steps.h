@@ -8,13 +8,13 @@
 namespace core {
 
 inline constexpr StepSpec kHoldEmptyBroker{
-    .text = CORE_TEXT("core", "Do not start {broker} yet. If it is elected while it is empty, it serves empty logs, "
-                              "and any other replicas erase theirs."),
+    .text = TR("Do not start {broker} yet. If it is elected while it is empty, it serves empty logs, "
+               "and any other replicas erase theirs."),
     .kind = StepSpec::Hold};
 inline constexpr StepSpec kStartBrokersWithData{
-    .text = CORE_TEXT("core", "Keep {broker} stopped, and start only the brokers that still have their data."),
+    .text = TR("Keep {broker} stopped, and start only the brokers that still have their data."),
     .kind = StepSpec::Start};
-inline constexpr StepSpec kSaveDescribeOutput{CORE_TEXT("core", "Save the replica assignment."),
+inline constexpr StepSpec kSaveDescribeOutput{TR("Save the replica assignment."),
                                               "kafka-topics.sh --bootstrap-server HOST:PORT --describe > topics.txt"};
 
 } // namespace core

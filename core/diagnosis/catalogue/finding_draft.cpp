@@ -21,21 +21,21 @@ const char* expectedAtStartup(BrokerEffect effect)
 {
     switch (effect) {
     case BrokerEffect::WillNotStart:
-        return CORE_TEXT("core", "This makes startup fail.");
+        return TR("This makes startup fail.");
     case BrokerEffect::DirOffline:
-        return CORE_TEXT("core", "Startup takes the log directory offline.");
+        return TR("Startup takes the log directory offline.");
     case BrokerEffect::MakesWorse:
-        return CORE_TEXT("core", "Startup discards data because of this.");
+        return TR("Startup discards data because of this.");
     case BrokerEffect::DoesNotNotice:
-        return CORE_TEXT("core", "Startup after a clean shutdown does not check this.");
+        return TR("Startup after a clean shutdown does not check this.");
     case BrokerEffect::LeavesIt:
-        return CORE_TEXT("core", "Startup leaves this unchanged.");
+        return TR("Startup leaves this unchanged.");
     case BrokerEffect::Repairs:
-        return CORE_TEXT("core", "Startup repairs this.");
+        return TR("Startup repairs this.");
     case BrokerEffect::Normal:
         break;
     }
-    return CORE_TEXT("core", "This is normal for the broker.");
+    return TR("This is normal for the broker.");
 }
 
 namespace {
@@ -190,7 +190,7 @@ void FindingDraft::apply(const FindingText& text, std::uint8_t number)
         repair = {text.fix.verb, text.fix.automatic, {{text.fix.how}}, {{text.fix.loses}}};
         fixVariant = number;
     } else if (text.effect == BrokerEffect::Normal) {
-        repair = {RepairVerb::None, false, {{CORE_TEXT("core", "Nothing to do.")}}, {}};
+        repair = {RepairVerb::None, false, {{TR("Nothing to do.")}}, {}};
     }
 }
 

@@ -6,28 +6,25 @@ namespace core {
 
 namespace {
 
-constexpr StepSpec kResumeChange{CORE_TEXT("core", "Complete the change as it was planned."),
-                                 "seglens resume {journal}"};
+constexpr StepSpec kResumeChange{TR("Complete the change as it was planned."), "seglens resume {journal}"};
 
 CORE_TABLE CheckRow kHistoryRows[] = {
-    {.info = {"change-interrupted", Depth::Glance, CORE_TEXT("core", "A change by Seglens was interrupted"),
-              CORE_TEXT("core", "Until you resume or undo the change, it remains applied to only some of the files or "
-                                "brokers. Seglens refuses other repairs on them."),
+    {.info = {"change-interrupted", Depth::Glance, TR("A change by Seglens was interrupted"),
+              TR("Until you resume or undo the change, it remains applied to only some of the files or "
+                 "brokers. Seglens refuses other repairs on them."),
               "health checks 10"},
      .traits = Trait::ComesFirst | Trait::ConcernsBroker | Trait::BeyondPrediction | Trait::Transient,
-     .facts = {{"journal", FactKind::Name, CORE_TEXT("core", "Journal")},
-               {"verb", FactKind::Name},
-               {"started", FactKind::Time}},
-     .text = {.message = {CORE_TEXT("core", "seglens {verb} began at {started} and did not finish.")},
+     .facts = {{"journal", FactKind::Name, TR("Journal")}, {"verb", FactKind::Name}, {"started", FactKind::Time}},
+     .text = {.message = {TR("seglens {verb} began at {started} and did not finish.")},
               .effect = BrokerEffect::LeavesIt,
               .fix = {RepairVerb::Propose, false,
-                      CORE_TEXT("core", "Before any broker starts, complete the change with seglens resume, or revert "
-                                        "it with seglens undo.")},
-              .consequence = {CORE_TEXT("core", "An interrupted change must be completed or undone before a broker "
-                                                "starts.")},
+                      TR("Before any broker starts, complete the change with seglens resume, or revert "
+                         "it with seglens undo.")},
+              .consequence = {TR("An interrupted change must be completed or undone before a broker "
+                                 "starts.")},
               .steps = {kStopStep,
-                        {CORE_TEXT("core", "Complete the change as it was planned. To revert it instead, run seglens "
-                                           "undo with the same journal."),
+                        {TR("Complete the change as it was planned. To revert it instead, run seglens "
+                            "undo with the same journal."),
                          kResumeChange.command},
                         kCheckStep}},
      .variants =
@@ -36,39 +33,36 @@ CORE_TABLE CheckRow kHistoryRows[] = {
           // The change can be undone, but not resumed.
           {.variant = "only-undo",
            .steps = {kStopStep,
-                     {CORE_TEXT("core", "Revert the change, since it cannot be completed."), "seglens undo {journal}"},
+                     {TR("Revert the change, since it cannot be completed."), "seglens undo {journal}"},
                      kCheckStep}},
           {.variant = "undoing",
-           .message = {CORE_TEXT("core",
-                                 "seglens {verb} began at {started}, and the attempt to undo it did not finish.")},
-           .steps = {kStopStep, {CORE_TEXT("core", "Continue the undo."), "seglens undo {journal}"}, kCheckStep}},
+           .message = {TR("seglens {verb} began at {started}, and the attempt to undo it did not finish.")},
+           .steps = {kStopStep, {TR("Continue the undo."), "seglens undo {journal}"}, kCheckStep}},
           // The journal came in a collector's archive. Only its host has the backups, and can tell what is possible.
           {.variant = "packed",
-           .steps = {{CORE_TEXT("core", "Before the broker starts, run seglens resume with {journal} on its host. If "
-                                        "that refuses, run seglens undo with it. Then run the collector again.")}}},
+           .steps = {{TR("Before the broker starts, run seglens resume with {journal} on its host. If "
+                         "that refuses, run seglens undo with it. Then run the collector again.")}}},
           {.variant = "overtaken",
-           .message = {CORE_TEXT("core", "seglens {verb} began at {started} and did not finish. The files have "
-                                         "changed since, so it can be neither resumed nor undone.")},
-           .fix = {.how = CORE_TEXT("core", "The backups of this change are in the same folder as {journal}.")}},
+           .message = {TR("seglens {verb} began at {started} and did not finish. The files have "
+                          "changed since, so it can be neither resumed nor undone.")},
+           .fix = {.how = TR("The backups of this change are in the same folder as {journal}.")}},
           // It is overtaken, but its line in meta.properties still stops the broker.
           {.variant = "still-marked",
            .steps = {kStopStep,
-                     {CORE_TEXT("core", "Remove the line that begins with version=Seglens from meta.properties. Do not "
-                                        "start the broker before the next check allows it.")},
+                     {TR("Remove the line that begins with version=Seglens from meta.properties. Do not "
+                         "start the broker before the next check allows it.")},
                      kCheckStep}},
           // Only the line in meta.properties shows the change: in a copy, for another user, or without the backups.
-          {
-              .variant = "no-journal",
-              .message = {CORE_TEXT("core", "meta.properties shows that a change by Seglens has not finished.")},
-              .steps =
-                  {kStopStep,
-                   {CORE_TEXT("core", "On the broker's host, run seglens resume with the journal that meta.properties "
-                                      "names, as the user who began the change. If that refuses, run seglens undo "
-                                      "with the journal.")},
-                   {CORE_TEXT("core", "Only if the journal is lost or neither command works, remove the line that "
-                                      "begins with version=Seglens from meta.properties. Do not start the broker "
-                                      "before the next check allows it.")},
-                   kCheckStep}}}},
+          {.variant = "no-journal",
+           .message = {TR("meta.properties shows that a change by Seglens has not finished.")},
+           .steps = {kStopStep,
+                     {TR("On the broker's host, run seglens resume with the journal that meta.properties "
+                         "names, as the user who began the change. If that refuses, run seglens undo "
+                         "with the journal.")},
+                     {TR("Only if the journal is lost or neither command works, remove the line that "
+                         "begins with version=Seglens from meta.properties. Do not start the broker "
+                         "before the next check allows it.")},
+                     kCheckStep}}}},
 };
 
 } // namespace

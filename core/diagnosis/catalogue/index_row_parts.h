@@ -7,18 +7,18 @@ namespace core {
 
 inline constexpr FindingText kZerosOfEmptySegment{
     .variant = "empty-segment",
-    .message = {CORE_TEXT("core", "Harmless: {file} is still preallocated ({indexSize}), but its segment is empty and "
-                                  "has no record to lose.")},
+    .message = {TR("Harmless: {file} is still preallocated ({indexSize}), but its segment is empty and "
+                   "has no record to lose.")},
     .effect = BrokerEffect::Normal};
 
 inline constexpr FindingText kZerosBlockWrites{
     .variant = "blocks-writes",
-    .message = {CORE_TEXT("core", "{file} is still preallocated ({indexSize}) after a clean shutdown, so it counts as "
-                                  "full. Its segment is empty and has no record to lose.")},
+    .message = {TR("{file} is still preallocated ({indexSize}) after a clean shutdown, so it counts as "
+                   "full. Its segment is empty and has no record to lose.")},
     .effect = BrokerEffect::LeavesIt,
-    .inService = CORE_TEXT("core", "Each write fails with \"Trying to roll a new log segment\". Kafka 2.1.1 and later "
-                                   "replace the segment instead."),
-    .fix = {RepairVerb::RebuildIndexes, true, CORE_TEXT("core", "Rebuild each affected index from the log.")},
-    .consequence = {CORE_TEXT("core", "Kafka 2.1.0 and older reject all writes to {dir}.")}};
+    .inService = TR("Each write fails with \"Trying to roll a new log segment\". Kafka 2.1.1 and later "
+                    "replace the segment instead."),
+    .fix = {RepairVerb::RebuildIndexes, true, TR("Rebuild each affected index from the log.")},
+    .consequence = {TR("Kafka 2.1.0 and older reject all writes to {dir}.")}};
 
 } // namespace core

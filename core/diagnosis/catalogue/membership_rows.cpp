@@ -11,91 +11,88 @@ namespace core {
 namespace {
 
 constexpr StepSpec kHoldNodeWithWrongId{
-    .text = CORE_TEXT("core", "Stop {nodes} if still running, and do not start any node yet. With the right cluster "
-                              "ID, a node that lacks its records can be elected and erase them everywhere."),
+    .text = TR("Stop {nodes} if still running, and do not start any node yet. With the right cluster "
+               "ID, a node that lacks its records can be elected and erase them everywhere."),
     .kind = StepSpec::Hold};
 // A step that names {placeholders} is only given for log dirs in archives.
-constexpr StepSpec kFillInPathsOnHost{CORE_TEXT(
-    "core",
-    "In the commands, replace each placeholder with the path of that log directory on its host: {placeholders}.")};
+constexpr StepSpec kFillInPathsOnHost{
+    TR("In the commands, replace each placeholder with the path of that log directory on its host: {placeholders}.")};
 constexpr StepSpec kMoveOutWrongFormat = replacingLogDir(
-    {CORE_TEXT("core", "On {nodes}, move the files with the wrong cluster ID into a backup. They hold no partitions."),
-     "{change}"});
+    {TR("On {nodes}, move the files with the wrong cluster ID into a backup. They hold no partitions."), "{change}"});
 constexpr const char* kFormatWithRightId =
-    CORE_TEXT("core", "Format {nodes} again with the cluster's ID, using each node's own settings. If a container or "
-                      "script sets the cluster ID, correct it there too.");
+    TR("Format {nodes} again with the cluster's ID, using each node's own settings. If a container or "
+       "script sets the cluster ID, correct it there too.");
 constexpr StepSpec kCheckWithRightId{
-    .text = CORE_TEXT("core", "Check again to see what must be restored, and start a node only when a check says so."),
+    .text = TR("Check again to see what must be restored, and start a node only when a check says so."),
     .command = "seglens check {inputs}",
     .kind = StepSpec::Recheck};
 constexpr const char* kMountOwnVolume =
-    CORE_TEXT("core", "Mount the volume that belongs to node {node}. If it is gone, move all files out of the log "
-                      "directories of that node, and keep them. Do not edit meta.properties.");
+    TR("Mount the volume that belongs to node {node}. If it is gone, move all files out of the log "
+       "directories of that node, and keep them. Do not edit meta.properties.");
 
 constexpr StepSpec kHoldOutdatedVoters{
-    .text = CORE_TEXT("core", "Stop all brokers and controllers, or keep them stopped. A broker that joins these "
-                              "controllers deletes the newer metadata from its own copy."),
+    .text = TR("Stop all brokers and controllers, or keep them stopped. A broker that joins these "
+               "controllers deletes the newer metadata from its own copy."),
     .kind = StepSpec::Hold};
-constexpr const char* kReplaceMetadataLogs = CORE_TEXT(
-    "core", "Move the metadata log of {nodes} into a backup, and put a copy of that of node {otherNode} in its place.");
+constexpr const char* kReplaceMetadataLogs =
+    TR("Move the metadata log of {nodes} into a backup, and put a copy of that of node {otherNode} in its place.");
 constexpr const char* kReplaceInTheseFolders =
-    CORE_TEXT("core", "Move the metadata log of {nodes} into a backup, and replace it with a copy from node "
-                      "{otherNode}. Run this where all the named folders are.");
-constexpr StepSpec kFillInUnpackedPaths{CORE_TEXT(
-    "core", "Unpack the archives, and use the unpacked folders in all further commands. In those, {placeholders}.")};
-constexpr StepSpec kReturnMetadataLogs = replacingLogDir({CORE_TEXT(
-    "core",
-    "If those folders are copies, move __cluster_metadata-0 out of the log directory on each of these "
-    "controllers' hosts, and put the new one there. Either way, the controller's user must own the new files.")});
+    TR("Move the metadata log of {nodes} into a backup, and replace it with a copy from node "
+       "{otherNode}. Run this where all the named folders are.");
+constexpr StepSpec kFillInUnpackedPaths{
+    TR("Unpack the archives, and use the unpacked folders in all further commands. In those, {placeholders}.")};
+constexpr StepSpec kReturnMetadataLogs = replacingLogDir(
+    {TR("If those folders are copies, move __cluster_metadata-0 out of the log directory on each of these "
+        "controllers' hosts, and put the new one there. Either way, the controller's user must own the new files.")});
 constexpr StepSpec kCheckRestoredVoters{
-    .text = CORE_TEXT("core", "Check again. When seglens preview allows the startup, the controllers go first."),
+    .text = TR("Check again. When seglens preview allows the startup, the controllers go first."),
     .command = "seglens check {inputs}",
     .kind = StepSpec::Recheck};
 constexpr const char* kSaveForgottenTopics =
-    CORE_TEXT("core", "Keep the brokers stopped that have not joined yet, and back up the directories of {topics}, "
-                      "including -stray directories. To get their records back, see seglens explain adoption.");
+    TR("Keep the brokers stopped that have not joined yet, and back up the directories of {topics}, "
+       "including -stray directories. To get their records back, see seglens explain adoption.");
 constexpr const char* kAddOtherVoters =
-    CORE_TEXT("core", "Do not start any node yet. Check again with the files of {others}, taken while stopped.");
+    TR("Do not start any node yet. Check again with the files of {others}, taken while stopped.");
 constexpr const char* kCheckVotersWithBrokers =
-    CORE_TEXT("core", "Do not start any node yet. Give the files of all controllers and brokers, taken while stopped, "
-                      "to one seglens check, and follow its steps.");
+    TR("Do not start any node yet. Give the files of all controllers and brokers, taken while stopped, "
+       "to one seglens check, and follow its steps.");
 
-constexpr const char* kCheckWithAllDisks = CORE_TEXT(
-    "core", "Do not start {broker} yet. Check again, and add its server.properties and its other log directories.");
+constexpr const char* kCheckWithAllDisks =
+    TR("Do not start {broker} yet. Check again, and add its server.properties and its other log directories.");
 
 CORE_TABLE CheckRow kMembershipRows[] = {
-    {.info = {"cluster-id-wrong", Depth::Glance, CORE_TEXT("core", "Node has the wrong cluster ID"),
-              CORE_TEXT("core", "All nodes of a cluster must have the same cluster.id in meta.properties. The cluster "
-                                "rejects a node that was formatted with another ID."),
+    {.info = {"cluster-id-wrong", Depth::Glance, TR("Node has the wrong cluster ID"),
+              TR("All nodes of a cluster must have the same cluster.id in meta.properties. The cluster "
+                 "rejects a node that was formatted with another ID."),
               "health checks 12"},
      .traits = Trait::ComesFirst,
-     .facts = {{"node", FactKind::Number, CORE_TEXT("core", "Node ID")},
-               {"storedClusterId", FactKind::Name, CORE_TEXT("core", "Stored cluster ID")},
-               {"clusterId", FactKind::Name, CORE_TEXT("core", "Cluster ID")},
+     .facts = {{"node", FactKind::Number, TR("Node ID")},
+               {"storedClusterId", FactKind::Name, TR("Stored cluster ID")},
+               {"clusterId", FactKind::Name, TR("Cluster ID")},
                {"nodes", FactKind::Words},
                {"placeholders", FactKind::Words},
                {"change", FactKind::Name}},
-     .text =
-         {.message = {CORE_TEXT("core", "Node {node} has the cluster ID {storedClusterId}, but its settings make it "
-                                        "a member of the cluster with the ID {clusterId}.")},
-          .cause = CORE_TEXT("core", "The node was formatted with a newly generated cluster ID."),
-          .effect = BrokerEffect::WillNotStart,
-          .fix = {RepairVerb::Propose, false,
-                  CORE_TEXT("core", "Format the node again with the cluster ID {clusterId}, and check again before "
-                                    "any node starts.")},
-          .consequence = {CORE_TEXT("core", "Node {node} cannot join its cluster, because it does not have the "
-                                            "cluster ID {clusterId}.")},
-          .steps = {kHoldNodeWithWrongId, kFillInPathsOnHost, kMoveOutWrongFormat,
-                    replacingLogDir({kFormatWithRightId, "kafka-storage.sh format --cluster-id={clusterId} --config "
-                                                         "SERVER_PROPERTIES --ignore-formatted"}),
-                    kCheckWithRightId}},
+     .text = {.message = {TR("Node {node} has the cluster ID {storedClusterId}, but its settings make it "
+                             "a member of the cluster with the ID {clusterId}.")},
+              .cause = TR("The node was formatted with a newly generated cluster ID."),
+              .effect = BrokerEffect::WillNotStart,
+              .fix = {RepairVerb::Propose, false,
+                      TR("Format the node again with the cluster ID {clusterId}, and check again before "
+                         "any node starts.")},
+              .consequence = {TR("Node {node} cannot join its cluster, because it does not have the "
+                                 "cluster ID {clusterId}.")},
+              .steps = {kHoldNodeWithWrongId, kFillInPathsOnHost, kMoveOutWrongFormat,
+                        replacingLogDir({kFormatWithRightId,
+                                         "kafka-storage.sh format --cluster-id={clusterId} --config "
+                                         "SERVER_PROPERTIES --ignore-formatted"}),
+                        kCheckWithRightId}},
      .variants =
          {// No settings show which cluster the node is meant for. The variants below add to this one.
           {.variant = "by-node-id",
-           .message = {CORE_TEXT("core", "Node {node} has the cluster ID {storedClusterId}. The cluster with the ID "
-                                         "{clusterId} has a node {node}, and no other files of that node are here.")},
-           .confirm = {CORE_TEXT("core", "Confirm that node {node} is meant to join the cluster {clusterId}, or check "
-                                         "again with the server.properties of the nodes.")}},
+           .message = {TR("Node {node} has the cluster ID {storedClusterId}. The cluster with the ID "
+                          "{clusterId} has a node {node}, and no other files of that node are here.")},
+           .confirm = {TR("Confirm that node {node} is meant to join the cluster {clusterId}, or check "
+                          "again with the server.properties of the nodes.")}},
           {.variant = "dynamic-quorum",
            .steps = {kHoldNodeWithWrongId, kFillInPathsOnHost, kMoveOutWrongFormat,
                      replacingLogDir({kFormatWithRightId,
@@ -104,85 +101,77 @@ CORE_TABLE CheckRow kMembershipRows[] = {
                      kCheckWithRightId}},
           // The node has the cluster's data, or is a ZooKeeper broker.
           {.variant = "edit",
-           .cause = CORE_TEXT("core", "meta.properties was edited, or deleted and written again with a new ID."),
+           .cause = TR("meta.properties was edited, or deleted and written again with a new ID."),
            .fix = {RepairVerb::Propose, false,
-                   CORE_TEXT("core", "Set cluster.id={clusterId} in each meta.properties of the node, and check again "
-                                     "before any node starts.")},
+                   TR("Set cluster.id={clusterId} in each meta.properties of the node, and check again "
+                      "before any node starts.")},
            .steps = {kHoldNodeWithWrongId, kFillInPathsOnHost,
-                     replacingLogDir(
-                         {CORE_TEXT("core", "On {nodes}, write the cluster's ID into meta.properties."), "{change}"}),
+                     replacingLogDir({TR("On {nodes}, write the cluster's ID into meta.properties."), "{change}"}),
                      kCheckWithRightId}},
           // Added to "edit". The ID that counts is in ZooKeeper, whose data is not read.
           {.variant = "zookeeper",
-           .cause = CORE_TEXT("core", "The broker was first started with another zookeeper.connect."),
-           .confirm = {CORE_TEXT(
-               "core", "Confirm that node {node} has the same zookeeper.connect as the other brokers, "
-                       "and that /cluster/id in that ZooKeeper is {clusterId}.")}},
+           .cause = TR("The broker was first started with another zookeeper.connect."),
+           .confirm = {TR("Confirm that node {node} has the same zookeeper.connect as the other brokers, "
+                          "and that /cluster/id in that ZooKeeper is {clusterId}.")}},
           // The node has partitions that the cluster does not know.
           {.variant = "other-data",
            .cause = "",
            .fix = {RepairVerb::Propose, false, kMountOwnVolume},
-           .confirm = {CORE_TEXT("core", "Confirm that node {node} is meant to join the cluster {clusterId}.")},
+           .confirm = {TR("Confirm that node {node} is meant to join the cluster {clusterId}.")},
            .steps = {kHoldNodeWithWrongId, movingOut(MovedOut::AllOfNode, {kMountOwnVolume}), kCheckWithRightId}}}},
-    {.info = {"kraft-voters-behind", Depth::Glance, CORE_TEXT("core", "The controllers have outdated metadata"),
-              CORE_TEXT("core", "A broker has metadata records that a majority of the controllers lacks. Controllers "
-                                "never fetch from a broker, so the cluster forgets these changes."),
+    {.info = {"kraft-voters-behind", Depth::Glance, TR("The controllers have outdated metadata"),
+              TR("A broker has metadata records that a majority of the controllers lacks. Controllers "
+                 "never fetch from a broker, so the cluster forgets these changes."),
               "health checks 12"},
-     .facts = {{"logEnd", FactKind::LogOffset, CORE_TEXT("core", "First missing offset")},
-               {"otherLogEnd", FactKind::LogOffset, CORE_TEXT("core", "Log end offset of the other replica")},
-               {"otherNode", FactKind::Number, CORE_TEXT("core", "Node with the newest metadata")},
+     .facts = {{"logEnd", FactKind::LogOffset, TR("First missing offset")},
+               {"otherLogEnd", FactKind::LogOffset, TR("Log end offset of the other replica")},
+               {"otherNode", FactKind::Number, TR("Node with the newest metadata")},
                {"nodes", FactKind::Words},
                {"others", FactKind::Words},
                {"topics", FactKind::Words},
                {"placeholders", FactKind::Words},
                {"change", FactKind::Name}},
-     .text = {.message = {CORE_TEXT("core", "The metadata records from offset {logEnd} on are missing on {nodes}. The "
-                                            "copy on node {otherNode} reaches offset {otherLogEnd}.")},
+     .text = {.message = {TR("The metadata records from offset {logEnd} on are missing on {nodes}. The "
+                             "copy on node {otherNode} reaches offset {otherLogEnd}.")},
               .effect = BrokerEffect::MakesWorse,
-              .inService = CORE_TEXT("core", "The brokers stop serving the topics that were created since, and an "
-                                             "outdated ISR can elect a replica that lacks records."),
+              .inService = TR("The brokers stop serving the topics that were created since, and an "
+                              "outdated ISR can elect a replica that lacks records."),
               .fix = {RepairVerb::Propose, false, kReplaceMetadataLogs},
-              .consequence = {CORE_TEXT(
-                  "core", "Starting the cluster now can roll back its metadata, including topics and ISRs.")},
+              .consequence = {TR("Starting the cluster now can roll back its metadata, including topics and ISRs.")},
               .steps = {kHoldOutdatedVoters, kFillInUnpackedPaths,
                         replacingLogDir({kReplaceInTheseFolders, "{change}"}), kReturnMetadataLogs,
                         kCheckRestoredVoters}},
      .variants =
          {// The missing records created topics that are on a disk. The variants below add to this one.
           {.variant = "topics",
-           .consequence = {CORE_TEXT("core",
-                                     "Starting the cluster now rolls back its metadata, and the brokers stop "
-                                     "serving the newer topics ({topics}).")}},
+           .consequence = {TR("Starting the cluster now rolls back its metadata, and the brokers stop "
+                              "serving the newer topics ({topics}).")}},
           // The finding is a problem, and the other repairs would be planned with the outdated metadata.
           {.variant = "leads", .traits = Trait::ComesFirst},
           // The controllers have run since, and have other records at the same offsets.
           {.variant = "gone-on",
            .steps = {kHoldOutdatedVoters, kFillInUnpackedPaths,
                      replacingLogDir({kReplaceInTheseFolders, "{change}",
-                                      CORE_TEXT("core",
-                                                "The changes that the controllers have made since they were "
-                                                "restored.")}),
+                                      TR("The changes that the controllers have made since they were "
+                                         "restored.")}),
                      kReturnMetadataLogs, kCheckRestoredVoters}},
           // So has a broker, whose partitions may have leader epochs that the newer metadata does not know.
           {.variant = "followed",
            .fix = {RepairVerb::Propose, false, kSaveForgottenTopics},
-           .consequence = {CORE_TEXT("core",
-                                     "The cluster has run with outdated metadata, and has forgotten {topics}.")},
+           .consequence = {TR("The cluster has run with outdated metadata, and has forgotten {topics}.")},
            .steps = {{.text = kSaveForgottenTopics, .kind = StepSpec::Hold}}},
           // Some nodes are known to have been down when their files were taken, and others are not.
           {.variant = "unconfirmed",
-           .confirm = {CORE_TEXT(
-               "core",
+           .confirm = {TR(
                "Confirm that these are the files that the controllers will start with, and "
                "not copies that were made before those of the brokers.")}},
           // A note, because none is known to have been down.
           {.variant = "unless-copied",
-           .message = {CORE_TEXT(
-               "core",
+           .message = {TR(
                "The metadata on node {otherNode} is newer than on {nodes}. That is normal in "
                "copies of a running cluster. Otherwise a startup rolls back the metadata.")},
            .effect = BrokerEffect::LeavesIt,
-           .fix = {.how = CORE_TEXT("core", "Check again with --source live-copy or --source crashed.")},
+           .fix = {.how = TR("Check again with --source live-copy or --source crashed.")},
            .traits = Trait::Unsettled},
           // A note, because the voters that are not in the case may have the best copy.
           {.variant = "unseen-voters",
@@ -196,37 +185,34 @@ CORE_TABLE CheckRow kMembershipRows[] = {
            .fix = {.how = kCheckVotersWithBrokers},
            .traits = Trait::Unsettled,
            .steps = {{.text = kCheckVotersWithBrokers, .kind = StepSpec::Hold}}}}},
-    {.info = {"replica-assignment-unknown", Depth::Walk, CORE_TEXT("core", "A broker's replicas are unknown"),
-              CORE_TEXT("core", "In ZooKeeper mode, no file says which replicas a broker must have. If it is elected "
-                                "for a partition that it lacks, the other replicas delete their records."),
+    {.info = {"replica-assignment-unknown", Depth::Walk, TR("A broker's replicas are unknown"),
+              TR("In ZooKeeper mode, no file says which replicas a broker must have. If it is elected "
+                 "for a partition that it lacks, the other replicas delete their records."),
               "health checks 12"},
      .traits = Trait::Unsettled | Trait::LimitsCoverage,
      .facts = {{"broker", FactKind::Words}, {"partitions", FactKind::Words}},
-     .text = {.message = {CORE_TEXT("core", "The files of {broker} do not show whether it must have replicas of "
-                                            "{partitions}. If it must, starting it can erase them on all brokers.")},
+     .text = {.message = {TR("The files of {broker} do not show whether it must have replicas of "
+                             "{partitions}. If it must, starting it can erase them on all brokers.")},
               .effect = BrokerEffect::LeavesIt,
-              .fix = {.how = CORE_TEXT(
-                          "core",
+              .fix = {.how = TR(
                           "Do not start {broker} yet. Once the other brokers run, save the output of kafka-topics.sh "
                           "--describe in a file, and check again with that file.")},
-              .steps = {{.text = CORE_TEXT("core", "Do not start {broker} yet."), .kind = StepSpec::Hold},
-                        {.text = CORE_TEXT("core", "Keep {broker} stopped, and start only the other brokers."),
+              .steps = {{.text = TR("Do not start {broker} yet."), .kind = StepSpec::Hold},
+                        {.text = TR("Keep {broker} stopped, and start only the other brokers."),
                          .kind = StepSpec::Start},
                         kSaveDescribeOutput,
-                        {CORE_TEXT("core", "Check again with that file, and follow the steps of that check."),
+                        {TR("Check again with that file, and follow the steps of that check."),
                          "seglens check {inputs} topics.txt"}}},
      // The server log names replicas that the broker lacks, and no other replica was compared.
      .variants = {{.variant = "logged",
-                   .message = {CORE_TEXT("core",
-                                         "The server log of {broker} shows records in {partitions}, but its log "
-                                         "directories do not have them.")},
-                   .fix = {.how = CORE_TEXT("core", "Unless the partitions were deleted, restore them from another "
-                                                    "replica or a backup before the broker starts.")}},
+                   .message = {TR("The server log of {broker} shows records in {partitions}, but its log "
+                                  "directories do not have them.")},
+                   .fix = {.how = TR("Unless the partitions were deleted, restore them from another "
+                                     "replica or a backup before the broker starts.")}},
                   // --describe shows that partitions wait for the broker, but not which log dirs it has.
                   {.variant = "other-disk",
-                   .message = {CORE_TEXT(
-                       "core", "The only in-sync replicas of {partitions} are on {broker}, but in none of these log "
-                               "directories. If it has no others, starting it erases them on all brokers.")},
+                   .message = {TR("The only in-sync replicas of {partitions} are on {broker}, but in none of these log "
+                                  "directories. If it has no others, starting it erases them on all brokers.")},
                    .fix = {.how = kCheckWithAllDisks},
                    .steps = {{.text = kCheckWithAllDisks, .kind = StepSpec::Hold}}}}},
 };

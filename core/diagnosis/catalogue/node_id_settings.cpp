@@ -8,7 +8,7 @@ Text nodeIdSettings(std::int32_t node, bool kraft)
     if (kraft || node <= kHighestConfigurableBrokerId) {
         return sentence("%1", {setting});
     }
-    return sentence(CORE_TEXT("core", "%1 and %2"), {setting, arg::name("broker.id.generation.enable=false")});
+    return sentence(TR("%1 and %2"), {setting, arg::name("broker.id.generation.enable=false")});
 }
 
 } // namespace core

@@ -8,28 +8,25 @@ namespace core {
 
 /// The file is named after both ends, so that the export of a shorter tail does not overwrite it.
 inline constexpr StepSpec kExportBeforeTruncation{
-    .text = CORE_TEXT("core", "Export the records that only {broker} has, starting at offset {offset}."),
+    .text = TR("Export the records that only {broker} has, starting at offset {offset}."),
     .command = "seglens records {dirPath} --from {offset} --jsonl --payload base64 --include-deleted > "
                "{dir}-{offset}-{logEnd}.jsonl",
     .kind = StepSpec::Export};
 inline constexpr StepSpec kProduceExported{
-    .text = CORE_TEXT(
-        "core", "Produce the exported records again with seglens-replay if you still need them. They get new offsets."),
+    .text = TR("Produce the exported records again with seglens-replay if you still need them. They get new offsets."),
     .kind = StepSpec::OnCluster};
 
 /// For replica-diverged. The start names no broker, because one serves all incidents.
 inline constexpr FindingText kOwnTailAdvice{
-    .cause = CORE_TEXT("core", "The leader stopped or was cut off before its followers had fetched these records."),
-    .fix = {RepairVerb::Propose, false,
-            CORE_TEXT("core", "Export the records from offset {offset} on before {broker} runs again.")},
+    .cause = TR("The leader stopped or was cut off before its followers had fetched these records."),
+    .fix = {RepairVerb::Propose, false, TR("Export the records from offset {offset} on before {broker} runs again.")},
     .steps = {
         kStopStep,
         kExportBeforeTruncation,
-        {.text = CORE_TEXT(
-             "core", "Start the stopped brokers. Until they have run, a check still reports the exported records."),
+        {.text = TR("Start the stopped brokers. Until they have run, a check still reports the exported records."),
          .kind = StepSpec::Start},
-        {.text = CORE_TEXT("core", "If producers use acks=1, produce the exported records again with seglens-replay. "
-                                   "Producers with acks=all have sent theirs again, so a replay can duplicate those."),
+        {.text = TR("If producers use acks=1, produce the exported records again with seglens-replay. "
+                    "Producers with acks=all have sent theirs again, so a replay can duplicate those."),
          .kind = StepSpec::OnCluster}}};
 
 inline bool needsOnlyExport(const Finding& finding)

@@ -10,7 +10,7 @@ inline constexpr FindingSet kRestsOnMetadata{
            "described-unavailable cluster-reassignment-open cluster-address-shared replica-absent"};
 
 inline constexpr FindingText kByPartialMetadata{
-    .confirm = {CORE_TEXT("core", "Seglens could not read all of the cluster metadata. Confirm this with Kafka's own "
-                                  "tools, such as kafka-topics.sh --describe.")}};
+    .confirm = {TR("Seglens could not read all of the cluster metadata. Confirm this with Kafka's own "
+                   "tools, such as kafka-topics.sh --describe.")}};
 
 } // namespace core

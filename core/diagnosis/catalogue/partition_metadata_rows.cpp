@@ -7,77 +7,72 @@ namespace core {
 namespace {
 
 constexpr const char* kPartitionMetadataSection = "health checks 9";
-constexpr FactSpec kTopicIdFileSize = {"fileSize", FactKind::Size, CORE_TEXT("core", "File size")};
-constexpr FactSpec kTopicIdLine = {"line", FactKind::Number, CORE_TEXT("core", "Line")};
-constexpr FactSpec kTopicIdProposed = {"proposedTopicId", FactKind::Name, CORE_TEXT("core", "Proposed topic ID")};
+constexpr FactSpec kTopicIdFileSize = {"fileSize", FactKind::Size, TR("File size")};
+constexpr FactSpec kTopicIdLine = {"line", FactKind::Number, TR("Line")};
+constexpr FactSpec kTopicIdProposed = {"proposedTopicId", FactKind::Name, TR("Proposed topic ID")};
 constexpr FixSpec kTopicIdFix = {
     RepairVerb::PartitionMetadata, false,
-    CORE_TEXT("core", "Before startup, recreate the file with the topic ID from another replica or the metadata log.")};
+    TR("Before startup, recreate the file with the topic ID from another replica or the metadata log.")};
 constexpr FindingText kTopicIdFromCluster = {
     .variant = "id-from-cluster",
-    .fix = {
-        RepairVerb::PartitionMetadata, false,
-        CORE_TEXT("core", "Before startup, recreate the file with topic ID {proposedTopicId} from the metadata log.")}};
+    .fix = {RepairVerb::PartitionMetadata, false,
+            TR("Before startup, recreate the file with topic ID {proposedTopicId} from the metadata log.")}};
 constexpr FindingText kTopicIdFromSiblings = {
     .variant = "id-from-siblings",
     .fix = {RepairVerb::PartitionMetadata, false,
-            CORE_TEXT("core", "Before startup, recreate the file with topic ID {proposedTopicId} from the topic's "
-                              "other partition directories.")}};
+            TR("Before startup, recreate the file with topic ID {proposedTopicId} from the topic's "
+               "other partition directories.")}};
 constexpr FindingText kTopicIdFromReplicas = {
     .variant = "id-from-replicas",
     .fix = {RepairVerb::PartitionMetadata, false,
-            CORE_TEXT("core", "Before startup, recreate the file with topic ID {proposedTopicId} from the other "
-                              "replicas.")}};
+            TR("Before startup, recreate the file with topic ID {proposedTopicId} from the other "
+               "replicas.")}};
 constexpr FindingText kTopicIdFromDescription = {
     .variant = "id-from-description",
     .fix = {RepairVerb::PartitionMetadata, false,
-            CORE_TEXT(
-                "core",
-                "Before startup, recreate the file with topic ID {proposedTopicId} from the output of kafka-topics.")}};
+            TR("Before startup, recreate the file with topic ID {proposedTopicId} from the output of kafka-topics.")}};
 constexpr FindingText kTopicIdStray = {
     .variant = "stray",
     .effect = BrokerEffect::MakesWorse,
-    .inService = CORE_TEXT("core", "The broker renames the directory to -stray and no longer serves its records.")};
+    .inService = TR("The broker renames the directory to -stray and no longer serves its records.")};
 constexpr FindingText kTopicIdFatal = {.variant = "fatal", .effect = BrokerEffect::WillNotStart};
 
 CORE_TABLE CheckRow kPartitionMetadataRows[] = {
-    {.info = {"pmeta-missing", Depth::Glance, CORE_TEXT("core", "partition.metadata is missing"),
-              CORE_TEXT("core", "This file holds the topic ID. Since Kafka 3.7.1, a KRaft broker renames a directory "
-                                "without it to -stray, and the replica starts empty."),
+    {.info = {"pmeta-missing", Depth::Glance, TR("partition.metadata is missing"),
+              TR("This file holds the topic ID. Since Kafka 3.7.1, a KRaft broker renames a directory "
+                 "without it to -stray, and the replica starts empty."),
               kPartitionMetadataSection},
      .traits = Trait::BeyondPrediction,
      .facts = {kTopicIdProposed},
-     .text = {.message = {CORE_TEXT("core", "partition.metadata is missing, so the partition has no topic ID.")},
+     .text = {.message = {TR("partition.metadata is missing, so the partition has no topic ID.")},
               .effect = BrokerEffect::LeavesIt,
-              .inService = CORE_TEXT("core", "A ZooKeeper broker recreates the file. Since Kafka 3.7.1, a KRaft broker "
-                                             "treats the directory as a stray partition."),
+              .inService = TR("A ZooKeeper broker recreates the file. Since Kafka 3.7.1, a KRaft broker "
+                              "treats the directory as a stray partition."),
               .fix = kTopicIdFix},
      .variants = {kTopicIdStray,
                   kTopicIdFatal,
                   {.variant = "keeps-strays",
-                   .inService =
-                       CORE_TEXT("core", "The broker serves the partition, but its cleanup of stray replicas fails.")},
+                   .inService = TR("The broker serves the partition, but its cleanup of stray replicas fails.")},
                   kTopicIdFromCluster,
                   kTopicIdFromSiblings,
                   kTopicIdFromReplicas,
                   kTopicIdFromDescription}},
-    {.info = {"pmeta-empty", Depth::Glance, CORE_TEXT("core", "partition.metadata is empty or incomplete"),
-              CORE_TEXT("core", "The file needs two lines: the version and the topic ID. If either is missing, the "
-                                "broker fails to start."),
+    {.info = {"pmeta-empty", Depth::Glance, TR("partition.metadata is empty or incomplete"),
+              TR("The file needs two lines: the version and the topic ID. If either is missing, the "
+                 "broker fails to start."),
               kPartitionMetadataSection},
      .facts = {kTopicIdFileSize, kTopicIdLine, kTopicIdProposed},
-     .text = {.message = {CORE_TEXT("core",
-                                    "Incomplete partition.metadata: line {line} is missing (file size: {fileSize}).")},
+     .text = {.message = {TR("Incomplete partition.metadata: line {line} is missing (file size: {fileSize}).")},
               .effect = BrokerEffect::WillNotStart,
               .fix = kTopicIdFix},
      .variants = {kTopicIdFromCluster, kTopicIdFromSiblings, kTopicIdFromReplicas, kTopicIdFromDescription}},
-    {.info = {"pmeta-malformed", Depth::Glance, CORE_TEXT("core", "Malformed partition.metadata"),
-              CORE_TEXT("core", "The file needs two lines: the version and the topic ID. If either is invalid, the "
-                                "broker cannot load the partition."),
+    {.info = {"pmeta-malformed", Depth::Glance, TR("Malformed partition.metadata"),
+              TR("The file needs two lines: the version and the topic ID. If either is invalid, the "
+                 "broker cannot load the partition."),
               kPartitionMetadataSection},
      .facts = {kTopicIdFileSize, kTopicIdLine, {"encoding", FactKind::Words}, kTopicIdProposed},
-     .text = {.message = {CORE_TEXT("core", "partition.metadata is malformed at line {line}. The broker expects a "
-                                            "version of 0 or higher, followed by a valid topic ID.")},
+     .text = {.message = {TR("partition.metadata is malformed at line {line}. The broker expects a "
+                             "version of 0 or higher, followed by a valid topic ID.")},
               .effect = BrokerEffect::DirOffline,
               .fix = kTopicIdFix},
      .variants = {kTopicIdFatal,
@@ -86,74 +81,67 @@ CORE_TABLE CheckRow kPartitionMetadataRows[] = {
                   kTopicIdFromReplicas,
                   kTopicIdFromDescription,
                   {.variant = "encoding",
-                   .message = {CORE_TEXT("core", "The broker cannot read partition.metadata. {encoding}")},
-                   .cause = CORE_TEXT("core", "The file was saved by an editor or by PowerShell.")}}},
-    {.info = {"pmeta-id-mismatch", Depth::Glance, CORE_TEXT("core", "Topic ID mismatch"),
-              CORE_TEXT("core", "A topic gets a new ID when it is deleted and recreated. A KRaft broker renames a "
-                                "directory with an unknown ID to -stray; older versions delete it."),
+                   .message = {TR("The broker cannot read partition.metadata. {encoding}")},
+                   .cause = TR("The file was saved by an editor or by PowerShell.")}}},
+    {.info = {"pmeta-id-mismatch", Depth::Glance, TR("Topic ID mismatch"),
+              TR("A topic gets a new ID when it is deleted and recreated. A KRaft broker renames a "
+                 "directory with an unknown ID to -stray; older versions delete it."),
               kPartitionMetadataSection},
      .traits = Trait::ForeignTopicId | Trait::BeyondPrediction,
      .explains = {{Explains::SamePartition, {.ids = "replica-diverged ck-hw-zero"}}},
-     .facts = {{"topicId", FactKind::Name, CORE_TEXT("core", "Topic ID")},
-               {"expectedTopicId", FactKind::Name, CORE_TEXT("core", "Expected topic ID")},
+     .facts = {{"topicId", FactKind::Name, TR("Topic ID")},
+               {"expectedTopicId", FactKind::Name, TR("Expected topic ID")},
                {"topic", FactKind::Name},
                {"other", FactKind::Name}},
-     .text = {.message = {CORE_TEXT("core", "Topic ID mismatch: partition.metadata has {topicId}, but the cluster "
-                                            "metadata has {expectedTopicId} for topic {topic}.")},
+     .text = {.message = {TR("Topic ID mismatch: partition.metadata has {topicId}, but the cluster "
+                             "metadata has {expectedTopicId} for topic {topic}.")},
               .effect = BrokerEffect::MakesWorse,
-              .inService = CORE_TEXT("core", "The broker no longer serves these records and may delete the directory."),
+              .inService = TR("The broker no longer serves these records and may delete the directory."),
               .fix = {RepairVerb::PartitionMetadata, false,
-                      CORE_TEXT("core", "Check which topic the records belong to. To keep them in the current topic, "
-                                        "write that topic's ID from the cluster metadata to partition.metadata.")}},
+                      TR("Check which topic the records belong to. To keep them in the current topic, "
+                         "write that topic's ID from the cluster metadata to partition.metadata.")}},
      .variants =
          {kTopicIdStray,
           {.variant = "unknown-topic",
-           .message = {CORE_TEXT(
-               "core",
+           .message = {TR(
                "Unknown topic: the cluster metadata has neither topic ID {topicId} nor a topic named {topic}.")}},
           {.variant = "deleted-topic",
-           .message = {CORE_TEXT(
-               "core",
+           .message = {TR(
                "The cluster metadata shows that {topic} was deleted. The broker had not removed this directory yet.")},
-           .fix = {.how = CORE_TEXT("core", "If the deletion was a mistake, copy the directory before the broker "
-                                            "starts. Otherwise nothing needs to be done.")},
+           .fix = {.how = TR("If the deletion was a mistake, copy the directory before the broker "
+                             "starts. Otherwise nothing needs to be done.")},
            .traits = Trait::Symptom,
-           .consequence = {CORE_TEXT("core",
-                                     "{dir} is left over from a deleted topic, and the broker will not serve it.")}},
+           .consequence = {TR("{dir} is left over from a deleted topic, and the broker will not serve it.")}},
           {.variant = "sibling",
-           .message = {CORE_TEXT("core", "Topic ID mismatch: partition.metadata has {topicId}, but {other}, in the "
-                                         "same topic, has {expectedTopicId}.")},
+           .message = {TR("Topic ID mismatch: partition.metadata has {topicId}, but {other}, in the "
+                          "same topic, has {expectedTopicId}.")},
            .effect = BrokerEffect::LeavesIt,
-           .inService = CORE_TEXT("core", "If the cluster does not know this ID, the broker renames the directory to "
-                                          "-stray. Older versions delete it or refuse to replicate it."),
-           .consequence = {CORE_TEXT("core", "The broker can stop serving the records of {dir}.")}},
+           .inService = TR("If the cluster does not know this ID, the broker renames the directory to "
+                           "-stray. Older versions delete it or refuse to replicate it."),
+           .consequence = {TR("The broker can stop serving the records of {dir}.")}},
           {.variant = "described",
-           .message = {CORE_TEXT("core", "Topic ID mismatch: partition.metadata has {topicId}, but kafka-topics shows "
-                                         "{expectedTopicId} for topic {topic}.")},
-           .inService =
-               CORE_TEXT("core", "The broker does not serve a replica whose topic ID differs from the cluster's."),
-           .fix = fixByRemoval(
-               {.how = CORE_TEXT("core", "Find out whether the topic was deleted on purpose. Only if it was, move this "
-                                         "directory out of the log directory while the broker is stopped.")}),
-           .consequence = {CORE_TEXT(
-               "core", "The broker does not serve {dir}, because its topic ID differs from the cluster's.")}},
+           .message = {TR("Topic ID mismatch: partition.metadata has {topicId}, but kafka-topics shows "
+                          "{expectedTopicId} for topic {topic}.")},
+           .inService = TR("The broker does not serve a replica whose topic ID differs from the cluster's."),
+           .fix =
+               fixByRemoval({.how = TR("Find out whether the topic was deleted on purpose. Only if it was, move this "
+                                       "directory out of the log directory while the broker is stopped.")}),
+           .consequence = {TR("The broker does not serve {dir}, because its topic ID differs from the cluster's.")}},
           {.variant = "replicated",
            .fix = {RepairVerb::Clean, false,
-                   CORE_TEXT("core",
-                             "Move the old topic's directory into the backup, so that the replica can be repopulated."),
-                   CORE_TEXT("core", "The records of the old topic. They remain in the backup.")},
-           .confirm = {CORE_TEXT("core", "Confirm that {topic} was deleted on purpose, and that kafka-topics "
-                                         "--describe still shows the ID {expectedTopicId}. If it was not deleted, "
-                                         "change nothing, and check the files of all its replicas together.")}}}},
-    {.info = {"pmeta-tmp-left", Depth::Glance, CORE_TEXT("core", "Leftover partition.metadata.tmp"),
-              CORE_TEXT("core", "The broker writes partition.metadata to a temporary file and then renames it. A "
-                                "leftover temporary file is harmless."),
+                   TR("Move the old topic's directory into the backup, so that the replica can be repopulated."),
+                   TR("The records of the old topic. They remain in the backup.")},
+           .confirm = {TR("Confirm that {topic} was deleted on purpose, and that kafka-topics "
+                          "--describe still shows the ID {expectedTopicId}. If it was not deleted, "
+                          "change nothing, and check the files of all its replicas together.")}}}},
+    {.info = {"pmeta-tmp-left", Depth::Glance, TR("Leftover partition.metadata.tmp"),
+              TR("The broker writes partition.metadata to a temporary file and then renames it. A "
+                 "leftover temporary file is harmless."),
               kPartitionMetadataSection},
-     .text = {.message = {CORE_TEXT("core", "Leftover temporary file {file}. The broker ignores it.")},
+     .text = {.message = {TR("Leftover temporary file {file}. The broker ignores it.")},
               .effect = BrokerEffect::LeavesIt,
-              .inService = CORE_TEXT(
-                  "core", "The broker overwrites the temporary file the next time it saves the original file."),
-              .fix = {RepairVerb::Clean, true, CORE_TEXT("core", "Delete the file.")}}},
+              .inService = TR("The broker overwrites the temporary file the next time it saves the original file."),
+              .fix = {RepairVerb::Clean, true, TR("Delete the file.")}}},
 };
 
 } // namespace

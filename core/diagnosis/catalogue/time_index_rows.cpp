@@ -8,121 +8,104 @@ namespace {
 
 constexpr const char* kTimeIndexSection = "health checks 2";
 
-constexpr FactSpec kTidxMaxTimestamp = {"maxTimestamp", FactKind::Time,
-                                        CORE_TEXT("core", "Largest timestamp of the segment")};
-constexpr FactSpec kTidxLogModified = {"logModified", FactKind::Time,
-                                       CORE_TEXT("core", "Modification time of the .log file")};
+constexpr FactSpec kTidxMaxTimestamp = {"maxTimestamp", FactKind::Time, TR("Largest timestamp of the segment")};
+constexpr FactSpec kTidxLogModified = {"logModified", FactKind::Time, TR("Modification time of the .log file")};
 constexpr FactSpec kTidxRetention = {"retention", FactKind::Duration};
-constexpr FactSpec kTidxEntries = {"entries", FactKind::Count, CORE_TEXT("core", "Entries")};
-constexpr FactSpec kTidxZeroEntries = {"zeroEntries", FactKind::Count, CORE_TEXT("core", "Trailing zero entries")};
-constexpr FactSpec kTidxEntry = {"entry", FactKind::Count, CORE_TEXT("core", "Index entry")};
-constexpr FactSpec kTidxEntryTimestamp = {"entryTimestamp", FactKind::Time,
-                                          CORE_TEXT("core", "Timestamp in the entry")};
-constexpr FactSpec kTidxEntryOffset = {"entryOffset", FactKind::LogOffset, CORE_TEXT("core", "Offset in the entry")};
+constexpr FactSpec kTidxEntries = {"entries", FactKind::Count, TR("Entries")};
+constexpr FactSpec kTidxZeroEntries = {"zeroEntries", FactKind::Count, TR("Trailing zero entries")};
+constexpr FactSpec kTidxEntry = {"entry", FactKind::Count, TR("Index entry")};
+constexpr FactSpec kTidxEntryTimestamp = {"entryTimestamp", FactKind::Time, TR("Timestamp in the entry")};
+constexpr FactSpec kTidxEntryOffset = {"entryOffset", FactKind::LogOffset, TR("Offset in the entry")};
 
-constexpr FixSpec kTidxRebuild = {RepairVerb::RebuildIndexes, true,
-                                  CORE_TEXT("core", "Rebuild each affected index from the log.")};
-constexpr const char* kTidxTrusted = CORE_TEXT("core", "Timestamp lookups use the index without validating it.");
-constexpr const char* kTidxUsesFileTime = CORE_TEXT(
-    "core",
+constexpr FixSpec kTidxRebuild = {RepairVerb::RebuildIndexes, true, TR("Rebuild each affected index from the log.")};
+constexpr const char* kTidxTrusted = TR("Timestamp lookups use the index without validating it.");
+constexpr const char* kTidxUsesFileTime = TR(
     "Retention and timestamp lookups use the modification time of the .log file as the segment's largest timestamp.");
-constexpr Sentence kTidxZeros = {CORE_TEXT("core", "The time index of segment {segment} ends in zeros, which the "
-                                                   "broker reads as 1970. Timestamp lookups can skip the segment.")};
+constexpr Sentence kTidxZeros = {TR("The time index of segment {segment} ends in zeros, which the "
+                                    "broker reads as 1970. Timestamp lookups can skip the segment.")};
 
 constexpr FindingText kTidxFileExpired = {
     .variant = "expired",
     .effect = BrokerEffect::MakesWorse,
-    .inService = CORE_TEXT(
-        "core", "The .log file was modified at {logModified} and retention.ms is {retention}. Retention deletes the "
-                "segment as soon as it is the oldest, although it has a record from {maxTimestamp}.")};
+    .inService =
+        TR("The .log file was modified at {logModified} and retention.ms is {retention}. Retention deletes the "
+           "segment as soon as it is the oldest, although it has a record from {maxTimestamp}.")};
 constexpr FindingText kTidxFileExpiredByDefault = {
     .variant = "expired-by-default",
     .effect = BrokerEffect::MakesWorse,
-    .inService = CORE_TEXT(
-        "core", "The .log file was modified at {logModified} and retention.ms is {retention} (assumed). Retention "
-                "deletes the segment as soon as it is the oldest, although it has a record from {maxTimestamp}.")};
+    .inService = TR("The .log file was modified at {logModified} and retention.ms is {retention} (assumed). Retention "
+                    "deletes the segment as soon as it is the oldest, although it has a record from {maxTimestamp}.")};
 constexpr FindingText kTidxZerosExpired = {
     .variant = "expired",
-    .message = {CORE_TEXT("core", "The time index of segment {segment} ends in zeros, which the broker reads as 1970. "
-                                  "Retention can delete the segment at its next check.")},
+    .message = {TR("The time index of segment {segment} ends in zeros, which the broker reads as 1970. "
+                   "Retention can delete the segment at its next check.")},
     .effect = BrokerEffect::MakesWorse,
-    .inService =
-        CORE_TEXT("core", "Unless the index is rebuilt, retention deletes the segment as soon as it is the oldest.")};
+    .inService = TR("Unless the index is rebuilt, retention deletes the segment as soon as it is the oldest.")};
 constexpr FindingText kTidxDeletedEarly = {
     .variant = "deleted-early",
     .effect = BrokerEffect::MakesWorse,
-    .inService =
-        CORE_TEXT("core", "Retention counts the segment's age from {entryTimestamp} and can delete it too early.")};
+    .inService = TR("Retention counts the segment's age from {entryTimestamp} and can delete it too early.")};
 constexpr FindingText kTidxDeletedLate = {
     .variant = "deleted-late",
     .effect = BrokerEffect::LeavesIt,
-    .inService = CORE_TEXT("core", "Time-based retention counts the segment's age from {entryTimestamp}, so it can "
-                                   "keep this and all later segments too long.")};
+    .inService = TR("Time-based retention counts the segment's age from {entryTimestamp}, so it can "
+                    "keep this and all later segments too long.")};
 constexpr FindingText kTidxNoTimestamps = {
     .variant = "no-timestamps",
-    .message = {CORE_TEXT(
-        "core",
-        "Wrong time index: it ends at {entryTimestamp}, but no valid batch of segment {segment} has a timestamp.")}};
+    .message = {
+        TR("Wrong time index: it ends at {entryTimestamp}, but no valid batch of segment {segment} has a timestamp.")}};
 
 CORE_TABLE CheckRow kTimeIndexRows[] = {
-    {.info = {"tidx-missing", Depth::Walk, CORE_TEXT("core", "Missing time index"),
-              CORE_TEXT(
-                  "core",
-                  "Unless it runs log recovery, the broker replaces a missing .timeindex with an empty file. Retention "
-                  "then uses the modification time of the .log file, which can change when the file is copied."),
+    {.info = {"tidx-missing", Depth::Walk, TR("Missing time index"),
+              TR("Unless it runs log recovery, the broker replaces a missing .timeindex with an empty file. Retention "
+                 "then uses the modification time of the .log file, which can change when the file is copied."),
               kTimeIndexSection},
      .traits = Trait::MissingIndex,
      .facts = {kTidxMaxTimestamp, kTidxLogModified, kTidxRetention},
-     .text = {.message = {CORE_TEXT("core", "Missing time index: segment {segment} has no .timeindex file, although it "
-                                            "has a record from {maxTimestamp}.")},
+     .text = {.message = {TR("Missing time index: segment {segment} has no .timeindex file, although it "
+                             "has a record from {maxTimestamp}.")},
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kTidxUsesFileTime,
               .fix = {RepairVerb::RebuildIndexes, true,
-                      CORE_TEXT("core",
-                                "Rebuild the index from the log, preserving the modification time of the .log file.")}},
-     .variants =
-         {kTidxFileExpired,
-          kTidxFileExpiredByDefault,
-          {.variant = "empty-segment",
-           .message = {CORE_TEXT("core", "Normal: the empty active segment {segment} has no .timeindex file.")},
-           .cause = CORE_TEXT("core", "The broker has not created the file yet."),
-           .effect = BrokerEffect::Normal},
-          {.variant = "no-timestamps",
-           .message = {CORE_TEXT(
-               "core", "Normal: segment {segment} has no .timeindex file, and no timestamps were found in it.")},
-           .cause = CORE_TEXT("core", "The segment predates Kafka 0.10.1, or its empty time index was not copied."),
-           .effect = BrokerEffect::Normal}}},
-    {.info = {"tidx-empty-but-timestamps", Depth::Walk, CORE_TEXT("core", "Empty time index"),
-              CORE_TEXT("core", "A closed segment's time index ends with its largest timestamp. If the index is empty, "
-                                "retention uses the modification time of the .log file instead."),
+                      TR("Rebuild the index from the log, preserving the modification time of the .log file.")}},
+     .variants = {kTidxFileExpired,
+                  kTidxFileExpiredByDefault,
+                  {.variant = "empty-segment",
+                   .message = {TR("Normal: the empty active segment {segment} has no .timeindex file.")},
+                   .cause = TR("The broker has not created the file yet."),
+                   .effect = BrokerEffect::Normal},
+                  {.variant = "no-timestamps",
+                   .message = {TR(
+                       "Normal: segment {segment} has no .timeindex file, and no timestamps were found in it.")},
+                   .cause = TR("The segment predates Kafka 0.10.1, or its empty time index was not copied."),
+                   .effect = BrokerEffect::Normal}}},
+    {.info = {"tidx-empty-but-timestamps", Depth::Walk, TR("Empty time index"),
+              TR("A closed segment's time index ends with its largest timestamp. If the index is empty, "
+                 "retention uses the modification time of the .log file instead."),
               kTimeIndexSection},
      .facts = {kTidxMaxTimestamp, kTidxLogModified, kTidxRetention},
-     .text = {.message = {CORE_TEXT(
-                  "core",
+     .text = {.message = {TR(
                   "Empty time index: segment {segment} has timestamps up to {maxTimestamp} but no index entries.")},
-              .cause = CORE_TEXT("core", "The broker recreated a missing .timeindex as an empty file."),
+              .cause = TR("The broker recreated a missing .timeindex as an empty file."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kTidxUsesFileTime,
               .fix = kTidxRebuild},
      .variants = {kTidxFileExpired, kTidxFileExpiredByDefault}},
-    {.info = {"tidx-size-not-multiple", Depth::Glance, CORE_TEXT("core", "Incomplete time index"),
-              CORE_TEXT("core", "Time index entries are 12 bytes long. Trailing bytes indicate an interrupted write, "
-                                "so the last entry, which retention relies on, may be missing."),
+    {.info = {"tidx-size-not-multiple", Depth::Glance, TR("Incomplete time index"),
+              TR("Time index entries are 12 bytes long. Trailing bytes indicate an interrupted write, "
+                 "so the last entry, which retention relies on, may be missing."),
               kTimeIndexSection},
      .traits = Trait::OwnBytes,
-     .facts = {{"fileSize", FactKind::Size, CORE_TEXT("core", "File size")},
-               {"surplusBytes", FactKind::Count, CORE_TEXT("core", "Trailing bytes")}},
-     .text = {.message = {CORE_TEXT(
-                  "core",
+     .facts = {{"fileSize", FactKind::Size, TR("File size")}, {"surplusBytes", FactKind::Count, TR("Trailing bytes")}},
+     .text = {.message = {TR(
                   "Incomplete time index in segment {segment}: its size, {fileSize}, is not a multiple of 12.")},
               .effect = BrokerEffect::DoesNotNotice,
-              .inService = CORE_TEXT("core", "The broker uses the complete entries and ignores the trailing bytes."),
+              .inService = TR("The broker uses the complete entries and ignores the trailing bytes."),
               .fix = kTidxRebuild}},
-    {.info = {"tidx-zero-tail-active", Depth::Glance,
-              CORE_TEXT("core", "Preallocated time index of the active segment"),
-              CORE_TEXT("core", "The active segment's time index is preallocated with zeros and trimmed at a clean "
-                                "shutdown. If the clean shutdown file exists and the zeros remain, the broker dates "
-                                "the segment to 1970 and retention can delete it."),
+    {.info = {"tidx-zero-tail-active", Depth::Glance, TR("Preallocated time index of the active segment"),
+              TR("The active segment's time index is preallocated with zeros and trimmed at a clean "
+                 "shutdown. If the clean shutdown file exists and the zeros remain, the broker dates "
+                 "the segment to 1970 and retention can delete it."),
               kTimeIndexSection},
      .traits = Trait::Preallocated | Trait::MisplacesLogEnd | Trait::TitleNamesSegment,
      .explains = {{Explains::SameSegment, {.ids = "idx-zero-tail-active"}}},
@@ -132,23 +115,21 @@ CORE_TABLE CheckRow kTimeIndexRows[] = {
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kTidxTrusted,
               .fix = {RepairVerb::RebuildIndexes, true,
-                      CORE_TEXT("core", "Rebuild the index and force log recovery at the next startup.")}},
+                      TR("Rebuild the index and force log recovery at the next startup.")}},
      .variants =
          {kTidxZerosExpired,
           {.variant = "preallocated",
-           .message = {CORE_TEXT(
-               "core",
+           .message = {TR(
                "Normal: the time index of the active segment is preallocated ({indexSize}) and ends in zeros.")},
-           .cause = CORE_TEXT("core", "The broker is running, or it did not shut down cleanly."),
+           .cause = TR("The broker is running, or it did not shut down cleanly."),
            .effect = BrokerEffect::Normal},
           kZerosOfEmptySegment,
           kZerosBlockWrites,
           {.variant = "deleted-dir",
-           .cause = CORE_TEXT("core", "The broker does not trim indexes in a -delete or -stray directory.")}}},
-    {.info = {"tidx-zero-tail-inactive", Depth::Walk, CORE_TEXT("core", "Time index ends in zeros"),
-              CORE_TEXT("core",
-                        "The broker takes a segment's largest timestamp from its last time index entry. Zeros mean "
-                        "1970, so time-based retention treats the segment as expired, however new its records are."),
+           .cause = TR("The broker does not trim indexes in a -delete or -stray directory.")}}},
+    {.info = {"tidx-zero-tail-inactive", Depth::Walk, TR("Time index ends in zeros"),
+              TR("The broker takes a segment's largest timestamp from its last time index entry. Zeros mean "
+                 "1970, so time-based retention treats the segment as expired, however new its records are."),
               kTimeIndexSection},
      .explains = {{Explains::SameSegment, {.ids = "idx-zero-tail-inactive idx-all-zero"}}},
      .lesson = 4,
@@ -156,35 +137,33 @@ CORE_TABLE CheckRow kTimeIndexRows[] = {
      .text =
          {.message = kTidxZeros, .effect = BrokerEffect::DoesNotNotice, .inService = kTidxTrusted, .fix = kTidxRebuild},
      .variants = {kTidxZerosExpired}},
-    {.info = {"tidx-last-ts-below-first", Depth::Walk, CORE_TEXT("core", "Time index ends before its first timestamp"),
-              CORE_TEXT("core", "Timestamps in a time index must increase. Retention and timestamp lookups treat the "
-                                "last one as the segment's largest."),
+    {.info = {"tidx-last-ts-below-first", Depth::Walk, TR("Time index ends before its first timestamp"),
+              TR("Timestamps in a time index must increase. Retention and timestamp lookups treat the "
+                 "last one as the segment's largest."),
               kTimeIndexSection},
      .facts =
          {kTidxEntry, kTidxEntryTimestamp, kTidxEntryOffset, kTidxMaxTimestamp, {"firstTimestamp", FactKind::Time}},
-     .text = {.message = {CORE_TEXT("core", "Corrupt time index in segment {segment}: its last timestamp, "
-                                            "{entryTimestamp}, is earlier than its first, {firstTimestamp}.")},
+     .text = {.message = {TR("Corrupt time index in segment {segment}: its last timestamp, "
+                             "{entryTimestamp}, is earlier than its first, {firstTimestamp}.")},
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kTidxTrusted,
               .fix = kTidxRebuild},
      .variants = {kTidxDeletedEarly, kTidxDeletedLate}},
-    {.info = {"tidx-ts-not-increasing", Depth::Walk, CORE_TEXT("core", "Timestamps out of order in the time index"),
-              CORE_TEXT(
-                  "core",
-                  "Timestamp lookups use binary search, which needs increasing timestamps. Otherwise they can return "
-                  "wrong offsets. A race condition before Kafka 4.0.1 can write such entries (KAFKA-19407)."),
+    {.info = {"tidx-ts-not-increasing", Depth::Walk, TR("Timestamps out of order in the time index"),
+              TR("Timestamp lookups use binary search, which needs increasing timestamps. Otherwise they can return "
+                 "wrong offsets. A race condition before Kafka 4.0.1 can write such entries (KAFKA-19407)."),
               kTimeIndexSection},
      .traits = Trait::OwnBytes,
      .facts = {kTidxEntry, kTidxEntryTimestamp, kTidxEntryOffset},
-     .text = {.message = {CORE_TEXT_N("core", "Corrupt time index: the timestamp of entry {entry}, {entryTimestamp}, "
-                                              "is out of order. %n entries are affected."),
+     .text = {.message = {TR_N("Corrupt time index: the timestamp of entry {entry}, {entryTimestamp}, "
+                               "is out of order. %n entries are affected."),
                           "Corrupt time index: the timestamp of entry {entry}, {entryTimestamp}, is out of order."},
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kTidxTrusted,
               .fix = kTidxRebuild}},
-    {.info = {"tidx-offset-decreasing", Depth::Walk, CORE_TEXT("core", "Offsets out of order in the time index"),
-              CORE_TEXT("core", "Offsets in a time index must not decrease. Appends to the active segment can fail if "
-                                "the offset of its last entry is too high."),
+    {.info = {"tidx-offset-decreasing", Depth::Walk, TR("Offsets out of order in the time index"),
+              TR("Offsets in a time index must not decrease. Appends to the active segment can fail if "
+                 "the offset of its last entry is too high."),
               kTimeIndexSection},
      .traits = Trait::OwnBytes,
      .facts = {kTidxEntry,
@@ -193,43 +172,43 @@ CORE_TABLE CheckRow kTimeIndexRows[] = {
                {"offsetBefore", FactKind::LogOffset},
                {"offsetAfter", FactKind::LogOffset}},
      .text = {.message =
-                  {CORE_TEXT_N("core", "Corrupt time index: at entry {entry}, the offsets go back from {offsetBefore} "
-                                       "to {offsetAfter}. %n entries are affected."),
+                  {TR_N("Corrupt time index: at entry {entry}, the offsets go back from {offsetBefore} "
+                        "to {offsetAfter}. %n entries are affected."),
                    "Corrupt time index: at entry {entry}, the offsets go back from {offsetBefore} to {offsetAfter}."},
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kTidxTrusted,
               .fix = kTidxRebuild},
      .variants = {{.variant = "blocks-appends",
-                   .inService = CORE_TEXT(
-                       "core", "The last entry is beyond the log end offset, so appends and replication can fail.")}}},
-    {.info = {"tidx-offset-below-base", Depth::Walk, CORE_TEXT("core", "Time index entry below the base offset"),
-              CORE_TEXT("core", "A segment has no offsets below its base offset. Timestamp lookups that use such an "
-                                "entry can return wrong offsets."),
+                   .inService = TR(
+                       "The last entry is beyond the log end offset, so appends and replication can fail.")}}},
+    {.info = {"tidx-offset-below-base", Depth::Walk, TR("Time index entry below the base offset"),
+              TR("A segment has no offsets below its base offset. Timestamp lookups that use such an "
+                 "entry can return wrong offsets."),
               kTimeIndexSection},
      .facts = {kTidxEntry, kTidxEntryTimestamp, kTidxEntryOffset},
      .text = {.message =
-                  {CORE_TEXT_N("core", "Corrupt time index: entry {entry} has offset {entryOffset}, but the segment "
-                                       "starts at {segment}. %n entries are affected."),
+                  {TR_N("Corrupt time index: entry {entry} has offset {entryOffset}, but the segment "
+                        "starts at {segment}. %n entries are affected."),
                    "Corrupt time index: entry {entry} has offset {entryOffset}, but the segment starts at {segment}."},
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kTidxTrusted,
               .fix = kTidxRebuild}},
-    {.info = {"tidx-offset-not-in-log", Depth::Walk, CORE_TEXT("core", "Time index refers to a missing offset"),
-              CORE_TEXT("core", "Each entry records the offset at which a timestamp was first reached. If no batch "
-                                "contains that offset, the index is from another version of the segment."),
+    {.info = {"tidx-offset-not-in-log", Depth::Walk, TR("Time index refers to a missing offset"),
+              TR("Each entry records the offset at which a timestamp was first reached. If no batch "
+                 "contains that offset, the index is from another version of the segment."),
               kTimeIndexSection},
      .traits = Trait::DanglingEntry,
      .facts = {kTidxEntry, kTidxEntryTimestamp, kTidxEntryOffset},
      .text =
-         {.message = {CORE_TEXT_N("core", "Stale time index: entry {entry} has offset {entryOffset}, which is not in "
-                                          "segment {segment}. %n entries are affected."),
+         {.message = {TR_N("Stale time index: entry {entry} has offset {entryOffset}, which is not in "
+                           "segment {segment}. %n entries are affected."),
                       "Stale time index: entry {entry} has offset {entryOffset}, which is not in segment {segment}."},
           .effect = BrokerEffect::DoesNotNotice,
           .inService = kTidxTrusted,
           .fix = kTidxRebuild}},
-    {.info = {"tidx-timestamp-mismatch", Depth::Walk, CORE_TEXT("core", "Time index does not match the log"),
-              CORE_TEXT("core", "Each entry holds the largest timestamp so far and an offset in the batch that reached "
-                                "it. If the log disagrees, timestamp lookups can return wrong offsets."),
+    {.info = {"tidx-timestamp-mismatch", Depth::Walk, TR("Time index does not match the log"),
+              TR("Each entry holds the largest timestamp so far and an offset in the batch that reached "
+                 "it. If the log disagrees, timestamp lookups can return wrong offsets."),
               kTimeIndexSection},
      .facts = {kTidxEntry,
                kTidxEntryTimestamp,
@@ -237,38 +216,35 @@ CORE_TABLE CheckRow kTimeIndexRows[] = {
                {"logTimestamp", FactKind::Time},
                {"rightOffset", FactKind::LogOffset}},
      .text = {.message =
-                  {CORE_TEXT_N(
-                       "core",
-                       "Time index mismatch: entry {entry} has timestamp {entryTimestamp} for offset {entryOffset}, "
-                       "but the largest timestamp up to that point is {logTimestamp}. %n entries are affected."),
+                  {TR_N("Time index mismatch: entry {entry} has timestamp {entryTimestamp} for offset {entryOffset}, "
+                        "but the largest timestamp up to that point is {logTimestamp}. %n entries are affected."),
                    "Time index mismatch: entry {entry} has timestamp {entryTimestamp} for offset {entryOffset}, but "
                    "the largest timestamp up to that point is {logTimestamp}."},
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kTidxTrusted,
               .fix = kTidxRebuild},
      .variants = {{.variant = "later-batch",
-                   .message = {CORE_TEXT(
-                       "core", "Time index mismatch: entry {entry} has offset {entryOffset}, but its timestamp, "
-                               "{entryTimestamp}, is already reached at offset {rightOffset}.")}}}},
-    {.info = {"tidx-last-too-low", Depth::Walk, CORE_TEXT("core", "Time index ends too early"),
-              CORE_TEXT("core", "The broker takes a segment's largest timestamp from its last time index entry. If "
-                                "that is too old, timestamp lookups miss the newer records, and retention can delete "
-                                "the segment too early."),
+                   .message = {TR("Time index mismatch: entry {entry} has offset {entryOffset}, but its timestamp, "
+                                  "{entryTimestamp}, is already reached at offset {rightOffset}.")}}}},
+    {.info = {"tidx-last-too-low", Depth::Walk, TR("Time index ends too early"),
+              TR("The broker takes a segment's largest timestamp from its last time index entry. If "
+                 "that is too old, timestamp lookups miss the newer records, and retention can delete "
+                 "the segment too early."),
               kTimeIndexSection},
      .facts = {kTidxEntry, kTidxEntryTimestamp, kTidxEntryOffset, kTidxMaxTimestamp},
-     .text = {.message = {CORE_TEXT("core", "The time index of segment {segment} ends too early. It ends at "
-                                            "{entryTimestamp}, but the largest record timestamp is {maxTimestamp}.")},
+     .text = {.message = {TR("The time index of segment {segment} ends too early. It ends at "
+                             "{entryTimestamp}, but the largest record timestamp is {maxTimestamp}.")},
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kTidxTrusted,
               .fix = kTidxRebuild},
      .variants = {kTidxNoTimestamps, kTidxDeletedEarly}},
-    {.info = {"tidx-last-too-high", Depth::Walk, CORE_TEXT("core", "Time index ends too late"),
-              CORE_TEXT("core", "Time-based retention uses a segment's last time index entry. If that is newer than "
-                                "every record, this and all later segments can be kept too long."),
+    {.info = {"tidx-last-too-high", Depth::Walk, TR("Time index ends too late"),
+              TR("Time-based retention uses a segment's last time index entry. If that is newer than "
+                 "every record, this and all later segments can be kept too long."),
               kTimeIndexSection},
      .facts = {kTidxEntry, kTidxEntryTimestamp, kTidxEntryOffset, kTidxMaxTimestamp},
-     .text = {.message = {CORE_TEXT("core", "The time index of segment {segment} ends too late. It ends at "
-                                            "{entryTimestamp}, but the largest record timestamp is {maxTimestamp}.")},
+     .text = {.message = {TR("The time index of segment {segment} ends too late. It ends at "
+                             "{entryTimestamp}, but the largest record timestamp is {maxTimestamp}.")},
               .effect = BrokerEffect::LeavesIt,
               .fix = kTidxRebuild},
      .variants = {kTidxNoTimestamps, kTidxDeletedLate}},

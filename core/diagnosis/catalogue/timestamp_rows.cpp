@@ -6,36 +6,35 @@ namespace core {
 
 namespace {
 
-constexpr FactSpec kAgeLargest{"maxTimestamp", FactKind::Time, CORE_TEXT("core", "Largest timestamp of the segment")};
-constexpr FactSpec kAgeValue{"maxTimestampValue", FactKind::Number, CORE_TEXT("core", "Raw timestamp")};
-constexpr FactSpec kAgeOffset{"offset", FactKind::LogOffset, CORE_TEXT("core", "Offset of that record")};
-constexpr FactSpec kAgeProducer{"producerId", FactKind::Number, CORE_TEXT("core", "Producer ID")};
-constexpr FactSpec kAgeExpiry{"deletableFrom", FactKind::Time, CORE_TEXT("core", "Earliest deletion time")};
-constexpr FactSpec kAgeNow{"now", FactKind::Time, CORE_TEXT("core", "Reference time")};
+constexpr FactSpec kAgeLargest{"maxTimestamp", FactKind::Time, TR("Largest timestamp of the segment")};
+constexpr FactSpec kAgeValue{"maxTimestampValue", FactKind::Number, TR("Raw timestamp")};
+constexpr FactSpec kAgeOffset{"offset", FactKind::LogOffset, TR("Offset of that record")};
+constexpr FactSpec kAgeProducer{"producerId", FactKind::Number, TR("Producer ID")};
+constexpr FactSpec kAgeExpiry{"deletableFrom", FactKind::Time, TR("Earliest deletion time")};
+constexpr FactSpec kAgeNow{"now", FactKind::Time, TR("Reference time")};
 constexpr FactSpec kAgeRetention{"retention", FactKind::Duration};
 constexpr FactSpec kAgeIntended{"intended", FactKind::Time};
-constexpr const char* kAgeWrongUnit = CORE_TEXT("core", "A producer sends timestamps in the wrong unit.");
+constexpr const char* kAgeWrongUnit = TR("A producer sends timestamps in the wrong unit.");
 constexpr const char* kAgeCorrectProducer =
-    CORE_TEXT("core", "Correct the producer, or set message.timestamp.type=LogAppendTime on the topic.");
+    TR("Correct the producer, or set message.timestamp.type=LogAppendTime on the topic.");
 constexpr FindingText kAgeLoss{.variant = "loss", .effect = BrokerEffect::MakesWorse};
 constexpr FindingText kAgeExpired{.variant = "expired",
-                                  .inService =
-                                      CORE_TEXT("core", "With retention.ms = {retention}, segment {segment} expired at "
-                                                        "{deletableFrom}. The next retention check deletes it.")};
+                                  .inService = TR("With retention.ms = {retention}, segment {segment} expired at "
+                                                  "{deletableFrom}. The next retention check deletes it.")};
 constexpr FindingText kAgeExpiredByDefault{
     .variant = "expired-by-default",
-    .inService = CORE_TEXT("core", "With a retention.ms of {retention} (assumed), segment {segment} has expired. The "
-                                   "next retention check deletes it, unless the topic's cleanup.policy is compact.")};
+    .inService = TR("With a retention.ms of {retention} (assumed), segment {segment} has expired. The "
+                    "next retention check deletes it, unless the topic's cleanup.policy is compact.")};
 constexpr FindingText kAgeExpiredUnlessCompacted{
     .variant = "expired-unless-compacted",
-    .inService = CORE_TEXT("core", "With retention.ms = {retention}, segment {segment} expired at {deletableFrom}. The "
-                                   "next retention check deletes it, unless the topic's cleanup.policy is compact.")};
+    .inService = TR("With retention.ms = {retention}, segment {segment} expired at {deletableFrom}. The "
+                    "next retention check deletes it, unless the topic's cleanup.policy is compact.")};
 
 CORE_TABLE CheckRow kTimestampRows[] = {
-    {.info = {"ts-far-future", Depth::Walk, CORE_TEXT("core", "Timestamp in the future"),
-              CORE_TEXT("core", "Time-based retention deletes the oldest segments first and stops at the first one "
-                                "that has not expired. A single future timestamp therefore keeps its segment and all "
-                                "later ones on disk. It can also make segments roll early."),
+    {.info = {"ts-far-future", Depth::Walk, TR("Timestamp in the future"),
+              TR("Time-based retention deletes the oldest segments first and stops at the first one "
+                 "that has not expired. A single future timestamp therefore keeps its segment and all "
+                 "later ones on disk. It can also make segments roll early."),
               "health checks 5"},
      .traits = Trait::DependsOnSettings,
      .lesson = 8,
@@ -49,56 +48,44 @@ CORE_TABLE CheckRow kTimestampRows[] = {
                kAgeRetention,
                kAgeIntended,
                {"year", FactKind::Number},
-               {"newLogStart", FactKind::LogOffset, CORE_TEXT("core", "Log start offset after the deletion")},
-               {"freedBytes", FactKind::Size, CORE_TEXT("core", "Space that the deletion frees")},
-               {"unexpiredRecords", FactKind::Count, CORE_TEXT("core", "Unexpired records that it deletes, at most")},
+               {"newLogStart", FactKind::LogOffset, TR("Log start offset after the deletion")},
+               {"freedBytes", FactKind::Size, TR("Space that the deletion frees")},
+               {"unexpiredRecords", FactKind::Count, TR("Unexpired records that it deletes, at most")},
                {"freed", FactKind::Words},
-               {"command", FactKind::Words, CORE_TEXT("core", "Command")}},
-     .text = {.message = {CORE_TEXT("core",
-                                    "Future timestamp in segment {segment} at offset {offset}: {maxTimestamp}.")},
-              .cause = CORE_TEXT("core",
-                                 "A producer's clock is wrong. Kafka before 4.0 accepts such timestamps by default."),
+               {"command", FactKind::Words, TR("Command")}},
+     .text = {.message = {TR("Future timestamp in segment {segment} at offset {offset}: {maxTimestamp}.")},
+              .cause = TR("A producer's clock is wrong. Kafka before 4.0 accepts such timestamps by default."),
               .effect = BrokerEffect::LeavesIt,
-              .inService = CORE_TEXT(
-                  "core", "Time-based retention does not apply to this partition, but segments can roll early."),
+              .inService = TR("Time-based retention does not apply to this partition, but segments can roll early."),
               .fix = {RepairVerb::Propose, false, kAgeCorrectProducer},
-              .consequence = {CORE_TEXT("core",
-                                        "Retention can keep segment {segment} of {dir} and all later ones too long.")}},
+              .consequence = {TR("Retention can keep segment {segment} of {dir} and all later ones too long.")}},
      .variants =
          {{.variant = "microseconds",
-           .message = {CORE_TEXT("core",
-                                 "Future timestamp (year {year}) in segment {segment} at offset {offset}: "
-                                 "{maxTimestampValue} looks like microseconds instead of milliseconds ({intended}).")},
+           .message = {TR("Future timestamp (year {year}) in segment {segment} at offset {offset}: "
+                          "{maxTimestampValue} looks like microseconds instead of milliseconds ({intended}).")},
            .cause = kAgeWrongUnit},
           {.variant = "nanoseconds",
-           .message = {CORE_TEXT("core",
-                                 "Future timestamp (year {year}) in segment {segment} at offset {offset}: "
-                                 "{maxTimestampValue} looks like nanoseconds instead of milliseconds ({intended}).")},
+           .message = {TR("Future timestamp (year {year}) in segment {segment} at offset {offset}: "
+                          "{maxTimestampValue} looks like nanoseconds instead of milliseconds ({intended}).")},
            .cause = kAgeWrongUnit},
           {.variant = "deletable",
            .steps = {{kAgeCorrectProducer},
-                     {CORE_TEXT(
-                          "core",
-                          "To free {freed} on each replica of {dir}, delete its records below offset {newLogStart} "
-                          "while the broker runs. seglens retention shows this for each partition."),
-                      "{command}",
-                      CORE_TEXT("core", "Up to {unexpiredRecords} records that may not have expired, on all replicas."),
+                     {TR("To free {freed} on each replica of {dir}, delete its records below offset {newLogStart} "
+                         "while the broker runs. seglens retention shows this for each partition."),
+                      "{command}", TR("Up to {unexpiredRecords} records that may not have expired, on all replicas."),
                       StepSpec::OnCluster}}},
           {.variant = "blocks",
-           .inService = CORE_TEXT("core", "With retention.ms = {retention}, this segment and all later ones "
-                                          "are not deleted by age until {deletableFrom}.")},
+           .inService = TR("With retention.ms = {retention}, this segment and all later ones "
+                           "are not deleted by age until {deletableFrom}.")},
           {.variant = "blocks-by-default",
-           .inService = CORE_TEXT("core", "This segment and all later ones are not deleted by age until {retention} "
-                                          "(assumed) after that timestamp.")},
+           .inService = TR("This segment and all later ones are not deleted by age until {retention} "
+                           "(assumed) after that timestamp.")},
           {.variant = "blocks-for-millennia",
-           .inService =
-               CORE_TEXT("core", "This segment and all later ones are not deleted by age until the year {year}.")}}},
+           .inService = TR("This segment and all later ones are not deleted by age until the year {year}.")}}},
     {.info =
-         {"ts-far-past", Depth::Walk, CORE_TEXT("core", "Records older than the retention time"),
-          CORE_TEXT(
-              "core",
-              "Time-based retention uses record timestamps, not arrival times. A segment whose largest timestamp is "
-              "older than retention.ms is deleted at the next retention check, unless an earlier segment is retained."),
+         {"ts-far-past", Depth::Walk, TR("Records older than the retention time"),
+          TR("Time-based retention uses record timestamps, not arrival times. A segment whose largest timestamp is "
+             "older than retention.ms is deleted at the next retention check, unless an earlier segment is retained."),
           "health checks 5"},
      .traits = Trait::DependsOnSettings,
      .facts = {kAgeLargest,
@@ -110,20 +97,19 @@ CORE_TABLE CheckRow kTimestampRows[] = {
                kAgeNow,
                kAgeRetention,
                kAgeIntended,
-               {"blockedByTimestamp", FactKind::Time, CORE_TEXT("core", "Timestamp of the blocking segment")},
-               {"oldestTimestamp", FactKind::Time, CORE_TEXT("core", "Timestamp of the oldest batch")},
+               {"blockedByTimestamp", FactKind::Time, TR("Timestamp of the blocking segment")},
+               {"oldestTimestamp", FactKind::Time, TR("Timestamp of the oldest batch")},
                {"blocker", FactKind::LogOffset},
                {"size", FactKind::Size},
                {"segmentBytes", FactKind::Size}},
-     .text = {.message = {CORE_TEXT_N("core",
-                                      "%n segments are past the retention time. The first is segment {segment}, whose "
-                                      "newest record (offset {offset}) has timestamp {maxTimestamp}."),
+     .text = {.message = {TR_N("%n segments are past the retention time. The first is segment {segment}, whose "
+                               "newest record (offset {offset}) has timestamp {maxTimestamp}."),
                           "Segment {segment} is past the retention time. Its newest record (offset {offset}) has "
                           "timestamp {maxTimestamp}."},
               .effect = BrokerEffect::LeavesIt,
               .fix = {RepairVerb::Propose, false,
-                      CORE_TEXT("core", "To keep the records, increase retention.ms before starting the broker.")},
-              .consequence = {CORE_TEXT("core", "Retention will delete segment {segment} of {dir}.")}},
+                      TR("To keep the records, increase retention.ms before starting the broker.")},
+              .consequence = {TR("Retention will delete segment {segment} of {dir}.")}},
      .variants =
          {kAgeLoss,
           kAgeExpired,
@@ -131,59 +117,51 @@ CORE_TABLE CheckRow kTimestampRows[] = {
           kAgeExpiredUnlessCompacted,
           {.variant = "seconds",
            .message =
-               {CORE_TEXT_N(
-                    "core",
-                    "%n segments have timestamps from 1970, starting with segment {segment}: {maxTimestampValue} at "
-                    "offset {offset} looks like seconds instead of milliseconds ({intended})."),
+               {TR_N("%n segments have timestamps from 1970, starting with segment {segment}: {maxTimestampValue} at "
+                     "offset {offset} looks like seconds instead of milliseconds ({intended})."),
                 "Segment {segment} has timestamps from 1970: {maxTimestampValue} at offset {offset} looks like seconds "
                 "instead of milliseconds ({intended})."},
            .cause = kAgeWrongUnit},
           {.variant = "blocked",
-           .message = {CORE_TEXT_N("core", "Segment {blocker} blocks the deletion of %n expired segments, starting "
-                                           "with segment {segment} (largest timestamp {maxTimestamp})."),
+           .message = {TR_N("Segment {blocker} blocks the deletion of %n expired segments, starting "
+                            "with segment {segment} (largest timestamp {maxTimestamp})."),
                        "Segment {blocker} blocks the deletion of expired segment {segment} (largest timestamp "
                        "{maxTimestamp})."},
-           .cause = CORE_TEXT("core", "An earlier segment has newer timestamps than the segments after it."),
-           .inService = CORE_TEXT("core", "Retention deletes segments in offset order and stops at segment {blocker}, "
-                                          "which is dated {blockedByTimestamp}."),
-           .fix = {RepairVerb::Propose, false,
-                   CORE_TEXT("core", "Run seglens retention to see when the blocking segment expires.")}},
+           .cause = TR("An earlier segment has newer timestamps than the segments after it."),
+           .inService = TR("Retention deletes segments in offset order and stops at segment {blocker}, "
+                           "which is dated {blockedByTimestamp}."),
+           .fix = {RepairVerb::Propose, false, TR("Run seglens retention to see when the blocking segment expires.")}},
           {.variant = "retained",
-           .message = {CORE_TEXT("core", "Normal: segment {segment} retains expired records from {oldestTimestamp}, "
-                                         "because its newest record (offset {offset}) has timestamp {maxTimestamp}.")},
+           .message = {TR("Normal: segment {segment} retains expired records from {oldestTimestamp}, "
+                          "because its newest record (offset {offset}) has timestamp {maxTimestamp}.")},
            .cause = "",
            .effect = BrokerEffect::Normal,
-           .inService = CORE_TEXT("core", "Retention deletes whole segments. With retention.ms = {retention}, this one "
-                                          "expires at {deletableFrom}.")},
+           .inService = TR("Retention deletes whole segments. With retention.ms = {retention}, this one "
+                           "expires at {deletableFrom}.")},
           {.variant = "overdue",
-           .title = CORE_TEXT("core", "Expired records are not deleted"),
-           .message = {CORE_TEXT("core", "{dir} still has records from {oldestTimestamp}, although retention.ms is "
-                                         "{retention}. A segment is deleted only when its newest record has expired.")},
+           .title = TR("Expired records are not deleted"),
+           .message = {TR("{dir} still has records from {oldestTimestamp}, although retention.ms is "
+                          "{retention}. A segment is deleted only when its newest record has expired.")},
            .cause = "",
-           .fix = {.how = CORE_TEXT(
-                       "core", "Set the topic's segment.ms close to its retention.ms, so that segments roll sooner.")},
+           .fix = {.how = TR("Set the topic's segment.ms close to its retention.ms, so that segments roll sooner.")},
            .traits = Trait::Symptom},
           {.variant = "active",
-           .inService = CORE_TEXT("core", "Retention deletes whole segments. This active segment holds {size}, and "
-                                          "rolls at {segmentBytes} (segment.bytes) or after segment.ms.")}}},
-    {.info = {"ts-missing", Depth::Walk, CORE_TEXT("core", "Records without timestamps"),
-              CORE_TEXT("core", "No record in the segment has a timestamp, so time-based retention uses the "
-                                "modification time of the .log file. Copying the file can delay its deletion, and "
-                                "restoring an old modification time can trigger it."),
+           .inService = TR("Retention deletes whole segments. This active segment holds {size}, and "
+                           "rolls at {segmentBytes} (segment.bytes) or after segment.ms.")}}},
+    {.info = {"ts-missing", Depth::Walk, TR("Records without timestamps"),
+              TR("No record in the segment has a timestamp, so time-based retention uses the "
+                 "modification time of the .log file. Copying the file can delay its deletion, and "
+                 "restoring an old modification time can trigger it."),
               "health checks 5"},
      .traits = Trait::DependsOnSettings,
-     .facts = {kAgeRetention,
-               kAgeExpiry,
-               {"logModified", FactKind::Time, CORE_TEXT("core", "Modification time of the .log file")}},
-     .text = {.message = {CORE_TEXT_N("core", "No timestamps in %n segments, starting with segment {segment}. "
-                                              "Retention uses the modification time of the .log file."),
+     .facts = {kAgeRetention, kAgeExpiry, {"logModified", FactKind::Time, TR("Modification time of the .log file")}},
+     .text = {.message = {TR_N("No timestamps in %n segments, starting with segment {segment}. "
+                               "Retention uses the modification time of the .log file."),
                           "No timestamps in segment {segment}. Retention uses the modification time of the .log file."},
-              .cause =
-                  CORE_TEXT("core", "Data written by Kafka 0.9 or earlier, or a producer that sends timestamp -1."),
+              .cause = TR("Data written by Kafka 0.9 or earlier, or a producer that sends timestamp -1."),
               .effect = BrokerEffect::LeavesIt,
-              .inService =
-                  CORE_TEXT("core", "A copy with a new modification time is retained for another {retention}."),
-              .fix = {.how = CORE_TEXT("core", "Preserve the modification time when you copy the file.")}},
+              .inService = TR("A copy with a new modification time is retained for another {retention}."),
+              .fix = {.how = TR("Preserve the modification time when you copy the file.")}},
      .variants = {kAgeLoss, kAgeExpired, kAgeExpiredByDefault, kAgeExpiredUnlessCompacted}},
 };
 

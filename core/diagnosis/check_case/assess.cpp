@@ -96,10 +96,9 @@ bool isAboutFile(const CaseView& view, const Finding& finding)
 const char* summaryPattern(bool hasReadAll, std::uint64_t bytes)
 {
     if (bytes == 0) {
-        return hasReadAll ? CORE_TEXT("core", "%1, %2, %3. No records to read.")
-                          : CORE_TEXT("core", "%1, %2, %3. No records were read.");
+        return hasReadAll ? TR("%1, %2, %3. No records to read.") : TR("%1, %2, %3. No records were read.");
     }
-    return hasReadAll ? CORE_TEXT("core", "%1, %2, %3. Read all %4.") : CORE_TEXT("core", "%1, %2, %3. Read %4.");
+    return hasReadAll ? TR("%1, %2, %3. Read all %4.") : TR("%1, %2, %3. Read %4.");
 }
 
 /// The answer's first line: the brokers, their Kafka versions, the number of partitions, and how much was read.
@@ -113,13 +112,13 @@ Text summaryOf(const Case& subject, const Assessment& assessment)
     }
     Text version = versions.empty() ? versionPhrase({}) : versions.front();
     for (std::size_t i = 1; i < versions.size(); ++i) {
-        version = sentence(CORE_TEXT("core", "%1 and %2"), {arg::text(version), arg::text(versions[i])});
+        version = sentence(TR("%1 and %2"), {arg::text(version), arg::text(versions[i])});
     }
 
     const auto count = static_cast<std::int64_t>(assessment.coverage.partitions);
     const Text partitions = count > 1 && std::ranges::count_if(subject.brokers(), &Broker::inView) > 1
-                                ? sentence(CORE_TEXT("core", "%1 replicas"), {arg::count(count)})
-                                : Text{{CORE_TEXT_N("core", "%n partitions"), "%n partition"}, {}, count};
+                                ? sentence(TR("%1 replicas"), {arg::count(count)})
+                                : Text{{TR_N("%n partitions"), "%n partition"}, {}, count};
 
     const bool hasReadAll = assessment.coverage.isComplete() && std::ranges::none_of(assessment.findings, saysNotSent);
     return sentence(summaryPattern(hasReadAll, assessment.scanned.bytes),
@@ -681,12 +680,11 @@ private:
     {
         result_.summary = summaryOf(case_, result_);
         if (const Text gaps = unverifiedGapsClause(result_); !gaps.empty()) {
-            result_.summary = sentence(CORE_TEXT("core", "%1 %2"), {arg::text(result_.summary), arg::text(gaps)});
+            result_.summary = sentence(TR("%1 %2"), {arg::text(result_.summary), arg::text(gaps)});
         }
         if (const Text evidence = evidenceSummary(case_); !evidence.empty()) {
-            result_.summary = case_.hasData() ? sentence(CORE_TEXT("core", "%1 %2"),
-                                                         {arg::text(result_.summary), arg::text(evidence)})
-                                              : evidence;
+            result_.summary =
+                case_.hasData() ? sentence(TR("%1 %2"), {arg::text(result_.summary), arg::text(evidence)}) : evidence;
         }
     }
 

@@ -29,10 +29,10 @@ Text lookupAfterStart(const Case& subject, const PartitionDir& partition, const 
     }
 
     if (const std::optional<RecordPlace>& found = later.value().broker) {
-        return sentence(CORE_TEXT("core", "The next startup changes these files. The broker then finds offset %1."),
+        return sentence(TR("The next startup changes these files. The broker then finds offset %1."),
                         {arg::offset(found->offset.value)});
     }
-    return sentence(CORE_TEXT("core", "The next startup changes these files. The broker then finds no such record."));
+    return sentence(TR("The next startup changes these files. The broker then finds no such record."));
 }
 
 } // namespace core

@@ -59,7 +59,7 @@ Text sentenceNaming(const LogDirPreview& preview, const char* pattern,
         return {};
     }
     const Text list =
-        sentence(count > kNamed ? CORE_TEXT("core", "%1 and %2 more") : "%1",
+        sentence(count > kNamed ? TR("%1 and %2 more") : "%1",
                  {arg::name(names), arg::count(static_cast<std::int64_t>(count - std::min(count, kNamed)))});
     return sentence(pattern, {arg::text(list)});
 }
@@ -69,7 +69,7 @@ void leaveOutPartial(LogDirPreview& preview, const std::function<bool(const Part
 {
     if (const std::size_t count = std::erase_if(preview.prediction.partitions, isPartial); count > 0) {
         preview.partial = true;
-        preview.notes.push_back({{CORE_TEXT_N("core", "%n partitions are left out, because segments were not sent."),
+        preview.notes.push_back({{TR_N("%n partitions are left out, because segments were not sent."),
                                   "%n partition is left out, because segments were not sent."},
                                  {},
                                  static_cast<std::int64_t>(count)});
@@ -81,8 +81,8 @@ void noteVersions(LogDirPreview& preview, const std::shared_ptr<const Directory>
     const auto root = readRoot(*logDir);
     if (!preview.prediction.failure && options.cluster == nullptr && root &&
         usesKraftBy(*root.value(), preview.prediction.release) == Tri::Yes) {
-        preview.notes.push_back(sentence(
-            CORE_TEXT("core", "The metadata log was not read: this assumes that the KRaft metadata is intact.")));
+        preview.notes.push_back(
+            sentence(TR("The metadata log was not read: this assumes that the KRaft metadata is intact.")));
     }
     preview.noteRoutine(options.onlyDir ? Text{} : downgradeNote(options.cluster.get()));
     preview.doubt = preview.prediction.failure ? Text{} : unknownInMetadata(options.cluster.get());
@@ -140,9 +140,7 @@ private:
                 disk.prediction.outcome = fatal->prediction.outcome;
                 disk.prediction.failure = fatal->prediction.failure;
                 disk.notes = {sentence(
-                    CORE_TEXT(
-                        "core",
-                        "The cause is in %1. The actions listed here apply if this log directory is loaded first."),
+                    TR("The cause is in %1. The actions listed here apply if this log directory is loaded first."),
                     {arg::path(fatal->path)})};
             }
         }
@@ -185,24 +183,25 @@ private:
             }
         }
 
-        preview.noteRoutine(sentenceNaming(
-            preview, CORE_TEXT("core", "Startup truncates the logs of %1."),
-            [&preview](const auto& each) { return losesRecords(each) && !preview.isRemovedWithTopic(each); }));
+        preview.noteRoutine(
+            sentenceNaming(preview, TR("Startup truncates the logs of %1."), [&preview](const auto& each) {
+                return losesRecords(each) && !preview.isRemovedWithTopic(each);
+            }));
         preview.note(sentenceNaming(
-            preview, CORE_TEXT("core", "Startup removes the directories of deleted topics: %1."),
+            preview, TR("Startup removes the directories of deleted topics: %1."),
             [&preview](const auto& each) { return preview.isRemovedWithTopic(each) && !becomesStray(each); }));
         preview.straysAreDeleted = std::ranges::all_of(preview.prediction.partitions, [&](const auto& each) {
             return !becomesStray(each) || isOfDeletedTopic(index, each.dir);
         });
         preview.note(sentenceNaming(preview,
                                     preview.straysAreDeleted
-                                        ? CORE_TEXT("core", "Startup sets aside the directories of deleted topics: %1.")
-                                        : CORE_TEXT("core", "Stray partitions, which the broker no longer serves: %1."),
+                                        ? TR("Startup sets aside the directories of deleted topics: %1.")
+                                        : TR("Stray partitions, which the broker no longer serves: %1."),
                                     becomesStray));
 
         noteVersions(preview, logDir.value(), options);
         if (preview.prediction.failure && isOfUnfinishedChange(*preview.prediction.failure)) {
-            preview.note(sentence(CORE_TEXT("core", "Run seglens check for the steps that fix this.")));
+            preview.note(sentence(TR("Run seglens check for the steps that fix this.")));
         }
 
         const FirstMinutes soon =
@@ -225,10 +224,9 @@ private:
     {
         const auto noteKind = [&preview](FileKind kind) {
             preview.partial = true;
-            preview.note(sentence(
-                CORE_TEXT("core",
-                          "No %1 file was provided, so the broker's actual startup may differ from this preview."),
-                {arg::name(std::string(kindName(kind)))}));
+            preview.note(
+                sentence(TR("No %1 file was provided, so the broker's actual startup may differ from this preview."),
+                         {arg::name(std::string(kindName(kind)))}));
         };
         const auto isNotSent = [&](FileKind kind) { return isKindNotSent(case_, index, {}, kind); };
 
@@ -239,8 +237,7 @@ private:
         }
         if (prediction.failure && prediction.failure->file == kMetaPropertiesFile &&
             isNotSent(FileKind::MetaProperties)) {
-            preview.question =
-                sentence(CORE_TEXT("core", "meta.properties was not sent. Is that file missing on the broker too?"));
+            preview.question = sentence(TR("meta.properties was not sent. Is that file missing on the broker too?"));
             preview.partial = true;
         }
 
@@ -251,8 +248,8 @@ private:
         const auto isOfData = [](const PartitionStart& each) { return each.dir != kClusterMetadataDir; };
         if (std::ranges::any_of(prediction.partitions, isOfData) && segmentsWereNotSent(case_)) {
             preview.partial = true;
-            preview.note(sentence(CORE_TEXT("core", "No partition here has a .log file. This prediction holds "
-                                                    "only if the .log files are also missing on the broker.")));
+            preview.note(sentence(TR("No partition here has a .log file. This prediction holds "
+                                     "only if the .log files are also missing on the broker.")));
         }
     }
 
@@ -266,7 +263,7 @@ private:
         options.otherLogDirs.clear();
         const auto alone = predictStart(case_.logDirs()[preview.index].directory, options, context_);
         if (alone && !alone.value().failure) {
-            preview.question = sentence(CORE_TEXT("core", "Are %1 in the same broker's log.dirs?"), {arg::text(names)});
+            preview.question = sentence(TR("Are %1 in the same broker's log.dirs?"), {arg::text(names)});
         }
     }
 

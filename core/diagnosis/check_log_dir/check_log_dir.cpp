@@ -106,7 +106,7 @@ void listUnreadable(const std::string& dir, const std::vector<NamedFile>& files,
     for (const NamedFile& file : files) {
         if (!file.entry.readable && file.entry.size > 0 && parseFileName(file.entry.name).kind != FileKind::Foreign) {
             coverage.unreadable.push_back(
-                sentence(CORE_TEXT("core", "%1 is not readable by this user."),
+                sentence(TR("%1 is not readable by this user."),
                          {arg::path(dir.empty() ? file.entry.name : dir + '/' + file.entry.name)}));
         }
     }

@@ -107,7 +107,7 @@ void LeftOutKinds::giveBothReadings(Finding& finding, std::size_t logDir)
         absent->second = mayBeFilteredCopy && isAbsentFromAllPartitions(case_, broker, missed->kind);
     }
     if (absent->second) {
-        finding.cause = sentence(CORE_TEXT("core", "All such files were deleted, or left out of a copy."));
+        finding.cause = sentence(TR("All such files were deleted, or left out of a copy."));
     }
 }
 

@@ -41,8 +41,8 @@ PartitionDir withOnlySegment(const PartitionDir& partition, Segment segment)
 Finding withoutRepair(Finding finding)
 {
     static constexpr FindingText kAskForAll{
-        .fix = {.how = CORE_TEXT("core", "A repair needs the whole partition. Run Seglens on the broker, or ask for "
-                                         "all files of this partition.")}};
+        .fix = {.how = TR("A repair needs the whole partition. Run Seglens on the broker, or ask for "
+                          "all files of this partition.")}};
     if (!isProblem(finding)) {
         return finding;
     }

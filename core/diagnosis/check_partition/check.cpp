@@ -109,7 +109,7 @@ public:
             const auto reading = makeReadingCheck(context_);
             reading->startSegment(*segment_);
             reading->endSegment(summary.value());
-            return end(segment, makeError(Errc::Io, CORE_TEXT("core", "%1 changed while it was being read"),
+            return end(segment, makeError(Errc::Io, TR("%1 changed while it was being read"),
                                           {arg::path(joinPath(context_.partition().dir, segment.log.name))}));
         }
         endChecks(summary.value());

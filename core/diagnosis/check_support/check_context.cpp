@@ -40,18 +40,18 @@ StartKind startKind(const PartitionDir& partition, const CheckOptions& options)
 }
 
 constexpr FindingText kCorruptGraylogJournal{
-    .inService = CORE_TEXT("core", "Graylog's JournalReader fails there, and new messages pile up unprocessed."),
-    .consequence = {CORE_TEXT(
-        "core", "Graylog cannot read its journal (a Kafka-format log) past the corrupt bytes in segment {segment}.")},
-    .steps = {{CORE_TEXT("core", "Stop Graylog until the check below finds no problem. Do not delete the journal: it "
-                                 "contains the unprocessed messages.")},
+    .inService = TR("Graylog's JournalReader fails there, and new messages pile up unprocessed."),
+    .consequence = {TR(
+        "Graylog cannot read its journal (a Kafka-format log) past the corrupt bytes in segment {segment}.")},
+    .steps = {{TR("Stop Graylog until the check below finds no problem. Do not delete the journal: it "
+                  "contains the unprocessed messages.")},
               kRepairStep,
               kCheckStep}};
 
 constexpr FindingText kServeUploadedSegment{
     .fix = {RepairVerb::Clean, true,
-            CORE_TEXT("core", "Remove the local segments up to segment {segment}, so that the broker serves their "
-                              "records from tiered storage.")}};
+            TR("Remove the local segments up to segment {segment}, so that the broker serves their "
+               "records from tiered storage.")}};
 
 /// The segment lacks records that its own files cannot bring back, as they can after a single flipped bit.
 bool lacksRecords(const Finding& finding)
@@ -66,12 +66,11 @@ bool lacksRecords(const Finding& finding)
 
 constexpr FindingText kGapBelowMetadataSnapshot{
     .effect = BrokerEffect::LeavesIt,
-    .inService = CORE_TEXT("core", "The node loads the snapshot and keeps its topics."),
-    .fix = {.how = CORE_TEXT(
-                "core",
-                "Nothing needs to be repaired. Make sure that no cleanup job deletes files in the log directory.")},
+    .inService = TR("The node loads the snapshot and keeps its topics."),
+    .fix = {.how =
+                TR("Nothing needs to be repaired. Make sure that no cleanup job deletes files in the log directory.")},
     .traits = Trait::Symptom,
-    .consequence = {CORE_TEXT("core", "Old segments of the metadata log were deleted without loss.")}};
+    .consequence = {TR("Old segments of the metadata log were deleted without loss.")}};
 
 /// A node replays the metadata log from its newest snapshot on, and cannot skip a record. So the usual repair of a
 /// corrupt batch, which leaves a gap, would stop the node.

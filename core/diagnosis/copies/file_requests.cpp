@@ -95,13 +95,12 @@ const LogMessage* messageOfLoggedDamage(const Finding& finding)
 Text hostPhrase(const Broker& broker)
 {
     if (!broker.nodeId) {
-        return sentence(CORE_TEXT("core", "the broker"));
+        return sentence(TR("the broker"));
     }
     if (broker.manifest == nullptr || broker.manifest->host.empty()) {
-        return sentence(CORE_TEXT("core", "broker %1"), {arg::number(*broker.nodeId)});
+        return sentence(TR("broker %1"), {arg::number(*broker.nodeId)});
     }
-    return sentence(CORE_TEXT("core", "broker %1 (%2)"),
-                    {arg::number(*broker.nodeId), arg::path(broker.manifest->host)});
+    return sentence(TR("broker %1 (%2)"), {arg::number(*broker.nodeId), arg::path(broker.manifest->host)});
 }
 
 Text requestSentence(const std::vector<Text>& hosts, const WantedFiles& wanted)
@@ -109,25 +108,23 @@ Text requestSentence(const std::vector<Text>& hosts, const WantedFiles& wanted)
     const std::vector<std::string> names = wanted.names();
     const TextArg host = arg::text(listPhrase(hosts, hosts.size()));
     if (names.empty()) {
-        return sentence(wanted.metadataLog
-                            ? CORE_TEXT("core", "Ask for the metadata log of %1. It can contain credentials.")
-                            : CORE_TEXT("core", "Ask for a file listing from %1 to see which files exist there."),
+        return sentence(wanted.metadataLog ? TR("Ask for the metadata log of %1. It can contain credentials.")
+                                           : TR("Ask for a file listing from %1 to see which files exist there."),
                         {host});
     }
 
     if (wanted.metadataLog && names.size() > 1) {
-        return sentence(CORE_TEXT("core", "Ask for the metadata log, %2 and other files from %1. The metadata log can "
-                                          "contain credentials."),
+        return sentence(TR("Ask for the metadata log, %2 and other files from %1. The metadata log can "
+                           "contain credentials."),
                         {host, arg::path(names.front())});
     }
 
     const Text files = names.size() == 1 ? sentence("%1", {arg::path(names.front())})
-                                         : sentence(CORE_TEXT("core", "%1 and others"), {arg::path(names.front())});
-    return sentence(
-        wanted.metadataLog
-            ? CORE_TEXT("core", "Ask for %2 and the metadata log from %1. The metadata log can contain credentials.")
-            : CORE_TEXT("core", "Ask for %2 from %1."),
-        {host, arg::text(files)});
+                                         : sentence(TR("%1 and others"), {arg::path(names.front())});
+    return sentence(wanted.metadataLog
+                        ? TR("Ask for %2 and the metadata log from %1. The metadata log can contain credentials.")
+                        : TR("Ask for %2 from %1."),
+                    {host, arg::text(files)});
 }
 
 class FileRequests {
@@ -237,7 +234,7 @@ private:
 
         TextArg size = arg::fileSize(bytes);
         size.key = kRequestedSize;
-        return bytes == 0 ? text : sentence(CORE_TEXT("core", "%1 The segments have {size}."), {arg::text(text), size});
+        return bytes == 0 ? text : sentence(TR("%1 The segments have {size}."), {arg::text(text), size});
     }
 
     std::vector<SharedRequest> sharedRequests() const

@@ -157,9 +157,8 @@ Finding findingOfDenied(const DeniedEntries& denied, std::uint32_t user, const s
 {
     // A repair of the copy would not help the broker.
     static constexpr FindingText kFixOnHost{
-        .fix = {.how = CORE_TEXT("core",
-                                 "On the broker's host, restore ownership and permissions for the broker's user.")},
-        .steps = {{CORE_TEXT("core", "On the broker's host, as root, give the files back to the broker's user."),
+        .fix = {.how = TR("On the broker's host, restore ownership and permissions for the broker's user.")},
+        .steps = {{TR("On the broker's host, as root, give the files back to the broker's user."),
                    "sudo chown -RH {user} {pathOnHost} && chmod -R u+rwX {pathOnHost}"}}};
 
     const OwnedEntry& first = denied.first;

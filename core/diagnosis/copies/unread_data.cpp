@@ -161,7 +161,7 @@ void addReadFailures(Coverage& coverage, const std::vector<ReadFailure>& failure
         const bool isOfArchive = failure.error.code != Errc::Unsupported;
         if (const bool isCutOff = failure.member && !failure.othersPresent; isCutOff && isOfArchive) {
             coverage.unreadable.push_back(
-                sentence(CORE_TEXT("core", "The archive is incomplete, and the rest was not sent. Ask for it again.")));
+                sentence(TR("The archive is incomplete, and the rest was not sent. Ask for it again.")));
         }
     }
     std::set<std::string> listed;

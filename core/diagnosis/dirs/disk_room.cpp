@@ -90,7 +90,7 @@ Text largestDiskUseText(const Case& subject, std::size_t logDir, const DiskRoom&
     const TextArg capacity = arg::fileSize(room.fileSystem.capacityBytes);
     const std::optional<DiskContents> contents = diskContentsOf(subject, logDir, context);
     if (!contents) {
-        return sentence(CORE_TEXT("core", "The disk size is %1."), {capacity});
+        return sentence(TR("The disk size is %1."), {capacity});
     }
 
     struct Part {
@@ -99,10 +99,10 @@ Text largestDiskUseText(const Case& subject, std::size_t logDir, const DiskRoom&
     };
     const DiskUse& use = contents->use;
     const Part parts[] = {
-        {use.topicBytes, CORE_TEXT("core", "Topics use %1 of the disk's %2.")},
-        {use.internalBytes, CORE_TEXT("core", "Internal topics use %1 of the disk's %2.")},
-        {use.space->serverLogBytes.value_or(0), CORE_TEXT("core", "Server logs use %1 of the disk's %2.")},
-        {use.space->otherBytes, CORE_TEXT("core", "Files other than the log segments use %1 of the disk's %2.")},
+        {use.topicBytes, TR("Topics use %1 of the disk's %2.")},
+        {use.internalBytes, TR("Internal topics use %1 of the disk's %2.")},
+        {use.space->serverLogBytes.value_or(0), TR("Server logs use %1 of the disk's %2.")},
+        {use.space->otherBytes, TR("Files other than the log segments use %1 of the disk's %2.")},
     };
     const Part& largest = *std::ranges::max_element(parts, {}, &Part::bytes);
     return sentence(largest.words, {arg::fileSize(largest.bytes), capacity});

@@ -161,24 +161,22 @@ Text correctionSentence(const std::optional<CorrectedIndexEntry>& entry)
     if (!entry) {
         return {};
     }
-    return sentence(CORE_TEXT("core", "The entry for offset %1 now points to position %2, not %3."),
+    return sentence(TR("The entry for offset %1 now points to position %2, not %3."),
                     {arg::offset(entry->offset.value), arg::byte(entry->position), arg::byte(entry->wrongPosition)});
 }
 
 Text whatChangeDid(const KnownChange& change)
 {
     const std::set<std::string> dirs(change.dirs.begin(), change.dirs.end());
-    const TextArg place =
-        arg::text(dirs.empty() ? sentence(CORE_TEXT("core", "the log directory")) : partitionDirsPhrase(dirs));
+    const TextArg place = arg::text(dirs.empty() ? sentence(TR("the log directory")) : partitionDirsPhrase(dirs));
     if (change.files == 0) {
-        return sentence(CORE_TEXT("core", "Accepted the loss in %1."), {place});
+        return sentence(TR("Accepted the loss in %1."), {place});
     }
     if (change.files == 1 && change.firstFile.ends_with("index") && change.verb != "clean") {
-        return sentence(CORE_TEXT("core", "Rebuilt %1 of %2."), {arg::path(change.firstFile), place});
+        return sentence(TR("Rebuilt %1 of %2."), {arg::path(change.firstFile), place});
     }
-    return {{CORE_TEXT_N("core", "Changed %n files in %1."), "Changed %n file in %1."},
-            {place},
-            static_cast<std::int64_t>(change.files)};
+    return {
+        {TR_N("Changed %n files in %1."), "Changed %n file in %1."}, {place}, static_cast<std::int64_t>(change.files)};
 }
 
 PastRepair pastRepairOf(const KnownChange& change, std::span<const JournaledReplica> replicas)
@@ -193,7 +191,7 @@ PastRepair pastRepairOf(const KnownChange& change, std::span<const JournaledRepl
                 saved.add(entry);
             }
             if (entry.state == RecordState::Misindexed && entry.after == StateAfter::Saved && !entry.offsets.empty()) {
-                failing.push_back(sentence(CORE_TEXT("core", "%1 of %2"),
+                failing.push_back(sentence(TR("%1 of %2"),
                                            {arg::text(offsetsPhrase(entry.offsets)), arg::path(replica.records.name)}));
             }
         }
@@ -201,10 +199,9 @@ PastRepair pastRepairOf(const KnownChange& change, std::span<const JournaledRepl
     return {.time = {change.startedMs},
             .problems = change.memory != nullptr ? change.memory->problems : std::vector<std::string>(),
             .done = whatChangeDid(change),
-            .outage = failing.empty()
-                          ? Text()
-                          : sentence(CORE_TEXT("core", "Until the repair, fetches could fail or stall at %1."),
-                                     {arg::text(listPhrase(failing))}),
+            .outage = failing.empty() ? Text()
+                                      : sentence(TR("Until the repair, fetches could fail or stall at %1."),
+                                                 {arg::text(listPhrase(failing))}),
             .savedRecords = saved.count};
 }
 

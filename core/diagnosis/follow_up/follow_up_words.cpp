@@ -20,30 +20,28 @@ struct AftermathWords {
     const char* nextAdvice;
 };
 
-constexpr const char* kAskProducers = CORE_TEXT("core", "Ask the owners of the producers whether records are missing.");
-constexpr const char* kSendAgain =
-    CORE_TEXT("core", "If the producers still have the records, they can send them again.");
+constexpr const char* kAskProducers = TR("Ask the owners of the producers whether records are missing.");
+constexpr const char* kSendAgain = TR("If the producers still have the records, they can send them again.");
 
 constexpr auto kAftermathWords = std::to_array<AftermathWords>({
-    {Aftermath::Lost, CORE_TEXT("core", "The partition has lost %1."), CORE_TEXT("core", "Lost: %1 of %2."),
-     CORE_TEXT("core", "Tell the owners of the topic which records are lost."), kSendAgain},
-    {Aftermath::LostOnThisReplica, CORE_TEXT("core", "This replica has lost %1."),
-     CORE_TEXT("core", "Lost, unless another replica has them: %1 of %2."), kAskProducers, kSendAgain},
-    {Aftermath::ProbablyLost, CORE_TEXT("core", "The partition has probably lost %1."),
-     CORE_TEXT("core", "Probably lost: %1 of %2."), kAskProducers, kSendAgain},
-    {Aftermath::MaybeKeysWithoutValue, CORE_TEXT("core", "The keys of %1 may have no value left."),
-     CORE_TEXT("core", "The keys of %1 of %2 may have no value left, because the log cleaner kept these aborted "
-                       "records in place of the committed ones. Consumers may also have read them."),
-     CORE_TEXT("core", "Export these records to get their keys, before the log cleaner removes them too."),
-     CORE_TEXT("core", "Ask the owners of the producers to send the current values of those keys again.")},
-    {Aftermath::MaybeSkipped, CORE_TEXT("core", "Consumers may have skipped %1."),
-     CORE_TEXT("core", "Consumers may have skipped %1 of %2."),
-     CORE_TEXT("core", "Ask the owners of the consumers whether records are missing."),
-     CORE_TEXT("core", "If so, send them an export of these records.")},
-    {Aftermath::MaybeReadThoughAborted, CORE_TEXT("core", "Consumers may have read %1 from aborted transactions."),
-     CORE_TEXT("core", "Consumers may have read %1 from aborted transactions of %2."),
-     CORE_TEXT("core", "Ask the owners of the consumers whether they have processed aborted records."),
-     CORE_TEXT("core", "If so, send them an export of these records.")},
+    {Aftermath::Lost, TR("The partition has lost %1."), TR("Lost: %1 of %2."),
+     TR("Tell the owners of the topic which records are lost."), kSendAgain},
+    {Aftermath::LostOnThisReplica, TR("This replica has lost %1."),
+     TR("Lost, unless another replica has them: %1 of %2."), kAskProducers, kSendAgain},
+    {Aftermath::ProbablyLost, TR("The partition has probably lost %1."), TR("Probably lost: %1 of %2."), kAskProducers,
+     kSendAgain},
+    {Aftermath::MaybeKeysWithoutValue, TR("The keys of %1 may have no value left."),
+     TR("The keys of %1 of %2 may have no value left, because the log cleaner kept these aborted "
+        "records in place of the committed ones. Consumers may also have read them."),
+     TR("Export these records to get their keys, before the log cleaner removes them too."),
+     TR("Ask the owners of the producers to send the current values of those keys again.")},
+    {Aftermath::MaybeSkipped, TR("Consumers may have skipped %1."), TR("Consumers may have skipped %1 of %2."),
+     TR("Ask the owners of the consumers whether records are missing."),
+     TR("If so, send them an export of these records.")},
+    {Aftermath::MaybeReadThoughAborted, TR("Consumers may have read %1 from aborted transactions."),
+     TR("Consumers may have read %1 from aborted transactions of %2."),
+     TR("Ask the owners of the consumers whether they have processed aborted records."),
+     TR("If so, send them an export of these records.")},
 });
 
 /// The records of some follow-ups that have one aftermath.
@@ -84,7 +82,7 @@ struct AftermathSum {
         for (const OffsetSpan& span : offsets.spans()) {
             ranges.push_back(offsetsPhrase(OffsetSet({span})));
         }
-        return sentence(CORE_TEXT("core", "%1 (%2)"), {arg::path(name), arg::text(listPhrase(ranges, mostRanges))});
+        return sentence(TR("%1 (%2)"), {arg::path(name), arg::text(listPhrase(ranges, mostRanges))});
     }
 };
 
@@ -124,7 +122,7 @@ Text wholeLogsSentence(std::span<const FollowUp> followUps)
         }
     }
     return partitions.empty() ? Text()
-                              : sentence(CORE_TEXT("core", "Lost: all earlier records of %1. Their number is unknown."),
+                              : sentence(TR("Lost: all earlier records of %1. Their number is unknown."),
                                          {arg::text(partitionDirsPhrase(partitions))});
 }
 
@@ -144,7 +142,7 @@ Text openEndsSentence(std::span<const FollowUp> followUps)
     if (partitions.size() == 1) {
         return openEndSentence(*partitions.begin(), lowest);
     }
-    return sentence(CORE_TEXT("core", "Possibly lost: an unknown number of records at the end of %1."),
+    return sentence(TR("Possibly lost: an unknown number of records at the end of %1."),
                     {arg::text(partitionDirsPhrase(partitions))});
 }
 
@@ -171,26 +169,24 @@ const char* eventPatternOf(FollowUp::Source source)
 {
     switch (source) {
     case FollowUp::Source::Repair:
-        return CORE_TEXT("core", "Repaired on %1.");
+        return TR("Repaired on %1.");
     case FollowUp::Source::EarlierArchive:
-        return CORE_TEXT("core", "The files of %1 show acknowledged records that are gone.");
+        return TR("The files of %1 show acknowledged records that are gone.");
     case FollowUp::Source::ServerLog:
-        return CORE_TEXT("core", "Truncated at or before the startup of %1.");
+        return TR("Truncated at or before the startup of %1.");
     case FollowUp::Source::OlderFiles:
         break;
     }
-    return CORE_TEXT("core", "The only replica is on a broker whose files of %1 lack its last writes, as after a "
-                             "restore from a snapshot or a power failure.");
+    return TR("The only replica is on a broker whose files of %1 lack its last writes, as after a "
+              "restore from a snapshot or a power failure.");
 }
 
 } // namespace
 
 Text permanentLossSentence(AffectedTotal total)
 {
-    constexpr Sentence kCounted{CORE_TEXT_N("core", "%n records are permanently lost."),
-                                "%n record is permanently lost."};
-    constexpr Sentence kAtMost{CORE_TEXT_N("core", "Up to %n records are permanently lost."),
-                               "Up to %n record is permanently lost."};
+    constexpr Sentence kCounted{TR_N("%n records are permanently lost."), "%n record is permanently lost."};
+    constexpr Sentence kAtMost{TR_N("Up to %n records are permanently lost."), "Up to %n record is permanently lost."};
     return {total.bound == CountBound::UpTo ? kAtMost : kCounted, {}, total.count};
 }
 
@@ -199,7 +195,7 @@ Text beyondTotalSentence(std::span<const FollowUp> followUps)
     const auto hasOpenEnd = [](const FollowUp& each) { return each.records.openEnd.has_value(); };
     const auto hasCount = [](const FollowUp& each) { return !each.records.entries.empty(); };
     const bool isOpen = std::ranges::any_of(followUps, hasOpenEnd) && std::ranges::any_of(followUps, hasCount);
-    return sentence(isOpen ? CORE_TEXT("core", "Later records may be lost too.") : "");
+    return sentence(isOpen ? TR("Later records may be lost too.") : "");
 }
 
 Text followUpTotal(std::span<const FollowUp> followUps)
@@ -214,9 +210,9 @@ Text followUpTotal(std::span<const FollowUp> followUps)
         return wholeLogsSentence(followUps);
     }
     if (total.count == 0) {
-        return sentence(followUps.empty() ? "" : CORE_TEXT("core", "Records may have been lost."));
+        return sentence(followUps.empty() ? "" : TR("Records may have been lost."));
     }
-    return {{CORE_TEXT_N("core", "%n records need a follow-up."), "%n record needs a follow-up."}, {}, total.count};
+    return {{TR_N("%n records need a follow-up."), "%n record needs a follow-up."}, {}, total.count};
 }
 
 Text followUpHeadline(const FollowUp& followUp)
@@ -230,10 +226,9 @@ Text followUpHeadline(const FollowUp& followUp)
 Text followUpEvent(const FollowUp& followUp)
 {
     if (followUp.source == FollowUp::Source::EarlierArchive && !followUp.time) {
-        return sentence(CORE_TEXT("core", "An earlier check shows records that are gone."));
+        return sentence(TR("An earlier check shows records that are gone."));
     }
-    const TextArg day =
-        followUp.time ? arg::name(dayOfFollowUp(followUp)) : arg::text(sentence(CORE_TEXT("core", "an unknown date")));
+    const TextArg day = followUp.time ? arg::name(dayOfFollowUp(followUp)) : arg::text(sentence(TR("an unknown date")));
     return sentence(eventPatternOf(followUp.source), {day});
 }
 
@@ -255,7 +250,7 @@ Text exportedRecords(std::span<const FollowUp> followUps, std::size_t mostRanges
     // No file of the broker shows whether the export was made.
     const AftermathSum sum(exported, Aftermath::Lost);
     return sum.total.count == 0 ? Text()
-                                : sentence(CORE_TEXT("core", "Exported first, if the steps were followed: %1 of %2."),
+                                : sentence(TR("Exported first, if the steps were followed: %1 of %2."),
                                            {sum.records(), arg::text(sum.place(mostRanges))});
 }
 
@@ -281,7 +276,7 @@ std::vector<Text> followUpLines(std::span<const FollowUp> followUps)
     std::vector<Text> lines;
     for (const auto& [event, ofEvent] : byEvent) {
         if (lines.size() == kMostLines) {
-            lines.push_back(sentence(CORE_TEXT("core", "The report also lists the earlier follow-ups.")));
+            lines.push_back(sentence(TR("The report also lists the earlier follow-ups.")));
             break;
         }
         // Whoever ran a repair has read its plan. Any other event is news, and needs a next step. So do keys that

@@ -31,8 +31,8 @@ Text destroyedEndSentence(const AffectedPartition& partition)
 
     const TextArg name = arg::path(partition.name);
     Text destroyed =
-        sentence(CORE_TEXT("core", "The crash has destroyed offsets %2 to at least %3 in this replica of "
-                                   "%1. They may have been acknowledged."),
+        sentence(TR("The crash has destroyed offsets %2 to at least %3 in this replica of "
+                    "%1. They may have been acknowledged."),
                  {name, arg::offset(offsets.first().value), arg::offset(offsets.spans().back().to.value - 1)});
     if (partition.assumesCrash) {
         destroyed = assumingCrash(destroyed);
@@ -43,9 +43,7 @@ Text destroyedEndSentence(const AffectedPartition& partition)
     }
     return followedBy(
         destroyed,
-        Text{{CORE_TEXT_N(
-                  "core",
-                  "Until a repair or a start, %n of them can be exported with seglens records --filter corrupt."),
+        Text{{TR_N("Until a repair or a start, %n of them can be exported with seglens records --filter corrupt."),
               "Until a repair or a start, %n of them can be exported with seglens records --filter corrupt."},
              {},
              readable});

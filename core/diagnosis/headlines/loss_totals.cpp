@@ -14,19 +14,17 @@ namespace {
 Sentence lostTotalPattern(bool hasCorrupt, bool hasMissing, bool isExact)
 {
     if (hasCorrupt && !hasMissing) {
-        return isExact ? Sentence{CORE_TEXT_N("core", "%n records of %1 are corrupt."), "%n record of %1 is corrupt."}
-                       : Sentence{CORE_TEXT_N("core", "Up to %n records of %1 are corrupt."),
-                                  "Up to %n record of %1 is corrupt."};
+        return isExact ? Sentence{TR_N("%n records of %1 are corrupt."), "%n record of %1 is corrupt."}
+                       : Sentence{TR_N("Up to %n records of %1 are corrupt."), "Up to %n record of %1 is corrupt."};
     }
     if (hasMissing && !hasCorrupt) {
-        return isExact ? Sentence{CORE_TEXT_N("core", "%n records of %1 are missing."), "%n record of %1 is missing."}
-                       : Sentence{CORE_TEXT_N("core", "Up to %n records of %1 are missing."),
-                                  "Up to %n record of %1 is missing."};
+        return isExact ? Sentence{TR_N("%n records of %1 are missing."), "%n record of %1 is missing."}
+                       : Sentence{TR_N("Up to %n records of %1 are missing."), "Up to %n record of %1 is missing."};
     }
-    return isExact ? Sentence{CORE_TEXT_N("core", "%n records of %1 are missing or corrupt."),
-                              "%n record of %1 is missing or corrupt."}
-                   : Sentence{CORE_TEXT_N("core", "Up to %n records of %1 are missing or corrupt."),
-                              "Up to %n record of %1 is missing or corrupt."};
+    return isExact
+               ? Sentence{TR_N("%n records of %1 are missing or corrupt."), "%n record of %1 is missing or corrupt."}
+               : Sentence{TR_N("Up to %n records of %1 are missing or corrupt."),
+                          "Up to %n record of %1 is missing or corrupt."};
 }
 
 } // namespace
@@ -63,14 +61,14 @@ Text misindexedTotalSentence(const Assessment& assessment, const Incident& incid
     if (!skips || all.count <= skips->records) {
         return {};
     }
-    return sentenceAboutFigure(CORE_TEXT("core", "In total, wrong indexes put %1 of %2 at risk."), all);
+    return sentenceAboutFigure(TR("In total, wrong indexes put %1 of %2 at risk."), all);
 }
 
 Text lackedTotalSentence(const FigureSum& lacked)
 {
-    constexpr Sentence kExact{CORE_TEXT_N("core", "%n records of %1 are missing or corrupt on a replica."),
+    constexpr Sentence kExact{TR_N("%n records of %1 are missing or corrupt on a replica."),
                               "%n record of %1 is missing or corrupt on a replica."};
-    constexpr Sentence kAtMost{CORE_TEXT_N("core", "Up to %n records of %1 are missing or corrupt on a replica."),
+    constexpr Sentence kAtMost{TR_N("Up to %n records of %1 are missing or corrupt on a replica."),
                                "Up to %n record of %1 is missing or corrupt on a replica."};
     return {lacked.isUpperBound() ? kAtMost : kExact, {arg::text(lossPlacePhrase(lacked))}, lacked.count};
 }

@@ -184,7 +184,7 @@ Text logDirsTakenForOneBroker(const Case& subject, const Broker& broker)
         names.insert(lastName(subject.logDirs()[i].directory->displayPath("")));
     }
     if (names.size() < broker.logDirs.size()) {
-        return sentence(CORE_TEXT("core", "these log directories"));
+        return sentence(TR("these log directories"));
     }
     return namesPhrase({names.begin(), names.end()});
 }

@@ -46,9 +46,9 @@ Text totalOfUnpurgedBytes(std::uint64_t bytes, const Assessment& assessment)
 {
     // The sizes come from the listing, so they are a part of what was read only if everything was.
     if (!assessment.verdict.complete || bytes > assessment.scanned.bytes) {
-        return sentence(CORE_TEXT("core", "Processed records of repartition topics take %1."), {arg::fileSize(bytes)});
+        return sentence(TR("Processed records of repartition topics take %1."), {arg::fileSize(bytes)});
     }
-    return sentence(CORE_TEXT("core", "Processed records of repartition topics take %1 of the %2 in these logs."),
+    return sentence(TR("Processed records of repartition topics take %1 of the %2 in these logs."),
                     {arg::fileSize(bytes), arg::fileSize(assessment.scanned.bytes)});
 }
 
@@ -58,13 +58,12 @@ Text totalOfNote(const CaseIncident& note, const Assessment& assessment)
 {
     const Finding& cause = assessment.findings[note.first.cause];
     if (isAmong(cause.id, kShortLivedProducers)) {
-        return totalOfPartitions(CORE_TEXT("core", "%1 partitions keep the state of %2 short-lived producers."),
+        return totalOfPartitions(TR("%1 partitions keep the state of %2 short-lived producers."),
                                  sumOfFact("producers", note, assessment));
     }
     if (isAmong(cause.id, kLongAbortedRun)) {
-        return totalOfPartitions(
-            CORE_TEXT("core", "%1 partitions have long runs of aborted records, at least %2 records in all."),
-            sumOfFact("records", note, assessment));
+        return totalOfPartitions(TR("%1 partitions have long runs of aborted records, at least %2 records in all."),
+                                 sumOfFact("records", note, assessment));
     }
     if (isAmong(cause.id, kUnpurgedRepartition)) {
         return totalOfUnpurgedBytes(static_cast<std::uint64_t>(sumOfFact("bytes", note, assessment).ofReplicas),

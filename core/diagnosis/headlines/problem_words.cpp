@@ -65,8 +65,7 @@ public:
             return {title, {discard, lostSentence(LostWording::WithPlace)}};
         }
         if (discarded_.count == 0 && harm_ == ProblemHarm::ImminentLoss && cause_.has(Trait::SpreadsIfLeader)) {
-            const Text spreads =
-                sentence(CORE_TEXT("core", "Its election makes the other replicas delete their copies too."));
+            const Text spreads = sentence(TR("Its election makes the other replicas delete their copies too."));
             return {followedBy(withLostRecords(title), spreads)};
         }
         if (discarded_.count == 0 || (harm_ != ProblemHarm::ImminentLoss && harm_ != ProblemHarm::RiskOfLoss)) {
@@ -119,25 +118,25 @@ private:
     {
         const bool isHeld = isAmong(cause_.id, kHeldSegments);
         if (!cause_.isOfRunningBroker) {
-            const Text warning = sentence(CORE_TEXT(
-                "core", "If the broker still runs, do not stop it: deleted records can probably be rescued."));
+            const Text warning =
+                sentence(TR("If the broker still runs, do not stop it: deleted records can probably be rescued."));
             return {followedBy(withLostRecords(title), warning), {discardSentence(discarded_)}};
         }
 
         const std::int64_t deleted = std::max(missing_.count, isHeld ? 0 : incident_.first.harm.records);
         const bool isCounted = areAllHeldFilesCounted();
         if (isCounted && isHeld && lost_.count > deleted) { // only the files beside the segments tell their offsets
-            return {{{CORE_TEXT_N("core", "Do not stop the broker: up to %n deleted records can probably be rescued."),
+            return {{{TR_N("Do not stop the broker: up to %n deleted records can probably be rescued."),
                       "Do not stop the broker: up to %n deleted record can probably be rescued."},
                      {},
                      lost_.count},
                     {title, discardSentence(discarded_)}};
         }
         if (deleted == 0 || !isCounted) {
-            return {sentence(CORE_TEXT("core", "Do not stop the broker: deleted records can probably be rescued.")),
+            return {sentence(TR("Do not stop the broker: deleted records can probably be rescued.")),
                     {title, discardSentence(discarded_)}};
         }
-        return {{{CORE_TEXT_N("core", "Do not stop the broker: %n deleted records can probably be rescued."),
+        return {{{TR_N("Do not stop the broker: %n deleted records can probably be rescued."),
                   "Do not stop the broker: %n deleted record can probably be rescued."},
                  {},
                  deleted},
@@ -183,16 +182,15 @@ private:
             inBoth += commonOffsets(missing, each->discard.offsets).size();
         }
         if (inBoth >= missing_.count) {
-            const Sentence corrupt{CORE_TEXT_N("core", "%n of them are corrupt."), "%n of them is corrupt."};
-            const Sentence lost{CORE_TEXT_N("core", "%n of them are corrupt, and lost unless you have a backup."),
+            const Sentence corrupt{TR_N("%n of them are corrupt."), "%n of them is corrupt."};
+            const Sentence lost{TR_N("%n of them are corrupt, and lost unless you have a backup."),
                                 "%n of them is corrupt, and lost unless you have a backup."};
             return {followedBy(discard, Text{isLossFinal() ? lost : corrupt, {}, missing_.count}), {destroyed}};
         }
 
-        const Text more =
-            sentence(discarded_.isUpperBound() ? CORE_TEXT("core", "A start without the repair discards up to %1 more.")
-                                               : CORE_TEXT("core", "A start without the repair discards %1 more."),
-                     {arg::count(discarded_.count - inBoth)});
+        const Text more = sentence(discarded_.isUpperBound() ? TR("A start without the repair discards up to %1 more.")
+                                                             : TR("A start without the repair discards %1 more."),
+                                   {arg::count(discarded_.count - inBoth)});
         const Text lost = lostSentence(LostWording::WithPlace);
         return {discarded_.count > inBoth ? followedBy(lost, more) : lost, {destroyed}};
     }
@@ -294,7 +292,7 @@ void wordProblem(CaseIncident& incident, const Assessment& assessment, const Aff
                          hasWholeName(english(incident.why.front()), partition.text) || own.partitions.size() < 2 ||
                          incident.repeats.empty();
     if (!isNamed) {
-        incident.why.front() = sentence(CORE_TEXT("core", "%1: %2"), {partition, arg::text(incident.why.front())});
+        incident.why.front() = sentence(TR("%1: %2"), {partition, arg::text(incident.why.front())});
     }
 
     words.figures.push_back(incident.index == 0 ? misindexedTotalSentence(assessment, incident.first) : Text());
@@ -323,7 +321,7 @@ void tellDestroyedEnds(Assessment& assessment)
         std::erase(sentences, Text());
         if (sentences.size() > kMostOfIncident) {
             sentences.resize(kMostOfIncident - 1);
-            sentences.push_back(sentence(CORE_TEXT("core", "More replicas are affected in the same way.")));
+            sentences.push_back(sentence(TR("More replicas are affected in the same way.")));
         }
         const auto afterProof = incident.why.begin() + (incident.why.empty() ? 0 : 1);
         incident.why.insert(afterProof, sentences.begin(), sentences.end());
@@ -361,8 +359,7 @@ Text asQuestionIfAssumed(const Text& title, const Finding& cause)
 {
     const AssumptionRow* const assumed = questionAbout(cause.assumes);
     const std::optional<Text> question = assumed != nullptr ? boundText({assumed->question}, cause) : std::nullopt;
-    return question ? sentence(CORE_TEXT("core", "%1 If so, %2"), {arg::text(*question), arg::afterComma(title)})
-                    : title;
+    return question ? sentence(TR("%1 If so, %2"), {arg::text(*question), arg::afterComma(title)}) : title;
 }
 
 void describeIncidents(Assessment& assessment)

@@ -30,20 +30,15 @@ struct SourceWords {
 };
 
 constexpr auto kSourceWords = std::to_array<SourceWords>({
-    {BrokerSource::Stopped, {CORE_TEXT_N("core", "%n stopped brokers"), "%n stopped broker"}, nullptr},
-    {BrokerSource::RunningHere,
-     {CORE_TEXT_N("core", "%n running brokers"), "%n running broker"},
-     CORE_TEXT("core", "%1 running")},
+    {BrokerSource::Stopped, {TR_N("%n stopped brokers"), "%n stopped broker"}, nullptr},
+    {BrokerSource::RunningHere, {TR_N("%n running brokers"), "%n running broker"}, TR("%1 running")},
     {BrokerSource::LiveCopy,
-     {CORE_TEXT_N("core", "%n brokers copied while running"), "%n broker copied while running"},
-     CORE_TEXT("core", "%1 copied while running")},
-    {BrokerSource::Crashed,
-     {CORE_TEXT_N("core", "%n crashed brokers"), "%n crashed broker"},
-     CORE_TEXT("core", "%1 crashed")},
+     {TR_N("%n brokers copied while running"), "%n broker copied while running"},
+     TR("%1 copied while running")},
+    {BrokerSource::Crashed, {TR_N("%n crashed brokers"), "%n crashed broker"}, TR("%1 crashed")},
     {BrokerSource::CrashedOrCopied,
-     {CORE_TEXT_N("core", "%n brokers (crashed or copied while running)"),
-      "%n broker (crashed or copied while running)"},
-     CORE_TEXT("core", "%1 crashed or copied while running")},
+     {TR_N("%n brokers (crashed or copied while running)"), "%n broker (crashed or copied while running)"},
+     TR("%1 crashed or copied while running")},
 });
 
 Text brokersBySourcePhrase(std::int64_t brokers, const std::map<BrokerSource, std::int64_t>& bySource)
@@ -60,10 +55,10 @@ Text brokersBySourcePhrase(std::int64_t brokers, const std::map<BrokerSource, st
     for (const SourceWords& words : kSourceWords) {
         if (words.some != nullptr && bySource.contains(words.source)) {
             const Text some = sentence(words.some, {arg::count(bySource.at(words.source))});
-            list = list.empty() ? some : sentence(CORE_TEXT("core", "%1, %2"), {arg::text(list), arg::text(some)});
+            list = list.empty() ? some : sentence(TR("%1, %2"), {arg::text(list), arg::text(some)});
         }
     }
-    return sentence(CORE_TEXT("core", "%1 brokers (%2)"), {arg::count(brokers), arg::text(list)});
+    return sentence(TR("%1 brokers (%2)"), {arg::count(brokers), arg::text(list)});
 }
 
 bool isOnlyAfterCrash(const CaseIncident& incident, std::span<const Finding> findings)
@@ -145,7 +140,7 @@ bool answerChangesWhatToDo(const CaseIncident& incident)
 
 Text twoSentences(const Text& first, const Text& second)
 {
-    return sentence(CORE_TEXT("core", "%1 %2"), {arg::text(first), arg::text(second)});
+    return sentence(TR("%1 %2"), {arg::text(first), arg::text(second)});
 }
 
 /// Words the question about one incident.
@@ -180,7 +175,7 @@ public:
         // the one that would truncate is not among those asked about.
         asked.meanwhile = objectionHeadlines(assessment_.startPermission);
         if (asked.meanwhile.empty() || !assessment_.lossIfRunning.empty()) {
-            asked.meanwhile = sentence(CORE_TEXT("core", "Do not start any broker yet."));
+            asked.meanwhile = sentence(TR("Do not start any broker yet."));
         }
 
         // The title is that of only the worst of the problems that were joined.
@@ -215,31 +210,29 @@ private:
     {
         const TextArgs names{arg::text(brokers_.names)};
         if (brokers_.count == 1) {
-            asked.question = sentence(CORE_TEXT("core", "Was %1 running throughout the copy?"), names);
-            asked.yes = sentence(CORE_TEXT("core", "Yes, it was running"));
-            asked.no = sentence(CORE_TEXT("core", "No, it was down"));
+            asked.question = sentence(TR("Was %1 running throughout the copy?"), names);
+            asked.yes = sentence(TR("Yes, it was running"));
+            asked.no = sentence(TR("No, it was down"));
             return;
         }
 
         const bool areTwo = brokers_.count == 2;
-        asked.question = sentence(areTwo ? CORE_TEXT("core", "Were %1 both running throughout the copy?")
-                                         : CORE_TEXT("core", "Were %1 all running throughout the copy?"),
+        asked.question = sentence(areTwo ? TR("Were %1 both running throughout the copy?")
+                                         : TR("Were %1 all running throughout the copy?"),
                                   names);
-        asked.yes =
-            sentence(areTwo ? CORE_TEXT("core", "Yes, both were running") : CORE_TEXT("core", "Yes, all were running"));
-        asked.no = sentence(CORE_TEXT("core", "No, at least one was down"));
+        asked.yes = sentence(areTwo ? TR("Yes, both were running") : TR("Yes, all were running"));
+        asked.no = sentence(TR("No, at least one was down"));
     }
 
     Text reason() const
     {
-        Text alike =
-            sentence(CORE_TEXT("core", "The files look the same after a crash and in a copy of a running broker."));
+        Text alike = sentence(TR("The files look the same after a crash and in a copy of a running broker."));
         if (partitions_.empty()) {
             return alike;
         }
         const char* const pattern = incident_.first.severity == Severity::Loss && partitions_.size() == 1
-                                        ? CORE_TEXT("core", "%1 lacks records on %2.")
-                                        : CORE_TEXT("core", "The files of %1 are inconsistent on %2.");
+                                        ? TR("%1 lacks records on %2.")
+                                        : TR("The files of %1 are inconsistent on %2.");
         return twoSentences(sentence(pattern, {arg::text(partitionDirsPhrase(partitions_)), arg::text(brokers_.names)}),
                             alike);
     }
@@ -252,19 +245,18 @@ private:
         }
         const bool hasReadAll = assessment_.verdict.complete;
         if (hasReadAll && isAtLeast(incident_.first.severity, Severity::Loss) && !hasOtherLoss()) {
-            return sentence(CORE_TEXT("core", "Nothing is lost."));
+            return sentence(TR("Nothing is lost."));
         }
         const auto isOtherProblem = [this](const CaseIncident& other) { return holdsEitherWay(other); };
         if (hasReadAll && std::ranges::none_of(assessment_.incidents, isOtherProblem)) {
-            return sentence(CORE_TEXT("core", "Nothing is wrong."));
+            return sentence(TR("Nothing is wrong."));
         }
-        Text ofCopying = sentence(CORE_TEXT("core", "These differences only result from the copying."));
+        Text ofCopying = sentence(TR("These differences only result from the copying."));
         const auto isOtherLoss = [this](const CaseIncident& other) {
             return holdsEitherWay(other) && other.first.severity == Severity::Loss;
         };
         if (std::ranges::any_of(assessment_.incidents, isOtherLoss)) {
-            return twoSentences(ofCopying,
-                                sentence(CORE_TEXT("core", "A separate problem loses data with either answer.")));
+            return twoSentences(ofCopying, sentence(TR("A separate problem loses data with either answer.")));
         }
         return ofCopying;
     }
@@ -306,10 +298,10 @@ Text brokersPhrase(const Case& subject, std::span<const BrokerSource> sources)
         }
     }
     if (brokers + controllers == 0) {
-        return sentence(CORE_TEXT("core", "Files without their log directory"));
+        return sentence(TR("Files without their log directory"));
     }
 
-    Text ofControllers{{CORE_TEXT_N("core", "%n controllers"), "%n controller"}, {}, controllers};
+    Text ofControllers{{TR_N("%n controllers"), "%n controller"}, {}, controllers};
     if (brokers == 0) {
         return ofControllers;
     }
@@ -317,12 +309,12 @@ Text brokersPhrase(const Case& subject, std::span<const BrokerSource> sources)
     if (controllers == 0) {
         return ofBrokers;
     }
-    return sentence(CORE_TEXT("core", "%1 and %2"), {arg::text(ofBrokers), arg::text(ofControllers)});
+    return sentence(TR("%1 and %2"), {arg::text(ofBrokers), arg::text(ofControllers)});
 }
 
 Text SourceQuestion::asMessage() const
 {
-    return sentence(CORE_TEXT("core", "%1 If so, %2 If not, or if you are not sure, %3 %4"),
+    return sentence(TR("%1 If so, %2 If not, or if you are not sure, %3 %4"),
                     {arg::text(question), arg::afterComma(ifYes), arg::afterComma(ifNo), arg::text(meanwhile)});
 }
 
@@ -342,8 +334,7 @@ BrokerNamer brokerNamerOf(const Case& subject)
 
         // A partition dir that was copied alone shows no node ID.
         if (nodes.size() < brokers.size()) {
-            const char* const names =
-                brokers.size() == 1 ? CORE_TEXT("core", "the broker") : CORE_TEXT("core", "the brokers");
+            const char* const names = brokers.size() == 1 ? TR("the broker") : TR("the brokers");
             return QuestionedBrokers{.names = sentence(names), .count = brokers.size()};
         }
         return QuestionedBrokers{.names = nodesPhrase({nodes.begin(), nodes.end()}), .count = nodes.size()};
@@ -360,31 +351,29 @@ void askForSource(Assessment& assessment, const BrokerNamer& nameBrokers)
     incident.ifCrashed = incident.title;
     incident.first.isQuestion = answerChangesWhatToDo(incident);
     if (!incident.first.isQuestion) {
-        incident.why.push_back(
-            sentence(CORE_TEXT("core", "Copying a running broker has the same effect, and needs no other steps.")));
+        incident.why.push_back(sentence(TR("Copying a running broker has the same effect, and needs no other steps.")));
         return;
     }
 
     // Programs that list the incidents by their titles must not state a loss either.
     assessment.question = std::make_shared<SourceQuestion>(QuestionWriter(assessment, incident, nameBrokers).write());
-    incident.title = sentence(CORE_TEXT("core", "%1 If not, %2"),
-                              {arg::text(assessment.question->question), arg::afterComma(incident.ifCrashed)});
+    incident.title =
+        sentence(TR("%1 If not, %2"), {arg::text(assessment.question->question), arg::afterComma(incident.ifCrashed)});
 }
 
 std::vector<Text> answerSentences(const SourceQuestion& question, CrashSteps steps)
 {
-    const char* const yes = question.isOfHosts ? CORE_TEXT("core", "Yes: %1 Check again there with --source live-copy.")
-                                               : CORE_TEXT("core", "Yes: %1 Add --source live-copy.");
-    const char* no = CORE_TEXT("core", "No, or not sure: %1");
-    const char* howToGoOn = CORE_TEXT("core", "Add --source crashed to get the steps.");
+    const char* const yes = question.isOfHosts ? TR("Yes: %1 Check again there with --source live-copy.")
+                                               : TR("Yes: %1 Add --source live-copy.");
+    const char* no = TR("No, or not sure: %1");
+    const char* howToGoOn = TR("Add --source crashed to get the steps.");
     if (steps == CrashSteps::Below) {
-        howToGoOn = CORE_TEXT("core", "Follow the steps under \"If no\".");
+        howToGoOn = TR("Follow the steps under \"If no\".");
     } else if (question.isOfHosts) {
-        howToGoOn =
-            CORE_TEXT("core", "Check again there with --source crashed, and merge the results to get the steps.");
+        howToGoOn = TR("Check again there with --source crashed, and merge the results to get the steps.");
     } else if (steps == CrashSteps::AfterCommonOnes) {
-        no = CORE_TEXT("core", "No, or not sure: %1 Add --source crashed.");
-        howToGoOn = CORE_TEXT("core", "The steps below hold with either answer.");
+        no = TR("No, or not sure: %1 Add --source crashed.");
+        howToGoOn = TR("The steps below hold with either answer.");
     }
     return {sentence(yes, {arg::afterComma(question.ifYes)}), sentence(no, {arg::afterComma(question.ifNo)}),
             twoSentences(question.meanwhile, sentence(howToGoOn))};
@@ -425,17 +414,16 @@ std::vector<Step> stepsBeforeAnswer(const Assessment& assessment)
         shown.insert(shown.end(), request, assessment.steps.end());
     } else if (!waiting.empty()) {
         std::erase_if(shown, [](const Step& step) { return step.kind == StepSpec::Check; });
-        shown.emplace_back(
-            Action{.advice = sentence(CORE_TEXT("core", "Answer the question to get the remaining steps.")),
-                   .kind = StepSpec::Check,
-                   .incidents = {waiting.begin(), waiting.end()}});
+        shown.emplace_back(Action{.advice = sentence(TR("Answer the question to get the remaining steps.")),
+                                  .kind = StepSpec::Check,
+                                  .incidents = {waiting.begin(), waiting.end()}});
     }
     return shown;
 }
 
 Text assumingCrash(const Text& statement)
 {
-    return sentence(CORE_TEXT("core", "If the broker crashed, %1"), {arg::afterComma(statement)});
+    return sentence(TR("If the broker crashed, %1"), {arg::afterComma(statement)});
 }
 
 std::vector<Step> stepsToOffer(const Assessment& assessment, const CaseIncident& incident)

@@ -95,7 +95,7 @@ Text unverifiedGapsClause(std::uint64_t partitions)
     if (partitions == 0) {
         return {};
     }
-    return {{CORE_TEXT_N("core", "The gaps in %n compacted partitions cannot be verified."),
+    return {{TR_N("The gaps in %n compacted partitions cannot be verified."),
              "The gaps in %n compacted partition cannot be verified."},
             {},
             static_cast<std::int64_t>(partitions)};
@@ -105,12 +105,12 @@ void nameUnverifiedParts(Assessment& checked, const Case& subject)
 {
     std::vector<Text> parts;
     if (const std::vector<std::string> names = compactedPartitionsOfInterest(checked, subject); !names.empty()) {
-        parts.push_back(sentence(CORE_TEXT("core", "In %1, lost records can look like the gaps of compaction."),
-                                 {arg::text(namesPhrase(names))}));
+        parts.push_back(
+            sentence(TR("In %1, lost records can look like the gaps of compaction."), {arg::text(namesPhrase(names))}));
     }
     if (const std::vector<std::string> names = unknownFilesOf(subject); !names.empty()) {
-        parts.push_back(sentence(names.size() == 1 ? CORE_TEXT("core", "The unknown file %1 was not checked.")
-                                                   : CORE_TEXT("core", "The unknown files %1 were not checked."),
+        parts.push_back(sentence(names.size() == 1 ? TR("The unknown file %1 was not checked.")
+                                                   : TR("The unknown files %1 were not checked."),
                                  {arg::text(namesPhrase(names))}));
     }
 

@@ -22,9 +22,9 @@ struct VerifiedIndexKind {
 };
 
 constexpr auto kVerifiedIndexKinds = std::to_array<VerifiedIndexKind>({
-    {CORE_TEXT("core", "Offset indexes"), Trait::OffsetIndex, &Segment::index, &SegmentGlance::offsetEntries},
-    {CORE_TEXT("core", "Time indexes"), Trait::TimeIndex, &Segment::timeIndex, &SegmentGlance::timeEntries},
-    {CORE_TEXT("core", "Transaction indexes"), Trait::TxnIndex, &Segment::txnIndex, &SegmentGlance::txnEntries},
+    {TR("Offset indexes"), Trait::OffsetIndex, &Segment::index, &SegmentGlance::offsetEntries},
+    {TR("Time indexes"), Trait::TimeIndex, &Segment::timeIndex, &SegmentGlance::timeEntries},
+    {TR("Transaction indexes"), Trait::TxnIndex, &Segment::txnIndex, &SegmentGlance::txnEntries},
 });
 
 /// The count stands in a column of its own, so it only chooses the form of the words.
@@ -42,35 +42,35 @@ VerifiedItem limitedByNotes(VerifiedItem item, Traits family, const Assessment& 
         return note.has(family) && (contradictsLog || !isUsual);
     });
     if (item.hasNote) {
-        item.result = sentence(CORE_TEXT("core", "checked. See the notes."));
+        item.result = sentence(TR("checked. See the notes."));
     }
     return item;
 }
 
 VerifiedItem verifiedBatches(const Assessment& checked)
 {
-    const Sentence allValid{CORE_TEXT("core", "have a valid CRC."), CORE_TEXT("core", "has a valid CRC.")};
-    const Sentence outerValid{CORE_TEXT("core", "have a valid CRC. Those inside compressed messages were not read."),
-                              CORE_TEXT("core", "has a valid CRC. Those inside the compressed message were not read.")};
-    return verifiedItem(CORE_TEXT("core", "Batches"), static_cast<std::int64_t>(checked.scanned.batches),
+    const Sentence allValid{TR("have a valid CRC."), TR("has a valid CRC.")};
+    const Sentence outerValid{TR("have a valid CRC. Those inside compressed messages were not read."),
+                              TR("has a valid CRC. Those inside the compressed message were not read.")};
+    return verifiedItem(TR("Batches"), static_cast<std::int64_t>(checked.scanned.batches),
                         checked.coverage.innerCrcsUnread ? outerValid : allValid);
 }
 
 VerifiedItem verifiedOffsets(const Account& account)
 {
-    const char* const subject = CORE_TEXT("core", "Offsets");
+    const char* const subject = TR("Offsets");
     const std::int64_t readable = account.count(OffsetState::Readable);
     if (readable > 0 && readable == account.end() - account.logStart() && account.possiblyDeleted.empty()) {
-        const char* const whole = CORE_TEXT("core", "from %1 to %2, without gaps.");
+        const char* const whole = TR("from %1 to %2, without gaps.");
         return {sentence(subject), readable,
                 sentence(whole, {arg::offset(account.logStart().value), arg::offset(account.end().value - 1)})};
     }
     if (account.end() == Offset{}) {
-        return {sentence(subject), 0, sentence(CORE_TEXT("core", "The log is empty."))};
+        return {sentence(subject), 0, sentence(TR("The log is empty."))};
     }
     return {.subject = sentence(subject),
             .count = account.end().value,
-            .result = sentence(CORE_TEXT("core", "in total: %1."), {arg::text(sumPhrase(account))}),
+            .result = sentence(TR("in total: %1."), {arg::text(sumPhrase(account))}),
             .hasNote = std::ranges::any_of(account.ranges, [](const AccountRange& range) {
                 return isLostOrNotSent(range.state) || range.isUnexplained();
             })};
@@ -87,8 +87,8 @@ std::optional<VerifiedItem> verifiedIndexes(const VerifiedIndexKind& kind, const
     for (const SegmentGlance& glance : glances) {
         entries += static_cast<std::int64_t>(glance.*kind.entries);
     }
-    const Sentence matches{CORE_TEXT("core", "entries match the log."), CORE_TEXT("core", "entry matches the log.")};
-    return verifiedItem(kind.subject, entries, entries > 0 ? matches : Sentence{CORE_TEXT("core", "entries.")});
+    const Sentence matches{TR("entries match the log."), TR("entry matches the log.")};
+    return verifiedItem(kind.subject, entries, entries > 0 ? matches : Sentence{TR("entries.")});
 }
 
 /// The check leaves out the snapshots that the next startup deletes unread. It compares the others with the log only as
@@ -102,9 +102,9 @@ std::optional<VerifiedItem> verifiedSnapshots(const PartitionDir& files)
     if (read == 0) {
         return std::nullopt;
     }
-    return verifiedItem(CORE_TEXT("core", "Producer snapshots"), read,
-                        {CORE_TEXT("core", "files are valid, and do not contradict the log."),
-                         CORE_TEXT("core", "file is valid, and does not contradict the log.")});
+    return verifiedItem(
+        TR("Producer snapshots"), read,
+        {TR("files are valid, and do not contradict the log."), TR("file is valid, and does not contradict the log.")});
 }
 
 std::optional<VerifiedItem> verifiedEpochs(const PartitionDir& files)
@@ -112,9 +112,8 @@ std::optional<VerifiedItem> verifiedEpochs(const PartitionDir& files)
     if (!files.leaderEpochs || files.leaderEpochs->entries.empty()) {
         return std::nullopt;
     }
-    return verifiedItem(
-        CORE_TEXT("core", "Leader epochs"), std::ssize(files.leaderEpochs->entries),
-        {CORE_TEXT("core", "epochs match the batches."), CORE_TEXT("core", "epoch matches the batches.")});
+    return verifiedItem(TR("Leader epochs"), std::ssize(files.leaderEpochs->entries),
+                        {TR("epochs match the batches."), TR("epoch matches the batches.")});
 }
 
 std::vector<UncheckedItem> uncheckedItems(const Assessment& checked, const Case& subject, const Broker& broker)
@@ -124,20 +123,20 @@ std::vector<UncheckedItem> uncheckedItems(const Assessment& checked, const Case&
     Coverage rest = checked.coverage;
     rest.uncompared = Tri::No;
     if (const std::size_t others = std::exchange(rest.otherPartitions, 0); others > 0) {
-        const Sentence words{CORE_TEXT_N("core", "The broker's other %n partitions"), "The broker's other partition"};
+        const Sentence words{TR_N("The broker's other %n partitions"), "The broker's other partition"};
         items.push_back({.subject = {words, {}, static_cast<std::int64_t>(others)}, .isRestOfBroker = true});
     }
     const bool isAlone = subject.brokers().size() == 1;
     const bool lacksServerLog = subject.evidence().storyOf(broker.nodeId, isAlone) == nullptr;
     if (lacksServerLog && broker.peerLogDirs.empty()) {
-        items.push_back({sentence(CORE_TEXT("core", "The server log, and other brokers"))});
+        items.push_back({sentence(TR("The server log, and other brokers"))});
     } else if (lacksServerLog) {
-        items.push_back({sentence(CORE_TEXT("core", "The server log"))});
+        items.push_back({sentence(TR("The server log"))});
     } else if (broker.peerLogDirs.empty()) {
-        items.push_back({sentence(CORE_TEXT("core", "Other brokers"))});
+        items.push_back({sentence(TR("Other brokers"))});
     }
-    items.push_back({sentence(CORE_TEXT("core", "What consumers really received"))});
-    items.push_back({sentence(CORE_TEXT("core", "Disks and network"))});
+    items.push_back({sentence(TR("What consumers really received"))});
+    items.push_back({sentence(TR("Disks and network"))});
 
     const Verdict verdict = verdictOf(checked.findings, checked.outlook, rest);
     for (const std::vector<Text>& gaps : {verdict.notChecked, verdict.scope}) {

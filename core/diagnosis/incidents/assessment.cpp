@@ -44,21 +44,20 @@ Text versionPhrase(const Broker& broker)
     const Release& release = broker.settings.release;
     if (broker.settings.isReleaseGiven()) {
         if (givenReleaseFitsFiles(broker)) {
-            return sentence(CORE_TEXT("core", "Kafka %1 (given)"), {arg::name(releaseText(release))});
+            return sentence(TR("Kafka %1 (given)"), {arg::name(releaseText(release))});
         }
         Broker byFiles = broker;
         byFiles.settings = {.release = broker.writer->release, .releaseSource = SettingSource::ClusterMetadata};
-        return sentence(CORE_TEXT("core", "Kafka %1 (given; the files are from %2)"),
+        return sentence(TR("Kafka %1 (given; the files are from %2)"),
                         {arg::name(releaseText(release)), arg::text(versionPhrase(byFiles))});
     }
     if (broker.settings.releaseSource == SettingSource::BrokerFile) { // its log has printed it
-        return sentence(CORE_TEXT("core", "Kafka %1"), {arg::name(releaseText(release))});
+        return sentence(TR("Kafka %1"), {arg::name(releaseText(release))});
     }
     if (!broker.writer) {
-        return sentence(CORE_TEXT("core", "Kafka %1 (assumed)"), {line(release)});
+        return sentence(TR("Kafka %1 (assumed)"), {line(release)});
     }
-    return sentence(broker.writer->exact ? CORE_TEXT("core", "Kafka %1") : CORE_TEXT("core", "Kafka %1 or older"),
-                    {line(release)});
+    return sentence(broker.writer->exact ? TR("Kafka %1") : TR("Kafka %1 or older"), {line(release)});
 }
 
 } // namespace core

@@ -136,12 +136,10 @@ std::optional<PartitionActions::Deed> PartitionActions::onWholeDir(const Finding
 {
     if (finding.file == kPartitionMetadataFile) {
         if (const StartAction* const stray = strayAction(start_)) {
-            return Deed{
-                BrokerEffect::MakesWorse,
-                sentence(
-                    stray->op == StartOp::MarkStray
-                        ? CORE_TEXT("core", "Startup renames the directory to -stray, and the replica starts empty.")
-                        : CORE_TEXT("core", "Startup deletes the directory as a stray partition."))};
+            return Deed{BrokerEffect::MakesWorse,
+                        sentence(stray->op == StartOp::MarkStray
+                                     ? TR("Startup renames the directory to -stray, and the replica starts empty.")
+                                     : TR("Startup deletes the directory as a stray partition."))};
         }
     }
     if (const StartAction* const empty = find(StartOp::StartEmpty); empty != nullptr && finding.segment) {
@@ -149,12 +147,12 @@ std::optional<PartitionActions::Deed> PartitionActions::onWholeDir(const Finding
             return Deed{loss(), empty->reason};
         }
         if (intact_ == 0) { // as when the only .log file was renamed or deleted
-            return Deed{loss(), sentence(CORE_TEXT("core", "Startup continues with an empty log at offset %1."),
+            return Deed{loss(), sentence(TR("Startup continues with an empty log at offset %1."),
                                          {arg::offset(empty->offset.value_or(Offset{0}).value)})};
         }
         return Deed{loss(),
-                    {{CORE_TEXT("core", "Startup deletes all segments and continues with an empty log at offset %1. "
-                                        "Intact records lost: %2.")},
+                    {{TR("Startup deletes all segments and continues with an empty log at offset %1. "
+                         "Intact records lost: %2.")},
                      {arg::offset(empty->offset.value_or(Offset{0}).value), arg::count(intact())},
                      {}}};
     }
@@ -168,21 +166,17 @@ std::optional<PartitionActions::Deed> PartitionActions::onLog(const Finding& fin
         const auto to = static_cast<std::int64_t>(cut->toBytes.value_or(0));
         if (intact_ > 0) {
             const Sentence truncates{
-                CORE_TEXT_N(
-                    "core",
-                    "Log recovery truncates the segment from %1 to %2 bytes. %n of the discarded records are intact."),
+                TR_N("Log recovery truncates the segment from %1 to %2 bytes. %n of the discarded records are intact."),
                 "Log recovery truncates the segment from %1 to %2 bytes. %n discarded record is intact."};
             return Deed{BrokerEffect::MakesWorse, Text{truncates, {arg::count(from), arg::count(to)}, intact()}};
         }
-        return Deed{
-            BrokerEffect::Repairs,
-            sentence(
-                CORE_TEXT("core", "Log recovery truncates the segment from %1 to %2 bytes. Only incomplete or corrupt "
-                                  "data is lost."),
-                {arg::count(from), arg::count(to)})};
+        return Deed{BrokerEffect::Repairs,
+                    sentence(TR("Log recovery truncates the segment from %1 to %2 bytes. Only incomplete or corrupt "
+                                "data is lost."),
+                             {arg::count(from), arg::count(to)})};
     }
     if (const StartAction* const split = onSegment(StartOp::Split, finding.segment)) {
-        return Deed{BrokerEffect::Repairs, sentence(CORE_TEXT("core", "Startup splits segment %1 into %2 segments."),
+        return Deed{BrokerEffect::Repairs, sentence(TR("Startup splits segment %1 into %2 segments."),
                                                     {arg::offset(split->segment->value),
                                                      arg::count(static_cast<std::int64_t>(split->segments.size()))})};
     }
@@ -198,13 +192,12 @@ std::optional<PartitionActions::Deed> PartitionActions::onIndex(const Finding& f
     const bool cuts = onFile(StartOp::Truncate, segmentFileName(*finding.segment, ".log")) != nullptr;
     if (cuts && intact_ > 0 && finding.has(Trait::MissingIndex) && finding.has(Trait::OffsetIndex)) {
         return Deed{BrokerEffect::MakesWorse,
-                    sentence(CORE_TEXT("core", "Startup recovers segment %1 and truncates it at the first corrupt "
-                                               "batch. Intact records lost: %2."),
+                    sentence(TR("Startup recovers segment %1 and truncates it at the first corrupt "
+                                "batch. Intact records lost: %2."),
                              {arg::offset(finding.segment->value), arg::count(intact())})};
     }
-    return Deed{BrokerEffect::Repairs,
-                sentence(CORE_TEXT("core", "Startup recovers segment %1 and rebuilds its indexes."),
-                         {arg::offset(finding.segment->value)})};
+    return Deed{BrokerEffect::Repairs, sentence(TR("Startup recovers segment %1 and rebuilds its indexes."),
+                                                {arg::offset(finding.segment->value)})};
 }
 
 /// Most startups drop an epoch without records from the end of the file, which corrects no entry before it.
@@ -225,7 +218,7 @@ std::optional<PartitionActions::Deed> PartitionActions::onEpochs(const Finding& 
         if (written && !dropsOnlyLaterEpochs(*action, finding)) {
             const bool worse = finding.effect == BrokerEffect::MakesWorse; // the local batches do not show them all
             return Deed{worse ? BrokerEffect::MakesWorse : BrokerEffect::Repairs,
-                        sentence(CORE_TEXT("core", "Startup rewrites leader-epoch-checkpoint."))};
+                        sentence(TR("Startup rewrites leader-epoch-checkpoint."))};
         }
     }
     return std::nullopt;
@@ -236,25 +229,24 @@ std::optional<PartitionActions::Deed> PartitionActions::onAny(const Finding& fin
     for (const StartOp op : {StartOp::Unlink, StartOp::SnapshotUnlink}) {
         if (onFile(op, finding.file) != nullptr) {
             return Deed{BrokerEffect::Repairs,
-                        sentence(CORE_TEXT("core", "Startup deletes %1."), {arg::name(escapeName(finding.file))})};
+                        sentence(TR("Startup deletes %1."), {arg::name(escapeName(finding.file))})};
         }
     }
     if (const StartAction* const moved = onFile(StartOp::Rename, finding.file)) {
         const bool worse = finding.effect == BrokerEffect::MakesWorse; // a damaged log takes the place of whole ones
         return Deed{worse ? BrokerEffect::MakesWorse : BrokerEffect::Repairs,
-                    sentence(CORE_TEXT("core", "Startup renames %1 to %2."),
+                    sentence(TR("Startup renames %1 to %2."),
                              {arg::name(escapeName(finding.file)), arg::name(escapeName(moved->to))})};
     }
     for (const StartOp op : {StartOp::Rewrite, StartOp::SnapshotWrite}) {
         if (onFile(op, finding.file) != nullptr) {
             return Deed{BrokerEffect::Repairs,
-                        sentence(CORE_TEXT("core", "Startup rewrites %1."), {arg::name(escapeName(finding.file))})};
+                        sentence(TR("Startup rewrites %1."), {arg::name(escapeName(finding.file))})};
         }
     }
     if (onSegment(StartOp::RenameToDeleted, finding.segment) != nullptr) {
-        return Deed{loss(),
-                    sentence(CORE_TEXT("core", "Startup deletes segment %1. Intact records lost in the partition: %2."),
-                             {arg::offset(finding.segment->value), arg::count(intact())})};
+        return Deed{loss(), sentence(TR("Startup deletes segment %1. Intact records lost in the partition: %2."),
+                                     {arg::offset(finding.segment->value), arg::count(intact())})};
     }
     return std::nullopt;
 }
@@ -303,10 +295,10 @@ void settle(Finding& finding, const PartitionActions& actions, const StartPredic
     }
     if (failed) {
         finding.effect = BrokerEffect::LeavesIt;
-        finding.broker = sentence(CORE_TEXT("core", "Startup fails before this point, for another reason."));
+        finding.broker = sentence(TR("Startup fails before this point, for another reason."));
     } else {
         finding.effect = BrokerEffect::DoesNotNotice;
-        finding.broker = sentence(CORE_TEXT("core", "Startup leaves this unchanged."));
+        finding.broker = sentence(TR("Startup leaves this unchanged."));
     }
 }
 
@@ -484,8 +476,7 @@ void expectCleanRestart(std::vector<Finding>& findings, const PredictedStart& pr
                                   !(finding.has(Trait::MissingIndex) && finding.has(Trait::OffsetIndex));
         if (isWrongIndex && finding.effect == BrokerEffect::Repairs && recovered.contains(finding.segment)) {
             finding.effect = BrokerEffect::LeavesIt;
-            finding.broker =
-                sentence(CORE_TEXT("core", "A clean restart skips the log recovery that would rebuild this index."));
+            finding.broker = sentence(TR("A clean restart skips the log recovery that would rebuild this index."));
         }
     }
 }
@@ -524,7 +515,7 @@ void agreeOnRoot(std::vector<std::vector<Finding>>& findings, std::size_t own, c
             blame(finding, *failure);
         } else if (!failure && decided && stopsStartup(finding.effect)) {
             finding.effect = BrokerEffect::LeavesIt;
-            finding.broker = sentence(CORE_TEXT("core", "Startup leaves this unchanged."));
+            finding.broker = sentence(TR("Startup leaves this unchanged."));
         }
     }
     if (failure && std::ranges::none_of(findings, [&](const auto& some) { return accountsFor(some, *failure); })) {

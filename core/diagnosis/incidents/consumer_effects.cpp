@@ -497,8 +497,8 @@ Text groupsToReadAgain(const std::vector<std::string>& groups)
     std::vector<Text> names(groups.size());
     std::ranges::transform(groups, names.begin(),
                            [](const std::string& id) { return sentence("%1", {arg::name(id)}); });
-    return sentence(names.size() == 1 ? CORE_TEXT("core", "Group %1 may have to read these records again.")
-                                      : CORE_TEXT("core", "Groups %1 may have to read these records again."),
+    return sentence(names.size() == 1 ? TR("Group %1 may have to read these records again.")
+                                      : TR("Groups %1 may have to read these records again."),
                     {arg::text(listPhrase(names, kMostGroupsNamed))});
 }
 
@@ -529,18 +529,18 @@ Text consumersText(const Finding& finding)
         return {};
     }
     if (finding.has(Trait::TxnIndex) && !finding.consumers->isHarmful()) {
-        return sentence(CORE_TEXT("core", "A consumer that reads through the segment with the default fetch size gets "
-                                          "the right records. Not all other fetches were simulated."));
+        return sentence(TR("A consumer that reads through the segment with the default fetch size gets "
+                           "the right records. Not all other fetches were simulated."));
     }
 
     // rateHarmlessIndexes() has the reasons for which an index that misleads nobody now still counts as wrong.
     const bool mayMisleadLater = finding.severity == Severity::Wrong;
     if (finding.has(Trait::TimeIndex) && !finding.consumers->isHarmful()) {
-        return sentence(mayMisleadLater ? CORE_TEXT("core", "It can mislead lookups by time once the segment grows.")
-                                        : CORE_TEXT("core", "Lookups by time still find the right records."));
+        return sentence(mayMisleadLater ? TR("It can mislead lookups by time once the segment grows.")
+                                        : TR("Lookups by time still find the right records."));
     }
     if (finding.has(Trait::OffsetIndex) && !finding.consumers->isHarmful() && mayMisleadLater) {
-        return sentence(CORE_TEXT("core", "It can mislead fetches only if the segment grows, or with read_committed."));
+        return sentence(TR("It can mislead fetches only if the segment grows, or with read_committed."));
     }
 
     // The first sentence is about the records that the groups may have missed.
@@ -549,8 +549,8 @@ Text consumersText(const Finding& finding)
         sentences.insert(sentences.begin() + 1, groupsToReadAgain(finding.consumers->groups));
     }
     if (abortedRecordsCleanedBelow(finding)) {
-        sentences.push_back(sentence(CORE_TEXT("core", "The log cleaner has taken them for committed, and removed the "
-                                                       "older values of their keys.")));
+        sentences.push_back(sentence(TR("The log cleaner has taken them for committed, and removed the "
+                                        "older values of their keys.")));
     }
     return sentencesAsOneText(sentences);
 }

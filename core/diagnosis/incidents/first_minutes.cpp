@@ -69,21 +69,20 @@ std::vector<Text> firstMinutesNotes(const StartOutlook& outlook)
 {
     std::vector<Text> notes;
     if (outlook.expiredSegments > 0) {
-        notes.push_back(
-            {{CORE_TEXT_N("core", "Soon after startup, retention deletes at least %n segments (%1), unless the "
-                                  "broker has other retention settings."),
-              "Soon after startup, retention deletes at least %n segment (%1), unless the broker has other "
-              "retention settings."},
-             {arg::fileSize(outlook.expiredBytes)},
-             static_cast<std::int64_t>(outlook.expiredSegments)});
+        notes.push_back({{TR_N("Soon after startup, retention deletes at least %n segments (%1), unless the "
+                               "broker has other retention settings."),
+                          "Soon after startup, retention deletes at least %n segment (%1), unless the broker has other "
+                          "retention settings."},
+                         {arg::fileSize(outlook.expiredBytes)},
+                         static_cast<std::int64_t>(outlook.expiredSegments)});
     }
     if (outlook.timedOutTransactions > 0) {
         constexpr Sentence kInPartitions{
-            CORE_TEXT_N("core", "After startup, the coordinator aborts open transactions in %n partitions once "
-                                "they have timed out."),
+            TR_N("After startup, the coordinator aborts open transactions in %n partitions once "
+                 "they have timed out."),
             "After startup, the coordinator aborts open transactions in %n partition once they have timed out."};
-        constexpr Sentence kInReplicas{CORE_TEXT("core", "After startup, the coordinator aborts the open transactions "
-                                                         "of %1 replicas once they have timed out.")};
+        constexpr Sentence kInReplicas{TR("After startup, the coordinator aborts the open transactions "
+                                          "of %1 replicas once they have timed out.")};
         const auto count = static_cast<std::int64_t>(outlook.timedOutTransactions);
         // The count is added up over the brokers, so one partition can be in it several times.
         const bool mayRepeat = outlook.brokers > 1 && count > 1;
@@ -137,14 +136,14 @@ FirstMinutes predictFirstMinutes(const Case& subject, std::size_t index, const s
 
     std::vector<Text> notes = firstMinutesNotes(outlook);
     if (!emptied.empty()) {
-        const Text whole = sentence(
-            CORE_TEXT("core", "That includes all records of %1. If you still need them, export them before the start."),
-            {arg::text(partitionDirsPhrase(emptied))});
+        const Text whole =
+            sentence(TR("That includes all records of %1. If you still need them, export them before the start."),
+                     {arg::text(partitionDirsPhrase(emptied))});
         notes.front() = followedBy(notes.front(), whole);
     }
     if (!unknown.empty()) {
-        notes.push_back(sentence(CORE_TEXT("core", "Retention may delete records of %1 soon after startup. That could "
-                                                   "not be predicted, because a file cannot be read."),
+        notes.push_back(sentence(TR("Retention may delete records of %1 soon after startup. That could "
+                                    "not be predicted, because a file cannot be read."),
                                  {arg::text(partitionDirsPhrase(unknown))}));
     }
 
@@ -152,10 +151,9 @@ FirstMinutes predictFirstMinutes(const Case& subject, std::size_t index, const s
     for (const auto& [file, checkpoint] : {std::pair(kHighWatermarkFile, &root.value()->highWatermarks),
                                            std::pair(kCleanerPointFile, &root.value()->cleanerPoints)}) {
         if (checkpoint->fault && rulesOf(prediction.release).ioTakesDirOffline) {
-            notes.push_back(sentence(CORE_TEXT("core", "%2 is malformed at line %1."),
-                                     {arg::number(checkpoint->fault->line), arg::name(file)}));
-            notes.push_back(sentence(CORE_TEXT(
-                "core",
+            notes.push_back(
+                sentence(TR("%2 is malformed at line %1."), {arg::number(checkpoint->fault->line), arg::name(file)}));
+            notes.push_back(sentence(TR(
                 "The log directory goes offline when the broker first reads the file, after it has loaded the logs.")));
         }
     }

@@ -44,19 +44,17 @@ struct FamilyTitle {
 };
 
 constexpr auto kFamilyTitles = std::to_array<FamilyTitle>({
-    {Trait::OffsetIndex, Severity::Loss,
-     CORE_TEXT("core", "The broker can lose records of {dir} and reuse their offsets.")},
+    {Trait::OffsetIndex, Severity::Loss, TR("The broker can lose records of {dir} and reuse their offsets.")},
     {Trait::OffsetIndex, Severity::Wrong,
-     CORE_TEXT("core", "Segment {segment} of {dir} has a wrong offset index, with unknown effects on consumers.")},
-    {Trait::OffsetIndex, Severity::Degraded, CORE_TEXT("core", "Fetches from segment {segment} of {dir} can be slow.")},
-    {Trait::TimeIndex, Severity::Loss, CORE_TEXT("core", "Retention can delete segment {segment} of {dir} too early.")},
+     TR("Segment {segment} of {dir} has a wrong offset index, with unknown effects on consumers.")},
+    {Trait::OffsetIndex, Severity::Degraded, TR("Fetches from segment {segment} of {dir} can be slow.")},
+    {Trait::TimeIndex, Severity::Loss, TR("Retention can delete segment {segment} of {dir} too early.")},
     {Trait::TimeIndex, Severity::Degraded,
-     CORE_TEXT("core", "Timestamp lookups and retention are unreliable for segment {segment} of {dir}.")},
+     TR("Timestamp lookups and retention are unreliable for segment {segment} of {dir}.")},
     {Trait::TxnIndex, Severity::Wrong,
-     CORE_TEXT("core", "{dir} has a wrong transaction index, with unknown effects on read_committed consumers.")},
-    {Trait::Snapshot, Severity::Wrong,
-     CORE_TEXT("core", "The broker can misjudge duplicates and open transactions in {dir}.")},
-    {Trait::LeaderEpochs, Severity::Wrong, CORE_TEXT("core", "Replicas of {dir} can diverge after a leader change.")},
+     TR("{dir} has a wrong transaction index, with unknown effects on read_committed consumers.")},
+    {Trait::Snapshot, Severity::Wrong, TR("The broker can misjudge duplicates and open transactions in {dir}.")},
+    {Trait::LeaderEpochs, Severity::Wrong, TR("Replicas of {dir} can diverge after a leader change.")},
 });
 
 std::string_view partitionNameOf(const Finding& finding)
@@ -72,7 +70,7 @@ std::optional<Text> wrongOffsetsTitle(const Finding& finding)
     if (Text title = hasConsumers ? titleOfWrongOffsets(*finding.consumers, partition) : Text(); !title.empty()) {
         return title;
     }
-    return boundText({CORE_TEXT("core", "The broker serves a batch of {dir} with wrong offsets.")}, finding);
+    return boundText({TR("The broker serves a batch of {dir} with wrong offsets.")}, finding);
 }
 
 /// The consequence that the finding's row in the catalogue states, if it applies.
@@ -113,7 +111,7 @@ std::optional<Text> catalogueTitleWithEffects(const FindingAt& at, const Inciden
         return titleOfLogEffects(*finding.consumers, partition);
     }
     const Text effect = variant == "only-text" ? titleOfLogEffects(*finding.consumers, partition) : Text();
-    return effect.empty() ? general : sentence(CORE_TEXT("core", "%1 %2"), {arg::text(*general), arg::text(effect)});
+    return effect.empty() ? general : sentence(TR("%1 %2"), {arg::text(*general), arg::text(effect)});
 }
 
 Text failureTitle(const Finding& cause)
@@ -121,15 +119,13 @@ Text failureTitle(const Finding& cause)
     const bool fatal = cause.effect == BrokerEffect::WillNotStart;
     const std::string place = cause.file.empty() ? cause.dir : joinPath(cause.dir, cause.file);
     if (place.empty()) {
-        return sentence(fatal ? CORE_TEXT("core", "The broker will not start.")
-                              : CORE_TEXT("core", "The log directory will go offline."));
+        return sentence(fatal ? TR("The broker will not start.") : TR("The log directory will go offline."));
     }
     if (fatal && cause.has(Trait::ForeignDirectory)) { // its name can be any word
-        return sentence(CORE_TEXT("core", "The broker will not start because of the directory %1."),
-                        {arg::path(place)});
+        return sentence(TR("The broker will not start because of the directory %1."), {arg::path(place)});
     }
-    return sentence(fatal ? CORE_TEXT("core", "The broker will not start because of %1.")
-                          : CORE_TEXT("core", "The log directory will go offline because of %1."),
+    return sentence(fatal ? TR("The broker will not start because of %1.")
+                          : TR("The log directory will go offline because of %1."),
                     {arg::path(place)});
 }
 
@@ -137,8 +133,7 @@ Text corruptionTitle(const Finding& cause)
 {
     const std::string name(partitionNameOf(cause));
     if (cause.effect == BrokerEffect::Repairs && cause.cost.truncates) {
-        return sentence(CORE_TEXT("core", "The last write to %1 is incomplete, and the next startup removes it."),
-                        {arg::path(name)});
+        return sentence(TR("The last write to %1 is incomplete, and the next startup removes it."), {arg::path(name)});
     }
     if (cause.consumers != nullptr && !name.starts_with(kOffsetsTopic)) {
         if (Text title = titleOfLogEffects(*cause.consumers, arg::path(name)); !title.empty()) {
@@ -148,13 +143,13 @@ Text corruptionTitle(const Finding& cause)
 
     const std::optional<Offset> offset = cause.places.empty() ? std::nullopt : cause.places.front().offset;
     if (!offset) {
-        return sentence(CORE_TEXT("core", "The log of %1 is corrupt."), {arg::path(name)});
+        return sentence(TR("The log of %1 is corrupt."), {arg::path(name)});
     }
-    const char* title = CORE_TEXT("core", "The log of %1 is corrupt at offset %2.");
+    const char* title = TR("The log of %1 is corrupt at offset %2.");
     if (name == kClusterMetadataDir) {
-        title = CORE_TEXT("core", "The cluster metadata in %1 is corrupt at offset %2.");
+        title = TR("The cluster metadata in %1 is corrupt at offset %2.");
     } else if (name.starts_with(kOffsetsTopic)) {
-        title = CORE_TEXT("core", "Groups can lose their committed offsets, because %1 is corrupt at offset %2.");
+        title = TR("Groups can lose their committed offsets, because %1 is corrupt at offset %2.");
     }
     return sentence(title, {arg::path(name), arg::offset(offset->value)});
 }
@@ -167,11 +162,10 @@ std::optional<Text> simulatedIndexTitle(const Finding& cause)
                                    cause.segment.value_or(Offset{}));
     }
     if (cause.has(Trait::TimeIndex)) {
-        return boundText({CORE_TEXT("core", "The time index of segment {segment} of {dir} is corrupt.")}, cause);
+        return boundText({TR("The time index of segment {segment} of {dir} is corrupt.")}, cause);
     }
-    return boundText({cause.has(Trait::TxnIndex)
-                          ? CORE_TEXT("core", "The transaction index of segment {segment} of {dir} is corrupt.")
-                          : CORE_TEXT("core", "The offset index of segment {segment} of {dir} is corrupt.")},
+    return boundText({cause.has(Trait::TxnIndex) ? TR("The transaction index of segment {segment} of {dir} is corrupt.")
+                                                 : TR("The offset index of segment {segment} of {dir} is corrupt.")},
                      cause);
 }
 
@@ -180,16 +174,14 @@ std::optional<Text> gapTitle(const Finding& cause)
     const std::optional<TextArg> missing = factOf(cause, "missingOffsets");
     if (cause.count > 1) {
         return boundText(
-            {CORE_TEXT("core",
-                       "Records of {dir} are missing starting at offset {firstMissing}, and consumers skip the gaps.")},
+            {TR("Records of {dir} are missing starting at offset {firstMissing}, and consumers skip the gaps.")},
             cause);
     }
-    return boundText(
-        {missing && missing->number == 1
-             ? CORE_TEXT("core", "Offset {firstMissing} of {dir} is missing, and consumers skip it without an error.")
-             : CORE_TEXT("core", "Offsets {firstMissing} to {lastMissing} of {dir} are missing, and consumers skip "
-                                 "them without an error.")},
-        cause);
+    return boundText({missing && missing->number == 1
+                          ? TR("Offset {firstMissing} of {dir} is missing, and consumers skip it without an error.")
+                          : TR("Offsets {firstMissing} to {lastMissing} of {dir} are missing, and consumers skip "
+                               "them without an error.")},
+                     cause);
 }
 
 /// For a problem whose row gives no consequence and that does not stop the broker.
@@ -202,19 +194,18 @@ std::optional<Text> familyTitle(const Finding& cause)
         return gapTitle(cause);
     }
     if (cause.effect == BrokerEffect::Repairs) {
-        return boundText({cause.isOfRunningBroker
-                              ? CORE_TEXT("core", "After a crash or restart, the broker has to repair {dir}.")
-                              : CORE_TEXT("core", "The next startup has to repair {dir}.")},
+        return boundText({cause.isOfRunningBroker ? TR("After a crash or restart, the broker has to repair {dir}.")
+                                                  : TR("The next startup has to repair {dir}.")},
                          cause);
     }
     if (cause.has(Trait::PartitionMetadata) && cause.effect == BrokerEffect::MakesWorse) {
-        return boundText({CORE_TEXT("core", "The broker will stop serving the records of {dir}.")}, cause);
+        return boundText({TR("The broker will stop serving the records of {dir}.")}, cause);
     }
     if (cause.has(Trait::CorruptHeader) && isAtLeast(cause.severity, Severity::Degraded)) {
         if (cause.evidence.find("expectedBaseOffset")) {
             return wrongOffsetsTitle(cause);
         }
-        return boundText({CORE_TEXT("core", "The broker serves a batch of {dir} with a wrong leader epoch.")}, cause);
+        return boundText({TR("The broker serves a batch of {dir} with a wrong leader epoch.")}, cause);
     }
     // A time index that misleads lookups keeps its general title, which also covers retention.
     const bool isSimulated =
@@ -225,9 +216,8 @@ std::optional<Text> familyTitle(const Finding& cause)
     }
     // A partial simulation proves the harm, but not its extent.
     if (cause.has(Trait::TxnIndex) && cause.consumers != nullptr && cause.consumers->isHarmful()) {
-        return boundText(
-            {CORE_TEXT("core", "read_committed consumers of {dir} can see aborted records or skip committed ones.")},
-            cause);
+        return boundText({TR("read_committed consumers of {dir} can see aborted records or skip committed ones.")},
+                         cause);
     }
     const auto* const row = std::ranges::find_if(kFamilyTitles, [&](const FamilyTitle& each) {
         return cause.has(each.family) && isAtLeast(cause.severity, each.severity);
@@ -236,7 +226,7 @@ std::optional<Text> familyTitle(const Finding& cause)
     // An index that can lose records later may stop consumers already.
     const std::optional<Text> effect = misleadsFetches(cause) ? simulatedIndexTitle(cause) : std::nullopt;
     if (general && effect) {
-        return sentence(CORE_TEXT("core", "%1 %2"), {arg::text(*effect), arg::text(*general)});
+        return sentence(TR("%1 %2"), {arg::text(*effect), arg::text(*general)});
     }
     return general;
 }
@@ -246,7 +236,7 @@ std::optional<Text> consequenceOf(const FindingAt& at, const Incident& incident)
     const Finding& cause = at(incident.cause);
     const TextArg partition = arg::path(std::string(partitionNameOf(cause)));
     if (const std::optional<Offset> corrupt = corruptOffsetAheadOf(at(incident.fix))) {
-        return followedBy(sentence(CORE_TEXT("core", "Followers of %1 cannot get past the corrupt batch at offset %2."),
+        return followedBy(sentence(TR("Followers of %1 cannot get past the corrupt batch at offset %2."),
                                    {partition, arg::offset(corrupt->value)}),
                           catalogueTitle(at(incident.fix)).value_or(Text()));
     }
@@ -260,7 +250,7 @@ std::optional<Text> consequenceOf(const FindingAt& at, const Incident& incident)
     }
     // The account calls the offsets behind corrupt bytes corrupt, and the title must not call them missing.
     if (const auto corrupt = acknowledgedInCorruptEnd(cause); corrupt > 0 && !at(incident.fix).has(Trait::Replicas)) {
-        return Text{{CORE_TEXT_N("core", "%n acknowledged records at the end of %1 are corrupt."),
+        return Text{{TR_N("%n acknowledged records at the end of %1 are corrupt."),
                      "%n acknowledged record at the end of %1 is corrupt."},
                     {partition},
                     *corrupt};
@@ -287,7 +277,7 @@ Text titleOfSeveralTails(const FindingAt& at, const Repeats& repeats)
         partitions.insert(partition);
         total += std::min(records, INT64_MAX - total);
     }
-    return {{CORE_TEXT_N("core", "The next startup discards %n records of %1 that may have been acknowledged."),
+    return {{TR_N("The next startup discards %n records of %1 that may have been acknowledged."),
              "The next startup discards %n record of %1 that may have been acknowledged."},
             {arg::text(partitionDirsPhrase(partitions))},
             total};
@@ -394,21 +384,21 @@ Text incidentTitle(const FindingAt& at, const Repeats& repeats)
     if (!title) {
         Problem problem = problemAt(cause, {});
         problem.dir = partitionNameOf(cause);
-        title = sentence(CORE_TEXT("core", "%1."), {arg::text(headlineOf(problem, nullptr))});
+        title = sentence(TR("%1."), {arg::text(headlineOf(problem, nullptr))});
     }
 
     // A broker that does not start affects all partitions anyway, so they are not counted then.
     const bool isOfOneSegment =
         title->args.find("segment") || (cause.consumers != nullptr && cause.has(Trait::OffsetIndex | Trait::TxnIndex));
     if (others.empty() && segments.size() > 1 && isOfOneSegment) {
-        return {{CORE_TEXT_N("core", "%1 %n more segments are affected."), "%1 %n more segment is affected."},
+        return {{TR_N("%1 %n more segments are affected."), "%1 %n more segment is affected."},
                 {arg::text(*title)},
                 std::ssize(segments) - 1};
     }
     if (others.empty() || stopsStartup(cause.effect)) {
         return *title;
     }
-    return {{CORE_TEXT_N("core", "%1 %n more partitions are affected."), "%1 %n more partition is affected."},
+    return {{TR_N("%1 %n more partitions are affected."), "%1 %n more partition is affected."},
             {arg::text(*title)},
             std::ssize(others)};
 }
@@ -481,7 +471,7 @@ std::vector<Text> incidentReasons(const FindingAt& at, const Incident& incident,
     } else if (!cause.cause.empty()) {
         // The proof that a replica lacks its oldest records is long, but steps such as "correct the clock" make no
         // sense without the cause.
-        add(sentence(CORE_TEXT("core", "Likely cause: %1"), {arg::text(cause.cause)}),
+        add(sentence(TR("Likely cause: %1"), {arg::text(cause.cause)}),
             /*essential=*/cause.has(Trait::Replicas) && isAtLeast(cause.severity, Severity::Loss));
     }
     return reasons;

@@ -87,30 +87,29 @@ void addHarmOfRepeat(Incident& first, const WeighedHarm& ofRepeat)
 ProblemLabel labelOf(const Incident& incident)
 {
     if (incident.kind != Incident::Kind::Problem) {
-        return labelSaying(CORE_TEXT("core", "NOTE"), CORE_TEXT("core", "Information"));
+        return labelSaying(TR("NOTE"), TR("Information"));
     }
     if (incident.isQuestion) {
-        return labelSaying(CORE_TEXT("core", "QUESTION"), CORE_TEXT("core", "Question"));
+        return labelSaying(TR("QUESTION"), TR("Question"));
     }
 
     switch (incident.harm.kind) {
     case ProblemHarm::ImminentLoss:
     case ProblemHarm::Lost:
-        return labelSaying(CORE_TEXT("core", "DATA LOSS"), CORE_TEXT("core", "Data loss"));
+        return labelSaying(TR("DATA LOSS"), TR("Data loss"));
     case ProblemHarm::Outage:
-        return incident.severity == Severity::Fatal
-                   ? labelSaying(CORE_TEXT("core", "FATAL"), CORE_TEXT("core", "Broker will not start"))
-                   : labelSaying(CORE_TEXT("core", "OFFLINE"), CORE_TEXT("core", "Offline"));
+        return incident.severity == Severity::Fatal ? labelSaying(TR("FATAL"), TR("Broker will not start"))
+                                                    : labelSaying(TR("OFFLINE"), TR("Offline"));
     case ProblemHarm::Blocked:
-        return labelSaying(CORE_TEXT("core", "BLOCKED"), CORE_TEXT("core", "Blocked"));
+        return labelSaying(TR("BLOCKED"), TR("Blocked"));
     case ProblemHarm::WrongResults:
-        return labelSaying(CORE_TEXT("core", "WRONG RESULTS"), CORE_TEXT("core", "Wrong results"));
+        return labelSaying(TR("WRONG RESULTS"), TR("Wrong results"));
     case ProblemHarm::RiskOfLoss:
-        return labelSaying(CORE_TEXT("core", "RISK OF LOSS"), CORE_TEXT("core", "Risk of loss"));
+        return labelSaying(TR("RISK OF LOSS"), TR("Risk of loss"));
     case ProblemHarm::Other:
         break;
     }
-    return labelSaying(CORE_TEXT("core", "DEGRADED"), CORE_TEXT("core", "Degraded"));
+    return labelSaying(TR("DEGRADED"), TR("Degraded"));
 }
 
 } // namespace core

@@ -20,21 +20,19 @@ struct AdviceRow {
 constexpr auto kAdviceRows = std::to_array<AdviceRow>({
     {Advice::FetchFirst,
      "fetch-from-replica",
-     {CORE_TEXT("core", "Copy from another replica first")},
-     CORE_TEXT("core", "Acknowledged records are missing or corrupt here. Before this broker starts, restore them with "
-                       "seglens repair. Pass the log directories of all brokers, or use --replica.")},
-    {Advice::LookOnly, "do-not-modify", {CORE_TEXT("core", "Broker is running: do not modify files")}},
-    {Advice::RepairFirst, "repair", {CORE_TEXT("core", "Repair before the broker starts")}},
-    {Advice::Rebuild,
-     "rebuild",
-     {CORE_TEXT_N("core", "Rebuild %n index files, no loss"), "Rebuild %n index file, no loss"}},
-    {Advice::LetTheBroker, "start-broker", {CORE_TEXT("core", "Let startup repair it")}},
-    {Advice::Review, "review", {CORE_TEXT("core", "No file repair applies")}},
-    {Advice::NothingUrgent, "not-urgent", {CORE_TEXT("core", "Nothing urgent")}},
-    {Advice::NothingToDo, "none", {CORE_TEXT("core", "Nothing to do")}},
-    {Advice::CheckAgain, "check-again", {CORE_TEXT("core", "Run a complete check")}},
-    {Advice::OpenAnother, "open-another", {CORE_TEXT("core", "Open a log directory or a partition")}},
-    {Advice::Wait, "wait", {CORE_TEXT("core", "Wait for the check to finish")}},
+     {TR("Copy from another replica first")},
+     TR("Acknowledged records are missing or corrupt here. Before this broker starts, restore them with "
+        "seglens repair. Pass the log directories of all brokers, or use --replica.")},
+    {Advice::LookOnly, "do-not-modify", {TR("Broker is running: do not modify files")}},
+    {Advice::RepairFirst, "repair", {TR("Repair before the broker starts")}},
+    {Advice::Rebuild, "rebuild", {TR_N("Rebuild %n index files, no loss"), "Rebuild %n index file, no loss"}},
+    {Advice::LetTheBroker, "start-broker", {TR("Let startup repair it")}},
+    {Advice::Review, "review", {TR("No file repair applies")}},
+    {Advice::NothingUrgent, "not-urgent", {TR("Nothing urgent")}},
+    {Advice::NothingToDo, "none", {TR("Nothing to do")}},
+    {Advice::CheckAgain, "check-again", {TR("Run a complete check")}},
+    {Advice::OpenAnother, "open-another", {TR("Open a log directory or a partition")}},
+    {Advice::Wait, "wait", {TR("Wait for the check to finish")}},
 });
 
 Recommendation recommending(Advice advice, const Text& explanation = {})
@@ -75,7 +73,7 @@ public:
     Recommendation inOneWord() const
     {
         if (coverage_.live && hasProblem([](const Finding& each) { return each.has(Trait::MayBeHeldOpen); })) {
-            return underHeadline(CORE_TEXT("core", "Do not stop the broker"), recommending(Advice::LookOnly));
+            return underHeadline(TR("Do not stop the broker"), recommending(Advice::LookOnly));
         }
         // No local repair brings acknowledged records back, and some would make their loss final.
         if (turnsToOtherReplica()) {
@@ -88,7 +86,7 @@ public:
             return ofRepairs();
         }
         if (isStartHeld()) {
-            return underHeadline(CORE_TEXT("core", "Fix it manually before the broker starts"),
+            return underHeadline(TR("Fix it manually before the broker starts"),
                                  recommending(Advice::RepairFirst, firstFix()));
         }
         if (hasCheckBrokenOff(coverage_)) {
@@ -171,7 +169,7 @@ private:
     Recommendation ofMereAdvice() const
     {
         if (hasProblem([](const Finding& each) { return each.has(kOfRunningCluster); })) {
-            return underHeadline(CORE_TEXT("core", "Act on the running cluster or its clients"),
+            return underHeadline(TR("Act on the running cluster or its clients"),
                                  recommending(Advice::Review, firstFix()));
         }
 
@@ -221,9 +219,8 @@ Recommendation recommendationWithoutSteps(std::span<const Finding> findings, con
         return recommending(Advice::OpenAnother);
     }
     if (coverage.coversItsFiles()) {
-        const Text further = sentence(CORE_TEXT("core", "To predict the next startup, check the whole log directory."));
-        return underHeadline(CORE_TEXT("core", "Nothing to do for these files"),
-                             recommending(Advice::OpenAnother, further));
+        const Text further = sentence(TR("To predict the next startup, check the whole log directory."));
+        return underHeadline(TR("Nothing to do for these files"), recommending(Advice::OpenAnother, further));
     }
     return recommending(coverage.isComplete() ? Advice::NothingToDo : Advice::CheckAgain);
 }

@@ -22,27 +22,26 @@ std::vector<Text> notCheckedOf(const Coverage& coverage)
         }
     };
     const bool done = coverage.progress == Coverage::Progress::Done;
-    add(coverage.progress == Coverage::Progress::Reading, CORE_TEXT("core", "The files are still being read."));
-    add(coverage.progress == Coverage::Progress::Stopped, CORE_TEXT("core", "The check did not finish."));
+    add(coverage.progress == Coverage::Progress::Reading, TR("The files are still being read."));
+    add(coverage.progress == Coverage::Progress::Stopped, TR("The check did not finish."));
     if (coverage.lacksPartitions()) {
-        add(done && gaps.empty(), coverage.onlyEvidence
-                                      ? CORE_TEXT("core", "The broker's data files were not provided.")
-                                      : CORE_TEXT("core", "There is no partition directory to check."));
+        add(done && gaps.empty(), coverage.onlyEvidence ? TR("The broker's data files were not provided.")
+                                                        : TR("There is no partition directory to check."));
         return gaps;
     }
-    add(coverage.indexWithoutLog, CORE_TEXT("core", "Without its .log file, an index cannot be verified."));
-    add(coverage.filtered, CORE_TEXT("core", "Only the selected checks or files were included."));
-    add(coverage.depth == Depth::Glance,
-        CORE_TEXT("core", "Only the names, sizes and ends of the files were read, not the batches."));
+    add(coverage.indexWithoutLog, TR("Without its .log file, an index cannot be verified."));
+    add(coverage.filtered, TR("Only the selected checks or files were included."));
+    add(coverage.depth == Depth::Glance, TR("Only the names, sizes and ends of the files were read, not the batches."));
     add(done && coverage.depth == Depth::Walk,
-        CORE_TEXT("core", "Only batch headers and checksums were read. Records were not decoded."));
-    add(done && coverage.innerCrcsUnread, CORE_TEXT("core", "The CRCs inside compressed messages of the formats v0 and v1 were not verified. Add --depth decode for that."));
-    add(!coverage.rootFiles, CORE_TEXT("core", "The log directory's top-level files are not included, so checkpoints "
-                                               "and the clean shutdown file were not checked."));
-    add(coverage.metadataUnread, CORE_TEXT("core", "The metadata log was not read: feature levels, the quorum and "
-                                                   "replica assignments were not checked."));
+        TR("Only batch headers and checksums were read. Records were not decoded."));
+    add(done && coverage.innerCrcsUnread, TR("The CRCs inside compressed messages of the formats v0 and v1 were not "
+                                             "verified. Add --depth decode for that."));
+    add(!coverage.rootFiles, TR("The log directory's top-level files are not included, so checkpoints "
+                                "and the clean shutdown file were not checked."));
+    add(coverage.metadataUnread, TR("The metadata log was not read: feature levels, the quorum and "
+                                    "replica assignments were not checked."));
     if (coverage.otherPartitions > 0 && !coverage.filtered) {
-        gaps.push_back({{CORE_TEXT_N("core", "The broker's other %n partitions were not checked."),
+        gaps.push_back({{TR_N("The broker's other %n partitions were not checked."),
                          "The broker's other partition was not checked."},
                         {},
                         static_cast<std::int64_t>(coverage.otherPartitions)});
@@ -54,15 +53,14 @@ std::vector<Text> scopeOf(const Coverage& coverage)
 {
     std::vector<Text> scope;
     if (coverage.uncompared != Tri::No) {
-        scope.push_back(sentence(coverage.uncompared == Tri::Yes
-                                     ? CORE_TEXT("core", "Other replicas were not compared.")
-                                     : CORE_TEXT("core", "Other replicas, if any, were not compared.")));
+        scope.push_back(sentence(coverage.uncompared == Tri::Yes ? TR("Other replicas were not compared.")
+                                                                 : TR("Other replicas, if any, were not compared.")));
     }
     if (coverage.confluentTier) {
-        scope.push_back(sentence(CORE_TEXT("core", "Seglens cannot read Confluent's tiered storage, so it cannot tell "
-                                                   "whether the offsets before the local segments are there.")));
+        scope.push_back(sentence(TR("Seglens cannot read Confluent's tiered storage, so it cannot tell "
+                                    "whether the offsets before the local segments are there.")));
     } else if (coverage.remoteSegments) {
-        scope.push_back(sentence(CORE_TEXT("core", "The segments in tiered storage were not read.")));
+        scope.push_back(sentence(TR("The segments in tiered storage were not read.")));
     }
     return scope;
 }
@@ -70,21 +68,19 @@ std::vector<Text> scopeOf(const Coverage& coverage)
 const char* titleWithoutFindings(const Coverage& coverage)
 {
     if (coverage.coversItsFiles()) {
-        return CORE_TEXT("core", "No problems found in the selected files");
+        return TR("No problems found in the selected files");
     }
     if (coverage.progress == Coverage::Progress::Reading) {
-        return CORE_TEXT("core", "No problems found so far");
+        return TR("No problems found so far");
     }
     if (coverage.progress == Coverage::Progress::Stopped || !coverage.unreadable.empty() || coverage.indexWithoutLog) {
-        return CORE_TEXT("core", "Not fully checked");
+        return TR("Not fully checked");
     }
     if (coverage.lacksPartitions()) {
-        return coverage.onlyEvidence
-                   ? CORE_TEXT("core", "Seglens found no current problem in the server logs and settings")
-                   : CORE_TEXT("core", "No Kafka partitions here");
+        return coverage.onlyEvidence ? TR("Seglens found no current problem in the server logs and settings")
+                                     : TR("No Kafka partitions here");
     }
-    return coverage.isComplete() ? CORE_TEXT("core", "No problems found")
-                                 : CORE_TEXT("core", "No problems found in a partial check");
+    return coverage.isComplete() ? TR("No problems found") : TR("No problems found in a partial check");
 }
 
 bool isUnsettled(const Finding& finding)
@@ -106,7 +102,7 @@ void addOpenQuestions(std::span<const Finding> findings, const Coverage& coverag
         const Finding& first = *all.front();
         Text text = first.sentence;
         if (coverage.partitions > 1 && !first.dir.empty() && !text.args.find("dir")) {
-            text = sentence(CORE_TEXT("core", "%1: %2"), {arg::path(first.dir), arg::text(text)});
+            text = sentence(TR("%1: %2"), {arg::path(first.dir), arg::text(text)});
         }
         // A sentence that names its partition covers the other replicas that have the same sentence.
         const auto isFurtherPlace = [&first](const Finding* each) {
@@ -114,8 +110,7 @@ void addOpenQuestions(std::span<const Finding> findings, const Coverage& coverag
             return each != &first && !each->dir.empty() && !isCovered;
         };
         if (const auto more = std::ranges::count_if(all, isFurtherPlace); more > 0) {
-            text = {{CORE_TEXT_N("core", "%1 The same applies in %n more places."),
-                     "%1 The same applies in %n more place."},
+            text = {{TR_N("%1 The same applies in %n more places."), "%1 The same applies in %n more place."},
                     {arg::text(text)},
                     more};
         }
@@ -138,8 +133,7 @@ Text nextProblemOf(std::span<const Finding> findings, std::span<const Incident> 
     if (kinds.size() > 1 && kinds[1].front()->kind == Incident::Kind::Problem) {
         return findings[kinds[1].front()->cause].sentence;
     }
-    return {{CORE_TEXT_N("core", "The same problem occurs in %n more places."),
-             "The same problem occurs in %n more place."},
+    return {{TR_N("The same problem occurs in %n more places."), "The same problem occurs in %n more place."},
             {},
             std::ssize(kinds.front()) - 1};
 }
@@ -168,7 +162,7 @@ Problem problemOf(std::span<const Finding> findings, const Verdict& verdict, con
     } else {
         problem.rating = verdict.complete ? Rating::Healthy : Rating::Unknown;
         const bool unsettled = std::ranges::any_of(findings, isUnsettled);
-        problem.title = sentence(unsettled ? CORE_TEXT("core", "Not fully checked") : titleWithoutFindings(coverage));
+        problem.title = sentence(unsettled ? TR("Not fully checked") : titleWithoutFindings(coverage));
         problem.details = verdict.notChecked;
         if (verdict.complete) {
             problem.details.insert(problem.details.end(), verdict.scope.begin(), verdict.scope.end());
@@ -201,9 +195,8 @@ void Coverage::addUnreadable(const Error& error)
     if (error.code == Errc::Cancelled) {
         progress = Progress::Stopped;
     } else {
-        unreadable.push_back(sentence(error.code == Errc::Io ? CORE_TEXT("core", "Read error: %1.")
-                                                             : CORE_TEXT("core", "Not checked: %1."),
-                                      {arg::error(error)}));
+        unreadable.push_back(
+            sentence(error.code == Errc::Io ? TR("Read error: %1.") : TR("Not checked: %1."), {arg::error(error)}));
     }
 }
 
@@ -263,7 +256,7 @@ Verdict verdictOf(std::span<const Finding> findings, const StartOutlook& outlook
                    !isProblem(finding) && !finding.harmless;
         })) {
         verdict.notChecked.push_back(
-            sentence(CORE_TEXT("core", "These files do not show whether the open transactions are hanging.")));
+            sentence(TR("These files do not show whether the open transactions are hanging.")));
     }
     const Finding* const notice = leadingNotice(findings, verdict);
     if (notice != nullptr && !anyProblem && !notice->has(Trait::LimitsCoverage)) {
@@ -288,39 +281,35 @@ Text headlineOf(const Problem& problem, const Translate& translate)
     if (problem.segment && isAmong(problem.id, FindingSet{Trait::TitleNamesSegment})) {
         // Avoids "Missing segment in segment 554".
         const std::string log = segmentFileName(*problem.segment, ".log");
-        text = sentence(CORE_TEXT("core", "%1 (%2)"),
-                        {soFar(), arg::path(problem.dir.empty() ? log : problem.dir + '/' + log)});
+        text = sentence(TR("%1 (%2)"), {soFar(), arg::path(problem.dir.empty() ? log : problem.dir + '/' + log)});
     } else if (problem.segment) {
-        text = sentence(problem.dir.empty() ? CORE_TEXT("core", "%1 in segment %2")
-                                            : CORE_TEXT("core", "%1 in segment %2 of %3"),
+        text = sentence(problem.dir.empty() ? TR("%1 in segment %2") : TR("%1 in segment %2 of %3"),
                         {soFar(), arg::offset(problem.segment->value), arg::path(problem.dir)});
     } else if (!problem.dir.empty() || !problem.rootFile.empty()) {
-        text = sentence(CORE_TEXT("core", "%1 (%2)"),
-                        {soFar(), arg::path(problem.dir.empty() ? problem.rootFile : problem.dir)});
+        text = sentence(TR("%1 (%2)"), {soFar(), arg::path(problem.dir.empty() ? problem.rootFile : problem.dir)});
     }
     if (problem.more > 0) {
-        text = {{CORE_TEXT_N("core", "%1, and %n more findings"), "%1, and %n more finding"}, {soFar()}, problem.more};
+        text = {{TR_N("%1, and %n more findings"), "%1, and %n more finding"}, {soFar()}, problem.more};
     }
-    return problem.provisional ? sentence(CORE_TEXT("core", "So far: %1"), {soFar()}) : text;
+    return problem.provisional ? sentence(TR("So far: %1"), {soFar()}) : text;
 }
 
 Text sentenceOf(const Problem& problem, const Translate& translate)
 {
     const TextArg headline = arg::words(translate(headlineOf(problem, translate)));
     if (problem.rating == Rating::Healthy && problem.id.empty() && problem.informational > 0) {
-        return {{CORE_TEXT_N("core", "%1 (%n informational findings)."), "%1 (%n informational finding)."},
+        return {{TR_N("%1 (%n informational findings)."), "%1 (%n informational finding)."},
                 {headline},
                 problem.informational};
     }
-    return sentence(CORE_TEXT("core", "%1."), {headline});
+    return sentence(TR("%1."), {headline});
 }
 
 Text sentenceOf(const Recommendation& action, const Translate& translate)
 {
     const TextArg headline = arg::words(translate(action.headline));
-    return action.explanation.empty()
-               ? sentence(CORE_TEXT("core", "%1."), {headline})
-               : sentence(CORE_TEXT("core", "%1. %2"), {headline, arg::words(translate(action.explanation))});
+    return action.explanation.empty() ? sentence(TR("%1."), {headline})
+                                      : sentence(TR("%1. %2"), {headline, arg::words(translate(action.explanation))});
 }
 
 bool isListedBefore(const Finding& a, const Finding& b)

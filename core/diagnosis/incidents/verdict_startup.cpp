@@ -31,13 +31,13 @@ const char* loadsDespite(const Finding& remaining)
     switch (ofPartition ? Severity::Degraded : remaining.severity) {
     case Severity::Fatal:
     case Severity::Offline:
-        return CORE_TEXT("core", "%1, but the broker may not become ready");
+        return TR("%1, but the broker may not become ready");
     case Severity::Loss:
-        return CORE_TEXT("core", "%1, but data is lost or at risk");
+        return TR("%1, but data is lost or at risk");
     case Severity::Wrong:
-        return CORE_TEXT("core", "%1, but can give wrong results");
+        return TR("%1, but can give wrong results");
     default:
-        return CORE_TEXT("core", "%1, but stay degraded");
+        return TR("%1, but stay degraded");
     }
 }
 
@@ -123,8 +123,7 @@ private:
     /// It speaks of the logs, because only the permission (permission_words.h) speaks for a broker.
     Text willLoad(const char* pattern = "%1") const
     {
-        const Text start = sentence(coverage_.partitions == 1 ? CORE_TEXT("core", "This log will load")
-                                                              : CORE_TEXT("core", "These logs will load"));
+        const Text start = sentence(coverage_.partitions == 1 ? TR("This log will load") : TR("These logs will load"));
         return sentence(pattern, {arg::text(start)});
     }
 
@@ -142,19 +141,18 @@ private:
 
         if (predictedAbort || foundAbort) {
             out_.outcome = Outcome::WillNotStart;
-            out_.sentence = outlook_.brokers > 1
-                                ? sentence(CORE_TEXT("core", "At least one of the %1 brokers will not start."),
-                                           {arg::count(outlook_.brokers)})
-                                : sentence(CORE_TEXT("core", "The broker will not start."));
-            const char* const headline = outlook_.brokers > 1 ? CORE_TEXT("core", "A broker will not start")
-                                                              : CORE_TEXT("core", "The broker will not start");
-            set(Rating::Blocked, sentence(headline), sentence(CORE_TEXT("core", "fails")),
+            out_.sentence = outlook_.brokers > 1 ? sentence(TR("At least one of the %1 brokers will not start."),
+                                                            {arg::count(outlook_.brokers)})
+                                                 : sentence(TR("The broker will not start."));
+            const char* const headline =
+                outlook_.brokers > 1 ? TR("A broker will not start") : TR("The broker will not start");
+            set(Rating::Blocked, sentence(headline), sentence(TR("fails")),
                 {out_.reason, outlook_.incompatible.empty() ? retrySentence() : Text{}});
         } else {
             out_.outcome = Outcome::DirOffline;
-            out_.sentence = sentence(CORE_TEXT("core", "The log directory will go offline."));
-            set(Rating::Blocked, sentence(CORE_TEXT("core", "The log directory will go offline")),
-                sentence(CORE_TEXT("core", "dir offline")), {out_.reason});
+            out_.sentence = sentence(TR("The log directory will go offline."));
+            set(Rating::Blocked, sentence(TR("The log directory will go offline")), sentence(TR("dir offline")),
+                {out_.reason});
         }
     }
 
@@ -164,17 +162,17 @@ private:
             return {};
         }
         if (outlook_.retry != StartPrediction::Outcome::Started) {
-            return sentence(CORE_TEXT("core", "A second startup fails too."));
+            return sentence(TR("A second startup fails too."));
         }
         if (coverage_.partitions > 1) {
             return {}; // it recovers the other partitions too, which is not predicted
         }
         if (outlook_.retryLostRecords > 0) {
-            return {{CORE_TEXT_N("core", "A second startup loses %n records."), "A second startup loses %n record."},
+            return {{TR_N("A second startup loses %n records."), "A second startup loses %n record."},
                     {},
                     signedCount(outlook_.retryLostRecords)};
         }
-        return sentence(CORE_TEXT("core", "A second startup loads this partition."));
+        return sentence(TR("A second startup loads this partition."));
     }
 
     /// Returns whether there is a loss or a risk to describe.
@@ -182,19 +180,17 @@ private:
     {
         if (const std::int64_t records = signedCount(outlook_.lostRecords); records > 0) {
             set(Rating::Loss,
-                sentence(CORE_TEXT("core", "%1, but startup will discard %2"),
-                         {arg::text(willLoad()), discarded(records)}),
-                sentence(CORE_TEXT("core", "loses %1"), {briefCount(records)}),
-                {truncationSentence(), out_.lossSentence});
+                sentence(TR("%1, but startup will discard %2"), {arg::text(willLoad()), discarded(records)}),
+                sentence(TR("loses %1"), {briefCount(records)}), {truncationSentence(), out_.lossSentence});
         } else if (!outlook_.stray.empty()) {
-            set(Rating::Loss, willLoad(CORE_TEXT("core", "%1, but a partition is treated as stray")),
-                sentence(CORE_TEXT("core", "marked stray")), {outlook_.stray});
+            set(Rating::Loss, willLoad(TR("%1, but a partition is treated as stray")), sentence(TR("marked stray")),
+                {outlook_.stray});
         } else if (!outlook_.possibleFailure.empty()) {
-            set(Rating::Blocked, sentence(CORE_TEXT("core", "Startup can fail after an unclean shutdown")),
-                sentence(CORE_TEXT("core", "can fail")), {outlook_.possibleFailure, out_.sentence});
+            set(Rating::Blocked, sentence(TR("Startup can fail after an unclean shutdown")), sentence(TR("can fail")),
+                {outlook_.possibleFailure, out_.sentence});
         } else if (const std::int64_t risked = signedCount(outlook_.recordsAtRisk); risked > 0) {
-            set(Rating::Loss, sentence(CORE_TEXT("core", "Startup can discard %1"), {discarded(risked)}),
-                sentence(CORE_TEXT("core", "can lose %1"), {briefCount(risked)}), {out_.lossSentence, out_.sentence});
+            set(Rating::Loss, sentence(TR("Startup can discard %1"), {discarded(risked)}),
+                sentence(TR("can lose %1"), {briefCount(risked)}), {out_.lossSentence, out_.sentence});
         }
         return !out_.headline.empty();
     }
@@ -207,19 +203,18 @@ private:
     TextArg briefCount(std::int64_t records) const
     {
         const TextArg count = arg::count(records);
-        return outlook_.isUpperBound() ? arg::text(sentence(CORE_TEXT("core", "up to %1"), {count})) : count;
+        return outlook_.isUpperBound() ? arg::text(sentence(TR("up to %1"), {count})) : count;
     }
 
     /// Returns whether records are missing or a problem outlasts the startup.
     bool describeRemainingProblems()
     {
         if (found_.acknowledgedMissing) {
-            set(Rating::Loss, willLoad(CORE_TEXT("core", "%1, but records are missing")),
-                sentence(CORE_TEXT("core", "records missing")),
-                {truncationSentence(), sentence(CORE_TEXT("core", "Acknowledged records are missing or corrupt."))});
+            set(Rating::Loss, willLoad(TR("%1, but records are missing")), sentence(TR("records missing")),
+                {truncationSentence(), sentence(TR("Acknowledged records are missing or corrupt."))});
         } else if (const Finding* const worst = found_.worstRemaining) {
             set(std::max(Rating::Loss, ratingOf(worst->severity)), willLoad(loadsDespite(*worst)),
-                sentence(CORE_TEXT("core", "problem remains")), {worst->broker, truncationSentence()});
+                sentence(TR("problem remains")), {worst->broker, truncationSentence()});
         }
         return !out_.headline.empty();
     }
@@ -228,35 +223,34 @@ private:
     {
         return sentence(found_.remaining > 0 || found_.notice != nullptr || outlook_.failure ||
                                 (found_.mayHaveLostEnd && !outlook_.clean)
-                            ? CORE_TEXT("core", "The next startup discards no records.")
-                            : CORE_TEXT("core", "No data is lost."));
+                            ? TR("The next startup discards no records.")
+                            : TR("No data is lost."));
     }
 
     void describeSuccess()
     {
-        set(Rating::Healthy, willLoad(), sentence(CORE_TEXT("core", "starts")), {noLossSentence()});
+        set(Rating::Healthy, willLoad(), sentence(TR("starts")), {noLossSentence()});
         if (outlook_.lostBytes > 0) {
-            out_.brief = sentence(CORE_TEXT("core", "truncates tail"));
-            out_.details = {truncationSentence(),
-                            sentence(CORE_TEXT("core", "The removed bytes hold no complete batch."))};
+            out_.brief = sentence(TR("truncates tail"));
+            out_.details = {truncationSentence(), sentence(TR("The removed bytes hold no complete batch."))};
         } else if (outlook_.rebuiltSegments > 0) {
             if (outlook_.clean) {
-                out_.brief = sentence(CORE_TEXT("core", "rebuilds indexes"));
+                out_.brief = sentence(TR("rebuilds indexes"));
             }
-            out_.details.push_back({{CORE_TEXT_N("core", "The indexes of %n segments are rebuilt."),
-                                     "The indexes of %n segment are rebuilt."},
-                                    {},
-                                    signedCount(outlook_.rebuiltSegments)});
+            out_.details.push_back(
+                {{TR_N("The indexes of %n segments are rebuilt."), "The indexes of %n segment are rebuilt."},
+                 {},
+                 signedCount(outlook_.rebuiltSegments)});
         }
     }
 
     void describeUnknown()
     {
-        const Text brief = sentence(CORE_TEXT("core", "unknown"));
+        const Text brief = sentence(TR("unknown"));
         if (coverage_.progress == Coverage::Progress::Reading) {
-            set(Rating::Unknown, sentence(CORE_TEXT("core", "The next startup is not known yet")), brief, {});
+            set(Rating::Unknown, sentence(TR("The next startup is not known yet")), brief, {});
         } else {
-            set(Rating::Unknown, sentence(CORE_TEXT("core", "The next startup is unknown")), brief, {out_.sentence});
+            set(Rating::Unknown, sentence(TR("The next startup is unknown")), brief, {out_.sentence});
         }
     }
 
@@ -266,43 +260,39 @@ private:
             return found_.doubt->sentence;
         }
         if (!coverage_.isComplete()) {
-            return sentence(
-                CORE_TEXT("core", "The result of the next startup is unknown because the check is incomplete."));
+            return sentence(TR("The result of the next startup is unknown because the check is incomplete."));
         }
         // The files of a running broker look like those of a crash, but its shutdown is yet to come.
         if (found_.isBrokerRunning) {
-            return sentence(outlook_.brokers > 1 ? CORE_TEXT("core", "At least one of the brokers is running.")
-                                                 : CORE_TEXT("core", "The broker is running."));
+            return sentence(outlook_.brokers > 1 ? TR("At least one of the brokers is running.")
+                                                 : TR("The broker is running."));
         }
         if (!outlook_.known) {
-            return sentence(CORE_TEXT("core", "Without the log directory's top-level files, Seglens cannot tell "
-                                              "whether the next startup runs log recovery."));
+            return sentence(TR("Without the log directory's top-level files, Seglens cannot tell "
+                               "whether the next startup runs log recovery."));
         }
         if (found_.worstRemaining != nullptr && isAtLeast(found_.worstRemaining->severity, Severity::Offline)) {
-            return sentence(CORE_TEXT("core", "The logs can be loaded, but the broker may still not become ready."));
+            return sentence(TR("The logs can be loaded, but the broker may still not become ready."));
         }
 
         if (outlook_.brokers > 1) {
-            return sentence(
-                coverage_.metadataUnread
-                    ? CORE_TEXT("core", "Each of the %1 brokers will start if its KRaft metadata is intact.")
-                    : CORE_TEXT("core", "Each of the %1 brokers will start."),
-                {arg::count(outlook_.brokers)});
+            return sentence(coverage_.metadataUnread
+                                ? TR("Each of the %1 brokers will start if its KRaft metadata is intact.")
+                                : TR("Each of the %1 brokers will start."),
+                            {arg::count(outlook_.brokers)});
         }
 
         if (coverage_.otherPartitions > 0) {
-            return willLoad(outlook_.clean
-                                ? CORE_TEXT("core", "%1 without log recovery, because the last shutdown was clean.")
-                                : CORE_TEXT("core", "%1 with log recovery, because the last shutdown was unclean."));
+            return willLoad(outlook_.clean ? TR("%1 without log recovery, because the last shutdown was clean.")
+                                           : TR("%1 with log recovery, because the last shutdown was unclean."));
         }
 
-        const char* starts = CORE_TEXT("core", "The broker will start.");
+        const char* starts = TR("The broker will start.");
         if (coverage_.metadataUnread) {
-            starts = CORE_TEXT("core", "The broker will start if its KRaft metadata is intact.");
+            starts = TR("The broker will start if its KRaft metadata is intact.");
         }
-        return sentence(outlook_.clean
-                            ? CORE_TEXT("core", "%1 It skips log recovery because the last shutdown was clean.")
-                            : CORE_TEXT("core", "%1 It runs log recovery because the last shutdown was unclean."),
+        return sentence(outlook_.clean ? TR("%1 It skips log recovery because the last shutdown was clean.")
+                                       : TR("%1 It runs log recovery because the last shutdown was unclean."),
                         {arg::text(sentence(starts))});
     }
 
@@ -313,11 +303,10 @@ private:
         }
         const StartLoss::Part& part = *outlook_.firstLoss;
         if (coverage_.partitions > 1) {
-            return sentence(CORE_TEXT("core", "The first affected partition is %1."),
-                            {arg::path(outlook_.firstLossDir)});
+            return sentence(TR("The first affected partition is %1."), {arg::path(outlook_.firstLossDir)});
         }
-        return sentence(part.deleted ? CORE_TEXT("core", "Segments are deleted, starting with segment %1.")
-                                     : CORE_TEXT("core", "Segment %1 is truncated at position %2."),
+        return sentence(part.deleted ? TR("Segments are deleted, starting with segment %1.")
+                                     : TR("Segment %1 is truncated at position %2."),
                         {arg::offset(part.segment.value), arg::byte(signedCount(part.from))});
     }
 
@@ -325,28 +314,28 @@ private:
     {
         if (outlook_.lostRecords > 0) {
             return sentence(
-                CORE_TEXT("core", "Startup discards %1 (%2 intact on disk)."),
+                TR("Startup discards %1 (%2 intact on disk)."),
                 {discarded(signedCount(outlook_.lostRecords)), arg::count(signedCount(outlook_.intactRecords))});
         }
         if (!outlook_.stray.empty()) {
-            return sentence(CORE_TEXT("core", "The broker no longer serves the partitions that it treats as stray."));
+            return sentence(TR("The broker no longer serves the partitions that it treats as stray."));
         }
         if (outlook_.recordsAtRisk > 0) {
-            return sentence(CORE_TEXT("core", "After an unclean shutdown, log recovery can discard %1."),
+            return sentence(TR("After an unclean shutdown, log recovery can discard %1."),
                             {discarded(signedCount(outlook_.recordsAtRisk))});
         }
 
         // The startup itself discards nothing.
         if (found_.losses > 0) {
-            return {{CORE_TEXT_N("core", "%n findings report data that is lost or at risk."),
+            return {{TR_N("%n findings report data that is lost or at risk."),
                      "%n finding reports data that is lost or at risk."},
                     {},
                     found_.losses};
         }
         if (!coverage_.isComplete() || found_.unsettled) {
             return sentence(coverage_.singleFiles
-                                ? CORE_TEXT("core", "Individual files cannot show whether the partition has lost data.")
-                                : CORE_TEXT("core", "Data loss cannot be ruled out."));
+                                ? TR("Individual files cannot show whether the partition has lost data.")
+                                : TR("Data loss cannot be ruled out."));
         }
         return noLossSentence();
     }
@@ -355,28 +344,26 @@ private:
     {
         if (found_.misleading > 0) {
             return {
-                {CORE_TEXT_N(
-                     "core",
-                     "%n problems can cause errors or wrong results for consumers, and startup does not repair them."),
+                {TR_N("%n problems can cause errors or wrong results for consumers, and startup does not repair them."),
                  "%n problem can cause errors or wrong results for consumers, and startup does not repair it."},
                 {},
                 found_.misleading};
         }
 
         if (outlook_.failure) {
-            return sentence(CORE_TEXT("core", "Consumers cannot read from a log directory that fails to load."));
+            return sentence(TR("Consumers cannot read from a log directory that fails to load."));
         }
         if (found_.acknowledgedMissing || outlook_.lostRecords > 0) {
-            return sentence(CORE_TEXT("core", "Consumers cannot read the missing records from this replica."));
+            return sentence(TR("Consumers cannot read the missing records from this replica."));
         }
 
         if (const Finding* const open = found_.worstRemaining != nullptr ? found_.worstRemaining : found_.notice) {
             return open->sentence;
         }
         if (!coverage_.isComplete()) {
-            return sentence(CORE_TEXT("core", "The effect on consumers is unknown because the check is incomplete."));
+            return sentence(TR("The effect on consumers is unknown because the check is incomplete."));
         }
-        return sentence(CORE_TEXT("core", "No finding affects what consumers read after startup."));
+        return sentence(TR("No finding affects what consumers read after startup."));
     }
 
     const StartupFindings& found_;

@@ -73,7 +73,7 @@ void blameFlippedBits(std::span<Finding> findings, const PartitionDir& partition
         for (Finding* const finding : ofSegment) {
             if (segment != nullptr && isOnlyFaultOfIndex(*finding, ofSegment) &&
                 isExplainedByOneBit(*finding, partition, *segment)) {
-                finding->cause = sentence(CORE_TEXT("core", "One flipped bit in this index entry."));
+                finding->cause = sentence(TR("One flipped bit in this index entry."));
             }
         }
     }

@@ -37,7 +37,7 @@ TextArg spokenDuration(std::int64_t ms)
     if (ms == 0 || ms % kMsPerDay != 0) {
         return arg::duration(ms);
     }
-    return arg::text({{CORE_TEXT_N("core", "%n days"), "%n day"}, {}, ms / kMsPerDay});
+    return arg::text({{TR_N("%n days"), "%n day"}, {}, ms / kMsPerDay});
 }
 
 /// As compression.type spells them, so they are not translated.
@@ -53,20 +53,20 @@ TextArg codecNames(const CodecSet& codecs)
 Text retentionSentence(const Retention* retention)
 {
     if (retention == nullptr) {
-        return sentence(CORE_TEXT("core", "No topic retention applies."));
+        return sentence(TR("No topic retention applies."));
     }
     if (!retention->deletes && retention->compacts) {
-        return sentence(CORE_TEXT("core", "The topic keeps the last record of each key."));
+        return sentence(TR("The topic keeps the last record of each key."));
     }
     const bool hasLimit = retention->ms >= 0 || retention->bytes >= 0;
     if (!retention->deletes || !hasLimit) {
-        return sentence(CORE_TEXT("core", "The topic keeps all records."));
+        return sentence(TR("The topic keeps all records."));
     }
     if (retention->ms < 0) {
-        return sentence(CORE_TEXT("core", "The topic keeps %1 per partition."), {arg::size(retention->bytes)});
+        return sentence(TR("The topic keeps %1 per partition."), {arg::size(retention->bytes)});
     }
-    return sentence(retention->setOn == SetOn::Assumed ? CORE_TEXT("core", "Records are assumed to be kept for %1.")
-                                                       : CORE_TEXT("core", "Records are kept for %1."),
+    return sentence(retention->setOn == SetOn::Assumed ? TR("Records are assumed to be kept for %1.")
+                                                       : TR("Records are kept for %1."),
                     {spokenDuration(retention->ms)});
 }
 
@@ -74,24 +74,23 @@ Text retentionSentence(const Retention* retention)
 Text compressionSentence(const CodecSet& codecs)
 {
     if (codecs.size() > 1) {
-        return sentence(CORE_TEXT("core", "The data has mixed codecs."));
+        return sentence(TR("The data has mixed codecs."));
     }
-    return codecs.has(CodecId::None)
-               ? sentence(CORE_TEXT("core", "The data is uncompressed."))
-               : sentence(CORE_TEXT("core", "The data is compressed with %1."), {codecNames(codecs)});
+    return codecs.has(CodecId::None) ? sentence(TR("The data is uncompressed."))
+                                     : sentence(TR("The data is compressed with %1."), {codecNames(codecs)});
 }
 
 Text topicHeadline(const TopicTotal& topic)
 {
     const LogFigures& figures = topic.figures;
     if (figures.bytes == 0) {
-        return sentence(figures.unreadable > 0 ? CORE_TEXT("core", "The topic's files cannot be read.")
-                                               : CORE_TEXT("core", "The topic has no records."));
+        return sentence(figures.unreadable > 0 ? TR("The topic's files cannot be read.")
+                                               : TR("The topic has no records."));
     }
     if (figures.codecs.size() == 0) {
         return retentionSentence(topic.retention);
     }
-    return sentence(CORE_TEXT("core", "%1 %2"),
+    return sentence(TR("%1 %2"),
                     {arg::text(retentionSentence(topic.retention)), arg::text(compressionSentence(figures.codecs))});
 }
 
@@ -100,23 +99,21 @@ Text whereSetSentence(const Retention& retention)
     if (!retention.deletes) {
         return sentence(
             retention.setOn == SetOn::Assumed
-                ? CORE_TEXT("core", "The topic appears to be compacted, so retention does not limit its size.")
-                : CORE_TEXT(
-                      "core",
-                      "The topic's cleanup.policy does not include delete, so retention does not limit its size."));
+                ? TR("The topic appears to be compacted, so retention does not limit its size.")
+                : TR("The topic's cleanup.policy does not include delete, so retention does not limit its size."));
     }
     switch (retention.setOn) {
     case SetOn::Topic:
-        return sentence(CORE_TEXT("core", "The topic sets its own retention."));
+        return sentence(TR("The topic sets its own retention."));
     case SetOn::Broker:
-        return sentence(CORE_TEXT("core", "The topic uses the broker's default retention."));
+        return sentence(TR("The topic uses the broker's default retention."));
     case SetOn::Given:
-        return sentence(CORE_TEXT("core", "The retention setting is the value you specified."));
+        return sentence(TR("The retention setting is the value you specified."));
     case SetOn::Assumed:
         break;
     }
-    return sentence(CORE_TEXT("core", "The topic's retention is unknown. To see it, add server.properties and the "
-                                      "output of kafka-topics.sh --describe."));
+    return sentence(TR("The topic's retention is unknown. To see it, add server.properties and the "
+                       "output of kafka-topics.sh --describe."));
 }
 
 /// A partition whose time span is short or unknown adds nothing to the rate of its topic, however large it is.
@@ -144,9 +141,8 @@ Text withBrokerDefaultSentence(const LogFigures& figures, const Retention& reten
     if (bytes >= kWorthSaying * static_cast<double>(figures.bytes)) {
         return {};
     }
-    return sentence(
-        CORE_TEXT("core", "With the broker's default retention of %1, the topic would hold about %2 instead of %3."),
-        {spokenDuration(*retention.brokerMs), estimatedSize(bytes), arg::fileSize(figures.bytes)});
+    return sentence(TR("With the broker's default retention of %1, the topic would hold about %2 instead of %3."),
+                    {spokenDuration(*retention.brokerMs), estimatedSize(bytes), arg::fileSize(figures.bytes)});
 }
 
 } // namespace
@@ -162,33 +158,33 @@ Text retentionLimitText(const Retention& retention)
         return {};
     }
     if (retention.ms >= 0 && retention.bytes >= 0) {
-        return sentence(CORE_TEXT("core", "%1, %2"), {arg::duration(retention.ms), arg::size(retention.bytes)});
+        return sentence(TR("%1, %2"), {arg::duration(retention.ms), arg::size(retention.bytes)});
     }
     if (retention.bytes >= 0) {
         return sentence("%1", {arg::size(retention.bytes)});
     }
-    return retention.ms >= 0 ? sentence("%1", {arg::duration(retention.ms)}) : sentence(CORE_TEXT("core", "forever"));
+    return retention.ms >= 0 ? sentence("%1", {arg::duration(retention.ms)}) : sentence(TR("forever"));
 }
 
 Text setOnText(SetOn setOn)
 {
     switch (setOn) {
     case SetOn::Topic:
-        return sentence(CORE_TEXT("core", "topic"));
+        return sentence(TR("topic"));
     case SetOn::Broker:
-        return sentence(CORE_TEXT("core", "broker"));
+        return sentence(TR("broker"));
     case SetOn::Given:
-        return sentence(CORE_TEXT("core", "given"));
+        return sentence(TR("given"));
     case SetOn::Assumed:
         break;
     }
-    return sentence(CORE_TEXT("core", "assumed"));
+    return sentence(TR("assumed"));
 }
 
 Text cleanupText(const Retention& retention)
 {
     if (retention.compacts && retention.deletes) {
-        return sentence(CORE_TEXT("core", "both"));
+        return sentence(TR("both"));
     }
     if (!retention.compacts && !retention.deletes) { // an empty cleanup.policy
         return {};
@@ -201,8 +197,7 @@ Text codecText(const LogFigures& figures)
     if (figures.codecs.size() == 0) {
         return {};
     }
-    return figures.codecs.size() > 1 ? sentence(CORE_TEXT("core", "mixed"))
-                                     : sentence("%1", {codecNames(figures.codecs)});
+    return figures.codecs.size() > 1 ? sentence(TR("mixed")) : sentence("%1", {codecNames(figures.codecs)});
 }
 
 Text codecHistoryText(const LogFigures& figures)
@@ -211,19 +206,18 @@ Text codecHistoryText(const LogFigures& figures)
         return {};
     }
     const CodecSet earlier = figures.firstCodecs.without(figures.codecs);
-    return earlier.size() == 0
-               ? sentence("%1", {codecNames(figures.codecs)})
-               : sentence(CORE_TEXT("core", "%1 (earlier %2)"), {codecNames(figures.codecs), codecNames(earlier)});
+    return earlier.size() == 0 ? sentence("%1", {codecNames(figures.codecs)})
+                               : sentence(TR("%1 (earlier %2)"), {codecNames(figures.codecs), codecNames(earlier)});
 }
 
 Text topicCountText(std::size_t topics)
 {
-    return {{CORE_TEXT_N("core", "%n topics"), "%n topic"}, {}, static_cast<std::int64_t>(topics)};
+    return {{TR_N("%n topics"), "%n topic"}, {}, static_cast<std::int64_t>(topics)};
 }
 
 Text partitionCountText(std::size_t partitions)
 {
-    return {{CORE_TEXT_N("core", "%n partitions"), "%n partition"}, {}, static_cast<std::int64_t>(partitions)};
+    return {{TR_N("%n partitions"), "%n partition"}, {}, static_cast<std::int64_t>(partitions)};
 }
 
 TopicSummary summaryOf(const TopicTotal& topic)
@@ -236,30 +230,27 @@ TopicSummary summaryOf(const TopicTotal& topic)
         // Compaction removes records from the middle, so what is left says nothing about what arrives.
         const bool knowsRate = !retention->compacts && hasRateOfMostBytes(topic);
         if (knowsRate && figures.bytesPerDay) {
-            sentences.push_back(sentence(CORE_TEXT("core", "About %1 of data arrives each day."),
-                                         {estimatedSize(*figures.bytesPerDay)}));
+            sentences.push_back(
+                sentence(TR("About %1 of data arrives each day."), {estimatedSize(*figures.bytesPerDay)}));
         }
         sentences.push_back(whereSetSentence(*retention));
         if (knowsRate && retention->deletes) {
             sentences.push_back(withBrokerDefaultSentence(figures, *retention));
         }
     } else if (topic.name == kMetadataTopic) {
-        sentences.push_back(
-            sentence(CORE_TEXT("core", "Kafka deletes metadata log segments once a snapshot covers them.")));
+        sentences.push_back(sentence(TR("Kafka deletes metadata log segments once a snapshot covers them.")));
     }
 
     const CodecSet earlier = figures.firstCodecs.without(figures.codecs);
     if (figures.codecs.size() > 1) {
-        sentences.push_back(
-            sentence(CORE_TEXT("core", "The last batches of its partitions use %1."), {codecNames(figures.codecs)}));
+        sentences.push_back(sentence(TR("The last batches of its partitions use %1."), {codecNames(figures.codecs)}));
     } else if (earlier.size() == 1 && earlier.has(CodecId::None) && figures.codecs.size() == 1) {
-        sentences.push_back(sentence(CORE_TEXT("core", "Its oldest batches are uncompressed.")));
+        sentences.push_back(sentence(TR("Its oldest batches are uncompressed.")));
     } else if (earlier.size() > 0 && figures.codecs.size() == 1) {
-        sentences.push_back(
-            sentence(CORE_TEXT("core", "Its oldest batches use another codec: %1."), {codecNames(earlier)}));
+        sentences.push_back(sentence(TR("Its oldest batches use another codec: %1."), {codecNames(earlier)}));
     }
     if (figures.unreadable > 0 && figures.bytes > 0) {
-        sentences.push_back(sentence(CORE_TEXT("core", "Some of its replicas cannot be read and are not counted.")));
+        sentences.push_back(sentence(TR("Some of its replicas cannot be read and are not counted.")));
     }
     std::erase_if(sentences, [](const Text& each) { return each.empty(); });
     return summary;

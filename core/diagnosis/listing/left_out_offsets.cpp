@@ -78,9 +78,7 @@ Text DeletedOffsets::Sum::withOthers(const Text& note) const
         return partitions == 1 ? note : Text();
     }
     const Text others{
-        {CORE_TEXT_N("core", "%n more partitions have such records."), "%n more partition has such records."},
-        {},
-        partitions - 1};
+        {TR_N("%n more partitions have such records."), "%n more partition has such records."}, {}, partitions - 1};
     return sentencesAsOneText({note, others});
 }
 
@@ -96,8 +94,8 @@ Text DeletedOffsets::leftOutNote() const
 {
     const OffsetSpan& offsets = proven_.firstOffsets;
     return proven_.withOthers(
-        {{CORE_TEXT_N("core", "The deleted records of %1 are left out: %n offsets (%2 to %3) lie below its log start "
-                              "offset."),
+        {{TR_N("The deleted records of %1 are left out: %n offsets (%2 to %3) lie below its log start "
+               "offset."),
           "The deleted record of %1 is left out: %n offset (%2 to %3) lies below its log start offset."},
          {arg::name(proven_.firstName), arg::offset(offsets.from.value), arg::offset(offsets.to.value - 1)},
          offsets.size()});
@@ -107,8 +105,8 @@ Text DeletedOffsets::doubtNote() const
 {
     const OffsetSpan& offsets = possible_.firstOffsets;
     return possible_.withOthers(
-        sentence(CORE_TEXT("core", "Offsets %2 to %3 of %1 are possibly deleted, because its first leader epoch starts "
-                                   "after them. Their records are not left out."),
+        sentence(TR("Offsets %2 to %3 of %1 are possibly deleted, because its first leader epoch starts "
+                    "after them. Their records are not left out."),
                  {arg::name(possible_.firstName), arg::offset(offsets.from.value), arg::offset(offsets.to.value - 1)}));
 }
 
@@ -250,7 +248,7 @@ Text missingOffsetsNote(const std::string& name, const std::vector<MissingRange>
         return {};
     }
     const MissingRange& first = ranges.front();
-    std::vector sentences{sentence(CORE_TEXT("core", "%1 has no records at offsets %2 to %3: %4."),
+    std::vector sentences{sentence(TR("%1 has no records at offsets %2 to %3: %4."),
                                    {arg::name(name), arg::offset(first.offsets.from.value),
                                     arg::offset(first.offsets.to.value - 1), arg::text(first.why)})};
 
@@ -259,10 +257,10 @@ Text missingOffsetsNote(const std::string& name, const std::vector<MissingRange>
         further += range.offsets.size();
     }
     if (further > 0) {
-        sentences.push_back({{CORE_TEXT_N("core", "%n more offsets up to %1 have none either."),
-                              "%n more offset up to %1 has none either."},
-                             {arg::offset(ranges.back().offsets.to.value - 1)},
-                             further});
+        sentences.push_back(
+            {{TR_N("%n more offsets up to %1 have none either."), "%n more offset up to %1 has none either."},
+             {arg::offset(ranges.back().offsets.to.value - 1)},
+             further});
     }
     return sentencesAsOneText(sentences);
 }

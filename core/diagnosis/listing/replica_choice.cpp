@@ -246,15 +246,15 @@ private:
         if (unlisted.empty()) {
             return {};
         }
-        const char* why = CORE_TEXT("core", "%1 is read, and lacks them.");
+        const char* why = TR("%1 is read, and lacks them.");
         if (needs_[other].otherTopic) {
-            why = CORE_TEXT("core", "%1 is read, and has another topic ID.");
+            why = TR("%1 is read, and has another topic ID.");
         } else if (needs_[other].divergedAt) {
-            why = CORE_TEXT("core", "It has diverged from %1, which is read.");
+            why = TR("It has diverged from %1, which is read.");
         }
 
         // Compaction may have removed the records of some offsets.
-        const Text count{{CORE_TEXT_N("core", "%1 has up to %n records that are left out (offsets %2 to %3)."),
+        const Text count{{TR_N("%1 has up to %n records that are left out (offsets %2 to %3)."),
                           "%1 has up to %n record that is left out (offsets %2 to %3)."},
                          {arg::name(offered_[other].name), arg::offset(unlisted.first().value),
                           arg::offset(unlisted.spans().back().to.value - 1)},

@@ -243,12 +243,11 @@ Text missingSchemaNote(const PartitionDir& partition, const SchemaDecoder& schem
     }
 
     if (!why.empty()) {
-        return sentence(CORE_TEXT("core", "Some fields in %1 could not be searched. %2"),
-                        {arg::path(partition.dir), arg::text(why)});
+        return sentence(TR("Some fields in %1 could not be searched. %2"), {arg::path(partition.dir), arg::text(why)});
     }
     if (anyRecord && !anyFields) {
-        return sentence(CORE_TEXT("core", "The first and last records of %1 have no fields, because they are not "
-                                          "JSON and do not refer to a schema. Pass a schema with --schema."),
+        return sentence(TR("The first and last records of %1 have no fields, because they are not "
+                           "JSON and do not refer to a schema. Pass a schema with --schema."),
                         {arg::path(partition.dir)});
     }
     return {};

@@ -20,9 +20,8 @@ namespace {
 void addGapRange(FindingDraft& finding, OffsetSpan offsets)
 {
     addMissing(finding, offsets);
-    finding.phrase(
-        "range", sentence(offsets.size() == 1 ? CORE_TEXT("core", "at offset %1") : CORE_TEXT("core", "from %1 to %2"),
-                          {arg::offset(offsets.from.value), arg::offset((offsets.to + -1).value)}));
+    finding.phrase("range", sentence(offsets.size() == 1 ? TR("at offset %1") : TR("from %1 to %2"),
+                                     {arg::offset(offsets.from.value), arg::offset((offsets.to + -1).value)}));
 }
 
 /// Sets the severity and the words by what speaks against compaction.
@@ -200,14 +199,14 @@ void addMissing(FindingDraft& finding, OffsetSpan offsets)
 Finding expectedAfterRepair(Finding finding)
 {
     static constexpr FindingText kAnnounced{
-        .cause = CORE_TEXT("core", "A repair removed these offsets. seglens history lists that repair."),
-        .fix = {.how = CORE_TEXT("core", "Nothing to do.")},
+        .cause = TR("A repair removed these offsets. seglens history lists that repair."),
+        .fix = {.how = TR("Nothing to do.")},
         .confirm = {""}};
     FindingDraft draft(std::move(finding));
     draft.advise(kAnnounced).severity = Severity::Info;
     Finding note = std::move(draft).finish();
     note.titleFrom = nullptr;
-    note.sentence = sentence(CORE_TEXT("core", "Expected after the repair. %1"), {arg::text(note.sentence)});
+    note.sentence = sentence(TR("Expected after the repair. %1"), {arg::text(note.sentence)});
     return note;
 }
 

@@ -42,10 +42,9 @@ struct ZeroTotal {
 
     void addFactsTo(FindingDraft& finding) const
     {
-        const Text inSeveralPlaces =
-            sentence(CORE_TEXT("core", "%1 bytes of zeros in %2 places, the first at position %3"),
-                     {arg::count(static_cast<std::int64_t>(bytes)), arg::count(runs),
-                      arg::byte(static_cast<std::int64_t>(first.from))});
+        const Text inSeveralPlaces = sentence(TR("%1 bytes of zeros in %2 places, the first at position %3"),
+                                              {arg::count(static_cast<std::int64_t>(bytes)), arg::count(runs),
+                                               arg::byte(static_cast<std::int64_t>(first.from))});
         finding.fact("zeroFrom", first.from).fact("zeroBytes", first.size());
         finding.phrase("zeros", runs == 1 ? zerosPhrase(first.from, bytes) : inSeveralPlaces);
     }

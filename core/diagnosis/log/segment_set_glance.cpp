@@ -101,11 +101,11 @@ void reportEmptied(CheckContext& context, std::span<const Segment> emptied)
     }
     finding.places = {{0, 0, from}};
     addMissing(finding.variant("emptied"), {from, to});
-    finding.plural(to - from).phrase(
-        "files", {{CORE_TEXT_N("core", "The .log files of %n segments, starting with segment %1, are empty"),
-                   "The .log file of segment %1 is empty"},
-                  {arg::offset(first.base.value)},
-                  static_cast<std::int64_t>(finding.count)});
+    finding.plural(to - from).phrase("files",
+                                     {{TR_N("The .log files of %n segments, starting with segment %1, are empty"),
+                                       "The .log file of segment %1 is empty"},
+                                      {arg::offset(first.base.value)},
+                                      static_cast<std::int64_t>(finding.count)});
     if (context.compacted() == Tri::Yes) {
         finding.variant("emptied-compacted");
     }

@@ -104,7 +104,7 @@ std::int64_t silenceAfter(const LoggedLine& line)
 Text silenceSentence(std::int64_t silenceMs)
 {
     const std::int64_t unitMs = silenceMs >= kLongSilenceMs ? 60'000 : 1'000;
-    return sentence(CORE_TEXT("core", "The server log goes on for %1 without this message."),
+    return sentence(TR("The server log goes on for %1 without this message."),
                     {arg::duration(silenceMs / unitMs * unitMs)});
 }
 
@@ -217,7 +217,7 @@ Text originOfAnswer(const LogAnswer& answer, const Text& author)
 {
     std::vector<Text> parts;
     if (answer.pasted) {
-        parts.push_back(sentence(CORE_TEXT("core", "pasted")));
+        parts.push_back(sentence(TR("pasted")));
     }
     if (!author.empty()) {
         parts.push_back(author);
@@ -225,12 +225,9 @@ Text originOfAnswer(const LogAnswer& answer, const Text& author)
     if (!answer.source.empty()) {
         const TextArgs args = {arg::path(lastName(answer.source)), arg::count(answer.count), loggedTime(answer.time)};
         if (answer.time == 0) {
-            parts.push_back(
-                sentence(answer.count > 1 ? CORE_TEXT("core", "in %1 %2 times") : CORE_TEXT("core", "in %1"), args));
+            parts.push_back(sentence(answer.count > 1 ? TR("in %1 %2 times") : TR("in %1"), args));
         } else {
-            parts.push_back(sentence(answer.count > 1 ? CORE_TEXT("core", "in %1 %2 times, last at %3")
-                                                      : CORE_TEXT("core", "in %1 at %3"),
-                                     args));
+            parts.push_back(sentence(answer.count > 1 ? TR("in %1 %2 times, last at %3") : TR("in %1 at %3"), args));
         }
     }
     const auto isInHeading = [&answer](const std::string& dir) {
@@ -242,7 +239,7 @@ Text originOfAnswer(const LogAnswer& answer, const Text& author)
 
     Text origin;
     for (const Text& part : parts) {
-        origin = origin.empty() ? part : sentence(CORE_TEXT("core", "%1; %2"), {arg::text(origin), arg::text(part)});
+        origin = origin.empty() ? part : sentence(TR("%1; %2"), {arg::text(origin), arg::text(part)});
     }
     return origin;
 }
@@ -253,9 +250,9 @@ std::optional<Step> requestToAnyBroker(const std::vector<std::string>& partition
     if (partitions.empty()) {
         return std::nullopt;
     }
-    const Text text = sentence(
-        CORE_TEXT("core", "On each broker that has a replica, run seglens report with the static program, or else "
-                          "this. SETTINGS is its server.properties and LOGS is the folder with its server.log."));
+    const Text text =
+        sentence(TR("On each broker that has a replica, run seglens report with the static program, or else "
+                    "this. SETTINGS is its server.properties and LOGS is the folder with its server.log."));
     return Step(withCommand({.advice = text, .kind = StepSpec::Fetch},
                             Command("seglens-collect SETTINGS LOGS %1", {word::values(partitions)})));
 }
@@ -458,7 +455,7 @@ private:
             return {};
         }
         if (author != nullptr && isDedicatedController(case_, *author)) {
-            return sentence(CORE_TEXT("core", "controller %1"), {arg::number(*nodeId)});
+            return sentence(TR("controller %1"), {arg::number(*nodeId)});
         }
         return nodesPhrase({*nodeId});
     }
@@ -472,14 +469,13 @@ private:
         std::vector<Text> reasons;
         if (deciding.explainedBy) {
             answer.kind = AnswerKind::StillAProblem;
-            answer.verdict = sentence(CORE_TEXT("core", "This is still a problem."));
+            answer.verdict = sentence(TR("This is still a problem."));
             reasons = {deciding.explainedBy->sentence};
         } else if (deciding.outcome.state == LineOutcome::State::NotSent) {
             answer.kind = AnswerKind::NotSent;
             answer.verdict = sentence(
-                answer.incident
-                    ? CORE_TEXT("core", "Treat this as a current problem. The files that would tell were not sent.")
-                    : CORE_TEXT("core", "The files that would tell were not sent."));
+                answer.incident ? TR("Treat this as a current problem. The files that would tell were not sent.")
+                                : TR("The files that would tell were not sent."));
             answer.request = requestFor(deciding, answer.partitions);
             reasons = deciding.outcome.reasons;
         } else if (deciding.outcome.isOver() && !answer.incident) {
@@ -499,8 +495,7 @@ private:
 
         if (cause != nullptr) {
             const TextArg title = arg::text(sentence(cause->logged.match.message->title));
-            reasons.insert(reasons.begin(),
-                           sentence(CORE_TEXT("core", "The error that matters is another one: %1."), {title}));
+            reasons.insert(reasons.begin(), sentence(TR("The error that matters is another one: %1."), {title}));
         }
         answer.explanation = sentencesAsOneText(reasons);
         return answer;
@@ -529,31 +524,28 @@ private:
         }
         if (hasPassed(line) && !isHarmless) {
             return {pastErrorSentence(*match.message),
-                    sentence(CORE_TEXT("core", "If it keeps being logged, check again with a newer server log."))};
+                    sentence(TR("If it keeps being logged, check again with a newer server log."))};
         }
         if (isElectionBeforeRegistration(line.logged, case_)) {
-            return {sentence(CORE_TEXT(
-                "core",
+            return {sentence(TR(
                 "It tried to elect leaders before it had registered in ZooKeeper, and logged no failed election after "
                 "that. If clients still get errors, run kafka-topics --describe --unavailable-partitions."))};
         }
         if (isEarlierOutage(match)) {
             return {pastErrorSentence(*match.message),
-                    sentence(CORE_TEXT("core", "To find out, run kafka-topics --describe --unavailable-partitions. It "
-                                               "is over if that lists no partition."))};
+                    sentence(TR("To find out, run kafka-topics --describe --unavailable-partitions. It "
+                                "is over if that lists no partition."))};
         }
 
         std::vector<Text> reasons = {meaningOf(match), detailOf(match, match.last)};
         if (isHarmless && std::ranges::any_of(assessment_.findings, isProblem)) {
             // The line's general advice could contradict the steps, which may keep the brokers stopped.
-            reasons.push_back(sentence(CORE_TEXT(
-                "core",
-                "It needs no step of its own. If it is still logged after the problems are fixed, check again.")));
+            reasons.push_back(sentence(
+                TR("It needs no step of its own. If it is still logged after the problems are fixed, check again.")));
         } else if (match.role != MessageRole::Past) {
             advice = adviceFor(line);
         } else if (!isHarmless) {
-            reasons.push_back(
-                sentence(CORE_TEXT("core", "To find out whether it has ended, check again with a newer server log.")));
+            reasons.push_back(sentence(TR("To find out whether it has ended, check again with a newer server log.")));
         }
         return reasons;
     }
@@ -574,45 +566,41 @@ private:
     const char* verdictWhenOver(LineOutcome::State state) const
     {
         if (state == LineOutcome::State::Intended) {
-            return CORE_TEXT("core", "This is not an error.");
+            return TR("This is not an error.");
         }
         if (state == LineOutcome::State::OverWithLoss) {
-            return CORE_TEXT("core", "This is over, but it may have cost records.");
+            return TR("This is over, but it may have cost records.");
         }
         const bool needsNothing = std::ranges::none_of(assessment_.findings, isProblem);
-        return needsNothing ? CORE_TEXT("core", "This is over. There is nothing to do.")
-                            : CORE_TEXT("core", "This is over.");
+        return needsNothing ? TR("This is over. There is nothing to do.") : TR("This is over.");
     }
 
     static Text verdictOfProblem(const JudgedLine& line)
     {
         const LogMatch& match = line.logged.match;
         if (match.message->impact == Impact::Loss) {
-            return sentence(
-                CORE_TEXT("core", "This is still a problem: the data files do not show that these records are back."));
+            return sentence(TR("This is still a problem: the data files do not show that these records are back."));
         }
-        return sentence(
-            match.inServerLog
-                ? CORE_TEXT("core", "This is still a problem, as far as the server log shows.")
-                : CORE_TEXT("core", "Treat this as a current problem: the data files do not show whether it is over."));
+        return sentence(match.inServerLog
+                            ? TR("This is still a problem, as far as the server log shows.")
+                            : TR("Treat this as a current problem: the data files do not show whether it is over."));
     }
 
     /// The first sentence says whether the line matters now, and the second what that rests on.
     Text verdictOfNote(const JudgedLine& line) const
     {
         if (isOnlyOfShutdown(line, case_)) {
-            return sentence(
-                CORE_TEXT("core", "This line needs no action. The node logged it only while it was shutting down."));
+            return sentence(TR("This line needs no action. The node logged it only while it was shutting down."));
         }
 
         const LogMatch& match = line.logged.match;
-        const char* matters = CORE_TEXT("core", "This may still be a problem.");
+        const char* matters = TR("This may still be a problem.");
         if (hasPassed(line) || isElectionBeforeRegistration(line.logged, case_)) {
-            matters = CORE_TEXT("core", "This line needs no action. Healthy clusters also log it briefly.");
+            matters = TR("This line needs no action. Healthy clusters also log it briefly.");
         } else if (match.message->impact == Impact::Note) {
-            matters = CORE_TEXT("core", "This is not a problem by itself.");
+            matters = TR("This is not a problem by itself.");
         } else if (match.message->runEffect == RunEffect::Transient && !match.persists) {
-            matters = CORE_TEXT("core", "This is a problem only if it keeps being logged.");
+            matters = TR("This is a problem only if it keeps being logged.");
         }
         return sentencesAsOneText({sentence(matters), whatFollowedNote(line)});
     }
@@ -625,12 +613,12 @@ private:
         const bool hasStopped =
             line.outcome.state == LineOutcome::State::AwaitsStart && !delaysStart(match.message->impact);
         if (line.predatesFix) {
-            return sentence(hasStopped ? CORE_TEXT("core", "The files have changed since, but the server log shows no "
-                                                           "successful startup yet.")
-                                       : CORE_TEXT("core", "This was logged before the last repair."));
+            return sentence(hasStopped ? TR("The files have changed since, but the server log shows no "
+                                            "successful startup yet.")
+                                       : TR("This was logged before the last repair."));
         }
         if (hasStopped && match.ending) {
-            return sentence(CORE_TEXT("core", "The server log shows no successful startup since."));
+            return sentence(TR("The server log shows no successful startup since."));
         }
 
         const LogMoment last = lastMomentOf(match);
@@ -639,16 +627,15 @@ private:
             return silenceSentence(silenceMs);
         }
         if (story.lastStart <= last && last < story.lastReady && match.role == MessageRole::Past) {
-            return sentence(
-                CORE_TEXT("core", "The broker logged this only while it was starting, and then became ready."));
+            return sentence(TR("The broker logged this only while it was starting, and then became ready."));
         }
         if (story.lastGoodStart > last) {
-            return sentence(CORE_TEXT("core", "The broker has not logged this since its last startup."));
+            return sentence(TR("The broker has not logged this since its last startup."));
         }
         if (hasPassed(line)) {
             return silenceSentence(silenceMs);
         }
-        return sentence(CORE_TEXT("core", "No problem in the data files matches this line."));
+        return sentence(TR("No problem in the data files matches this line."));
     }
 
     /// The fix of the line's finding has been held against the files.
@@ -692,10 +679,9 @@ Text headingOf(const LogAnswer& answer)
 {
     if (answer.line.empty()) {
         const TextArg title = arg::text(sentence(logMessage(answer.message).title));
-        return sentence(CORE_TEXT("core", "In your log: %1 (%2)"), {title, arg::text(answer.origin)});
+        return sentence(TR("In your log: %1 (%2)"), {title, arg::text(answer.origin)});
     }
-    return sentence(CORE_TEXT("core", "In your log: \"%1\" (%2)"),
-                    {loggedWords(wordsForHeading(answer)), arg::text(answer.origin)});
+    return sentence(TR("In your log: \"%1\" (%2)"), {loggedWords(wordsForHeading(answer)), arg::text(answer.origin)});
 }
 
 } // namespace core

@@ -84,11 +84,10 @@ std::optional<LineOutcome> outcomeOfPurgedOffset(const LoggedLine& line, const C
         return std::nullopt;
     }
 
-    const Text skipped =
-        sentence(CORE_TEXT("core", "The consumer asked for offset %1 of %2, which now starts at offset %3. It reset "
-                                   "its position, and skipped the deleted records."),
-                 {arg::offset(place.offset->value), arg::path(place.dir), arg::offset(start->value)});
-    const Text cause = sentence(CORE_TEXT("core", "%1: %2"), {arg::name(purge->timeText()), arg::text(purge->text)});
+    const Text skipped = sentence(TR("The consumer asked for offset %1 of %2, which now starts at offset %3. It reset "
+                                     "its position, and skipped the deleted records."),
+                                  {arg::offset(place.offset->value), arg::path(place.dir), arg::offset(start->value)});
+    const Text cause = sentence(TR("%1: %2"), {arg::name(purge->timeText()), arg::text(purge->text)});
     return LineOutcome{.state = LineOutcome::State::OverWithLoss, .reasons = {skipped, cause}};
 }
 
@@ -111,10 +110,10 @@ Text rescueOfEarlyDeletion(const LoggedLine& line, const Case& subject)
     if (dirs.empty()) {
         return {};
     }
-    return sentence(CORE_TEXT("core", "First copy the .log.deleted files of %1 elsewhere: the broker removes "
-                                      "their records after file.delete.delay.ms (60 seconds) or at startup. Then "
-                                      "correct the producer's timestamps, or set "
-                                      "message.timestamp.type=LogAppendTime."),
+    return sentence(TR("First copy the .log.deleted files of %1 elsewhere: the broker removes "
+                       "their records after file.delete.delay.ms (60 seconds) or at startup. Then "
+                       "correct the producer's timestamps, or set "
+                       "message.timestamp.type=LogAppendTime."),
                     {arg::text(partitionDirsPhrase(dirs))});
 }
 
@@ -134,7 +133,7 @@ Text removedByRepairSentence(const LoggedLine& line, const Case& subject)
     if (removed.empty()) {
         return {};
     }
-    return sentence(CORE_TEXT("core", "The repair removed %1 of %2."),
+    return sentence(TR("The repair removed %1 of %2."),
                     {arg::text(offsetsPhrase(OffsetSet(std::move(removed)))), arg::path(dir)});
 }
 

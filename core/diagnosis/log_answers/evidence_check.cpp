@@ -67,8 +67,7 @@ Text partitionsPhrase(std::vector<std::string> names, bool more)
     if (names.empty()) {
         return {};
     }
-    return sentence(more ? CORE_TEXT("core", "%1 and others") : CORE_TEXT("core", "%1"),
-                    {arg::path(fmt::format("{}", fmt::join(names, ", ")))});
+    return sentence(more ? TR("%1 and others") : TR("%1"), {arg::path(fmt::format("{}", fmt::join(names, ", ")))});
 }
 
 /// The severity of a finding about a log message, and its variant in the catalogue.
@@ -212,7 +211,7 @@ Text briefProofOf(const LogMatch& match)
 {
     const Text line = sentenceOf(match.last);
     if (match.last.event == RunEvent::CleanerFailed || match.message == &logMessage("uncleanable-partition")) {
-        return sentencesAsOneText({sentence(CORE_TEXT("core", "The log cleaner has failed.")), line});
+        return sentencesAsOneText({sentence(TR("The log cleaner has failed.")), line});
     }
     return match.message == &kCleanerRepeats ? sentencesAsOneText({match.conclusion, line}) : line;
 }
@@ -221,15 +220,15 @@ Text briefProofOf(const LogMatch& match)
 Text evidenceFilesPhrase(const std::vector<std::string>& names)
 {
     if (names.size() > 2) {
-        return sentence(CORE_TEXT("core", "%1 server log and settings files"), {arg::count(std::ssize(names))});
+        return sentence(TR("%1 server log and settings files"), {arg::count(std::ssize(names))});
     }
     const auto named = [](const std::string& name) {
-        return name == kPastedSource ? arg::text(sentence(CORE_TEXT("core", "the pasted text"))) : arg::path(name);
+        return name == kPastedSource ? arg::text(sentence(TR("the pasted text"))) : arg::path(name);
     };
     if (names.size() == 2) {
-        return sentence(CORE_TEXT("core", "%1 and %2"), {named(names[0]), named(names[1])});
+        return sentence(TR("%1 and %2"), {named(names[0]), named(names[1])});
     }
-    return sentence(CORE_TEXT("core", "%1"), {named(names[0])});
+    return sentence(TR("%1"), {named(names[0])});
 }
 
 /// Throughout, a null `broker` stands for one whose data files are not in the case.
@@ -521,7 +520,7 @@ private:
         if (counterpart != nullptr) {
             const bool isNoProof = counterpart->inferred || counterpart->harmless ||
                                    (!isProblem(*counterpart) && counterpart->has(Trait::Topic));
-            return isNoProof ? counterpart->sentence : sentence(CORE_TEXT("core", "The data files confirm this."));
+            return isNoProof ? counterpart->sentence : sentence(TR("The data files confirm this."));
         }
         if (!isIntactFor(*match.message, line.broker) || match.message->impact == Impact::Writes ||
             match.message->impact == Impact::Loss || match.message->runEffect == RunEffect::Transient) {
@@ -531,9 +530,9 @@ private:
             return absent;
         }
         if (isRepairable(*match.message)) {
-            return sentence(CORE_TEXT("core", "The log directories show no damage that could cause this."));
+            return sentence(TR("The log directories show no damage that could cause this."));
         }
-        return failedLastRun(match.role) ? sentence(CORE_TEXT("core", "The files are not corrupt.")) : Text();
+        return failedLastRun(match.role) ? sentence(TR("The files are not corrupt.")) : Text();
     }
 
     /// Whether "the broker" would be ambiguous for the author of this log.
@@ -546,15 +545,15 @@ private:
     Text authorOf(const LogStory& story, const LogQuote& quote) const
     {
         if (quote.ofZooKeeper && case_.hasData()) {
-            return sentence(CORE_TEXT("core", "ZooKeeper"));
+            return sentence(TR("ZooKeeper"));
         }
         if (isOneOfSeveral(story)) {
-            return sentence(CORE_TEXT("core", "Broker %1"), {arg::number(*story.nodeId)});
+            return sentence(TR("Broker %1"), {arg::number(*story.nodeId)});
         }
         if (!story.container.empty()) {
-            return sentence(CORE_TEXT("core", "Container %1"), {arg::path(story.container)});
+            return sentence(TR("Container %1"), {arg::path(story.container)});
         }
-        return sentence(CORE_TEXT("core", "The broker"));
+        return sentence(TR("The broker"));
     }
 
     /// How far the partitions had come that were recreated empty. 0 if the match does not have them all.
@@ -574,7 +573,7 @@ private:
         std::vector<std::string> dirs;
         std::ranges::transform(match.places, std::back_inserter(dirs), &LogPlace::dir);
         const Text named = partitionsPhrase(std::move(dirs), /*more=*/false);
-        const Text where = named.empty() ? sentence(CORE_TEXT("core", "some partitions")) : named;
+        const Text where = named.empty() ? sentence(TR("some partitions")) : named;
 
         FindingDraft finding(id, kind.severity);
         if (kind.variant != nullptr) {
@@ -617,10 +616,9 @@ private:
             last.text.clear();
             const Text where = partitionsPhrase(std::move(dirs), match.morePlaces);
             FindingDraft finding = draftOf("logged-deletion", {Severity::Info}, story, match, last);
-            finding.phrase("proof", sentencesAsOneText({where.empty() ? where
-                                                                      : sentence(CORE_TEXT("core", "It affected %1."),
-                                                                                 {arg::text(where)}),
-                                                        detailOf(match, last), sentenceOf(last)}));
+            finding.phrase("proof", sentencesAsOneText(
+                                        {where.empty() ? where : sentence(TR("It affected %1."), {arg::text(where)}),
+                                         detailOf(match, last), sentenceOf(last)}));
             report(std::move(finding), logDirOf(broker));
         }
     }
@@ -634,17 +632,17 @@ private:
             return withoutRescue;
         }
         if (waitsForFiles(line)) {
-            return CORE_TEXT("core", "Get the files that this error is about, and check again with them. Do not delete "
-                                     "or change any file before that.");
+            return TR("Get the files that this error is about, and check again with them. Do not delete "
+                      "or change any file before that.");
         }
         if (history && isAboutFormerLogDirs(line.logged, case_)) {
-            return CORE_TEXT("core", "log.dirs has been changed since.");
+            return TR("log.dirs has been changed since.");
         }
         if (history && wasDirectoryMovedOut(line.logged, case_)) {
-            return CORE_TEXT("core", "The directory that stopped the startup is no longer in the log directory.");
+            return TR("The directory that stopped the startup is no longer in the log directory.");
         }
         if (history && hasRoomAgain(match, broker, case_)) {
-            return CORE_TEXT("core", "The disk has free space and free inodes again.");
+            return TR("The disk has free space and free inodes again.");
         }
         const bool needsNoRepair =
             line.outcome.state == LineOutcome::State::Over || isIntact(broker) || isRepaired(line.logged);
@@ -652,8 +650,7 @@ private:
                                       match.message->fix != std::string_view(kFixRescue);
         if (isRepairOutdated || (history && match.message == &kCoordinatorLoops) ||
             (history && (isTopicIdSettled(line.logged, case_) || isCuredByUpgrade(line.logged)))) {
-            return CORE_TEXT(
-                "core", "No repair is needed. If the broker logs this again, rerun the check with the new server log.");
+            return TR("No repair is needed. If the broker logs this again, rerun the check with the new server log.");
         }
         return nullptr;
     }
@@ -688,10 +685,9 @@ private:
     Text proofOfError(const LoggedLine& line, const Finding* counterpart, bool failure) const
     {
         const LogMatch& match = line.match;
-        const Text repeats =
-            match.count > 1 && !failure
-                ? sentence(CORE_TEXT("core", "This message was logged %1 times."), {arg::count(match.count)})
-                : Text();
+        const Text repeats = match.count > 1 && !failure
+                                 ? sentence(TR("This message was logged %1 times."), {arg::count(match.count)})
+                                 : Text();
         return sentencesAsOneText(
             {detailOf(match, match.last), sentenceOf(match.last), repeats, whatTheFilesAdd(line, counterpart)});
     }
@@ -930,12 +926,11 @@ Text evidenceSummary(const Case& subject)
     const TextArg size = arg::fileSize(evidence.bytes);
     const Text files = evidenceFilesPhrase(names);
     if (subject.hasData()) {
-        return sentence(CORE_TEXT("core", "Also read %1 (%2)."), {arg::text(files), size});
+        return sentence(TR("Also read %1 (%2)."), {arg::text(files), size});
     }
     const Settings& settings = subject.brokers().front().settings;
-    return sentence(settings.releaseSource == SettingSource::BrokerFile
-                        ? CORE_TEXT("core", "Read %1 (%2) from Kafka %3.")
-                        : CORE_TEXT("core", "Read %1 (%2)."),
+    return sentence(settings.releaseSource == SettingSource::BrokerFile ? TR("Read %1 (%2) from Kafka %3.")
+                                                                        : TR("Read %1 (%2)."),
                     {arg::text(files), size, arg::name(releaseText(settings.release))});
 }
 
@@ -953,9 +948,8 @@ Step collectionStep(const Case& subject)
             logDirs = configuredDirsIn(*settings);
         }
     }
-    const Text text = sentence(CORE_TEXT(
-        "core",
-        "To check the data files too, run seglens-collect on each broker, or this and then seglens report --from:"));
+    const Text text = sentence(
+        TR("To check the data files too, run seglens-collect on each broker, or this and then seglens report --from:"));
     return Step(
         withCommand({.advice = text}, Command("seglens check %1 --jsonl > \"$(hostname).jsonl\"",
                                               {logDirs.empty() ? word::path("LOG_DIR") : word::paths(logDirs)})));

@@ -62,7 +62,7 @@ void dropLogsThatCameBack(LogMatch& match, const Case& subject, const Broker& br
     });
     if (lost.empty()) {
         match.role = MessageRole::Past;
-        match.conclusion = sentence(CORE_TEXT("core", "Those offsets are now back in the files."));
+        match.conclusion = sentence(TR("Those offsets are now back in the files."));
         return;
     }
     match.places.clear();
@@ -120,8 +120,8 @@ void blameTransmission(LogMatch& match, const Case& subject)
     }
     if (seen && !mayBeRepairedSince(match.last, subject)) {
         match.message = &kChangedOnTheWay;
-        match.conclusion = sentence(CORE_TEXT("core", "On disk, the batch with offset %1 is valid, and its CRC matches "
-                                                      "the stored CRC in this server log line."),
+        match.conclusion = sentence(TR("On disk, the batch with offset %1 is valid, and its CRC matches "
+                                       "the stored CRC in this server log line."),
                                     {arg::offset(values.place.offset->value)});
     }
 }
@@ -150,8 +150,8 @@ void blameMappings(LogMatch& match, const Case& subject, const Broker& broker)
     const std::int64_t segments = segmentsOn(broker, subject);
     if (2 * segments + kMostOtherMappings >= kDefaultMappings) {
         match.message = &logMessage("map-failed");
-        match.conclusion = sentence(CORE_TEXT("core", "The broker has %1 segments, whose indexes need up to %2 memory "
-                                                      "mappings. The default value of vm.max_map_count is %3."),
+        match.conclusion = sentence(TR("The broker has %1 segments, whose indexes need up to %2 memory "
+                                       "mappings. The default value of vm.max_map_count is %3."),
                                     {arg::count(segments), arg::count(2 * segments), arg::count(kDefaultMappings)});
     }
 }

@@ -134,7 +134,7 @@ const LogMessage& electionWithoutLoss()
 {
     static const LogMessage message = [] {
         LogMessage copy = logMessage("unclean-election");
-        copy.fix = CORE_TEXT("core", "Nothing to do.");
+        copy.fix = TR("Nothing to do.");
         return copy;
     }();
     return message;
@@ -155,8 +155,7 @@ LogMatch withoutHarmlessElections(LogMatch match, const Case& subject)
     if (endangered.empty()) {
         match.message = &electionWithoutLoss();
         match.role = MessageRole::Past;
-        match.conclusion =
-            sentence(CORE_TEXT("core", "No other replica had more records, so the election discarded none."));
+        match.conclusion = sentence(TR("No other replica had more records, so the election discarded none."));
     } else {
         match.places = std::move(endangered);
     }
@@ -243,10 +242,10 @@ const LogMessage& lockedByItself()
 {
     static const LogMessage message = [] {
         LogMessage copy = logMessage("directory-locked");
-        copy.title = CORE_TEXT("core", "The broker was started a second time");
-        copy.meaning = CORE_TEXT("core", "The broker was already running. A second start failed on its lock, and "
-                                         "changed nothing. Do not start a broker while it runs.");
-        copy.fix = CORE_TEXT("core", "Nothing to do.");
+        copy.title = TR("The broker was started a second time");
+        copy.meaning = TR("The broker was already running. A second start failed on its lock, and "
+                          "changed nothing. Do not start a broker while it runs.");
+        copy.fix = TR("Nothing to do.");
         copy.endedBy = EndedBy::Itself;
         return copy;
     }();
@@ -275,10 +274,10 @@ const LogMessage& cleanerOutOfDirectMemory()
 {
     static const LogMessage message = [] {
         LogMessage copy = logMessage("out-of-direct-memory");
-        copy.meaning = CORE_TEXT("core", "The log cleaner needs direct memory as large as its read buffer. That buffer "
-                                         "depends on log.cleaner.io.buffer.size, and grows to fit the largest batch.");
-        copy.fix = CORE_TEXT("core", "Raise -XX:MaxDirectMemorySize, or lower log.cleaner.io.buffer.size if it was "
-                                     "raised. Then restart the process.");
+        copy.meaning = TR("The log cleaner needs direct memory as large as its read buffer. That buffer "
+                          "depends on log.cleaner.io.buffer.size, and grows to fit the largest batch.");
+        copy.fix = TR("Raise -XX:MaxDirectMemorySize, or lower log.cleaner.io.buffer.size if it was "
+                      "raised. Then restart the process.");
         return copy;
     }();
     return message;
@@ -301,9 +300,9 @@ const LogMessage& topicIdMismatchWithKraft()
 {
     static const LogMessage message = [] {
         LogMessage copy = logMessage("topic-id-mismatch");
-        copy.fix = CORE_TEXT("core", "For a lasting error, compare the ID from seglens info with the topic's "
-                                     "current ID. Do not remove partition.metadata. Only if its topic was deleted "
-                                     "on purpose, move the directory out of the log directory.");
+        copy.fix = TR("For a lasting error, compare the ID from seglens info with the topic's "
+                      "current ID. Do not remove partition.metadata. Only if its topic was deleted "
+                      "on purpose, move the directory out of the log directory.");
         return copy;
     }();
     return message;
@@ -330,12 +329,12 @@ const LogMessage& coordinatorInPreallocatedSpace()
     static const LogMessage message = [] {
         LogMessage copy = logMessage("coordinator-read-zeros");
         copy.findings = {};
-        copy.title = CORE_TEXT("core", "log.preallocate=true keeps a coordinator from loading its partition");
-        copy.meaning = CORE_TEXT("core", "This happens with intact files: the coordinator reads past the last batch "
-                                         "into preallocated zeros (KAFKA-13664). Groups can then hang, or lose their "
-                                         "committed offsets. It can recur at each leader change.");
-        copy.fix = CORE_TEXT("core", "Set log.preallocate=false on every broker, and remove preallocate=true from "
-                                     "any internal topic that has it. Then restart the brokers one at a time.");
+        copy.title = TR("log.preallocate=true keeps a coordinator from loading its partition");
+        copy.meaning = TR("This happens with intact files: the coordinator reads past the last batch "
+                          "into preallocated zeros (KAFKA-13664). Groups can then hang, or lose their "
+                          "committed offsets. It can recur at each leader change.");
+        copy.fix = TR("Set log.preallocate=false on every broker, and remove preallocate=true from "
+                      "any internal topic that has it. Then restart the brokers one at a time.");
         copy.endedBy = EndedBy::Nothing;
         return copy;
     }();

@@ -52,9 +52,9 @@ bool hasStartedSince(const LoggedLine& line)
 Text laterStartupSentence(std::int64_t readyTime)
 {
     if (readyTime == 0) {
-        return sentence(CORE_TEXT("core", "The broker started successfully afterwards."));
+        return sentence(TR("The broker started successfully afterwards."));
     }
-    return sentence(CORE_TEXT("core", "The broker started successfully afterwards, at %1."), {loggedTime(readyTime)});
+    return sentence(TR("The broker started successfully afterwards, at %1."), {loggedTime(readyTime)});
 }
 
 /// Whether the line is about the author's own files. A follower or a consumer reports what any replica may have sent.
@@ -177,10 +177,10 @@ Text whyFilesCannotTell(const LoggedLine& line, const Case& subject)
 {
     const auto mayPredate = [&](const Broker* broker) { return mayFilesPredateLine(*broker, line.match, subject); };
     if (std::ranges::any_of(possibleSourcesOf(line, subject), mayPredate)) {
-        return sentence(CORE_TEXT("core", "These files may have been copied before the line was logged."));
+        return sentence(TR("These files may have been copied before the line was logged."));
     }
     if (areNamedBytesGone(line, subject)) {
-        return sentence(CORE_TEXT("core", "The segment or offset that the line names is not in these files."));
+        return sentence(TR("The segment or offset that the line names is not in these files."));
     }
     return {};
 }
@@ -218,8 +218,8 @@ Text overIfOwnSentence(const LoggedLine& line, const Case& subject)
             nodes.push_back(*broker.nodeId);
         }
     }
-    return sentence(CORE_TEXT("core", "The line names no broker. It is over if it is from %1, where a later startup "
-                                      "succeeded."),
+    return sentence(TR("The line names no broker. It is over if it is from %1, where a later startup "
+                       "succeeded."),
                     {arg::text(nodesPhrase(nodes))});
 }
 
@@ -250,7 +250,7 @@ std::set<std::string> partitionsOfLine(const LogMatch& match)
 
 Text pastErrorSentence(const LogMessage& message)
 {
-    return sentence(CORE_TEXT("core", "The error at that time: %1."), {arg::text(sentence(message.title))});
+    return sentence(TR("The error at that time: %1."), {arg::text(sentence(message.title))});
 }
 
 LogMoment lastMomentOf(const LogMatch& match)
@@ -302,16 +302,15 @@ LineOutcome LineJudge::outcomeOf(const LoggedLine& line) const
     } else if (readyTime) {
         outcome = {.state = LineState::Over, .reasons = {pastErrorSentence(message), detailOf(match, match.last)}};
     } else if (match.over) {
-        outcome = {
-            .state = LineState::Over,
-            .reasons = {sentence(CORE_TEXT("core", "Later lines show that each partition has a leader again."))}};
+        outcome = {.state = LineState::Over,
+                   .reasons = {sentence(TR("Later lines show that each partition has a leader again."))}};
     } else {
         outcome = unlessFilesAreMissing(line, LineState::Open);
     }
 
     if (readyTime && outcome.isOver()) {
         if (match.last.ofZooKeeper) {
-            outcome.reasons.push_back(sentence(CORE_TEXT("core", "ZooKeeper logged it, not the broker.")));
+            outcome.reasons.push_back(sentence(TR("ZooKeeper logged it, not the broker.")));
         }
         outcome.reasons.push_back(laterStartupSentence(*readyTime));
         // The line's own log has already been judged with its startups, and may show a loop of failures.
@@ -381,10 +380,9 @@ LineOutcome LineJudge::outcomeOfLoss(const LoggedLine& line) const
     if (loggedAt == 0 || ageMs <= kOldMs || explainsFailure(match.role) || mayRecordsBeSaved(line)) {
         return {};
     }
-    const Text age = sentence(
-        CORE_TEXT("core",
-                  "That was %1 before the end of the server log, and nothing is left to save from these files."),
-        {arg::duration(ageMs / kMsPerDay * kMsPerDay)});
+    const Text age =
+        sentence(TR("That was %1 before the end of the server log, and nothing is left to save from these files."),
+                 {arg::duration(ageMs / kMsPerDay * kMsPerDay)});
     return {.state = LineState::OverWithLoss,
             .endsAlarm = true,
             .reasons = {pastErrorSentence(*match.message), detailOf(match, match.last), age}};
@@ -414,7 +412,7 @@ LineOutcome LineJudge::outcomeOfRecovery(const LoggedLine& line) const
     const bool hasLoadedSince = line.story->lastLoaded > lastMomentOf(match);
     const Text happened = sentence(hasLoadedSince && message.whenOver != nullptr ? message.whenOver : message.meaning);
     if (endOfMessage(message) == EndedBy::Truncation) {
-        const Text finished = sentence(CORE_TEXT("core", "The broker then finished loading its logs."));
+        const Text finished = sentence(TR("The broker then finished loading its logs."));
         return hasLoadedSince ? LineOutcome{.state = LineState::OverWithLoss,
                                             .reasons = {happened, detailOf(match, match.last), finished}}
                               : LineOutcome();
@@ -427,10 +425,10 @@ LineOutcome LineJudge::outcomeOfRecovery(const LoggedLine& line) const
 
     // Rebuilding an index is log recovery, which truncates a segment at its first corrupt batch.
     if (hasLoggedDiscard(line)) {
-        const Text discard = sentence(CORE_TEXT("core", "The server log also shows that data was discarded there."));
+        const Text discard = sentence(TR("The server log also shows that data was discarded there."));
         return {.state = LineState::OverWithLoss, .reasons = {happened, discard}};
     }
-    const Text records = sentence(isSound ? CORE_TEXT("core", "The records are intact.") : "");
+    const Text records = sentence(isSound ? TR("The records are intact.") : "");
     const bool wasAlarm = message.impact != Impact::Note;
     if (wasAlarm && !hasLoadedSince) { // no rebuild was logged, so only the valid files end it
         return outcomeOfCorruptBytes(line);
@@ -452,15 +450,13 @@ LineOutcome LineJudge::outcomeOfCorruptBytes(const LoggedLine& line) const
     const bool isOfLastRun = line.match.inServerLog && !line.story->excerpt &&
                              lastMomentOf(line.match) > std::max(line.story->lastStart, line.story->lastLoaded);
     if (isOwn && isOfLastRun && !precedesRepair(line.match, line.broker, case_)) {
-        return {
-            .endsAlarm = line.match.message->runEffect != RunEffect::Lasting,
-            .isUnendedRead = true,
-            .reasons = {sentence(CORE_TEXT("core", "The files show no fault, but no repair or startup followed."))}};
+        return {.endsAlarm = line.match.message->runEffect != RunEffect::Lasting,
+                .isUnendedRead = true,
+                .reasons = {sentence(TR("The files show no fault, but no repair or startup followed."))}};
     }
 
-    const Text sound =
-        sentence(isOwn ? CORE_TEXT("core", "The check has read these files since, and they are valid now.")
-                       : CORE_TEXT("core", "The check has read every replica since, and found no corrupt data there."));
+    const Text sound = sentence(isOwn ? TR("The check has read these files since, and they are valid now.")
+                                      : TR("The check has read every replica since, and found no corrupt data there."));
     return {.state = LineState::Over, .endsAlarm = true, .reasons = {pastErrorSentence(*line.match.message), sound}};
 }
 
@@ -551,9 +547,8 @@ LineOutcome LineJudge::unlessFilesAreMissing(const LoggedLine& line, LineState s
     if (std::vector<UnsentPlace> unsent = unsentPlacesOf(line); !unsent.empty()) {
         std::set<std::string> dirs;
         std::ranges::transform(unsent, std::inserter(dirs, dirs.end()), &UnsentPlace::dir);
-        const Text missing =
-            sentence(CORE_TEXT("core", "The segments of %1 that this is about are not among these files."),
-                     {arg::text(partitionDirsPhrase(dirs))});
+        const Text missing = sentence(TR("The segments of %1 that this is about are not among these files."),
+                                      {arg::text(partitionDirsPhrase(dirs))});
         return {.state = LineState::NotSent, .reasons = {missing}, .unsent = std::move(unsent)};
     }
 
@@ -565,24 +560,23 @@ LineOutcome LineJudge::unlessFilesAreMissing(const LoggedLine& line, LineState s
         };
         const std::vector<std::int32_t> absent = absentReplicasOf(dir);
         if (!isAboutOwnFiles(line) && !absent.empty()) {
-            const Text missing = sentence(
-                CORE_TEXT("core", "The files of %1 on %2 are missing. Any replica can have served these records."),
-                {arg::path(dir), arg::text(nodesPhrase(absent))});
+            const Text missing =
+                sentence(TR("The files of %1 on %2 are missing. Any replica can have served these records."),
+                         {arg::path(dir), arg::text(nodesPhrase(absent))});
             return {.state = LineState::NotSent, .reasons = {missing}};
         }
         // If the author's own files lack the partition, it has been deleted or moved since.
         const bool hasAllFilesOfAuthor = line.broker != nullptr && line.broker->rootFiles && line.match.inServerLog;
         if (!hasAllFilesOfAuthor && std::ranges::none_of(sources, hasPartition)) {
-            const Text missing = sentence(
-                CORE_TEXT("core", "The replica of %1 that this is about is not among these files."), {arg::path(dir)});
+            const Text missing =
+                sentence(TR("The replica of %1 that this is about is not among these files."), {arg::path(dir)});
             return {.state = LineState::NotSent, .reasons = {missing}};
         }
     }
 
     if (dirs.empty() && std::ranges::any_of(ofFiles_, saysNotSent)) {
-        return {
-            .state = LineState::NotSent,
-            .reasons = {sentence(CORE_TEXT("core", "The line names no partition, and some segments were not sent."))}};
+        return {.state = LineState::NotSent,
+                .reasons = {sentence(TR("The line names no partition, and some segments were not sent."))}};
     }
     return {.state = state};
 }
@@ -622,14 +616,14 @@ const char* LineJudge::fixWithoutExpiredStep(const LoggedLine& line) const
         return assignedReplicasOf(case_, place.dir).value_or(ClusterPartition()).replicas.size() == 1;
     };
     if (onlyRescues && !line.match.places.empty() && std::ranges::all_of(line.match.places, isOnlyReplica)) {
-        return CORE_TEXT("core", "This is the only replica, so only a backup can have the removed records.");
+        return TR("This is the only replica, so only a backup can have the removed records.");
     }
     if (onlyRescues) {
-        return CORE_TEXT("core", "The removed records are no longer in this replica. If it is a follower, it fetches "
-                                 "them from the leader again. Otherwise only another replica or a backup has them.");
+        return TR("The removed records are no longer in this replica. If it is a follower, it fetches "
+                  "them from the leader again. Otherwise only another replica or a backup has them.");
     }
-    return CORE_TEXT("core", "To prevent another loss, move log.dirs to a local file system. Until then, run seglens "
-                             "check before each startup, and seglens repair if it finds zeros in a time index.");
+    return TR("To prevent another loss, move log.dirs to a local file system. Until then, run seglens "
+              "check before each startup, and seglens repair if it finds zeros in a time index.");
 }
 
 } // namespace core

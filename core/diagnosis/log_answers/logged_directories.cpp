@@ -63,8 +63,7 @@ Text absentPartitionSentence(const LoggedLine& line, const Case& subject)
         };
         const auto logDirs = subject.directoriesOf(line.broker->logDirs);
         if (name && std::ranges::none_of(logDirs, hasDirectory) && std::ranges::any_of(logDirs, hasCheckpoint)) {
-            return sentence(CORE_TEXT("core", "The checkpoints list %1, but its directory is missing."),
-                            {arg::path(place.dir)});
+            return sentence(TR("The checkpoints list %1, but its directory is missing."), {arg::path(place.dir)});
         }
     }
     return {};
@@ -79,9 +78,9 @@ Text fixForDottedDeleteDir(const LoggedLine& line, const Case& subject)
     for (const auto& logDir : subject.directoriesOf(line.broker->logDirs)) {
         for (const std::string& name : subdirectoriesOf(*logDir, "")) {
             if (isDottedDeleteDir(name)) {
-                return sentence(CORE_TEXT("core", "Move %1 and the other -delete directories out of the log "
-                                                  "directory. Kafka 0.10.2.0 and 0.10.2.1 cannot parse such a name if "
-                                                  "the topic has a dot."),
+                return sentence(TR("Move %1 and the other -delete directories out of the log "
+                                   "directory. Kafka 0.10.2.0 and 0.10.2.1 cannot parse such a name if "
+                                   "the topic has a dot."),
                                 {arg::path(name)});
             }
         }

@@ -50,16 +50,16 @@ bool describeChange(const RetentionChange& change, SingleDeletion& deletion)
 {
     const std::int64_t ms = *change.after.ms;
     if (change.lowersTime() && change.knowsTimeBefore && *change.before.ms >= 0) {
-        deletion.pattern = CORE_TEXT("core", "Retention of %1 was lowered from %2 to %3.");
+        deletion.pattern = TR("Retention of %1 was lowered from %2 to %3.");
         deletion.values = {arg::duration(*change.before.ms), arg::duration(ms)};
     } else if (change.lowersTime()) {
-        deletion.pattern = CORE_TEXT("core", "Retention of %1 was set to %2.");
+        deletion.pattern = TR("Retention of %1 was set to %2.");
         deletion.values = {arg::duration(ms)};
     } else if (change.lowersSize()) {
-        deletion.pattern = CORE_TEXT("core", "Retention of %1 was limited to %2 per partition.");
+        deletion.pattern = TR("Retention of %1 was limited to %2 per partition.");
         deletion.values = {arg::size(*change.after.bytes)};
     } else if (change.widensPolicy()) {
-        deletion.pattern = CORE_TEXT("core", "The cleanup policy of %1 was set to %2.");
+        deletion.pattern = TR("The cleanup policy of %1 was set to %2.");
         deletion.values = {policyArg(*change.after.policy)};
     } else {
         return false;
@@ -232,9 +232,9 @@ Text scopePhrase(const ConfigScope& scope)
     case ConfigScope::Kind::Topic:
         break;
     case ConfigScope::Kind::Broker:
-        return sentence(CORE_TEXT("core", "broker %1"), {arg::path(scope.name)});
+        return sentence(TR("broker %1"), {arg::path(scope.name)});
     case ConfigScope::Kind::AllBrokers:
-        return sentence(CORE_TEXT("core", "all brokers"));
+        return sentence(TR("all brokers"));
     }
     return sentence("%1", {arg::path(scope.name)});
 }
@@ -258,11 +258,9 @@ Text whatWasDeleted(const DeletionGroup& group)
 
     switch (latest.kind) {
     case DeletionKind::Topics:
-        return sentence(group.size() == 1 ? CORE_TEXT("core", "Topic %1 was deleted.")
-                                          : CORE_TEXT("core", "Topics %1 were deleted."),
-                        args);
+        return sentence(group.size() == 1 ? TR("Topic %1 was deleted.") : TR("Topics %1 were deleted."), args);
     case DeletionKind::Request:
-        return sentence(CORE_TEXT("core", "A DeleteRecords request deleted records of %1."), args);
+        return sentence(TR("A DeleteRecords request deleted records of %1."), args);
     case DeletionKind::Settings:
         break;
     }
@@ -278,20 +276,19 @@ Text whatWasUndone(const DeletionGroup& group)
         return {};
     }
     if (group.front().kind == DeletionKind::Topics) {
-        return sentence(undone.size() == 1 ? CORE_TEXT("core", "Topic %1 was then created again.")
-                                           : CORE_TEXT("core", "Topics %1 were then created again."),
+        return sentence(undone.size() == 1 ? TR("Topic %1 was then created again.")
+                                           : TR("Topics %1 were then created again."),
                         {scopesArg(undone)});
     }
-    return undone.size() == group.size()
-               ? sentence(CORE_TEXT("core", "That was later changed back."))
-               : sentence(CORE_TEXT("core", "For %1, that was later changed back."), {scopesArg(undone)});
+    return undone.size() == group.size() ? sentence(TR("That was later changed back."))
+                                         : sentence(TR("For %1, that was later changed back."), {scopesArg(undone)});
 }
 
 Text whatCameBefore(const DeletionGroup& earlier)
 {
     return sentence(earlier.front().kind == DeletionKind::Settings
-                        ? CORE_TEXT("core", "Before that, retention or the cleanup policy was tightened for %1.")
-                        : CORE_TEXT("core", "Before that, the same happened to %1."),
+                        ? TR("Before that, retention or the cleanup policy was tightened for %1.")
+                        : TR("Before that, the same happened to %1."),
                     {scopesArg(earlier)});
 }
 
@@ -304,7 +301,7 @@ RecentDeletion lineOfDeletions(const DeletionGroup& group, const DeletionGroup& 
                         .text = whatWasDeleted(group)};
     for (const Text& more : {whatWasUndone(group), earlier.empty() ? Text() : whatCameBefore(earlier)}) {
         if (!more.empty()) {
-            line.text = sentence(CORE_TEXT("core", "%1 %2"), {arg::text(line.text), arg::text(more)});
+            line.text = sentence(TR("%1 %2"), {arg::text(line.text), arg::text(more)});
         }
     }
 
@@ -371,10 +368,10 @@ Text RecentDeletions::sources() const
 {
     const auto ofServerLogs = std::ranges::count_if(lines, &RecentDeletion::isServerLogTime);
     if (ofServerLogs == 0) {
-        return sentence(CORE_TEXT("core", "from the metadata log"));
+        return sentence(TR("from the metadata log"));
     }
-    return sentence(ofServerLogs == std::ssize(lines) ? CORE_TEXT("core", "from the server logs")
-                                                      : CORE_TEXT("core", "from the metadata log and the server logs"));
+    return sentence(ofServerLogs == std::ssize(lines) ? TR("from the server logs")
+                                                      : TR("from the metadata log and the server logs"));
 }
 
 std::shared_ptr<const RecentDeletions> recentDeletionsOf(const Case& subject)

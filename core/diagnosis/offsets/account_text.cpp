@@ -27,38 +27,31 @@ struct StateWords {
 
 /// One row for each OffsetState, in the order of the enum.
 constexpr auto kStateWords = std::to_array<StateWords>({
-    {"deleted", CORE_TEXT("core", "%1 deleted"),
-     CORE_TEXT("core", "Offset %1 was deleted: the log no longer has offsets %2 to %3.")},
-    {"readable", CORE_TEXT("core", "%1 readable"), CORE_TEXT("core", "Offset %1 is in a valid batch.")},
-    {"present", CORE_TEXT("core", "%1 present"), CORE_TEXT("core", "Offset %1 is in a file that was not read.")},
-    {"tiered", CORE_TEXT("core", "%1 in tiered storage"),
-     CORE_TEXT("core", "Offset %1 is in tiered storage, which holds offsets %2 to %3.")},
-    {"compacted", CORE_TEXT("core", "%1 removed by compaction"),
+    {"deleted", TR("%1 deleted"), TR("Offset %1 was deleted: the log no longer has offsets %2 to %3.")},
+    {"readable", TR("%1 readable"), TR("Offset %1 is in a valid batch.")},
+    {"present", TR("%1 present"), TR("Offset %1 is in a file that was not read.")},
+    {"tiered", TR("%1 in tiered storage"), TR("Offset %1 is in tiered storage, which holds offsets %2 to %3.")},
+    {"compacted", TR("%1 removed by compaction"),
      // A segment that was deleted by hand leaves the same gap.
-     CORE_TEXT("core", "Offset %1 is absent, probably because log compaction removed it.")},
-    {"skipped", CORE_TEXT("core", "%1 never used"),
-     CORE_TEXT("core", "Offset %1 was never used: the batches jump over offsets %2 to %3.")},
-    {"given-up", CORE_TEXT("core", "%1 accepted as lost in a repair"),
-     CORE_TEXT("core", "Offset %1 is gone: a repair accepted the loss of offsets %2 to %3.")},
-    {"not-sent", CORE_TEXT("core", "%1 not sent"),
-     CORE_TEXT("core", "Offset %1 is in a .log file that this copy does not include.")},
-    {"corrupt", CORE_TEXT("core", "%1 corrupt"),
-     CORE_TEXT("core", "Offset %1 is corrupt: the data for offsets %2 to %3 contains no valid batch.")},
-    {"unreadable", CORE_TEXT("core", "%1 unreadable"),
-     CORE_TEXT("core", "Offset %1 is unreadable: the disk fails to read the data for offsets %2 to %3.")},
-    {"missing", CORE_TEXT("core", "%1 missing"),
-     CORE_TEXT("core", "Offset %1 is missing: nothing explains why offsets %2 to %3 are gone.")},
+     TR("Offset %1 is absent, probably because log compaction removed it.")},
+    {"skipped", TR("%1 never used"), TR("Offset %1 was never used: the batches jump over offsets %2 to %3.")},
+    {"given-up", TR("%1 accepted as lost in a repair"),
+     TR("Offset %1 is gone: a repair accepted the loss of offsets %2 to %3.")},
+    {"not-sent", TR("%1 not sent"), TR("Offset %1 is in a .log file that this copy does not include.")},
+    {"corrupt", TR("%1 corrupt"), TR("Offset %1 is corrupt: the data for offsets %2 to %3 contains no valid batch.")},
+    {"unreadable", TR("%1 unreadable"),
+     TR("Offset %1 is unreadable: the disk fails to read the data for offsets %2 to %3.")},
+    {"missing", TR("%1 missing"), TR("Offset %1 is missing: nothing explains why offsets %2 to %3 are gone.")},
 });
 
 /// One row for each AccountRange::Unless, in the order of the enum. These replace the words for missing offsets.
 constexpr auto kUnlessWords = std::to_array<StateWords>({
     {"", "", ""},
-    {"compacted", CORE_TEXT("core", "%1 missing unless compaction removed them"),
-     CORE_TEXT("core",
-               "Offset %1 is in a range that is missing (offsets %2 to %3), unless compaction removed those records.")},
-    {"not-copied", CORE_TEXT("core", "%1 missing unless this is a partial copy"),
-     CORE_TEXT("core", "Offset %1 is in a range that is missing (offsets %2 to %3), unless only the newest segments "
-                       "were copied or the topic is tiered.")},
+    {"compacted", TR("%1 missing unless compaction removed them"),
+     TR("Offset %1 is in a range that is missing (offsets %2 to %3), unless compaction removed those records.")},
+    {"not-copied", TR("%1 missing unless this is a partial copy"),
+     TR("Offset %1 is in a range that is missing (offsets %2 to %3), unless only the newest segments "
+        "were copied or the topic is tiered.")},
 });
 
 const StateWords& wordsOf(OffsetState state)
@@ -78,22 +71,22 @@ const char* fateWordsOf(const Account& account, const AccountRange& range, Offse
         return wordsOf(range.unless).fate;
     }
     if (range.inConfluentTier) {
-        return CORE_TEXT("core", "Offset %1 is probably in Confluent's tiered storage, which Seglens cannot read.");
+        return TR("Offset %1 is probably in Confluent's tiered storage, which Seglens cannot read.");
     }
     // Only the first gaps of a segment get ranges of their own, and the others are holes. The usual sentences for
     // corrupt and missing offsets would give the ends of the whole readable range as those of the damage. So both get
     // one of their own. The sentence for compaction names no ends, and fits.
     if (range.holes > 0 && state == OffsetState::Corrupt) {
-        return CORE_TEXT("core", "Offset %1 is corrupt, in a segment with more corrupt places than Seglens lists.");
+        return TR("Offset %1 is corrupt, in a segment with more corrupt places than Seglens lists.");
     }
     if (range.holes > 0 && state == OffsetState::Unreadable) {
-        return CORE_TEXT("core", "Offset %1 is unreadable, in a segment with more read errors than Seglens lists.");
+        return TR("Offset %1 is unreadable, in a segment with more read errors than Seglens lists.");
     }
     if (range.holes > 0 && state != OffsetState::Compacted) {
-        return CORE_TEXT("core", "Offset %1 is missing, in a segment with more gaps than Seglens lists.");
+        return TR("Offset %1 is missing, in a segment with more gaps than Seglens lists.");
     }
     if (state == OffsetState::Deleted && account.byRetention) {
-        return CORE_TEXT("core", "Offset %1 was deleted by retention: the log no longer has offsets %2 to %3.");
+        return TR("Offset %1 was deleted by retention: the log no longer has offsets %2 to %3.");
     }
     return wordsOf(state).fate;
 }
@@ -103,8 +96,7 @@ Text withBoundOfCount(const Text& phrase, CountBound bound)
     if (bound == CountBound::Exact) {
         return phrase;
     }
-    return sentence(bound == CountBound::UpTo ? CORE_TEXT("core", "up to %1") : CORE_TEXT("core", "at least %1"),
-                    {arg::text(phrase)});
+    return sentence(bound == CountBound::UpTo ? TR("up to %1") : TR("at least %1"), {arg::text(phrase)});
 }
 
 } // namespace
@@ -157,7 +149,7 @@ Text partPhrase(const Account& account, const SumPart& part)
     if (part.unless != AccountRange::Unless::Nothing) {
         words = wordsOf(part.unless).count;
     } else if (part.state == OffsetState::Deleted && account.byRetention) {
-        words = CORE_TEXT("core", "%1 deleted by retention");
+        words = TR("%1 deleted by retention");
     }
     const Text phrase = sentence(words, {arg::count(part.offsets)});
 
@@ -173,7 +165,7 @@ Text partPhrase(const Account& account, const SumPart& part)
     // "Tiered" and "compacted" tell the user that a gap is harmless, and no finding follows. So the summary itself must
     // say if that is only inferred. Missing offsets can be inferred too, but their finding says how sure it is.
     const bool excuses = part.state == OffsetState::Tiered || part.state == OffsetState::Compacted;
-    return part.inferred && excuses ? sentence(CORE_TEXT("core", "%1 (inferred)"), {arg::text(phrase)}) : phrase;
+    return part.inferred && excuses ? sentence(TR("%1 (inferred)"), {arg::text(phrase)}) : phrase;
 }
 
 Text partInPlanPhrase(const Account& account, const SumPart& part)
@@ -181,7 +173,7 @@ Text partInPlanPhrase(const Account& account, const SumPart& part)
     if (part.state != OffsetState::GivenUp) {
         return partPhrase(account, part);
     }
-    return withBoundOfCount(sentence(CORE_TEXT("core", "%1 lost"), {arg::count(part.offsets)}), part.bound);
+    return withBoundOfCount(sentence(TR("%1 lost"), {arg::count(part.offsets)}), part.bound);
 }
 
 Text sumPhrase(const Account& account)
@@ -189,24 +181,24 @@ Text sumPhrase(const Account& account)
     Text sum;
     for (const SumPart& part : sumParts(account)) {
         const Text words = partPhrase(account, part);
-        sum = sum.empty() ? words : sentence(CORE_TEXT("core", "%1, %2"), {arg::text(sum), arg::text(words)});
+        sum = sum.empty() ? words : sentence(TR("%1, %2"), {arg::text(sum), arg::text(words)});
     }
     if (account.possiblyDeleted.empty()) {
         return sum;
     }
     const OffsetSpan doubted = account.possiblyDeleted;
-    return sentence(doubted.size() == 1 ? CORE_TEXT("core", "%1; offset %2 is possibly deleted")
-                                        : CORE_TEXT("core", "%1; offsets %2 to %3 are possibly deleted"),
+    return sentence(doubted.size() == 1 ? TR("%1; offset %2 is possibly deleted")
+                                        : TR("%1; offsets %2 to %3 are possibly deleted"),
                     {arg::text(sum), arg::offset(doubted.from.value), arg::offset((doubted.to + -1).value)});
 }
 
 Text sumSentence(const Account& account)
 {
     if (account.ranges.empty()) {
-        return sentence(CORE_TEXT("core", "Nothing shows that a record was ever written."));
+        return sentence(TR("Nothing shows that a record was ever written."));
     }
     // end() is exclusive, and users are shown the last offset.
-    return sentence(CORE_TEXT("core", "Offsets 0 to %1: %2."),
+    return sentence(TR("Offsets 0 to %1: %2."),
                     {arg::offset((account.end() + -1).value), arg::text(sumPhrase(account))});
 }
 
@@ -214,7 +206,7 @@ Text fateSentence(const Account& account, Offset offset)
 {
     const AccountRange* const range = account.at(offset);
     if (range == nullptr) {
-        return sentence(CORE_TEXT("core", "Nothing shows that offset %1 was ever written: the next offset is %2."),
+        return sentence(TR("Nothing shows that offset %1 was ever written: the next offset is %2."),
                         {arg::offset(offset.value), arg::offset(account.end().value)});
     }
 
@@ -226,13 +218,13 @@ Text fateSentence(const Account& account, Offset offset)
 
     const bool isWordedAsLikely = state == OffsetState::Compacted || range->inConfluentTier;
     if (range->inferred && !isWordedAsLikely) {
-        fate.push_back(sentence(CORE_TEXT("core", "The files suggest this, but do not prove it.")));
+        fate.push_back(sentence(TR("The files suggest this, but do not prove it.")));
     }
     if (range->uploaded && state != OffsetState::Tiered) {
-        fate.push_back(sentence(CORE_TEXT("core", "Tiered storage has them.")));
+        fate.push_back(sentence(TR("Tiered storage has them.")));
     }
     if (range->writtenAfter && range->writtenBefore && isLostOrNotSent(state)) {
-        fate.push_back(sentence(CORE_TEXT("core", "They were written between %1 and %2."),
+        fate.push_back(sentence(TR("They were written between %1 and %2."),
                                 {arg::time(range->writtenAfter->value), arg::time(range->writtenBefore->value)}));
     }
     return sentencesAsOneText(fate);

@@ -19,7 +19,7 @@ namespace core {
 namespace {
 
 constexpr const char* kEmptyFolderReason =
-    CORE_TEXT("core", "An empty log directory can erase the other replicas. Check the files of all nodes together.");
+    TR("An empty log directory can erase the other replicas. Check the files of all nodes together.");
 
 bool hasEmptyFolder(const Case& subject)
 {
@@ -43,7 +43,7 @@ const char* whyStartupIsUnread(const Case& subject, const Assessment& assessment
                                const StartupReading& reading)
 {
     if (reading.hasReadError) {
-        return CORE_TEXT("core", "A file could not be read, and may show that a start loses records.");
+        return TR("A file could not be read, and may show that a start loses records.");
     }
 
     const Coverage& coverage = reading.coverage;
@@ -51,16 +51,16 @@ const char* whyStartupIsUnread(const Case& subject, const Assessment& assessment
         return saysNotSent(each) && &subject.brokerOf(each.logDir) == &broker;
     };
     if (std::ranges::any_of(assessment.findings, saysOwnNotSent)) {
-        return CORE_TEXT("core", "Startup can truncate files that were not sent. Run seglens preview on the host.");
+        return TR("Startup can truncate files that were not sent. Run seglens preview on the host.");
     }
 
     if (!coverage.unreadable.empty() || std::ranges::count(subject.unread(), Unread::Kind::Data, &Unread::kind) > 0) {
-        return CORE_TEXT("core", "Startup can truncate files that could not be read. Run seglens preview on the host.");
+        return TR("Startup can truncate files that could not be read. Run seglens preview on the host.");
     }
 
     // A copy can be incomplete, and its broker may have run or been repaired since.
     if (!subject.peerCopies().empty()) {
-        return CORE_TEXT("core", "Fetched copies do not show what the other brokers have now. Merge new results.");
+        return TR("Fetched copies do not show what the other brokers have now. Merge new results.");
     }
 
     // A ZooKeeper broker takes an empty folder as a further disk, and its assignments show whether it lacks replicas.
@@ -72,12 +72,11 @@ const char* whyStartupIsUnread(const Case& subject, const Assessment& assessment
     // A KRaft node without a metadata log was only just formatted, or has a metadata.log.dir. Its settings tell.
     const std::optional<std::size_t> unseenLogDirs = disksOf(subject, broker, broker.cluster.get()).unseen;
     if (!unseenLogDirs && coverage.metadataUnread) {
-        return CORE_TEXT("core", "The metadata log was not given, and without one a node can drop partitions. The "
-                                 "directory with __cluster_metadata-0 can rule that out.");
+        return TR("The metadata log was not given, and without one a node can drop partitions. The "
+                  "directory with __cluster_metadata-0 can rule that out.");
     }
     if (unseenLogDirs.value_or(0) > 0 || !coverage.rootFiles) {
-        return CORE_TEXT(
-            "core", "Startup can truncate log directories that were not given. Run seglens preview on all of them.");
+        return TR("Startup can truncate log directories that were not given. Run seglens preview on all of them.");
     }
 
     const bool assumesCleanShutdown =
@@ -85,7 +84,7 @@ const char* whyStartupIsUnread(const Case& subject, const Assessment& assessment
     const bool isPartial = assessment.coverage.filtered || coverage.otherPartitions > 0 ||
                            assessment.coverage.progress != Coverage::Progress::Done;
     if (isPartial || reading.hasSkippedPartition || assumesCleanShutdown) {
-        return CORE_TEXT("core", "The startup was not fully simulated, and can truncate logs. Run seglens preview.");
+        return TR("The startup was not fully simulated, and can truncate logs. Run seglens preview.");
     }
     return nullptr;
 }
@@ -108,7 +107,7 @@ BrokerAtStart brokerOfEmptyFolder(const Case& subject)
     }
     if (settings->properties.contains("process.roles")) {
         broker.startup = {.state = StartState::Unsafe,
-                          .reason = sentence(CORE_TEXT("core", "The log directory is empty, and is not formatted."))};
+                          .reason = sentence(TR("The log directory is empty, and is not formatted."))};
     }
     return broker;
 }

@@ -41,15 +41,14 @@ struct BrokerNames {
 BrokerNames namePatternsOf(const PermittedBrokers& brokers, std::size_t idCount)
 {
     if (idCount == 0) {
-        return brokers.size() == 1 ? BrokerNames{CORE_TEXT("core", "the broker"), CORE_TEXT("core", "The broker")}
-                                   : BrokerNames{CORE_TEXT("core", "the brokers"), CORE_TEXT("core", "The brokers")};
+        return brokers.size() == 1 ? BrokerNames{TR("the broker"), TR("The broker")}
+                                   : BrokerNames{TR("the brokers"), TR("The brokers")};
     }
     if (std::ranges::any_of(brokers, &BrokerPermission::isController)) {
-        return idCount == 1 ? BrokerNames{CORE_TEXT("core", "node %1"), CORE_TEXT("core", "Node %1")}
-                            : BrokerNames{CORE_TEXT("core", "nodes %1"), CORE_TEXT("core", "Nodes %1")};
+        return idCount == 1 ? BrokerNames{TR("node %1"), TR("Node %1")} : BrokerNames{TR("nodes %1"), TR("Nodes %1")};
     }
-    return idCount == 1 ? BrokerNames{CORE_TEXT("core", "broker %1"), CORE_TEXT("core", "Broker %1")}
-                        : BrokerNames{CORE_TEXT("core", "brokers %1"), CORE_TEXT("core", "Brokers %1")};
+    return idCount == 1 ? BrokerNames{TR("broker %1"), TR("Broker %1")}
+                        : BrokerNames{TR("brokers %1"), TR("Brokers %1")};
 }
 
 /// What the safe starts of these brokers assume, each once.
@@ -77,14 +76,14 @@ Text firstDoubtOf(const PermittedBrokers& brokers)
     }
     for (const BrokerPermission* const broker : brokers) {
         if (broker->peers.state != StartState::Safe) {
-            return sentence(brokers.size() == 1 ? CORE_TEXT("core", "Its own files will load, but %1")
-                                                : CORE_TEXT("core", "Their own files will load, but %1"),
+            return sentence(brokers.size() == 1 ? TR("Its own files will load, but %1")
+                                                : TR("Their own files will load, but %1"),
                             {arg::afterComma(broker->peers.reason)});
         }
     }
     for (const BrokerPermission* const broker : brokers) {
         if (broker->hasOnlyLoggedFailure) {
-            return followedBy(broker->reason(), sentence(CORE_TEXT("core", "Only a start can show that it is over.")));
+            return followedBy(broker->reason(), sentence(TR("Only a start can show that it is over.")));
         }
     }
     return {};
@@ -101,8 +100,7 @@ Text whatIsUnproven(const PermittedBrokers& brokers)
 
     const Text doubt = firstDoubtOf(brokers);
     if (doubt.empty()) {
-        return followedBy(tails,
-                          sentence(CORE_TEXT("core", "Once they are exported, nothing speaks against the start.")));
+        return followedBy(tails, sentence(TR("Once they are exported, nothing speaks against the start.")));
     }
     return followedBy(doubt, tails);
 }
@@ -110,7 +108,7 @@ Text whatIsUnproven(const PermittedBrokers& brokers)
 Text remarkOnLastingProblem(const PermittedBrokers& brokers)
 {
     return std::ranges::any_of(brokers, &BrokerPermission::keepsProblem)
-               ? sentence(CORE_TEXT("core", "The problem stays until it is repaired."))
+               ? sentence(TR("The problem stays until it is repaired."))
                : Text();
 }
 
@@ -142,19 +140,17 @@ PermissionWords wordsOfState(const StartPermission& permission, StartState state
     case StartState::Safe:
         if (followsRepair) {
             const bool stays = std::ranges::any_of(brokers, &BrokerPermission::keepsProblem);
-            return {.headline = sentence(
-                        stays ? CORE_TEXT("core", "Without the repair, %1 can be started too, but the problem stays.")
-                              : CORE_TEXT("core", "Without the repair, %1 can be started too."),
-                        {within}),
+            return {.headline = sentence(stays ? TR("Without the repair, %1 can be started too, but the problem stays.")
+                                               : TR("Without the repair, %1 can be started too."),
+                                         {within}),
                     .reason = assumptionsOf(brokers)};
         }
-        return {.headline = sentence(CORE_TEXT("core", "%1 can be started."), {leading}),
+        return {.headline = sentence(TR("%1 can be started."), {leading}),
                 .reason = followedBy(remarkOnLastingProblem(brokers), assumptionsOf(brokers))};
     case StartState::Unsafe:
-        return {.headline = sentence(CORE_TEXT("core", "Do not start %1 yet."), {within}),
-                .reason = brokers.front()->reason()};
+        return {.headline = sentence(TR("Do not start %1 yet."), {within}), .reason = brokers.front()->reason()};
     case StartState::Unknown:
-        return {.headline = sentence(CORE_TEXT("core", "The start of %1 is not proven safe."), {within}),
+        return {.headline = sentence(TR("The start of %1 is not proven safe."), {within}),
                 .reason = whatIsUnproven(brokers)};
     }
     return {};
@@ -183,18 +179,18 @@ Text briefReasonOfHold(const Assessment& assessment)
         return {};
     }
     if (verdict.startup.outcome == NextStartup::Outcome::WillNotStart) {
-        return sentence(CORE_TEXT("core", "Startup would fail."));
+        return sentence(TR("Startup would fail."));
     }
     if (verdict.startup.outcome == NextStartup::Outcome::DirOffline) {
-        return sentence(CORE_TEXT("core", "A log directory would go offline."));
+        return sentence(TR("A log directory would go offline."));
     }
     const bool lossLeads =
         !assessment.incidents.empty() && assessment.incidents.front().first.harm.kind == ProblemHarm::ImminentLoss;
     if (verdict.problem.severity != Severity::Loss && !lossLeads) {
         return {};
     }
-    return sentence(areAllHeldForLackingRecords(assessment) ? CORE_TEXT("core", "Each lacks records that a peer has.")
-                                                            : CORE_TEXT("core", "A start can lose records."));
+    return sentence(areAllHeldForLackingRecords(assessment) ? TR("Each lacks records that a peer has.")
+                                                            : TR("A start can lose records."));
 }
 
 bool isAnythingWrongIn(const Assessment& assessment)

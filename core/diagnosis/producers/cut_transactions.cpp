@@ -147,7 +147,7 @@ private:
             return nullptr;
         }
         if (producers_.size() >= kMostFollowed) {
-            throw makeError(Errc::Unsupported, CORE_TEXT("core", "the log has too many producers to track"));
+            throw makeError(Errc::Unsupported, TR("the log has too many producers to track"));
         }
         return known != producers_.end() ? &known->second : &producers_[header.producerId];
     }
@@ -208,7 +208,7 @@ private:
                 return nullptr;
             }
             if (found_.list.size() >= 2 * kMostCuts) {
-                throw makeError(Errc::Unsupported, CORE_TEXT("core", "the log has too many producers to track"));
+                throw makeError(Errc::Unsupported, TR("the log has too many producers to track"));
             }
         }
 

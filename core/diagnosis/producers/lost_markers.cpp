@@ -256,61 +256,57 @@ Text placeOfLostMarker(const LostMarker& lost)
     const bool isOneOffset = lost.exactOffset || lost.holeTo - lost.holeFrom == 1;
     const TextArg from = arg::offset((isOneOffset && lost.marker ? lost.marker->offset : lost.holeFrom).value);
     if (isOneOffset) {
-        return sentence(CORE_TEXT("core", "It belongs at offset %1."), {from});
+        return sentence(TR("It belongs at offset %1."), {from});
     }
     if (lost.holeTo == kNoEnd) {
-        return sentence(CORE_TEXT("core", "It belongs at or after offset %1."), {from});
+        return sentence(TR("It belongs at or after offset %1."), {from});
     }
-    return sentence(CORE_TEXT("core", "It belongs between offsets %1 and %2."),
-                    {from, arg::offset(lost.holeTo.value - 1)});
+    return sentence(TR("It belongs between offsets %1 and %2."), {from, arg::offset(lost.holeTo.value - 1)});
 }
 
 const char* patternOfLostMarker(const LostMarker& lost)
 {
     if (lost.outcome == TxnEnd::Abort) {
-        return CORE_TEXT("core", "%1 lacks an ABORT marker of producer %2.");
+        return TR("%1 lacks an ABORT marker of producer %2.");
     }
     if (lost.outcome == TxnEnd::Commit) {
-        return CORE_TEXT("core", "%1 lacks a COMMIT marker of producer %2.");
+        return TR("%1 lacks a COMMIT marker of producer %2.");
     }
     if (lost.ended) {
-        return CORE_TEXT("core", "%1 lacks a marker of producer %2, and nothing shows whether it was COMMIT or ABORT.");
+        return TR("%1 lacks a marker of producer %2, and nothing shows whether it was COMMIT or ABORT.");
     }
-    return CORE_TEXT("core", "%1 may lack a COMMIT or ABORT marker of producer %2.");
+    return TR("%1 may lack a COMMIT or ABORT marker of producer %2.");
 }
 
 Text recordsOfLostTransaction(const LostMarker& lost)
 {
     const TextArgs offsets{arg::offset(lost.firstOffset.value), arg::offset(lost.lastOffset.value)};
     if (lost.records == 0) { // they are not on this disk
-        return sentence(CORE_TEXT("core", "The transaction spans offsets %1 to %2."), offsets);
+        return sentence(TR("The transaction spans offsets %1 to %2."), offsets);
     }
-    return {{CORE_TEXT_N("core", "The transaction has %n records at offsets %1 to %2."),
-             "The transaction has %n record at offset %1."},
-            offsets,
-            static_cast<std::int64_t>(lost.records)};
+    return {
+        {TR_N("The transaction has %n records at offsets %1 to %2."), "The transaction has %n record at offset %1."},
+        offsets,
+        static_cast<std::int64_t>(lost.records)};
 }
 
 const char* withoutMarker(const LostMarker& lost)
 {
     if (lost.otherwise == TxnEnd::Unknown) {
-        return CORE_TEXT("core", "Without the marker, it stays open and blocks read_committed consumers until the "
-                                 "producer's next marker decides its outcome.");
+        return TR("Without the marker, it stays open and blocks read_committed consumers until the "
+                  "producer's next marker decides its outcome.");
     }
     if (lost.outcome == lost.otherwise) {
-        return CORE_TEXT("core", "Without the marker, it merges into the next one, which has the same outcome.");
+        return TR("Without the marker, it merges into the next one, which has the same outcome.");
     }
     if (lost.otherwise == TxnEnd::Commit) {
         return lost.outcome == TxnEnd::Abort
-                   ? CORE_TEXT("core", "Without the marker, read_committed consumers get it although it was aborted.")
-                   : CORE_TEXT(
-                         "core",
-                         "Without the marker, read_committed consumers get it although it may have been aborted.");
+                   ? TR("Without the marker, read_committed consumers get it although it was aborted.")
+                   : TR("Without the marker, read_committed consumers get it although it may have been aborted.");
     }
     return lost.outcome == TxnEnd::Commit
-               ? CORE_TEXT("core", "Without the marker, read_committed consumers skip it although it was committed.")
-               : CORE_TEXT("core",
-                           "Without the marker, read_committed consumers skip it although it may have been committed.");
+               ? TR("Without the marker, read_committed consumers skip it although it was committed.")
+               : TR("Without the marker, read_committed consumers skip it although it may have been committed.");
 }
 
 } // namespace
@@ -354,7 +350,7 @@ Text lostMarkerText(const LostMarker& lost, const std::string& dir)
 {
     const Text whatIsLost = sentence(patternOfLostMarker(lost), {arg::path(dir), arg::number(lost.producerId)});
     const auto inSequence = [](const Text& first, const Text& second) {
-        return sentence(CORE_TEXT("core", "%1 %2"), {arg::text(first), arg::text(second)});
+        return sentence(TR("%1 %2"), {arg::text(first), arg::text(second)});
     };
     return inSequence(inSequence(whatIsLost, placeOfLostMarker(lost)),
                       inSequence(recordsOfLostTransaction(lost), sentence(withoutMarker(lost))));
@@ -364,16 +360,16 @@ Text markerProofText(MarkerProof proof)
 {
     switch (proof) {
     case MarkerProof::Batch:
-        return sentence(CORE_TEXT("core", "A copy of the marker is intact."));
+        return sentence(TR("A copy of the marker is intact."));
     case MarkerProof::Checksum:
-        return sentence(CORE_TEXT("core", "The CRC of the corrupt batch proves the outcome."));
+        return sentence(TR("The CRC of the corrupt batch proves the outcome."));
     case MarkerProof::TxnIndex:
-        return sentence(CORE_TEXT("core", "The transaction index proves the outcome."));
+        return sentence(TR("The transaction index proves the outcome."));
     case MarkerProof::Coordinator:
-        return sentence(CORE_TEXT("core", "The coordinator's log in __transaction_state proves the outcome."));
+        return sentence(TR("The coordinator's log in __transaction_state proves the outcome."));
     case MarkerProof::NoAbortEntry:
-        return sentence(CORE_TEXT(
-            "core", "The transaction ended there, and the transaction index lists later aborts but not this one."));
+        return sentence(
+            TR("The transaction ended there, and the transaction index lists later aborts but not this one."));
     case MarkerProof::None:
         break;
     }

@@ -373,7 +373,7 @@ private:
 
         const bool knowsNodes = !question.nodes.empty();
         draft.phrase("partitions", partitionDirsPhrase(question.dirs)).plural(std::ssize(question.dirs));
-        draft.phrase("broker", knowsNodes ? nodesPhrase(question.nodes) : sentence(CORE_TEXT("core", "the broker")));
+        draft.phrase("broker", knowsNodes ? nodesPhrase(question.nodes) : sentence(TR("the broker")));
         draft.fact("absentPartitions", question.dirs.size());
         sink_(question.logDir, std::move(draft).finish());
     }

@@ -46,8 +46,8 @@ Text whereAbsentRecordsAre(const ComparedPartition& compared, std::size_t replic
     if (!compared.state(replica).absent || !hasLostLastInSyncLog(compared.partition())) {
         return intact;
     }
-    return sentence(CORE_TEXT("core", "%1 No other replica was in sync, so later records and transaction markers may "
-                                      "already be lost with the directory."),
+    return sentence(TR("%1 No other replica was in sync, so later records and transaction markers may "
+                       "already be lost with the directory."),
                     {arg::text(intact)});
 }
 

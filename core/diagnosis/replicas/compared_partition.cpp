@@ -143,11 +143,11 @@ Text ComparedPartition::keysPhrase(const ExtraKeys& keys) const
 {
     const auto count = static_cast<std::int64_t>(keys.count);
     if (!details_.showsKeys || keys.firstKey.empty()) {
-        return {{CORE_TEXT_N("core", "%n keys (the first at offset %1)"), "%n key (at offset %1)"},
+        return {{TR_N("%n keys (the first at offset %1)"), "%n key (at offset %1)"},
                 {arg::offset(keys.firstOffset.value)},
                 count};
     }
-    return {{CORE_TEXT_N("core", "%n keys (the first is \"%2\" at offset %1)"), "%n key (\"%2\" at offset %1)"},
+    return {{TR_N("%n keys (the first is \"%2\" at offset %1)"), "%n key (\"%2\" at offset %1)"},
             {arg::offset(keys.firstOffset.value), arg::words(escapeName(keys.firstKey))},
             count};
 }
@@ -184,10 +184,9 @@ Text ComparedPartition::whatOthersHave(const std::vector<std::size_t>& targets) 
     const auto getsNothing = [this](std::size_t target) { return needs(target).fills.empty(); };
     if (std::ranges::all_of(targets, getsNothing)) {
         if (hasRewritableMarkers_ && recordsIntactNowhere.empty()) {
-            return sentence(
-                CORE_TEXT("core", "Only transaction markers are affected, and other files show their outcome."));
+            return sentence(TR("Only transaction markers are affected, and other files show their outcome."));
         }
-        return sentence(CORE_TEXT("core", "No other replica has intact copies."));
+        return sentence(TR("No other replica has intact copies."));
     }
 
     // `targets` are either the damaged replicas or one replica that starts empty, so the first tells which. The offsets
@@ -203,34 +202,32 @@ Text ComparedPartition::whatOthersHave(const std::vector<std::size_t>& targets) 
     const OffsetSet exceptions =
         (asksWholePartition ? outcome_.lost() : recordsIntactNowhere) | onlyInTieredStorage(targets);
     if (!exceptions.empty()) {
-        return sentence(CORE_TEXT("core", "Other replicas have intact copies, except for %1."),
+        return sentence(TR("Other replicas have intact copies, except for %1."),
                         {arg::text(offsetsPhrase(exceptions))});
     }
 
     const std::vector<std::size_t> sources = completeSourcesFor(targets);
     if (sources.empty()) { // the replicas are damaged at different offsets
-        return sentence(CORE_TEXT("core", "Every record is intact on at least one replica."));
+        return sentence(TR("Every record is intact on at least one replica."));
     }
 
     std::vector<std::size_t> checked = sources;
     std::erase_if(checked, [this](std::size_t source) { return details_.partlyChecked.contains(source); });
     if (checked.empty()) {
-        return sentence(CORE_TEXT("core", "They should be on %1, whose files were not fully checked."),
+        return sentence(TR("They should be on %1, whose files were not fully checked."),
                         {arg::text(brokersPhrase(sources))});
     }
-    return sentence(CORE_TEXT("core", "They are intact on %1."), {arg::text(brokersPhrase(checked))});
+    return sentence(TR("They are intact on %1."), {arg::text(brokersPhrase(checked))});
 }
 
 Text ComparedPartition::whereIntact(const std::vector<std::size_t>& targets) const
 {
     Text text = whatOthersHave(targets);
     if (const OffsetSet tiered = onlyInTieredStorage(targets); !tiered.empty()) {
-        text = sentence(CORE_TEXT("core", "%1 Tiered storage has %2."),
-                        {arg::text(text), arg::text(offsetsPhrase(tiered))});
+        text = sentence(TR("%1 Tiered storage has %2."), {arg::text(text), arg::text(offsetsPhrase(tiered))});
     }
     if (!correctable_.empty()) {
-        text = sentence(CORE_TEXT("core", "%1 A repair can correct %2."),
-                        {arg::text(text), arg::text(offsetsPhrase(correctable_))});
+        text = sentence(TR("%1 A repair can correct %2."), {arg::text(text), arg::text(offsetsPhrase(correctable_))});
     }
     return text;
 }

@@ -59,7 +59,7 @@ Text erasedTopicsPhrase(const std::vector<Text>& topics)
     if (topics.size() <= kMostNamed) {
         return listPhrase(topics);
     }
-    return sentence(CORE_TEXT("core", "%1 topics (including %2 and %3)"),
+    return sentence(TR("%1 topics (including %2 and %3)"),
                     {arg::count(std::ssize(topics)), arg::text(topics.at(0)), arg::text(topics.at(1))});
 }
 

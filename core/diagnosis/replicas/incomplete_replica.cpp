@@ -118,13 +118,12 @@ DamageWords damageWordsFor(const ComparedPartition& compared)
     }
 
     if (isAnyCorrupt == isAnyMissing) {
-        return {CORE_TEXT("core", "Records are corrupt or missing at %1."),
-                CORE_TEXT("core", "Records are corrupt or missing on %1.")};
+        return {TR("Records are corrupt or missing at %1."), TR("Records are corrupt or missing on %1.")};
     }
     if (isAnyCorrupt) {
-        return {CORE_TEXT("core", "Records are corrupt at %1."), CORE_TEXT("core", "Records are corrupt on %1.")};
+        return {TR("Records are corrupt at %1."), TR("Records are corrupt on %1.")};
     }
-    return {CORE_TEXT("core", "Records are missing at %1."), CORE_TEXT("core", "Records are missing on %1.")};
+    return {TR("Records are missing at %1."), TR("Records are missing on %1.")};
 }
 
 /// Returns the sentence that says where the records are corrupt or missing.
@@ -138,8 +137,8 @@ Text damageSentence(const ComparedPartition& compared)
     for (const DamagedPlace& place : places) {
         const TextArg offsets = arg::text(offsetsPhrase(place.offsets));
         const TextArg brokers = arg::text(compared.brokersPhrase(place.replicas));
-        phrases.push_back(isOnePlace ? sentence(CORE_TEXT("core", "%1 on %2"), {offsets, brokers})
-                                     : sentence(CORE_TEXT("core", "%1 (%2)"), {brokers, offsets}));
+        phrases.push_back(isOnePlace ? sentence(TR("%1 on %2"), {offsets, brokers})
+                                     : sentence(TR("%1 (%2)"), {brokers, offsets}));
     }
 
     const DamageWords words = damageWordsFor(compared);
@@ -181,15 +180,13 @@ private:
     {
         Text intact = compared_.whereIntact(compared_.damagedReplicas());
         if (countsCompactedRecords()) {
-            intact = sentence(CORE_TEXT("core", "%1 The topic is compacted, so not every offset has a record."),
-                              {arg::text(intact)});
+            intact = sentence(TR("%1 The topic is compacted, so not every offset has a record."), {arg::text(intact)});
         }
 
         // A damaged replica gets no finding of its own about its keys, so this message names them.
         if (state_.holdsKeysOthersDeleted()) {
             intact = sentence(
-                CORE_TEXT("core",
-                          "%1 The replica on %2 also missed the tombstones of %3, so it still serves deleted values."),
+                TR("%1 The replica on %2 also missed the tombstones of %3, so it still serves deleted values."),
                 {arg::text(intact), arg::text(compared_.brokersPhrase({replica_})),
                  arg::text(compared_.keysPhrase(*state_.extraKeys))});
         }

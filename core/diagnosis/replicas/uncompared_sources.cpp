@@ -266,26 +266,26 @@ bool UncomparedSources::isNone() const
 Text UncomparedSources::whyLossIsUnproven(const std::string& partition) const
 {
     if (hasOwnUnsentSegments) {
-        return sentence(CORE_TEXT("core", "Some segments of %1 were not sent, so it is not repaired here, and its "
-                                          "records may be recoverable. Ask for the whole partition: sh seglens-collect "
-                                          "SETTINGS LOGS %1"),
+        return sentence(TR("Some segments of %1 were not sent, so it is not repaired here, and its "
+                           "records may be recoverable. Ask for the whole partition: sh seglens-collect "
+                           "SETTINGS LOGS %1"),
                         {arg::path(partition)});
     }
     if (!brokersWithUnsentSegments.empty()) {
-        return sentence(CORE_TEXT("core", "The records of %1 may be intact on %2, whose segments were not sent. Ask "
-                                          "for those segments first: sh seglens-collect SETTINGS LOGS %1"),
+        return sentence(TR("The records of %1 may be intact on %2, whose segments were not sent. Ask "
+                           "for those segments first: sh seglens-collect SETTINGS LOGS %1"),
                         {arg::path(partition), arg::text(nodesPhrase(brokersWithUnsentSegments))});
     }
     if (file && file->kind == UncomparedFile::Kind::Unread) {
-        return sentence(CORE_TEXT("core", "%1 may have the records from offset %2 on, and cannot be read. Make it "
-                                          "readable or unpack it before you accept a loss. If it is of no use, move it "
-                                          "out of the log directory."),
+        return sentence(TR("%1 may have the records from offset %2 on, and cannot be read. Make it "
+                           "readable or unpack it before you accept a loss. If it is of no use, move it "
+                           "out of the log directory."),
                         {arg::path(file->path), arg::offset(file->firstOffset.value)});
     }
     if (file) {
-        return sentence(CORE_TEXT("core", "%1 has a valid batch at offset %2, and was not compared with the log. Pass "
-                                          "that file with --replica before you accept a loss. If it is of no use, move "
-                                          "it out of the log directory."),
+        return sentence(TR("%1 has a valid batch at offset %2, and was not compared with the log. Pass "
+                           "that file with --replica before you accept a loss. If it is of no use, move "
+                           "it out of the log directory."),
                         {arg::path(file->path), arg::offset(file->firstOffset.value)});
     }
     return {};

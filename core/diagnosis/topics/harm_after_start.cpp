@@ -19,12 +19,12 @@ void addHarmOfCoordinator(Finding& finding, const std::string& topic)
         return;
     }
     finding.effect = BrokerEffect::MakesWorse;
-    finding.broker = sentence(
-        topic == kTransactionTopic
-            ? CORE_TEXT("core", "After a restart or a leader change, the coordinator reads this partition again. It "
-                                "can then lose the state of transactions that work now.")
-            : CORE_TEXT("core", "After a restart or a leader change, the coordinator reads this partition again. "
-                                "Groups that have worked until then can fail or lose their offsets."));
+    finding.broker =
+        sentence(topic == kTransactionTopic
+                     ? TR("After a restart or a leader change, the coordinator reads this partition again. It "
+                          "can then lose the state of transactions that work now.")
+                     : TR("After a restart or a leader change, the coordinator reads this partition again. "
+                          "Groups that have worked until then can fail or lose their offsets."));
 }
 
 /// The cleaner removes the records that the index lists as aborted, and lets all others replace older values.
@@ -38,8 +38,8 @@ void addHarmOfCleaner(Finding& finding, Offset cleanerPoint)
     }
     if ((aborted && aborted->to > cleanerPoint) || finding.consumers->first(FetchEffect::Kind::HidesCommitted)) {
         finding.effect = BrokerEffect::MakesWorse;
-        finding.broker = sentence(CORE_TEXT(
-            "core", "The log cleaner trusts this index too, and can remove committed records because of it."));
+        finding.broker =
+            sentence(TR("The log cleaner trusts this index too, and can remove committed records because of it."));
     }
 }
 

@@ -143,8 +143,8 @@ private:
             return &type.parts[static_cast<std::size_t>(index)];
         }
         writer_.mismatch(start,
-                         type.kind == AvroKind::Enum ? CORE_TEXT("core", "The enum has no symbol with index %1.")
-                                                     : CORE_TEXT("core", "The union has no branch with index %1."),
+                         type.kind == AvroKind::Enum ? TR("The enum has no symbol with index %1.")
+                                                     : TR("The union has no branch with index %1."),
                          {arg::number(index)});
         return nullptr;
     }
@@ -257,7 +257,7 @@ private:
         } else if (type.kind == AvroKind::Boolean) {
             writer_.put(bytes[0] == std::byte{1} ? std::string_view("true") : std::string_view("false"));
             if (bytes[0] > std::byte{1}) {
-                writer_.tolerate(pos_ - 1, sentence(CORE_TEXT("core", "A boolean must be 0 or 1.")));
+                writer_.tolerate(pos_ - 1, sentence(TR("A boolean must be 0 or 1.")));
             }
         } else if (type.logical == nullptr || !writeLogicalBytes(type, bytes)) {
             writer_.base64(bytes);
@@ -490,8 +490,7 @@ private:
     void require(bool holds, std::string_view what)
     {
         if (!holds && !error_) {
-            error_ = makeError(Errc::Malformed, CORE_TEXT("core", "an Avro type has no valid “%1”"),
-                               {arg::words(std::string(what))});
+            error_ = makeError(Errc::Malformed, TR("an Avro type has no valid “%1”"), {arg::words(std::string(what))});
         }
     }
 

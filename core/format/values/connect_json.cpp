@@ -286,10 +286,9 @@ private:
     {
         const std::optional<std::vector<std::byte>> unscaled = bytesOfBase64(digits);
         if (!unscaled || !writeDecimal(writer_, *unscaled, scale)) {
-            writer_.tolerate(value.node().pos,
-                             sentence(CORE_TEXT("core", "The decimal at position %1 is invalid or too long, and is "
-                                                        "shown as stored."),
-                                      {arg::byte(value.node().pos)}));
+            writer_.tolerate(value.node().pos, sentence(TR("The decimal at position %1 is invalid or too long, and is "
+                                                           "shown as stored."),
+                                                        {arg::byte(value.node().pos)}));
             return false;
         }
         writer_.noteConversion(value.json(), typeName, scale);

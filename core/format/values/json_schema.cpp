@@ -144,7 +144,7 @@ private:
 
     bool violates(JsonValue value, std::string_view keyword)
     {
-        return fail(value, CORE_TEXT("core", "The value violates the keyword “%1”."), keyword);
+        return fail(value, TR("The value violates the keyword “%1”."), keyword);
     }
 
     /// Also charges a step for each child, for the work that the caller does with it.

@@ -140,8 +140,7 @@ public:
 private:
     bool fail()
     {
-        return rest_.empty() ? writer_.endsEarly(pos())
-                             : writer_.mismatch(pos(), CORE_TEXT("core", "This is not valid JSON."));
+        return rest_.empty() ? writer_.endsEarly(pos()) : writer_.mismatch(pos(), TR("This is not valid JSON."));
     }
 
     void skipSpace()
@@ -357,7 +356,7 @@ Result<JsonDocument> readJsonDocument(std::string_view text, std::size_t* pos)
         const auto line = static_cast<std::int64_t>(std::ranges::count(text.substr(0, at), '\n') + 1);
         return writer.fault().state == Decoding::State::Unknown
                    ? makeError(Errc::Unsupported, kSchemaTooLargeText)
-                   : makeError(Errc::Malformed, CORE_TEXT("core", "invalid JSON in line %1"), {arg::number(line)});
+                   : makeError(Errc::Malformed, TR("invalid JSON in line %1"), {arg::number(line)});
     }
 
     if (pos != nullptr) {

@@ -307,7 +307,7 @@ private:
         case Scan::LongData:
             return writer_.tooLong(entry.pos, static_cast<std::int64_t>(entry.bits), entry.end);
         case Scan::BadTag:
-            return writer_.mismatch(entry.tagPos, CORE_TEXT("core", "This is not a valid field tag."));
+            return writer_.mismatch(entry.tagPos, TR("This is not a valid field tag."));
         case Scan::Limit:
             break;
         }

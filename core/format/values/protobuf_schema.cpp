@@ -124,8 +124,8 @@ public:
     {
         if (!error) {
             const std::string words(message.substr(0, std::min<std::size_t>(message.find_last_not_of('.') + 1, 200)));
-            error = makeError(Errc::Malformed, CORE_TEXT("core", "line %1: %2"),
-                              {arg::number(line + 1), arg::words(escapeName(words))});
+            error =
+                makeError(Errc::Malformed, TR("line %1: %2"), {arg::number(line + 1), arg::words(escapeName(words))});
         }
     }
 
@@ -144,8 +144,7 @@ Result<bool> screenProtoTokens(const std::string& text)
     for (bool isFirst = true; !errors.error && tokens.Next(); isFirst = false) {
         const std::string& token = tokens.current().text;
         if (isFirst && token == "edition") {
-            return makeError(Errc::Unsupported,
-                             CORE_TEXT("core", "Protobuf editions are only read from descriptor sets"));
+            return makeError(Errc::Unsupported, TR("Protobuf editions are only read from descriptor sets"));
         }
         hasSyntax = hasSyntax || (isFirst && token == "syntax");
 
@@ -428,11 +427,11 @@ private:
         }
 
         if (!isNamedByUser_ && !files_.empty() && !files_.front().publicImport.empty()) {
-            return makeError(Errc::Malformed, CORE_TEXT("core", "it only imports %1, which is missing or empty"),
+            return makeError(Errc::Malformed, TR("it only imports %1, which is missing or empty"),
                              {arg::path(files_.front().publicImport.substr(0, 200))});
         }
-        return isNamedByUser_ ? makeError(Errc::Malformed, CORE_TEXT("core", "it has no message %1"), {arg::path(name)})
-                              : makeError(Errc::Malformed, CORE_TEXT("core", "it defines no message"));
+        return isNamedByUser_ ? makeError(Errc::Malformed, TR("it has no message %1"), {arg::path(name)})
+                              : makeError(Errc::Malformed, TR("it defines no message"));
     }
 
     Status addSource(const SchemaSource& source)
@@ -441,7 +440,7 @@ private:
         if (isDescriptorSet(text)) {
             pb::FileDescriptorSet set;
             if (!set.ParsePartialFromArray(text.data(), static_cast<int>(text.size()))) {
-                return makeError(Errc::Malformed, CORE_TEXT("core", "it is neither text nor a descriptor set"));
+                return makeError(Errc::Malformed, TR("it is neither text nor a descriptor set"));
             }
             // protoc puts imports before the file that needs them.
             for (int i = set.file_size(); i-- > 0;) {

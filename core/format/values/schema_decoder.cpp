@@ -64,12 +64,12 @@ Text wordFault(const ValueWriter& writer)
     if (fault.ofSchema) {
         return fault.what;
     }
-    Text place = sentence(CORE_TEXT("core", "position %1"), {arg::byte(static_cast<std::int64_t>(fault.pos))});
+    Text place = sentence(TR("position %1"), {arg::byte(static_cast<std::int64_t>(fault.pos))});
     if (const std::string path = pathOfFault(writer); !path.empty()) {
-        place = sentence(CORE_TEXT("core", "%1 (field %2)"), {arg::text(place), arg::name(path)});
+        place = sentence(TR("%1 (field %2)"), {arg::text(place), arg::name(path)});
     }
-    return sentence(fault.state == DecodingState::Unknown ? CORE_TEXT("core", "Decoding stopped at %1. %2")
-                                                          : CORE_TEXT("core", "Schema mismatch at %1. %2"),
+    return sentence(fault.state == DecodingState::Unknown ? TR("Decoding stopped at %1. %2")
+                                                          : TR("Schema mismatch at %1. %2"),
                     {arg::text(place), arg::text(fault.what)});
 }
 
@@ -84,12 +84,12 @@ void addDoubt(Decoding& result, Text doubt)
 void addDoubtAboutId(Decoding& result, const Framing& framing, std::string_view otherTopic, bool isAmbiguous)
 {
     if (!otherTopic.empty()) {
-        addDoubt(result, sentence(CORE_TEXT("core", "Schema %1 belongs to another topic, %2, and may be the "
-                                                    "wrong one."),
+        addDoubt(result, sentence(TR("Schema %1 belongs to another topic, %2, and may be the "
+                                     "wrong one."),
                                   {schemaNameOf(framing), arg::path(std::string(otherTopic.substr(0, 250)))}));
     } else if (isAmbiguous) {
-        addDoubt(result, sentence(CORE_TEXT("core", "Several schemas have the ID %1. The latest was used, and "
-                                                    "may be the wrong one."),
+        addDoubt(result, sentence(TR("Several schemas have the ID %1. The latest was used, and "
+                                     "may be the wrong one."),
                                   {schemaNameOf(framing)}));
     }
 }
@@ -127,16 +127,16 @@ public:
         }
         Decoding result = readBehind(framing_.json ? anyJson() : schema, payload_, framing_.length, registered);
         if (framing_.json && schema.format() == SchemaFormat::Avro && result.hasValue()) {
-            addDoubt(result, sentence(CORE_TEXT("core", "This JSON does not match the Avro schema, and is shown as "
-                                                        "stored.")));
+            addDoubt(result, sentence(TR("This JSON does not match the Avro schema, and is shown as "
+                                         "stored.")));
         }
 
         // A mismatch with another schema than the writer's says nothing about the data.
         const std::optional<std::uint64_t> own = schema.fingerprint();
         if (framing_.kind == FramingKind::SingleObject && own && *own != littleEndian(framing_.key)) {
             result.state = result.state == DecodingState::Mismatch ? DecodingState::Unknown : result.state;
-            addDoubt(result, sentence(CORE_TEXT("core", "The fingerprint shows that this Avro object was written with "
-                                                        "another schema.")));
+            addDoubt(result, sentence(TR("The fingerprint shows that this Avro object was written with "
+                                         "another schema.")));
         }
         return result;
     }
@@ -150,7 +150,7 @@ public:
         const CompiledSchema schema = schemas.embedded(content.schema);
         if (!schema) {
             return {.state = DecodingState::Unknown,
-                    .why = sentence(CORE_TEXT("core", "The schema in this Avro container file is not usable: %1."),
+                    .why = sentence(TR("The schema in this Avro container file is not usable: %1."),
                                     {arg::error(schema.error())}),
                     .framing = framing_.kind};
         }
@@ -182,14 +182,12 @@ public:
         }
 
         if (const std::size_t pos = bareFirst ? startBehindUnknownFraming(schema, first) : 0) {
-            return {
-                .state = DecodingState::Unknown,
-                .format = schema.format(),
-                .why = sentence(
-                    CORE_TEXT("core",
-                              "The data matches the schema only if it is read starting at position %1. The preceding "
-                              "bytes are corrupt or use a framing format that Seglens does not recognise."),
-                    {arg::byte(static_cast<std::int64_t>(pos))})};
+            return {.state = DecodingState::Unknown,
+                    .format = schema.format(),
+                    .why = sentence(
+                        TR("The data matches the schema only if it is read starting at position %1. The preceding "
+                           "bytes are corrupt or use a framing format that Seglens does not recognise."),
+                        {arg::byte(static_cast<std::int64_t>(pos))})};
         }
 
         // Nothing fits. The first attempt is repeated, because the writer holds a later one.
@@ -200,16 +198,16 @@ public:
     {
         Decoding result{.state = DecodingState::Unknown, .schemaId = framing_.id, .framing = framing_.kind};
         if (framing_.kind != FramingKind::Confluent) {
-            result.why = sentence(CORE_TEXT("core", "This data is in the %1 format, whose schemas are not stored in "
-                                                    "Kafka's _schemas topic. Add the schema file."),
+            result.why = sentence(TR("This data is in the %1 format, whose schemas are not stored in "
+                                     "Kafka's _schemas topic. Add the schema file."),
                                   {arg::name(std::string(framingName(framing_.kind)))});
         } else if (!framing_.namesSchema()) {
-            result.why = sentence(CORE_TEXT("core", "The schema ID header is invalid."));
+            result.why = sentence(TR("The schema ID header is invalid."));
             return result;
         } else {
-            result.why = sentence(hasRegistry ? CORE_TEXT("core", "Schema %1 is not among the known schemas.")
-                                              : CORE_TEXT("core", "Schema %1 is missing. Add the _schemas partition or "
-                                                                  "a schema file."),
+            result.why = sentence(hasRegistry ? TR("Schema %1 is not among the known schemas.")
+                                              : TR("Schema %1 is missing. Add the _schemas partition or "
+                                                   "a schema file."),
                                   {schemaNameOf(framing_)});
         }
 
@@ -245,9 +243,8 @@ private:
             if (writer_.begin(bytes.size()) && hasMessage) {
                 schema.read(writer_, bytes, reading);
             } else if (!hasMessage) {
-                writer_.mismatch(
-                    reading.pos,
-                    CORE_TEXT("core", "The message index does not refer to any message type in the schema."));
+                writer_.mismatch(reading.pos,
+                                 TR("The message index does not refer to any message type in the schema."));
             }
         };
         readAll();
@@ -301,12 +298,11 @@ private:
             return read(schema, bytes, other);
         }
         if (!registered && otherFits == ownFits && result.hasValue()) {
-            addDoubt(
-                result,
-                sentence(
-                    CORE_TEXT("core", "The message type is %1, or %2 if the producer normalizes its schemas. Add the "
-                                      "_schemas partition, or specify the message type after the schema file name."),
-                    {arg::name(std::string(result.typeName)), arg::name(std::string(schema.typeName(reading.rival)))}));
+            addDoubt(result,
+                     sentence(TR("The message type is %1, or %2 if the producer normalizes its schemas. Add the "
+                                 "_schemas partition, or specify the message type after the schema file name."),
+                              {arg::name(std::string(result.typeName)),
+                               arg::name(std::string(schema.typeName(reading.rival)))}));
         }
         return result;
     }
@@ -469,8 +465,7 @@ Decoding SchemaDecoder::decodeBySchemas(ValueWriter& writer, const Record& recor
     if (found.entry == nullptr && framing.kind == FramingKind::Confluent && framing.namesSchema()) {
         stored = schemas_->stored(stop_);
         if (stored == nullptr) {
-            return {.state = DecodingState::Unknown,
-                    .why = sentence(CORE_TEXT("core", "Reading the schemas was cancelled."))};
+            return {.state = DecodingState::Unknown, .why = sentence(TR("Reading the schemas was cancelled."))};
         }
         found = stored->find(framing, topic_, part);
     }
@@ -505,7 +500,7 @@ Decoding SchemaDecoder::decodeBySchemas(ValueWriter& writer, const Record& recor
         return {.state = DecodingState::Unknown,
                 .format = found.entry->format,
                 .schemaId = found.entry->id,
-                .why = sentence(CORE_TEXT("core", "Schema %1 is not usable: %2."),
+                .why = sentence(TR("Schema %1 is not usable: %2."),
                                 {schemaNameOf(framing), arg::error(found.entry->schema().error())})};
     }
 

@@ -30,14 +30,13 @@ struct DecodedSpecs {
 
 constexpr DecodedSpecs decodedSpecs(FieldKind kind)
 {
-    const char* const decoded = CORE_TEXT("core", "A field of the key or value, decoded by its schema.");
+    const char* const decoded = TR("A field of the key or value, decoded by its schema.");
     return {{"field", FieldType::Utf8, kAfterPrevious, kind, "", decoded, "schemas 3"},
             {"field", FieldType::Group, kAfterPrevious, kind, "", decoded, "schemas 3"},
             {"schemaId", FieldType::Raw, kAfterPrevious, kind, "",
-             CORE_TEXT("core", "A magic byte and the ID of the schema. In Protobuf, the index of the message follows."),
-             "schemas 1"},
+             TR("A magic byte and the ID of the schema. In Protobuf, the index of the message follows."), "schemas 1"},
             {"encoding", FieldType::Raw, kAfterPrevious, kind, "",
-             CORE_TEXT("core", "Tags, lengths, counts or brackets around the fields."), "schemas 3"}};
+             TR("Tags, lengths, counts or brackets around the fields."), "schemas 3"}};
 }
 constexpr std::array kDecodedSpecs = {decodedSpecs(FieldKind::Key), decodedSpecs(FieldKind::Value)}; // by RecordPart
 
@@ -203,9 +202,8 @@ Text decodedCaption(const Decoding& decoding)
         text += fmt::format(" ({})", framing);
     }
     const TextArg format = arg::name(std::move(text));
-    return decoding.schemaId
-               ? sentence(CORE_TEXT("core", "%1, schema ID %2"), {format, arg::number(*decoding.schemaId)})
-               : sentence("%1", {format});
+    return decoding.schemaId ? sentence(TR("%1, schema ID %2"), {format, arg::number(*decoding.schemaId)})
+                             : sentence("%1", {format});
 }
 
 bool isDecodedField(const Field& field)

@@ -202,7 +202,7 @@ CompiledSchema compileSchema(SchemaFormat format, std::span<const SchemaSource> 
 Error errorOfSource(std::span<const SchemaSource> sources, std::size_t source, const Error& error)
 {
     return source == 0 ? error
-                       : makeError(error.code, CORE_TEXT("core", "in %1: %2"),
+                       : makeError(error.code, TR("in %1: %2"),
                                    {arg::path(std::string(sources[source].name.substr(0, 200))), arg::error(error)});
 }
 
@@ -384,7 +384,7 @@ const SchemaEntry* SchemaIndex::targetOf(const SchemaEntry& from, const SchemaEn
 CompiledSchema SchemaIndex::compile(const SchemaEntry& entry) const
 {
     if (entry.encrypted) {
-        return makeError(Errc::Unsupported, CORE_TEXT("core", "its rules encrypt or encode the whole payload"));
+        return makeError(Errc::Unsupported, TR("its rules encrypt or encode the whole payload"));
     }
 
     // The sources are the schema and all that it refers to, directly or not.

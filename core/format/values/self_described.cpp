@@ -160,14 +160,13 @@ Text obstacleNote(SchemaFormat format, const BinaryJsonOutcome& outcome)
                            arg::byte(static_cast<std::int64_t>(outcome.stoppedAt))};
     switch (outcome.obstacle) {
     case BinaryJsonOutcome::Obstacle::TypeWithoutJson:
-        return sentence(
-            CORE_TEXT("core", "This looks like %1, but Seglens cannot show the item at position %2 as JSON."), args);
+        return sentence(TR("This looks like %1, but Seglens cannot show the item at position %2 as JSON."), args);
     case BinaryJsonOutcome::Obstacle::NotUtf8:
-        return sentence(CORE_TEXT("core", "This looks like %1, but the string at position %2 is not UTF-8."), args);
+        return sentence(TR("This looks like %1, but the string at position %2 is not UTF-8."), args);
     case BinaryJsonOutcome::Obstacle::Invalid:
         break;
     }
-    return sentence(CORE_TEXT("core", "This looks like %1, but it is corrupt or incomplete at position %2."), args);
+    return sentence(TR("This looks like %1, but it is corrupt or incomplete at position %2."), args);
 }
 
 Decoding readBinaryObject(ValueWriter& writer, Bytes bytes, SchemaFormat format)
@@ -206,12 +205,11 @@ Decoding readGzippedValue(ValueWriter& writer, Bytes bytes)
         decompress(CodecId::Gzip, kAnyBatchMagic, bytes, kMostGunzippedBytes, content).state;
     if (state == Decompressed::State::OverLimit) {
         return {.state = Decoding::State::Unknown,
-                .why = sentence(CORE_TEXT("core", "This gzip data decompresses to more than the limit of %1."),
+                .why = sentence(TR("This gzip data decompresses to more than the limit of %1."),
                                 {arg::fileSize(kMostGunzippedBytes)})};
     }
     if (state != Decompressed::State::Whole) {
-        return {.state = Decoding::State::Mismatch,
-                .why = sentence(CORE_TEXT("core", "This gzip data is corrupt or incomplete."))};
+        return {.state = Decoding::State::Mismatch, .why = sentence(TR("This gzip data is corrupt or incomplete."))};
     }
 
     Decoding result = readUncompressedBinary(writer, content);
@@ -220,7 +218,7 @@ Decoding readGzippedValue(ValueWriter& writer, Bytes bytes)
     }
     if (result.state == Decoding::State::Plain) {
         return {.state = Decoding::State::Unknown,
-                .why = sentence(CORE_TEXT("core", "This gzip data decompresses to %1 in an unknown format."),
+                .why = sentence(TR("This gzip data decompresses to %1 in an unknown format."),
                                 {arg::fileSize(content.size())})};
     }
     return result;
@@ -249,8 +247,8 @@ Decoding readSelfDescribed(ValueWriter& writer, Bytes bytes)
 
 Text unreadableFormatNote(std::string_view formatName, std::size_t pos)
 {
-    return sentence(CORE_TEXT("core", "This looks like %1, but it is corrupt, incomplete or uses an unsupported type "
-                                      "at position %2."),
+    return sentence(TR("This looks like %1, but it is corrupt, incomplete or uses an unsupported type "
+                       "at position %2."),
                     {arg::name(std::string(formatName)), arg::byte(static_cast<std::int64_t>(pos))});
 }
 

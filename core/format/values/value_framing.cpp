@@ -273,14 +273,14 @@ Unpacked unpack(const Framing& framing)
 
     if (state == Decompressed::State::Damaged) {
         result.state = Decoding::State::Mismatch;
-        result.why = sentence(glue ? CORE_TEXT("core", "The zlib data after the AWS Glue header is corrupt.")
-                                   : CORE_TEXT("core", "This Avro container file is corrupt or incomplete."));
+        result.why = sentence(glue ? TR("The zlib data after the AWS Glue header is corrupt.")
+                                   : TR("This Avro container file is corrupt or incomplete."));
     } else if (state != Decompressed::State::Whole) {
         result.state = Decoding::State::Unknown;
         result.why = state == Decompressed::State::OverLimit
                          ? sentence(kValueTooLargeText)
-                         : sentence(CORE_TEXT("core", "This is an Avro container file with the codec %1, which "
-                                                      "Seglens cannot read."),
+                         : sentence(TR("This is an Avro container file with the codec %1, which "
+                                       "Seglens cannot read."),
                                     {arg::path(std::string(container.codec().substr(0, 40)))});
     }
     return result;

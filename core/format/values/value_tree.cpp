@@ -257,7 +257,7 @@ ValueTree SchemaDecoder::treeOf(const Record& record, RecordPart part) const
     }
     tree.isConnectEnvelope = tree.root.has_value();
     if (tree.isConnectEnvelope) {
-        tree.format = sentence(CORE_TEXT("core", "JSON with schema"));
+        tree.format = sentence(TR("JSON with schema"));
         return tree;
     }
 

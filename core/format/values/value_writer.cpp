@@ -222,18 +222,18 @@ bool ValueWriter::giveUp(std::size_t pos, const char* what, TextArgs args)
 
 bool ValueWriter::endsEarly(std::size_t pos)
 {
-    return mismatch(pos, CORE_TEXT("core", "The data ends too early."));
+    return mismatch(pos, TR("The data ends too early."));
 }
 
 bool ValueWriter::tooLong(std::size_t pos, std::int64_t length, std::size_t left)
 {
-    return mismatch(pos, CORE_TEXT("core", "The length is %1, but the remaining data is only %2."),
+    return mismatch(pos, TR("The length is %1, but the remaining data is only %2."),
                     {arg::number(length), arg::fileSize(left)});
 }
 
 bool ValueWriter::badVarint(std::size_t pos)
 {
-    return mismatch(pos, CORE_TEXT("core", "The varint is too long."));
+    return mismatch(pos, TR("The varint is too long."));
 }
 
 bool ValueWriter::notUtf8(std::size_t pos)
@@ -243,15 +243,15 @@ bool ValueWriter::notUtf8(std::size_t pos)
 
 bool ValueWriter::undefinedType(std::size_t pos, const std::string& name)
 {
-    return giveUp(pos, CORE_TEXT("core", "The schema uses the type %1, whose definition is missing."),
+    return giveUp(pos, TR("The schema uses the type %1, whose definition is missing."),
                   {arg::path(name.substr(0, 200))});
 }
 
 void ValueWriter::tolerateUndefinedType(std::size_t pos, const std::string& name)
 {
     if (fault_.state == Decoding::State::Decoded) {
-        tolerate(pos, sentence(CORE_TEXT("core", "The definition of the type %1 is missing, so fields of that type "
-                                                 "are shown as stored."),
+        tolerate(pos, sentence(TR("The definition of the type %1 is missing, so fields of that type "
+                                  "are shown as stored."),
                                {arg::path(name.substr(0, 200))}));
         fault_.ofSchema = true;
     }

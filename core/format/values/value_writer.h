@@ -199,11 +199,10 @@ private:
     ValueTraits traits_;
 };
 
-inline constexpr const char* kNotUtf8Text = CORE_TEXT("core", "The string is not valid UTF-8.");
-inline constexpr const char* kBytesLeftText =
-    CORE_TEXT("core", "The last field ends here, followed by %1 of extra data.");
-inline constexpr const char* kRequiredFieldText = CORE_TEXT("core", "The required field %1 is missing.");
-inline constexpr const char* kValueTooLargeText = CORE_TEXT("core", "The data is too large or nested too deeply.");
-inline constexpr const char* kSchemaTooLargeText = CORE_TEXT("core", "it is too large or nested too deeply");
+inline constexpr const char* kNotUtf8Text = TR("The string is not valid UTF-8.");
+inline constexpr const char* kBytesLeftText = TR("The last field ends here, followed by %1 of extra data.");
+inline constexpr const char* kRequiredFieldText = TR("The required field %1 is missing.");
+inline constexpr const char* kValueTooLargeText = TR("The data is too large or nested too deeply.");
+inline constexpr const char* kSchemaTooLargeText = TR("it is too large or nested too deeply");
 
 } // namespace core

@@ -82,28 +82,28 @@ private:
         of_.eitherWillDo = true;
         const std::uint64_t batches = of_.copies[0].batches;
         if (batches == 0) {
-            of_.sentence = {{CORE_TEXT("core", "Neither A nor B contains any batches.")}, {}, {}};
+            of_.sentence = {{TR("Neither A nor B contains any batches.")}, {}, {}};
             return;
         }
         const TextArg last = arg::offset(of_.copies[0].logEnd.value_or(Offset{}).value - 1);
         if (batchesIn(RangeState::SameRecords) > 0) {
-            of_.sentence = {{CORE_TEXT("core", "A and B contain the same records up to offset %1, but batched or "
-                                               "encoded differently (batches affected: %2 in A, %3 in B).")},
+            of_.sentence = {{TR("A and B contain the same records up to offset %1, but batched or "
+                                "encoded differently (batches affected: %2 in A, %3 in B).")},
                             {last, arg::count(signedOf(batchesOf(RangeState::SameRecords, CopySide::A))),
                              arg::count(signedOf(batchesOf(RangeState::SameRecords, CopySide::B)))},
                             {}};
         } else {
-            of_.sentence = {{CORE_TEXT_N("core", "A and B contain the same %n batches, up to offset %1."),
+            of_.sentence = {{TR_N("A and B contain the same %n batches, up to offset %1."),
                              "A and B contain the same batch, up to offset %1."},
                             {last},
                             signedOf(batches)};
         }
         if (of_.commonGap) {
-            say({CORE_TEXT("core", "Both lack offsets %1 to %2. Unless the topic was ever compacted, those records are "
-                                   "lost, and neither copy can restore them.")},
+            say({TR("Both lack offsets %1 to %2. Unless the topic was ever compacted, those records are "
+                    "lost, and neither copy can restore them.")},
                 {arg::offset(of_.commonGap->first.value), arg::offset(of_.commonGap->second.value)});
         } else {
-            say({CORE_TEXT("core", "Either can be kept.")}, {});
+            say({TR("Either can be kept.")}, {});
         }
     }
 
@@ -116,14 +116,12 @@ private:
             const CopySide longer = a ? CopySide::A : CopySide::B;
             of_.keep = longer;
             of_.sentence = {
-                {CORE_TEXT(
-                    "core",
-                    "A and B match where they overlap. %1 continues to offset %2, but %3 ends before offset %4.")},
+                {TR("A and B match where they overlap. %1 continues to offset %2, but %3 ends before offset %4.")},
                 {nameOf(longer), lastOffset(longer), nameOf(otherOf(longer)), endOf(otherOf(longer))},
                 {}};
             if (extent(otherOf(longer))) {
-                say({CORE_TEXT("core", "Keep %1: it has the newer records. Only %2 has the records before offset %3; "
-                                       "retention has probably deleted them from %1.")},
+                say({TR("Keep %1: it has the newer records. Only %2 has the records before offset %3; "
+                        "retention has probably deleted them from %1.")},
                     {nameOf(longer), nameOf(otherOf(longer)), startOf(longer)});
             } else {
                 sayHasAllOf(longer);
@@ -132,8 +130,8 @@ private:
         }
         const CopySide earlier = extent(CopySide::A) ? CopySide::A : CopySide::B;
         of_.keep = earlier;
-        of_.sentence = {{CORE_TEXT("core", "A and B match where they overlap and end at the same offset. %1 starts "
-                                           "earlier, at offset %2, while %3 starts at offset %4.")},
+        of_.sentence = {{TR("A and B match where they overlap and end at the same offset. %1 starts "
+                            "earlier, at offset %2, while %3 starts at offset %4.")},
                         {nameOf(earlier), startOf(earlier), nameOf(otherOf(earlier)), startOf(otherOf(earlier))},
                         {}};
         sayHasAllOf(earlier);
@@ -144,19 +142,16 @@ private:
         const auto& lost = of_.missing;
         of_.outcome = Outcome::Compacted;
         of_.sentence = {
-            {CORE_TEXT(
-                "core",
-                "A and B differ only in records that log compaction removes: A is missing %1, B is missing %2.")},
+            {TR("A and B differ only in records that log compaction removes: A is missing %1, B is missing %2.")},
             {arg::count(signedOf(lost[0].records)), arg::count(signedOf(lost[1].records))},
             {}};
         of_.eitherWillDo = lost[0].looked == lost[0].records && lost[1].looked == lost[1].records;
         if (of_.eitherWillDo) {
-            say({CORE_TEXT("core", "Either can be kept: replicas are compacted at different times, and compaction "
-                                   "removes superseded records, old tombstones and transaction markers.")},
+            say({TR("Either can be kept: replicas are compacted at different times, and compaction "
+                    "removes superseded records, old tombstones and transaction markers.")},
                 {});
         } else {
-            say({CORE_TEXT("core",
-                           "Only %1 of the missing records were examined, so compaction may not explain all of them.")},
+            say({TR("Only %1 of the missing records were examined, so compaction may not explain all of them.")},
                 {arg::count(signedOf(lost[0].looked + lost[1].looked))});
         }
     }
@@ -165,9 +160,8 @@ private:
     void sayHasAllOf(CopySide kept)
     {
         say(of_.missing[numberOf(kept)].records > 0
-                ? Sentence{CORE_TEXT(
-                      "core", "Keep %1: it has everything in %2 (except records that compaction removes), and more.")}
-                : Sentence{CORE_TEXT("core", "Keep %1: it has everything in %2, and more.")},
+                ? Sentence{TR("Keep %1: it has everything in %2 (except records that compaction removes), and more.")}
+                : Sentence{TR("Keep %1: it has everything in %2, and more.")},
             {nameOf(kept), nameOf(otherOf(kept))});
     }
 
@@ -176,33 +170,31 @@ private:
         of_.outcome = Outcome::Lost;
         const auto& lost = of_.missing;
         if (lost[0].unexplained > 0 && lost[1].unexplained > 0) {
-            of_.sentence = {
-                {CORE_TEXT("core", "Both are missing records that compaction would not remove: A is missing %1 (the "
-                                   "first at offset %2), and B is missing %3 (the first at offset %4).")},
-                {arg::count(signedOf(lost[0].unexplained)), arg::offset(lost[0].firstUnexplained->value),
-                 arg::count(signedOf(lost[1].unexplained)), arg::offset(lost[1].firstUnexplained->value)},
-                {}};
-            say({CORE_TEXT("core", "The files do not show which one to keep: neither has all records.")}, {});
+            of_.sentence = {{TR("Both are missing records that compaction would not remove: A is missing %1 (the "
+                                "first at offset %2), and B is missing %3 (the first at offset %4).")},
+                            {arg::count(signedOf(lost[0].unexplained)), arg::offset(lost[0].firstUnexplained->value),
+                             arg::count(signedOf(lost[1].unexplained)), arg::offset(lost[1].firstUnexplained->value)},
+                            {}};
+            say({TR("The files do not show which one to keep: neither has all records.")}, {});
             return;
         }
         const CopySide poorer = lost[0].unexplained > 0 ? CopySide::A : CopySide::B;
         const MissingRecords& missing = lost[numberOf(poorer)];
         of_.sentence = {
-            {CORE_TEXT_N("core", "%1 is missing %n records in the middle of its log, starting at offset %2. Compaction "
-                                 "would not remove these records."),
+            {TR_N("%1 is missing %n records in the middle of its log, starting at offset %2. Compaction "
+                  "would not remove these records."),
              "%1 is missing a record in the middle of its log, at offset %2. Compaction would not remove this record."},
             {nameOf(poorer), arg::offset(missing.firstUnexplained->value)},
             signedOf(missing.unexplained)};
         if (goesFurther(poorer)) {
-            say({CORE_TEXT("core", "Do not discard either copy: only %1 has these records, and only %2 has the records "
-                                   "at or after offset %3.")},
+            say({TR("Do not discard either copy: only %1 has these records, and only %2 has the records "
+                    "at or after offset %3.")},
                 {nameOf(otherOf(poorer)), nameOf(poorer), endOf(otherOf(poorer))});
             return;
         }
         of_.keep = otherOf(poorer);
-        say({CORE_TEXT("core",
-                       "Keep %1: it has these records, and no newer records with the same keys replace them. However, "
-                       "compaction also removes aborted records, and this comparison cannot identify those.")},
+        say({TR("Keep %1: it has these records, and no newer records with the same keys replace them. However, "
+                "compaction also removes aborted records, and this comparison cannot identify those.")},
             {nameOf(otherOf(poorer))});
     }
 
@@ -214,32 +206,29 @@ private:
         const bool a = batchesIn(RangeState::DamagedInA) > 0;
         const bool b = batchesIn(RangeState::DamagedInB) > 0;
         if (a == b && (hasReadErrors(CopySide::A) || hasReadErrors(CopySide::B))) {
-            of_.sentence = sentence(CORE_TEXT("core", "A and B match where both can be read. Each has batches that "
-                                                      "cannot be read, first at offset %1."),
+            of_.sentence = sentence(TR("A and B match where both can be read. Each has batches that "
+                                       "cannot be read, first at offset %1."),
                                     {arg::offset(of_.first->offset.value)});
-            say({CORE_TEXT("core", "Keep both, and run seglens check on them.")}, {});
+            say({TR("Keep both, and run seglens check on them.")}, {});
             return;
         }
         if (a == b) {
-            of_.sentence = {{CORE_TEXT("core", "A and B match except for corrupt data in both, first at offset %1.")},
+            of_.sentence = {{TR("A and B match except for corrupt data in both, first at offset %1.")},
                             {arg::offset(of_.first->offset.value)},
                             {}};
             if (a) {
-                say({CORE_TEXT("core", "Keep both: each has records that the other has lost. seglens repair with "
-                                       "--replica copies them from one to the other.")},
+                say({TR("Keep both: each has records that the other has lost. seglens repair with "
+                        "--replica copies them from one to the other.")},
                     {});
             } else {
-                say({CORE_TEXT(
-                        "core",
-                        "The files do not show which one to keep: both have lost the records at these offsets.")},
-                    {});
+                say({TR("The files do not show which one to keep: both have lost the records at these offsets.")}, {});
             }
             return;
         }
         judgeDamageOf(a ? CopySide::A : CopySide::B);
         if (const auto both = std::ranges::find(of_.ranges, RangeState::DamagedInBoth, &ComparedRange::state);
             both != of_.ranges.end()) {
-            say({CORE_TEXT("core", "Neither has offsets %1 to %2 intact.")},
+            say({TR("Neither has offsets %1 to %2 intact.")},
                 {arg::offset(both->from.value), arg::offset(both->to.value)});
         }
     }
@@ -252,39 +241,37 @@ private:
         const bool goesOn = goesFurther(bad);
         const bool behindEnd = of_.copy(good).logEnd && from >= *of_.copy(good).logEnd;
         if (hasReadErrors(bad)) {
-            of_.sentence = sentence(CORE_TEXT("core", "A and B match where both can be read. %2 has batches that "
-                                                      "cannot be read, first at offset %1."),
+            of_.sentence = sentence(TR("A and B match where both can be read. %2 has batches that "
+                                       "cannot be read, first at offset %1."),
                                     {arg::offset(from.value), nameOf(bad)});
         } else if (!behindEnd) {
             of_.sentence = {
-                {CORE_TEXT(
-                    "core",
-                    "A and B match except for corrupt data: %2 is corrupt starting at offset %1, where %3 is intact.")},
+                {TR("A and B match except for corrupt data: %2 is corrupt starting at offset %1, where %3 is intact.")},
                 {arg::offset(from.value), nameOf(bad), nameOf(good)},
                 {}};
         } else if (goesOn) {
-            of_.sentence = {{CORE_TEXT("core", "A and B match where they overlap. %1 ends before offset %2. %3 "
-                                               "continues to offset %4, but has corrupt data starting at offset %5.")},
+            of_.sentence = {{TR("A and B match where they overlap. %1 ends before offset %2. %3 "
+                                "continues to offset %4, but has corrupt data starting at offset %5.")},
                             {nameOf(good), endOf(good), nameOf(bad), lastOffset(bad), arg::offset(from.value)},
                             {}};
         } else {
-            of_.sentence = {{CORE_TEXT("core", "A and B contain the same valid batches until %1 ends, before offset "
-                                               "%2. After that, %3 has only corrupt data.")},
+            of_.sentence = {{TR("A and B contain the same valid batches until %1 ends, before offset "
+                                "%2. After that, %3 has only corrupt data.")},
                             {nameOf(good), endOf(good), nameOf(bad)},
                             {}};
         }
         const bool beforeStart = from < of_.copy(good).logStart && hasRange(bad, RangePlace::BeforeStart);
         if (goesOn || beforeStart || of_.missing[numberOf(good)].unexplained > 0) {
-            say({CORE_TEXT("core", "The files do not show which one to keep: %1 is intact, but lacks records that %2 "
-                                   "has. Run salvage on %2 to recover them.")},
+            say({TR("The files do not show which one to keep: %1 is intact, but lacks records that %2 "
+                    "has. Run salvage on %2 to recover them.")},
                 {nameOf(good), nameOf(bad)});
             return;
         }
         of_.keep = good;
         if (behindEnd || hasReadErrors(bad)) {
-            say({CORE_TEXT("core", "Keep %1: it has everything that is intact in %2.")}, {nameOf(good), nameOf(bad)});
+            say({TR("Keep %1: it has everything that is intact in %2.")}, {nameOf(good), nameOf(bad)});
         } else {
-            say({CORE_TEXT("core", "Keep %1: it has the records that %2 has lost.")}, {nameOf(good), nameOf(bad)});
+            say({TR("Keep %1: it has the records that %2 has lost.")}, {nameOf(good), nameOf(bad)});
         }
     }
 
@@ -298,11 +285,11 @@ private:
     void judgeAltered()
     {
         of_.outcome = Outcome::Altered;
-        of_.sentence = {{CORE_TEXT("core", "A and B differ at offset %1 and match again from offset %2.")},
+        of_.sentence = {{TR("A and B differ at offset %1 and match again from offset %2.")},
                         {arg::offset(of_.divergence->offset.value), arg::offset(of_.equalAgain->value)},
                         {}};
-        say({CORE_TEXT("core", "The files do not show which one to keep: diverged replicas do not converge again by "
-                               "themselves, so one of the two was modified afterwards.")},
+        say({TR("The files do not show which one to keep: diverged replicas do not converge again by "
+                "themselves, so one of the two was modified afterwards.")},
             {});
     }
 
@@ -327,31 +314,28 @@ private:
         const std::optional<std::int32_t> b = epochAt(CopySide::B);
         if (!a || !b) {
             of_.sentence = {
-                {CORE_TEXT("core",
-                           "A and B diverge at offset %1: they contain different records from that offset onwards.")},
+                {TR("A and B diverge at offset %1: they contain different records from that offset onwards.")},
                 {arg::offset(from.value)},
                 {}};
-            say({CORE_TEXT("core", "The files do not show which one to keep: the batches carry no leader epoch.")}, {});
+            say({TR("The files do not show which one to keep: the batches carry no leader epoch.")}, {});
             return;
         }
         const bool atEnd = of_.divergence->place == RangePlace::AfterEnd;
         if (atEnd) {
             const CopySide longer = of_.divergence->state == RangeState::OnlyInA ? CopySide::A : CopySide::B;
-            of_.sentence = {{CORE_TEXT("core", "A and B diverge at offset %1. %2 continues in leader epoch %3, but %4 "
-                                               "ends at that offset, where its leader epoch %5 begins.")},
+            of_.sentence = {{TR("A and B diverge at offset %1. %2 continues in leader epoch %3, but %4 "
+                                "ends at that offset, where its leader epoch %5 begins.")},
                             {arg::offset(from.value), nameOf(longer), arg::number(longer == CopySide::A ? *a : *b),
                              nameOf(otherOf(longer)), arg::number(longer == CopySide::A ? *b : *a)},
                             {}};
         } else {
-            of_.sentence = {
-                {CORE_TEXT("core", "A and B diverge at offset %1: A continues in leader epoch %2, B in epoch %3.")},
-                {arg::offset(from.value), arg::number(*a), arg::number(*b)},
-                {}};
+            of_.sentence = {{TR("A and B diverge at offset %1: A continues in leader epoch %2, B in epoch %3.")},
+                            {arg::offset(from.value), arg::number(*a), arg::number(*b)},
+                            {}};
         }
         if (*a == *b) {
-            say({CORE_TEXT("core",
-                           "The files do not show which one to keep. An epoch has only one leader, so one copy was "
-                           "either modified afterwards or written by a leader that lacked this epoch's records.")},
+            say({TR("The files do not show which one to keep. An epoch has only one leader, so one copy was "
+                    "either modified afterwards or written by a leader that lacked this epoch's records.")},
                 {});
             return;
         }
@@ -359,16 +343,14 @@ private:
         const std::optional<std::int32_t> newestHere = of_.copy(newer).newestEpoch;
         const std::optional<std::int32_t> newestThere = of_.copy(otherOf(newer)).newestEpoch;
         if (newestThere.value_or(-1) > newestHere.value_or(-1)) {
-            say({CORE_TEXT("core", "The files do not show which one to keep. %1 has the newer epoch at the point of "
-                                   "divergence, but %3 has the latest epoch overall (%2).")},
+            say({TR("The files do not show which one to keep. %1 has the newer epoch at the point of "
+                    "divergence, but %3 has the latest epoch overall (%2).")},
                 {nameOf(newer), arg::number(*newestThere), nameOf(otherOf(newer))});
             return;
         }
         of_.keep = newer;
         const Offset cut = cutOf(newer, std::max(*a, *b), from);
-        say({CORE_TEXT(
-                "core",
-                "Keep %1: its leader epoch is newer. If %2 became its follower, %2 would be truncated to offset %3.")},
+        say({TR("Keep %1: its leader epoch is newer. If %2 became its follower, %2 would be truncated to offset %3.")},
             {nameOf(newer), nameOf(otherOf(newer)), arg::offset(cut.value)});
         sayWhatIsCommitted(otherOf(newer), cut);
     }
@@ -388,12 +370,12 @@ private:
             return;
         }
         if (*mark <= from) {
-            say({CORE_TEXT("core", "The high watermark of %1 is %2, so none of the truncated records were committed on "
-                                   "that replica.")},
+            say({TR("The high watermark of %1 is %2, so none of the truncated records were committed on "
+                    "that replica.")},
                 {nameOf(loser), arg::offset(mark->value)});
         } else {
-            say({CORE_TEXT("core", "The high watermark of %1 is %2: offsets %3 to %4 were committed on that replica "
-                                   "but would be truncated, as after an unclean leader election.")},
+            say({TR("The high watermark of %1 is %2: offsets %3 to %4 were committed on that replica "
+                    "but would be truncated, as after an unclean leader election.")},
                 {nameOf(loser), arg::offset(mark->value), arg::offset(from.value), arg::offset(mark->value - 1)});
         }
     }
@@ -404,21 +386,18 @@ private:
         const ComparedCopy& a = of_.copy(CopySide::A);
         const ComparedCopy& b = of_.copy(CopySide::B);
         if (!a.topicId.empty() && !b.topicId.empty() && a.topicId != b.topicId) {
-            of_.sentence = {
-                {CORE_TEXT("core", "The topic IDs differ, %1 and %2: these are not replicas of one partition.")},
-                {arg::words(a.topicId), arg::words(b.topicId)}};
+            of_.sentence = {{TR("The topic IDs differ, %1 and %2: these are not replicas of one partition.")},
+                            {arg::words(a.topicId), arg::words(b.topicId)}};
         } else if (a.partition && b.partition && a.partition != b.partition) {
-            of_.sentence = {
-                {CORE_TEXT("core",
-                           "The partition numbers differ, %1 and %2: these are not replicas of one partition.")},
-                {arg::number(*a.partition), arg::number(*b.partition)}};
+            of_.sentence = {{TR("The partition numbers differ, %1 and %2: these are not replicas of one partition.")},
+                            {arg::number(*a.partition), arg::number(*b.partition)}};
         } else {
             return;
         }
         of_.keep.reset();
         of_.eitherWillDo = false;
         of_.reasons.clear();
-        say({CORE_TEXT("core", "Do not replace one with the other.")}, {});
+        say({TR("Do not replace one with the other.")}, {});
     }
 
     /// What stands beside the verdict.
@@ -427,12 +406,12 @@ private:
         for (const CopySide side : {CopySide::A, CopySide::B}) {
             const ComparedCopy& copy = of_.copy(side);
             if (hasReadErrors(side)) {
-                say({CORE_TEXT("core", "Read errors hide %2 of %1. What those bytes hold is unknown.")},
+                say({TR("Read errors hide %2 of %1. What those bytes hold is unknown.")},
                     {nameOf(side), arg::fileSize(copy.unreadableBytes)});
             }
             if (copy.damagedBytes + copy.unsound + copy.outOfOrder > 0) {
-                say({CORE_TEXT("core", "%1 is corrupt. Bytes outside any batch: %2; checksum mismatches: %3; batches "
-                                       "out of order: %4.")},
+                say({TR("%1 is corrupt. Bytes outside any batch: %2; checksum mismatches: %3; batches "
+                        "out of order: %4.")},
                     {nameOf(side), arg::count(signedOf(copy.damagedBytes)), arg::count(signedOf(copy.unsound)),
                      arg::count(signedOf(copy.outOfOrder))});
             }

@@ -54,7 +54,7 @@ Text brokerNameOfReplica(const PartitionDir& replica)
         const std::string* const text = replica.root->meta ? replica.root->meta->find(key) : nullptr;
         std::int32_t node = 0;
         if (text != nullptr && std::from_chars(text->data(), text->data() + text->size(), node).ec == std::errc()) {
-            return sentence(CORE_TEXT("core", "Broker %1"), {arg::number(node)});
+            return sentence(TR("Broker %1"), {arg::number(node)});
         }
     }
     return {};
@@ -89,11 +89,11 @@ Result<DiffInput> diffOfReplicas(const PartitionDir& left, const PartitionDir& r
 
     auto& [own, other] = input.sides;
     if (own.name.empty() || other.name.empty() || own.name == other.name) {
-        own.name = sentence(CORE_TEXT("core", "This copy"));
-        other.name = sentence(CORE_TEXT("core", "The other copy"));
+        own.name = sentence(TR("This copy"));
+        other.name = sentence(TR("The other copy"));
     }
     for (DiffSide& side : input.sides) {
-        side.onlyHere = sentence(CORE_TEXT("core", "Only on %1"), {arg::afterComma(side.name)});
+        side.onlyHere = sentence(TR("Only on %1"), {arg::afterComma(side.name)});
     }
     return input;
 }
@@ -106,8 +106,7 @@ DiffInput diffOfChange(const std::string& file, const FileContent& before, const
         return DiffSide{.name = sentence(name), .onlyHere = sentence(onlyHere), .files = {whole}};
     };
     return {.kind = parseFileName(file).kind,
-            .sides = {sideOf(CORE_TEXT("core", "Before"), CORE_TEXT("core", "Only before"), before),
-                      sideOf(CORE_TEXT("core", "After"), CORE_TEXT("core", "Only after"), after)}};
+            .sides = {sideOf(TR("Before"), TR("Only before"), before), sideOf(TR("After"), TR("Only after"), after)}};
 }
 
 } // namespace core

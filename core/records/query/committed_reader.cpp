@@ -85,8 +85,8 @@ bool CommittedReader::delivers(const WalkedBatch& batch, TxnOutcome outcome)
     } else if (!batch.crcValid()) {
         endAtCorrupt(header.baseOffset);
     } else if (outcome == TxnOutcome::Unknown && !header.isControl()) {
-        end_ = sentence(CORE_TEXT("core", "Stopped at offset %1: the marker of its transaction (producer %2) cannot be "
-                                          "read, so the outcome is unknown."),
+        end_ = sentence(TR("Stopped at offset %1: the marker of its transaction (producer %2) cannot be "
+                           "read, so the outcome is unknown."),
                         {arg::offset(header.baseOffset.value), arg::number(header.producerId)});
     }
 
@@ -114,7 +114,7 @@ void CommittedReader::pass(const Segment& segment, const DamagedRange& range)
     }
     const Offset offset = range.expected.value_or(segment.base);
     if (range.kind == DamageKind::Unreadable) {
-        end_ = sentence(CORE_TEXT("core", "Stopped at offset %1 by a read error. Run seglens check for details."),
+        end_ = sentence(TR("Stopped at offset %1 by a read error. Run seglens check for details."),
                         {arg::offset(offset.value)});
     } else {
         endAtCorrupt(offset);
@@ -124,14 +124,14 @@ void CommittedReader::pass(const Segment& segment, const DamagedRange& range)
 void CommittedReader::endAtOpen(std::int64_t producerId, Offset first)
 {
     end_ =
-        sentence(CORE_TEXT("core", "read_committed consumers stop at offset %1, the last stable offset: producer %2 "
-                                   "has an open transaction."),
+        sentence(TR("read_committed consumers stop at offset %1, the last stable offset: producer %2 "
+                    "has an open transaction."),
                  {arg::offset(std::max(first, partition_.logStart().value_or(first)).value), arg::number(producerId)});
 }
 
 void CommittedReader::endAtCorrupt(Offset offset)
 {
-    end_ = sentence(CORE_TEXT("core", "Stopped at offset %1: the log is corrupt there. Run seglens check for details."),
+    end_ = sentence(TR("Stopped at offset %1: the log is corrupt there. Run seglens check for details."),
                     {arg::offset(offset.value)});
 }
 
@@ -143,10 +143,9 @@ std::vector<Text> CommittedReader::notes() const
     }
     // The checkpoint lags by seconds, and the high watermark moves on after a restart, so it ends nothing.
     if (partition_.highWatermark && last_ >= *partition_.highWatermark) {
-        notes.push_back(
-            sentence(CORE_TEXT("core", "The checkpointed high watermark is %1. Consumers receive records at or after "
-                                       "that offset only once those records have been replicated."),
-                     {arg::offset(partition_.highWatermark->value)}));
+        notes.push_back(sentence(TR("The checkpointed high watermark is %1. Consumers receive records at or after "
+                                    "that offset only once those records have been replicated."),
+                                 {arg::offset(partition_.highWatermark->value)}));
     }
     return notes;
 }
@@ -165,7 +164,7 @@ std::vector<Text> CommittedReader::differences(const RunContext& context) const
 
     std::vector<Text> all = effectSentences(read->effects);
     if (const std::int64_t missed = passedBatches_ - read->fetchedBatches; missed > 0) {
-        all.push_back({{CORE_TEXT_N("core", "A consumer that starts at offset %1 misses %n batches."),
+        all.push_back({{TR_N("A consumer that starts at offset %1 misses %n batches."),
                         "A consumer that starts at offset %1 misses %n batch."},
                        {arg::offset(start_.value)},
                        missed});

@@ -309,7 +309,7 @@ void BatchFilterParser::compare(const Comparison& asked)
     } else if (FieldTest::namesPart(path) || syntax_.anyNames) {
         guessName(path);
     } else {
-        fail(sentence(CORE_TEXT("core", "Unknown field “%1”."), {asTyped(path)}), asked.name.at);
+        fail(sentence(TR("Unknown field “%1”."), {asTyped(path)}), asked.name.at);
     }
     compareField(asked, path);
 }
@@ -332,7 +332,7 @@ void BatchFilterParser::compareBuiltIn(const Comparison& asked, Field field)
     const bool suitsField = holdsBytes ? suitsBytes : suitsNumbers;
     if (!suitsField || (field == Field::StoredBytes && kind != Kind::Contains)) {
         parsed_.example = fieldNamed(asked.name)->example;
-        fail(sentence(CORE_TEXT("core", "“%1” cannot be used with “%2”."),
+        fail(sentence(TR("“%1” cannot be used with “%2”."),
                       {asTyped(typedBetween(asked.relation.at, asked.relation.end)), asTyped(asked.name.text)}),
              asked.relation.at);
         return;
@@ -518,7 +518,7 @@ void BatchFilterParser::orderField(const Comparison& asked, const std::string& p
         static const auto kNoNumber =
             std::make_shared<const Pattern>(Pattern::Kind::Regex, R"([^-+.\deEnul]|^0\d|\d-|\..*\.)");
         guess(FilterGuess::Kind::Value, {fieldStep(path, FieldCondition(kNoNumber), nullptr)},
-              sentence(CORE_TEXT("core", "“%1” is compared as text, but “%2” holds only numbers."),
+              sentence(TR("“%1” is compared as text, but “%2” holds only numbers."),
                        {asTyped(operand.text), asTyped(path)}));
     }
 }
@@ -608,8 +608,7 @@ std::shared_ptr<const Pattern> BatchFilterParser::patternOf(Relation::Kind kind,
     if (!operand.quoted && operand.text.starts_with("x:")) {
         const std::optional<std::string> bytes = parseHexBytes(operand.text.substr(2));
         if (!bytes) {
-            fail(sentence(CORE_TEXT("core", "“%1” is not a valid value for this field."), {asTyped(operand.text)}),
-                 operand.at);
+            fail(sentence(TR("“%1” is not a valid value for this field."), {asTyped(operand.text)}), operand.at);
         }
         return checkedPattern(isPart ? Pattern::Kind::ContainsBytes : Pattern::Kind::Equals, bytes.value_or(""));
     }
@@ -632,10 +631,9 @@ void BatchFilterParser::failAtOperand(const Comparison& asked)
 {
     const FieldWord* const known = fieldNamed(asked.name);
     const bool isBuiltIn = known != nullptr && !takesWords(known->field);
-    const char* what = isBuiltIn ? CORE_TEXT("core", "“%1” is not a valid value for this field.")
-                                 : CORE_TEXT("core", "“%1” is not a plain number.");
+    const char* what = isBuiltIn ? TR("“%1” is not a valid value for this field.") : TR("“%1” is not a plain number.");
     if (parseTypedTime(asked.operand.text).form == TypedTime::Form::Ambiguous) {
-        what = CORE_TEXT("core", "Day and month are ambiguous in “%1”.");
+        what = TR("Day and month are ambiguous in “%1”.");
     }
     parsed_.example = isBuiltIn ? known->example : "total > 99.50 and id > \"12ab\"";
     fail(sentence(what, {asTyped(asked.operand.text)}), asked.operand.at);
@@ -647,8 +645,7 @@ void BatchFilterParser::failBetween(const Comparison& asked, const std::string& 
     if (!parsed_.fault) {
         parsed_.meant = withOperand(asked, likelier);
     }
-    fail(sentence(CORE_TEXT("core", "“%1” can mean “%2” or “%3”."),
-                  {asTyped(asked.operand.text), asTyped(likelier), asTyped(other)}),
+    fail(sentence(TR("“%1” can mean “%2” or “%3”."), {asTyped(asked.operand.text), asTyped(likelier), asTyped(other)}),
          asked.operand.at);
 }
 
@@ -658,8 +655,7 @@ void BatchFilterParser::failAtEmptyRange(const Comparison& asked)
     if (syntax_.isTyped && !parsed_.fault) {
         const TypedRange typed(asked.operand.text);
         parsed_.meant = withOperand(asked, typed.high + ".." + typed.low);
-        fail(sentence(CORE_TEXT("core", "The range “%1” ends before it begins."), {asTyped(asked.operand.text)}),
-             asked.operand.at);
+        fail(sentence(TR("The range “%1” ends before it begins."), {asTyped(asked.operand.text)}), asked.operand.at);
     }
 }
 
@@ -717,8 +713,8 @@ void BatchFilterParser::guessOneSense(const FilterToken& word, std::vector<Step>
         return std::string(text_).replace(word.at, word.text.size(), other);
     };
     guess(FilterGuess::Kind::OneSense, std::move(evidence),
-          sentence(CORE_TEXT("core", "“%1” has two meanings here. Type “%2” for the content of the records, or “%3” "
-                                     "for what Kafka stores about them."),
+          sentence(TR("“%1” has two meanings here. Type “%2” for the content of the records, or “%3” "
+                      "for what Kafka stores about them."),
                    {asTyped(word.text), asTyped(filterWith(ofRecords)), asTyped(filterWith(ofLanguage))}));
     parsed_.guesses.back().meant = filterWith(ofRecords);
 }
@@ -730,9 +726,8 @@ void BatchFilterParser::guessName(const std::string& path, std::shared_ptr<const
     }
     const bool namesPlace = path == "partition" || path == "topic";
     guess(FilterGuess::Kind::Name, {fieldStep(path, FieldCondition(), std::move(literal))},
-          sentence(namesPlace
-                       ? CORE_TEXT("core", "No record has the field “%1”; open the one that you want, or use --%1.")
-                       : CORE_TEXT("core", "No record has the field “%1”."),
+          sentence(namesPlace ? TR("No record has the field “%1”; open the one that you want, or use --%1.")
+                              : TR("No record has the field “%1”."),
                    {asTyped(path)}));
     if (const FieldWord* const known = fieldNamed({.text = path})) {
         parsed_.guesses.back().example = known->example;
@@ -758,8 +753,8 @@ void BatchFilterParser::guessOperandIsNoField(const Comparison& asked, const std
            {.kind = Step::Kind::And},
            fieldStep(path, FieldCondition("=", word, false), nullptr),
            {.kind = Step::Kind::Or}},
-          sentence(CORE_TEXT("core", "“%1” is a field, and a filter cannot compare two fields. If you mean the text, "
-                                     "put it in quotes."),
+          sentence(TR("“%1” is a field, and a filter cannot compare two fields. If you mean the text, "
+                      "put it in quotes."),
                    {asTyped(word)}));
 }
 
@@ -776,7 +771,7 @@ void BatchFilterParser::guessDecimalComma(const std::string& path, const std::st
           {fieldStep(path, FieldCondition("=", first, false), nullptr),
            fieldStep(path, FieldCondition("=", second, false), nullptr),
            {.kind = Step::Kind::Or}},
-          sentence(CORE_TEXT("core", "“%1” can mean “%2” or “%3”."),
+          sentence(TR("“%1” can mean “%2” or “%3”."),
                    {asTyped(typed), asTyped(number), asTyped("in (" + first + ", " + second + ')')}));
 }
 
@@ -817,7 +812,7 @@ std::string BatchFilterParser::withOperand(const Comparison& asked, std::string_
 
 Text literalWithoutMatch(std::string_view text)
 {
-    return sentence(CORE_TEXT("core", "“%1” is read as one literal value, which no record matches."), {asTyped(text)});
+    return sentence(TR("“%1” is read as one literal value, which no record matches."), {asTyped(text)});
 }
 
 } // namespace core

@@ -119,11 +119,11 @@ void BatchFilterParser::fail(Text what, std::size_t at)
 void BatchFilterParser::failAtToken()
 {
     if (token_.kind == FilterToken::Kind::End) {
-        fail(sentence(CORE_TEXT("core", "Something is missing at the end of “%1”."), {asTyped(text_)}), token_.at);
+        fail(sentence(TR("Something is missing at the end of “%1”."), {asTyped(text_)}), token_.at);
     } else if (token_.kind == FilterToken::Kind::Unclosed) {
-        fail(sentence(CORE_TEXT("core", "The closing quote of “%1” is missing."), {asTyped(token_.text)}), token_.at);
+        fail(sentence(TR("The closing quote of “%1” is missing."), {asTyped(token_.text)}), token_.at);
     } else {
-        fail(sentence(CORE_TEXT("core", "Unexpected “%1”."), {asTyped(token_.text)}), token_.at);
+        fail(sentence(TR("Unexpected “%1”."), {asTyped(token_.text)}), token_.at);
     }
 }
 
@@ -158,7 +158,7 @@ void BatchFilterParser::allOf(int depth)
 void BatchFilterParser::one(int depth)
 {
     if (depth > kDeepestFilter) {
-        fail(sentence(CORE_TEXT("core", "There are too many parentheses.")), token_.at);
+        fail(sentence(TR("There are too many parentheses.")), token_.at);
     } else if (isNotToken(token_)) {
         next();
         one(depth + 1);
@@ -169,7 +169,7 @@ void BatchFilterParser::one(int depth)
         next();
         anyOf(depth + 1);
         if (token_.kind != FilterToken::Kind::Close) {
-            fail(sentence(CORE_TEXT("core", "A closing parenthesis is missing.")), token_.at);
+            fail(sentence(TR("A closing parenthesis is missing.")), token_.at);
         }
         next();
         reading_.parenthesize();
@@ -312,7 +312,7 @@ void BatchFilterParser::failAtCondition(const FilterToken& first)
     const bool isLeftOver = previous_ && previous_->field == Field::Decoded &&
                             (tokenAt(previous_->end).at == first.at || parseTypedNumber(first.text).has_value());
     const std::size_t from = isLeftOver ? previous_->at : first.at;
-    fail(sentence(CORE_TEXT("core", "“%1” is not understood."), {asTyped(typedBetween(from, end))}), first.at);
+    fail(sentence(TR("“%1” is not understood."), {asTyped(typedBetween(from, end))}), first.at);
 }
 
 std::optional<BatchFilterParser::Relation> BatchFilterParser::relationAfter(const FilterToken& name) const

@@ -13,21 +13,21 @@ const char* wordingOfTerm(FilterReading::Term term)
     using Term = FilterReading::Term;
     switch (term) {
     case Term::Batch:
-        return CORE_TEXT("core", "the batch condition “%1”");
+        return TR("the batch condition “%1”");
     case Term::Record:
-        return CORE_TEXT("core", "the record condition “%1”");
+        return TR("the record condition “%1”");
     case Term::DecodedField:
-        return CORE_TEXT("core", "the decoded field “%1”");
+        return TR("the decoded field “%1”");
     case Term::AnyField:
-        return CORE_TEXT("core", "the field “%1” in the value, key or headers");
+        return TR("the field “%1” in the value, key or headers");
     case Term::AnyFieldOrText:
-        return CORE_TEXT("core", "“%1” (a field of the value, key or headers, or literal text)");
+        return TR("“%1” (a field of the value, key or headers, or literal text)");
     case Term::Regex:
-        return CORE_TEXT("core", "the regular expression “%1”");
+        return TR("the regular expression “%1”");
     case Term::Text:
         break;
     }
-    return CORE_TEXT("core", "the text “%1” (ignoring case)");
+    return TR("the text “%1” (ignoring case)");
 }
 
 } // namespace
@@ -61,8 +61,7 @@ void FilterReading::addTime(const TimeCondition& time, bool negated)
     if (isTooLong()) {
         return;
     }
-    const char* const wording =
-        time.everyDay ? CORE_TEXT("core", "the time %1, on every day") : CORE_TEXT("core", "the time %1");
+    const char* const wording = time.everyDay ? TR("the time %1, on every day") : TR("the time %1");
     phrases_.push_back(sentence(wording, {arg::text(time.words())}));
     if (negated) {
         negate();
@@ -82,17 +81,17 @@ void FilterReading::combine(std::size_t count, const char* wording)
 
 void FilterReading::joinWithAnd()
 {
-    combine(2, CORE_TEXT("core", "%1 and %2"));
+    combine(2, TR("%1 and %2"));
 }
 
 void FilterReading::joinWithOr()
 {
-    combine(2, CORE_TEXT("core", "%1 or %2"));
+    combine(2, TR("%1 or %2"));
 }
 
 void FilterReading::negate()
 {
-    combine(1, CORE_TEXT("core", "not %1"));
+    combine(1, TR("not %1"));
 }
 
 void FilterReading::parenthesize()
@@ -103,9 +102,9 @@ void FilterReading::parenthesize()
 Text FilterReading::asSentence() const
 {
     if (isTooLong()) {
-        return sentence(CORE_TEXT("core", "Understood as a filter with many conditions."));
+        return sentence(TR("Understood as a filter with many conditions."));
     }
-    return phrases_.empty() ? Text() : sentence(CORE_TEXT("core", "Understood as %1."), {arg::text(phrases_.back())});
+    return phrases_.empty() ? Text() : sentence(TR("Understood as %1."), {arg::text(phrases_.back())});
 }
 
 } // namespace core

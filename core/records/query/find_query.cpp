@@ -186,10 +186,10 @@ ParsedBatchFilter readSearch(std::string_view typed, ShownZone zone)
 
     // Plain words can also be a mistyped keyword, a time, or the syntax of another tool.
     ParsedBatchFilter asText = compileQuery({.text = std::string(typed)});
-    asText.guesses = {{.kind = FilterGuess::Kind::Text,
-                       .evidence = asText.filter,
-                       .fault = sentence(CORE_TEXT("core", "No record contains the text “%1”, and it is not a filter."),
-                                         {asTyped(typed)})}};
+    asText.guesses = {
+        {.kind = FilterGuess::Kind::Text,
+         .evidence = asText.filter,
+         .fault = sentence(TR("No record contains the text “%1”, and it is not a filter."), {asTyped(typed)})}};
     return asText;
 }
 
@@ -261,11 +261,10 @@ std::string suggestionFor(std::string_view search, ShownZone zone)
 Text withFilterToType(const Text& fault, const std::string& meant, std::string_view example)
 {
     if (!meant.empty()) {
-        return sentence(CORE_TEXT("core", "%1; did you mean “%2”?"), {arg::clause(fault), asTyped(meant)});
+        return sentence(TR("%1; did you mean “%2”?"), {arg::clause(fault), asTyped(meant)});
     }
     if (!example.empty()) {
-        return sentence(CORE_TEXT("core", "%1; a valid filter is, for example, “%2”."),
-                        {arg::clause(fault), asTyped(example)});
+        return sentence(TR("%1; a valid filter is, for example, “%2”."), {arg::clause(fault), asTyped(example)});
     }
     return fault;
 }
@@ -310,7 +309,7 @@ ParsedBatchFilter compileQuery(const FindQuery& query, ShownZone zone)
 {
     const std::optional<std::string> expression = expressionOfQuery(query);
     if (!expression) {
-        return {{}, sentence(CORE_TEXT("core", "Expected pairs of hexadecimal digits, such as 00 0B FF."))};
+        return {{}, sentence(TR("Expected pairs of hexadecimal digits, such as 00 0B FF."))};
     }
     return query.mode == FindQuery::Mode::Filter ? parseRecordFilter(*expression, zone) : parseBatchFilter(*expression);
 }
@@ -370,7 +369,7 @@ ParsedBatchFilter parseSearchOfLog(std::string_view typed, ShownZone zone)
     if (parsed.fault) { // twice the digits can be too long for a filter
         return parseSearch(typed, zone);
     }
-    parsed.reading = sentence(CORE_TEXT("core", "Understood as bytes anywhere in a record or its batch."));
+    parsed.reading = sentence(TR("Understood as bytes anywhere in a record or its batch."));
     return parsed;
 }
 

@@ -75,7 +75,7 @@ void LogFollower::reportDeleted(const Logs& current, const Sink& sink) const
 {
     for (const auto& [base, path] : logs_) {
         if (!current.contains(base)) {
-            sink(segmentEvent(FollowEvent::Kind::Deleted, base, CORE_TEXT("core", "Segment %1 was removed.")));
+            sink(segmentEvent(FollowEvent::Kind::Deleted, base, TR("Segment %1 was removed.")));
         }
     }
 }
@@ -111,8 +111,7 @@ Status LogFollower::advance(const RunContext& context, const Sink& sink)
         segment_ = next_ = later->first;
         pos_ = searchedSize_ = 0;
         if (!isSkipping()) {
-            sink(segmentEvent(FollowEvent::Kind::Roll, next_,
-                              CORE_TEXT("core", "Rolled new log segment at offset %1.")));
+            sink(segmentEvent(FollowEvent::Kind::Roll, next_, TR("Rolled new log segment at offset %1.")));
         }
     }
 
@@ -227,15 +226,14 @@ Status LogFollower::recoverIfLogChanged(const RunContext& context, const Sink& s
     if (hasRolledSinceRead) {
         sink({.kind = FollowEvent::Kind::Rewritten,
               .segment = formerSegment,
-              .message = sentence(CORE_TEXT("core", "Segment %1 was rewritten by compaction or truncation."),
+              .message = sentence(TR("Segment %1 was rewritten by compaction or truncation."),
                                   {arg::offset(formerSegment.value)}),
               .offset = reportFrom_});
     } else {
         sink({.kind = FollowEvent::Kind::Truncated,
               .segment = *segment_,
-              .message = sentence(intact.value() > 0
-                                      ? CORE_TEXT("core", "The log was truncated from offset %1 to %2.")
-                                      : CORE_TEXT("core", "The log was truncated from offset %1 to %2 or lower."),
+              .message = sentence(intact.value() > 0 ? TR("The log was truncated from offset %1 to %2.")
+                                                     : TR("The log was truncated from offset %1 to %2 or lower."),
                                   {arg::offset(oldEnd.value), arg::offset(reportFrom_->value)}),
               .offset = reportFrom_});
     }
@@ -297,12 +295,12 @@ bool LogFollower::skipCorrupt(const FileContent& log, bool active, const RunCont
     const auto after = validBatchAt(log.bytes(), next);
     const bool isBeforeStart = !reportFrom_ || (isSkipping() && after && after->baseOffset <= *reportFrom_);
     if (!isBeforeStart) {
-        sink({FollowEvent::Kind::Corrupt, *segment_,
-              sentence(log.hasUnreadable({pos_, next})
-                           ? CORE_TEXT("core", "Skipped %1 with a read error at position %2 of segment %3.")
-                           : CORE_TEXT("core", "Skipped %1 of corrupt data at position %2 of segment %3."),
-                       {arg::fileSize(next - pos_), arg::byte(static_cast<std::int64_t>(pos_)),
-                        arg::offset(segment_->value)})});
+        sink(
+            {FollowEvent::Kind::Corrupt, *segment_,
+             sentence(log.hasUnreadable({pos_, next}) ? TR("Skipped %1 with a read error at position %2 of segment %3.")
+                                                      : TR("Skipped %1 of corrupt data at position %2 of segment %3."),
+                      {arg::fileSize(next - pos_), arg::byte(static_cast<std::int64_t>(pos_)),
+                       arg::offset(segment_->value)})});
     }
     pos_ = next;
     return true;

@@ -188,13 +188,13 @@ FormattedValue formatContent(Bytes bytes, bool afterSchemaId)
     // Short text often parses as Protobuf by chance. A line feed is the tag with which many messages begin.
     if (parsable && (!printable || text.starts_with('\n'))) {
         if (auto fields = formatProtobuf(afterSchemaId ? skipMessageIndexes(bytes) : bytes)) {
-            return {sentence(CORE_TEXT("core", "parses as Protobuf")), std::move(*fields)};
+            return {sentence(TR("parses as Protobuf")), std::move(*fields)};
         }
     }
     if (printable) {
-        return {sentence(CORE_TEXT("core", "text")), std::string(text.substr(0, kMaxFormattedBytes + 1))};
+        return {sentence(TR("text")), std::string(text.substr(0, kMaxFormattedBytes + 1))};
     }
-    return {sentence(CORE_TEXT("core", "binary")), hexDump(bytes)};
+    return {sentence(TR("binary")), hexDump(bytes)};
 }
 
 template <class Signed>
@@ -240,12 +240,12 @@ std::vector<Interpretation> interpretBytes(Bytes bytes, std::size_t selected)
 
     if (ByteCursor cursor(bytes); const auto value = readWireVarint(cursor)) {
         all.push_back({"varint (zigzag)", arg::number(*ByteCursor(bytes).readVarlong())});
-        all.push_back({CORE_TEXT("core", "unsigned varint"), arg::words(std::to_string(*value))});
+        all.push_back({TR("unsigned varint"), arg::words(std::to_string(*value))});
     }
     if (const auto value = ByteCursor(bytes).readBe<std::int64_t>()) {
         all.push_back({"float64", arg::words(fmt::format("{}", std::bit_cast<double>(*value)))});
         if (*value >= 0 && *value < kYear10000) {
-            all.push_back({CORE_TEXT("core", "timestamp"), arg::time(*value)});
+            all.push_back({TR("timestamp"), arg::time(*value)});
         }
     }
     if (bytes.size() >= kUuidBytes) {
@@ -253,16 +253,16 @@ std::vector<Interpretation> interpretBytes(Bytes bytes, std::size_t selected)
     }
 
     if (selected > 0 && selected <= std::min(bytes.size(), kMaxInspectedBytes)) {
-        all.push_back({CORE_TEXT("core", "CRC-32C of selection"), arg::hex32(crc32c(bytes.first(selected)))});
-        all.push_back({CORE_TEXT("core", "CRC-32 of selection"), arg::hex32(crc32(bytes.first(selected)))});
+        all.push_back({TR("CRC-32C of selection"), arg::hex32(crc32c(bytes.first(selected)))});
+        all.push_back({TR("CRC-32 of selection"), arg::hex32(crc32(bytes.first(selected)))});
     }
 
     // The bytes count as a batch only if its CRC is right.
     const auto batch = batchAt(bytes, 0);
     if (batch && batch->size <= kMaxInspectedBytes &&
         computeBatchCrc(bytes.first(batch->size), batch->magic) == batch->crc) {
-        all.push_back({CORE_TEXT("core", "batch: last offset"), arg::offset(batch->lastOffset.value)});
-        all.push_back({CORE_TEXT("core", "batch: size"), arg::fileSize(batch->size)});
+        all.push_back({TR("batch: last offset"), arg::offset(batch->lastOffset.value)});
+        all.push_back({TR("batch: size"), arg::fileSize(batch->size)});
     }
     return all;
 }

@@ -271,11 +271,10 @@ private:
         if (piece.hasHugeBatch) {
             refuseSize();
         } else if (!table_.add(piece.records, options_.mostKeys)) {
-            refusal_ =
-                makeError(Errc::Refused,
-                          CORE_TEXT("core", "%1 exceeds the limit of %2 keys in memory. Choose fewer "
-                                            "partitions, or one key with seglens records --latest-per-key --key"),
-                          {arg::path(partition_.dir.dir), arg::count(KeyTable::kMostKeys)});
+            refusal_ = makeError(Errc::Refused,
+                                 TR("%1 exceeds the limit of %2 keys in memory. Choose fewer "
+                                    "partitions, or one key with seglens records --latest-per-key --key"),
+                                 {arg::path(partition_.dir.dir), arg::count(KeyTable::kMostKeys)});
         }
         return !refusal_;
     }
@@ -283,8 +282,8 @@ private:
     void refuseSize()
     {
         refusal_ = makeError(Errc::Refused,
-                             CORE_TEXT("core", "%1 is too large for the latest record per key: the limits are 4 TiB in "
-                                               "a partition and %2 records in a batch"),
+                             TR("%1 is too large for the latest record per key: the limits are 4 TiB in "
+                                "a partition and %2 records in a batch"),
                              {arg::path(partition_.dir.dir), arg::count(kMostRecordsInBatch - 1)});
     }
 
@@ -294,15 +293,15 @@ private:
         if (hidden_) {
             const auto firstCertain =
                 std::ranges::lower_bound(found_.records, hidden_->place, {}, &LatestRecord::place);
-            notes.push_back(sentence(
-                CORE_TEXT("core", "Corrupt or missing data hides records at offset %1, so keys may be missing. The "
-                                  "latest value is unknown for the keys that are listed with a lower offset (%2 of "
-                                  "%3). Run seglens check for details."),
-                {arg::offset(hidden_->offset.value), arg::count(firstCertain - found_.records.begin()),
-                 arg::count(found_.keys)}));
+            notes.push_back(
+                sentence(TR("Corrupt or missing data hides records at offset %1, so keys may be missing. The "
+                            "latest value is unknown for the keys that are listed with a lower offset (%2 of "
+                            "%3). Run seglens check for details."),
+                         {arg::offset(hidden_->offset.value), arg::count(firstCertain - found_.records.begin()),
+                          arg::count(found_.keys)}));
         }
         if (options_.until && untimed_ > 0) {
-            notes.push_back(sentence(CORE_TEXT("core", "Records without a timestamp (%1) count as written before %2."),
+            notes.push_back(sentence(TR("Records without a timestamp (%1) count as written before %2."),
                                      {arg::count(untimed_), arg::time(options_.until->value)}));
         }
 
@@ -320,18 +319,17 @@ private:
         std::vector<Text>& notes = found_.notes;
         const bool isPastState = options_.until || options_.upTo;
         if (isPastState && consumer_.start() > Offset{0}) {
-            notes.push_back(sentence(
-                CORE_TEXT("core",
-                          "The records below the log start offset %1 have been deleted, so keys may be missing."),
-                {arg::offset(consumer_.start().value)}));
+            notes.push_back(
+                sentence(TR("The records below the log start offset %1 have been deleted, so keys may be missing."),
+                         {arg::offset(consumer_.start().value)}));
         }
 
         // Without the cleaner checkpoint, gaps show compaction, unless they come from corrupt data.
         const std::optional<Offset>& cleanedTo = partition_.dir.cleanerPoint;
         const bool isCompacted = cleanedTo ? *cleanedTo > consumer_.start() : hasSeenCompaction_ && !hidden_;
         if (isPastState && isCompacted) {
-            notes.push_back(sentence(CORE_TEXT("core", "Log compaction may have removed values of that time, so a key "
-                                                       "can be missing or show an older value.")));
+            notes.push_back(sentence(TR("Log compaction may have removed values of that time, so a key "
+                                        "can be missing or show an older value.")));
         }
     }
 
@@ -398,8 +396,7 @@ std::int64_t LatestRecords::keyless() const
 
 Text LatestRecords::summary() const
 {
-    return {
-        {CORE_TEXT_N("core", "%n keys, %1 of them deleted."), "%n key, %1 deleted."}, {arg::count(deleted())}, keys()};
+    return {{TR_N("%n keys, %1 of them deleted."), "%n key, %1 deleted."}, {arg::count(deleted())}, keys()};
 }
 
 std::optional<std::uint32_t> LatestRecords::earlierRecordsOf(const ListPlace& place) const

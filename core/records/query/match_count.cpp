@@ -159,7 +159,7 @@ Text UncommittedRecords::note() const
     if (aborted == 0 && open == 0) {
         return {};
     }
-    return sentence(CORE_TEXT("core", "Not all of these records are committed: %1 aborted, %2 in an open transaction."),
+    return sentence(TR("Not all of these records are committed: %1 aborted, %2 in an open transaction."),
                     {arg::count(aborted), arg::count(open)});
 }
 

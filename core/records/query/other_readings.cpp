@@ -12,16 +12,13 @@ namespace core {
 
 namespace {
 
-constexpr const char* kAsRegexText =
-    CORE_TEXT("core", "There are matches if the query is read as a regular expression.");
-constexpr const char* kAsFieldText =
-    CORE_TEXT("core", "There are matches if the name is read as a field of the value.");
-constexpr const char* kAsPartText =
-    CORE_TEXT("core", "There are matches if the query is read as a substring and case is ignored.");
-constexpr const char* kWithoutQuotesText = CORE_TEXT("core", "There are matches without the quotes.");
-constexpr const char* kAsLiteralText = CORE_TEXT("core", "There are matches if the query is read as literal text.");
-constexpr const char* kAnyCaseText = CORE_TEXT("core", "There are matches if case is ignored.");
-constexpr const char* kAsBytesText = CORE_TEXT("core", "There are matches if the digits are read as bytes.");
+constexpr const char* kAsRegexText = TR("There are matches if the query is read as a regular expression.");
+constexpr const char* kAsFieldText = TR("There are matches if the name is read as a field of the value.");
+constexpr const char* kAsPartText = TR("There are matches if the query is read as a substring and case is ignored.");
+constexpr const char* kWithoutQuotesText = TR("There are matches without the quotes.");
+constexpr const char* kAsLiteralText = TR("There are matches if the query is read as literal text.");
+constexpr const char* kAnyCaseText = TR("There are matches if case is ignored.");
+constexpr const char* kAsBytesText = TR("There are matches if the digits are read as bytes.");
 
 /// A change to each condition that has this form.
 struct Respelling {

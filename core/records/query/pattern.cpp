@@ -105,11 +105,10 @@ Text Pattern::fault() const
         return {};
     }
     if (regex_->error_code() == re2::RE2::ErrorPatternTooLarge || regex_->ProgramSize() > kMaxInstructions) {
-        return sentence(CORE_TEXT("core", "The pattern is too long or too complex."));
+        return sentence(TR("The pattern is too long or too complex."));
     }
     return regex_->ok() ? Text{}
-                        : sentence(CORE_TEXT("core", "Invalid regular expression: %1"),
-                                   {arg::words(escapeName(regex_->error()))});
+                        : sentence(TR("Invalid regular expression: %1"), {arg::words(escapeName(regex_->error()))});
 }
 
 std::optional<MatchedRange> Pattern::find(Bytes bytes) const

@@ -134,24 +134,23 @@ bool segmentEndsBefore(const Segment& segment, std::optional<Offset> offset)
 Text damageSentence(const DamagedRange& range)
 {
     if (isTailOfZeros(range)) {
-        return sentence(CORE_TEXT("core", "The segment ends with %1 of zeros."), {arg::fileSize(range.bytes)});
+        return sentence(TR("The segment ends with %1 of zeros."), {arg::fileSize(range.bytes)});
     }
     if (range.kind == DamageKind::Unreadable) {
-        return sentence(CORE_TEXT("core", "Read error: %1 of batches at position %2 are unreadable."),
+        return sentence(TR("Read error: %1 of batches at position %2 are unreadable."),
                         {arg::fileSize(range.bytes), arg::byte(range.from.value)});
     }
     if (range.kind == DamageKind::TornTail && !range.isText) {
-        return sentence(CORE_TEXT("core", "Incomplete batch at position %1."), {arg::byte(range.from.value)});
+        return sentence(TR("Incomplete batch at position %1."), {arg::byte(range.from.value)});
     }
-    return sentence(CORE_TEXT("core", "Corrupt data: %1 at position %2 (%3)."),
+    return sentence(TR("Corrupt data: %1 at position %2 (%3)."),
                     {arg::fileSize(range.bytes), arg::byte(range.from.value), arg::text(damageTitle(range))});
 }
 
 Text batchSentence(const BatchRow& batch)
 {
     if (!batch.crcValid) {
-        return sentence(CORE_TEXT("core", "Corrupt batch: CRC mismatch at position %1."),
-                        {arg::byte(batch.header.pos.value)});
+        return sentence(TR("Corrupt batch: CRC mismatch at position %1."), {arg::byte(batch.header.pos.value)});
     }
     return {};
 }
@@ -159,10 +158,10 @@ Text batchSentence(const BatchRow& batch)
 Text restSentence(const DecodeOutcome& outcome)
 {
     if (outcome.state == DecodeOutcome::State::OverLimit) {
-        return sentence(CORE_TEXT("core", "The rest of this batch is too large to decompress."));
+        return sentence(TR("The rest of this batch is too large to decompress."));
     }
-    return sentence(outcome.records == 0 ? CORE_TEXT("core", "The records of this batch cannot be decoded.")
-                                         : CORE_TEXT("core", "Some records of this batch cannot be decoded."));
+    return sentence(outcome.records == 0 ? TR("The records of this batch cannot be decoded.")
+                                         : TR("Some records of this batch cannot be decoded."));
 }
 
 /// Marks the intact batches in which no record matches. Their `preview` is the number of records whose fields the
@@ -421,7 +420,7 @@ private:
             const std::optional<BatchHeader> header = isSameFile ? wholeEntryAt(entry_.log, pos) : std::nullopt;
             if (!header) {
                 enter({.header = {.pos = {static_cast<std::int64_t>(pos)}}});
-                const Error error = makeError(Errc::Io, CORE_TEXT("core", "%1 changed while it was being read"),
+                const Error error = makeError(Errc::Io, TR("%1 changed while it was being read"),
                                               {arg::path(entry_.segment->log.name)});
                 const bool beginsInBatch = entry_.place.isInBatchOf(from_) && from_.index > 0;
                 return beginsInBatch && beginsInside(*entry_.segment) ? giveUnreadableRest(error)
@@ -458,7 +457,7 @@ private:
     {
         entry_.error = &error;
         const bool goOn = give(ListEntry::Kind::Unreadable, ListPlace::kWholeBatch,
-                               sentence(CORE_TEXT("core", "Not listed: %1."), {arg::error(error)}));
+                               sentence(TR("Not listed: %1."), {arg::error(error)}));
         entry_.error = nullptr;
         return goOn;
     }

@@ -139,7 +139,7 @@ bool isInCalendar(TimestampMs time)
 TextArg nameOfZone(std::optional<std::int64_t> offsetMs)
 {
     if (!offsetMs) {
-        return arg::text(sentence(CORE_TEXT("core", "local time")));
+        return arg::text(sentence(TR("local time")));
     }
     const std::int64_t minutes = std::abs(*offsetMs) / kMsInMinute;
     const char sign = *offsetMs < 0 ? '-' : '+';
@@ -219,15 +219,14 @@ Text TimeCondition::words() const
     const TextArg zone = nameOfZone(zoneOffsetMs);
 
     if (from == kOpenStart) {
-        return sentence(CORE_TEXT("core", "up to %1 %2"), {readingOfClock(to, !everyDay, withMs), zone});
+        return sentence(TR("up to %1 %2"), {readingOfClock(to, !everyDay, withMs), zone});
     }
     const TextArg start = readingOfClock(from, !everyDay, withMs);
     if (to == kOpenEnd) {
-        return sentence(CORE_TEXT("core", "from %1 %2 onwards"), {start, zone});
+        return sentence(TR("from %1 %2 onwards"), {start, zone});
     }
     const bool endsOnAnotherDate = !everyDay && from / kMsInDay != to / kMsInDay;
-    return sentence(CORE_TEXT("core", "from %1 to %2 %3"),
-                    {start, readingOfClock(to, endsOnAnotherDate, withMs), zone});
+    return sentence(TR("from %1 to %2 %3"), {start, readingOfClock(to, endsOnAnotherDate, withMs), zone});
 }
 
 std::optional<TimeInText> readTimeAtStart(std::string_view text, ShownZone zone)

@@ -130,7 +130,7 @@ void TimedPartition::read(Cursor& cursor, std::uint64_t bytes, const RunContext&
     const Segment* const segment = cursor.landmark ? segmentAround(cursor.next) : nullptr;
     Result<FileContent> log = segment != nullptr ? openFile(*files_, segment->log.name) : FileContent();
     if (segment != nullptr && log && !isStillAt(*cursor.landmark, landmarkOf(cursor.next, log.value()), *segment)) {
-        log = makeError(Errc::Io, CORE_TEXT("core", "%1 changed while it was being read"),
+        log = makeError(Errc::Io, TR("%1 changed while it was being read"),
                         {arg::path(joinPath(files_->dir, segment->log.name))});
     }
     if (segment != nullptr && !log) {
@@ -172,7 +172,7 @@ void TimedPartition::giveUpSegment(Cursor& cursor, const Segment& segment, const
 {
     sink({.kind = ListEntry::Kind::Unreadable,
           .place = cursor.next,
-          .problem = sentence(CORE_TEXT("core", "Not listed: %1."), {arg::error(why)}),
+          .problem = sentence(TR("Not listed: %1."), {arg::error(why)}),
           .error = &why},
          std::max(cursor.time, cursor.skipBelow));
     leave(segment, cursor);

@@ -61,11 +61,9 @@ FormatNote readFormatNote(const PartitionDir& partition, const RunContext& conte
     const TextArg values = arg::text(prevailingFormat(counter, &BatchShape::value));
     FormatNote note;
     note.sentences.push_back(
-        read.complete
-            ? sentence(CORE_TEXT("core", "Key format: %1. Value format: %2."), {keys, values})
-            : sentence(
-                  CORE_TEXT("core", "In the newest %3 of the log, the key format is %1 and the value format is %2."),
-                  {keys, values, arg::fileSize(kFormatSampleBytes)}));
+        read.complete ? sentence(TR("Key format: %1. Value format: %2."), {keys, values})
+                      : sentence(TR("In the newest %3 of the log, the key format is %1 and the value format is %2."),
+                                 {keys, values, arg::fileSize(kFormatSampleBytes)}));
 
     const std::vector<Outlier> outliers = outliersOf(counter);
     if (!outliers.empty()) {
@@ -73,10 +71,10 @@ FormatNote readFormatNote(const PartitionDir& partition, const RunContext& conte
         for (const Outlier& outlier : outliers) {
             records += outlier.records;
         }
-        note.sentences.push_back({{CORE_TEXT_N("core", "%n records differ in format from the rest."),
-                                   "%n record differs in format from the rest."},
-                                  {},
-                                  static_cast<std::int64_t>(records)});
+        note.sentences.push_back(
+            {{TR_N("%n records differ in format from the rest."), "%n record differs in format from the rest."},
+             {},
+             static_cast<std::int64_t>(records)});
         note.firstOutlier = outliers.front().examples.front().first;
     }
     return note;

@@ -390,29 +390,29 @@ Text shapeText(const Shape& shape)
 {
     switch (shape.kind) {
     case ShapeKind::Null:
-        return sentence(CORE_TEXT("core", "null"));
+        return sentence(TR("null"));
     case ShapeKind::Short:
-        return sentence(CORE_TEXT("core", "up to 3 bytes"));
+        return sentence(TR("up to 3 bytes"));
     case ShapeKind::SchemaId:
-        return sentence(CORE_TEXT("core", "schema id %1"), {arg::number(shape.mark)});
+        return sentence(TR("schema id %1"), {arg::number(shape.mark)});
     case ShapeKind::Json:
-        return sentence(CORE_TEXT("core", "JSON"));
+        return sentence(TR("JSON"));
     case ShapeKind::Uuid:
-        return sentence(CORE_TEXT("core", "a UUID"));
+        return sentence(TR("a UUID"));
     case ShapeKind::Text:
-        return sentence(CORE_TEXT("core", "text"));
+        return sentence(TR("text"));
     case ShapeKind::Bytes4:
-        return sentence(CORE_TEXT("core", "4 bytes"));
+        return sentence(TR("4 bytes"));
     case ShapeKind::Bytes8:
-        return sentence(CORE_TEXT("core", "8 bytes"));
+        return sentence(TR("8 bytes"));
     case ShapeKind::Bytes16:
-        return sentence(CORE_TEXT("core", "16 bytes"));
+        return sentence(TR("16 bytes"));
     case ShapeKind::Binary:
-        return sentence(CORE_TEXT("core", "binary"));
+        return sentence(TR("binary"));
     case ShapeKind::Mixed:
         break;
     }
-    return sentence(CORE_TEXT("core", "mixed"));
+    return sentence(TR("mixed"));
 }
 
 } // namespace core

@@ -13,22 +13,19 @@ namespace {
 Text sizeLimitText(const CleanupPolicy& policy, const Settings& settings)
 {
     if (!policy.deletes) {
-        return sentence(
-            CORE_TEXT("core", "Its cleanup.policy does not include delete, so retention does not limit its size."));
+        return sentence(TR("Its cleanup.policy does not include delete, so retention does not limit its size."));
     }
     if (const auto bytes = givenNumber(settings, {"retention.bytes", "log.retention.bytes"}); bytes >= 0) {
-        return sentence(CORE_TEXT("core", "retention.bytes lets each partition keep %1, plus a segment of up to %2."),
+        return sentence(TR("retention.bytes lets each partition keep %1, plus a segment of up to %2."),
                         {arg::size(*bytes), arg::size(settings.segmentBytes)});
     }
     if (policy.retentionMs < 0) {
-        return sentence(CORE_TEXT("core", "retention.ms and retention.bytes are unlimited, so nothing is deleted."));
+        return sentence(TR("retention.ms and retention.bytes are unlimited, so nothing is deleted."));
     }
     return sentence(
         settings.sourceOf("retention.ms") == SettingSource::Default
-            ? CORE_TEXT(
-                  "core",
-                  "Unless retention.ms was changed, the topic keeps records for %1. retention.bytes sets no limit.")
-            : CORE_TEXT("core", "The topic keeps records for %1 (retention.ms). retention.bytes sets no limit."),
+            ? TR("Unless retention.ms was changed, the topic keeps records for %1. retention.bytes sets no limit.")
+            : TR("The topic keeps records for %1 (retention.ms). retention.bytes sets no limit."),
         {arg::duration(policy.retentionMs)});
 }
 
@@ -38,7 +35,7 @@ Text topicSizeText(const PartitionDir& partition, const Settings& settings, std:
                    std::uint64_t allBytes)
 {
     const double share = static_cast<double>(topicBytes) / std::max(1.0, static_cast<double>(allBytes));
-    return sentence(CORE_TEXT("core", "The largest topic is %1, with %2 (%3% of the data). %4"),
+    return sentence(TR("The largest topic is %1, with %2 (%3% of the data). %4"),
                     {arg::path(partition.name ? partition.name->topic : partition.dir), arg::fileSize(topicBytes),
                      arg::number(std::lround(share * 100)),
                      arg::text(sizeLimitText(cleanupPolicyOf(partition, settings), settings))});

@@ -126,17 +126,16 @@ struct Adviser {
         if (retentionBytes() > 0 && settings.segmentBytes > std::max(retentionBytes() / 2, 2 * size)) {
             const std::int64_t before = retentionBytes() + settings.segmentBytes;
             const std::int64_t after = retentionBytes() + size;
-            out.advice.push_back(
-                {.kind = "segment",
-                 .setting = "segment.bytes",
-                 .value = std::to_string(size),
-                 .scope = "topic",
-                 .measure = "peakPartitionBytes",
-                 .before = before,
-                 .after = after,
-                 .effect = sentence(CORE_TEXT("core", "Retention deletes only whole segments. With this change, a "
-                                                      "partition would peak at about %1 instead of %2."),
-                                    {arg::size(after), arg::size(before)})});
+            out.advice.push_back({.kind = "segment",
+                                  .setting = "segment.bytes",
+                                  .value = std::to_string(size),
+                                  .scope = "topic",
+                                  .measure = "peakPartitionBytes",
+                                  .before = before,
+                                  .after = after,
+                                  .effect = sentence(TR("Retention deletes only whole segments. With this change, a "
+                                                        "partition would peak at about %1 instead of %2."),
+                                                     {arg::size(after), arg::size(before)})});
         }
     }
 
@@ -172,10 +171,10 @@ struct Adviser {
                  .measure = "peakPartitionBytes",
                  .before = before,
                  .after = after,
-                 .effect = sentence(
-                     CORE_TEXT("core", "With this change, records would outlive retention.ms by up to %1 instead of "
-                                       "%2, and the largest partition would peak at %3 instead of %4."),
-                     {arg::duration(wantedMs), arg::duration(rollMs), arg::size(after), arg::size(before)})});
+                 .effect =
+                     sentence(TR("With this change, records would outlive retention.ms by up to %1 instead of "
+                                 "%2, and the largest partition would peak at %3 instead of %4."),
+                              {arg::duration(wantedMs), arg::duration(rollMs), arg::size(after), arg::size(before)})});
         } else if (keptMs / rollMs > kTooManySegments && !policy.compacts) {
             // A compacted topic is left out: the cleaner merges its segments, so the rolls do not tell their number.
             fewerSegments(perDay, keptMs, rollMs, fillMs);
@@ -205,10 +204,9 @@ struct Adviser {
                  .measure = "segments",
                  .before = keptMs / rollMs + 1,
                  .after = keptMs / newRollMs + 1,
-                 .effect = sentence(
-                     CORE_TEXT("core", "With this change, the largest partition would have about %1 segments instead "
+                 .effect = sentence(TR("With this change, the largest partition would have about %1 segments instead "
                                        "of %2 at full retention, which means fewer open files and memory maps."),
-                     {arg::count(keptMs / newRollMs + 1), arg::count(keptMs / rollMs + 1)})});
+                                    {arg::count(keptMs / newRollMs + 1), arg::count(keptMs / rollMs + 1)})});
         }
     }
 
@@ -239,8 +237,8 @@ struct Adviser {
                  .measure = "indexBytes",
                  .before = before,
                  .after = after,
-                 .effect = sentence(CORE_TEXT("core", "With this change, the indexes would take up about %1 instead of "
-                                                      "%2, and a lookup would scan up to %3 instead of %4."),
+                 .effect = sentence(TR("With this change, the indexes would take up about %1 instead of "
+                                       "%2, and a lookup would scan up to %3 instead of %4."),
                                     {arg::size(after), arg::size(before), arg::size(usual), arg::size(spacing)})});
         } else if (fullAt < settings.segmentBytes / 2) {
             // The time index of a full segment, with two entries to spare, rounded up to whole MiB.
@@ -255,9 +253,7 @@ struct Adviser {
                  .before = fullAt,
                  .after = settings.segmentBytes,
                  .effect = sentence(
-                     CORE_TEXT(
-                         "core",
-                         "A full index can force a segment to roll at %1. With this setting, segments could reach %2."),
+                     TR("A full index can force a segment to roll at %1. With this setting, segments could reach %2."),
                      {arg::size(fullAt), arg::size(settings.segmentBytes)})});
         }
     }
@@ -276,12 +272,11 @@ struct Adviser {
                  .measure = "logBytes",
                  .before = out.logBytes,
                  .after = after,
-                 .effect = sentence(
-                     CORE_TEXT("core",
-                               "If producers send asynchronously, the %1 sampled batches could be combined into %2, "
-                               "and the data would take up %3 instead of %4. Latency would rise by up to %5."),
-                     {arg::count(sample.batches), arg::count(sample.mergedBatches), arg::size(after),
-                      arg::size(out.logBytes), arg::duration(kSampledLingerMs)})});
+                 .effect =
+                     sentence(TR("If producers send asynchronously, the %1 sampled batches could be combined into %2, "
+                                 "and the data would take up %3 instead of %4. Latency would rise by up to %5."),
+                              {arg::count(sample.batches), arg::count(sample.mergedBatches), arg::size(after),
+                               arg::size(out.logBytes), arg::duration(kSampledLingerMs)})});
         }
     }
 
@@ -308,8 +303,8 @@ struct Adviser {
                      .measure = "logBytes",
                      .before = out.logBytes,
                      .after = after,
-                     .effect = sentence(CORE_TEXT("core", "With this change, the same data would take up %1 instead of "
-                                                          "%2 (%3% less). Existing segments are not recompressed."),
+                     .effect = sentence(TR("With this change, the same data would take up %1 instead of "
+                                           "%2 (%3% less). Existing segments are not recompressed."),
                                         {arg::size(after), arg::size(out.logBytes),
                                          arg::number(100 - scaled(100, sizes[i], out.sample.storedBytes))})});
                 return;
@@ -343,8 +338,8 @@ struct Adviser {
         const std::vector<TextArg> args = {arg::path(largest.dir), arg::size(before), arg::size(mean)};
         if (policy.compacts) {
             out.notes.push_back(
-                sentence(CORE_TEXT("core", "%1 holds %2, while the average is %3. No setting can rebalance a compacted "
-                                           "topic. Check its keys and the log cleaner."),
+                sentence(TR("%1 holds %2, while the average is %3. No setting can rebalance a compacted "
+                            "topic. Check its keys and the log cleaner."),
                          args));
         } else if (out.sample.keyedRecords * 2 > out.sample.records) {
             out.advice.push_back(
@@ -356,10 +351,8 @@ struct Adviser {
                  .before = before,
                  .after = mean,
                  .effect = sentence(
-                     CORE_TEXT(
-                         "core",
-                         "With this change, %1 would hold about %3 instead of %2, but records with the same key could "
-                         "be out of order. If order matters, choose a key with more distinct values instead."),
+                     TR("With this change, %1 would hold about %3 instead of %2, but records with the same key could "
+                        "be out of order. If order matters, choose a key with more distinct values instead."),
                      args)});
         } else {
             out.advice.push_back(
@@ -370,10 +363,9 @@ struct Adviser {
                  .measure = "largestPartitionBytes",
                  .before = before,
                  .after = mean,
-                 .effect = sentence(
-                     CORE_TEXT("core", "%1 would hold about %3 instead of %2, provided that producers use the default "
+                 .effect = sentence(TR("%1 would hold about %3 instead of %2, provided that producers use the default "
                                        "partitioner of Kafka 3.3 or later and do not specify a partition."),
-                     args)});
+                                    args)});
         }
     }
 };
@@ -395,8 +387,8 @@ void judgeTopic(TopicAdvice& out, const Settings& settings, const PartitionDir& 
     if (adviser.policy.deletes && out.bytesPerDay) {
         adviser.segmentsByRate(*out.bytesPerDay);
     } else if (adviser.policy.deletes) {
-        out.notes.push_back(sentence(CORE_TEXT(
-            "core", "The timestamps span less than 10 minutes, too little to size segments by the write rate.")));
+        out.notes.push_back(
+            sentence(TR("The timestamps span less than 10 minutes, too little to size segments by the write rate.")));
     }
     adviser.index();
     adviser.skew(partitions);
@@ -436,7 +428,7 @@ TopicAdvice adviseTopic(const Storage& storage, std::vector<const PartitionStora
     }
 
     if (out.codecs == 0) { // judgeTopic() has not run
-        out.notes.push_back(sentence(CORE_TEXT("core", "No records could be sampled.")));
+        out.notes.push_back(sentence(TR("No records could be sampled.")));
     }
     return out;
 }
@@ -480,8 +472,8 @@ std::vector<Text> partitionAdviceSentences(const PartitionDir& partition, const 
     std::vector<Text> sentences;
     for (const SettingAdvice& advice : topic.advice) {
         if (advice.kind == kind && !advice.minor) {
-            sentences.push_back(sentence(CORE_TEXT("core", "Consider %1 for this topic."),
-                                         {arg::name(advice.setting + ("=" + advice.value))}));
+            sentences.push_back(
+                sentence(TR("Consider %1 for this topic."), {arg::name(advice.setting + ("=" + advice.value))}));
             sentences.push_back(advice.effect);
         }
     }

@@ -60,12 +60,11 @@ Status requireOneBroker(const Storage& storage)
         const StorageDir& first = storage.logDirs.front();
         // A log dir in an archive has no freeBytes. The code below relies on both values.
         if (!dir.broker.nodeId || !dir.freeBytes) {
-            return makeError(Errc::Refused,
-                             CORE_TEXT("core", "%1 is not a log directory on disk with a broker ID in meta.properties"),
+            return makeError(Errc::Refused, TR("%1 is not a log directory on disk with a broker ID in meta.properties"),
                              {arg::path(dir.path)});
         }
         if (dir.broker.nodeId != first.broker.nodeId || dir.broker.clusterId != first.broker.clusterId) {
-            return makeError(Errc::Refused, CORE_TEXT("core", "%1 and %2 belong to different brokers"),
+            return makeError(Errc::Refused, TR("%1 and %2 belong to different brokers"),
                              {arg::path(first.path), arg::path(dir.path)});
         }
     }
@@ -198,12 +197,11 @@ private:
             room(i) = *dirs[i].freeBytes / 10 * 9;
 
             if (i != request_.drain && isCordoned(dirs[i])) {
-                plan_.notes.push_back(
-                    sentence(CORE_TEXT("core", "%1 is in cordoned.log.dirs, so no replicas can be moved to it."),
-                             {arg::path(dirs[i].path)}));
+                plan_.notes.push_back(sentence(TR("%1 is in cordoned.log.dirs, so no replicas can be moved to it."),
+                                               {arg::path(dirs[i].path)}));
             } else if (!request_.target && use[i].partitions == 1 && dirs[i].directory->list(kClusterMetadataDir)) {
-                plan_.notes.push_back(sentence(CORE_TEXT("core", "%1 holds only the metadata log and may not be in "
-                                                                 "log.dirs, so it is not chosen as a destination."),
+                plan_.notes.push_back(sentence(TR("%1 holds only the metadata log and may not be in "
+                                                  "log.dirs, so it is not chosen as a destination."),
                                                {arg::path(dirs[i].path)}));
             } else if (i != request_.drain && i == request_.target.value_or(i)) {
                 targets_.push_back(i);
@@ -227,7 +225,7 @@ private:
             }
         }
         for (const PartitionKey& key : absent) {
-            skip(CORE_TEXT("core", "These log directories do not contain %1."), key);
+            skip(TR("These log directories do not contain %1."), key);
         }
     }
 
@@ -237,12 +235,12 @@ private:
         const StorageDir& dir = storage_.logDirs[live.logDir];
         const std::vector<std::int32_t> replicas = currentReplicas(dir, key, request_.current);
         if (replicas.empty()) {
-            skip(CORE_TEXT("core", "No move is planned for %1, because the replica list is unknown or changing. Pass "
-                                   "the current output of kafka-topics.sh --describe to seglens move --assignment."),
+            skip(TR("No move is planned for %1, because the replica list is unknown or changing. Pass "
+                    "the current output of kafka-topics.sh --describe to seglens move --assignment."),
                  key);
         } else if (dirs.live.size() > 1 || std::ranges::count(replicas, *dir.broker.nodeId) == 0) {
-            skip(CORE_TEXT("core", "No move is planned for %1. A partition cannot be moved if it is in two log "
-                                   "directories or is not assigned to this broker."),
+            skip(TR("No move is planned for %1. A partition cannot be moved if it is in two log "
+                    "directories or is not assigned to this broker."),
                  key);
         } else if (live.logDir != request_.target) {
             movable_[live.logDir].emplace(live.use.logBytes, key);
@@ -291,10 +289,9 @@ private:
                 if (to != targets_.end()) {
                     add(*each, from, *to);
                 } else if (targets_.empty()) {
-                    skip(CORE_TEXT("core", "No move is planned for %1, because there is no destination."), key);
+                    skip(TR("No move is planned for %1, because there is no destination."), key);
                 } else {
-                    skip(CORE_TEXT("core", "No move is planned for %1, because no destination has enough free space."),
-                         key);
+                    skip(TR("No move is planned for %1, because no destination has enough free space."), key);
                 }
             }
         }
@@ -347,15 +344,15 @@ private:
     const char* whyNothingIsPlanned() const
     {
         if (!plan_.moves.empty()) {
-            return CORE_TEXT("core", "No further moves are planned; some are in progress.");
+            return TR("No further moves are planned; some are in progress.");
         }
         if (storage_.logDirs.size() < 2) {
-            return CORE_TEXT("core", "To move partitions, at least two log directories of the broker are needed.");
+            return TR("To move partitions, at least two log directories of the broker are needed.");
         }
         if (plan_.complete && isBalancing()) {
-            return CORE_TEXT("core", "No move would noticeably improve the balance.");
+            return TR("No move would noticeably improve the balance.");
         }
-        return CORE_TEXT("core", "No moves are planned.");
+        return TR("No moves are planned.");
     }
 
     void summarize()
@@ -364,27 +361,26 @@ private:
             plan_.summary = sentence(whyNothingIsPlanned());
             return;
         }
-        plan_.summary = {{CORE_TEXT_N("core", "Plan: move %n partitions (%1)."), "Plan: move %n partition (%1)."},
+        plan_.summary = {{TR_N("Plan: move %n partitions (%1)."), "Plan: move %n partition (%1)."},
                          {arg::size(plannedBytes_)},
                          std::ssize(plan_.reassignment)};
 
         if (!rulesOf(storage_.logDirs.front().broker.settings.release).reassignsWithoutZooKeeper) {
-            plan_.notes.push_back(sentence(CORE_TEXT("core", "The commands need Kafka 2.6 or newer. With older tools, "
-                                                             "add --zookeeper and leave out --preserve-throttles.")));
+            plan_.notes.push_back(sentence(TR("The commands need Kafka 2.6 or newer. With older tools, "
+                                              "add --zookeeper and leave out --preserve-throttles.")));
         }
         const std::size_t disks = room_.size();
         if (disks < storage_.logDirs.size()) {
-            plan_.notes.push_back(sentence(
-                CORE_TEXT("core", "Some log directories share a file system, so a move between them frees no space.")));
+            plan_.notes.push_back(
+                sentence(TR("Some log directories share a file system, so a move between them frees no space.")));
         }
         if (storage_.logDirs.front().root->lock != LockState::Held) {
             plan_.notes.push_back(
-                sentence(CORE_TEXT("core", "No broker is running on these log directories, so the replica lists may be "
-                                           "out of date. Plan again once the broker is running.")));
+                sentence(TR("No broker is running on these log directories, so the replica lists may be "
+                            "out of date. Plan again once the broker is running.")));
         }
-        plan_.notes.push_back(sentence(CORE_TEXT(
-            "core",
-            "The paths must be spelled as in the broker's log.dirs. Plan again after any other reassignment.")));
+        plan_.notes.push_back(sentence(
+            TR("The paths must be spelled as in the broker's log.dirs. Plan again after any other reassignment.")));
     }
 
     const Storage& storage_;
@@ -504,8 +500,7 @@ Result<MovePlan> verifyMoves(const Storage& storage, const Reassignment& planned
         }
         const std::optional<std::size_t> to = findLogDir(storage, assignment.logDirs[own]);
         if (!to) {
-            return makeError(Errc::Refused,
-                             CORE_TEXT("core", "the plan's destination %1 is not among the given log directories"),
+            return makeError(Errc::Refused, TR("the plan's destination %1 is not among the given log directories"),
                              {arg::path(assignment.logDirs[own])});
         }
 
@@ -514,8 +509,7 @@ Result<MovePlan> verifyMoves(const Storage& storage, const Reassignment& planned
             return move.error();
         }
         if (const auto replicas = currentReplicas(storage.logDirs[*to], key, current); replicas.empty()) {
-            plan.notes = {
-                sentence(CORE_TEXT("core", "Some replica lists are unknown and were not compared with the plan."))};
+            plan.notes = {sentence(TR("Some replica lists are unknown and were not compared with the plan."))};
         } else if (replicas != assignment.replicas) {
             move.value().state = MoveState::ReplicasChanged;
         }
@@ -523,13 +517,12 @@ Result<MovePlan> verifyMoves(const Storage& storage, const Reassignment& planned
     }
 
     if (plan.moves.empty()) {
-        return makeError(Errc::Refused,
-                         CORE_TEXT("core", "the plan moves nothing between the log directories of this broker"), {});
+        return makeError(Errc::Refused, TR("the plan moves nothing between the log directories of this broker"), {});
     }
     const auto done = std::ranges::count(plan.moves, MoveState::Done, &ReplicaMove::state);
     plan.complete = done == std::ssize(plan.moves);
-    plan.summary = sentence(CORE_TEXT("core", "Moves completed and verified: %1 of %2."),
-                            {arg::count(done), arg::count(std::ssize(plan.moves))});
+    plan.summary =
+        sentence(TR("Moves completed and verified: %1 of %2."), {arg::count(done), arg::count(std::ssize(plan.moves))});
     return plan;
 }
 
@@ -546,8 +539,7 @@ std::optional<std::size_t> findLogDir(const Storage& storage, const std::string&
 Status saveReassignment(const MovePlan& plan, const std::string& file)
 {
     if (statusOf(file)) {
-        return makeError(Errc::Refused, CORE_TEXT("core", "%1 already exists; choose a new file for the plan"),
-                         {arg::path(file)});
+        return makeError(Errc::Refused, TR("%1 already exists; choose a new file for the plan"), {arg::path(file)});
     }
     if (Status outside = requireOutsideLogDir(file); !outside) {
         return outside;

@@ -94,12 +94,12 @@ bool readDescribedLine(std::string_view line, Reassignment& all)
 Result<Reassignment> readReassignment(std::string_view text)
 {
     if (text.size() > std::size_t{32} << 20) {
-        return makeError(Errc::Unsupported, CORE_TEXT("core", "the assignment is larger than 32 MiB"), {});
+        return makeError(Errc::Unsupported, TR("the assignment is larger than 32 MiB"), {});
     }
 
     // Windows tools write byte order marks. That of UTF-8 is skipped.
     if (text.starts_with("\xFF\xFE") || text.starts_with("\xFE\xFF")) {
-        return makeError(Errc::Malformed, CORE_TEXT("core", "the file is in UTF-16; save it as UTF-8"), {});
+        return makeError(Errc::Malformed, TR("the file is in UTF-16; save it as UTF-8"), {});
     }
     text.remove_prefix(text.starts_with("\xEF\xBB\xBF") ? 3 : 0);
 
@@ -115,8 +115,8 @@ Result<Reassignment> readReassignment(std::string_view text)
     }
     if (!valid || all.empty()) {
         return makeError(Errc::Malformed,
-                         CORE_TEXT("core", "expected reassignment JSON or the complete output of kafka-topics.sh "
-                                           "--describe, with each partition once"),
+                         TR("expected reassignment JSON or the complete output of kafka-topics.sh "
+                            "--describe, with each partition once"),
                          {});
     }
     return all;

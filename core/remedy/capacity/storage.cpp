@@ -310,10 +310,10 @@ Text Storage::settingsNote() const
     const bool known = std::ranges::all_of(logDirs, [](const StorageDir& dir) {
         return dir.broker.cluster != nullptr && dir.broker.cluster->skippedCount == 0;
     });
-    return sentence(known ? CORE_TEXT("core", "Kafka's defaults are assumed for any settings that you did not provide "
-                                              "and that are not in the metadata log.")
-                          : CORE_TEXT("core", "The metadata log is missing or incomplete, so Kafka's defaults are "
-                                              "assumed for any topic settings that you did not provide."));
+    return sentence(known ? TR("Kafka's defaults are assumed for any settings that you did not provide "
+                               "and that are not in the metadata log.")
+                          : TR("The metadata log is missing or incomplete, so Kafka's defaults are "
+                               "assumed for any topic settings that you did not provide."));
 }
 
 Result<Storage> surveyStorage(const Case& subject, const RunContext& context)

@@ -48,7 +48,7 @@ Result<FileContent> correctedLogFile(const Directory& logDir, const std::string&
         return Error{Errc::Cancelled, {}};
     }
     if (!canPatch(log.value().bytes(), patches)) {
-        return makeError(Errc::Refused, CORE_TEXT("core", "%1 changed while it was being read"), {arg::path(path)});
+        return makeError(Errc::Refused, TR("%1 changed while it was being read"), {arg::path(path)});
     }
     const std::optional<std::string> root = logDir.diskPath();
     return patchedLog(log.value(), patches, root ? joinPath(*root, path) : std::string());

@@ -6,16 +6,15 @@ namespace core {
 
 namespace {
 
-constexpr Sentence kDropMarker{CORE_TEXT("core", "Delete the clean shutdown file")};
-constexpr Sentence kDropMarkerWhy{CORE_TEXT(
-    "core", "The next startup then runs log recovery on every partition in this log directory. If the cluster uses "
-            "eligible leader replicas, the broker also leaves all its ISRs until it has caught up.")};
-constexpr Sentence kLower{CORE_TEXT("core", "Lower the recovery point")};
-constexpr Sentence kLowerWhy{
-    CORE_TEXT("core", "The next startup must run log recovery on %2, beginning with segment %1.")};
+constexpr Sentence kDropMarker{TR("Delete the clean shutdown file")};
+constexpr Sentence kDropMarkerWhy{
+    TR("The next startup then runs log recovery on every partition in this log directory. If the cluster uses "
+       "eligible leader replicas, the broker also leaves all its ISRs until it has caught up.")};
+constexpr Sentence kLower{TR("Lower the recovery point")};
+constexpr Sentence kLowerWhy{TR("The next startup must run log recovery on %2, beginning with segment %1.")};
 constexpr Sentence kNoRoot{
-    CORE_TEXT("core", "The log directory's top-level files are missing. Before starting a broker on the modified log, "
-                      "delete %1 and remove the partition's line from %2.")};
+    TR("The log directory's top-level files are missing. Before starting a broker on the modified log, "
+       "delete %1 and remove the partition's line from %2.")};
 
 void lower(const RepairStage& stage, const std::string& dir, Offset base, std::vector<RepairNote>& notes)
 {

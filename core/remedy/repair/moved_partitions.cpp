@@ -13,7 +13,7 @@ namespace {
 /// That includes a partition that it created shortly before a crash, whose other entries must stay.
 void takeOverEntries(RepairWork& work, const RepairStage& source)
 {
-    const Text why = sentence(CORE_TEXT("core", "The partition was moved here from another log directory."));
+    const Text why = sentence(TR("The partition was moved here from another log directory."));
     bool hasMoved = false;
     for (const std::string& dir : orThrow(listLogDir(*work.overlay())).partitionDirs) {
         const std::optional<PartitionDirName> name = parsePartitionDirName(dir);
@@ -22,8 +22,7 @@ void takeOverEntries(RepairWork& work, const RepairStage& source)
             continue;
         }
         if (orThrow(source.overlay()->find(dir))) {
-            refuse(sentence(CORE_TEXT("core", "%1 is in both log directories, so its move is incomplete."),
-                            {arg::path(dir)}));
+            refuse(sentence(TR("%1 is in both log directories, so its move is incomplete."), {arg::path(dir)}));
         }
 
         hasMoved = true;
@@ -37,7 +36,7 @@ void takeOverEntries(RepairWork& work, const RepairStage& source)
 
     // A broker shuts down cleanly on its good disk alone, and would skip the log recovery that these partitions need.
     if (hasMoved && !source.root()->cleanMarker) {
-        work.unlinkIfThere(kCleanShutdownFile, sentence(CORE_TEXT("core", "Delete the clean shutdown file")), why);
+        work.unlinkIfThere(kCleanShutdownFile, sentence(TR("Delete the clean shutdown file")), why);
     }
 }
 
@@ -49,8 +48,7 @@ Result<RepairPlan> planMovedPartitions(const std::string& from, const std::strin
         // A newly formatted disk has no checkpoints yet.
         const bool isNewDisk = path == to && statusOf(joinPath(path, kMetaPropertiesFile));
         if (!isNewDisk && !statusOf(joinPath(path, kRecoveryPointFile))) {
-            return makeError(Errc::Refused, CORE_TEXT("core", "%1 is not a log directory with checkpoints"),
-                             {arg::path(path)});
+            return makeError(Errc::Refused, TR("%1 is not a log directory with checkpoints"), {arg::path(path)});
         }
     }
 

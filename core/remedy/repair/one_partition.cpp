@@ -27,15 +27,14 @@ Result<std::vector<DirEntry>> OnePartition::list(const std::string& dir) const
     }
     const std::optional<std::string> path = there(dir);
     return path ? logDir_->list(*path)
-                : Result<std::vector<DirEntry>>(
-                      makeError(Errc::Io, CORE_TEXT("core", "there is no %1"), {arg::name(dir)}));
+                : Result<std::vector<DirEntry>>(makeError(Errc::Io, TR("there is no %1"), {arg::name(dir)}));
 }
 
 Result<FileContent> OnePartition::open(const std::string& path) const
 {
     const std::optional<std::string> file = there(path);
     return file ? logDir_->open(*file)
-                : Result<FileContent>(makeError(Errc::Io, CORE_TEXT("core", "there is no %1"), {arg::name(path)}));
+                : Result<FileContent>(makeError(Errc::Io, TR("there is no %1"), {arg::name(path)}));
 }
 
 std::string OnePartition::displayPath(const std::string& path) const

@@ -29,14 +29,14 @@ Result<PlacedDir> placeAt(const std::string& path)
 {
     const std::optional<std::string> real = realPath(path);
     if (!real) {
-        return makeError(Errc::Io, CORE_TEXT("core", "cannot open %1"), {arg::path(path)});
+        return makeError(Errc::Io, TR("cannot open %1"), {arg::path(path)});
     }
     Result<Opened> opened = openPath(path);
     if (!opened) {
         return opened.error();
     }
     if (opened.value().what == What::File || opened.value().archive != nullptr) {
-        return makeError(Errc::Refused, CORE_TEXT("core", "%1 is not a directory"), {arg::path(path)});
+        return makeError(Errc::Refused, TR("%1 is not a directory"), {arg::path(path)});
     }
     return PlacedDir{*real, std::move(opened).value()};
 }
@@ -62,12 +62,11 @@ Status checkNestedLogDirs(const PlacedDir& copy, const PlacedDir& original)
 Status mayTakePlace(const PlacedDir& copy, const PlacedDir& original)
 {
     if (isAtOrBelow(copy.path, original.path) || isAtOrBelow(original.path, copy.path)) {
-        return makeError(Errc::Refused, CORE_TEXT("core", "%1 and %2 overlap: one contains the other"),
+        return makeError(Errc::Refused, TR("%1 and %2 overlap: one contains the other"),
                          {arg::path(copy.path), arg::path(original.path)});
     }
     if (copy.opened.what != original.opened.what) {
-        return makeError(Errc::Refused,
-                         CORE_TEXT("core", "one of %1 and %2 is a log directory, the other a partition directory"),
+        return makeError(Errc::Refused, TR("one of %1 and %2 is a log directory, the other a partition directory"),
                          {arg::path(copy.path), arg::path(original.path)});
     }
     const std::optional<PathStatus> from = statusOf(copy.path);
@@ -75,14 +74,12 @@ Status mayTakePlace(const PlacedDir& copy, const PlacedDir& original)
     if (!from || !to || from->device != to->device) {
         return makeError(
             Errc::Refused,
-            CORE_TEXT("core",
-                      "%1 is on a different file system than %2; a directory can only be moved within one file system"),
+            TR("%1 is on a different file system than %2; a directory can only be moved within one file system"),
             {arg::path(copy.path), arg::path(original.path)});
     }
     const std::string logDir = copy.opened.what == What::LogDir ? copy.path : parentPath(copy.path);
     if (probeLock(logDir) == LockState::Held) {
-        return makeError(Errc::Refused, CORE_TEXT("core", "a broker has locked %1"),
-                         {arg::path(joinPath(logDir, kLockFile))});
+        return makeError(Errc::Refused, TR("a broker has locked %1"), {arg::path(joinPath(logDir, kLockFile))});
     }
     return checkNestedLogDirs(copy, original);
 }
@@ -97,7 +94,7 @@ Result<std::optional<Offset>> firstSegment(const std::string& dir)
     std::optional<Offset> first;
     for (const DirEntry& entry : entries.value()) {
         if (entry.name.ends_with(kTemporarySuffix)) {
-            return makeError(Errc::Refused, CORE_TEXT("core", "%1 is left over from an incomplete copy"),
+            return makeError(Errc::Refused, TR("%1 is left over from an incomplete copy"),
                              {arg::path(joinPath(dir, entry.name))});
         }
         const FileName name = parseFileName(entry.name);
@@ -140,8 +137,7 @@ private:
         const std::string inCopy = joinPath(copy_, path);
         if (isOfKind(inCopy, PathKind::Link)) {
             return isAtOrBelow(resolvedPath(inCopy).value_or(""), original_)
-                       ? Status(makeError(Errc::Refused,
-                                          CORE_TEXT("core", "%1 is a link that points into the original directory"),
+                       ? Status(makeError(Errc::Refused, TR("%1 is a link that points into the original directory"),
                                           {arg::path(inCopy)}))
                        : Done{};
         }
@@ -211,9 +207,8 @@ Text whyLost(const std::vector<std::string>& partitions)
     for (std::size_t i = 0; i < std::min(partitions.size(), kMostNamed); ++i) {
         names += (i == 0 ? "" : ", ") + partitions[i];
     }
-    return sentence(
-        CORE_TEXT("core", "The copy is missing some records of %1. Those records remain only in the backup."),
-        {arg::path(partitions.size() > kMostNamed ? names + ", ..." : names)});
+    return sentence(TR("The copy is missing some records of %1. Those records remain only in the backup."),
+                    {arg::path(partitions.size() > kMostNamed ? names + ", ..." : names)});
 }
 
 PlanStep moveStep(StepKind kind, const std::string& name, const std::string& to)
@@ -265,8 +260,7 @@ Result<RepairPlan> planPlace(const std::string& copy, const std::string& origina
         return from.error();
     }
     if (isOfKind(copy.substr(0, copy.find_last_not_of('/') + 1), PathKind::Link)) {
-        return makeError(Errc::Refused,
-                         CORE_TEXT("core", "%1 is a link, not a copy, so place would remove the directory %2"),
+        return makeError(Errc::Refused, TR("%1 is a link, not a copy, so place would remove the directory %2"),
                          {arg::path(copy), arg::path(from.value().path)});
     }
     const Result<PlacedDir> to = placeAt(original);

@@ -86,8 +86,7 @@ public:
             return read.error();
         }
         if (original_.source() == copy_.path) {
-            return refusal(
-                CORE_TEXT("core", "you swapped COPY and ORIGINAL: %2 is the copy of %1. Name the copy first"));
+            return refusal(TR("you swapped COPY and ORIGINAL: %2 is the copy of %1. Name the copy first"));
         }
 
         const Status isCopy = original_.opened.what == Opened::What::LogDir ? checkLogDir() : checkPartitionDir();
@@ -129,7 +128,7 @@ private:
         // Before Kafka 3.7 there is no directory.id, so only their partitions tell the log dirs of one broker apart.
         const auto isInCopy = [&](const std::string& dir) { return realPath(joinPath(copy_.path, dir)).has_value(); };
         if (!writtenFromOriginal_ && !dirs.empty() && std::ranges::none_of(dirs, isInCopy)) {
-            return notACopy(sentence(CORE_TEXT("core", "it has no %1"), {arg::path(dirs.front())}));
+            return notACopy(sentence(TR("it has no %1"), {arg::path(dirs.front())}));
         }
 
         for (const std::string& dir : dirs) {
@@ -160,7 +159,7 @@ private:
             return Done{};
         }
         if (!ofCopy) {
-            return notACopy(sentence(CORE_TEXT("core", "it has no %1"), {arg::name(kMetaPropertiesFile)}));
+            return notACopy(sentence(TR("it has no %1"), {arg::name(kMetaPropertiesFile)}));
         }
         if (ofOriginal->fault) {
             return Done{}; // the IDs in a corrupt file prove nothing
@@ -183,9 +182,8 @@ private:
         // copying a scrubbed partition out would not help, so checkPartition() refuses it with the real reason.
         const bool liesInLogDir = copyRoot_->known && isInService(copy_.opened.partitionDir);
         if (liesInLogDir && !writtenFromOriginal_ && !markOf(copy_.path, kScrubbedMark)) {
-            return refusal(
-                CORE_TEXT("core", "%1 is inside a log directory, and the place command would move it out. To use it as "
-                                  "a replacement for %2, first copy it out of that log directory"));
+            return refusal(TR("%1 is inside a log directory, and the place command would move it out. To use it as "
+                              "a replacement for %2, first copy it out of that log directory"));
         }
 
         // The user chooses the name of an --output directory, so the name of its source counts if that is known.
@@ -305,9 +303,7 @@ private:
         const TextArgs where = {arg::path(dir), arg::offset(compared.divergence->offset.value)};
         if (differsOnlyInContent(*compared.divergence)) {
             return notACopy(sentence(
-                CORE_TEXT(
-                    "core",
-                    "in %1, the batch at offset %2 is the same except for its keys or values, as in a scrubbed copy"),
+                TR("in %1, the batch at offset %2 is the same except for its keys or values, as in a scrubbed copy"),
                 where));
         }
 
@@ -318,9 +314,8 @@ private:
         if (writtenFromOriginal_ || commonBatches > 0) {
             return Done{};
         }
-        return notACopy(sentence(
-            CORE_TEXT("core", "in %1, the records at offset %2 differ, and the two logs have no batch in common"),
-            where));
+        return notACopy(
+            sentence(TR("in %1, the records at offset %2 differ, and the two logs have no batch in common"), where));
     }
 
     /// In `pattern`, %1 is the copy and %2 the original.
@@ -331,20 +326,17 @@ private:
 
     Error notACopy(Text why) const
     {
-        return makeError(Errc::Refused, CORE_TEXT("core", "%1 is not a copy of %2: %3"),
+        return makeError(Errc::Refused, TR("%1 is not a copy of %2: %3"),
                          {arg::path(copy_.path), arg::path(original_.path), arg::text(std::move(why))});
     }
 
     Error otherId(const char* key, const std::string& ofCopy, const std::string& expected) const
     {
-        return notACopy(sentence(CORE_TEXT("core", "its %1 is %2 instead of %3"),
-                                 {arg::name(key), arg::path(ofCopy), arg::path(expected)}));
+        return notACopy(
+            sentence(TR("its %1 is %2 instead of %3"), {arg::name(key), arg::path(ofCopy), arg::path(expected)}));
     }
 
-    Error scrubbed() const
-    {
-        return notACopy(sentence(CORE_TEXT("core", "it was scrubbed, so its records are filler")));
-    }
+    Error scrubbed() const { return notACopy(sentence(TR("it was scrubbed, so its records are filler"))); }
 
     const PlacedDir& copy_;
     const PlacedDir& original_;

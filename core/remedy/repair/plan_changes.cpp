@@ -22,7 +22,7 @@ namespace core {
 
 namespace {
 
-constexpr Sentence kOdd{CORE_TEXT("core", "%1 is not a regular file.")};
+constexpr Sentence kOdd{TR("%1 is not a regular file.")};
 
 class StepFinder {
 public:
@@ -246,7 +246,7 @@ private:
             }
             if (entryNamed(after_.entriesBefore(dirAfter_[dir]), entry.name) == nullptr) {
                 // Nobody has decided that it should go.
-                throw makeError(Errc::Refused, CORE_TEXT("core", "%1 was created while the repair was being planned"),
+                throw makeError(Errc::Refused, TR("%1 was created while the repair was being planned"),
                                 {arg::path(joinPath(plan_.rootPath, path))});
             }
             addUnlink(path, entry);
@@ -417,8 +417,7 @@ private:
         }
         // A step that keeps none of the old bytes can still be shown, as for a running broker, but never taken.
         if (read == nullptr || (step.kind != StepKind::Write && step.kind != StepKind::Unlink)) {
-            throw makeError(Errc::Refused, CORE_TEXT("core", "%1 changed while it was being read"),
-                            {arg::path(onDisk)});
+            throw makeError(Errc::Refused, TR("%1 changed while it was being read"), {arg::path(onDisk)});
         }
         plan_.watched.addFile(parentPath(onDisk), *read);
     }
@@ -448,8 +447,7 @@ private:
             if (note.path.ends_with(".log") && first->what != note.what && !note.why.empty() &&
                 !joined.contains(note.path)) {
                 RepairNote& both = joined[note.path] = *first;
-                both.why = sentence(CORE_TEXT("core", "%1 %2. %3"),
-                                    {arg::text(both.why), arg::text(note.what), arg::text(note.why)});
+                both.why = sentence(TR("%1 %2. %3"), {arg::text(both.why), arg::text(note.what), arg::text(note.why)});
                 both.copiedFrom.clear();
                 first = &both;
             }
@@ -478,12 +476,12 @@ private:
 
         const TextArgs args{arg::text(step.why), arg::text(*further.front())};
         if (further.size() == 1) {
-            step.why = sentence(CORE_TEXT("core", "%1 %2 as well."), args);
+            step.why = sentence(TR("%1 %2 as well."), args);
         } else {
-            step.why = Text{{CORE_TEXT_N("core", "%1 %2 as well, and change %n more entries."),
-                             "%1 %2 as well, and change %n more entry."},
-                            args,
-                            std::ssize(further) - 1};
+            step.why =
+                Text{{TR_N("%1 %2 as well, and change %n more entries."), "%1 %2 as well, and change %n more entry."},
+                     args,
+                     std::ssize(further) - 1};
         }
     }
 
@@ -605,7 +603,7 @@ Result<RepairPlan> planChanges(const RepairOutcome& outcome, const std::string& 
     const std::optional<std::string> disk = outcome.after->base().diskPath();
     const bool isOnlySimulated = command.empty(); // a plan that is carried out has the command for its journal
     if (!disk && !isOnlySimulated) {
-        return makeError(Errc::Unsupported, CORE_TEXT("core", "these files are not on disk and cannot be modified"));
+        return makeError(Errc::Unsupported, TR("these files are not on disk and cannot be modified"));
     }
     const auto makePlan = [&]() -> Result<RepairPlan> {
         try {

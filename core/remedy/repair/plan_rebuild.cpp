@@ -12,8 +12,7 @@ Result<RepairPlan> planRebuild(const PartitionDir& partition, const RebuildReque
 {
     const std::optional<std::string> disk = partition.directory->diskPath();
     if (!disk) {
-        return makeError(Errc::Unsupported, CORE_TEXT("core", "%1 is not on disk and cannot be modified"),
-                         {arg::path(partition.dir)});
+        return makeError(Errc::Unsupported, TR("%1 is not on disk and cannot be modified"), {arg::path(partition.dir)});
     }
     const std::string path = joinPath(*disk, partition.dir);
     const Result<RepairOutcome> outcome = rebuildFiles(partitionView(partition), partition.dir, request, context);

@@ -70,7 +70,7 @@ void findObstacle(const RepairWork& work, RecoveredAlone& recovered)
         }
         recovered.obstacle = segment.base;
         if (isSplit(recovered, segment.base)) {
-            recovered.obstacleWhy = {{CORE_TEXT("core", "Segment %1 has an offset overflow and must be split first.")},
+            recovered.obstacleWhy = {{TR("Segment %1 has an offset overflow and must be split first.")},
                                      {arg::offset(segment.base.value)}};
             return;
         }
@@ -81,8 +81,7 @@ void findObstacle(const RepairWork& work, RecoveredAlone& recovered)
             return;
         }
         recovered.obstacleWhy = {
-            {CORE_TEXT("core",
-                       "Segment %1 is corrupt at position %2. Producer state cannot be rebuilt past that point.")},
+            {TR("Segment %1 is corrupt at position %2. Producer state cannot be rebuilt past that point.")},
             {arg::offset(segment.base.value), arg::byte(static_cast<std::int64_t>(cut))}};
         return;
     }

@@ -23,12 +23,10 @@ PathStatus brokerOf(const RepairWork& work)
     const std::optional<std::string> disk = base.diskPath();
     const std::optional<PathStatus> owner = disk && base.hasRootFiles() ? statusOf(*disk) : std::nullopt;
     if (!owner) {
-        refuse({{CORE_TEXT(
-            "core", "The log directory's top-level files are missing, so the user that runs the broker is unknown.")}});
+        refuse({{TR("The log directory's top-level files are missing, so the user that runs the broker is unknown.")}});
     }
     if (owner->uid == 0) {
-        refuse(
-            {{CORE_TEXT("core", "The log directory is owned by root, so the user that runs the broker is unknown.")}});
+        refuse({{TR("The log directory is owned by root, so the user that runs the broker is unknown.")}});
     }
     return *owner;
 }
@@ -40,20 +38,18 @@ bool mayNot(const PathStatus& broker, const DirEntry& entry, Access access)
 
 Text ownerWords(const PathStatus& broker, std::uint32_t uid)
 {
-    return uid == broker.uid ? Text{{CORE_TEXT("core", "Grant read and write permission to its owner, user %1")},
-                                    {arg::number(broker.uid)}}
-                             : Text{{CORE_TEXT("core", "Change the owner to user %1, who owns the log directory")},
-                                    {arg::number(broker.uid)}};
+    return uid == broker.uid
+               ? Text{{TR("Grant read and write permission to its owner, user %1")}, {arg::number(broker.uid)}}
+               : Text{{TR("Change the owner to user %1, who owns the log directory")}, {arg::number(broker.uid)}};
 }
 
 void giveTo(RepairWork& work, const PathStatus& broker, const std::string& path, const DirEntry& entry,
             std::uint32_t needed)
 {
     const bool own = entry.uid == broker.uid;
-    work.setOwner(
-        path, broker.uid, own ? entry.gid : broker.gid, entry.mode | needed, ownerWords(broker, entry.uid),
-        {{CORE_TEXT("core", "The current owner is user %1, but the broker runs as the owner of the log directory.")},
-         {arg::number(entry.uid)}});
+    work.setOwner(path, broker.uid, own ? entry.gid : broker.gid, entry.mode | needed, ownerWords(broker, entry.uid),
+                  {{TR("The current owner is user %1, but the broker runs as the owner of the log directory.")},
+                   {arg::number(entry.uid)}});
 }
 
 } // namespace
@@ -93,22 +89,18 @@ void modifiedTimesStep(RepairWork& work)
             }));
         const std::int64_t newest = summary.maxTimestamp.value;
         if (summary.batches > 0 && newest < 0) {
-            work.omit(
-                segment.base, segment.log.name,
-                {{CORE_TEXT("core", "No record in segment %1 has a timestamp to derive the modification time from.")},
-                 {arg::offset(segment.base.value)}});
+            work.omit(segment.base, segment.log.name,
+                      {{TR("No record in segment %1 has a timestamp to derive the modification time from.")},
+                       {arg::offset(segment.base.value)}});
         } else if (legacy && newest > work.run().clock().value) { // nor can every file system hold it
             work.omit(segment.base, segment.log.name,
-                      {{CORE_TEXT("core", "The largest timestamp of segment %1, %2, is in the future and cannot be "
-                                          "used as the modification time.")},
+                      {{TR("The largest timestamp of segment %1, %2, is in the future and cannot be "
+                           "used as the modification time.")},
                        {arg::offset(segment.base.value), arg::time(newest)}});
         } else if (legacy && newest > 0 && newest != segment.log.mtimeMs) {
             work.setTime(
-                work.in(segment.log.name), newest,
-                {{CORE_TEXT("core", "Set the modification time to %1")}, {arg::time(newest)}},
-                {{CORE_TEXT(
-                     "core",
-                     "This is the largest record timestamp in the segment. The current modification time is %1.")},
+                work.in(segment.log.name), newest, {{TR("Set the modification time to %1")}, {arg::time(newest)}},
+                {{TR("This is the largest record timestamp in the segment. The current modification time is %1.")},
                  {arg::time(segment.log.mtimeMs)}});
         }
     }

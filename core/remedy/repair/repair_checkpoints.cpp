@@ -15,8 +15,8 @@ namespace {
 void requireReadable(const std::string& file, const OffsetCheckpoint& checkpoint)
 {
     if (checkpoint.fault) {
-        refuse({{CORE_TEXT("core", "%2 is malformed at line %1.")},
-                {arg::number(checkpoint.fault->line), arg::name(escapeName(file))}});
+        refuse(
+            {{TR("%2 is malformed at line %1.")}, {arg::number(checkpoint.fault->line), arg::name(escapeName(file))}});
     }
 }
 
@@ -27,7 +27,7 @@ bool rootIsKnown(const RepairWork& work)
 
 Text newLogEndReason(Offset logEnd)
 {
-    return sentence(CORE_TEXT("core", "The log end offset is now %1."), {arg::offset(logEnd.value)});
+    return sentence(TR("The log end offset is now %1."), {arg::offset(logEnd.value)});
 }
 
 /// A line without a line end may be cut within its offset, and zeros can join the halves of two lines.
@@ -76,10 +76,8 @@ void setCheckpointLine(RepairWork& work, const std::string& file, std::optional<
 {
     const std::optional<PartitionDirName> name = parsePartitionDirName(work.dir());
     if (!name || !rootIsKnown(work)) {
-        work.omit(
-            {}, file,
-            {{CORE_TEXT("core",
-                        "The log directory's top-level files are missing, so its checkpoints are not updated.")}});
+        work.omit({}, file,
+                  {{TR("The log directory's top-level files are missing, so its checkpoints are not updated.")}});
         return;
     }
     if (!offset && !work.exists(file)) {
@@ -91,8 +89,8 @@ void setCheckpointLine(RepairWork& work, const std::string& file, std::optional<
     }
     const TextArg partition = arg::name(escapeName(work.dir()));
     work.note(file,
-              offset ? Text{{CORE_TEXT("core", "Set the entry for %1 to %2")}, {partition, arg::offset(offset->value)}}
-                     : Text{{CORE_TEXT("core", "Remove the entry for %1")}, {partition}},
+              offset ? Text{{TR("Set the entry for %1 to %2")}, {partition, arg::offset(offset->value)}}
+                     : Text{{TR("Remove the entry for %1")}, {partition}},
               why);
 }
 
@@ -104,7 +102,7 @@ void dropMovedPartitionsStep(RepairWork& work, const std::string& file, const Te
     };
     if (!checkpoint.fault && std::erase_if(checkpoint.entries, isElsewhere) > 0) {
         work.write(file, writeOffsetCheckpoint(checkpoint.entries),
-                   {{CORE_TEXT("core", "Remove the entries of partitions that are not in this log directory")}}, why);
+                   {{TR("Remove the entries of partitions that are not in this log directory")}}, why);
     }
 }
 
@@ -112,20 +110,16 @@ void rewriteCheckpointStep(RepairWork& work, const std::string& file)
 {
     const std::vector<PartitionOffset> kept = entriesToKeep(work, file);
     if (kept.empty()) {
-        work.write(
-            file, writeOffsetCheckpoint({}), {{CORE_TEXT("core", "Empty the checkpoint")}},
-            {{CORE_TEXT("core",
-                        "The broker cannot read this file. It treats an empty checkpoint like a missing one.")}});
+        work.write(file, writeOffsetCheckpoint({}), {{TR("Empty the checkpoint")}},
+                   {{TR("The broker cannot read this file. It treats an empty checkpoint like a missing one.")}});
         return;
     }
-    work.write(
-        file, writeOffsetCheckpoint(kept),
-        {{CORE_TEXT_N("core", "Rewrite the checkpoint with its %n intact entries"),
-          "Rewrite the checkpoint with its one intact entry"},
-         {},
-         std::ssize(kept)},
-        {{CORE_TEXT("core",
-                    "The broker cannot read this file. For a partition without an entry, the broker uses offset 0.")}});
+    work.write(file, writeOffsetCheckpoint(kept),
+               {{TR_N("Rewrite the checkpoint with its %n intact entries"),
+                 "Rewrite the checkpoint with its one intact entry"},
+                {},
+                std::ssize(kept)},
+               {{TR("The broker cannot read this file. For a partition without an entry, the broker uses offset 0.")}});
 }
 
 void nameLostEndStep(RepairWork& work)

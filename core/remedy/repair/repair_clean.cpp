@@ -16,7 +16,7 @@ namespace core {
 
 namespace {
 
-constexpr Sentence kRemove{CORE_TEXT("core", "Remove the leftover file")};
+constexpr Sentence kRemove{TR("Remove the leftover file")};
 
 struct CoveredOffsets {
     Offset first;
@@ -29,11 +29,10 @@ void removeTemporary(RepairWork& work, const std::string& path, const std::strin
         return; // a step before has removed it
     }
     if (work.exists(path.substr(0, path.rfind('.')))) {
-        work.unlink(path, {kRemove},
-                    {{CORE_TEXT("core", "Left over from an interrupted write; the target file exists.")}});
+        work.unlink(path, {kRemove}, {{TR("Left over from an interrupted write; the target file exists.")}});
     } else {
         work.omit({}, name,
-                  {{CORE_TEXT("core", "%1 may be the only copy: the file it was meant to replace is missing.")},
+                  {{TR("%1 may be the only copy: the file it was meant to replace is missing.")},
                    {arg::name(escapeName(name))}});
     }
 }
@@ -83,15 +82,15 @@ private:
             if (leastCleaned_ && file.name.base && *file.name.base >= *leastCleaned_) {
                 lookAtUnfinished(file);
             } else {
-                keep(file, {CORE_TEXT("core", "%1 belongs to an interrupted segment swap that the next startup "
-                                              "completes. Run recover to complete it now.")});
+                keep(file, {TR("%1 belongs to an interrupted segment swap that the next startup "
+                               "completes. Run recover to complete it now.")});
             }
             break;
         case FileState::Temporary:
             removeTemporary(work_, work_.in(name), name);
             break;
         case FileState::Partial:
-            remove(name, {CORE_TEXT("core", "An incomplete metadata snapshot.")});
+            remove(name, {TR("An incomplete metadata snapshot.")});
             break;
         case FileState::Live:
             lookAtOrphan(file);
@@ -111,28 +110,26 @@ private:
             const bool newer = std::ranges::any_of(partition_.files, [&](const NamedFile& other) {
                 return file.name.base && liveBase(other.name, FileKind::KraftSnapshot) > file.name.base;
             });
-            newer ? remove(file.entry.name, {CORE_TEXT("core", "A deleted snapshot; a newer one exists.")})
-                  : keep(file, {CORE_TEXT("core", "%1 may be the only snapshot of the metadata log.")});
+            newer ? remove(file.entry.name, {TR("A deleted snapshot; a newer one exists.")})
+                  : keep(file, {TR("%1 may be the only snapshot of the metadata log.")});
             return;
         }
         if (!isVoid(file, ".deleted")) {
-            keep(file, {CORE_TEXT("core", "%1 may be the only copy of its records: the live log does not contain all "
-                                          "of its offsets. Remove the .deleted suffix to make it readable again.")});
+            keep(file, {TR("%1 may be the only copy of its records: the live log does not contain all "
+                           "of its offsets. Remove the .deleted suffix to make it readable again.")});
             return;
         }
-        remove(file.entry.name,
-               {CORE_TEXT("core", "The file was already marked for deletion, and the live log does not need it.")});
+        remove(file.entry.name, {TR("The file was already marked for deletion, and the live log does not need it.")});
     }
 
     void lookAtUnfinished(const NamedFile& file)
     {
         if (!isVoid(file, file.name.state == FileState::Swap ? ".swap" : ".cleaned")) {
-            keep(file, {CORE_TEXT("core", "%1 contains offsets that are missing from the live log.")});
+            keep(file, {TR("%1 contains offsets that are missing from the live log.")});
             return;
         }
         remove(file.entry.name,
-               {CORE_TEXT("core",
-                          "Left over from an interrupted compaction or split; the original segments are intact.")});
+               {TR("Left over from an interrupted compaction or split; the original segments are intact.")});
     }
 
     void lookAtOrphan(const NamedFile& file)
@@ -143,12 +140,10 @@ private:
         }
         const Offset base = *file.name.base;
         if (isCovered({base, base + 1}) && !isOfLostSegment(base)) {
-            remove(file.entry.name, {CORE_TEXT("core", "There is no matching .log file, but no records are missing.")});
+            remove(file.entry.name, {TR("There is no matching .log file, but no records are missing.")});
         } else {
             keep(file,
-                 {CORE_TEXT(
-                     "core",
-                     "%1 is all that remains of a missing segment. Find the segment's .log file before removing it.")});
+                 {TR("%1 is all that remains of a missing segment. Find the segment's .log file before removing it.")});
         }
     }
 

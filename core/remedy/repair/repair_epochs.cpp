@@ -40,17 +40,17 @@ std::optional<LeaderEpochs> fromBatches(RepairWork& work, const PartitionDir& pa
     if (decrease && partition.leaderEpochs && !partition.leaderEpochs->fault &&
         !partition.leaderEpochs->entries.empty()) {
         work.omit({}, kLeaderEpochFile,
-                  sentence(CORE_TEXT("core", "The leader epoch decreases at offset %1, so the error may be in the "
-                                             "batches rather than in the checkpoint."),
+                  sentence(TR("The leader epoch decreases at offset %1, so the error may be in the "
+                              "batches rather than in the checkpoint."),
                            {arg::offset(decrease->value)}));
         return std::nullopt;
     }
     return epochs;
 }
 
-constexpr const char* kRebuildEpochs = CORE_TEXT("core", "Rebuild the leader epoch checkpoint");
+constexpr const char* kRebuildEpochs = TR("Rebuild the leader epoch checkpoint");
 constexpr const char* kEpochsDifferFromBatches =
-    CORE_TEXT("core", "The checkpoint's entries do not match the leader epochs in the batches.");
+    TR("The checkpoint's entries do not match the leader epochs in the batches.");
 
 } // namespace
 
@@ -66,7 +66,7 @@ void leaderEpochsStep(RepairWork& work, EpochSource source)
     LeaderEpochs epochs;
     if (source == EpochSource::File) {
         if (!partition.leaderEpochs || partition.leaderEpochs->fault) {
-            refuse({{CORE_TEXT("core", "leader-epoch-checkpoint cannot be read.")}});
+            refuse({{TR("leader-epoch-checkpoint cannot be read.")}});
         }
         for (const EpochEntry& entry : partition.leaderEpochs->entries) {
             if (entry.epoch >= 0 && entry.startOffset >= Offset{0}) {
@@ -85,11 +85,10 @@ void leaderEpochsStep(RepairWork& work, EpochSource source)
     if (const std::optional<Offset> start = possiblyDeletedBelow(partition); start && !partition.root->known) {
         epochs.cutStart(*start);
     }
-    writeEpochsStep(
-        work, epochs.entries(),
-        sentence(source == EpochSource::File
-                     ? CORE_TEXT("core", "The checkpoint's entries are inconsistent with the log or with each other.")
-                     : kEpochsDifferFromBatches));
+    writeEpochsStep(work, epochs.entries(),
+                    sentence(source == EpochSource::File
+                                 ? TR("The checkpoint's entries are inconsistent with the log or with each other.")
+                                 : kEpochsDifferFromBatches));
 }
 
 void writeEpochsStep(RepairWork& work, std::vector<EpochEntry> entries, const Text& why)
@@ -104,7 +103,7 @@ void writeEpochsStep(RepairWork& work, std::vector<EpochEntry> entries, const Te
     }
     const bool exists = work.exists(work.in(kLeaderEpochFile));
     work.write(work.in(kLeaderEpochFile), writeLeaderEpochCheckpoint(epochs.entries()), sentence(kRebuildEpochs),
-               exists ? why : sentence(CORE_TEXT("core", "The file is missing.")));
+               exists ? why : sentence(TR("The file is missing.")));
 }
 
 } // namespace core

@@ -20,9 +20,9 @@ namespace core {
 namespace {
 
 constexpr Sentence kGiveTopicId{
-    CORE_TEXT("core", "partition.metadata has two lines, \"version: 0\" and \"topic_id: ID\". The cluster assigns the "
-                      "topic ID: copy it from another replica and pass it with --topic-id.")};
-constexpr Sentence kNormal{CORE_TEXT("core", "This is normal, so there is nothing to repair.")};
+    TR("partition.metadata has two lines, \"version: 0\" and \"topic_id: ID\". The cluster assigns the "
+       "topic ID: copy it from another replica and pass it with --topic-id.")};
+constexpr Sentence kNormal{TR("This is normal, so there is nothing to repair.")};
 
 bool restoresBits(const Finding& finding, const FindingRepairRequest& request)
 {
@@ -147,8 +147,8 @@ private:
             break;
         case RepairVerb::Names:
             if (const std::optional<TextArg> name = finding.evidence.find("formerName")) {
-                work_.rename(finding.file, name->text,
-                             sentence(CORE_TEXT("core", "Rename it to %1"), {arg::name(name->text)}), finding.sentence);
+                work_.rename(finding.file, name->text, sentence(TR("Rename it to %1"), {arg::name(name->text)}),
+                             finding.sentence);
             } else {
                 moveOutStep(work_, finding.file, finding.sentence);
             }
@@ -156,9 +156,7 @@ private:
         case RepairVerb::Permissions:
             if (finding.file.empty()) {
                 tell(finding,
-                     {{CORE_TEXT(
-                         "core",
-                         "Repairs do not change the log directory itself: run chown and chmod on it manually.")}});
+                     {{TR("Repairs do not change the log directory itself: run chown and chmod on it manually.")}});
             } else {
                 lockPermissionsStep(work_);
             }
@@ -186,7 +184,7 @@ private:
             if (error.code != Errc::Refused) {
                 throw;
             }
-            tell(finding, sentence(CORE_TEXT("core", "%1."), {arg::error(error)}));
+            tell(finding, sentence(TR("%1."), {arg::error(error)}));
         }
     }
 
@@ -231,9 +229,8 @@ private:
         if (renamed && !findings_.empty()) {
             work_.omit(
                 {}, {},
-                sentence(CORE_TEXT(
-                    "core",
-                    "The other findings may result from the wrong segment name. Check again after this repair.")));
+                sentence(
+                    TR("The other findings may result from the wrong segment name. Check again after this repair.")));
         }
         return renamed;
     }
@@ -333,8 +330,8 @@ private:
                 }
             }
             if (finding->count > finding->repair.patches.size()) {
-                tell(*finding, {{CORE_TEXT("core", "The correct value of some fields is uncertain, or there are too "
-                                                   "many for one repair. Check again afterwards.")}});
+                tell(*finding, {{TR("The correct value of some fields is uncertain, or there are too "
+                                    "many for one repair. Check again afterwards.")}});
             }
         }
         if (patches.empty()) {
@@ -387,8 +384,8 @@ private:
                 continue;
             }
             if (done.size() > mostSplits) {
-                tell(*finding, {{CORE_TEXT("core", "There are too many such segments for one repair. Check again "
-                                                   "afterwards.")}});
+                tell(*finding, {{TR("There are too many such segments for one repair. Check again "
+                                    "afterwards.")}});
                 return;
             }
             attempt(*finding, [&] {
@@ -502,8 +499,7 @@ private:
     {
         for (const Finding* finding : with(RepairVerb::PartitionMetadata)) {
             if (const std::string id = topicIdToWrite(*finding, request_); !id.empty()) {
-                const Text why =
-                    request_.topicId ? sentence(CORE_TEXT("core", "You specified this topic ID.")) : finding->sentence;
+                const Text why = request_.topicId ? sentence(TR("You specified this topic ID.")) : finding->sentence;
                 attempt(*finding, [&] { partitionMetadataStep(work_, id, why); });
                 continue;
             }
@@ -528,7 +524,7 @@ private:
         }
         if (handOver_ && request_.ids.empty()) {
             if (const std::optional<Text> hang = orThrow(whyRecoveryBlocksConsumers(partition, work_.run()))) {
-                work_.omit({}, {}, sentence(CORE_TEXT("core", "Log recovery is not forced. %1"), {arg::text(*hang)}));
+                work_.omit({}, {}, sentence(TR("Log recovery is not forced. %1"), {arg::text(*hang)}));
                 handOver_.reset();
             }
         }
@@ -545,8 +541,8 @@ private:
             return;
         }
         work_.omit({}, {},
-                   {{CORE_TEXT("core", "This plan leaves a corrupt batch in the log. If the broker starts before that "
-                                       "is repaired, log recovery truncates the log there.")}});
+                   {{TR("This plan leaves a corrupt batch in the log. If the broker starts before that "
+                        "is repaired, log recovery truncates the log there.")}});
     }
 
     RepairWork& work_;
@@ -623,35 +619,32 @@ bool isSymptomOfOtherProblems(const Finding& finding)
 Text whyLeft(const Finding& finding)
 {
     if (finding.count > 1 && mayHaveFlippedBits(finding)) {
-        return sentence(CORE_TEXT(
-            "core", "With --restore-bits, the repair recovers any of these batches that has a single flipped bit."));
+        return sentence(
+            TR("With --restore-bits, the repair recovers any of these batches that has a single flipped bit."));
     }
     if (hasOneFlippedBit(finding)) {
-        return sentence(CORE_TEXT(
-            "core",
-            "The cause is a single flipped bit. With --restore-bits, the repair corrects it without any loss."));
+        return sentence(
+            TR("The cause is a single flipped bit. With --restore-bits, the repair corrects it without any loss."));
     }
     if (isSymptomOfOtherProblems(finding)) {
-        return sentence(
-            CORE_TEXT("core", "After this repair, run seglens check again to see whether the problem remains."));
+        return sentence(TR("After this repair, run seglens check again to see whether the problem remains."));
     }
-    return sentence(CORE_TEXT("core", "Run seglens check for the steps that fix this."));
+    return sentence(TR("Run seglens check for the steps that fix this."));
 }
 
 Text problemWithReason(const Finding& finding, const Text& reason)
 {
     // The id is there to be passed to --finding, which repairs nothing that was only logged.
     if (finding.has(Trait::Logged)) {
-        return sentence(CORE_TEXT("core", "%1. %2"), {arg::text(findingTitle(finding)), arg::text(reason)});
+        return sentence(TR("%1. %2"), {arg::text(findingTitle(finding)), arg::text(reason)});
     }
-    return sentence(CORE_TEXT("core", "%1 (%2). %3"),
-                    {arg::text(findingTitle(finding)), arg::words(finding.id), arg::text(reason)});
+    return sentence(TR("%1 (%2). %3"), {arg::text(findingTitle(finding)), arg::words(finding.id), arg::text(reason)});
 }
 
 Text corruptDataStaysSentence()
 {
-    return sentence(CORE_TEXT("core", "The corrupt data stays in the log. Restore its records from another replica "
-                                      "with --replica, or discard them with --accept-loss."));
+    return sentence(TR("The corrupt data stays in the log. Restore its records from another replica "
+                       "with --replica, or discard them with --accept-loss."));
 }
 
 std::optional<Text> whyNotRepaired(const Finding& finding, const FindingRepairRequest& request)

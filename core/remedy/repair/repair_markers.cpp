@@ -61,8 +61,7 @@ ChangedTransaction changeOf(const LostMarker& lost, const std::string& dir)
     Text text = lostMarkerText(lost, dir);
     if (lost.atEnd) {
         // Replication only appends, so it can bring back a marker after the log end, but none inside the log.
-        text = sentence(CORE_TEXT("core", "%1 A follower fetches the marker again if its leader has it."),
-                        {arg::text(text)});
+        text = sentence(TR("%1 A follower fetches the marker again if its leader has it."), {arg::text(text)});
     }
     return {.dir = dir,
             .producerId = lost.producerId,
@@ -148,11 +147,10 @@ void warnOfTieredTransactions(RepairWork& work, OffsetSpan remote)
     work.change({.dir = work.dir(),
                  .firstOffset = remote.from,
                  .lastOffset = remote.to + -1,
-                 .consequence =
-                     sentence(CORE_TEXT("core", "%1 may be missing transaction markers at or after offset %2. If a "
-                                                "transaction was open at that point, read_committed consumers can get "
-                                                "the wrong outcome for that transaction's records in tiered storage."),
-                              {arg::path(work.dir()), arg::offset(remote.to.value)})});
+                 .consequence = sentence(TR("%1 may be missing transaction markers at or after offset %2. If a "
+                                            "transaction was open at that point, read_committed consumers can get "
+                                            "the wrong outcome for that transaction's records in tiered storage."),
+                                         {arg::path(work.dir()), arg::offset(remote.to.value)})});
 }
 
 /// Warns if the lost offsets follow records in tiered storage. Say that offsets 0 to 99 are uploaded, 100 to 149 are
@@ -190,8 +188,8 @@ void regainMarkers(RepairWork& work, const std::vector<LostMarker>& markers)
 Text describeMarker(const LostMarker& lost)
 {
     return sentence(
-        lost.marker->abort ? CORE_TEXT("core", "The ABORT marker of producer %1 is written again at offset %2. %3")
-                           : CORE_TEXT("core", "The COMMIT marker of producer %1 is written again at offset %2. %3"),
+        lost.marker->abort ? TR("The ABORT marker of producer %1 is written again at offset %2. %3")
+                           : TR("The COMMIT marker of producer %1 is written again at offset %2. %3"),
         {arg::number(lost.producerId), arg::offset(lost.marker->offset.value), arg::text(markerProofText(lost.proof))});
 }
 
@@ -232,12 +230,11 @@ void insertMarkers(RepairWork& work, const Segment& segment, const std::vector<c
     const std::string path = work.in(segment.log.name);
     const FileContent log = work.open(path);
     work.write(path, logWithMarkers(log, markers, work.run().withoutProgress()),
-               sentence(CORE_TEXT("core", "Write the lost transaction markers again")), /*why=*/{});
+               sentence(TR("Write the lost transaction markers again")), /*why=*/{});
 
     // With nothing left to lose, the corrupt data held only these markers.
     if (work.outcome().lost.empty()) {
-        const Sentence replace{CORE_TEXT_N("core", "Replace %n corrupt transaction markers"),
-                               "Replace a corrupt transaction marker"};
+        const Sentence replace{TR_N("Replace %n corrupt transaction markers"), "Replace a corrupt transaction marker"};
         work.replaceAction(path, removeCorruptDataAction(), {replace, /*args=*/{}, std::ssize(markers)});
     }
 
@@ -247,7 +244,7 @@ void insertMarkers(RepairWork& work, const Segment& segment, const std::vector<c
     }
     if (markers.size() > kMostNamedMarkers) {
         const auto unnamed = static_cast<std::int64_t>(markers.size() - kMostNamedMarkers);
-        work.addReason(path, {{CORE_TEXT_N("core", "%n more markers are written."), "%n more marker is written."},
+        work.addReason(path, {{TR_N("%n more markers are written."), "%n more marker is written."},
                               /*args=*/{},
                               unnamed});
     }
@@ -257,7 +254,7 @@ void insertMarkers(RepairWork& work, const Segment& segment, const std::vector<c
 
 Text removeCorruptDataAction()
 {
-    return sentence(CORE_TEXT("core", "Remove the corrupt data from the segment"));
+    return sentence(TR("Remove the corrupt data from the segment"));
 }
 
 OffsetSet offsetsGivenUpBy(const RepairWork& work)
@@ -414,8 +411,8 @@ std::optional<Text> whyProducerFilesStay(RepairWork& work, bool changesTxnIndexe
     // Only a transaction that has provably ended keeps the files. Any other may as well have gone on after the gap.
     const auto inside = std::ranges::find_if(found, [](const LostMarker& lost) { return lost.ended && !lost.atEnd; });
     if (inside != found.end()) {
-        return sentence(CORE_TEXT("core", "%1 The transaction indexes and producer snapshots are the evidence of this, "
-                                          "so they are not rebuilt. Restore or salvage the log first."),
+        return sentence(TR("%1 The transaction indexes and producer snapshots are the evidence of this, "
+                           "so they are not rebuilt. Restore or salvage the log first."),
                         {arg::text(lostMarkerText(*inside, work.dir()))});
     }
 

@@ -10,11 +10,11 @@ void partitionMetadataStep(RepairWork& work, const std::string& topicId, const T
 {
     std::vector<std::byte> content = writePartitionMetadata(topicId);
     if (!isTopicId(topicId)) {
-        refuse({{CORE_TEXT("core", "%1 is not a valid topic ID (expected 22 characters of URL-safe base64).")},
-                {arg::words(topicId)}});
+        refuse(
+            {{TR("%1 is not a valid topic ID (expected 22 characters of URL-safe base64).")}, {arg::words(topicId)}});
     }
     work.write(work.in(kPartitionMetadataFile), std::move(content),
-               {{CORE_TEXT("core", "Write the file with the topic ID %1")}, {arg::words(topicId)}}, why);
+               {{TR("Write the file with the topic ID %1")}, {arg::words(topicId)}}, why);
 }
 
 void removeDirectoryIdStep(RepairWork& work)
@@ -31,13 +31,11 @@ void removeDirectoryIdStep(RepairWork& work)
     MetaProperties expected = readMetaProperties(content.bytes());
     std::erase_if(expected.properties, [](const auto& property) { return property.first == "directory.id"; });
     if (expected.fault || readMetaProperties(bytesOf(kept)).properties != expected.properties) {
-        refuse(sentence(CORE_TEXT(
-            "core", "meta.properties is not in the form that a broker writes. Remove directory.id manually.")));
+        refuse(sentence(TR("meta.properties is not in the form that a broker writes. Remove directory.id manually.")));
     }
     work.write(
-        kMetaPropertiesFile, bytesOf(kept), sentence(CORE_TEXT("core", "Remove directory.id")),
-        sentence(CORE_TEXT(
-            "core",
+        kMetaPropertiesFile, bytesOf(kept), sentence(TR("Remove directory.id")),
+        sentence(TR(
             "Kafka 2.8 to 3.3 (up to 3.6 with ZooKeeper) requires identical meta.properties in all log directories, so "
             "repeat this repair for each of them. The repair does not lower metadata.version.")));
 }

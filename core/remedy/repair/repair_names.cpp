@@ -14,7 +14,7 @@ namespace core {
 
 namespace {
 
-constexpr Sentence kMoveOut{CORE_TEXT("core", "Move the file into the backup")};
+constexpr Sentence kMoveOut{TR("Move the file into the backup")};
 
 /// A log that does not get its data's place: an empty one that a start made may go, with its indexes.
 void makeRoom(RepairWork& work, Offset base)
@@ -25,13 +25,12 @@ void makeRoom(RepairWork& work, Offset base)
         return;
     }
     if (there->size > 0) {
-        refuse({{CORE_TEXT("core", "%1 already contains data, so no other file can be renamed to it.")},
+        refuse({{TR("%1 already contains data, so no other file can be renamed to it.")},
                 {arg::name(segmentFileName(base, ".log"))}});
     }
     for (const char* suffix : {".log", ".index", ".timeindex", ".txnindex"}) {
-        work.unlinkIfThere(
-            work.in(segmentFileName(base, suffix)), {{CORE_TEXT("core", "Remove the file")}},
-            {{CORE_TEXT("core", "This .log file is empty; the data of the segment is in a misnamed file.")}});
+        work.unlinkIfThere(work.in(segmentFileName(base, suffix)), {{TR("Remove the file")}},
+                           {{TR("This .log file is empty; the data of the segment is in a misnamed file.")}});
     }
 }
 
@@ -45,9 +44,8 @@ void renameAll(RepairWork& work, const PartitionDir& partition, Offset base)
         }
         const std::string name = segmentFileName(base, kindName(file.name.kind));
         if (!work.exists(work.in(name))) {
-            work.rename(work.in(file.entry.name), work.in(name),
-                        {{CORE_TEXT("core", "Rename it to %1")}, {arg::name(name)}},
-                        {{CORE_TEXT("core", "The broker ignores the file under its current name.")}});
+            work.rename(work.in(file.entry.name), work.in(name), {{TR("Rename it to %1")}, {arg::name(name)}},
+                        {{TR("The broker ignores the file under its current name.")}});
         }
     }
     rebuildStep(work, {.segments = {base}, .settings = work.settings()});
@@ -67,7 +65,7 @@ StoredOffsets storedOffsets(const RepairWork& work, const std::string& file)
     const WalkSummary walked = orThrow(walkLog(log, {}, work.run(), [](const WalkBlock&) { return true; }));
     const std::optional<BatchHeader> batch = batchAt(log.bytes(), 0);
     if (!batch || !walked.nextOffset || walked.goodPrefix != log.size()) {
-        refuse(sentence(CORE_TEXT("core", "%1 is corrupt, so its offset range is uncertain."), {arg::path(file)}));
+        refuse(sentence(TR("%1 is corrupt, so its offset range is uncertain."), {arg::path(file)}));
     }
     // The header of a legacy compressed message has only its last offset.
     const Offset first = batch->isLegacy()
@@ -88,13 +86,12 @@ void requireFreeRange(const RepairWork& work, Offset segment, const StoredOffset
         }
     }
     if (!fits || (previous != nullptr && storedOffsets(work, previous->log.name).end > own.first)) {
-        refuse(sentence(CORE_TEXT("core", "Offsets %1 to %2 do not fit between the other segments."),
+        refuse(sentence(TR("Offsets %1 to %2 do not fit between the other segments."),
                         {arg::offset(own.first.value), arg::offset((own.end + -1).value)}));
     }
     if (previous == nullptr && segment > own.first && segment <= own.firstBatchLast) {
-        refuse(sentence(CORE_TEXT(
-            "core",
-            "The name may be a log start offset inside the first batch. Renaming could expose deleted records.")));
+        refuse(sentence(
+            TR("The name may be a log start offset inside the first batch. Renaming could expose deleted records.")));
     }
 }
 
@@ -121,7 +118,7 @@ void renameSegmentStep(RepairWork& work, Offset segment)
     const StoredOffsets own = storedOffsets(work, segmentFileName(segment, ".log"));
     requireFreeRange(work, segment, own);
     makeRoom(work, own.first);
-    const Text why = sentence(CORE_TEXT("core", "The segment starts at offset %1."), {arg::offset(own.first.value)});
+    const Text why = sentence(TR("The segment starts at offset %1."), {arg::offset(own.first.value)});
     for (const std::string_view suffix : {".log", ".index", ".timeindex", ".txnindex", ".snapshot"}) {
         const std::string from = work.in(segmentFileName(segment, suffix));
         const std::string name = segmentFileName(own.first, suffix);
@@ -133,7 +130,7 @@ void renameSegmentStep(RepairWork& work, Offset segment)
         if (taken) {
             work.unlink(from, {kMoveOut}, why);
         } else {
-            work.rename(from, work.in(name), sentence(CORE_TEXT("core", "Rename it to %1"), {arg::name(name)}), why);
+            work.rename(from, work.in(name), sentence(TR("Rename it to %1"), {arg::name(name)}), why);
         }
     }
     rebuildStep(work, {.segments = {own.first}, .settings = work.settings()});
@@ -144,8 +141,8 @@ void renameBackStep(RepairWork& work, const std::string& file, Offset base)
     requireNoSwap(work.partition());
     makeRoom(work, base); // refuses a second file of this segment
     const std::string name = segmentFileName(base, ".log");
-    work.rename(work.in(file), work.in(name), sentence(CORE_TEXT("core", "Rename it to %1"), {arg::name(name)}),
-                sentence(CORE_TEXT("core", "The segment starts at offset %1."), {arg::offset(base.value)}));
+    work.rename(work.in(file), work.in(name), sentence(TR("Rename it to %1"), {arg::name(name)}),
+                sentence(TR("The segment starts at offset %1."), {arg::offset(base.value)}));
 }
 
 void fileNameStep(RepairWork& work, const std::string& file)
@@ -157,9 +154,7 @@ void fileNameStep(RepairWork& work, const std::string& file)
     if (parsed.breaksStart || !parsed.base) {
         work.unlink(
             work.in(file), {kMoveOut},
-            {{CORE_TEXT(
-                "core",
-                "The file has a Kafka extension but an invalid name, which prevents the broker from starting.")}});
+            {{TR("The file has a Kafka extension but an invalid name, which prevents the broker from starting.")}});
         return;
     }
     if (parsed.kind == FileKind::Log) {
@@ -167,8 +162,7 @@ void fileNameStep(RepairWork& work, const std::string& file)
         const std::optional<BatchHeader> first = batchAt(log.bytes(), 0);
         const std::string original = segmentFileName(first ? first->baseOffset : *parsed.base, ".log");
         if (work.exists(work.in(original)) && haveSameBytes(work.open(work.in(original)), log)) {
-            work.unlink(work.in(file), {kMoveOut},
-                        sentence(CORE_TEXT("core", "The file is a copy of %1."), {arg::name(original)}));
+            work.unlink(work.in(file), {kMoveOut}, sentence(TR("The file is a copy of %1."), {arg::name(original)}));
             return;
         }
         renameAll(work, work.partition(), *parsed.base);
@@ -177,12 +171,12 @@ void fileNameStep(RepairWork& work, const std::string& file)
     const std::string name = segmentFileName(*parsed.base, kindName(parsed.kind));
     if (work.exists(work.in(name))) {
         work.unlink(work.in(file), {kMoveOut},
-                    {{CORE_TEXT("core", "The broker ignores this file, and %1 already exists.")}, {arg::name(name)}});
+                    {{TR("The broker ignores this file, and %1 already exists.")}, {arg::name(name)}});
         return;
     }
     // What an index of such a name says is of unknown age; a new one is right.
     work.unlink(work.in(file), {kMoveOut},
-                {{CORE_TEXT("core", "The broker ignores this file, and the index is rebuilt from the log.")}});
+                {{TR("The broker ignores this file, and the index is rebuilt from the log.")}});
     RebuildRequest request;
     request.settings = work.settings();
     request.segments = {*parsed.base};
@@ -195,19 +189,17 @@ void fileNameStep(RepairWork& work, const std::string& file)
 void moveOutStep(RepairWork& work, const std::string& dir, const Text& why)
 {
     if (dir == kLostAndFoundDir) {
-        refuse({{CORE_TEXT(
-            "core",
+        refuse({{TR(
             "lost+found belongs to the file system and is left in place. Use a subdirectory as the log directory.")}});
     }
     if (!work.overlay()->hasRootFiles()) {
-        refuse({{CORE_TEXT("core", "%1 is not inside a log directory, so it is left in place.")},
-                {arg::name(escapeName(dir))}});
+        refuse({{TR("%1 is not inside a log directory, so it is left in place.")}, {arg::name(escapeName(dir))}});
     }
     orThrow(requireNoNestedData(*work.overlay(), dir));
     if (work.dir().empty()) {
         loseRecordsIn(work, dir);
     }
-    work.removeDirectory(dir, {{CORE_TEXT("core", "Move the directory into the backup")}}, why);
+    work.removeDirectory(dir, {{TR("Move the directory into the backup")}}, why);
 }
 
 } // namespace core

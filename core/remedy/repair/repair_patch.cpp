@@ -143,18 +143,17 @@ void patchStep(RepairWork& work, const PartitionDir& partition, Offset segment, 
     const FileContent log = work.open(path);
     const TextArg name = arg::name(escapeName(at.log.name));
     if (!holdsForAllPatches(log, patches, [&log](const HeaderPatch& each) { return canPatch(log.bytes(), {&each, 1}); })) {
-        refuse({{CORE_TEXT("core", "%1 has changed since it was checked.")}, {name}});
+        refuse({{TR("%1 has changed since it was checked.")}, {name}});
     }
     FileContent patched = orThrow(patchedLog(log, patches, work.fileBehind(path, log.size())));
     if (!holdsForAllPatches(patched, patches, [&](const HeaderPatch& each) { return isInGoodBatch(each, patched.bytes()); })) {
-        refuse({{CORE_TEXT("core", "A batch in %1 still fails its checksum after the header fields are corrected.")},
-                {name}});
+        refuse({{TR("A batch in %1 still fails its checksum after the header fields are corrected.")}, {name}});
     }
     const auto count = static_cast<std::int64_t>(patches.size());
     writePatched(work, path, std::move(patched), patches,
-                 {{CORE_TEXT_N("core", "Correct %n batch header fields"), "Correct a batch header field"}, {}, count},
-                 {{CORE_TEXT_N("core", "For each field, only one value fits the rest of the log. The first, at "
-                                       "position %1, changes from %2 to %3."),
+                 {{TR_N("Correct %n batch header fields"), "Correct a batch header field"}, {}, count},
+                 {{TR_N("For each field, only one value fits the rest of the log. The first, at "
+                        "position %1, changes from %2 to %3."),
                    "The value at position %1 is %2, but only %3 fits the rest of the log."},
                   {arg::byte(static_cast<std::int64_t>(patches.front().filePos)), arg::number(patches.front().from),
                    arg::number(patches.front().to)},
@@ -240,18 +239,17 @@ bool restoreBitsStep(RepairWork& work, Offset segment)
     }));
     log.giveBack(0, log.size());
     if (patches.empty()) {
-        refuse(sentence(CORE_TEXT("core", "No single bit was found that makes the CRC match and the records decode.")));
+        refuse(sentence(TR("No single bit was found that makes the CRC match and the records decode.")));
     }
     // Other corruption yields any of the 2^32 CRC values, and each candidate bit explains one of them.
     const auto odds = static_cast<std::int64_t>(std::max<std::uint64_t>(1, (std::uint64_t{1} << 32) / searchedBits));
     writePatched(
         work, path, orThrow(patchedLog(log, patches, work.fileBehind(path, log.size()))), patches,
-        Text{{CORE_TEXT_N("core", "Restore %n flipped bits, the first at position %1"),
-              "Restore the flipped bit at position %1"},
+        Text{{TR_N("Restore %n flipped bits, the first at position %1"), "Restore the flipped bit at position %1"},
              {arg::byte(static_cast<std::int64_t>(patches.front().filePos))},
              std::ssize(patches)},
-        sentence(CORE_TEXT("core", "Exactly one bit per batch makes the CRC match, and the records then decode. The "
-                                   "chance that random corruption gives a false match is about 1 in %1."),
+        sentence(TR("Exactly one bit per batch makes the CRC match, and the records then decode. The "
+                    "chance that random corruption gives a false match is about 1 in %1."),
                  {arg::count(odds)}));
     return patches.size() == walked.badCrc;
 }

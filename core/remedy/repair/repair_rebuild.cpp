@@ -17,19 +17,18 @@ namespace core {
 
 namespace {
 
-constexpr Sentence kNoSegment{CORE_TEXT("core", "There is no segment %1.")};
-constexpr Sentence kLeftover{CORE_TEXT(
-    "core",
-    "%1 is left over from an interrupted compaction or split, which the broker must complete or roll back first.")};
-constexpr Sentence kMissing{CORE_TEXT("core", "The file is missing.")};
+constexpr Sentence kNoSegment{TR("There is no segment %1.")};
+constexpr Sentence kLeftover{
+    TR("%1 is left over from an interrupted compaction or split, which the broker must complete or roll back first.")};
+constexpr Sentence kMissing{TR("The file is missing.")};
 constexpr Sentence kEmptied{
-    CORE_TEXT("core", "The log is empty, and only its indexes show that it had records. Restore or salvage it first.")};
-constexpr Sentence kNotRegular{CORE_TEXT("core", "%1 is not a regular file.")};
-constexpr Sentence kNoProducers{CORE_TEXT("core", "Kafka %1 has no transaction indexes or producer snapshots.")};
-constexpr Sentence kWouldNotLoad{CORE_TEXT("core", "The broker would fail to load the partition: %1")};
+    TR("The log is empty, and only its indexes show that it had records. Restore or salvage it first.")};
+constexpr Sentence kNotRegular{TR("%1 is not a regular file.")};
+constexpr Sentence kNoProducers{TR("Kafka %1 has no transaction indexes or producer snapshots.")};
+constexpr Sentence kWouldNotLoad{TR("The broker would fail to load the partition: %1")};
 constexpr Sentence kTieredAbort{
-    CORE_TEXT("core", "An aborted transaction begins in tiered storage, and the producer snapshot at offset %1 is "
-                      "missing or corrupt. A rebuilt transaction index would let consumers get its records.")};
+    TR("An aborted transaction begins in tiered storage, and the producer snapshot at offset %1 is "
+       "missing or corrupt. A rebuilt transaction index would let consumers get its records.")};
 
 class Rebuild {
 public:
@@ -149,8 +148,7 @@ private:
         if (work_.exists(work_.in(file))) {
             const Result<FileContent> now = work_.overlay()->open(work_.in(file));
             if (!now) {
-                work_.omit(segment, file,
-                           {{CORE_TEXT("core", "The file cannot be read: %1.")}, {arg::error(now.error())}});
+                work_.omit(segment, file, {{TR("The file cannot be read: %1.")}, {arg::error(now.error())}});
                 return;
             }
             why = indexDifference(info, now.value().bytes(), content, emptySlotsAreNormal);
@@ -275,7 +273,7 @@ private:
         const Offset first = from_ ? partition_.segments.front().base : Offset{INT64_MIN};
         for (const NamedFile& file : partition_.files) {
             if (liveBase(file.name, FileKind::ProducerSnapshot) > first && !kept.contains(file.entry.name)) {
-                work_.unlink(work_.in(file.entry.name), {{CORE_TEXT("core", "Remove the producer snapshot")}},
+                work_.unlink(work_.in(file.entry.name), {{TR("Remove the producer snapshot")}},
                              whySnapshotIsRemoved(file.name));
             }
         }
@@ -284,12 +282,10 @@ private:
     Text whySnapshotIsRemoved(const FileName& snapshot) const
     {
         if (snapshot.base && partition_.segment(*snapshot.base) == nullptr) {
-            return sentence(
-                CORE_TEXT("core",
-                          "Log recovery keeps no snapshot at offset %1 either, because no segment starts there."),
-                {arg::offset(snapshot.base->value)});
+            return sentence(TR("Log recovery keeps no snapshot at offset %1 either, because no segment starts there."),
+                            {arg::offset(snapshot.base->value)});
         }
-        return sentence(CORE_TEXT("core", "Log recovery does not keep a snapshot at this offset."));
+        return sentence(TR("Log recovery does not keep a snapshot at this offset."));
     }
 
     RepairWork& work_;

@@ -21,39 +21,37 @@ Text whatOf(const StartAction& action)
     switch (action.op) {
     case StartOp::Unlink:
     case StartOp::SnapshotUnlink:
-        return {{CORE_TEXT("core", "Remove %1")}, {file}};
+        return {{TR("Remove %1")}, {file}};
     case StartOp::Rename:
     case StartOp::MarkStray:
-        return {{CORE_TEXT("core", "Rename %1 to %2")}, {file, arg::name(escapeName(action.to))}};
+        return {{TR("Rename %1 to %2")}, {file, arg::name(escapeName(action.to))}};
     case StartOp::Create:
-        return {{CORE_TEXT("core", "Create %1")}, {file}};
+        return {{TR("Create %1")}, {file}};
     case StartOp::Resize:
-        return {{CORE_TEXT("core", "Preallocate %1 to its full size")}, {file}};
+        return {{TR("Preallocate %1 to its full size")}, {file}};
     case StartOp::Truncate:
-        return {{CORE_TEXT("core", "Truncate %1 to %2")},
-                {file, arg::size(static_cast<std::int64_t>(action.toBytes.value_or(0)))}};
+        return {{TR("Truncate %1 to %2")}, {file, arg::size(static_cast<std::int64_t>(action.toBytes.value_or(0)))}};
     case StartOp::RebuildIndexes:
-        return {{CORE_TEXT("core", "Rebuild the indexes of segment %1")}, {segment}};
+        return {{TR("Rebuild the indexes of segment %1")}, {segment}};
     case StartOp::Rewrite:
-        return {{CORE_TEXT("core", "Rewrite %1")}, {file}};
+        return {{TR("Rewrite %1")}, {file}};
     case StartOp::RenameToDeleted:
-        return {{CORE_TEXT("core", "Rename the files of segment %1 to .deleted")}, {segment}};
+        return {{TR("Rename the files of segment %1 to .deleted")}, {segment}};
     case StartOp::SnapshotWrite:
-        return {{CORE_TEXT("core", "Write the producer snapshot %1")}, {file}};
+        return {{TR("Write the producer snapshot %1")}, {file}};
     case StartOp::EpochDrop:
-        return {{CORE_TEXT("core", "Remove leader epochs")}};
+        return {{TR("Remove leader epochs")}};
     case StartOp::EpochAdd:
-        return {{CORE_TEXT("core", "Add leader epochs")}};
+        return {{TR("Add leader epochs")}};
     case StartOp::EpochClamp:
-        return {{CORE_TEXT("core", "Move the first leader epoch to the log start offset")}};
+        return {{TR("Move the first leader epoch to the log start offset")}};
     case StartOp::EpochWrite:
     case StartOp::EpochRewrite:
-        return {{CORE_TEXT("core", "Write leader-epoch-checkpoint")}};
+        return {{TR("Write leader-epoch-checkpoint")}};
     case StartOp::Split:
-        return {{CORE_TEXT("core", "Split segment %1")}, {segment}};
+        return {{TR("Split segment %1")}, {segment}};
     case StartOp::StartEmpty:
-        return {{CORE_TEXT("core", "Start an empty log at offset %1")},
-                {arg::offset(action.offset.value_or(Offset{}).value)}};
+        return {{TR("Start an empty log at offset %1")}, {arg::offset(action.offset.value_or(Offset{}).value)}};
     case StartOp::DirOffline:
     case StartOp::AbortStart:
         break;
@@ -176,9 +174,7 @@ void tellOfTheNextStart(RepairOutcome& outcome, const RecoverRequest& request, c
             outcome.omissions.push_back(
                 {{},
                  {},
-                 {{CORE_TEXT(
-                      "core",
-                      "This startup follows a clean shutdown and skips log recovery for %1. It deletes the clean "
+                 {{TR("This startup follows a clean shutdown and skips log recovery for %1. It deletes the clean "
                       "shutdown file, so the subsequent startup recovers the log and truncates it at offset %2.")},
                   {arg::name(escapeName(partition.dir)), arg::offset(lost.from.value)}}});
         }
@@ -226,14 +222,13 @@ Result<RepairOutcome> recoverLogDir(const std::shared_ptr<const Directory>& logD
             outcome.value().omissions.push_back(
                 {{},
                  {},
-                 {{CORE_TEXT("core",
-                             "Startup after a clean shutdown would fail: %1 Startup with log recovery succeeds.")},
+                 {{TR("Startup after a clean shutdown would fail: %1 Startup with log recovery succeeds.")},
                   {arg::text(why)}}});
             return outcome;
         }
     }
-    return refusalOf({offline ? Sentence{CORE_TEXT("core", "Startup would take the log directory offline: %1")}
-                              : Sentence{CORE_TEXT("core", "Startup would fail: %1")},
+    return refusalOf({offline ? Sentence{TR("Startup would take the log directory offline: %1")}
+                              : Sentence{TR("Startup would fail: %1")},
                       {arg::text(why)}});
 }
 

@@ -16,7 +16,7 @@ void dropRepeatsStep(RepairWork& work, Offset base)
     const std::vector<ByteSpan> copies = removableRepeatsIn(log, expectedEndOf(partition, segment), work.run());
     work.stopIfAsked();
     if (copies.empty()) {
-        refuse(sentence(CORE_TEXT("core", "%1 has changed since it was checked."), {arg::path(segment.log.name)}));
+        refuse(sentence(TR("%1 has changed since it was checked."), {arg::path(segment.log.name)}));
     }
 
     GrowingContent kept;
@@ -27,8 +27,8 @@ void dropRepeatsStep(RepairWork& work, Offset base)
         pos = copy.to;
     }
     orThrow(kept.append(log, pos, log.size() - pos));
-    work.write(path, orThrow(kept.finish()), sentence(CORE_TEXT("core", "Remove the repeated batches")),
-               sentence(CORE_TEXT("core", "Each is an exact copy of an earlier batch, which stays.")));
+    work.write(path, orThrow(kept.finish()), sentence(TR("Remove the repeated batches")),
+               sentence(TR("Each is an exact copy of an earlier batch, which stays.")));
 
     // Only positions have changed, so the producer state and the checkpoints stay valid.
     rebuildStep(work, {.segments = {base}, .settings = work.settings()});

@@ -18,14 +18,14 @@ void RotatedRepair::rejoin(Offset base)
     const RotatedSegment& parts = rejoined.parts;
 
     const std::string log = segmentFileName(base, ".log");
-    work_.write(work_.in(log), rejoined.log, sentence(CORE_TEXT("core", "Restore the batches from the rotated copies")),
-                sentence(CORE_TEXT("core", "Log rotation took offsets %1 to %2 out of this file."),
+    work_.write(work_.in(log), rejoined.log, sentence(TR("Restore the batches from the rotated copies")),
+                sentence(TR("Log rotation took offsets %1 to %2 out of this file."),
                          {arg::offset(parts.from.value), arg::offset(parts.to.value - 1)}));
 
     // Once retention has deleted the segment, a copy that stayed would pass for one that is missing from the log.
     for (const std::string& copy : parts.spent) {
-        work_.unlink(work_.in(copy), sentence(CORE_TEXT("core", "Move the file into the backup")),
-                     sentence(CORE_TEXT("core", "All its batches are in %1 again."), {arg::name(log)}));
+        work_.unlink(work_.in(copy), sentence(TR("Move the file into the backup")),
+                     sentence(TR("All its batches are in %1 again."), {arg::name(log)}));
     }
 }
 

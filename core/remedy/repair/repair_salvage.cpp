@@ -97,7 +97,7 @@ public:
         }
         endLoss(partition_.segments.empty() ? Offset{0} : std::max(kept_, lostTo_));
         if (!anyBatch_ && firstChanged_ && !keepsOnlyLogEnd) {
-            refuse({{CORE_TEXT("core", "There are no batches to salvage.")}});
+            refuse({{TR("There are no batches to salvage.")}});
         }
         if (anyBatch_ || keepsOnlyLogEnd) {
             if (const std::set<Offset> written = restoreMarkersStep(work_, request_.witnesses, true);
@@ -125,8 +125,8 @@ private:
             const bool stays = kind != FileKind::Foreign && file.name.state == FileState::Live && file.name.canonical &&
                                (!ofSegment || (file.name.base && partition_.segment(*file.name.base) != nullptr));
             if (!stays && !mayBeCopyOfSegment(partition_, file)) {
-                work_.unlink(work_.in(file.entry.name), {{CORE_TEXT("core", "Remove the file")}},
-                             {{CORE_TEXT("core", "The file does not belong to any segment.")}});
+                work_.unlink(work_.in(file.entry.name), {{TR("Remove the file")}},
+                             {{TR("The file does not belong to any segment.")}});
             }
         }
     }
@@ -141,7 +141,7 @@ private:
         const Result<FileContent> content = openFile(partition_, segment.log.name);
         if (!content) {
             work_.omit(segment.base, segment.log.name,
-                       {{CORE_TEXT("core", "The file cannot be read: %1.")}, {arg::error(content.error())}});
+                       {{TR("The file cannot be read: %1.")}, {arg::error(content.error())}});
             lose(segment.log.size, segment.nextBase.value_or(segment.base));
             dropSegment(segment);
             return;
@@ -224,17 +224,15 @@ private:
         const bool ahead = ahead_.contains(header.pos.value);
         if (ahead) {
             work_.omit(segment_->base, segment_->log.name,
-                       {{CORE_TEXT("core", "The batch at position %1 has offset %2, but lower offsets follow it.")},
+                       {{TR("The batch at position %1 has offset %2, but lower offsets follow it.")},
                         {arg::byte(header.pos.value), arg::offset(header.baseOffset.value)}});
         }
         if (backwards || ahead || inverted || stopsReplay(decoder_, log_->bytes(), header)) {
             if (backwards && !std::exchange(anyBackwards_, true)) {
-                work_.omit(
-                    segment_->base, segment_->log.name,
-                    {{CORE_TEXT("core",
-                                "The batch at position %1 has offset %2, but an offset of at least %3 is expected.")},
-                     {arg::byte(header.pos.value), arg::offset(header.baseOffset.value),
-                      arg::offset((anyBatch_ ? kept_ : segment_->base).value)}});
+                work_.omit(segment_->base, segment_->log.name,
+                           {{TR("The batch at position %1 has offset %2, but an offset of at least %3 is expected.")},
+                            {arg::byte(header.pos.value), arg::offset(header.baseOffset.value),
+                             arg::offset((anyBatch_ ? kept_ : segment_->base).value)}});
             }
             leaveOut(header.size, Offset{0});
             if (backwards && !header.isControl()) {
@@ -338,8 +336,8 @@ private:
             return ByteSpan{};
         }
         work_.omit(segment_->base, segment_->log.name,
-                   sentence(CORE_TEXT("core", "One bit has flipped at position %1, and what it affects is left out. "
-                                              "seglens repair --restore-bits restores the whole batch."),
+                   sentence(TR("One bit has flipped at position %1, and what it affects is left out. "
+                               "seglens repair --restore-bits restores the whole batch."),
                             {arg::byte(static_cast<std::int64_t>(flip->byte))}));
         return ByteSpan{flip->byte, flip->byte + 1};
     }
@@ -446,9 +444,8 @@ private:
     {
         firstChanged_ = std::min(firstChanged_.value_or(segment.base), segment.base);
         for (const char* suffix : {".log", ".index", ".timeindex", ".txnindex"}) {
-            work_.unlinkIfThere(
-                work_.in(segmentFileName(segment.base, suffix)), {{CORE_TEXT("core", "Remove the file")}},
-                {{CORE_TEXT("core", "No batches remain in segment %1.")}, {arg::offset(segment.base.value)}});
+            work_.unlinkIfThere(work_.in(segmentFileName(segment.base, suffix)), {{TR("Remove the file")}},
+                                {{TR("No batches remain in segment %1.")}, {arg::offset(segment.base.value)}});
         }
     }
 
@@ -456,23 +453,22 @@ private:
     {
         const std::string path = work_.in(segment.log.name);
         Text what = removeCorruptDataAction();
-        Text why{{CORE_TEXT("core", "Valid batches before and after the corrupt data keep their offsets.")}};
+        Text why{{TR("Valid batches before and after the corrupt data keep their offsets.")}};
         if (zeroedBaseAt_) {
-            why = sentence(CORE_TEXT("core", "The corrupt data has probably overwritten the base offset of the batch at "
-                                             "position %1 too, and no file shows the right one. Its records get offsets "
-                                             "from 0 on, and an unknown number of earlier records are lost."),
+            why = sentence(TR("The corrupt data has probably overwritten the base offset of the batch at "
+                              "position %1 too, and no file shows the right one. Its records get offsets "
+                              "from 0 on, and an unknown number of earlier records are lost."),
                            {arg::byte(zeroedBaseAt_->value)});
         }
         if (anyBackwards_) {
-            why = sentence(CORE_TEXT(
-                "core", "Where offsets are repeated, the first batch is kept and the later ones are left out."));
+            why = sentence(TR("Where offsets are repeated, the first batch is kept and the later ones are left out."));
         }
         if (unverified_ > 0) {
-            what = sentence(CORE_TEXT("core", "Rewrite the segment with the records that can be decoded"));
-            why = {{CORE_TEXT_N("core", "In corrupt batches, %n records can be decoded. They are unverified: they get a "
-                                        "new, valid checksum, which does not prove that their content is right."),
-                    CORE_TEXT("core", "In a corrupt batch, %n record can be decoded. It is unverified: it gets a new, "
-                                      "valid checksum, which does not prove that its content is right.")},
+            what = sentence(TR("Rewrite the segment with the records that can be decoded"));
+            why = {{TR_N("In corrupt batches, %n records can be decoded. They are unverified: they get a "
+                         "new, valid checksum, which does not prove that their content is right."),
+                    TR("In a corrupt batch, %n record can be decoded. It is unverified: it gets a new, "
+                       "valid checksum, which does not prove that its content is right.")},
                    {},
                    std::exchange(unverified_, 0)};
         }

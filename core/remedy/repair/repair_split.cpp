@@ -45,19 +45,16 @@ void refuseUnfitParts(const PartitionDir& partition, const Segment& segment, con
 {
     for (const LogPart& part : parts) {
         if (part.to - part.from > static_cast<std::uint64_t>(kLargestDistance)) {
-            refuse(
-                {{CORE_TEXT("core",
-                            "The log cannot be split, because no suitable batch starts in the %2 after position %1.")},
-                 {arg::byte(static_cast<std::int64_t>(part.from)),
-                  arg::size(static_cast<std::int64_t>(part.to - part.from))}});
+            refuse({{TR("The log cannot be split, because no suitable batch starts in the %2 after position %1.")},
+                    {arg::byte(static_cast<std::int64_t>(part.from)),
+                     arg::size(static_cast<std::int64_t>(part.to - part.from))}});
         }
         if (part.base != segment.base && segment.nextBase && part.base >= *segment.nextBase) {
-            refuse({{CORE_TEXT("core",
-                               "A new segment would have base offset %1, but the next segment has base offset %2.")},
+            refuse({{TR("A new segment would have base offset %1, but the next segment has base offset %2.")},
                     {arg::offset(part.base.value), arg::offset(segment.nextBase->value)}});
         }
         if (part.base != segment.base && partition.segment(part.base) != nullptr) {
-            refuse({{CORE_TEXT("core", "Segment %1 already exists.")}, {arg::offset(part.base.value)}});
+            refuse({{TR("Segment %1 already exists.")}, {arg::offset(part.base.value)}});
         }
     }
 }
@@ -88,21 +85,18 @@ void splitBySizeStep(RepairWork& work, Offset segment)
     const std::vector<LogPart> parts = partsOf(work, log, segment);
     refuseUnfitParts(partition, source, parts);
     const Text why{
-        {CORE_TEXT("core", "The size of segment %1 is %2, but the broker cannot open segments larger than %3.")},
+        {TR("The size of segment %1 is %2, but the broker cannot open segments larger than %3.")},
         {arg::offset(segment.value), arg::size(static_cast<std::int64_t>(log.size())), arg::size(kLargestDistance)}};
     std::set<Offset> bases;
     for (const LogPart& part : parts) {
         bases.insert(part.base);
         if (part.base != segment) {
-            work.write(
-                work.in(segmentFileName(part.base, ".log")), partOf(log, part.from, part.to - part.from),
-                {{CORE_TEXT("core", "Write the segment that starts at offset %1")}, {arg::offset(part.base.value)}},
-                why);
+            work.write(work.in(segmentFileName(part.base, ".log")), partOf(log, part.from, part.to - part.from),
+                       {{TR("Write the segment that starts at offset %1")}, {arg::offset(part.base.value)}}, why);
         }
     }
-    work.resize(
-        path, parts.front().to,
-        {{CORE_TEXT("core", "Truncate the log to %1")}, {arg::size(static_cast<std::int64_t>(parts.front().to))}}, why);
+    work.resize(path, parts.front().to,
+                {{TR("Truncate the log to %1")}, {arg::size(static_cast<std::int64_t>(parts.front().to))}}, why);
     rebuildParts(work, std::move(bases), segment);
 }
 
@@ -113,15 +107,14 @@ void splitStep(RepairWork& work, Offset segment)
     const Segment& source = requireSegment(partition, segment);
     const RecoveredAlone recovered = recoverAlone(work, segment);
     if (recovered.failure) {
-        refuse(
-            {{CORE_TEXT("core", "The broker would fail to load the partition: %1")}, {arg::text(*recovered.failure)}});
+        refuse({{TR("The broker would fail to load the partition: %1")}, {arg::text(*recovered.failure)}});
     }
     const auto& actions = recovered.start.actions;
     const auto split = std::ranges::find_if(
         actions, [&](const StartAction& action) { return action.op == StartOp::Split && action.segment == segment; });
     if (split == actions.end()) {
-        refuse({{CORE_TEXT("core", "Segment %1 has no offset overflow, so there is nothing to split.")},
-                {arg::offset(segment.value)}});
+        refuse(
+            {{TR("Segment %1 has no offset overflow, so there is nothing to split.")}, {arg::offset(segment.value)}});
     }
     std::uint64_t bytes = 0;
     std::vector<Offset> parts;
@@ -133,22 +126,21 @@ void splitStep(RepairWork& work, Offset segment)
         }
     }
     if (bytes != source.log.size) {
-        refuse({{CORE_TEXT("core", "Segment %1 is corrupt, so a split would lose %2 of it.")},
+        refuse({{TR("Segment %1 is corrupt, so a split would lose %2 of it.")},
                 {arg::offset(segment.value),
                  arg::size(static_cast<std::int64_t>(source.log.size) - static_cast<std::int64_t>(bytes))}});
     }
-    const Text why{{CORE_TEXT("core", "Segment %1 has an offset overflow and is split.")},
-                   {arg::offset(segment.value)}};
+    const Text why{{TR("Segment %1 has an offset overflow and is split.")}, {arg::offset(segment.value)}};
     for (const char* suffix : {".log", ".index", ".timeindex", ".txnindex", ".snapshot"}) {
         const std::string file = segmentFileName(segment, suffix);
         if (!std::ranges::count(parts, segment)) {
-            work.unlinkIfThere(work.in(file), {{CORE_TEXT("core", "Remove the file")}}, why);
+            work.unlinkIfThere(work.in(file), {{TR("Remove the file")}}, why);
         }
     }
     for (const Offset part : parts) {
         const std::string log = segmentFileName(part, ".log");
         work.write(work.in(log), orThrow(recovered.after->open(recovered.in(log))),
-                   {{CORE_TEXT("core", "Write the segment that starts at offset %1")}, {arg::offset(part.value)}}, why);
+                   {{TR("Write the segment that starts at offset %1")}, {arg::offset(part.value)}}, why);
     }
     rebuildParts(work, {parts.begin(), parts.end()}, std::min(segment, parts.empty() ? segment : parts.front()));
 }

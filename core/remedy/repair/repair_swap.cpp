@@ -15,8 +15,8 @@ namespace core {
 namespace {
 
 constexpr Sentence kByRecover{
-    CORE_TEXT("core", "Kafka %1 runs log recovery on swapped-in segments. Use the recover command, which performs log "
-                      "recovery along with the other startup steps.")};
+    TR("Kafka %1 runs log recovery on swapped-in segments. Use the recover command, which performs log "
+       "recovery along with the other startup steps.")};
 
 bool isOfSwap(const StartAction& action)
 {
@@ -47,14 +47,12 @@ void finishSwapStep(RepairWork& work)
         switch (action.op) {
         case StartOp::Unlink:
         case StartOp::SnapshotUnlink:
-            work.unlinkIfThere(work.in(file), {{CORE_TEXT("core", "Remove %1")}, {arg::name(escapeName(file))}},
-                               action.reason);
+            work.unlinkIfThere(work.in(file), {{TR("Remove %1")}, {arg::name(escapeName(file))}}, action.reason);
             break;
         case StartOp::Rename:
             if (work.exists(work.in(file))) {
                 work.rename(work.in(file), work.in(action.to),
-                            {{CORE_TEXT("core", "Rename %1 to %2")},
-                             {arg::name(escapeName(file)), arg::name(escapeName(action.to))}},
+                            {{TR("Rename %1 to %2")}, {arg::name(escapeName(file)), arg::name(escapeName(action.to))}},
                             action.reason);
             }
             break;

@@ -50,8 +50,8 @@ Cut findCut(const RepairWork& work, const Segment& segment, Offset to)
 
 void dropLaterSegments(RepairWork& work, const PartitionDir& partition, Offset to)
 {
-    const Text what = sentence(CORE_TEXT("core", "Remove the file"));
-    const Text why{{CORE_TEXT("core", "All data at or after offset %1 is removed.")}, {arg::offset(to.value)}};
+    const Text what = sentence(TR("Remove the file"));
+    const Text why{{TR("All data at or after offset %1 is removed.")}, {arg::offset(to.value)}};
     for (const Segment& segment : partition.segments) {
         if (segment.base <= to) {
             continue;
@@ -79,10 +79,9 @@ void cutTxnIndex(RepairWork& work, Offset segment, Offset to)
     while (kept < index.slots() && index.at(kept).lastOffset < to) {
         ++kept;
     }
-    work.resize(
-        path, kept * kTxnEntryBytes, {{CORE_TEXT("core", "Truncate the transaction index")}},
-        {{CORE_TEXT("core", "Entries at or after offset %1 belong to transactions that end in the truncated range.")},
-         {arg::offset(to.value)}});
+    work.resize(path, kept * kTxnEntryBytes, {{TR("Truncate the transaction index")}},
+                {{TR("Entries at or after offset %1 belong to transactions that end in the truncated range.")},
+                 {arg::offset(to.value)}});
 }
 
 void cutEpochs(RepairWork& work, Offset end)
@@ -95,8 +94,7 @@ void cutEpochs(RepairWork& work, Offset end)
     const LeaderEpochCheckpoint checkpoint = readLeaderEpochCheckpoint(content.bytes());
     if (checkpoint.fault) {
         work.omit({}, kLeaderEpochFile,
-                  {{CORE_TEXT("core", "leader-epoch-checkpoint is malformed at line %1.")},
-                   {arg::number(checkpoint.fault->line)}});
+                  {{TR("leader-epoch-checkpoint is malformed at line %1.")}, {arg::number(checkpoint.fault->line)}});
         return;
     }
     LeaderEpochs epochs;
@@ -104,9 +102,9 @@ void cutEpochs(RepairWork& work, Offset end)
         epochs.assign(entry.epoch, entry.startOffset);
     }
     if (epochs.cutEnd(end)) {
-        work.write(path, writeLeaderEpochCheckpoint(epochs.entries()), {{CORE_TEXT("core", "Remove leader epochs")}},
-                   {{CORE_TEXT("core", "The log end offset is now %1, and these epochs start at or after it.")},
-                    {arg::offset(end.value)}});
+        work.write(
+            path, writeLeaderEpochCheckpoint(epochs.entries()), {{TR("Remove leader epochs")}},
+            {{TR("The log end offset is now %1, and these epochs start at or after it.")}, {arg::offset(end.value)}});
     }
 }
 
@@ -128,9 +126,8 @@ Offset cutTail(RepairWork& work, const Segment& at, std::uint64_t pos)
     const std::uint64_t size = at.log.size;
     const bool zeros = zeroRunAround(work.open(work.in(at.log.name)), pos, pos, size, work.run()).to == size;
     work.resize(work.in(at.log.name), pos,
-                {{CORE_TEXT("core", "Truncate the log to %1")}, {arg::size(static_cast<std::int64_t>(pos))}},
-                {{CORE_TEXT("core", "No batch can be read at or after position %1.")},
-                 {arg::byte(static_cast<std::int64_t>(pos))}});
+                {{TR("Truncate the log to %1")}, {arg::size(static_cast<std::int64_t>(pos))}},
+                {{TR("No batch can be read at or after position %1.")}, {arg::byte(static_cast<std::int64_t>(pos))}});
     const FileContent log = work.open(work.in(at.log.name));
     Offset end = at.base;
     const Result<WalkSummary> walked = walkLogOnce(log, work.run(), [](const WalkBlock&) { return true; });
@@ -155,9 +152,8 @@ void truncateToMetadataSnapshot(RepairWork& work, const PartitionDir& partition,
     }
     dropLaterSegments(work, partition, snapshot);
     for (const char* suffix : {".log", ".index", ".timeindex"}) {
-        work.write(work.in(segmentFileName(snapshot, suffix)), std::vector<std::byte>(),
-                   {{CORE_TEXT("core", "Create an empty file")}},
-                   {{CORE_TEXT("core", "The log continues after its snapshot.")}});
+        work.write(work.in(segmentFileName(snapshot, suffix)), std::vector<std::byte>(), {{TR("Create an empty file")}},
+                   {{TR("The log continues after its snapshot.")}});
     }
     cutEpochs(work, snapshot);
     work.changedLog();
@@ -171,20 +167,20 @@ void truncateStep(RepairWork& work, Offset to)
     requireNoSwap(partition);
     const std::optional<Offset> start = partition.logStart();
     if (partition.segments.empty() || !start) {
-        refuse({{CORE_TEXT("core", "There is no segment to truncate.")}});
+        refuse({{TR("There is no segment to truncate.")}});
     }
     if (to > Offset{0} && to < partition.segments.front().base && to == coveredBySnapshot(partition)) {
         truncateToMetadataSnapshot(work, partition, to);
         return;
     }
     if (to < *start) {
-        refuse({{CORE_TEXT("core", "The log start offset is %1, so the log cannot be truncated to %2.")},
+        refuse({{TR("The log start offset is %1, so the log cannot be truncated to %2.")},
                 {arg::offset(start->value), arg::offset(to.value)}});
     }
     const Segment& segment = *partition.segmentOf(to);
     const std::optional<Offset> endBefore = glanceLogEnd(partition);
     if (endBefore && to >= *endBefore) {
-        refuse({{CORE_TEXT("core", "The log end offset is %1, so truncating to %2 has no effect.")},
+        refuse({{TR("The log end offset is %1, so truncating to %2 has no effect.")},
                 {arg::offset(endBefore->value), arg::offset(to.value)}});
     }
     const Cut cut = findCut(work, segment, to);
@@ -193,15 +189,14 @@ void truncateStep(RepairWork& work, Offset to)
         bytes += later.base > to ? later.log.size : 0;
     }
     dropLaterSegments(work, partition, to);
-    Text why{{CORE_TEXT("core", "All records at or after offset %1 are removed.")}, {arg::offset(to.value)}};
+    Text why{{TR("All records at or after offset %1 are removed.")}, {arg::offset(to.value)}};
     if (cut.end < to && cut.pos < segment.log.size) {
-        why = {{CORE_TEXT("core", "All records at or after offset %1 are removed, along with the whole batch that "
-                                  "contains this offset. The log end offset becomes %2.")},
+        why = {{TR("All records at or after offset %1 are removed, along with the whole batch that "
+                   "contains this offset. The log end offset becomes %2.")},
                {arg::offset(to.value), arg::offset(cut.end.value)}};
     }
     work.resize(work.in(segment.log.name), cut.pos,
-                {{CORE_TEXT("core", "Truncate the log to %1")}, {arg::size(static_cast<std::int64_t>(cut.pos))}},
-                std::move(why));
+                {{TR("Truncate the log to %1")}, {arg::size(static_cast<std::int64_t>(cut.pos))}}, std::move(why));
     const Offset end = std::min(to, cut.end);
     work.lose({end, std::max(end, endBefore.value_or(end)), bytes});
     stateCutOffTransactionsStep(work);

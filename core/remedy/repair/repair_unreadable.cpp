@@ -26,8 +26,7 @@ void readUntilFailure(const FileContent& file, const RunContext& context)
 
 void removeUnreadableFile(RepairWork& work, const std::string& file)
 {
-    work.unlink(work.in(file), sentence(CORE_TEXT("core", "Remove the file")),
-                sentence(CORE_TEXT("core", "The disk fails to read it.")));
+    work.unlink(work.in(file), sentence(TR("Remove the file")), sentence(TR("The disk fails to read it.")));
 }
 
 void announceUnreadable(RepairWork& work, const DamagedRange& range, const PartitionDir& partition,
@@ -40,8 +39,8 @@ void announceUnreadable(RepairWork& work, const DamagedRange& range, const Parti
     }
     if (isOpenEnded) {
         work.omit(segment.base, segment.log.name,
-                  sentence(CORE_TEXT("core", "The disk fails to read the end of the log, so the copy lacks any records "
-                                             "from offset %1 on. They may have been acknowledged."),
+                  sentence(TR("The disk fails to read the end of the log, so the copy lacks any records "
+                              "from offset %1 on. They may have been acknowledged."),
                            {arg::offset(offsets.from.value)}));
     }
 }
@@ -94,15 +93,15 @@ void keepReadableBatches(RepairWork& work, const PartitionDir& partition, const 
         return;
     }
 
-    const char* why = CORE_TEXT("core", "The other batches keep their offsets.");
+    const char* why = TR("The other batches keep their offsets.");
     if (endsInBrokenBatch) {
-        why = CORE_TEXT("core", "The copy ends in an incomplete batch, so that seglens check finds the loss there.");
+        why = TR("The copy ends in an incomplete batch, so that seglens check finds the loss there.");
     } else if (broken == BrokenBatches::Keep) {
-        why = CORE_TEXT("core", "Their readable parts stay, since a gap would look like compaction. "
-                                "Run seglens check on the copy to repair that.");
+        why = TR("Their readable parts stay, since a gap would look like compaction. "
+                 "Run seglens check on the copy to repair that.");
     }
     work.write(work.in(segment.log.name), orThrow(kept.finish()),
-               sentence(CORE_TEXT("core", "Leave out the batches that the disk fails to read")), sentence(why));
+               sentence(TR("Leave out the batches that the disk fails to read")), sentence(why));
 }
 
 } // namespace
@@ -162,13 +161,13 @@ std::optional<Offset> leaveOutUnreadableStep(RepairWork& work, const std::set<st
                 indexes.segments.insert(segment->base);
             }
         } else if (segment != nullptr && isIndex && !keepsWitnesses) {
-            work.unlink(work.in(file.name), sentence(CORE_TEXT("core", "Rebuild the index from the log")),
-                        sentence(CORE_TEXT("core", "The disk fails to read it.")));
+            work.unlink(work.in(file.name), sentence(TR("Rebuild the index from the log")),
+                        sentence(TR("The disk fails to read it.")));
             indexes.segments.insert(segment->base);
         } else {
             removeUnreadableFile(work, file.name);
             work.omit(name.base, file.name,
-                      sentence(CORE_TEXT("core", "The disk fails to read this file. Run seglens check on the copy.")));
+                      sentence(TR("The disk fails to read this file. Run seglens check on the copy.")));
         }
     }
 

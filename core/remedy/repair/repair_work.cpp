@@ -172,8 +172,7 @@ void RepairWork::addReason(const std::string& path, const Text& more)
 {
     const auto first = std::ranges::find(outcome_.notes, path, &RepairNote::path);
     if (first != outcome_.notes.end()) {
-        first->why =
-            first->why.empty() ? more : sentence(CORE_TEXT("core", "%1 %2"), {arg::text(first->why), arg::text(more)});
+        first->why = first->why.empty() ? more : sentence(TR("%1 %2"), {arg::text(first->why), arg::text(more)});
         first->copiedFrom.clear();
     }
 }
@@ -215,7 +214,7 @@ const Segment& requireSegment(const PartitionDir& partition, Offset base)
 {
     const Segment* const segment = partition.segment(base);
     if (segment == nullptr) {
-        refuse(sentence(CORE_TEXT("core", "There is no segment %1."), {arg::offset(base.value)}));
+        refuse(sentence(TR("There is no segment %1."), {arg::offset(base.value)}));
     }
     return *segment;
 }
@@ -224,8 +223,8 @@ void requireNoSwap(const PartitionDir& partition)
 {
     for (const NamedFile& file : partition.files) {
         if (file.name.state == FileState::Swap || file.name.state == FileState::Cleaned) {
-            refuse({{CORE_TEXT("core", "%1 is left over from an interrupted compaction or split, which startup must "
-                                       "complete or roll back first.")},
+            refuse({{TR("%1 is left over from an interrupted compaction or split, which startup must "
+                        "complete or roll back first.")},
                     {arg::name(escapeName(file.entry.name))}});
         }
     }

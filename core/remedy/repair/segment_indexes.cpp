@@ -13,30 +13,23 @@ namespace core {
 namespace {
 
 constexpr IndexKindInfo kIndexKindInfos[] = {
-    {IndexKind::OffsetIndex, ".index", kOffsetEntryBytes, {CORE_TEXT("core", "Rebuild the offset index from the log")}},
-    {IndexKind::TimeIndex, ".timeindex", kTimeEntryBytes, {CORE_TEXT("core", "Rebuild the time index from the log")}},
-    {IndexKind::TxnIndex,
-     ".txnindex",
-     kTxnEntryBytes,
-     {CORE_TEXT("core", "Rebuild the transaction index from the log")}},
-    {IndexKind::Snapshot, ".snapshot", 1, {CORE_TEXT("core", "Rebuild the producer snapshot from the log")}},
+    {IndexKind::OffsetIndex, ".index", kOffsetEntryBytes, {TR("Rebuild the offset index from the log")}},
+    {IndexKind::TimeIndex, ".timeindex", kTimeEntryBytes, {TR("Rebuild the time index from the log")}},
+    {IndexKind::TxnIndex, ".txnindex", kTxnEntryBytes, {TR("Rebuild the transaction index from the log")}},
+    {IndexKind::Snapshot, ".snapshot", 1, {TR("Rebuild the producer snapshot from the log")}},
 };
 
-constexpr Sentence kUnreadable{CORE_TEXT("core", "The file cannot be read: %1.")};
-constexpr Sentence kChanged{CORE_TEXT("core", "The log changed while it was being read.")};
-constexpr Sentence kTooLarge{CORE_TEXT("core", "The log file size is %1, more than the broker can open.")};
-constexpr Sentence kDamage{
-    CORE_TEXT("core", "The log is corrupt at position %1. Rebuilt indexes would not cover the data after it.")};
-constexpr Sentence kOverflow{
-    CORE_TEXT("core", "The batch at position %1 has an offset outside the range of this segment.")};
-constexpr Sentence kBackwards{
-    CORE_TEXT("core", "Offsets go backwards at position %1, which an index cannot represent.")};
-constexpr Sentence kFull{CORE_TEXT(
-    "core", "The index fills up at position %1: segment.index.bytes is %2, which is too small for this log.")};
-constexpr Sentence kSurplus{CORE_TEXT("core", "The file size is not a multiple of %1 bytes.")};
-constexpr Sentence kZeroTail{CORE_TEXT_N("core", "The file ends with %n empty entries."),
-                             "The file ends with %n empty entry."};
-constexpr Sentence kOtherEntries{CORE_TEXT("core", "The existing file has different entries.")};
+constexpr Sentence kUnreadable{TR("The file cannot be read: %1.")};
+constexpr Sentence kChanged{TR("The log changed while it was being read.")};
+constexpr Sentence kTooLarge{TR("The log file size is %1, more than the broker can open.")};
+constexpr Sentence kDamage{TR("The log is corrupt at position %1. Rebuilt indexes would not cover the data after it.")};
+constexpr Sentence kOverflow{TR("The batch at position %1 has an offset outside the range of this segment.")};
+constexpr Sentence kBackwards{TR("Offsets go backwards at position %1, which an index cannot represent.")};
+constexpr Sentence kFull{
+    TR("The index fills up at position %1: segment.index.bytes is %2, which is too small for this log.")};
+constexpr Sentence kSurplus{TR("The file size is not a multiple of %1 bytes.")};
+constexpr Sentence kZeroTail{TR_N("The file ends with %n empty entries."), "The file ends with %n empty entry."};
+constexpr Sentence kOtherEntries{TR("The existing file has different entries.")};
 
 /// Whether zeros alone stand from `pos` to the end of a log, which may be 2 GiB of them.
 bool zerosFrom(const FileContent& log, std::uint64_t pos, const RunContext& context)

@@ -158,15 +158,15 @@ EpochEntries earliestCandidate(const RepairWork& work, const PartitionDir& parti
 
 [[noreturn]] void refuseUnprovenUploads(Offset last)
 {
-    refuse(sentence(CORE_TEXT("core", "The files do not show that the broker can read the offsets up to %1 from "
-                                      "tiered storage."),
+    refuse(sentence(TR("The files do not show that the broker can read the offsets up to %1 from "
+                       "tiered storage."),
                     {arg::offset(last.value)}));
 }
 
 Text whyLocalLogBeginsAt(Offset localStart)
 {
-    return sentence(CORE_TEXT("core", "The offsets below %1 are in tiered storage. The broker reads from tiered "
-                                      "storage only for offsets before its first local segment."),
+    return sentence(TR("The offsets below %1 are in tiered storage. The broker reads from tiered "
+                       "storage only for offsets before its first local segment."),
                     {arg::offset(localStart.value)});
 }
 
@@ -198,9 +198,9 @@ std::vector<EpochEntry> withTieredEpochs(const RepairWork& work, const Partition
     if (candidates.logStart() >= partition.segments.front().base) {
         return local;
     }
-    refuse(sentence(CORE_TEXT("core", "Offsets %1 to %2 of %3 are in tiered storage, and no file here has their leader "
-                                      "epochs. Without the epochs, the broker deletes the remote segments. Also pass a "
-                                      "log directory that contains another replica or __remote_log_metadata."),
+    refuse(sentence(TR("Offsets %1 to %2 of %3 are in tiered storage, and no file here has their leader "
+                       "epochs. Without the epochs, the broker deletes the remote segments. Also pass a "
+                       "log directory that contains another replica or __remote_log_metadata."),
                     {arg::offset(candidates.logStart().value), arg::offset(partition.segments.front().base.value - 1),
                      arg::path(partition.dir)}));
 }
@@ -219,7 +219,7 @@ void dropUploadedStep(RepairWork& work, Offset last)
     const Text why = whyLocalLogBeginsAt(firstKept->base);
     for (const NamedFile& file : partition.files) {
         if (file.name.base && *file.name.base < firstKept->base && file.name.state == FileState::Live) {
-            work.unlink(work.in(file.entry.name), sentence(CORE_TEXT("core", "Move the file into the backup")), why);
+            work.unlink(work.in(file.entry.name), sentence(TR("Move the file into the backup")), why);
         }
     }
 }
@@ -230,24 +230,22 @@ void relyOnTieredStorageStep(RepairWork& work, Offset localStart)
     if (tieredEndOf(work.partition(), uploads, work.run()) < localStart) {
         refuseUnprovenUploads(localStart + -1);
     }
-    work.omit(/*segment=*/{}, /*file=*/{},
-              sentence(CORE_TEXT("core", "%1 %2"),
-                       {arg::text(whyLocalLogBeginsAt(localStart)), arg::text(remoteSegmentsWereNotRead())}));
+    work.omit(
+        /*segment=*/{}, /*file=*/{},
+        sentence(TR("%1 %2"), {arg::text(whyLocalLogBeginsAt(localStart)), arg::text(remoteSegmentsWereNotRead())}));
 }
 
 Text remoteSegmentsWereNotRead()
 {
-    return sentence(
-        CORE_TEXT("core", "Seglens has not read the remote segments. Undo works only until the broker writes to the "
-                          "partition, so keep a copy of the partition until a consumer has read these offsets."));
+    return sentence(TR("Seglens has not read the remote segments. Undo works only until the broker writes to the "
+                       "partition, so keep a copy of the partition until a consumer has read these offsets."));
 }
 
 Text whyTieredOffsetsStay(const std::string& dir, const OffsetSet& offsets)
 {
     return sentence(
-        CORE_TEXT("core",
-                  "Tiered storage has %2 of %1, so the repair does not accept their loss. The files provided are not "
-                  "enough for a repair. Pass another replica or the downloaded remote segment with --replica."),
+        TR("Tiered storage has %2 of %1, so the repair does not accept their loss. The files provided are not "
+           "enough for a repair. Pass another replica or the downloaded remote segment with --replica."),
         {arg::path(dir), arg::text(offsetsPhrase(offsets))});
 }
 

@@ -21,7 +21,7 @@ namespace {
 void requireNoLinksIn(const std::string& dir)
 {
     if (const std::vector<std::string> links = sys::linksIn(dir); !links.empty()) {
-        refuse(sentence(CORE_TEXT("core", "%1 is a link, and not a copy from seglens rescue."),
+        refuse(sentence(TR("%1 is a link, and not a copy from seglens rescue."),
                         {arg::path(joinPath(dir, links.front()))}));
     }
 }
@@ -202,8 +202,8 @@ private:
         }
         // A log dir that the user has not named gets no new directory, because the broker may be leaving that disk.
         if (home.empty() || !hasPartition(home)) {
-            refuse(sentence(CORE_TEXT("core", "%1 was in the log directory %2. Name that one too, or create the empty "
-                                              "directory %1 in the one that takes its place."),
+            refuse(sentence(TR("%1 was in the log directory %2. Name that one too, or create the empty "
+                               "directory %1 in the one that takes its place."),
                             {arg::path(partition), arg::path(home)}));
         }
         return home;

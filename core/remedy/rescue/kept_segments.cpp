@@ -34,7 +34,7 @@ bool updateCopyOfSegment(const OpenFile& source, const std::string& path, std::u
     content.expectScan();
     for (std::uint64_t pos = from; pos < content.size(); pos += kBlockBytes) {
         if (context.stopRequested()) {
-            throw makeError(Errc::Cancelled, CORE_TEXT("core", "the copy was cancelled"));
+            throw makeError(Errc::Cancelled, TR("the copy was cancelled"));
         }
         const Bytes mapped = content.bytes(pos, kBlockBytes);
         std::vector<std::byte> block(mapped.begin(), mapped.end());
@@ -169,7 +169,7 @@ void KeptSegments::requireRoom(const RescueFolder& folder) const
 
     const std::optional<std::uint64_t> free = freeBytesAt(existingPart(folder.path()));
     if (missing > 0 && free && *free < missing + kSpareBytes) {
-        throw makeError(Errc::Refused, CORE_TEXT("core", "%1 has %2 free, but the copies need %3"),
+        throw makeError(Errc::Refused, TR("%1 has %2 free, but the copies need %3"),
                         {arg::path(folder.path()), arg::fileSize(*free), arg::fileSize(missing + kSpareBytes)});
     }
 }

@@ -20,24 +20,24 @@ void awaitLastCopy(RescueFolder& folder, const RunContext& context, const std::f
     const TextArg path = arg::path(folder.path());
     const std::string process = folder.read(RescueFolder::kProcess);
     if (process.empty()) {
-        refuse(sentence(CORE_TEXT("core", "%1 has no copies from seglens rescue."), {path}));
+        refuse(sentence(TR("%1 has no copies from seglens rescue."), {path}));
     }
     if (isProcessRunning(process)) {
-        refuse(sentence(CORE_TEXT("core", "The broker still runs. Stop it once seglens rescue says that you can.")));
+        refuse(sentence(TR("The broker still runs. Stop it once seglens rescue says that you can.")));
     }
 
     if (!folder.tryLock()) {
-        say(sentence(CORE_TEXT("core", "Waiting for the last copy. If that takes long, make room in %1."), {path}));
+        say(sentence(TR("Waiting for the last copy. If that takes long, make room in %1."), {path}));
         constexpr int kPauseMs = 50;
         while (!folder.tryLock()) {
             if (context.stopRequested()) {
-                throw makeError(Errc::Cancelled, CORE_TEXT("core", "the copy was cancelled"));
+                throw makeError(Errc::Cancelled, TR("the copy was cancelled"));
             }
             sys::pause(kPauseMs);
         }
     }
     if (!statusOf(folder.pathOf(RescueFolder::kComplete))) {
-        say(sentence(CORE_TEXT("core", "The rescue ended before the broker, so the copies may be incomplete.")));
+        say(sentence(TR("The rescue ended before the broker, so the copies may be incomplete.")));
     }
 }
 
@@ -46,7 +46,7 @@ void requireSameNode(const RescueFolder& folder, const std::string& logDir)
     const std::string rescued = folder.read(RescueFolder::kNode);
     const std::string given = nodeOfLogDir(logDir);
     if (!rescued.empty() && !given.empty() && rescued != given) {
-        refuse(sentence(CORE_TEXT("core", "The copies in %1 are from another broker than that of %2."),
+        refuse(sentence(TR("The copies in %1 are from another broker than that of %2."),
                         {arg::path(folder.path()), arg::path(logDir)}));
     }
 }
@@ -131,8 +131,8 @@ private:
     void write(const std::string& name, const RescuedFile& copy)
     {
         work_.write(work_.in(name), orThrow(openFile(*copy.dir, copy.entry.name)),
-                    sentence(CORE_TEXT("core", "Put the rescued file back")),
-                    sentence(CORE_TEXT("core", "It was deleted while the broker was running.")));
+                    sentence(TR("Put the rescued file back")),
+                    sentence(TR("It was deleted while the broker was running.")));
         orThrow(work_.overlay()->setTime(work_.in(name), copy.entry.mtimeMs));
     }
 
@@ -177,8 +177,8 @@ private:
     [[noreturn]] void refuseCopy(const RescuedFile& copy) const
     {
         const std::string path = copy.entry.name.empty() ? copy.dir->dir : joinPath(copy.dir->dir, copy.entry.name);
-        refuse(sentence(CORE_TEXT("core", "%1 does not fit the records that %2 has now. The broker may have started "
-                                          "since the rescue. To put the others back, move that copy elsewhere."),
+        refuse(sentence(TR("%1 does not fit the records that %2 has now. The broker may have started "
+                           "since the rescue. To put the others back, move that copy elsewhere."),
                         {arg::path(copy.dir->directory->displayPath(path)), arg::path(work_.dir())}));
     }
 

@@ -21,16 +21,16 @@ OtherProcess visibleBrokerOf(const std::vector<std::string>& logDirs)
         }
         if (broker) {
             throw makeError(Errc::Refused,
-                            CORE_TEXT("core", "the broker has user ID %1 and group ID %2, and this command has %3 and "
-                                              "%4, so it cannot see the broker's open files. Run it with the broker's "
-                                              "user and group, or as root on the host"),
+                            TR("the broker has user ID %1 and group ID %2, and this command has %3 and "
+                               "%4, so it cannot see the broker's open files. Run it with the broker's "
+                               "user and group, or as root on the host"),
                             {arg::number(broker->uid), arg::number(broker->gid), arg::number(sys::userId()),
                              arg::number(sys::groupId())});
         }
     }
     throw makeError(Errc::Refused,
-                    CORE_TEXT("core", "this user sees no process that has %1 locked. If the broker still runs, run "
-                                      "this command on its host, with its user and group or as root"),
+                    TR("this user sees no process that has %1 locked. If the broker still runs, run "
+                       "this command on its host, with its user and group or as root"),
                     {arg::path(logDirs.front())});
 }
 
@@ -64,7 +64,7 @@ public:
     {
         segments_.look();
         if (segments_.deletedCount() == 0) {
-            say_(sentence(CORE_TEXT("core", "The broker has no deleted segment open, so there is nothing to rescue.")));
+            say_(sentence(TR("The broker has no deleted segment open, so there is nothing to rescue.")));
             return;
         }
         segments_.requireRoom(folder_);
@@ -75,10 +75,10 @@ public:
             sys::pause(kPauseMs);
         }
         say_(sentence(segments_.incomplete().empty()
-                          ? CORE_TEXT("core", "The broker has ended, and the copies in %1 are complete. Before it "
-                                              "starts again, repeat this command with --put-back.")
-                          : CORE_TEXT("core", "The broker has ended, and the copies in %1 have all that the disk could "
-                                              "read. Before it starts again, repeat this command with --put-back."),
+                          ? TR("The broker has ended, and the copies in %1 are complete. Before it "
+                               "starts again, repeat this command with --put-back.")
+                          : TR("The broker has ended, and the copies in %1 have all that the disk could "
+                               "read. Before it starts again, repeat this command with --put-back."),
                       {arg::path(folder_.path())}));
     }
 
@@ -89,8 +89,8 @@ private:
         std::string process = folder.read(RescueFolder::kProcess);
         if (!process.empty() && !isProcessRunning(process)) {
             throw makeError(Errc::Refused,
-                            CORE_TEXT("core", "%1 has the copies from a broker that has ended. Add --put-back to put "
-                                              "those back, or name another folder for a new rescue"),
+                            TR("%1 has the copies from a broker that has ended. Add --put-back to put "
+                               "those back, or name another folder for a new rescue"),
                             {arg::path(folder.path())});
         }
         return process;
@@ -104,8 +104,8 @@ private:
         folder_.makeDirectory("");
         if (!folder_.tryLock()) {
             throw makeError(Errc::Refused,
-                            CORE_TEXT("core", "another rescue is copying into %1. To see how far it is, end that "
-                                              "process and repeat this command"),
+                            TR("another rescue is copying into %1. To see how far it is, end that "
+                               "process and repeat this command"),
                             {arg::path(folder_.path())});
         }
         folder_.write(RescueFolder::kProcess, broker_.identity);
@@ -116,14 +116,14 @@ private:
     bool copyOrTellWhyNot()
     {
         if (context_.stopRequested()) {
-            throw makeError(Errc::Cancelled, CORE_TEXT("core", "the copy was cancelled"));
+            throw makeError(Errc::Cancelled, TR("the copy was cancelled"));
         }
         try {
             return copy();
         } catch (const Error& error) {
             if (!hasFailed_ && error.code != Errc::Cancelled) {
-                say_(sentence(CORE_TEXT("core", "Do not stop the broker or this command: %1. The command keeps the "
-                                                "files open, and tries again."),
+                say_(sentence(TR("Do not stop the broker or this command: %1. The command keeps the "
+                                 "files open, and tries again."),
                               {arg::error(error)}));
             }
             hasFailed_ = true;
@@ -163,8 +163,8 @@ private:
     {
         for (const std::string& copy : segments_.incomplete()) {
             if (toldIncomplete_.insert(copy).second) {
-                say_(sentence(CORE_TEXT("core", "The disk could not read all of %1, so its copy has zeros there. The "
-                                                "check after --put-back names the records that this costs."),
+                say_(sentence(TR("The disk could not read all of %1, so its copy has zeros there. The "
+                                 "check after --put-back names the records that this costs."),
                               {arg::path(copy)}));
             }
         }
@@ -172,16 +172,16 @@ private:
 
     void announce() const
     {
-        say_({{CORE_TEXT_N("core", "Copied %n deleted segments (%1) to %2."), "Copied %n deleted segment (%1) to %2."},
+        say_({{TR_N("Copied %n deleted segments (%1) to %2."), "Copied %n deleted segment (%1) to %2."},
               {arg::fileSize(segments_.deletedBytes()), arg::path(folder_.path())},
               static_cast<std::int64_t>(segments_.deletedCount())});
         say_(sentence(broker_.endsThisProcess
-                          ? CORE_TEXT("core", "Do not stop the broker yet: this command runs in its container or "
-                                              "service, and would end with it. Repeat it on the host. If you cannot, "
-                                              "stop all producers and wait a few seconds before you stop the broker.")
-                          : CORE_TEXT("core", "You can stop the broker now, from another terminal. Leave this command "
-                                              "running: it copies new records and later deletions until the broker "
-                                              "has ended.")));
+                          ? TR("Do not stop the broker yet: this command runs in its container or "
+                               "service, and would end with it. Repeat it on the host. If you cannot, "
+                               "stop all producers and wait a few seconds before you stop the broker.")
+                          : TR("You can stop the broker now, from another terminal. Leave this command "
+                               "running: it copies new records and later deletions until the broker "
+                               "has ended.")));
     }
 
     const RunContext& context_;
@@ -205,7 +205,7 @@ Status rescueSegments(const RescueRequest& request, const RunContext& context,
         RescueRun(request, context, say).run();
         return Done{};
     } catch (const Error& error) {
-        return makeError(error.code, CORE_TEXT("core", "do not stop the broker yet: %1"), {arg::error(error)});
+        return makeError(error.code, TR("do not stop the broker yet: %1"), {arg::error(error)});
     }
 }
 

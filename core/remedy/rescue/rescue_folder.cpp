@@ -17,7 +17,7 @@ RescueFolder::RescueFolder(std::string path, const std::string& logDir)
     const std::optional<PathStatus> folder = linkStatusOf(path_);
     const std::uint32_t brokersUser = statusOf(logDir).value_or(PathStatus()).uid;
     if (folder && folder->uid != sys::userId() && folder->uid != 0 && folder->uid != brokersUser) {
-        throw makeError(Errc::Refused, CORE_TEXT("core", "%1 belongs to another user"), {arg::path(path_)});
+        throw makeError(Errc::Refused, TR("%1 belongs to another user"), {arg::path(path_)});
     }
 }
 

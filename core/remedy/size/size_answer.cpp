@@ -36,17 +36,17 @@ TextArg bytesPhrase(double share)
     };
     constexpr double kNearEnough = 0.015;
     constexpr auto kFractions = std::to_array<Fraction>({
-        {1.0 / 5, CORE_TEXT("core", "a fifth of the bytes")},
-        {1.0 / 4, CORE_TEXT("core", "a quarter of the bytes")},
-        {1.0 / 3, CORE_TEXT("core", "a third of the bytes")},
-        {1.0 / 2, CORE_TEXT("core", "half of the bytes")},
+        {1.0 / 5, TR("a fifth of the bytes")},
+        {1.0 / 4, TR("a quarter of the bytes")},
+        {1.0 / 3, TR("a third of the bytes")},
+        {1.0 / 2, TR("half of the bytes")},
     });
     for (const Fraction& fraction : kFractions) {
         if (std::abs(share - fraction.share) <= kNearEnough) {
             return arg::text(sentence(fraction.words));
         }
     }
-    return arg::text(sentence(CORE_TEXT("core", "%1 % of the bytes"), {arg::number(std::llround(100 * share))}));
+    return arg::text(sentence(TR("%1 % of the bytes"), {arg::number(std::llround(100 * share))}));
 }
 
 /// The first of the usual causes that applies. Values are expected to be the largest part.
@@ -60,17 +60,17 @@ Text causeClause(const SizeProfile& profile)
     const double schemaShare =
         shareOfBytes(profile.connectSchemaBytes(), profile.parts.total() - profile.parts.indexes);
     if (schemaShare >= kDominantSchemaShare && !profile.isCompressed()) {
-        return sentence(CORE_TEXT("core", "the schema that Kafka Connect repeats in every record takes %1"),
+        return sentence(TR("the schema that Kafka Connect repeats in every record takes %1"),
                         {bytesPhrase(schemaShare)});
     }
     if (profile.large) {
-        return {{CORE_TEXT_N("core", "%n records hold %1"), "%n record holds %1"},
+        return {{TR_N("%n records hold %1"), "%n record holds %1"},
                 {bytesPhrase(shareOfBytes(profile.large->tally.bytes, all.bytes))},
                 static_cast<std::int64_t>(profile.large->tally.records)};
     }
     const double keyShare = profile.topKeys.empty() ? 0 : shareOfBytes(profile.topKeys.front().bytes, all.bytes);
     if (keyShare >= kDominantKeyShare && profile.distinctKeys >= kManyKeys) {
-        return sentence(CORE_TEXT("core", "one key holds %1"), {bytesPhrase(keyShare)});
+        return sentence(TR("one key holds %1"), {bytesPhrase(keyShare)});
     }
 
     struct Part {
@@ -79,9 +79,9 @@ Text causeClause(const SizeProfile& profile)
     };
     const SizeParts& parts = profile.parts;
     const std::array<Part, 3> candidates = {{
-        {parts.keys, CORE_TEXT("core", "keys take %1")},
-        {parts.headers, CORE_TEXT("core", "headers take %1")},
-        {parts.overhead, CORE_TEXT("core", "batch overhead takes %1")},
+        {parts.keys, TR("keys take %1")},
+        {parts.headers, TR("headers take %1")},
+        {parts.overhead, TR("batch overhead takes %1")},
     }};
     const Part& largest = *std::ranges::max_element(candidates, {}, &Part::bytes);
     if (largest.bytes <= parts.values) {

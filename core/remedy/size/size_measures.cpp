@@ -55,8 +55,7 @@ SizeMeasure measureFromAdvice(SizeMeasure::Kind kind, const SettingAdvice& advic
 
 Text whereToSet(const SettingAdvice& advice)
 {
-    return sentence(advice.scope == std::string_view("topic") ? CORE_TEXT("core", "Topic setting:")
-                                                              : CORE_TEXT("core", "Producer setting:"));
+    return sentence(advice.scope == std::string_view("topic") ? TR("Topic setting:") : TR("Producer setting:"));
 }
 
 std::optional<SizeMeasure> compressionMeasure(const SizeProfile& profile, const TopicAdvice& advice)
@@ -70,8 +69,8 @@ std::optional<SizeMeasure> compressionMeasure(const SizeProfile& profile, const 
     // Batches of one small record grow when they are compressed.
     const bool turnsItOff = codec->value == "none" || codec->value == "uncompressed";
     measure.codec = turnsItOff ? "" : codec->value;
-    measure.title = turnsItOff ? sentence(CORE_TEXT("core", "Turn compression off"))
-                               : sentence(CORE_TEXT("core", "Compress with %1"), {arg::name(codec->value)});
+    measure.title =
+        turnsItOff ? sentence(TR("Turn compression off")) : sentence(TR("Compress with %1"), {arg::name(codec->value)});
 
     const TextArg sampled = arg::count(std::min(advice.sample.batches, static_cast<std::int64_t>(profile.dataBatches)));
     const TextArg batches = arg::count(static_cast<std::int64_t>(profile.dataBatches));
@@ -79,11 +78,10 @@ std::optional<SizeMeasure> compressionMeasure(const SizeProfile& profile, const 
     // lz4 takes the least CPU, so it is the usual alternative.
     if (!turnsItOff && codec->value != "lz4" && withLz4 < codec->before) {
         measure.explanation.push_back(
-            sentence(CORE_TEXT("core", "Estimated from %1 of %2 batches. With lz4 the size would be %3."),
+            sentence(TR("Estimated from %1 of %2 batches. With lz4 the size would be %3."),
                      {sampled, batches, arg::fileSize(readablePartOf(withLz4, *codec, profile))}));
     } else {
-        measure.explanation.push_back(
-            sentence(CORE_TEXT("core", "Estimated from %1 of %2 batches."), {sampled, batches}));
+        measure.explanation.push_back(sentence(TR("Estimated from %1 of %2 batches."), {sampled, batches}));
     }
     measure.explanation.push_back(whereToSet(*codec));
     return measure;
@@ -96,9 +94,9 @@ std::optional<SizeMeasure> batchingMeasure(const SizeProfile& profile, const Top
         return std::nullopt;
     }
     SizeMeasure measure = measureFromAdvice(SizeMeasure::Kind::Batching, *linger, profile);
-    measure.title = sentence(CORE_TEXT("core", "Send larger batches"));
-    measure.explanation = {sentence(CORE_TEXT("core", "If producers send asynchronously, the %1 sampled batches could "
-                                                      "be combined into %2. Latency would rise by up to %3."),
+    measure.title = sentence(TR("Send larger batches"));
+    measure.explanation = {sentence(TR("If producers send asynchronously, the %1 sampled batches could "
+                                       "be combined into %2. Latency would rise by up to %3."),
                                     {arg::count(advice.sample.batches), arg::count(advice.sample.mergedBatches),
                                      arg::duration(kSampledLingerMs)}),
                            whereToSet(*linger)};
@@ -115,13 +113,12 @@ std::optional<SizeMeasure> compactionMeasure(const SizeProfile& profile, const C
     const std::uint64_t before = readableLogBytes(profile);
     return SizeMeasure{
         .kind = SizeMeasure::Kind::Compaction,
-        .title = sentence(CORE_TEXT("core", "Compact sooner")),
+        .title = sentence(TR("Compact sooner")),
         .bytesBefore = before,
         .bytesAfter = before - std::min(before, forecast->total.bytes - forecast->total.bytesAfter),
         .explanation = {
             cleanerPassText(*forecast),
-            sentence(CORE_TEXT(
-                "core", "A lower segment.ms or min.cleanable.dirty.ratio lets the log cleaner remove them sooner."))}};
+            sentence(TR("A lower segment.ms or min.cleanable.dirty.ratio lets the log cleaner remove them sooner."))}};
 }
 
 std::optional<SizeMeasure> connectSchemaMeasure(const SizeProfile& profile)
@@ -134,13 +131,12 @@ std::optional<SizeMeasure> connectSchemaMeasure(const SizeProfile& profile)
     // The keys stay as they are: other bytes would send them to other partitions, and compaction would keep both.
     return SizeMeasure{
         .kind = SizeMeasure::Kind::ConnectSchema,
-        .title = sentence(CORE_TEXT("core", "Leave out Kafka Connect's schema")),
+        .title = sentence(TR("Leave out Kafka Connect's schema")),
         .bytesBefore = before,
         .bytesAfter = before - std::min(before, profile.connectValueSchemaBytes),
-        .explanation = {sentence(CORE_TEXT("core",
-                                           "JsonConverter repeats the schema in every value. Consumers then get "
-                                           "the payload alone, so first check that none needs the schema.")),
-                        sentence(CORE_TEXT("core", "Connector setting:"))},
+        .explanation = {sentence(TR("JsonConverter repeats the schema in every value. Consumers then get "
+                                    "the payload alone, so first check that none needs the schema.")),
+                        sentence(TR("Connector setting:"))},
         .setting = "value.converter.schemas.enable=false"};
 }
 
@@ -157,18 +153,17 @@ std::optional<SizeMeasure> fieldMeasure(const SizeProfile& profile)
         return std::nullopt;
     }
 
-    const Text fills = {{CORE_TEXT_N("core", "This field takes up %1 % of the %n large records."),
-                         "This field takes up %1 % of the %n large record."},
-                        {arg::number(std::llround(100 * field.share))},
-                        static_cast<std::int64_t>(large.records)};
+    const Text fills = {
+        {TR_N("This field takes up %1 % of the %n large records."), "This field takes up %1 % of the %n large record."},
+        {arg::number(std::llround(100 * field.share))},
+        static_cast<std::int64_t>(large.records)};
     return SizeMeasure{
         .kind = SizeMeasure::Kind::Field,
-        .title = sentence(CORE_TEXT("core", "Leave out the field %1"), {arg::path(field.name)}),
+        .title = sentence(TR("Leave out the field %1"), {arg::path(field.name)}),
         .bytesBefore = readableLogBytes(profile),
         .bytesAfter = readableLogBytes(profile) - partOfBytes(large.bytes, field.share),
         .explanation = {
-            fills, sentence(CORE_TEXT(
-                       "core", "There is no setting for this. Change the application that writes these records."))}};
+            fills, sentence(TR("There is no setting for this. Change the application that writes these records."))}};
 }
 
 bool isWorthwhile(const SizeMeasure& measure)

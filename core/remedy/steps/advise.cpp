@@ -90,11 +90,11 @@ Text noteOnChangedCopy(const Case& subject, const Assessment& assessment, const 
         const bool isOnDisk = subject.logDirs()[logDir].directory->diskPath().has_value();
         if (isOnDisk && !broker.running && origin.pathOfLogDir.contains(logDir) &&
             !isAtConfiguredPath(subject, logDir)) {
-            return sentence(CORE_TEXT("core", "These commands change only this copy, not the broker's %1."),
+            return sentence(TR("These commands change only this copy, not the broker's %1."),
                             {arg::path(origin.pathOfLogDir.at(logDir))});
         }
         if (isKnownCopy(subject.logDirs()[logDir])) {
-            return sentence(CORE_TEXT("core", "These commands change only this copy, not the broker's own files."));
+            return sentence(TR("These commands change only this copy, not the broker's own files."));
         }
     }
     return {};
@@ -122,9 +122,9 @@ void suggestFurtherCheck(Assessment& assessment, const Case& subject, const Case
     if (!subject.hasData()) {
         assessment.further = collectionStep(subject);
     } else if (assessment.verdict.problem.rating == Rating::Healthy && subject.evidence().logs.empty()) {
-        assessment.further = Step(withCommand(
-            {.advice = sentence(CORE_TEXT("core", "If something is still wrong, add the broker's server log:"))},
-            commands.check().add("server.log")));
+        assessment.further =
+            Step(withCommand({.advice = sentence(TR("If something is still wrong, add the broker's server log:"))},
+                             commands.check().add("server.log")));
     }
 }
 

@@ -40,12 +40,11 @@ bool advisesRestore(const Finding& finding)
 Text adviceBehind(AdviceGate gate, const Action& advice)
 {
     if (gate == AdviceGate::Closed && isGated(advice)) {
-        return sentence(CORE_TEXT("core", "The usual fix is not safe in this case. Follow the steps of the check."));
+        return sentence(TR("The usual fix is not safe in this case. Follow the steps of the check."));
     }
     if (gate == AdviceGate::Conditional && advice.startsBroker) {
-        return sentence(
-            CORE_TEXT("core", "A stopped broker must stay down until Seglens says that it can be started. %1"),
-            {arg::text(advice.advice)});
+        return sentence(TR("A stopped broker must stay down until Seglens says that it can be started. %1"),
+                        {arg::text(advice.advice)});
     }
     return advice.advice;
 }
@@ -72,9 +71,8 @@ Repair CaseFixes::fixOf(const Finding& finding) const
         fix.how = fixByRescue();
         fix.loses = {};
     } else if (withOnlyReplica.contains(partition) && advisesCopyOfReplica(finding)) {
-        fix.how = sentence(CORE_TEXT(
-            "core",
-            "This is the only replica, so only a backup can have these records. Follow the steps of the check."));
+        fix.how = sentence(
+            TR("This is the only replica, so only a backup can have these records. Follow the steps of the check."));
     } else if (gate != AdviceGate::Open) {
         fix.how = adviceBehind(gate, adviceOfFix(finding));
     }

@@ -26,7 +26,7 @@ void addOffsetDetails(Sheet& sheet, const std::vector<GroupRow>& rows, bool shar
     SheetTable offsets = offsetList(shares);
     if (shares) {
         offsets.id = "shares";
-        offsets.title = CORE_TEXT("core", "Share groups");
+        offsets.title = TR("Share groups");
     }
     for (const GroupRow& item : rows) {
         // `at` is the group's offset in one partition. It is null in the row of a group that has no offsets.
@@ -107,8 +107,7 @@ Text groupsElsewhereNote(const LocalReplicas& replicas)
         return {};
     }
     return cell::counted(
-        {CORE_TEXT_N("core",
-                     "These files have %n partitions of __consumer_offsets. Other brokers may hold more groups."),
+        {TR_N("These files have %n partitions of __consumer_offsets. Other brokers may hold more groups."),
          "These files have %n partition of __consumer_offsets. Other brokers may hold more groups."},
         here);
 }

@@ -67,7 +67,7 @@ std::optional<ChangedEntry> onlyChangedEntry(const FieldsOf& before, const Field
     for (std::uint64_t pos = first; pos < field.end(); ++pos) {
         changedBytes += old[pos] != now[pos] ? 1 : 0;
     }
-    const Sentence words{CORE_TEXT_N("core", "%n bytes changed, in the entry for offset %1."),
+    const Sentence words{TR_N("%n bytes changed, in the entry for offset %1."),
                          "One byte changed, in the entry for offset %1."};
     return ChangedEntry{.sentence = {words, {arg::offset(offset.value)}, changedBytes}, .place = std::move(place)};
 }

@@ -33,11 +33,10 @@ public:
         replay_.read([this](const Record& record) { noteOrigin(record); });
         Sheet& sheet = replay_.sheet;
         sheet.tables = {partitions(), brokers(), configs(), features()};
-        sheet.answer = {sentence(
-            CORE_TEXT("core",
-                      "Cluster metadata as of offset %1. Brokers: %2, topics: %3, partitions without a leader: %4."),
-            {cell::offset(replay_.until), cell::count(state_.quorum.brokers.size()), cell::count(state_.topics.size()),
-             cell::count(leaderless_)})};
+        sheet.answer = {
+            sentence(TR("Cluster metadata as of offset %1. Brokers: %2, topics: %3, partitions without a leader: %4."),
+                     {cell::offset(replay_.until), cell::count(state_.quorum.brokers.size()),
+                      cell::count(state_.topics.size()), cell::count(leaderless_)})};
         // `skipped` has the records that the replay could not apply. The reason of the first one stands for all.
         if (state_.skippedCount > 0) {
             sheet.markIncomplete();
@@ -76,24 +75,23 @@ private:
         const auto ofBroker = [&record](const char* text, const char* field) {
             return sentence(text, {arg::number(record.int32(field))});
         };
-        const char* const fenced = CORE_TEXT("core", "Broker %1 was fenced, so it cannot lead any partition.");
-        const char* const unfenced = CORE_TEXT("core", "Broker %1 was unfenced, so it can lead partitions.");
+        const char* const fenced = TR("Broker %1 was fenced, so it cannot lead any partition.");
+        const char* const unfenced = TR("Broker %1 was unfenced, so it can lead partitions.");
         switch (record.key) {
         case MetadataKey::Topic:
             // The record that deletes a topic has only its ID, so the name is kept for that event.
             if (topicNames_.size() < SheetTable::kMaxRows) {
                 topicNames_[record.text("TopicId")] = record.text("Name");
             }
-            return sentence(CORE_TEXT("core", "Topic %1 was created with the ID %2."),
+            return sentence(TR("Topic %1 was created with the ID %2."),
                             {cell::text(record.text("Name")), arg::name(record.text("TopicId"))});
         case MetadataKey::RemoveTopic:
             if (const auto name = topicNames_.find(record.text("TopicId")); name != topicNames_.end()) {
-                return sentence(CORE_TEXT("core", "Topic %1 was deleted."), {cell::text(name->second)});
+                return sentence(TR("Topic %1 was deleted."), {cell::text(name->second)});
             }
-            return sentence(CORE_TEXT("core", "The topic with the ID %1 was deleted."),
-                            {arg::name(record.text("TopicId"))});
+            return sentence(TR("The topic with the ID %1 was deleted."), {arg::name(record.text("TopicId"))});
         case MetadataKey::RegisterBroker:
-            return ofBroker(CORE_TEXT("core", "Broker %1 registered with the controller."), "BrokerId");
+            return ofBroker(TR("Broker %1 registered with the controller."), "BrokerId");
         case MetadataKey::FenceBroker:
         case MetadataKey::UnfenceBroker:
             return ofBroker(record.key == MetadataKey::FenceBroker ? fenced : unfenced, "Id");
@@ -103,7 +101,7 @@ private:
                 return ofBroker(change > 0 ? fenced : unfenced, "BrokerId");
             }
             return record.int32("InControlledShutdown") > 0
-                       ? ofBroker(CORE_TEXT("core", "Broker %1 began a controlled shutdown."), "BrokerId")
+                       ? ofBroker(TR("Broker %1 began a controlled shutdown."), "BrokerId")
                        : Text{};
         default:
             return {};
@@ -150,11 +148,10 @@ private:
 
     SheetTable partitions()
     {
-        SheetTable table{"partitions",
-                         CORE_TEXT("core", "Partitions"),
-                         {CORE_TEXT("core", "Topic"), CORE_TEXT("core", "Partition"), CORE_TEXT("core", "Leader"),
-                          CORE_TEXT("core", "Leader epoch"), CORE_TEXT("core", "Replicas"), "ISR",
-                          CORE_TEXT("core", "Topic ID")}};
+        SheetTable table{
+            "partitions",
+            TR("Partitions"),
+            {TR("Topic"), TR("Partition"), TR("Leader"), TR("Leader epoch"), TR("Replicas"), "ISR", TR("Topic ID")}};
         for (const auto& [name, id] : state_.topicIdByName) {
             const ClusterTopic* const topic = state_.topicOfId(id);
             if (topic == nullptr) {
@@ -177,11 +174,9 @@ private:
 
     SheetTable brokers() const
     {
-        SheetTable table{
-            "brokers", CORE_TEXT("core", "Brokers"), {CORE_TEXT("core", "Broker"), CORE_TEXT("core", "State")}};
+        SheetTable table{"brokers", TR("Brokers"), {TR("Broker"), TR("State")}};
         for (const auto& [id, broker] : state_.quorum.brokers) {
-            table.add(rowOf({arg::number(id), broker.fenced ? sentence(CORE_TEXT("core", "fenced"))
-                                                            : sentence(CORE_TEXT("core", "unfenced"))},
+            table.add(rowOf({arg::number(id), broker.fenced ? sentence(TR("fenced")) : sentence(TR("unfenced"))},
                             {MetadataKey::RegisterBroker, std::to_string(id), ""}));
         }
         return table;
@@ -189,19 +184,15 @@ private:
 
     SheetTable configs() const
     {
-        SheetTable table{"configs",
-                         CORE_TEXT("core", "Settings"),
-                         {CORE_TEXT("core", "Type"), CORE_TEXT("core", "Name"), CORE_TEXT("core", "Setting"),
-                          CORE_TEXT("core", "Value")}};
+        SheetTable table{"configs", TR("Settings"), {TR("Type"), TR("Name"), TR("Setting"), TR("Value")}};
         for (const auto* resources : {&state_.topicConfigs, &state_.brokerConfigs}) {
-            const Text type =
-                sentence(resources == &state_.topicConfigs ? CORE_TEXT("core", "Topic") : CORE_TEXT("core", "Broker"));
+            const Text type = sentence(resources == &state_.topicConfigs ? TR("Topic") : TR("Broker"));
             for (const auto& [resource, values] : *resources) {
                 // Kafka stores the defaults for all brokers under an empty name.
                 const TextArg resourceName = cell::text(resource.empty() ? "<default>" : resource);
                 for (const auto& [name, value] : values) {
-                    const SheetCell shown = isSecretSetting(name) ? SheetCell(sentence(CORE_TEXT("core", "(hidden)")))
-                                                                  : SheetCell(cell::text(value));
+                    const SheetCell shown =
+                        isSecretSetting(name) ? SheetCell(sentence(TR("(hidden)"))) : SheetCell(cell::text(value));
                     table.add(
                         rowOf({type, resourceName, cell::text(name), shown}, {MetadataKey::Config, resource, name}));
                 }
@@ -212,8 +203,7 @@ private:
 
     SheetTable features() const
     {
-        SheetTable table{
-            "features", CORE_TEXT("core", "Features"), {CORE_TEXT("core", "Name"), CORE_TEXT("core", "Level")}};
+        SheetTable table{"features", TR("Features"), {TR("Name"), TR("Level")}};
         for (const auto& [name, level] : state_.features) {
             table.add(rowOf({cell::text(name), arg::number(level)}, {MetadataKey::FeatureLevel, name, ""}));
         }

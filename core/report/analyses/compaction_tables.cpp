@@ -9,18 +9,17 @@ namespace {
 Text cleaningState(const SegmentCleaning& segment, const CleanableRange& range)
 {
     if (segment.segment >= range.firstUncleanable) {
-        return sentence(CORE_TEXT("core", "uncleanable"));
+        return sentence(TR("uncleanable"));
     }
-    return segment.dirty ? sentence(CORE_TEXT("core", "dirty")) : sentence(CORE_TEXT("core", "cleaned"));
+    return segment.dirty ? sentence(TR("dirty")) : sentence(TR("cleaned"));
 }
 
 SheetTable cleaningTable(const PartitionDir& partition, const CompactionForecast& forecast)
 {
-    SheetTable table{"cleaning",
-                     CORE_TEXT("core", "Compaction"),
-                     {CORE_TEXT("core", "Segment"), CORE_TEXT("core", "State"), CORE_TEXT("core", "Size"),
-                      CORE_TEXT("core", "After the pass"), CORE_TEXT("core", "Records"), CORE_TEXT("core", "Removed"),
-                      CORE_TEXT("core", "Share")}};
+    SheetTable table{
+        "cleaning",
+        TR("Compaction"),
+        {TR("Segment"), TR("State"), TR("Size"), TR("After the pass"), TR("Records"), TR("Removed"), TR("Share")}};
     for (const SegmentCleaning& segment : forecast.segments) {
         // `into` is the segment that replaces this one. It is absent if the pass leaves this segment alone.
         SheetRow row{{arg::number(segment.segment.value), cleaningState(segment, forecast.range),
@@ -29,12 +28,12 @@ SheetTable cleaningTable(const PartitionDir& partition, const CompactionForecast
                       cell::share(segment.removedRecords(), segment.records)},
                      cell::placeOf(*partition.segment(segment.segment))};
         if (segment.into) {
-            row.details = {sentence(
-                CORE_TEXT("core", "Rewritten into segment %1. Removed: superseded %2, expired tombstones %3, aborted "
-                                  "%4, without a key %5, transaction markers %6."),
-                {arg::number(segment.into->value), cell::count(segment.superseded),
-                 cell::count(segment.expiredTombstones), cell::count(segment.aborted), cell::count(segment.keyless),
-                 cell::count(segment.markers)})};
+            row.details = {
+                sentence(TR("Rewritten into segment %1. Removed: superseded %2, expired tombstones %3, aborted "
+                            "%4, without a key %5, transaction markers %6."),
+                         {arg::number(segment.into->value), cell::count(segment.superseded),
+                          cell::count(segment.expiredTombstones), cell::count(segment.aborted),
+                          cell::count(segment.keyless), cell::count(segment.markers)})};
         } else if (segment.segment >= forecast.range.firstUncleanable) {
             row.details = {uncleanableText(forecast)};
         }
@@ -47,18 +46,15 @@ SheetTable cleaningTable(const PartitionDir& partition, const CompactionForecast
 Text nextPassOnTombstone(const Tombstone& tombstone)
 {
     if (tombstone.removed) {
-        return sentence(CORE_TEXT("core", "removes it"));
+        return sentence(TR("removes it"));
     }
-    return tombstone.horizonIsNew ? sentence(CORE_TEXT("core", "sets the horizon"))
-                                  : sentence(CORE_TEXT("core", "keeps it"));
+    return tombstone.horizonIsNew ? sentence(TR("sets the horizon")) : sentence(TR("keeps it"));
 }
 
 SheetTable tombstoneTable(const CompactionForecast& forecast)
 {
-    SheetTable table{"tombstones",
-                     CORE_TEXT("core", "Tombstones"),
-                     {CORE_TEXT("core", "Offset"), CORE_TEXT("core", "Age"), CORE_TEXT("core", "Delete horizon"),
-                      CORE_TEXT("core", "Next pass"), CORE_TEXT("core", "Key")}};
+    SheetTable table{
+        "tombstones", TR("Tombstones"), {TR("Offset"), TR("Age"), TR("Delete horizon"), TR("Next pass"), TR("Key")}};
     for (const Tombstone& tombstone : forecast.tombstones) {
         table.add(
             {{cell::offset(tombstone.offset), cell::age(tombstone.timestamp, forecast.now),
@@ -71,10 +67,7 @@ SheetTable tombstoneTable(const CompactionForecast& forecast)
 
 SheetTable supersededTable(const CompactionForecast& forecast)
 {
-    SheetTable table{"keys",
-                     CORE_TEXT("core", "Most superseded keys"),
-                     {CORE_TEXT("core", "Key"), CORE_TEXT("core", "Removed"), CORE_TEXT("core", "Last offset"),
-                      CORE_TEXT("core", "Share")}};
+    SheetTable table{"keys", TR("Most superseded keys"), {TR("Key"), TR("Removed"), TR("Last offset"), TR("Share")}};
     for (const SupersededKey& key : forecast.topKeys) {
         table.add({{cell::text(key.key), cell::count(key.records), cell::offset(key.latest),
                     cell::share(key.records, forecast.total.superseded)},
@@ -91,15 +84,13 @@ void addCompactionTables(Sheet& sheet, const PartitionDir& partition, const Comp
                         {cleaningTable(partition, forecast), tombstoneTable(forecast), supersededTable(forecast)});
 
     const CleanableRange& range = forecast.range;
-    const Text source = range.firstDirty == partition.cleanerPoint
-                            ? sentence(CORE_TEXT("core", "From the cleaner checkpoint"))
-                            : sentence(CORE_TEXT("core", "No valid cleaner checkpoint"));
-    sheet.facts.push_back(
-        cell::fact(CORE_TEXT("core", "First dirty offset"),
-                   sentence(CORE_TEXT("core", "%1 (%2)"), {cell::offset(range.firstDirty), arg::text(source)})));
-    sheet.facts.push_back(cell::fact(CORE_TEXT("core", "First uncleanable offset"), uncleanableText(forecast)));
+    const Text source = range.firstDirty == partition.cleanerPoint ? sentence(TR("From the cleaner checkpoint"))
+                                                                   : sentence(TR("No valid cleaner checkpoint"));
+    sheet.facts.push_back(cell::fact(TR("First dirty offset"),
+                                     sentence(TR("%1 (%2)"), {cell::offset(range.firstDirty), arg::text(source)})));
+    sheet.facts.push_back(cell::fact(TR("First uncleanable offset"), uncleanableText(forecast)));
     if (const Text pass = cleanerPassText(forecast); !pass.empty()) {
-        sheet.facts.push_back(cell::fact(CORE_TEXT("core", "Next pass"), pass));
+        sheet.facts.push_back(cell::fact(TR("Next pass"), pass));
     }
 
     if (range.reason == UncleanableReason::OpenTransaction && forecast.oldestOpen && !sheet.place) {

@@ -38,13 +38,13 @@ const char* comparedRangeWords(RangeState state, const Comparison& comparison)
     const bool failsInA = comparison.copy(CopySide::A).unreadableBytes > 0;
     const bool failsInB = comparison.copy(CopySide::B).unreadableBytes > 0;
     if (state == RangeState::DamagedInA && failsInA) {
-        return CORE_TEXT("core", "A cannot be read there");
+        return TR("A cannot be read there");
     }
     if (state == RangeState::DamagedInB && failsInB) {
-        return CORE_TEXT("core", "B cannot be read there");
+        return TR("B cannot be read there");
     }
     if (state == RangeState::DamagedInBoth && (failsInA || failsInB)) {
-        return CORE_TEXT("core", "neither can be read there");
+        return TR("neither can be read there");
     }
     return differenceWords(state);
 }
@@ -52,13 +52,12 @@ const char* comparedRangeWords(RangeState state, const Comparison& comparison)
 void addComparedRanges(Sheet& sheet, const Comparison& comparison)
 {
     SheetTable table{"ranges",
-                     CORE_TEXT("core", "Ranges"),
-                     {CORE_TEXT("core", "First offset"), CORE_TEXT("core", "Last offset"), CORE_TEXT("core", "Result"),
-                      CORE_TEXT("core", "Batches in A"), CORE_TEXT("core", "Batches in B"),
-                      CORE_TEXT("core", "Bytes in A"), CORE_TEXT("core", "Bytes in B")}};
+                     TR("Ranges"),
+                     {TR("First offset"), TR("Last offset"), TR("Result"), TR("Batches in A"), TR("Batches in B"),
+                      TR("Bytes in A"), TR("Bytes in B")}};
     for (const ComparedRange& range : comparison.ranges) {
         const Text label =
-            sentence(range.state == RangeState::SameRecords ? CORE_TEXT("core", "same records in different batches")
+            sentence(range.state == RangeState::SameRecords ? TR("same records in different batches")
                                                             : comparedRangeWords(range.state, comparison));
         table.add({{cell::offset(range.from), cell::offset(range.to), label, cell::count(range.batches[0]),
                     cell::count(range.batches[1]), cell::count(range.bytes[0]), cell::count(range.bytes[1])},
@@ -72,19 +71,18 @@ void addComparedRanges(Sheet& sheet, const Comparison& comparison)
 
 Text spotText(const LogSpot& spot)
 {
-    std::vector<Text> parts = {sentence(CORE_TEXT("core", "segment %1"), {cell::offset(spot.segment)}),
-                               sentence(CORE_TEXT("core", "position %1"), {cell::position(spot.pos)})};
+    std::vector<Text> parts = {sentence(TR("segment %1"), {cell::offset(spot.segment)}),
+                               sentence(TR("position %1"), {cell::position(spot.pos)})};
     if (!spot.batch) {
-        parts.push_back(sentence(CORE_TEXT("core", "end of the log")));
+        parts.push_back(sentence(TR("end of the log")));
         return cell::list(parts);
     }
-    parts.push_back(sentence(spot.sound ? CORE_TEXT("core", "batch %1 to %2, %3 bytes, CRC %4")
-                                        : CORE_TEXT("core", "corrupt batch %1 to %2, %3 bytes, CRC %4"),
-                             {cell::offset(spot.batch->baseOffset), cell::offset(spot.batch->lastOffset),
-                              cell::count(spot.batch->size), arg::hex32(spot.batch->crc)}));
+    parts.push_back(
+        sentence(spot.sound ? TR("batch %1 to %2, %3 bytes, CRC %4") : TR("corrupt batch %1 to %2, %3 bytes, CRC %4"),
+                 {cell::offset(spot.batch->baseOffset), cell::offset(spot.batch->lastOffset),
+                  cell::count(spot.batch->size), arg::hex32(spot.batch->crc)}));
     if (!spot.batch->isLegacy()) {
-        parts.push_back(
-            sentence(CORE_TEXT("core", "leader epoch %1"), {arg::number(spot.batch->partitionLeaderEpoch)}));
+        parts.push_back(sentence(TR("leader epoch %1"), {arg::number(spot.batch->partitionLeaderEpoch)}));
     }
     return cell::list(parts);
 }
@@ -92,21 +90,18 @@ Text spotText(const LogSpot& spot)
 void addDifferenceFacts(Sheet& sheet, const Comparison& comparison, const char* title,
                         const CompareDifference& difference)
 {
-    sheet.facts.push_back(
-        cell::fact(title, cell::list({sentence(CORE_TEXT("core", "offset %1"), {cell::offset(difference.offset)}),
-                                      sentence(comparedRangeWords(difference.state, comparison))})));
+    sheet.facts.push_back(cell::fact(title, cell::list({sentence(TR("offset %1"), {cell::offset(difference.offset)}),
+                                                        sentence(comparedRangeWords(difference.state, comparison))})));
     for (const std::size_t side : {0U, 1U}) {
         if (difference.at[side]) {
-            sheet.facts.push_back(cell::fact(side == 0 ? CORE_TEXT("core", "At that offset in A")
-                                                       : CORE_TEXT("core", "At that offset in B"),
+            sheet.facts.push_back(cell::fact(side == 0 ? TR("At that offset in A") : TR("At that offset in B"),
                                              spotText(*difference.at[side])));
         }
     }
     if (difference.byte) {
         sheet.facts.push_back(
-            cell::fact(CORE_TEXT("core", "First different byte"),
-                       sentence(difference.field.empty() ? CORE_TEXT("core", "byte %1 of the batch")
-                                                         : CORE_TEXT("core", "byte %1 of the batch (%2)"),
+            cell::fact(TR("First different byte"),
+                       sentence(difference.field.empty() ? TR("byte %1 of the batch") : TR("byte %1 of the batch (%2)"),
                                 {cell::position(*difference.byte), arg::name(difference.field)})));
     }
 }
@@ -116,7 +111,7 @@ Text comparedEpochList(const std::vector<EpochEntry>& all, const Comparison& com
 {
     const std::vector<EpochEntry> near = epochsAround(all, comparison);
     if (near.empty()) {
-        return sentence(CORE_TEXT("core", "none"));
+        return sentence(TR("none"));
     }
 
     std::vector<Text> parts;
@@ -125,8 +120,7 @@ Text comparedEpochList(const std::vector<EpochEntry>& all, const Comparison& com
         parts.push_back(sentence("…"));
     }
     for (const EpochEntry& each : near) {
-        parts.push_back(
-            sentence(CORE_TEXT("core", "%1 from %2"), {arg::number(each.epoch), cell::offset(each.startOffset)}));
+        parts.push_back(sentence(TR("%1 from %2"), {arg::number(each.epoch), cell::offset(each.startOffset)}));
     }
     if (near.back() != all.back()) {
         parts.push_back(sentence("…"));
@@ -137,11 +131,9 @@ Text comparedEpochList(const std::vector<EpochEntry>& all, const Comparison& com
 SheetTable replicaTable(const Comparison& comparison)
 {
     SheetTable table{"replicas",
-                     CORE_TEXT("core", "Replicas"),
-                     {CORE_TEXT("core", "Replica"), CORE_TEXT("core", "Segments"), CORE_TEXT("core", "Bytes"),
-                      CORE_TEXT("core", "Batches"), CORE_TEXT("core", "Log start"), CORE_TEXT("core", "Log end"),
-                      CORE_TEXT("core", "High watermark"), CORE_TEXT("core", "Leader epochs in batches"),
-                      "leader-epoch-checkpoint"}};
+                     TR("Replicas"),
+                     {TR("Replica"), TR("Segments"), TR("Bytes"), TR("Batches"), TR("Log start"), TR("Log end"),
+                      TR("High watermark"), TR("Leader epochs in batches"), "leader-epoch-checkpoint"}};
     for (const ComparedCopy& copy : comparison.copies) {
         table.add({{arg::name(table.rows.empty() ? "A" : "B"), cell::count(copy.segments), cell::count(copy.logBytes),
                     cell::count(copy.batches), cell::knownOffset(copy.logStart), cell::knownOffset(copy.logEnd),
@@ -184,10 +176,10 @@ Sheet compareAnswer(const Comparison& comparison)
     // `first` is a difference of any kind, such as offsets that only one replica has. `divergence` is where the records
     // or leader epochs conflict, which can be the same place or a later one.
     if (const std::optional<CompareDifference>& first = comparison.first) {
-        addDifferenceFacts(sheet, comparison, CORE_TEXT("core", "First difference"), *first);
+        addDifferenceFacts(sheet, comparison, TR("First difference"), *first);
         if (const auto& later = comparison.divergence;
             later && (later->offset != first->offset || later->state != first->state)) {
-            addDifferenceFacts(sheet, comparison, CORE_TEXT("core", "Divergence"), *later);
+            addDifferenceFacts(sheet, comparison, TR("Divergence"), *later);
         }
     }
     addComparedRanges(sheet, comparison);
@@ -196,16 +188,16 @@ Sheet compareAnswer(const Comparison& comparison)
 
 Sheet compareAnswer(const EntryComparison& comparison)
 {
-    Sheet sheet{.answer = {sentence(CORE_TEXT("core", "The entries are the same."))},
-                .explanation = {sentence(CORE_TEXT("core", "Entries: %1 in A, %2 in B; %3 identical, %4 different."),
+    Sheet sheet{.answer = {sentence(TR("The entries are the same."))},
+                .explanation = {sentence(TR("Entries: %1 in A, %2 in B; %3 identical, %4 different."),
                                          {cell::count(comparison.entries[0]), cell::count(comparison.entries[1]),
                                           cell::count(comparison.equal), cell::count(comparison.different())})}};
     if (!comparison.first) {
         return sheet;
     }
-    sheet.answer = {sentence(CORE_TEXT("core", "The entries differ, starting at entry %1."),
+    sheet.answer = {sentence(TR("The entries differ, starting at entry %1."),
                              {arg::number(static_cast<std::int64_t>(*comparison.first))})};
-    SheetTable table{"entries", CORE_TEXT("core", "Different entries"), {CORE_TEXT("core", "Entry"), "A", "B"}};
+    SheetTable table{"entries", TR("Different entries"), {TR("Entry"), "A", "B"}};
     for (const auto& [entry, a, b] : comparison.listed) {
         table.rows.push_back({.cells = {cell::count(entry), arg::words(a), arg::words(b)},
                               .details = {sentence("A: %1\nB: %2", {arg::words(a), arg::words(b)})}});

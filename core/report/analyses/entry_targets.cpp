@@ -36,12 +36,11 @@ public:
     {
         const std::optional<BatchHeader> batch = locator_.reaching(offset);
         if (!batch || offset < batch->baseOffset) {
-            return {.where = sentence(CORE_TEXT("core", "to offset %1, which is in no batch of this segment."),
+            return {.where = sentence(TR("to offset %1, which is in no batch of this segment."),
                                       {arg::offset(offset.value)})};
         }
         LogExcerpt excerpt = bytesAround(batch->pos.value);
-        excerpt.where =
-            sentence(CORE_TEXT("core", "to offset %1, in %2."), {arg::offset(offset.value), nameOfBatch(*batch)});
+        excerpt.where = sentence(TR("to offset %1, in %2."), {arg::offset(offset.value), nameOfBatch(*batch)});
         return excerpt;
     }
 
@@ -50,9 +49,9 @@ private:
     {
         const TextArg last = arg::offset(batch.lastOffset.value);
         if (batch.baseOffset == batch.lastOffset) {
-            return arg::text(sentence(CORE_TEXT("core", "batch %1"), {last}));
+            return arg::text(sentence(TR("batch %1"), {last}));
         }
-        return arg::text(sentence(CORE_TEXT("core", "batch %1 to %2"), {arg::offset(batch.baseOffset.value), last}));
+        return arg::text(sentence(TR("batch %1 to %2"), {arg::offset(batch.baseOffset.value), last}));
     }
 
     /// For a position outside the file, these are its first or its last bytes.
@@ -85,17 +84,17 @@ private:
     Text whereIs(const LogExcerpt& excerpt) const
     {
         if (excerpt.target < 0) {
-            return sentence(CORE_TEXT("core", "to a negative position, before the start of the file."));
+            return sentence(TR("to a negative position, before the start of the file."));
         }
         if (std::cmp_greater_equal(excerpt.target, log_.file.size())) {
-            return sentence(CORE_TEXT("core", "past the end of the file, which has %1 bytes."),
+            return sentence(TR("past the end of the file, which has %1 bytes."),
                             {arg::byte(static_cast<std::int64_t>(log_.file.size()))});
         }
 
         const FieldKind kind = excerpt.kinds.at(static_cast<std::uint64_t>(excerpt.target) - excerpt.from);
         const std::optional<BatchHeader> batch = locator_.containing(excerpt.target);
         if (!batch || kind == FieldKind::Damaged) {
-            return sentence(CORE_TEXT("core", "into corrupt bytes."));
+            return sentence(TR("into corrupt bytes."));
         }
         return sentence(partOfBatch(*batch, excerpt.target, kind), {nameOfBatch(*batch)});
     }
@@ -104,16 +103,15 @@ private:
     {
         const std::int64_t inBatch = position - batch.pos.value;
         if (inBatch == 0) {
-            return CORE_TEXT("core", "to the header of %1.");
+            return TR("to the header of %1.");
         }
         if (!batch.isLegacy() && std::cmp_less(inBatch, at(kBatchV2, "records"))) {
-            return CORE_TEXT("core", "into the middle of the header of %1.");
+            return TR("into the middle of the header of %1.");
         }
         if (batch.codec() != CodecId::None) {
-            return CORE_TEXT("core", "into the compressed records of %1.");
+            return TR("into the compressed records of %1.");
         }
-        return kind == FieldKind::Value ? CORE_TEXT("core", "into a record value of %1.")
-                                        : CORE_TEXT("core", "into a record of %1.");
+        return kind == FieldKind::Value ? TR("into a record value of %1.") : TR("into a record of %1.");
     }
 
     FieldsOf log_;

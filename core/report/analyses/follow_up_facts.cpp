@@ -36,12 +36,11 @@ Text recordKindsSentence(const RecordKinds& kinds)
             parts.push_back({words, {}, count});
         }
     };
-    add(kinds.delivered, {CORE_TEXT_N("core", "%n ordinary or committed"), "%n ordinary or committed"});
-    add(kinds.aborted, {CORE_TEXT_N("core", "%n aborted"), "%n aborted"});
-    add(kinds.undecided, {CORE_TEXT_N("core", "%n in undecided transactions"), "%n in an undecided transaction"});
-    add(kinds.markers, {CORE_TEXT_N("core", "%n transaction markers"), "%n transaction marker"});
-    return parts.empty() ? Text()
-                         : sentence(CORE_TEXT("core", "Intact in the log: %1."), {arg::text(listPhrase(parts))});
+    add(kinds.delivered, {TR_N("%n ordinary or committed"), "%n ordinary or committed"});
+    add(kinds.aborted, {TR_N("%n aborted"), "%n aborted"});
+    add(kinds.undecided, {TR_N("%n in undecided transactions"), "%n in an undecided transaction"});
+    add(kinds.markers, {TR_N("%n transaction markers"), "%n transaction marker"});
+    return parts.empty() ? Text() : sentence(TR("Intact in the log: %1."), {arg::text(listPhrase(parts))});
 }
 
 /// Those of a follow-up's entries that are still in the log, or those that are not.
@@ -70,8 +69,7 @@ struct FollowUpPart {
             fact.lastWritten = std::ranges::max(written, {}, &DatedSpan::last).last;
         }
         if (fact.firstWritten && !std::ranges::all_of(written, &DatedSpan::isOwn)) {
-            fact.remark =
-                followedBy(remark, sentence(CORE_TEXT("core", "These are the times of the neighbouring records.")));
+            fact.remark = followedBy(remark, sentence(TR("These are the times of the neighbouring records.")));
         }
         return fact;
     }
@@ -103,9 +101,7 @@ Text positionOfGroups(const FollowUp& followUp, bool isKept, std::vector<std::st
                                                                          : entry.committed.below(spans.back().to));
         }
     }
-    return committed.empty()
-               ? Text()
-               : sentence(CORE_TEXT("core", "They had committed %1."), {arg::text(offsetsPhrase(committed))});
+    return committed.empty() ? Text() : sentence(TR("They had committed %1."), {arg::text(offsetsPhrase(committed))});
 }
 
 } // namespace
@@ -153,7 +149,7 @@ std::vector<FollowUpFact> followUpFacts(const FollowUp& followUp, const std::opt
     std::vector<FollowUpFact> facts;
     const auto addGroups = [&](bool isKept, std::vector<std::string> AffectedEntry::*which, const char* remark) {
         if (const std::vector<Text> groups = groupsOfFollowUp(followUp, isKept, which); !groups.empty()) {
-            facts.push_back({.name = sentence(CORE_TEXT("core", "Groups")),
+            facts.push_back({.name = sentence(TR("Groups")),
                              .value = listPhrase(groups, kMostNamedGroups),
                              .remark = followedBy(positionOfGroups(followUp, isKept, which), sentence(remark)),
                              .groups = groups});
@@ -161,37 +157,34 @@ std::vector<FollowUpFact> followUpFacts(const FollowUp& followUp, const std::opt
     };
 
     if (const FollowUpPart lost(followUp, /*isKept=*/false); !lost.offsets.empty()) {
-        facts.push_back(
-            lost.fact(CORE_TEXT("core", "Records"), sentence(CORE_TEXT("core", "They are not in the log."))));
-        addGroups(/*isKept=*/false, &AffectedEntry::groupsBefore,
-                  CORE_TEXT("core", "They had not read past these offsets."));
+        facts.push_back(lost.fact(TR("Records"), sentence(TR("They are not in the log."))));
+        addGroups(/*isKept=*/false, &AffectedEntry::groupsBefore, TR("They had not read past these offsets."));
         addGroups(/*isKept=*/false, &AffectedEntry::groupsPast,
-                  CORE_TEXT("core", "They were past these offsets, and may have received the records."));
+                  TR("They were past these offsets, and may have received the records."));
     }
     if (const std::optional<Offset> end = followUp.records.openEnd; end && !followUp.records.entries.empty()) {
-        facts.push_back({sentence(CORE_TEXT("core", "Possibly lost")),
-                         sentence(CORE_TEXT("core", "any records from offset %1 on"), {arg::offset(end->value)}),
-                         sentence(CORE_TEXT("core", "No file shows how far the log had reached."))});
+        facts.push_back({sentence(TR("Possibly lost")),
+                         sentence(TR("any records from offset %1 on"), {arg::offset(end->value)}),
+                         sentence(TR("No file shows how far the log had reached."))});
     }
     if (const FollowUpPart intact(followUp, /*isKept=*/true); !intact.offsets.empty()) {
         // The headline is about the worst records, so those that follow lost ones need their own reason.
         const bool mayBeSkipped =
             std::ranges::count(followUp.records.entries, Aftermath::MaybeSkipped, aftermathOf) > 0;
-        const char* const reason =
-            mayBeSkipped ? CORE_TEXT("core", "Possibly skipped") : CORE_TEXT("core", "Possibly read");
+        const char* const reason = mayBeSkipped ? TR("Possibly skipped") : TR("Possibly read");
         const bool isFirst = facts.empty();
-        const Text kinds = kept ? recordKindsSentence(*kept) : sentence(CORE_TEXT("core", "They are in the log."));
-        const FollowUpFact records = intact.fact(isFirst ? CORE_TEXT("core", "Records") : reason, kinds);
+        const Text kinds = kept ? recordKindsSentence(*kept) : sentence(TR("They are in the log."));
+        const FollowUpFact records = intact.fact(isFirst ? TR("Records") : reason, kinds);
 
         // The groups continue the headline if that is about these records.
         const auto place = std::ssize(facts);
         addGroups(/*isKept=*/true, &AffectedEntry::groupsPast,
-                  CORE_TEXT("core", "They will not read these records again by themselves."));
+                  TR("They will not read these records again by themselves."));
         facts.insert(isFirst ? facts.end() : facts.begin() + place, records);
     }
 
     const FollowUpAdvice advice = followUpAdvice(followUp);
-    facts.push_back({sentence(CORE_TEXT("core", "To do")), advice.first, advice.then});
+    facts.push_back({sentence(TR("To do")), advice.first, advice.then});
     return facts;
 }
 

@@ -20,20 +20,20 @@ const char* fateTitle(const TransactionRow& row)
 {
     switch (row.fate) {
     case TransactionFate::TimesOut:
-        return CORE_TEXT("core", "ends or times out");
+        return TR("ends or times out");
     case TransactionFate::TwoPhase:
-        return CORE_TEXT("core", "two-phase commit");
+        return TR("two-phase commit");
     case TransactionFate::Commits:
-        return CORE_TEXT("core", "will commit");
+        return TR("will commit");
     case TransactionFate::Aborts:
-        return CORE_TEXT("core", "will abort");
+        return TR("will abort");
     case TransactionFate::Untracked:
     case TransactionFate::Unknown:
         break;
     }
 
     // transactionRows() sets an abort command only for a transaction that may be hanging.
-    return row.abortCommand.empty() ? CORE_TEXT("core", "unknown") : CORE_TEXT("core", "may be hanging");
+    return row.abortCommand.empty() ? TR("unknown") : TR("may be hanging");
 }
 
 void prepend(SheetRow& row, SheetCell name)
@@ -45,12 +45,10 @@ void prepend(SheetRow& row, SheetCell name)
 const char* noGroupsSentence(const GroupTable& table)
 {
     if (table.sources.empty()) {
-        return CORE_TEXT("core",
-                         "The groups are unknown, because these files include no partition of __consumer_offsets.");
+        return TR("The groups are unknown, because these files include no partition of __consumer_offsets.");
     }
     const bool intact = std::ranges::all_of(table.sources, [](const auto& source) { return source.second.intact; });
-    return intact ? CORE_TEXT("core", "No groups found.")
-                  : CORE_TEXT("core", "The groups are unknown: their records could not be read.");
+    return intact ? TR("No groups found.") : TR("The groups are unknown: their records could not be read.");
 }
 
 struct GroupWithTotals {
@@ -61,11 +59,11 @@ struct GroupWithTotals {
 Text openTransactionsHeadline(std::size_t count, bool intact)
 {
     if (count == 0) {
-        return sentence(intact ? CORE_TEXT("core", "No open transactions.")
-                               : CORE_TEXT("core", "No open transactions were found in the readable data."));
+        return sentence(intact ? TR("No open transactions.")
+                               : TR("No open transactions were found in the readable data."));
     }
-    return cell::counted({CORE_TEXT_N("core", "%n transactions are open. read_committed consumers stop at the first "
-                                              "open transaction in each partition."),
+    return cell::counted({TR_N("%n transactions are open. read_committed consumers stop at the first "
+                               "open transaction in each partition."),
                           "%n transaction is open. read_committed consumers stop at its first offset."},
                          count);
 }
@@ -74,7 +72,7 @@ Text openTransactionsHeadline(std::size_t count, bool intact)
 SheetCell groupCellOfOffset(const Group& group)
 {
     if (group.movedTo) {
-        return sentence(CORE_TEXT("core", "%1 (Orphaned)"), {cell::text(group.id)});
+        return sentence(TR("%1 (Orphaned)"), {cell::text(group.id)});
     }
     return cell::text(group.id);
 }
@@ -97,10 +95,8 @@ void GroupTotals::add(const GroupRow& item)
 SheetTable groupList()
 {
     return {"groups",
-            CORE_TEXT("core", "Groups"),
-            {CORE_TEXT("core", "Group"), CORE_TEXT("core", "Type"), CORE_TEXT("core", "State"),
-             CORE_TEXT("core", "Members"), CORE_TEXT("core", "Partitions"), CORE_TEXT("core", "Lag"),
-             CORE_TEXT("core", "Last commit")}};
+            TR("Groups"),
+            {TR("Group"), TR("Type"), TR("State"), TR("Members"), TR("Partitions"), TR("Lag"), TR("Last commit")}};
 }
 
 std::vector<SheetCell> groupCells(const Group& group, const GroupTotals& totals)
@@ -118,14 +114,11 @@ std::vector<SheetCell> groupCells(const Group& group, const GroupTotals& totals)
 
 SheetTable offsetList(bool shares)
 {
-    return {"offsets", CORE_TEXT("core", "Offsets"),
-            shares ? std::vector{CORE_TEXT("core", "Partition"), CORE_TEXT("core", "Start offset"),
-                                 CORE_TEXT("core", "Archived"), CORE_TEXT("core", "Rejected"),
-                                 CORE_TEXT("core", "Time"), CORE_TEXT("core", "Age"), CORE_TEXT("core", "Log end")}
-                   : std::vector{CORE_TEXT("core", "Partition"), CORE_TEXT("core", "Committed"),
-                                 CORE_TEXT("core", "Change"), CORE_TEXT("core", "Lag"), CORE_TEXT("core", "Pending"),
-                                 CORE_TEXT("core", "Time"), CORE_TEXT("core", "Age"), CORE_TEXT("core", "Log end"),
-                                 CORE_TEXT("core", "Expired")}};
+    return {"offsets", TR("Offsets"),
+            shares ? std::vector{TR("Partition"), TR("Start offset"), TR("Archived"), TR("Rejected"), TR("Time"),
+                                 TR("Age"), TR("Log end")}
+                   : std::vector{TR("Partition"), TR("Committed"), TR("Change"), TR("Lag"), TR("Pending"), TR("Time"),
+                                 TR("Age"), TR("Log end"), TR("Expired")}};
 }
 
 SheetRow offsetRow(const GroupRow& item, bool shares)
@@ -154,25 +147,23 @@ SheetRow offsetRow(const GroupRow& item, bool shares)
     // outOfRange() can have no answer, as for a partition whose log is not among the files.
     if (item.outOfRange() == true) {
         row.tone = SheetTone::Info;
-        row.details = {
-            sentence(CORE_TEXT("core", "The committed offset is outside the local replica's range, %1 to %2."),
-                     {cell::offset(item.logStart.value_or(Offset{})), cell::offset(*item.logEnd)})};
+        row.details = {sentence(TR("The committed offset is outside the local replica's range, %1 to %2."),
+                                {cell::offset(item.logStart.value_or(Offset{})), cell::offset(*item.logEnd)})};
     }
     if (item.skipped) {
         row.tone = SheetTone::Info;
         row.details.push_back(sentence(
-            CORE_TEXT("core", "The group probably skipped from offset %1 to %2 at %3, because its offset had been "
-                              "deleted. %4 of those records can still be read, from offset %5 on."),
+            TR("The group probably skipped from offset %1 to %2 at %3, because its offset had been "
+               "deleted. %4 of those records can still be read, from offset %5 on."),
             {cell::offset(item.skipped->from), cell::offset(item.skipped->to), arg::time(item.skipped->time.value),
              arg::count(item.skipped->to - *item.logStart), cell::offset(*item.logStart)}));
     }
     if (at.expiry && !shares) {
-        row.details.push_back(sentence(
-            CORE_TEXT("core",
-                      "Offset %1, committed at %2, was removed at %3, probably because of offsets.retention.minutes. "
-                      "Without a committed offset, auto.offset.reset decides where the consumers start."),
-            {cell::offset(at.expiry->offset), arg::time(at.expiry->committed.value),
-             arg::time(at.expiry->removed.value)}));
+        row.details.push_back(
+            sentence(TR("Offset %1, committed at %2, was removed at %3, probably because of offsets.retention.minutes. "
+                        "Without a committed offset, auto.offset.reset decides where the consumers start."),
+                     {cell::offset(at.expiry->offset), arg::time(at.expiry->committed.value),
+                      arg::time(at.expiry->removed.value)}));
     }
     return row;
 }
@@ -199,17 +190,15 @@ Sheet groupsAnswer(std::span<const GroupRow> rows, const GroupTable& table)
         return sheet;
     }
 
-    sheet.answer = {cell::counted({CORE_TEXT_N("core", "%n groups found."), "%n group found."}, ids.size())};
+    sheet.answer = {cell::counted({TR_N("%n groups found."), "%n group found."}, ids.size())};
     if (const GroupRow& slowest = *std::ranges::max_element(rows, {}, &GroupRow::lag); slowest.lag() > 0) {
         sheet.answer.push_back(sentence(
-            CORE_TEXT("core", "Group %2 has the largest lag: %1 on %3."),
+            TR("Group %2 has the largest lag: %1 on %3."),
             {arg::count(*slowest.lag()), cell::text(slowest.group->id), arg::name(slowest.partition->shown())}));
     }
     if (const auto outside = std::ranges::count(rows, true, &GroupRow::outOfRange); outside > 0) {
         sheet.answer.push_back(
-            {{CORE_TEXT_N("core", "%n committed offsets are out of range."), "%n committed offset is out of range."},
-             {},
-             outside});
+            {{TR_N("%n committed offsets are out of range."), "%n committed offset is out of range."}, {}, outside});
         sheet.tone = SheetTone::Info; // the check rates it, since it can be as harmless as a reset by hand
     }
     return sheet;
@@ -235,11 +224,9 @@ Sheet offsetsAnswer(std::span<const GroupRow> rows)
 void addOpenTransactions(Sheet& sheet, std::span<const TransactionRow> rows, const Release& release)
 {
     SheetTable table{.id = "open",
-                     .title = CORE_TEXT("core", "Open transactions"),
-                     .columns = {CORE_TEXT("core", "First offset"), CORE_TEXT("core", "Producer"),
-                                 CORE_TEXT("core", "Epoch"), CORE_TEXT("core", "Transactional ID"),
-                                 CORE_TEXT("core", "Age"), CORE_TEXT("core", "Outlook"),
-                                 CORE_TEXT("core", "Waiting groups"), CORE_TEXT("core", "Blocked offsets")},
+                     .title = TR("Open transactions"),
+                     .columns = {TR("First offset"), TR("Producer"), TR("Epoch"), TR("Transactional ID"), TR("Age"),
+                                 TR("Outlook"), TR("Waiting groups"), TR("Blocked offsets")},
                      .needsDetails = true};
     for (const TransactionRow& item : rows) {
         const ProducerEntry& producer = item.open.producer;
@@ -254,10 +241,10 @@ void addOpenTransactions(Sheet& sheet, std::span<const TransactionRow> rows, con
              .details = {fateExplanation(item.fate)}});
         if (hangs) {
             sheet.tone = std::max(sheet.tone, SheetTone::Degraded);
-            sheet.notes.push_back({CORE_TEXT("core", "Fix"),
-                                   {sentence(CORE_TEXT("core", "The transaction of producer %1 may be hanging."),
-                                             {arg::number(producer.producerId)})},
-                                   item.abortCommand});
+            sheet.notes.push_back(
+                {TR("Fix"),
+                 {sentence(TR("The transaction of producer %1 may be hanging."), {arg::number(producer.producerId)})},
+                 item.abortCommand});
         }
     }
 

@@ -166,17 +166,15 @@ private:
         if (at.writtenAt.value >= 0) {
             row.place = SheetPlace{at.writtenAt};
             row.marked = at.writtenAt == replay_.until;
-            row.details.insert(row.details.begin(), sentence(CORE_TEXT("core", "Set by the record at offset %1."),
-                                                             {cell::offset(at.writtenAt)}));
+            row.details.insert(row.details.begin(),
+                               sentence(TR("Set by the record at offset %1."), {cell::offset(at.writtenAt)}));
         }
         return row;
     }
 
     void addMembers()
     {
-        SheetTable table{"members",
-                         CORE_TEXT("core", "Members"),
-                         {CORE_TEXT("core", "Client ID"), CORE_TEXT("core", "Host"), CORE_TEXT("core", "Member ID")}};
+        SheetTable table{"members", TR("Members"), {TR("Client ID"), TR("Host"), TR("Member ID")}};
         for (auto& [key, row] : members_) {
             table.add(std::move(row));
         }
@@ -189,7 +187,7 @@ private:
             for (auto [each, end] = rewinds_.equal_range(&at); each != end; ++each) {
                 const Rewind& rewind = each->second;
                 const Text what = sentence(
-                    CORE_TEXT("core", "Group %1 moved back from offset %2 to %3 on %4."),
+                    TR("Group %1 moved back from offset %2 to %3 on %4."),
                     {cell::text(group.id), cell::offset(rewind.from), cell::offset(rewind.to), arg::name(key.shown())});
                 replay_.addEvent(rewind.writtenAt, rewind.time, what, group.id);
                 if (rewind.writtenAt == replay_.until) {
@@ -202,10 +200,9 @@ private:
     void addGroups(const GroupTable& groups)
     {
         SheetTable table = groupList();
-        replay_.sheet.answer = {
-            cell::counted({CORE_TEXT_N("core", "As of offset %1, this partition has records for %n groups."),
-                           "As of offset %1, this partition has records for %n group."},
-                          groups.groups.size(), {cell::offset(replay_.until)})};
+        replay_.sheet.answer = {cell::counted({TR_N("As of offset %1, this partition has records for %n groups."),
+                                               "As of offset %1, this partition has records for %n group."},
+                                              groups.groups.size(), {cell::offset(replay_.until)})};
         for (const Group& group : groups.groups) {
             table.add(replay_.row(groupCells(group, totals_[&group]), group.writtenAt, group.id));
             addRewinds(group);

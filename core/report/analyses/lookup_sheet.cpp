@@ -31,7 +31,7 @@ SheetPlace entryPlace(const LookupStep& step, std::size_t slot)
 
 Text comparisonResult(const LookupStep::Slot& slot)
 {
-    return sentence(slot.less ? CORE_TEXT("core", "below the target") : CORE_TEXT("core", "at or above the target"));
+    return sentence(slot.less ? TR("below the target") : TR("at or above the target"));
 }
 
 /// An entry of the offset index maps an offset to a position, and one of the time index a timestamp to an offset.
@@ -39,8 +39,8 @@ SheetRow comparedEntryRow(const LookupStep& step, const LookupStep::Slot& slot)
 {
     const bool byOffset = step.kind == LookupStep::Kind::OffsetIndex;
     const TextArg key = byOffset ? arg::offset(slot.key) : arg::time(slot.key);
-    const Text target = byOffset ? sentence(CORE_TEXT("core", "position %1"), {arg::byte(slot.value)})
-                                 : sentence(CORE_TEXT("core", "offset %1"), {arg::offset(slot.value)});
+    const Text target = byOffset ? sentence(TR("position %1"), {arg::byte(slot.value)})
+                                 : sentence(TR("offset %1"), {arg::offset(slot.value)});
     return {.cells = {arg::path(step.file), cell::count(slot.slot), key, comparisonResult(slot), target},
             .place = entryPlace(step, slot.slot),
             .marked = slot.slot == step.taken};
@@ -71,7 +71,7 @@ private:
         if (found && found->isRecord &&
             (differs || query_.time || (found->offset == query_.offset && !found->control))) {
             sheet_.answer = {sentence(
-                CORE_TEXT("core", "The broker finds offset %1 in segment %2, in the batch at position %3."),
+                TR("The broker finds offset %1 in segment %2, in the batch at position %3."),
                 {cell::offset(found->offset), cell::offset(found->segment), arg::byte(found->batch.pos.value)})};
         } else {
             sheet_.answer = {result_.steps[result_.steps.size() - (differs ? 2 : 1)].text};
@@ -80,7 +80,7 @@ private:
         // `isRecord` is false if the lookup has reached a batch whose records cannot be decoded.
         const bool isRefused = found && (!found->isRecord || !isAcceptedByConsumers(*found));
         if (isRefused && (found->isRecord || !differs)) {
-            sheet_.answer.push_back(sentence(CORE_TEXT("core", "This batch is corrupt, so consumers fail on it.")));
+            sheet_.answer.push_back(sentence(TR("This batch is corrupt, so consumers fail on it.")));
         }
 
         if (query_.time && found && !isRefused && !differs) {
@@ -96,20 +96,19 @@ private:
         } else if (isRefused) {
             sheet_.tone = SheetTone::Loss;
         } else if (verified) {
-            sheet_.answer.push_back(
-                sentence(CORE_TEXT("core", "Reading the log without its indexes gives the same result.")));
+            sheet_.answer.push_back(sentence(TR("Reading the log without its indexes gives the same result.")));
             sheet_.tone = found ? SheetTone::Ok : SheetTone::Info;
         } else {
-            sheet_.answer.push_back(sentence(CORE_TEXT("core", "Not yet verified by a scan.")));
+            sheet_.answer.push_back(sentence(TR("Not yet verified by a scan.")));
         }
     }
 
     Text timestampSentence(const RecordPlace& place) const
     {
         return sentence(isFollowedByOlderBatch(place)
-                            ? CORE_TEXT("core", "The record is dated %1, ahead of later records. A lookup stops at the "
-                                                "first record that reaches the time, so it lands early.")
-                            : CORE_TEXT("core", "The record is dated %1."),
+                            ? TR("The record is dated %1, ahead of later records. A lookup stops at the "
+                                 "first record that reaches the time, so it lands early.")
+                            : TR("The record is dated %1."),
                         {arg::time(place.timestamp.value)});
     }
 
@@ -142,7 +141,7 @@ private:
     {
         const Segment& segment = *partition_.segment(Offset{slot.value});
         return {.cells = {arg::path(segment.log.name), SheetCell(), arg::time(slot.key), comparisonResult(slot),
-                          sentence(CORE_TEXT("core", "offset %1"), {arg::offset(slot.value)})},
+                          sentence(TR("offset %1"), {arg::offset(slot.value)})},
                 .place = cell::placeOf(segment)};
     }
 
@@ -164,12 +163,10 @@ private:
 
     void addSteps()
     {
-        SheetTable steps{
-            "steps", CORE_TEXT("core", "Steps"), {CORE_TEXT("core", "Step"), CORE_TEXT("core", "Description")}};
+        SheetTable steps{"steps", TR("Steps"), {TR("Step"), TR("Description")}};
         SheetTable search{"search",
-                          CORE_TEXT("core", "Binary search"),
-                          {CORE_TEXT("core", "File"), CORE_TEXT("core", "Entry"), CORE_TEXT("core", "Compared value"),
-                           CORE_TEXT("core", "Result"), CORE_TEXT("core", "Points to")}};
+                          TR("Binary search"),
+                          {TR("File"), TR("Entry"), TR("Compared value"), TR("Result"), TR("Points to")}};
         for (const LookupStep& step : result_.steps) {
             SheetRow row{.cells = {cell::count(steps.rows.size() + 1), step.text}, .details = {step.text}};
             if (isSearch(step)) {
@@ -195,10 +192,10 @@ Text comparisonText(const LookupStep& step, std::size_t number)
 {
     const LookupStep::Slot& slot = step.slots[number];
     const TextArg key = step.kind == LookupStep::Kind::TimeIndex ? arg::time(slot.key) : arg::offset(slot.key);
-    return sentence(slot.less ? CORE_TEXT("core", "Binary search, step %1: entry %2 has %3, which is below the target. "
-                                                  "That rules out all earlier entries.")
-                              : CORE_TEXT("core", "Binary search, step %1: entry %2 has %3, which is at or above the "
-                                                  "target. That rules out all later entries."),
+    return sentence(slot.less ? TR("Binary search, step %1: entry %2 has %3, which is below the target. "
+                                   "That rules out all earlier entries.")
+                              : TR("Binary search, step %1: entry %2 has %3, which is at or above the "
+                                   "target. That rules out all later entries."),
                     {cell::count(number + 1), cell::count(slot.slot), key});
 }
 
@@ -249,12 +246,11 @@ const char* transactionCaveat(TxnOutcome outcome)
 {
     switch (outcome) {
     case TxnOutcome::Aborted:
-        return CORE_TEXT("core",
-                         "The record's transaction was aborted, so read_committed consumers should skip the record.");
+        return TR("The record's transaction was aborted, so read_committed consumers should skip the record.");
     case TxnOutcome::Open:
-        return CORE_TEXT("core", "The record's transaction is still open, so read_committed consumers wait.");
+        return TR("The record's transaction is still open, so read_committed consumers wait.");
     case TxnOutcome::Unknown:
-        return CORE_TEXT("core", "It is unknown whether the record's transaction was committed.");
+        return TR("It is unknown whether the record's transaction was committed.");
     case TxnOutcome::None:
     case TxnOutcome::Committed:
         break;

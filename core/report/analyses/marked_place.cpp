@@ -53,8 +53,7 @@ Text titleOfMarkedRecord(const Field& batch, const Field& record, std::uint64_t 
     const std::optional<std::int64_t> base = numberBeforeMark(batch, "baseOffset", pos);
     const std::optional<std::int64_t> delta = numberBeforeMark(record, "offsetDelta", pos);
     const bool hasOffset = base && delta && *base >= 0 && *delta >= 0 && *delta <= INT64_MAX - *base;
-    return hasOffset ? sentence(CORE_TEXT("core", "Record %1"), {arg::offset(*base + *delta)})
-                     : sentence(CORE_TEXT("core", "Record"));
+    return hasOffset ? sentence(TR("Record %1"), {arg::offset(*base + *delta)}) : sentence(TR("Record"));
 }
 
 class PlaceReader {
@@ -152,7 +151,7 @@ private:
 
         const bool isRecord = unit->spec == &kRecordGroup;
         place_.pos = unit->pos;
-        place_.title = isRecord ? titleOfMarkedRecord(tree, *unit, at_) : sentence(CORE_TEXT("core", "Batch header"));
+        place_.title = isRecord ? titleOfMarkedRecord(tree, *unit, at_) : sentence(TR("Batch header"));
         for (const Field& child : unit->children) {
             // Of what follows a batch header, only the marked field is shown.
             const bool isPayload = !isRecord && child.pos >= unit->pos + at(kBatchV2, "records");
@@ -168,7 +167,7 @@ private:
         constexpr std::int64_t kMostLines = 5;
         constexpr std::uint64_t kMostLineBytes = 72;
         place_.form = MarkedPlace::Form::Lines;
-        place_.title = sentence(CORE_TEXT("core", "Text instead of batches"));
+        place_.title = sentence(TR("Text instead of batches"));
         place_.pos = range.pos;
         place_.mark = {range.pos, range.length};
 
@@ -178,7 +177,7 @@ private:
             const auto length = static_cast<std::uint64_t>(std::ranges::find(rest, std::byte{'\n'}) - rest.begin());
             if (length > 0) {
                 add({.spec = range.spec, .pos = from, .length = length}, kMostLineBytes, true).label =
-                    sentence(CORE_TEXT("core", "Line %1"), {arg::count(line)});
+                    sentence(TR("Line %1"), {arg::count(line)});
             }
             from += length + 1;
         }
@@ -214,8 +213,8 @@ private:
             }
             place_.pos = row == markedRow ? rows[row].front()->pos : place_.pos;
         }
-        place_.title = sentence(of_.name.kind == FileKind::ProducerSnapshot ? CORE_TEXT("core", "Producer snapshot")
-                                                                            : CORE_TEXT("core", "Index entries"));
+        place_.title =
+            sentence(of_.name.kind == FileKind::ProducerSnapshot ? TR("Producer snapshot") : TR("Index entries"));
     }
 
     void readLines(const Field& tree)
@@ -240,8 +239,8 @@ private:
         place_.pos = lineStart(std::min<std::uint64_t>(place_.mark.pos, text.size()));
         const std::uint64_t wrongFrom = place_.mark.pos < lineEnd(place_.pos) ? place_.mark.pos : place_.pos;
         place_.mark = {wrongFrom, lineEnd(place_.pos) - wrongFrom};
-        place_.title = sentence(CORE_TEXT("core", "Line %1"),
-                                {arg::count(1 + std::ranges::count(text.first(place_.pos), std::byte{'\n'}))});
+        place_.title =
+            sentence(TR("Line %1"), {arg::count(1 + std::ranges::count(text.first(place_.pos), std::byte{'\n'}))});
 
         std::uint64_t from = place_.pos;
         std::uint64_t to = place_.mark.end();
@@ -298,8 +297,7 @@ std::optional<MarkedPlace> readBlamedRecord(const FileContent& log, const Findin
         return std::nullopt;
     }
 
-    const char* const title =
-        stream.isCompressed() ? CORE_TEXT("core", "Record %1, decompressed") : CORE_TEXT("core", "Record %1");
+    const char* const title = stream.isCompressed() ? TR("Record %1, decompressed") : TR("Record %1");
     MarkedPlace place{.title = sentence(title, {arg::offset(where.offset->value)}),
                       .pos = stream.isCompressed() ? where.filePos : record->pos,
                       .mark = {where.filePos, where.length},

@@ -26,10 +26,10 @@ Text styleText(const ProducerUse& use)
                      {arg::number(style.magic), cell::text(codecName(style.codec))}));
     }
     if (use.headers) {
-        parts.push_back(sentence(CORE_TEXT("core", "headers")));
+        parts.push_back(sentence(TR("headers")));
     }
     if (use.markers > 0) {
-        parts.push_back(cell::counted({CORE_TEXT_N("core", "%n markers"), "%n marker"}, use.markers));
+        parts.push_back(cell::counted({TR_N("%n markers"), "%n marker"}, use.markers));
     }
     return cell::list(parts);
 }
@@ -42,12 +42,11 @@ void addNewIds(Sheet& sheet, const ProducerTable& producers)
     std::ranges::stable_sort(days, std::greater<>(), &std::pair<std::int64_t, std::uint64_t>::second);
     std::vector<Text> parts;
     for (const auto& [day, ids] : std::span(days).first(std::min(days.size(), kBusiestDays))) {
-        parts.push_back(sentence(CORE_TEXT("core", "%1 (%2)"), {arg::name(dayName(day)), cell::count(ids)}));
+        parts.push_back(sentence(TR("%1 (%2)"), {arg::name(dayName(day)), cell::count(ids)}));
     }
     if (!parts.empty()) {
-        sheet.facts.push_back(cell::fact(days.size() > kBusiestDays ? CORE_TEXT("core", "New IDs on the busiest days")
-                                                                    : CORE_TEXT("core", "New IDs by day"),
-                                         cell::list(parts)));
+        sheet.facts.push_back(cell::fact(
+            days.size() > kBusiestDays ? TR("New IDs on the busiest days") : TR("New IDs by day"), cell::list(parts)));
     }
 }
 
@@ -56,11 +55,11 @@ SheetRow producerUseRow(const ProducerUse& use, TimestampMs now,
 {
     // A marker shows a transactional producer even if none of its data batches is left.
     const bool transactional = use.transactional || (use.markers > 0 && use.producerId >= 0);
-    const char* type = CORE_TEXT("core", "not idempotent");
+    const char* type = TR("not idempotent");
     if (transactional) {
-        type = CORE_TEXT("core", "transactional");
+        type = TR("transactional");
     } else if (use.idempotent) {
-        type = CORE_TEXT("core", "idempotent");
+        type = TR("idempotent");
     }
 
     const SheetCell transactionalId =
@@ -81,12 +80,10 @@ Sheet producersAnswer(const ProducerTable& producers, TimestampMs now, std::uint
                       const std::function<SheetCell(std::int64_t)>& transactionalIdOf)
 {
     SheetTable table{"producers",
-                     CORE_TEXT("core", "Producers"),
-                     {CORE_TEXT("core", "Producer"), CORE_TEXT("core", "Epoch"), CORE_TEXT("core", "Type"),
-                      CORE_TEXT("core", "First offset"), CORE_TEXT("core", "Last offset"), CORE_TEXT("core", "Batches"),
-                      CORE_TEXT("core", "Records"), CORE_TEXT("core", "Size"), CORE_TEXT("core", "Largest timestamp"),
-                      CORE_TEXT("core", "Transactional ID"), CORE_TEXT("core", "Age"), CORE_TEXT("core", "Per batch"),
-                      CORE_TEXT("core", "Max"), CORE_TEXT("core", "Style")}};
+                     TR("Producers"),
+                     {TR("Producer"), TR("Epoch"), TR("Type"), TR("First offset"), TR("Last offset"), TR("Batches"),
+                      TR("Records"), TR("Size"), TR("Largest timestamp"), TR("Transactional ID"), TR("Age"),
+                      TR("Per batch"), TR("Max"), TR("Style")}};
     const auto listed =
         std::span(producers.producers).first(std::min<std::uint64_t>(limit, producers.producers.size()));
     table.omitted = producers.producers.size() - listed.size();
@@ -95,12 +92,11 @@ Sheet producersAnswer(const ProducerTable& producers, TimestampMs now, std::uint
     }
 
     // `full` means that the table has reached its limit of IDs, so `ids` is only a lower bound.
-    Sheet sheet{
-        .answer = {cell::counted(
-            producers.full ? Sentence{CORE_TEXT_N("core", "The log contains batches from more than %n producer IDs.")}
-                           : Sentence{CORE_TEXT_N("core", "The log contains batches from %n producer IDs."),
-                                      "The log contains batches from %n producer ID."},
-            producers.ids)}};
+    Sheet sheet{.answer = {cell::counted(
+                    producers.full ? Sentence{TR_N("The log contains batches from more than %n producer IDs.")}
+                                   : Sentence{TR_N("The log contains batches from %n producer IDs."),
+                                              "The log contains batches from %n producer ID."},
+                    producers.ids)}};
     sheet.tables.push_back(std::move(table));
     addNewIds(sheet, producers);
     return sheet;

@@ -31,11 +31,11 @@ Text withOrigin(const Text& limit, LimitOrigin origin)
 {
     switch (origin) {
     case LimitOrigin::Topic:
-        return sentence(CORE_TEXT("core", "%1 (topic)"), {arg::text(limit)});
+        return sentence(TR("%1 (topic)"), {arg::text(limit)});
     case LimitOrigin::Broker:
-        return sentence(CORE_TEXT("core", "%1 (broker)"), {arg::text(limit)});
+        return sentence(TR("%1 (broker)"), {arg::text(limit)});
     case LimitOrigin::Assumed:
-        return sentence(CORE_TEXT("core", "%1 (assumed)"), {arg::text(limit)});
+        return sentence(TR("%1 (assumed)"), {arg::text(limit)});
     case LimitOrigin::None:
         break;
     }
@@ -56,16 +56,15 @@ void addOriginNote(Sheet& sheet, const std::string& topic, LimitOrigin origin, c
     }
 
     if (origin == LimitOrigin::Broker) {
-        const Text why = sentence(
-            CORE_TEXT("core",
-                      "%1 has no retention.ms of its own, so the broker's limit applies. Setting retention.ms in a "
-                      "producer or a connector has no effect. To delete records sooner, set it on the topic:"),
-            {arg::path(topic)});
+        const Text why =
+            sentence(TR("%1 has no retention.ms of its own, so the broker's limit applies. Setting retention.ms in a "
+                        "producer or a connector has no effect. To delete records sooner, set it on the topic:"),
+                     {arg::path(topic)});
         sheet.notes.push_back(
             {.paragraphs = {why}, .command = render(alterTopicCommand(topic, "retention.ms=MILLISECONDS"))});
     } else if (origin == LimitOrigin::Assumed) {
-        const Text why = sentence(CORE_TEXT("core", "These files do not show whether %1 has a retention.ms of its own. "
-                                                    "Add the output of kafka-topics.sh --describe to the paths."),
+        const Text why = sentence(TR("These files do not show whether %1 has a retention.ms of its own. "
+                                     "Add the output of kafka-topics.sh --describe to the paths."),
                                   {arg::path(topic)});
         sheet.notes.push_back({.paragraphs = {why}});
     }

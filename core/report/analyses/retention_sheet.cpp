@@ -25,23 +25,23 @@ Text rollTitle(RollReason reason)
 {
     switch (reason) {
     case RollReason::Size:
-        return sentence(CORE_TEXT("core", "size"));
+        return sentence(TR("size"));
     case RollReason::Time:
-        return sentence(CORE_TEXT("core", "time"));
+        return sentence(TR("time"));
     case RollReason::IndexFull:
-        return sentence(CORE_TEXT("core", "full index"));
+        return sentence(TR("full index"));
     case RollReason::Offsets:
-        return sentence(CORE_TEXT("core", "offset range"));
+        return sentence(TR("offset range"));
     case RollReason::Unknown:
         break;
     }
-    return sentence(CORE_TEXT("core", "unknown"));
+    return sentence(TR("unknown"));
 }
 
 Text rollTitle(const SegmentRoll& roll)
 {
     return roll.reason == RollReason::Unknown && roll.likely != RollReason::Unknown
-               ? sentence(CORE_TEXT("core", "%1 (inferred)"), {arg::text(rollTitle(roll.likely))})
+               ? sentence(TR("%1 (inferred)"), {arg::text(rollTitle(roll.likely))})
                : rollTitle(roll.reason);
 }
 
@@ -52,7 +52,7 @@ SheetCell largestTimestampCell(const SegmentFate& fate)
         return cell::knownTime(fate.age);
     }
     if (fate.age && fate.bytes > 0) {
-        return sentence(CORE_TEXT("core", "none; modified %1"), {arg::time(fate.age->value)});
+        return sentence(TR("none; modified %1"), {arg::time(fate.age->value)});
     }
     return {};
 }
@@ -110,17 +110,17 @@ private:
         if (const std::uint64_t waiting = countOf(RetentionRule::HeldBack); waiting > 0) {
             sheet_.tone = SheetTone::Degraded;
             sheet_.answer.push_back(
-                cell::counted({CORE_TEXT_N("core", "Segment %1 blocks %n later segments that are due for deletion."),
+                cell::counted({TR_N("Segment %1 blocks %n later segments that are due for deletion."),
                                "Segment %1 blocks %n later segment that is due for deletion."},
                               waiting, {cell::offset(firstKept_->segment)}));
         } else if (firstKept_ != nullptr && firstKept_->goesAt && forecast_.isLimitAssumed) {
             sheet_.answer.push_back(
-                sentence(CORE_TEXT("core", "Segment %1 expires next, %2, if the broker has the default retention.ms."),
+                sentence(TR("Segment %1 expires next, %2, if the broker has the default retention.ms."),
                          {cell::offset(firstKept_->segment),
                           arg::text(assumedExpiryText(*firstKept_->goesAt - forecast_.now))}));
         } else if (firstKept_ != nullptr && firstKept_->goesAt) {
             sheet_.answer.push_back(
-                sentence(CORE_TEXT("core", "Segment %1 expires next, at %2."),
+                sentence(TR("Segment %1 expires next, at %2."),
                          {cell::offset(firstKept_->segment), arg::time(firstKept_->goesAt->value)}));
         } else if (firstKept_ != nullptr) {
             sheet_.answer.push_back(firstKept_->sentence);
@@ -142,11 +142,11 @@ private:
 
         partlyExpired_ = firstKept_;
         sheet_.answer.push_back(
-            sentence(CORE_TEXT("core", "Segment %1 still has expired records from %2, because a segment is deleted "
-                                       "only when its newest record has expired."),
+            sentence(TR("Segment %1 still has expired records from %2, because a segment is deleted "
+                        "only when its newest record has expired."),
                      {cell::offset(firstKept_->segment), arg::time(oldest->value)}));
         sheet_.answer.push_back(
-            sentence(CORE_TEXT("core", "A segment can span segment.ms, here %1. Lower that to delete records sooner."),
+            sentence(TR("A segment can span segment.ms, here %1. Lower that to delete records sooner."),
                      {arg::text(segmentMsText(settings_))}));
     }
 
@@ -170,23 +170,19 @@ private:
         if (policy.known) {
             add("cleanup.policy", cell::asText(policyName), policy.builtInPolicy);
         } else {
-            sheet_.facts.push_back(
-                cell::fact("cleanup.policy", sentence(CORE_TEXT("core", "%1 (assumed)"), {policyName})));
+            sheet_.facts.push_back(cell::fact("cleanup.policy", sentence(TR("%1 (assumed)"), {policyName})));
         }
 
         if (const std::optional<LocalRetention>& tiered = forecast_.tiered) {
-            sheet_.facts.insert(
-                sheet_.facts.end(),
-                {cell::fact("local.retention.ms", time(tiered->localRetentionMs)),
-                 cell::fact("local.retention.bytes", arg::number(tiered->localRetentionBytes)),
-                 cell::fact(CORE_TEXT("core", "Highest uploaded offset"), cell::knownOffset(tiered->uploadedOffset))});
-            sheet_.explanation.push_back(sentence(CORE_TEXT("core", "Retention in tiered storage is not predicted.")));
+            sheet_.facts.insert(sheet_.facts.end(),
+                                {cell::fact("local.retention.ms", time(tiered->localRetentionMs)),
+                                 cell::fact("local.retention.bytes", arg::number(tiered->localRetentionBytes)),
+                                 cell::fact(TR("Highest uploaded offset"), cell::knownOffset(tiered->uploadedOffset))});
+            sheet_.explanation.push_back(sentence(TR("Retention in tiered storage is not predicted.")));
         }
 
-        sheet_.facts.push_back(
-            cell::fact(CORE_TEXT("core", "Log start offset"), cell::knownOffset(forecast_.logStart)));
-        sheet_.facts.push_back(
-            cell::fact(CORE_TEXT("core", "High watermark"), cell::knownOffset(forecast_.highWatermark)));
+        sheet_.facts.push_back(cell::fact(TR("Log start offset"), cell::knownOffset(forecast_.logStart)));
+        sheet_.facts.push_back(cell::fact(TR("High watermark"), cell::knownOffset(forecast_.highWatermark)));
         addRollFacts(sheet_, rolls_, settings_);
     }
 
@@ -195,16 +191,16 @@ private:
         sheet_.tables.push_back(rolls());
         // `OwnRules` marks the metadata log and stray partitions, to which topic retention does not apply.
         if (countOf(RetentionRule::OwnRules) == 0) {
-            sheet_.facts.push_back(cell::fact(CORE_TEXT("core", "Order of the rules"), orderOfRules()));
+            sheet_.facts.push_back(cell::fact(TR("Order of the rules"), orderOfRules()));
             addWhatIfs();
-            sheet_.facts.push_back(cell::fact(CORE_TEXT("core", "Next roll"), nextRollText(partition_, settings_)));
+            sheet_.facts.push_back(cell::fact(TR("Next roll"), nextRollText(partition_, settings_)));
         }
         if (query.offset) {
             answerFor(*query.offset);
         }
         if (query.cluster == nullptr && settings_.given.empty() && !forecast_.policy.builtInPolicy) {
             sheet_.explanation.push_back(
-                sentence(CORE_TEXT("core", "The topic's settings are not known; Kafka's defaults are assumed.")));
+                sentence(TR("The topic's settings are not known; Kafka's defaults are assumed.")));
         }
     }
 
@@ -219,20 +215,17 @@ private:
         }
 
         if (offset < forecast_.logStart) {
-            sheet_.answer = {
-                sentence(CORE_TEXT("core", "Offset %1 is below the log start offset %2, so consumers cannot read it."),
-                         {cell::offset(offset), cell::offset(*forecast_.logStart)}),
-                segment != nullptr ? sentence(CORE_TEXT("core", "Its segment is still on disk. A DeleteRecords request "
-                                                                "or the leader moved the log start offset."))
-                                   : sentence(CORE_TEXT("core", "Its segment is gone. The files do not record which "
-                                                                "rule deleted it; the broker's server.log does."))};
+            sheet_.answer = {sentence(TR("Offset %1 is below the log start offset %2, so consumers cannot read it."),
+                                      {cell::offset(offset), cell::offset(*forecast_.logStart)}),
+                             segment != nullptr ? sentence(TR("Its segment is still on disk. A DeleteRecords request "
+                                                              "or the leader moved the log start offset."))
+                                                : sentence(TR("Its segment is gone. The files do not record which "
+                                                              "rule deleted it; the broker's server.log does."))};
         } else if (segment == nullptr || offset >= forecast_.logEnd.value_or(partition_.segments.back().base)) {
-            sheet_.answer = {
-                sentence(CORE_TEXT("core", "Offset %1 is outside the local log."), {cell::offset(offset)})};
+            sheet_.answer = {sentence(TR("Offset %1 is outside the local log."), {cell::offset(offset)})};
         } else {
             sheet_.answer = {
-                sentence(CORE_TEXT("core", "Offset %1 belongs to segment %2."),
-                         {cell::offset(offset), cell::offset(segment->base)}),
+                sentence(TR("Offset %1 belongs to segment %2."), {cell::offset(offset), cell::offset(segment->base)}),
                 forecast_.segments[static_cast<std::size_t>(segment - partition_.segments.data())].sentence};
             sheet_.place = SheetPlace{offset};
         }
@@ -240,38 +233,37 @@ private:
 
     Text orderOfRules() const
     {
-        return sentence(rulesOf(settings_.release).sizeRetentionFirst
-                            ? CORE_TEXT("core", "log start offset, size, time")
-                            : CORE_TEXT("core", "time, size, log start offset"));
+        return sentence(rulesOf(settings_.release).sizeRetentionFirst ? TR("log start offset, size, time")
+                                                                      : TR("time, size, log start offset"));
     }
 
     const char* reasonOf(const SegmentFate& fate) const
     {
         switch (fate.rule) {
         case RetentionRule::LogStart:
-            return CORE_TEXT("core", "below the log start offset");
+            return TR("below the log start offset");
         case RetentionRule::Size:
-            return CORE_TEXT("core", "over the size limit");
+            return TR("over the size limit");
         case RetentionRule::Time:
-            return CORE_TEXT("core", "over the time limit");
+            return TR("over the time limit");
         case RetentionRule::EmptyActive:
-            return CORE_TEXT("core", "empty active segment");
+            return TR("empty active segment");
         case RetentionRule::NotCommitted:
-            return CORE_TEXT("core", "extends beyond the high watermark");
+            return TR("extends beyond the high watermark");
         case RetentionRule::HeldBack:
-            return CORE_TEXT("core", "due, but an earlier segment is retained");
+            return TR("due, but an earlier segment is retained");
         case RetentionRule::Policy:
         case RetentionRule::OwnRules:
-            return CORE_TEXT("core", "no retention limit applies");
+            return TR("no retention limit applies");
         case RetentionRule::NotUploaded:
-            return CORE_TEXT("core", "waiting to be uploaded");
+            return TR("waiting to be uploaded");
         case RetentionRule::Young:
             break;
         }
         if (&fate == partlyExpired_) {
-            return CORE_TEXT("core", "only partly expired");
+            return TR("only partly expired");
         }
-        return isFuture(fate) ? CORE_TEXT("core", "timestamp in the future") : CORE_TEXT("core", "within the limits");
+        return isFuture(fate) ? TR("timestamp in the future") : TR("within the limits");
     }
 
     SheetTone toneOfFate(const SegmentFate& fate) const
@@ -286,16 +278,14 @@ private:
 
     SheetTable segments() const
     {
-        SheetTable table{"segments",
-                         CORE_TEXT("core", "Segments"),
-                         {CORE_TEXT("core", "Segment"), CORE_TEXT("core", "Size"), CORE_TEXT("core", "Deletion"),
-                          CORE_TEXT("core", "Reason"), CORE_TEXT("core", "Largest timestamp"),
-                          CORE_TEXT("core", "Rolled by")}};
+        SheetTable table{
+            "segments",
+            TR("Segments"),
+            {TR("Segment"), TR("Size"), TR("Deletion"), TR("Reason"), TR("Largest timestamp"), TR("Rolled by")}};
         for (const SegmentFate& fate : forecast_.segments) {
             const SegmentRoll* const roll = rollOf(rolls_, fate.segment);
             const SheetCell rolledBy = roll != nullptr ? SheetCell(rollTitle(*roll)) : SheetCell();
-            const SheetCell deletion =
-                fate.goes ? SheetCell(sentence(CORE_TEXT("core", "next check"))) : expiryCell(fate, forecast_);
+            const SheetCell deletion = fate.goes ? SheetCell(sentence(TR("next check"))) : expiryCell(fate, forecast_);
             table.rows.push_back({.cells = {arg::number(fate.segment.value), arg::fileSize(fate.bytes), deletion,
                                             sentence(reasonOf(fate)), largestTimestampCell(fate), rolledBy},
                                   .place = cell::placeOf(*partition_.segment(fate.segment)),
@@ -307,9 +297,7 @@ private:
 
     SheetTable rolls() const
     {
-        SheetTable table{"rolls",
-                         CORE_TEXT("core", "Rolls"),
-                         {CORE_TEXT("core", "Segment"), CORE_TEXT("core", "Size"), CORE_TEXT("core", "Reason")}};
+        SheetTable table{"rolls", TR("Rolls"), {TR("Segment"), TR("Size"), TR("Reason")}};
         for (const SegmentRoll& roll : rolls_) {
             const Text reason = rollText(roll, settings_);
             table.add({.cells = {arg::number(roll.segment.value), arg::size(roll.bytes), reason},
@@ -327,10 +315,9 @@ private:
 
         SheetTable table{
             "what-if",
-            CORE_TEXT("core", "What if"),
-            {CORE_TEXT("core", "Setting"), CORE_TEXT("core", "Value"), CORE_TEXT("core", "Segments deleted"),
-             CORE_TEXT("core", "Freed"), CORE_TEXT("core", "Log start offset"), CORE_TEXT("core", "Share")},
-            sentence(CORE_TEXT("core", "What the next retention check would do if one setting were changed."))};
+            TR("What if"),
+            {TR("Setting"), TR("Value"), TR("Segments deleted"), TR("Freed"), TR("Log start offset"), TR("Share")},
+            sentence(TR("What the next retention check would do if one setting were changed."))};
         const auto add = [&](const std::string& name, std::int64_t RetentionForecast::*limit, const TextArg& value) {
             RetentionForecast changed = forecast_;
             changed.*limit = value.number;
@@ -369,18 +356,17 @@ private:
 
         const RecordPlace& record = *found.value().broker;
         sheet_.place = SheetPlace{record.offset};
-        sheet_.answer.push_back(sentence(CORE_TEXT("core", "Its record at offset %1 is dated %2."),
+        sheet_.answer.push_back(sentence(TR("Its record at offset %1 is dated %2."),
                                          {cell::offset(record.offset), arg::time(record.timestamp.value)}));
 
         if (const std::optional<PartitionKey> key = liveKeyOf(partition_.name); key && deletion) {
-            const Text fix = sentence(
-                CORE_TEXT("core", "To free %1 on each replica, move the log start offset to %2 with the following "
-                                  "command. That permanently deletes up to %3 records that may not have expired."),
-                {arg::text(freedBytesText(*deletion, forecast_)), cell::offset(deletion->logStart),
-                 arg::count(deletion->unexpiredRecords)});
-            sheet_.notes.push_back({CORE_TEXT("core", "Fix"),
-                                    {fix},
-                                    render(deleteRecordsCommand(key->topic, key->partition, deletion->logStart))});
+            const Text fix =
+                sentence(TR("To free %1 on each replica, move the log start offset to %2 with the following "
+                            "command. That permanently deletes up to %3 records that may not have expired."),
+                         {arg::text(freedBytesText(*deletion, forecast_)), cell::offset(deletion->logStart),
+                          arg::count(deletion->unexpiredRecords)});
+            sheet_.notes.push_back(
+                {TR("Fix"), {fix}, render(deleteRecordsCommand(key->topic, key->partition, deletion->logStart))});
         }
     }
 
@@ -401,15 +387,14 @@ void addRollFacts(Sheet& sheet, const std::vector<SegmentRoll>& rolls, const Set
     for (const RollReason reason :
          {RollReason::Size, RollReason::Time, RollReason::IndexFull, RollReason::Offsets, RollReason::Unknown}) {
         if (const auto count = std::ranges::count(rolls, reason, &SegmentRoll::reason); count > 0) {
-            counts.push_back(sentence(CORE_TEXT("core", "%1 (%2)"), {arg::text(rollTitle(reason)), arg::count(count)}));
+            counts.push_back(sentence(TR("%1 (%2)"), {arg::text(rollTitle(reason)), arg::count(count)}));
         }
     }
     if (!counts.empty()) {
-        sheet.facts.push_back(cell::fact(CORE_TEXT("core", "Rolled by"), cell::list(counts)));
+        sheet.facts.push_back(cell::fact(TR("Rolled by"), cell::list(counts)));
     }
     if (const auto odd = std::ranges::find(rolls, RollReason::Unknown, &SegmentRoll::reason); odd != rolls.end()) {
-        sheet.facts.push_back(
-            {sentence(CORE_TEXT("core", "Segment %1"), {cell::offset(odd->segment)}), rollText(*odd, settings)});
+        sheet.facts.push_back({sentence(TR("Segment %1"), {cell::offset(odd->segment)}), rollText(*odd, settings)});
     }
 }
 
@@ -422,7 +407,7 @@ Sheet retentionAnswer(const PartitionDir& partition, const Settings& settings, c
 Result<Sheet> retentionSheet(const SheetQuery& query, const RunContext& context)
 {
     if (query.partition->segments.empty()) {
-        return Sheet{.answer = {sentence(CORE_TEXT("core", "There is no segment."))}};
+        return Sheet{.answer = {sentence(TR("There is no segment."))}};
     }
     const Result<RetentionForecast> forecast = retentionForecast(*query.partition, query.settings, query.now, context);
     if (!forecast) {

@@ -10,7 +10,7 @@ Text retentionLimits(const RetentionForecast& forecast, LimitOrigin origin)
 {
     // `OwnRules` marks the metadata log and stray partitions.
     if (std::ranges::count(forecast.segments, RetentionRule::OwnRules, &SegmentFate::rule) > 0) {
-        return sentence(CORE_TEXT("core", "not subject to retention"));
+        return sentence(TR("not subject to retention"));
     }
     std::vector<Text> limits;
     if (forecast.limitMs >= 0) {
@@ -18,12 +18,12 @@ Text retentionLimits(const RetentionForecast& forecast, LimitOrigin origin)
         limits.push_back(withOrigin(limit, forecast.isLimitAssumed ? LimitOrigin::Assumed : origin));
     }
     if (forecast.limitBytes >= 0) {
-        limits.push_back(sentence(CORE_TEXT("core", "%1 per partition"), {arg::size(forecast.limitBytes)}));
+        limits.push_back(sentence(TR("%1 per partition"), {arg::size(forecast.limitBytes)}));
     }
     if (forecast.policy.compacts) {
-        limits.push_back(sentence(CORE_TEXT("core", "compacted")));
+        limits.push_back(sentence(TR("compacted")));
     }
-    return limits.empty() ? sentence(CORE_TEXT("core", "No limit applies")) : cell::list(limits);
+    return limits.empty() ? sentence(TR("No limit applies")) : cell::list(limits);
 }
 
 } // namespace
@@ -60,10 +60,9 @@ Sheet RetentionSummary::answer() const
     std::ranges::stable_sort(sorted, std::greater<>(),
                              [](const auto* each) { return std::pair(each->second.goingBytes, each->second.bytes); });
 
-    SheetTable table{.id = "topics",
-                     .columns = {CORE_TEXT("core", "Topic"), CORE_TEXT("core", "Partitions"), CORE_TEXT("core", "Size"),
-                                 CORE_TEXT("core", "Limits"), CORE_TEXT("core", "Deleted now"),
-                                 CORE_TEXT("core", "Next expiry")}};
+    SheetTable table{
+        .id = "topics",
+        .columns = {TR("Topic"), TR("Partitions"), TR("Size"), TR("Limits"), TR("Deleted now"), TR("Next expiry")}};
     for (const auto* const each : sorted) {
         const auto& [name, topic] = *each;
         table.add(
@@ -72,13 +71,11 @@ Sheet RetentionSummary::answer() const
     }
 
     return {.answer = {affected_ == 0
-                           ? sentence(CORE_TEXT("core", "Retention deletes none of the %1 on disk."),
-                                      {arg::fileSize(all.bytes)})
-                           : cell::counted({CORE_TEXT_N("core", "Retention deletes %1 of %2, from %n partitions."),
+                           ? sentence(TR("Retention deletes none of the %1 on disk."), {arg::fileSize(all.bytes)})
+                           : cell::counted({TR_N("Retention deletes %1 of %2, from %n partitions."),
                                             "Retention deletes %1 of %2, from %n partition."},
                                            affected_, {arg::fileSize(all.goingBytes), arg::fileSize(all.bytes)})},
-            .explanation = {sentence(
-                CORE_TEXT("core", "To see the segments and settings of one partition, pass its directory."))},
+            .explanation = {sentence(TR("To see the segments and settings of one partition, pass its directory."))},
             .tables = {std::move(table)}};
 }
 

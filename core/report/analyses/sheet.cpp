@@ -1,7 +1,7 @@
 // The small helpers with which every analysis fills its sheet.
 //
 // A Text is an English pattern with its arguments, and is translated and formatted only when it is shown. sentence()
-// makes one, and CORE_TEXT marks a pattern for translation. A TextArg is one argument with its kind, such as an offset
+// makes one, and TR() marks a pattern for translation. A TextArg is one argument with its kind, such as an offset
 // or a time, which decides its format. A default SheetCell is an empty cell. Kafka writes -1 for an absent offset,
 // timestamp or ID, which is why the known...() functions leave a negative value out.
 
@@ -35,18 +35,16 @@ void SheetTable::keepFirst(std::uint64_t count)
 
 void Sheet::markIncomplete()
 {
-    answer.push_back(
-        sentence(CORE_TEXT("core", "Some data is corrupt or could not be read, so this result may be incomplete.")));
+    answer.push_back(sentence(TR("Some data is corrupt or could not be read, so this result may be incomplete.")));
     tone = std::max(tone, SheetTone::Degraded);
 }
 
 Sheet failureSheet(const Error& error)
 {
     if (error.code == Errc::Cancelled) {
-        return {.answer = {sentence(CORE_TEXT("core", "The analysis was stopped."))}};
+        return {.answer = {sentence(TR("The analysis was stopped."))}};
     }
-    return {.answer = {sentence(CORE_TEXT("core", "The analysis failed: %1."), {arg::error(error)})},
-            .tone = SheetTone::Degraded};
+    return {.answer = {sentence(TR("The analysis failed: %1."), {arg::error(error)})}, .tone = SheetTone::Degraded};
 }
 
 namespace cell {
@@ -124,7 +122,7 @@ Text list(const std::vector<Text>& items)
     Text all;
     for (const Text& item : items) {
         if (!item.empty()) {
-            all = all.empty() ? item : sentence(CORE_TEXT("core", "%1, %2"), {arg::text(all), arg::text(item)});
+            all = all.empty() ? item : sentence(TR("%1, %2"), {arg::text(all), arg::text(item)});
         }
     }
     return all;
@@ -133,7 +131,7 @@ Text list(const std::vector<Text>& items)
 SheetFact fact(const char* label, const SheetCell& value)
 {
     const bool isEmpty = std::holds_alternative<std::monostate>(value);
-    return {sentence(label), isEmpty ? sentence(CORE_TEXT("core", "unknown")) : asText(value)};
+    return {sentence(label), isEmpty ? sentence(TR("unknown")) : asText(value)};
 }
 
 Text record(const InternalRecord& decoded)

@@ -220,8 +220,8 @@ private:
             if (column.cells[at] == "-") {
                 continue;
             }
-            const std::string named = "    " + say_(sentence(CORE_TEXT("core", "%1: %2"),
-                                                             {arg::words(column.title), arg::words(column.cells[at])}));
+            const std::string named =
+                "    " + say_(sentence(TR("%1: %2"), {arg::words(column.title), arg::words(column.cells[at])}));
             if (rest.empty() || shownWidth(rest.back() + named) > screenWidth_) {
                 rest.emplace_back();
             }
@@ -238,7 +238,7 @@ private:
     {
         std::vector<std::string> below;
         for (const TextColumn& column : columns) {
-            below.push_back("    " + say_(sentence(columns.size() > 1 ? CORE_TEXT("core", "%1: %2") : "%2",
+            below.push_back("    " + say_(sentence(columns.size() > 1 ? TR("%1: %2") : "%2",
                                                    {arg::words(column.title), arg::words(column.cells[row + 1])})));
         }
         if (table.needsDetails) {
@@ -262,7 +262,7 @@ private:
         if (!table.caption.empty() || (titled && !title.starts_with(columns.front().title))) {
             paragraph(table.caption.empty()
                           ? title
-                          : say_(sentence(CORE_TEXT("core", "%1. %2"), {arg::words(title), arg::text(table.caption)})));
+                          : say_(sentence(TR("%1. %2"), {arg::words(title), arg::text(table.caption)})));
         }
 
         const auto inLine = std::span(columns).first(columnsInLine(columns));
@@ -285,7 +285,7 @@ private:
         }
 
         if (table.omitted > 0) {
-            line(say_(sentence(more_.empty() ? CORE_TEXT("core", "and %1 more") : CORE_TEXT("core", "and %1 more; %2"),
+            line(say_(sentence(more_.empty() ? TR("and %1 more") : TR("and %1 more; %2"),
                                {cell::count(table.omitted), arg::text(more_)})));
         }
     }

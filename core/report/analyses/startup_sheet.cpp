@@ -21,45 +21,44 @@ const char* actionNameOf(const StartAction& action)
 {
     switch (action.op) {
     case StartOp::Unlink:
-        return CORE_TEXT("core", "Delete");
+        return TR("Delete");
     case StartOp::Rename:
-        return CORE_TEXT("core", "Rename");
+        return TR("Rename");
     case StartOp::Create:
-        return CORE_TEXT("core", "Create");
+        return TR("Create");
     case StartOp::Resize:
-        return action.toBytes.value_or(0) >= action.fromBytes.value_or(0) ? CORE_TEXT("core", "Grow")
-                                                                          : CORE_TEXT("core", "Shrink");
+        return action.toBytes.value_or(0) >= action.fromBytes.value_or(0) ? TR("Grow") : TR("Shrink");
     case StartOp::Truncate:
-        return CORE_TEXT("core", "Truncate");
+        return TR("Truncate");
     case StartOp::RebuildIndexes:
-        return CORE_TEXT("core", "Rebuild indexes");
+        return TR("Rebuild indexes");
     case StartOp::Rewrite:
-        return CORE_TEXT("core", "Rewrite");
+        return TR("Rewrite");
     case StartOp::RenameToDeleted:
-        return CORE_TEXT("core", "Delete segment");
+        return TR("Delete segment");
     case StartOp::SnapshotWrite:
-        return CORE_TEXT("core", "Write snapshot");
+        return TR("Write snapshot");
     case StartOp::SnapshotUnlink:
-        return CORE_TEXT("core", "Delete snapshot");
+        return TR("Delete snapshot");
     case StartOp::EpochDrop:
-        return CORE_TEXT("core", "Remove epochs");
+        return TR("Remove epochs");
     case StartOp::EpochAdd:
-        return CORE_TEXT("core", "Add epochs");
+        return TR("Add epochs");
     case StartOp::EpochClamp:
-        return CORE_TEXT("core", "Adjust epoch start");
+        return TR("Adjust epoch start");
     case StartOp::EpochWrite:
     case StartOp::EpochRewrite:
-        return CORE_TEXT("core", "Write epochs");
+        return TR("Write epochs");
     case StartOp::Split:
-        return CORE_TEXT("core", "Split");
+        return TR("Split");
     case StartOp::MarkStray:
-        return CORE_TEXT("core", "Mark as stray");
+        return TR("Mark as stray");
     case StartOp::DirOffline:
-        return CORE_TEXT("core", "Take directory offline");
+        return TR("Take directory offline");
     case StartOp::AbortStart:
-        return CORE_TEXT("core", "Abort startup");
+        return TR("Abort startup");
     case StartOp::StartEmpty:
-        return CORE_TEXT("core", "Start an empty log");
+        return TR("Start an empty log");
     }
     return "";
 }
@@ -73,7 +72,7 @@ Text subjectOf(const StartAction& action)
     // An empty log is started at `offset`, which thus names the new segment. changeOf() does not repeat it.
     const std::optional<Offset> segment =
         action.op == StartOp::StartEmpty && action.offset ? action.offset : action.segment;
-    return segment ? sentence(CORE_TEXT("core", "segment %1"), {cell::offset(*segment)}) : Text{};
+    return segment ? sentence(TR("segment %1"), {cell::offset(*segment)}) : Text{};
 }
 
 /// The sizes, offsets and epochs that an action changes, as a list. A long list ends in "and N more".
@@ -82,27 +81,25 @@ Text changeOf(const StartAction& action)
     constexpr std::size_t kMaxParts = 8;
     std::vector<Text> parts;
     if (action.fromBytes && action.toBytes) {
-        parts.push_back(sentence(CORE_TEXT("core", "%1 → %2 bytes"),
-                                 {cell::count(*action.fromBytes), cell::count(*action.toBytes)}));
+        parts.push_back(sentence(TR("%1 → %2 bytes"), {cell::count(*action.fromBytes), cell::count(*action.toBytes)}));
     } else if (action.toBytes) {
         parts.push_back(cell::asText(arg::fileSize(*action.toBytes)));
     }
     if (action.offset && action.op != StartOp::StartEmpty) {
-        parts.push_back(sentence(CORE_TEXT("core", "offset %1"), {cell::offset(*action.offset)}));
+        parts.push_back(sentence(TR("offset %1"), {cell::offset(*action.offset)}));
     }
     if (action.entries) {
-        parts.push_back({{CORE_TEXT_N("core", "%n entries"), "%n entry"}, {}, *action.entries});
+        parts.push_back({{TR_N("%n entries"), "%n entry"}, {}, *action.entries});
     }
     for (const Offset segment : action.segments) {
-        parts.push_back(sentence(CORE_TEXT("core", "new segment %1"), {cell::offset(segment)}));
+        parts.push_back(sentence(TR("new segment %1"), {cell::offset(segment)}));
     }
     for (const EpochEntry& entry : action.epochs) {
-        parts.push_back(sentence(CORE_TEXT("core", "epoch %1 from %2"),
-                                 {arg::number(entry.epoch), cell::offset(entry.startOffset)}));
+        parts.push_back(sentence(TR("epoch %1 from %2"), {arg::number(entry.epoch), cell::offset(entry.startOffset)}));
     }
 
     if (parts.size() > kMaxParts + 1) {
-        parts[kMaxParts] = sentence(CORE_TEXT("core", "and %1 more"), {cell::count(parts.size() - kMaxParts)});
+        parts[kMaxParts] = sentence(TR("and %1 more"), {cell::count(parts.size() - kMaxParts)});
         parts.resize(kMaxParts + 1);
     }
     return cell::list(parts);
@@ -141,7 +138,7 @@ std::vector<LostRange> joined(const std::vector<LostRange>& ranges)
 
 Text shutdownPhrase(const StartPrediction& prediction)
 {
-    return sentence(prediction.clean ? CORE_TEXT("core", "clean shutdown") : CORE_TEXT("core", "unclean shutdown"));
+    return sentence(prediction.clean ? TR("clean shutdown") : TR("unclean shutdown"));
 }
 
 /// %1 is the Kafka version, %2 the kind of the last shutdown, and %3 the reason for a failure.
@@ -149,13 +146,13 @@ const char* nextStartupPattern(StartPrediction::Outcome outcome)
 {
     switch (outcome) {
     case StartPrediction::Outcome::StartAborted:
-        return CORE_TEXT("core", "The broker will not start (Kafka %1, %2): %3");
+        return TR("The broker will not start (Kafka %1, %2): %3");
     case StartPrediction::Outcome::DirOffline:
-        return CORE_TEXT("core", "The log directory will go offline (Kafka %1, %2): %3");
+        return TR("The log directory will go offline (Kafka %1, %2): %3");
     case StartPrediction::Outcome::Started:
         break;
     }
-    return CORE_TEXT("core", "The simulated startup completes (Kafka %1, %2).");
+    return TR("The simulated startup completes (Kafka %1, %2).");
 }
 
 /// For the startup after a failed one, with the same arguments.
@@ -163,13 +160,13 @@ const char* secondStartupPattern(StartPrediction::Outcome outcome)
 {
     switch (outcome) {
     case StartPrediction::Outcome::StartAborted:
-        return CORE_TEXT("core", "A second attempt (%2) fails too: %3");
+        return TR("A second attempt (%2) fails too: %3");
     case StartPrediction::Outcome::DirOffline:
-        return CORE_TEXT("core", "A second attempt (%2) takes the log directory offline: %3");
+        return TR("A second attempt (%2) takes the log directory offline: %3");
     case StartPrediction::Outcome::Started:
         break;
     }
-    return CORE_TEXT("core", "A second attempt (%2) succeeds.");
+    return TR("A second attempt (%2) succeeds.");
 }
 
 Text outcomeText(const char* pattern, const StartPrediction& prediction)
@@ -182,7 +179,7 @@ Text secondStartupSentence(const StartPrediction& first, const StartPrediction& 
 {
     const bool failsAlike = first.failure && second.failure && first.outcome == second.outcome &&
                             first.failure->reason == second.failure->reason;
-    return failsAlike ? sentence(CORE_TEXT("core", "A second attempt fails in the same way."))
+    return failsAlike ? sentence(TR("A second attempt fails in the same way."))
                       : outcomeText(secondStartupPattern(second.outcome), second);
 }
 
@@ -200,11 +197,10 @@ std::size_t leadingRebuildsOf(std::span<const StartAction> actions)
 Text routineLoadingSentence(std::size_t count, bool followsOthers)
 {
     constexpr Sentence kAll{
-        CORE_TEXT_N("core", "Loading discards no records in %n partition directories. Pass one to see its actions."),
+        TR_N("Loading discards no records in %n partition directories. Pass one to see its actions."),
         "Loading discards no records in %n partition directory. Pass it to see its actions."};
     constexpr Sentence kOthers{
-        CORE_TEXT_N("core",
-                    "Loading discards no records in %n other partition directories. Pass one to see its actions."),
+        TR_N("Loading discards no records in %n other partition directories. Pass one to see its actions."),
         "Loading discards no records in %n other partition directory. Pass it to see its actions."};
     return cell::counted(followsOthers ? kOthers : kAll, count);
 }
@@ -218,10 +214,8 @@ ActionText actionText(const StartAction& action)
 
 SheetTable actionTable(std::span<const StartAction> actions)
 {
-    SheetTable table{"actions",
-                     CORE_TEXT("core", "Actions in order"),
-                     {CORE_TEXT("core", "Broker action"), CORE_TEXT("core", "File or segment"),
-                      CORE_TEXT("core", "Change"), CORE_TEXT("core", "Reason")}};
+    SheetTable table{
+        "actions", TR("Actions in order"), {TR("Broker action"), TR("File or segment"), TR("Change"), TR("Reason")}};
     while (!actions.empty()) {
         const StartAction& action = actions.front();
         const ActionText text = actionText(action);
@@ -235,7 +229,7 @@ SheetTable actionTable(std::span<const StartAction> actions)
             actions = actions.subspan(1);
             continue;
         }
-        const Text rest = sentence(CORE_TEXT("core", "%1 more segments, up to segment %2"),
+        const Text rest = sentence(TR("%1 more segments, up to segment %2"),
                                    {cell::count(rebuilds - 1), cell::offset(*actions[rebuilds - 1].segment)});
         table.rows.push_back({.cells = {text.name, rest, Text{}, Text{}}});
         actions = actions.subspan(rebuilds);
@@ -261,7 +255,7 @@ Sheet startupAnswer(const StartPrediction& prediction)
 
 Text loadableSentence(const StartPrediction& prediction)
 {
-    return outcomeText(CORE_TEXT("core", "This log will load (Kafka %1, %2)."), prediction);
+    return outcomeText(TR("This log will load (Kafka %1, %2)."), prediction);
 }
 
 Sheet startupAnswer(const PartitionStart& partition)
@@ -269,35 +263,33 @@ Sheet startupAnswer(const PartitionStart& partition)
     Sheet sheet{.tone = SheetTone::Degraded};
     sheet.tables.push_back(actionTable(partition.actions)); // a list in braces would copy its rows
     if (partition.failure) {
-        sheet.answer = {sentence(CORE_TEXT("core", "Not loaded: %1"), {arg::text(partition.failure->reason)})};
+        sheet.answer = {sentence(TR("Not loaded: %1"), {arg::text(partition.failure->reason)})};
         sheet.tone = SheetTone::Loss;
     }
 
     for (const LostRange& lost : joined(partition.lost)) {
         const TextArg bytes = arg::fileSize(lost.bytes);
-        sheet.answer.push_back(
-            lost.to > lost.from ? sentence(CORE_TEXT("core", "Lost: offsets %1 to %2, %3."),
-                                           {cell::offset(lost.from), cell::offset(lost.to + -1), bytes})
-                                : sentence(CORE_TEXT("core", "Truncated: %1 that held no complete batch."), {bytes}));
+        sheet.answer.push_back(lost.to > lost.from
+                                   ? sentence(TR("Lost: offsets %1 to %2, %3."),
+                                              {cell::offset(lost.from), cell::offset(lost.to + -1), bytes})
+                                   : sentence(TR("Truncated: %1 that held no complete batch."), {bytes}));
         sheet.tone = lost.to > lost.from ? SheetTone::Loss : sheet.tone;
     }
 
     if (partition.actions.empty()) {
-        sheet.explanation = {sentence(CORE_TEXT("core", "No file is changed."))};
+        sheet.explanation = {sentence(TR("No file is changed."))};
     }
     // A partition that could not be loaded has no result.
     if (const std::optional<PartitionStart::Result>& result = partition.result) {
         sheet.explanation.push_back(cell::counted(
-            {CORE_TEXT_N("core",
-                         "After loading: log start offset %1, log end offset %2, recovery point %3, %n segments."),
+            {TR_N("After loading: log start offset %1, log end offset %2, recovery point %3, %n segments."),
              "After loading: log start offset %1, log end offset %2, recovery point %3, %n segment."},
             result->segments.size(),
             {cell::offset(result->logStart), cell::offset(result->logEnd), cell::offset(result->recoveryPoint)}));
     }
     if (const Recovered recovered = recoveredBy(partition); recovered.segments > 0) {
         sheet.explanation.push_back(cell::counted(
-            {CORE_TEXT_N("core",
-                         "The broker reads %1 to rebuild the indexes of %n segments before it serves the partition."),
+            {TR_N("The broker reads %1 to rebuild the indexes of %n segments before it serves the partition."),
              "The broker reads %1 to rebuild the indexes of %n segment before it serves the partition."},
             recovered.segments, {arg::fileSize(recovered.bytes)}));
     }
@@ -319,20 +311,19 @@ Sheet routineStartupAnswer(std::span<const PartitionStart* const> partitions, Ea
     Sheet sheet{.explanation = {routineLoadingSentence(partitions.size(), earlier.listsPartitions)}};
     if (all.segments > 0) {
         sheet.explanation.push_back(
-            cell::counted({CORE_TEXT_N("core", "Startup reads %1 there to rebuild the indexes of %n segments."),
+            cell::counted({TR_N("Startup reads %1 there to rebuild the indexes of %n segments."),
                            "Startup reads %1 there to rebuild the indexes of %n segment."},
                           all.segments, {arg::fileSize(all.bytes)}));
     }
     if (metadata.segments > 0) {
         sheet.explanation.push_back(
-            sentence(CORE_TEXT("core", "As always, startup reads %1 to recover the metadata log."),
-                     {arg::fileSize(metadata.bytes)}));
+            sentence(TR("As always, startup reads %1 to recover the metadata log."), {arg::fileSize(metadata.bytes)}));
     }
-    sheet.explanation.push_back(sentence(
-        earlier.advisesCheck
-            ? CORE_TEXT("core", "Startup does not detect corruption in the files that log recovery skips.")
-            : CORE_TEXT("core", "Startup does not detect corruption in the files that log recovery skips. Run seglens "
-                                "check to find it.")));
+    sheet.explanation.push_back(
+        sentence(earlier.advisesCheck
+                     ? TR("Startup does not detect corruption in the files that log recovery skips.")
+                     : TR("Startup does not detect corruption in the files that log recovery skips. Run seglens "
+                          "check to find it.")));
     return sheet;
 }
 

@@ -85,10 +85,9 @@ void addCoordinatorState(StateReplay& replay)
     });
 
     SheetTable table{"transactions",
-                     CORE_TEXT("core", "Transactional IDs"),
-                     {CORE_TEXT("core", "Transactional ID"), CORE_TEXT("core", "State"), CORE_TEXT("core", "Producer"),
-                      CORE_TEXT("core", "Epoch"), CORE_TEXT("core", "Timeout"), CORE_TEXT("core", "Last update"),
-                      CORE_TEXT("core", "Partitions")}};
+                     TR("Transactional IDs"),
+                     {TR("Transactional ID"), TR("State"), TR("Producer"), TR("Epoch"), TR("Timeout"),
+                      TR("Last update"), TR("Partitions")}};
     std::uint64_t unfinished = 0;
     for (auto& [key, row] : rows) {
         unfinished += row.tone == SheetTone::Info ? 1U : 0U;
@@ -97,8 +96,8 @@ void addCoordinatorState(StateReplay& replay)
     replay.sheet.tables.push_back(std::move(table));
 
     replay.sheet.answer = {
-        cell::counted({CORE_TEXT_N("core", "As of offset %1, the coordinator tracks %n transactional IDs, %2 of them "
-                                           "with an unfinished transaction."),
+        cell::counted({TR_N("As of offset %1, the coordinator tracks %n transactional IDs, %2 of them "
+                            "with an unfinished transaction."),
                        "As of offset %1, the coordinator tracks %n transactional ID. Unfinished transactions: %2."},
                       rows.size(), {cell::offset(replay.until), cell::count(unfinished)})};
     if (!intact || !complete) {
@@ -205,13 +204,8 @@ Result<Sheet> stateSheet(const SheetQuery& query, const RunContext& context)
 
     Sheet sheet{.replay = SheetReplay{query.partition->segments.front().base}};
     const Text last = seekReplay(query, limit.value(), context, *sheet.replay);
-    StateReplay replay{query,
-                       context,
-                       sheet,
-                       sheet.replay->offset,
-                       {"events",
-                        CORE_TEXT("core", "Events"),
-                        {CORE_TEXT("core", "Offset"), CORE_TEXT("core", "Time"), CORE_TEXT("core", "Event")}}};
+    StateReplay replay{
+        query, context, sheet, sheet.replay->offset, {"events", TR("Events"), {TR("Offset"), TR("Time"), TR("Event")}}};
 
     const std::optional<InternalTopic> topic = replayedTopicOf(*query.partition);
     if (topic == InternalTopic::Transactions) {
@@ -223,20 +217,20 @@ Result<Sheet> stateSheet(const SheetQuery& query, const RunContext& context)
     }
 
     if (!last.empty()) {
-        sheet.explanation = {sheet.replay->time.value < 0
-                                 ? last
-                                 : sentence(CORE_TEXT("core", "Last record, written %1: %2"),
-                                            {arg::time(sheet.replay->time.value), arg::text(last)})};
+        sheet.explanation = {
+            sheet.replay->time.value < 0
+                ? last
+                : sentence(TR("Last record, written %1: %2"), {arg::time(sheet.replay->time.value), arg::text(last)})};
         sheet.place = SheetPlace{replay.until};
     } else if (topic != InternalTopic::ClusterMetadata) {
         // The metadata log keeps its answer, because a snapshot can supply its state without any record.
-        sheet.answer.front() = sentence(CORE_TEXT("core", "The log has no records up to this point."));
+        sheet.answer.front() = sentence(TR("The log has no records up to this point."));
     }
 
     // The cleaner checkpoint is the offset up to which the log is compacted. A replay to the end misses nothing.
     if (sheet.replay->next && replay.until + 1 < query.partition->cleanerPoint) {
-        sheet.answer.push_back(sentence(CORE_TEXT(
-            "core", "This part of the log is compacted, so values that were overwritten later are missing.")));
+        sheet.answer.push_back(
+            sentence(TR("This part of the log is compacted, so values that were overwritten later are missing.")));
     }
 
     for (const SheetRow& event : replay.events.rows) {

@@ -18,10 +18,9 @@ namespace {
 SheetTable histogramTable(const PartitionStats& stats)
 {
     SheetTable table{"sizes",
-                     CORE_TEXT("core", "Sizes"),
-                     {CORE_TEXT("core", "At least"), CORE_TEXT("core", "Less than"), CORE_TEXT("core", "Records"),
-                      CORE_TEXT("core", "Share")},
-                     sentence(CORE_TEXT("core", "Key, value and headers, uncompressed."))};
+                     TR("Sizes"),
+                     {TR("At least"), TR("Less than"), TR("Records"), TR("Share")},
+                     sentence(TR("Key, value and headers, uncompressed."))};
     for (std::size_t bin = 0; bin < stats.recordSizes.size(); ++bin) {
         if (const std::uint64_t records = stats.recordSizes[bin]; records > 0) {
             const std::uint64_t limit = std::uint64_t{1} << bin;
@@ -34,7 +33,7 @@ SheetTable histogramTable(const PartitionStats& stats)
 
 SheetTable largestTable(const char* id, const char* title, const TopList& list, std::uint64_t total, std::uint64_t top)
 {
-    SheetTable table{id, title, {CORE_TEXT("core", "Offset"), CORE_TEXT("core", "Bytes"), CORE_TEXT("core", "Share")}};
+    SheetTable table{id, title, {TR("Offset"), TR("Bytes"), TR("Share")}};
     for (const TopList::Entry& entry :
          std::span(list.entries()).first(std::min<std::uint64_t>(top, list.entries().size()))) {
         table.add({{cell::offset(entry.offset), cell::count(entry.bytes), cell::share(entry.bytes, total)},
@@ -46,9 +45,8 @@ SheetTable largestTable(const char* id, const char* title, const TopList& list, 
 SheetTable partTable(const PartitionStats& stats)
 {
     SheetTable table{"parts",
-                     CORE_TEXT("core", "Parts of records"),
-                     {CORE_TEXT("core", "Part"), CORE_TEXT("core", "Count"), CORE_TEXT("core", "Size"), "null",
-                      CORE_TEXT("core", "Min bytes"), CORE_TEXT("core", "Average"), CORE_TEXT("core", "Max bytes")}};
+                     TR("Parts of records"),
+                     {TR("Part"), TR("Count"), TR("Size"), "null", TR("Min bytes"), TR("Average"), TR("Max bytes")}};
     // `exact`: the smallest and largest size and the number of nulls are shown, which they are not for headers.
     const auto add = [&table](const char* title, const SizeStats& sizes, bool exact) {
         const auto bound = [&](std::uint64_t bytes) {
@@ -58,9 +56,9 @@ SheetTable partTable(const PartitionStats& stats)
                     exact ? cell::count(sizes.nulls) : SheetCell(), bound(sizes.smallest),
                     cell::ratio(sizes.bytes, sizes.count), bound(sizes.largest)}});
     };
-    add(CORE_TEXT("core", "Keys"), stats.keys, true);
-    add(CORE_TEXT("core", "Values"), stats.values, true);
-    add(CORE_TEXT("core", "Headers"), stats.headers, false);
+    add(TR("Keys"), stats.keys, true);
+    add(TR("Values"), stats.values, true);
+    add(TR("Headers"), stats.headers, false);
     return table;
 }
 
@@ -72,43 +70,40 @@ std::vector<SheetFact> statisticsFacts(const PartitionDir& partition, const Part
     };
 
     if (stats.badCrc + stats.undecodableBatches + stats.damagedBytes > 0) {
-        add(CORE_TEXT("core", "Corrupt batches"),
-            CORE_TEXT("core", "%1 with a CRC mismatch, %2 undecodable, %3 outside batches"),
+        add(TR("Corrupt batches"), TR("%1 with a CRC mismatch, %2 undecodable, %3 outside batches"),
             {cell::count(stats.badCrc), cell::count(stats.undecodableBatches), arg::fileSize(stats.damagedBytes)});
     }
     if (stats.unreadableBytes > 0) {
-        add(CORE_TEXT("core", "Unreadable batches"), "%1", {arg::fileSize(stats.unreadableBytes)});
+        add(TR("Unreadable batches"), "%1", {arg::fileSize(stats.unreadableBytes)});
     }
     if (stats.firstOffset) {
-        add(CORE_TEXT("core", "Offsets"), CORE_TEXT("core", "%1 to %2"),
-            {cell::offset(*stats.firstOffset), cell::offset(*stats.nextOffset + -1)});
+        add(TR("Offsets"), TR("%1 to %2"), {cell::offset(*stats.firstOffset), cell::offset(*stats.nextOffset + -1)});
     }
     if (stats.smallestTimestamp) {
-        add(CORE_TEXT("core", "Timestamps"), CORE_TEXT("core", "%1 to %2"),
+        add(TR("Timestamps"), TR("%1 to %2"),
             {arg::time(stats.smallestTimestamp->value), arg::time(stats.largestTimestamp->value)});
     }
     if (const std::optional<double> seconds = secondsOf(stats)) {
         const auto rate = [&](std::uint64_t amount) {
             return arg::words(fmt::format("{:.3f}", static_cast<double>(amount) / *seconds));
         };
-        add(CORE_TEXT("core", "Rate"), CORE_TEXT("core", "%1 records/s, %2 bytes/s"),
+        add(TR("Rate"), TR("%1 records/s, %2 bytes/s"),
             {rate(stats.records - stats.controlRecords), rate(stats.logBytes)});
     }
 
-    add(CORE_TEXT("core", "Batches"), CORE_TEXT("core", "%1 (%2 control, %3 transactional, %4 empty)"),
+    add(TR("Batches"), TR("%1 (%2 control, %3 transactional, %4 empty)"),
         {cell::count(stats.batches), cell::count(stats.controlBatches), cell::count(stats.transactionalBatches),
          cell::count(stats.emptyBatches)});
-    facts.push_back(cell::fact(CORE_TEXT("core", "Records per batch"), cell::ratio(stats.records, stats.batches)));
-    add(CORE_TEXT("core", "Producer IDs"), stats.distinctProducers.exact() ? "%1" : CORE_TEXT("core", "about %1"),
+    facts.push_back(cell::fact(TR("Records per batch"), cell::ratio(stats.records, stats.batches)));
+    add(TR("Producer IDs"), stats.distinctProducers.exact() ? "%1" : TR("about %1"),
         {cell::count(stats.distinctProducers.count())});
-    add(CORE_TEXT("core", "Uncompressed"), CORE_TEXT("core", "%1 of keys, values and headers"),
-        {arg::fileSize(stats.payloadBytes)});
-    add(CORE_TEXT("core", "Index size"), "%1", {arg::fileSize(indexBytes(partition))});
+    add(TR("Uncompressed"), TR("%1 of keys, values and headers"), {arg::fileSize(stats.payloadBytes)});
+    add(TR("Index size"), "%1", {arg::fileSize(indexBytes(partition))});
 
     if (!partition.segments.empty()) {
         const auto [least, most] =
             std::ranges::minmax_element(partition.segments, {}, [](const Segment& each) { return each.log.size; });
-        add(CORE_TEXT("core", "Segments"), CORE_TEXT("core", "%1 (%2 to %3)"),
+        add(TR("Segments"), TR("%1 (%2 to %3)"),
             {cell::count(stats.segments), arg::fileSize(least->log.size), arg::fileSize(most->log.size)});
     }
     return facts;
@@ -116,11 +111,10 @@ std::vector<SheetFact> statisticsFacts(const PartitionDir& partition, const Part
 
 SheetTable codecTable(const PartitionStats& stats)
 {
-    SheetTable table{"codecs",
-                     CORE_TEXT("core", "Codecs"),
-                     {CORE_TEXT("core", "Codec"), CORE_TEXT("core", "Batches"), CORE_TEXT("core", "Records"),
-                      CORE_TEXT("core", "Uncompressed"), CORE_TEXT("core", "On disk"),
-                      CORE_TEXT("core", "Compressed size")}};
+    SheetTable table{
+        "codecs",
+        TR("Codecs"),
+        {TR("Codec"), TR("Batches"), TR("Records"), TR("Uncompressed"), TR("On disk"), TR("Compressed size")}};
     for (std::size_t id = 0; id < stats.byCodec.size(); ++id) {
         if (const CodecStats& codec = stats.byCodec[id]; codec.batches > 0) {
             table.add({{cell::text(codecName(static_cast<CodecId>(id))), cell::count(codec.batches),
@@ -135,13 +129,13 @@ const char* deviatingPartTitle(Deviation::Of part)
 {
     switch (part) {
     case Deviation::Of::Headers:
-        return CORE_TEXT("core", "Headers");
+        return TR("Headers");
     case Deviation::Of::Key:
-        return CORE_TEXT("core", "Key");
+        return TR("Key");
     case Deviation::Of::Value:
         break;
     }
-    return CORE_TEXT("core", "Value");
+    return TR("Value");
 }
 
 /// One part of a batch's records whose format differs from that of most batches.
@@ -153,8 +147,7 @@ SheetRow outlierRow(const Outlier& outlier, const ShapeCounter::Example& batch, 
     // JSON, so the row says how they differ.
     const bool differsOnlyInNames =
         isOfHeaders || (deviation.theirs.kind == ShapeKind::Json && deviation.others.kind == ShapeKind::Json);
-    const Text thisShape =
-        differsOnlyInNames ? sentence(CORE_TEXT("core", "different field names")) : shapeText(deviation.theirs);
+    const Text thisShape = differsOnlyInNames ? sentence(TR("different field names")) : shapeText(deviation.theirs);
     Text usualShape;
     SheetCell bytes;
     if (!isOfHeaders) {
@@ -167,11 +160,11 @@ SheetRow outlierRow(const Outlier& outlier, const ShapeCounter::Example& batch, 
                   cell::share(deviation.share, kPerMille)},
                  SheetPlace{batch.first},
                  SheetTone::Info};
-    row.details = {sentence(CORE_TEXT("core", "Batches in this format: %1. Their records: %2."),
+    row.details = {sentence(TR("Batches in this format: %1. Their records: %2."),
                             {cell::count(outlier.batches), cell::count(outlier.records)})};
     if (outlier.producerOnlyHere) {
-        row.details.push_back(sentence(CORE_TEXT("core", "Producer %1 wrote nothing else here."),
-                                       {arg::number(outlier.examples.front().producerId)}));
+        row.details.push_back(
+            sentence(TR("Producer %1 wrote nothing else here."), {arg::number(outlier.examples.front().producerId)}));
     }
     return row;
 }
@@ -179,11 +172,9 @@ SheetRow outlierRow(const Outlier& outlier, const ShapeCounter::Example& batch, 
 void addOutliers(Sheet& sheet, const std::vector<Outlier>& outliers, std::uint64_t limit)
 {
     SheetTable table{.id = "outliers",
-                     .title = CORE_TEXT("core", "Outliers"),
-                     .columns = {CORE_TEXT("core", "First offset"), CORE_TEXT("core", "Last offset"),
-                                 CORE_TEXT("core", "Producer"), CORE_TEXT("core", "Part"),
-                                 CORE_TEXT("core", "This batch"), CORE_TEXT("core", "Most batches"),
-                                 CORE_TEXT("core", "Bytes here"), CORE_TEXT("core", "Majority")},
+                     .title = TR("Outliers"),
+                     .columns = {TR("First offset"), TR("Last offset"), TR("Producer"), TR("Part"), TR("This batch"),
+                                 TR("Most batches"), TR("Bytes here"), TR("Majority")},
                      .needsDetails = true};
     std::uint64_t records = 0;
     for (const Outlier& outlier : outliers) {
@@ -197,9 +188,9 @@ void addOutliers(Sheet& sheet, const std::vector<Outlier>& outliers, std::uint64
     table.keepFirst(limit);
 
     if (!table.rows.empty()) {
-        sheet.answer.push_back(cell::counted({CORE_TEXT_N("core", "%n records differ in format from the rest."),
-                                              "%n record differs in format from the rest."},
-                                             records));
+        sheet.answer.push_back(cell::counted(
+            {TR_N("%n records differ in format from the rest."), "%n record differs in format from the rest."},
+            records));
         sheet.place = table.rows.front().place;
         sheet.tables.insert(sheet.tables.begin(), std::move(table));
     }
@@ -242,13 +233,10 @@ SheetTable frequentKeysTable(const PartitionDir& partition, const RunContext& co
     std::ranges::sort(uses, std::greater{}, [](const KeyUse* use) { return std::pair(use->records, use->last.value); });
     uses.resize(std::min(uses.size(), kFrequentKeys));
 
-    SheetTable table{"keys",
-                     CORE_TEXT("core", "Top keys"),
-                     {CORE_TEXT("core", "Key"), CORE_TEXT("core", "Records"), CORE_TEXT("core", "Last offset"),
-                      CORE_TEXT("core", "Share")}};
+    SheetTable table{"keys", TR("Top keys"), {TR("Key"), TR("Records"), TR("Last offset"), TR("Share")}};
     if (!read.complete) {
-        table.caption = sentence(CORE_TEXT("core", "Counted in a sample of the log. Records in the sample: %1."),
-                                 {cell::count(records)});
+        table.caption =
+            sentence(TR("Counted in a sample of the log. Records in the sample: %1."), {cell::count(records)});
     }
     for (const KeyUse* use : uses) {
         table.add({{use->key, cell::count(use->records), cell::offset(use->last), cell::share(use->records, records)},
@@ -260,10 +248,9 @@ SheetTable frequentKeysTable(const PartitionDir& partition, const RunContext& co
 SheetTable densityTable()
 {
     return {"density",
-            CORE_TEXT("core", "Bytes between offset index entries"),
-            {CORE_TEXT("core", "Segment"), CORE_TEXT("core", "Entries"), CORE_TEXT("core", "Median"),
-             CORE_TEXT("core", "95th percentile"), CORE_TEXT("core", "Largest"), "index.interval.bytes",
-             CORE_TEXT("core", "Time index entries")}};
+            TR("Bytes between offset index entries"),
+            {TR("Segment"), TR("Entries"), TR("Median"), TR("95th percentile"), TR("Largest"), "index.interval.bytes",
+             TR("Time index entries")}};
 }
 
 SheetRow densityRow(Offset segment, const IndexDensity& density)
@@ -278,27 +265,24 @@ Sheet statisticsAnswer(const PartitionDir& partition, const PartitionStats& stat
 {
     constexpr std::uint64_t kOutlierRows = 30;
     Sheet sheet{.facts = statisticsFacts(partition, stats)};
-    sheet.answer = {cell::counted(
-        {CORE_TEXT_N("core", "%n records take %1 in the .log files."), "%n record takes %1 in the .log files."},
-        stats.records, {arg::fileSize(stats.logBytes)})};
+    sheet.answer = {
+        cell::counted({TR_N("%n records take %1 in the .log files."), "%n record takes %1 in the .log files."},
+                      stats.records, {arg::fileSize(stats.logBytes)})};
     if (stats.controlRecords > 0) {
         sheet.answer.push_back(cell::counted(
-            {CORE_TEXT_N(
-                 "core",
-                 "%n of them are control records, such as transaction markers, which consumers do not receive."),
+            {TR_N("%n of them are control records, such as transaction markers, which consumers do not receive."),
              "%n of them is a control record, such as a transaction marker, which consumers do not receive."},
             stats.controlRecords));
     }
 
     if (stats.batches > 0) {
-        sheet.answer.push_back(sentence(stats.distinctKeys.exact() ? CORE_TEXT("core", "Distinct keys: %1.")
-                                                                   : CORE_TEXT("core", "Distinct keys: about %1."),
-                                        {cell::count(stats.distinctKeys.count())}));
-        sheet.tables = {histogramTable(stats), partTable(stats), codecTable(stats),
-                        largestTable("largest-records", CORE_TEXT("core", "Largest records"), stats.topRecords,
-                                     stats.payloadBytes, top),
-                        largestTable("largest-batches", CORE_TEXT("core", "Largest batches"), stats.topBatches,
-                                     stats.logBytes, top)};
+        sheet.answer.push_back(
+            sentence(stats.distinctKeys.exact() ? TR("Distinct keys: %1.") : TR("Distinct keys: about %1."),
+                     {cell::count(stats.distinctKeys.count())}));
+        sheet.tables = {
+            histogramTable(stats), partTable(stats), codecTable(stats),
+            largestTable("largest-records", TR("Largest records"), stats.topRecords, stats.payloadBytes, top),
+            largestTable("largest-batches", TR("Largest batches"), stats.topBatches, stats.logBytes, top)};
         addOutliers(sheet, outliersOf(stats.shapes), std::max(top, kOutlierRows));
     }
     if (stats.damagedBytes + stats.unreadableBytes + stats.badCrc + stats.undecodableBatches > 0) {

@@ -37,8 +37,7 @@ Text codecsInUse(std::span<const CodecStats> byCodec)
     for (const std::size_t id : used) {
         const TextArg name = cell::text(codecName(static_cast<CodecId>(id)));
         const Text share = cell::asText(cell::share(byCodec[id].records, records));
-        items.push_back(used.size() == 1 ? cell::asText(name)
-                                         : sentence(CORE_TEXT("core", "%1 (%2)"), {name, arg::text(share)}));
+        items.push_back(used.size() == 1 ? cell::asText(name) : sentence(TR("%1 (%2)"), {name, arg::text(share)}));
     }
     return cell::list(items);
 }
@@ -72,10 +71,10 @@ SheetRow StatisticsSummary::rowOf(const std::string& name, const Topic& topic)
 
     std::vector<Text> faults;
     if (topic.isCorrupt) {
-        faults.push_back(sentence(CORE_TEXT("core", "corrupt")));
+        faults.push_back(sentence(TR("corrupt")));
     }
     if (topic.hasReadErrors) {
-        faults.push_back(sentence(CORE_TEXT("core", "unreadable")));
+        faults.push_back(sentence(TR("unreadable")));
     }
     const SheetCell state = !faults.empty() ? SheetCell(cell::list(faults)) : SheetCell();
     return {.cells = {arg::path(name), cell::count(topic.partitions), arg::fileSize(topic.logBytes),
@@ -98,20 +97,17 @@ Sheet StatisticsSummary::answer() const
                              [this](const std::string& name) { return topics_.at(name).logBytes; });
 
     SheetTable table{.id = "topics",
-                     .columns = {CORE_TEXT("core", "Topic"), CORE_TEXT("core", "Partitions"), CORE_TEXT("core", "Size"),
-                                 CORE_TEXT("core", "Records"), CORE_TEXT("core", "Average"),
-                                 CORE_TEXT("core", "Per batch"), CORE_TEXT("core", "Codec"),
-                                 CORE_TEXT("core", "State")}};
+                     .columns = {TR("Topic"), TR("Partitions"), TR("Size"), TR("Records"), TR("Average"),
+                                 TR("Per batch"), TR("Codec"), TR("State")}};
     for (const std::string& name : names) {
         table.add(rowOf(name, topics_.at(name)));
     }
 
-    Sheet sheet{
-        .answer = {cell::counted(
-            {CORE_TEXT_N("core", "%n records take %1 in the .log files."), "%n record takes %1 in the .log files."},
-            all.records, {arg::fileSize(all.logBytes)})},
-        .explanation = {sentence(CORE_TEXT("core", "To see the details of one partition, pass its directory."))},
-        .tables = {std::move(table)}};
+    Sheet sheet{.answer = {cell::counted(
+                    {TR_N("%n records take %1 in the .log files."), "%n record takes %1 in the .log files."},
+                    all.records, {arg::fileSize(all.logBytes)})},
+                .explanation = {sentence(TR("To see the details of one partition, pass its directory."))},
+                .tables = {std::move(table)}};
     if (all.isCorrupt || all.hasReadErrors) {
         sheet.markIncomplete();
     }

@@ -25,10 +25,10 @@ SheetCell meaningOf(const TopicSetting& setting)
         return {};
     }
     if (*number == kSameAsTotalRetention && setting.name.starts_with("local.")) {
-        return sentence(CORE_TEXT("core", "as total"));
+        return sentence(TR("as total"));
     }
     if (*number < 0 || *number == INT64_MAX) {
-        return sentence(CORE_TEXT("core", "no limit"));
+        return sentence(TR("no limit"));
     }
     return duration ? arg::duration(*number) : arg::size(*number);
 }
@@ -59,7 +59,7 @@ std::vector<TopicSetting> topicSettings(const PartitionDir& partition, const Set
     // If the policy is not `known`, it was inferred from the cleaner checkpoint.
     const CleanupPolicy policy = cleanupPolicyOf(partition, settings);
     list.push_back({"cleanup.policy", cleanupPolicyValue(policy),
-                    policy.known ? SheetCell() : SheetCell(sentence(CORE_TEXT("core", "assumed"))),
+                    policy.known ? SheetCell() : SheetCell(sentence(TR("assumed"))),
                     settings.sourceOf("cleanup.policy")});
     list.back().isAssumed = !policy.known;
     add("retention.ms", policy.retentionMs);
@@ -101,7 +101,7 @@ Result<Settings> readSettingsFiles(const std::vector<std::string>& paths)
             return read.error();
         }
         if (read.value().used == 0) {
-            return makeError(Errc::Malformed, CORE_TEXT("core", "%1 contains no log settings"), {arg::path(*path)});
+            return makeError(Errc::Malformed, TR("%1 contains no log settings"), {arg::path(*path)});
         }
     }
     return settings;

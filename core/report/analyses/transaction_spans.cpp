@@ -43,16 +43,16 @@ const char* transactionSpanPattern(TransactionSpan::State state, bool merged)
 {
     switch (state) {
     case TransactionSpan::State::Committed:
-        return merged ? CORE_TEXT("core", "%3 committed transactions: offsets %1 to %2")
-                      : CORE_TEXT("core", "Committed transaction of producer %3: offsets %1 to %2");
+        return merged ? TR("%3 committed transactions: offsets %1 to %2")
+                      : TR("Committed transaction of producer %3: offsets %1 to %2");
     case TransactionSpan::State::Aborted:
-        return merged ? CORE_TEXT("core", "%3 aborted transactions: offsets %1 to %2")
-                      : CORE_TEXT("core", "Aborted transaction of producer %3: offsets %1 to %2");
+        return merged ? TR("%3 aborted transactions: offsets %1 to %2")
+                      : TR("Aborted transaction of producer %3: offsets %1 to %2");
     case TransactionSpan::State::Open:
         break;
     }
-    return merged ? CORE_TEXT("core", "%3 open transactions: they block offsets %1 to %2")
-                  : CORE_TEXT("core", "Open transaction of producer %3: blocks offsets %1 to %2");
+    return merged ? TR("%3 open transactions: they block offsets %1 to %2")
+                  : TR("Open transaction of producer %3: blocks offsets %1 to %2");
 }
 
 } // namespace

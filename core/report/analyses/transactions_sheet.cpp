@@ -110,8 +110,7 @@ private:
                      cell::placeOf(segment, marker),
                      leaks ? SheetTone::Wrong : SheetTone::Plain};
         if (step.abort) {
-            row.cells.emplace_back(indexed ? sentence(CORE_TEXT("core", "listed"))
-                                           : sentence(CORE_TEXT("core", "not listed")));
+            row.cells.emplace_back(indexed ? sentence(TR("listed")) : sentence(TR("not listed")));
         }
         (step.abort ? aborted_ : committed_).add(std::move(row));
     }
@@ -120,24 +119,21 @@ private:
     {
         if (!open_.list.empty()) {
             sheet_.answer = {cell::counted(
-                {CORE_TEXT_N(
-                     "core",
-                     "%n transactions are open. read_committed consumers stop at offset %1, the last stable offset."),
+                {TR_N("%n transactions are open. read_committed consumers stop at offset %1, the last stable offset."),
                  "%n transaction is open. read_committed consumers stop at offset %1, the last stable offset."},
                 open_.list.size(), {cell::offset(lastStable())})};
             sheet_.place = SheetPlace{lastStable()};
         } else {
             sheet_.answer = {
                 commits_ + aborts_ == 0
-                    ? sentence(CORE_TEXT("core", "No transactions were found in this partition."))
-                    : sentence(CORE_TEXT(
-                          "core", "No transaction is open, so the last stable offset follows the high watermark."))};
+                    ? sentence(TR("No transactions were found in this partition."))
+                    : sentence(TR("No transaction is open, so the last stable offset follows the high watermark."))};
         }
 
         if (leaks_ > 0) {
             sheet_.answer.push_back(cell::counted(
-                {CORE_TEXT_N("core", "%n aborted transactions are missing from the transaction index. Until it is "
-                                     "rebuilt, read_committed consumers can receive their records."),
+                {TR_N("%n aborted transactions are missing from the transaction index. Until it is "
+                      "rebuilt, read_committed consumers can receive their records."),
                  "%n aborted transaction is missing from the transaction index. Until it is rebuilt, read_committed "
                  "consumers can receive its records."},
                 leaks_));
@@ -145,12 +141,12 @@ private:
         }
 
         if (commits_ + aborts_ + open_.list.size() > 0) {
-            sheet_.cards = {{CORE_TEXT("core", "Last stable offset"), {}, sentence("%1", {cell::offset(lastStable())})},
-                            {CORE_TEXT("core", "Blocked offsets"),
+            sheet_.cards = {{TR("Last stable offset"), {}, sentence("%1", {cell::offset(lastStable())})},
+                            {TR("Blocked offsets"),
                              {},
                              sentence("%1", {arg::count(std::max<std::int64_t>(0, open_.end - lastStable()))})},
-                            {CORE_TEXT("core", "Committed"), {}, sentence("%1", {cell::count(commits_)})},
-                            {CORE_TEXT("core", "Aborted"), {}, sentence("%1", {cell::count(aborts_)})}};
+                            {TR("Committed"), {}, sentence("%1", {cell::count(commits_)})},
+                            {TR("Aborted"), {}, sentence("%1", {cell::count(aborts_)})}};
         }
     }
 
@@ -170,9 +166,8 @@ private:
                 partition_.segmentOf(first) != nullptr) {
                 row.place = SheetPlace{first};
             } else {
-                row.details.push_back(
-                    sentence(CORE_TEXT("core", "The transaction's first batch is no longer in the log. Its first "
-                                               "offset is known only from a producer snapshot.")));
+                row.details.push_back(sentence(TR("The transaction's first batch is no longer in the log. Its first "
+                                                  "offset is known only from a producer snapshot.")));
             }
         }
     }
@@ -183,10 +178,10 @@ private:
         // addEnded() has already left out the transactions that end before `from`.
         SheetTable table = aborted_;
         table.id = "fetch";
-        table.title = CORE_TEXT("core", "Aborted in this fetch");
-        table.caption = sentence(
-            CORE_TEXT("core", "The broker sends the aborted records too, with these ranges from the transaction index. "
-                              "The consumer discards the producer's records in each range."));
+        table.title = TR("Aborted in this fetch");
+        table.caption =
+            sentence(TR("The broker sends the aborted records too, with these ranges from the transaction index. "
+                        "The consumer discards the producer's records in each range."));
 
         // The fetch ends at the last stable offset, so transactions that start there or later are not in it.
         const bool readable = from >= logStart() && from < lastStable();
@@ -196,28 +191,25 @@ private:
         });
 
         sheet_.answer.front() =
-            readable
-                ? sentence(
-                      CORE_TEXT("core", "A read_committed consumer that starts at offset %1 can read up to offset %2."),
-                      {cell::offset(from), cell::offset(lastStable() + -1)})
-                : sentence(CORE_TEXT("core", "A read_committed consumer gets no local records at offset %1: the log "
-                                             "starts at %2, and the last stable offset is %3."),
-                           {cell::offset(from), cell::offset(logStart()), cell::offset(lastStable())});
+            readable ? sentence(TR("A read_committed consumer that starts at offset %1 can read up to offset %2."),
+                                {cell::offset(from), cell::offset(lastStable() + -1)})
+                     : sentence(TR("A read_committed consumer gets no local records at offset %1: the log "
+                                   "starts at %2, and the last stable offset is %3."),
+                                {cell::offset(from), cell::offset(logStart()), cell::offset(lastStable())});
         sheet_.place = readable ? std::optional(SheetPlace{from}) : std::nullopt;
         sheet_.tables.insert(sheet_.tables.begin(), std::move(table));
     }
 
     static SheetTable endedTable(bool aborted)
     {
-        SheetTable table{"committed",
-                         CORE_TEXT("core", "Committed"),
-                         {CORE_TEXT("core", "First offset"), CORE_TEXT("core", "Marker"), CORE_TEXT("core", "Producer"),
-                          CORE_TEXT("core", "Epoch"), CORE_TEXT("core", "Transactional ID"),
-                          CORE_TEXT("core", "Ended at")}};
+        SheetTable table{
+            "committed",
+            TR("Committed"),
+            {TR("First offset"), TR("Marker"), TR("Producer"), TR("Epoch"), TR("Transactional ID"), TR("Ended at")}};
         if (aborted) {
             table.id = "aborted";
-            table.title = CORE_TEXT("core", "Aborted");
-            table.columns.push_back(CORE_TEXT("core", "Transaction index"));
+            table.title = TR("Aborted");
+            table.columns.push_back(TR("Transaction index"));
         }
         return table;
     }

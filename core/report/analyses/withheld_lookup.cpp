@@ -38,10 +38,10 @@ std::optional<WithheldLookup> withheldLookup(const PartitionDir& partition, cons
 
     const Segment* const segment = partition.segment(found->segment);
     const bool isCertain = segment != nullptr && isWatermarkNewerThan(*segment, *partition.root);
-    const char* const note =
-        isCertain ? CORE_TEXT("core", "The broker answers that there is no such record, until its high watermark (%2) "
+    const char* const note = isCertain
+                                 ? TR("The broker answers that there is no such record, until its high watermark (%2) "
                                       "passes offset %1.")
-                  : CORE_TEXT("core", "The broker answers that there is no such record, unless its high watermark has "
+                                 : TR("The broker answers that there is no such record, unless its high watermark has "
                                       "passed offset %1. At the last checkpoint it was %2.");
     return WithheldLookup{
         isCertain, sentence(note, {arg::offset(found->offset.value), arg::offset(partition.highWatermark->value)})};

@@ -21,8 +21,8 @@ constexpr std::size_t kLargestSummarizedBytes = std::size_t{64} << 10;
 /// A row for each member of a longer JSON text would be hundreds of rows that cannot be folded.
 constexpr std::size_t kLargestDividedJsonBytes = std::size_t{4} << 10;
 
-constexpr const char* kInnerFieldDoc = CORE_TEXT(
-    "core", "A field inside the key or value. Its bytes include its name, tag or length, if the format stores one.");
+constexpr const char* kInnerFieldDoc =
+    TR("A field inside the key or value. Its bytes include its name, tag or length, if the format stores one.");
 constexpr FieldSpec kInnerKeySpec{"key", FieldType::Raw, kAfterPrevious, FieldKind::Key, "", kInnerFieldDoc, ""};
 constexpr FieldSpec kInnerValueSpec{"value", FieldType::Raw, kAfterPrevious, FieldKind::Value, "", kInnerFieldDoc, ""};
 constexpr FieldSpec kFramingSpec{
@@ -31,8 +31,8 @@ constexpr FieldSpec kFramingSpec{
     kAfterPrevious,
     FieldKind::Count,
     "",
-    CORE_TEXT("core", "Bytes that the serializer writes between the fields: a schema ID, a version, the length of an "
-                      "array or a count of tagged fields."),
+    TR("Bytes that the serializer writes between the fields: a schema ID, a version, the length of an "
+       "array or a count of tagged fields."),
     ""};
 
 constexpr auto kFieldsThatStartRows = std::to_array<std::string_view>({"producerId", "keyLength", "headerKeyLength"});

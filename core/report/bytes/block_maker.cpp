@@ -17,8 +17,7 @@ namespace {
 
 Text recordTitle(const std::optional<Offset>& offset)
 {
-    return offset ? sentence(CORE_TEXT("core", "Record %1"), {arg::offset(offset->value)})
-                  : sentence(CORE_TEXT("core", "Record"));
+    return offset ? sentence(TR("Record %1"), {arg::offset(offset->value)}) : sentence(TR("Record"));
 }
 
 Text batchSummaryText(const BatchRow& row)
@@ -27,17 +26,16 @@ Text batchSummaryText(const BatchRow& row)
     const TextArg bytes = arg::count(static_cast<std::int64_t>(batch.size));
     if (row.control) {
         const TextArg type = arg::name(std::string(controlTypeName(*row.control)));
-        return batch.producerId >= 0
-                   ? sentence(CORE_TEXT("core", "%1 marker of producer %2"), {type, arg::number(batch.producerId)})
-                   : sentence(CORE_TEXT("core", "%1 control record"), {type});
+        return batch.producerId >= 0 ? sentence(TR("%1 marker of producer %2"), {type, arg::number(batch.producerId)})
+                                     : sentence(TR("%1 control record"), {type});
     }
 
-    const TextArg codec = batch.codec() == CodecId::None ? arg::text(sentence(CORE_TEXT("core", "uncompressed")))
+    const TextArg codec = batch.codec() == CodecId::None ? arg::text(sentence(TR("uncompressed")))
                                                          : arg::name(std::string(codecName(batch.codec())));
     if (batch.isLegacy()) {
-        return sentence(CORE_TEXT("core", "magic %1, %2, %3 bytes"), {arg::number(batch.magic), codec, bytes});
+        return sentence(TR("magic %1, %2, %3 bytes"), {arg::number(batch.magic), codec, bytes});
     }
-    return {{CORE_TEXT_N("core", "%n records, %1, %2 bytes"), "%n record, %1, %2 bytes"}, {codec, bytes}, batch.count};
+    return {{TR_N("%n records, %1, %2 bytes"), "%n record, %1, %2 bytes"}, {codec, bytes}, batch.count};
 }
 
 /// The fields in `span` of the entry that begins there.
@@ -79,9 +77,9 @@ Text zerosHeadline(ByteSpan span)
     constexpr std::uint64_t kPageBytes = 4096;
     const std::uint64_t length = span.to - span.from;
     if (span.from % kPageBytes != 0 || length % kPageBytes != 0) {
-        return sentence(CORE_TEXT("core", "%1 bytes of zeros."), {arg::count(static_cast<std::int64_t>(length))});
+        return sentence(TR("%1 bytes of zeros."), {arg::count(static_cast<std::int64_t>(length))});
     }
-    return {{CORE_TEXT_N("core", "%1 bytes of zeros: exactly %n pages."), "%1 bytes of zeros: exactly %n page."},
+    return {{TR_N("%1 bytes of zeros: exactly %n pages."), "%1 bytes of zeros: exactly %n page."},
             {arg::count(static_cast<std::int64_t>(length))},
             static_cast<std::int64_t>(length / kPageBytes)};
 }
@@ -90,14 +88,13 @@ Text zerosHeadline(ByteSpan span)
 
 Text batchTitleText(Offset base)
 {
-    return sentence(CORE_TEXT("core", "Batch %1"), {arg::offset(base.value)});
+    return sentence(TR("Batch %1"), {arg::offset(base.value)});
 }
 
 Text offsetRangeText(Offset first, Offset last)
 {
-    return first == last
-               ? sentence(CORE_TEXT("core", "offset %1"), {arg::offset(first.value)})
-               : sentence(CORE_TEXT("core", "offsets %1 to %2"), {arg::offset(first.value), arg::offset(last.value)});
+    return first == last ? sentence(TR("offset %1"), {arg::offset(first.value)})
+                         : sentence(TR("offsets %1 to %2"), {arg::offset(first.value), arg::offset(last.value)});
 }
 
 BytePlace BlockMaker::placeOf(const RecordSource& source, std::uint64_t pos) const
@@ -120,7 +117,7 @@ Text BlockMaker::wrongFieldOf(const BatchHeader& header) const
         if (isInBatch && mark.field != nullptr && mark.right) {
             const TextArg right =
                 mark.field->kind == FieldKind::Time ? arg::time(*mark.right) : arg::count(*mark.right);
-            return sentence(CORE_TEXT("core", "%1 at position %2 should be %3."),
+            return sentence(TR("%1 at position %2 should be %3."),
                             {arg::name(mark.field->name), arg::byte(static_cast<std::int64_t>(mark.pos)), right});
         }
     }
@@ -202,7 +199,7 @@ ByteBlock BlockMaker::header(ByteSpan span, const std::optional<BatchRow>& batch
     ByteBlock block = begin(BlockKind::Batch, {segment, span.from}, span, state != BlockState::CrcValid);
     block.state = state;
     block.fields = entryFields(log.bytes(), span, state);
-    block.title = sentence(CORE_TEXT("core", "Batch"));
+    block.title = sentence(TR("Batch"));
     if (batch) {
         block.offset = batch->header.baseOffset;
         block.title = batchTitleText(*block.offset);
@@ -215,12 +212,12 @@ ByteBlock BlockMaker::header(ByteSpan span, const std::optional<BatchRow>& batch
         // Only an unverified length says that a later header of a corrupt range begins here.
         each.field.damaged = each.field.damaged && (span.from == unit || each.field.spec->kind == FieldKind::Crc);
         if (each.field.damaged && each.field.spec->kind == FieldKind::Crc && !block.isOpen) {
-            block.headline = sentence(CORE_TEXT("core", "CRC does not match."));
+            block.headline = sentence(TR("CRC does not match."));
             block.note = {};
         }
     }
     if (request.consumersStop == block.id.place) {
-        block.loss = sentence(CORE_TEXT("core", "Consumers stop here."));
+        block.loss = sentence(TR("Consumers stop here."));
     }
     return finish(std::move(block), log.bytes());
 }
@@ -231,7 +228,7 @@ ByteBlock BlockMaker::compressed(ByteSpan span, const BatchHeader& batch, Text n
     ByteBlock block = begin(BlockKind::Compressed, place, span, false);
     // Noise is worth rows only if the user asks for just this block, or if it has a wrong byte.
     block.isOpen = block.isOpen && (request.folding.isOpen.contains(block.id) || !block.wrong.empty());
-    block.title = sentence(CORE_TEXT("core", "Compressed"));
+    block.title = sentence(TR("Compressed"));
     block.offset = batch.baseOffset;
     block.note = std::move(note);
 
@@ -280,7 +277,7 @@ ByteBlock BlockMaker::record(const RecordSource& source, const LocatedRecord& lo
     const DecodableRecord decodable{tree.children.front(), record, source.bytes, decoder, alone.isControl()};
     block.fields = block.isOpen ? openRecordFields(decodable) : foldedRecordFields(decodable);
     if (!record.value && !block.isOpen) {
-        block.note = sentence(record.key ? CORE_TEXT("core", "null (tombstone)") : CORE_TEXT("core", "null value"));
+        block.note = sentence(record.key ? TR("null (tombstone)") : TR("null value"));
     }
     return finish(std::move(block), source.bytes);
 }
@@ -290,8 +287,8 @@ ByteBlock BlockMaker::run(const RecordSource& source, const LocatedRecord& first
 {
     ByteBlock block = begin(BlockKind::Run, placeOf(source, first.pos), {first.pos, last.pos + last.length}, false);
     block.state = source.state;
-    block.title = followsRecords ? Text{{CORE_TEXT_N("core", "%n more records"), "%n more record"}, {}, count}
-                                 : Text{{CORE_TEXT_N("core", "%n records"), "%n record"}, {}, count};
+    block.title = followsRecords ? Text{{TR_N("%n more records"), "%n more record"}, {}, count}
+                                 : Text{{TR_N("%n records"), "%n record"}, {}, count};
     if (block.isOpen) {
         block.length = 0; // the records follow as blocks of their own
     } else if (source.hasOffsets) {
@@ -304,9 +301,9 @@ ByteBlock BlockMaker::run(const RecordSource& source, const LocatedRecord& first
 ByteBlock BlockMaker::foldedParts(ByteSpan span, std::int64_t readable) const
 {
     ByteBlock block = begin(BlockKind::Run, {segment, span.from}, span, false);
-    block.title = sentence(CORE_TEXT("core", "More bytes"));
+    block.title = sentence(TR("More bytes"));
     if (readable > 0) {
-        block.note = {{CORE_TEXT_N("core", "with %n readable records"), "with %n readable record"}, {}, readable};
+        block.note = {{TR_N("with %n readable records"), "with %n readable record"}, {}, readable};
     }
     return finish(std::move(block), log.bytes());
 }
@@ -314,7 +311,7 @@ ByteBlock BlockMaker::foldedParts(ByteSpan span, std::int64_t readable) const
 ByteBlock BlockMaker::undecodable(const RecordSource& source, ByteSpan span, Text why) const
 {
     ByteBlock block = begin(BlockKind::Invalid, placeOf(source, span.from), span, false);
-    block.title = sentence(CORE_TEXT("core", "Undecodable"));
+    block.title = sentence(TR("Undecodable"));
     block.headline = std::move(why);
     block.fields.push_back(opaqueBytesField(kUnparsedSpec, source.bytes, span));
     block.fields.back().isInSummary = true;
@@ -341,9 +338,9 @@ ByteBlock BlockMaker::brokenRecord(const CorruptPart& part) const
     }
     if (missing > 0) {
         const std::uint64_t present = block.fields.back().field.length;
-        block.loss = sentence(
-            CORE_TEXT("core", "ends after %1 of %2 bytes"),
-            {arg::count(static_cast<std::int64_t>(present)), arg::count(static_cast<std::int64_t>(present + missing))});
+        block.loss =
+            sentence(TR("ends after %1 of %2 bytes"), {arg::count(static_cast<std::int64_t>(present)),
+                                                       arg::count(static_cast<std::int64_t>(present + missing))});
     }
     return finish(std::move(block), log.bytes());
 }
@@ -356,10 +353,9 @@ ByteBlock BlockMaker::recordEnd(const CorruptPart& part, const CorruptPart& next
     block.title = recordTitle(part.offset);
     block.fields.push_back(opaqueBytesField(kUnparsedSpec, log.bytes(), part.bytes));
 
-    block.note = {
-        {CORE_TEXT_N("core", "Its last %n bytes."), "Its last %n byte."}, {}, static_cast<std::int64_t>(block.length)};
+    block.note = {{TR_N("Its last %n bytes."), "Its last %n byte."}, {}, static_cast<std::int64_t>(block.length)};
     if (!next.batch) {
-        block.note = {{CORE_TEXT_N("core", "%1 The batch header is gone, so the next %n records have no timestamp."),
+        block.note = {{TR_N("%1 The batch header is gone, so the next %n records have no timestamp."),
                        "%1 The batch header is gone, so the next record has no timestamp."},
                       {arg::text(block.note)},
                       next.run.count};
@@ -370,18 +366,17 @@ ByteBlock BlockMaker::recordEnd(const CorruptPart& part, const CorruptPart& next
 ByteBlock BlockMaker::zeros(const CorruptPart& part) const
 {
     ByteBlock block = begin(BlockKind::Zeros, {segment, part.bytes.from}, part.bytes, false);
-    block.title = sentence(CORE_TEXT("core", "Zeros"));
+    block.title = sentence(TR("Zeros"));
     block.headline = zerosHeadline(part.bytes);
     block.fields.push_back(
         {.field = {.spec = &partSpec(DamagePart::Kind::Zeros), .pos = block.pos, .length = block.length}});
 
     if (part.lostEnd > part.lostFrom) {
         const TextArg offsets = arg::text(offsetRangeText(part.lostFrom, part.lostEnd + -1));
-        block.loss = part.losesAtMost
-                         ? sentence(CORE_TEXT("core", "No record is readable at %1."), {offsets})
-                         : Text{{CORE_TEXT_N("core", "%n records are gone: %1."), "%n record is gone: %1."},
-                                {offsets},
-                                part.lostEnd - part.lostFrom};
+        block.loss = part.losesAtMost ? sentence(TR("No record is readable at %1."), {offsets})
+                                      : Text{{TR_N("%n records are gone: %1."), "%n record is gone: %1."},
+                                             {offsets},
+                                             part.lostEnd - part.lostFrom};
     }
     return finish(std::move(block), log.bytes());
 }
@@ -389,7 +384,7 @@ ByteBlock BlockMaker::zeros(const CorruptPart& part) const
 ByteBlock BlockMaker::invalid(ByteSpan span) const
 {
     ByteBlock block = begin(BlockKind::Invalid, {segment, span.from}, span, false);
-    block.title = sentence(CORE_TEXT("core", "Unreadable bytes"));
+    block.title = sentence(TR("Unreadable bytes"));
     block.fields.push_back(opaqueBytesField(kUnparsedSpec, log.bytes(), span));
     block.fields.back().isInSummary = true;
     return finish(std::move(block), log.bytes());
@@ -400,15 +395,15 @@ ByteBlock BlockMaker::unreadable(ByteSpan span) const
     ByteBlock block = begin(BlockKind::Unreadable, {segment, span.from}, span, false);
     block.canOpen = false;
     block.isOpen = false;
-    block.title = sentence(CORE_TEXT("core", "Read error"));
-    block.headline = sentence(CORE_TEXT("core", "The disk fails to read %1."), {arg::text(block.lengthText())});
+    block.title = sentence(TR("Read error"));
+    block.headline = sentence(TR("The disk fails to read %1."), {arg::text(block.lengthText())});
     return finish(std::move(block), log.bytes());
 }
 
 ByteBlock BlockMaker::besideUnreadable(ByteSpan span) const
 {
     ByteBlock block = invalid(span);
-    block.title = sentence(CORE_TEXT("core", "Part of a batch"));
+    block.title = sentence(TR("Part of a batch"));
     block.state = BlockState::Unverified;
     return block;
 }

@@ -100,7 +100,7 @@ private:
                 blocks.push_back({.id = {block.id.place, BlockKind::Segment},
                                   .unit = block.unit,
                                   .pos = block.pos,
-                                  .title = sentence(CORE_TEXT("core", "Segment %1"), {arg::number(segment.value)}),
+                                  .title = sentence(TR("Segment %1"), {arg::number(segment.value)}),
                                   .rows = {{.pos = block.pos}}});
             }
             blocks.push_back(std::move(block));
@@ -150,12 +150,12 @@ std::optional<std::size_t> ByteBlock::fieldAt(std::uint64_t position) const
 
 Text ByteBlock::lengthText() const
 {
-    return {{CORE_TEXT_N("core", "%n bytes"), "%n byte"}, {}, static_cast<std::int64_t>(length)};
+    return {{TR_N("%n bytes"), "%n byte"}, {}, static_cast<std::int64_t>(length)};
 }
 
 Text ByteBlock::exportText() const
 {
-    return {{CORE_TEXT_N("core", "Export %n records…"), "Export %n record…"}, {}, exportable};
+    return {{TR_N("Export %n records…"), "Export %n record…"}, {}, exportable};
 }
 
 ByteRowReader::ByteRowReader(std::shared_ptr<const RecordList> list)

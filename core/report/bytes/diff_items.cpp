@@ -187,7 +187,7 @@ private:
     {
         if (pair_.offsets) {
             item.title = batchTitleText(pair_.offsets->first);
-            item.subtitle = {{CORE_TEXT_N("core", "%n records"), "%n record"}, {}, pair_.records};
+            item.subtitle = {{TR_N("%n records"), "%n record"}, {}, pair_.records};
         }
         for (const std::size_t side : kBothSides) {
             if (!item.blocks[side]) {
@@ -196,17 +196,15 @@ private:
             const DiffUnit& unit = *pair_.units[side];
             const BatchHeader& header = *parts_.header(side);
             ByteBlock& block = *item.blocks[side];
-            const TextArg codec = header.codec() == CodecId::None
-                                      ? arg::text(sentence(CORE_TEXT("core", "uncompressed")))
-                                      : arg::name(std::string(codecName(header.codec())));
-            block.note = sentence(CORE_TEXT("core", "%1, %2 bytes"),
-                                  {codec, arg::count(static_cast<std::int64_t>(header.size))});
+            const TextArg codec = header.codec() == CodecId::None ? arg::text(sentence(TR("uncompressed")))
+                                                                  : arg::name(std::string(codecName(header.codec())));
+            block.note = sentence(TR("%1, %2 bytes"), {codec, arg::count(static_cast<std::int64_t>(header.size))});
 
             if (unit.isCorrupt && unit.batch) {
                 const std::uint32_t computed =
                     computeBatchCrc(parts_.file(side).bytes(unit.span.from, header.size), unit.batch->magic);
                 if (computed != unit.batch->crc) {
-                    item.crcNotes[side] = sentence(CORE_TEXT("core", "computed %1"), {arg::hex32(computed)});
+                    item.crcNotes[side] = sentence(TR("computed %1"), {arg::hex32(computed)});
                 }
             }
             for (ByteField& each : block.fields) {
@@ -261,14 +259,13 @@ private:
         ByteBlock block{
             .id = {.place = {.pos = span.from}}, .unit = span.from, .pos = span.from, .length = span.size()};
         if (hasLinesOfText(input_.kind)) {
-            block.title = sentence(CORE_TEXT("core", "Line %1"), {arg::count(number + 1)});
+            block.title = sentence(TR("Line %1"), {arg::count(number + 1)});
             block.fields = {opaqueBytesField(kDiffLineSpec, file, span)};
             return block;
         }
 
         const std::int64_t entry = input_.kind == FileKind::ProducerSnapshot ? number - 1 : number;
-        block.title = entry < 0 ? sentence(CORE_TEXT("core", "File header"))
-                                : sentence(CORE_TEXT("core", "Entry %1"), {arg::count(entry)});
+        block.title = entry < 0 ? sentence(TR("File header")) : sentence(TR("Entry %1"), {arg::count(entry)});
         FieldBuilder builder(file.subspan(span.from, span.size()), span.from);
         readFields(builder, entryLayoutAt(input_.kind, span.from));
         builder.rest(kUnparsedSpec);
@@ -313,11 +310,11 @@ std::vector<DiffItem> itemsOfPair(const DiffInput& input, const DiffPair& pair, 
                                   const DiffRowsRequest& request, const RunContext& context)
 {
     if (pair.state == PairState::ReadError) {
-        return {headingWithoutBytes(pair, CORE_TEXT("core", "A read error prevents the comparison of these bytes."))};
+        return {headingWithoutBytes(pair, TR("A read error prevents the comparison of these bytes."))};
     }
     PairParts parts(input, pair);
     if (!parts.isReadable()) {
-        return {headingWithoutBytes(pair, CORE_TEXT("core", "The file changed while it was read."))};
+        return {headingWithoutBytes(pair, TR("The file changed while it was read."))};
     }
 
     const DiffItemMaker maker(input, pair, parts, decoder, request.folding);

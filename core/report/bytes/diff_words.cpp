@@ -18,14 +18,12 @@ struct UnitWords {
 UnitWords unitWordsOf(const DiffInput& input)
 {
     if (input.holdsBatches()) {
-        return {{CORE_TEXT_N("core", "%n batches"), "%n batch"},
-                {CORE_TEXT_N("core", "%n equal batches"), "%n equal batch"}};
+        return {{TR_N("%n batches"), "%n batch"}, {TR_N("%n equal batches"), "%n equal batch"}};
     }
     if (hasLinesOfText(input.kind)) {
-        return {{CORE_TEXT_N("core", "%n lines"), "%n line"}, {CORE_TEXT_N("core", "%n equal lines"), "%n equal line"}};
+        return {{TR_N("%n lines"), "%n line"}, {TR_N("%n equal lines"), "%n equal line"}};
     }
-    return {{CORE_TEXT_N("core", "%n entries"), "%n entry"},
-            {CORE_TEXT_N("core", "%n equal entries"), "%n equal entry"}};
+    return {{TR_N("%n entries"), "%n entry"}, {TR_N("%n equal entries"), "%n equal entry"}};
 }
 
 Text countedUnits(const Sentence& forms, std::uint64_t count)
@@ -47,25 +45,25 @@ Text whyOneSideLacks(PairState state, std::int64_t records)
 {
     switch (state) {
     case PairState::Missing:
-        return {{CORE_TEXT_N("core", "%n records missing"), "%n record missing"}, {}, records};
+        return {{TR_N("%n records missing"), "%n record missing"}, {}, records};
     case PairState::Compacted:
-        return sentence(CORE_TEXT("core", "Probably removed by compaction"));
+        return sentence(TR("Probably removed by compaction"));
     case PairState::Thinned:
-        return sentence(CORE_TEXT("core", "Removed by compaction"));
+        return sentence(TR("Removed by compaction"));
     case PairState::Lag:
-        return {{CORE_TEXT_N("core", "Lags by %n records"), "Lags by %n record"}, {}, records};
+        return {{TR_N("Lags by %n records"), "Lags by %n record"}, {}, records};
     case PairState::BeforeStart:
-        return sentence(CORE_TEXT("core", "Before the log start offset"));
+        return sentence(TR("Before the log start offset"));
     case PairState::InOtherBatch:
     case PairState::OtherBatch:
     case PairState::Diverged:
-        return sentence(CORE_TEXT("core", "The batch boundaries differ"));
+        return sentence(TR("The batch boundaries differ"));
     case PairState::OtherBytes:
-        return sentence(CORE_TEXT("core", "Cannot be decoded"));
+        return sentence(TR("Cannot be decoded"));
     case PairState::UnreadableFile:
-        return sentence(CORE_TEXT("core", "The segment cannot be read"));
+        return sentence(TR("The segment cannot be read"));
     default:
-        return sentence(CORE_TEXT("core", "Not present"));
+        return sentence(TR("Not present"));
     }
 }
 
@@ -77,31 +75,29 @@ void addReplicaFacts(std::vector<Text>& remarks, const PartitionDir& left, const
         if (a && a == b) {
             equal.push_back(sentence(name));
         } else if (a && b) {
-            remarks.push_back(sentence(CORE_TEXT("core", "The %1 differs: %2 and %3."),
+            remarks.push_back(sentence(TR("The %1 differs: %2 and %3."),
                                        {arg::text(sentence(name)), arg::offset(a->value), arg::offset(b->value)}));
         }
     };
-    compare(CORE_TEXT("core", "log start"), left.logStart(), right.logStart());
-    compare(CORE_TEXT("core", "log end"), totals.sides[kLeftSide].end, totals.sides[kRightSide].end);
-    compare(CORE_TEXT("core", "high watermark"), left.highWatermark, right.highWatermark);
+    compare(TR("log start"), left.logStart(), right.logStart());
+    compare(TR("log end"), totals.sides[kLeftSide].end, totals.sides[kRightSide].end);
+    compare(TR("high watermark"), left.highWatermark, right.highWatermark);
 
     if (left.leaderEpochs && right.leaderEpochs) {
         const std::vector<EpochEntry>& a = left.leaderEpochs->entries;
         const std::vector<EpochEntry>& b = right.leaderEpochs->entries;
         if (a == b) {
-            equal.push_back(sentence(CORE_TEXT("core", "epoch checkpoint")));
+            equal.push_back(sentence(TR("epoch checkpoint")));
         } else {
             const auto [inA, inB] = std::mismatch(a.begin(), a.end(), b.begin(), b.end());
             const std::int32_t epoch =
                 std::min(inA != a.end() ? inA->epoch : INT32_MAX, inB != b.end() ? inB->epoch : INT32_MAX);
-            remarks.push_back(
-                sentence(CORE_TEXT("core", "The epoch checkpoints differ at epoch %1."), {arg::number(epoch)}));
+            remarks.push_back(sentence(TR("The epoch checkpoints differ at epoch %1."), {arg::number(epoch)}));
         }
     }
     if (!equal.empty()) {
-        remarks.push_back(
-            sentence(equal.size() == 1 ? CORE_TEXT("core", "The %1 is equal.") : CORE_TEXT("core", "The %1 are equal."),
-                     {arg::text(listPhrase(equal))}));
+        remarks.push_back(sentence(equal.size() == 1 ? TR("The %1 is equal.") : TR("The %1 are equal."),
+                                   {arg::text(listPhrase(equal))}));
     }
 }
 
@@ -111,7 +107,7 @@ Text diffHeadline(const Difference& difference)
 {
     const DiffTotals& totals = difference.totals();
     if (totals.divergence) {
-        return sentence(CORE_TEXT("core", "The logs diverge at offset %1."), {arg::offset(totals.divergence->value)});
+        return sentence(TR("The logs diverge at offset %1."), {arg::offset(totals.divergence->value)});
     }
 
     std::vector<Text> parts;
@@ -120,23 +116,21 @@ Text diffHeadline(const Difference& difference)
             parts.push_back(countedUnits(forms, count));
         }
     };
-    add({CORE_TEXT_N("core", "%n bytes"), "%n byte"}, totals.bytes);
+    add({TR_N("%n bytes"), "%n byte"}, totals.bytes);
     add(unitWordsOf(difference.input()).any, totals.units);
-    add({CORE_TEXT_N("core", "%n ranges"), "%n range"}, totals.ranges);
+    add({TR_N("%n ranges"), "%n range"}, totals.ranges);
     if (!parts.empty()) {
         const bool isOne = totals.bytes + totals.units + totals.ranges == 1;
-        return sentence(isOne ? CORE_TEXT("core", "%1 differs.") : CORE_TEXT("core", "%1 differ."),
-                        {arg::text(listPhrase(parts))});
+        return sentence(isOne ? TR("%1 differs.") : TR("%1 differ."), {arg::text(listPhrase(parts))});
     }
 
     if (totals.failure) {
-        return sentence(CORE_TEXT("core", "The comparison is incomplete."));
+        return sentence(TR("The comparison is incomplete."));
     }
     if (totals.hasCompaction) {
-        return sentence(CORE_TEXT("core", "The logs differ where they were compacted."));
+        return sentence(TR("The logs differ where they were compacted."));
     }
-    return sentence(totals.differences > 0 ? CORE_TEXT("core", "What both sides have is equal.")
-                                           : CORE_TEXT("core", "No difference."));
+    return sentence(totals.differences > 0 ? TR("What both sides have is equal.") : TR("No difference."));
 }
 
 std::vector<Text> diffRemarks(const Difference& difference)
@@ -145,24 +139,22 @@ std::vector<Text> diffRemarks(const Difference& difference)
     const DiffTotals& totals = difference.totals();
     std::vector<Text> remarks;
     if (totals.failure) {
-        remarks.push_back(sentence(CORE_TEXT("core", "A file was left out: %1."), {arg::error(*totals.failure)}));
+        remarks.push_back(sentence(TR("A file was left out: %1."), {arg::error(*totals.failure)}));
     }
     if (!haveSameTopicId(input).value_or(true)) {
-        remarks.push_back(sentence(CORE_TEXT("core", "The topic IDs differ.")));
+        remarks.push_back(sentence(TR("The topic IDs differ.")));
     }
     if (totals.hasCommonDamage) {
-        remarks.push_back(sentence(CORE_TEXT("core", "Both have the same corrupt bytes.")));
+        remarks.push_back(sentence(TR("Both have the same corrupt bytes.")));
     }
     if (const std::optional<DiffOffsets>& gap = totals.commonGap; gap && !totals.failure) {
-        remarks.push_back(
-            sentence(CORE_TEXT("core", "Both lack %1."), {arg::text(offsetRangeText(gap->first, gap->last))}));
+        remarks.push_back(sentence(TR("Both lack %1."), {arg::text(offsetRangeText(gap->first, gap->last))}));
     }
     if (totals.hasCompaction) {
-        remarks.push_back(sentence(CORE_TEXT("core", "Lost records would look like compacted ones here.")));
+        remarks.push_back(sentence(TR("Lost records would look like compacted ones here.")));
     }
     if (totals.laggingSide && !totals.divergence) {
-        remarks.push_back(
-            sentence(CORE_TEXT("core", "%1 lags behind."), {arg::text(input.sides[*totals.laggingSide].name)}));
+        remarks.push_back(sentence(TR("%1 lags behind."), {arg::text(input.sides[*totals.laggingSide].name)}));
     }
     if (const auto& [left, right] = input.sides; left.partition != nullptr && right.partition != nullptr) {
         addReplicaFacts(remarks, *left.partition, *right.partition, totals);
@@ -191,22 +183,22 @@ DonorWords diffDonorWords(const Difference& difference, std::size_t donor)
     const bool hasValidCrcs = !totals.sides[donor].hasDamage && !totals.failure;
     const bool isIntact = hasValidCrcs && totals.sides[donor].restorable == 0 && !totals.commonGap;
 
-    DonorWords words{.headline = sentence(isIntact ? CORE_TEXT("core", "%1 is intact.")
-                                                   : CORE_TEXT("core", "%1 has these records, but has problems too."),
-                                          {arg::text(input.sides[donor].name)})};
+    DonorWords words{.headline =
+                         sentence(isIntact ? TR("%1 is intact.") : TR("%1 has these records, but has problems too."),
+                                  {arg::text(input.sides[donor].name)})};
     if (isIntact && input.sides[donor].partition == nullptr) {
-        words.headline = sentence(CORE_TEXT("core", "This file is intact on %1."), {sideInSentence(input, donor)});
+        words.headline = sentence(TR("This file is intact on %1."), {sideInSentence(input, donor)});
     }
     words.isIntact = isIntact;
     if (hasValidCrcs) {
-        words.reasons.push_back(sentence(CORE_TEXT("core", "Every CRC is valid.")));
+        words.reasons.push_back(sentence(TR("Every CRC is valid.")));
     }
     if (haveSameTopicId(input).value_or(false)) {
-        words.reasons.push_back(sentence(CORE_TEXT("core", "The topic ID is the same.")));
+        words.reasons.push_back(sentence(TR("The topic ID is the same.")));
     }
     const Text voter = totals.confirmedBy ? brokerNameOfReplica(input.voters[*totals.confirmedBy]) : Text();
     if (!voter.empty()) {
-        words.reasons.push_back(sentence(CORE_TEXT("core", "%1 has the same bytes there."), {arg::text(voter)}));
+        words.reasons.push_back(sentence(TR("%1 has the same bytes there."), {arg::text(voter)}));
     }
     return words;
 }
@@ -217,45 +209,44 @@ void wordStretch(DiffItem& item, const DiffInput& input, const DiffStretch& stre
     const UnitWords words = unitWordsOf(input);
     item.title = countedUnits(first.hasBoth() ? words.equal : words.any, stretch.pairs());
     item.note = stretch.offsets ? offsetRangeText(stretch.offsets->first, stretch.offsets->last)
-                                : sentence(CORE_TEXT("core", "position %1"),
+                                : sentence(TR("position %1"),
                                            {arg::byte(static_cast<std::int64_t>(first.leadingUnit().span.from))});
 
     const DiffSide& side = input.sides[first.leadingSide()];
     if (!first.hasBoth()) {
         item.headline = side.onlyHere;
         item.absence = whyOneSideLacks(first.state, stretch.records);
-        item.subtitle = stretch.offsets ? sentence(CORE_TEXT("core", "CRCs valid")) : Text();
+        item.subtitle = stretch.offsets ? sentence(TR("CRCs valid")) : Text();
     }
     if (first.state != PairState::Equal && side.partition != nullptr) {
         const TextArg from = arg::number(side.files[first.leadingUnit().file].base.value);
         const TextArg to = arg::number(side.files[stretch.lastFile].base.value);
-        item.note = joinedByDot(item.note,
-                                arg::text(from == to ? sentence(CORE_TEXT("core", "segment %1"), {from})
-                                                     : sentence(CORE_TEXT("core", "segments %1 to %2"), {from, to})));
+        item.note = joinedByDot(item.note, arg::text(from == to ? sentence(TR("segment %1"), {from})
+                                                                : sentence(TR("segments %1 to %2"), {from, to})));
     }
     item.note = joinedByDot(item.note, arg::fileSize(stretch.bytes));
 
     if (first.state == PairState::EqualButCorrupt) {
-        item.title = sentence(CORE_TEXT("core", "Corrupt on both"));
+        item.title = sentence(TR("Corrupt on both"));
     } else if (first.state == PairState::NoBatch) {
-        item.title = sentence(CORE_TEXT("core", "No valid batch"));
+        item.title = sentence(TR("No valid batch"));
     } else if (first.state == PairState::ReadError) {
-        item.title = sentence(CORE_TEXT("core", "Read error"));
+        item.title = sentence(TR("Read error"));
     } else if (first.state == PairState::Padding) {
-        item.title = countedUnits({CORE_TEXT_N("core", "%n empty entries"), "%n empty entry"}, stretch.pairs());
+        item.title = countedUnits({TR_N("%n empty entries"), "%n empty entry"}, stretch.pairs());
     }
 }
 
 void wordRecordRun(DiffItem& item, const DiffInput& input, const DiffRecordRun& run)
 {
     item.note = joinedByDot(offsetRangeText(run.offsets.first, run.offsets.last),
-                            arg::text(countedUnits({CORE_TEXT_N("core", "%n bytes"), "%n byte"}, run.bytes)));
+                            arg::text(countedUnits({TR_N("%n bytes"), "%n byte"}, run.bytes)));
     if (run.onlyOn) {
-        item.title = {{CORE_TEXT_N("core", "%n records"), "%n record"}, {}, run.records};
+        item.title = {{TR_N("%n records"), "%n record"}, {}, run.records};
         item.headline = input.sides[*run.onlyOn].onlyHere;
         item.absence = whyOneSideLacks(item.state, run.records);
     } else {
-        item.title = {{CORE_TEXT_N("core", "%n equal records"), "%n equal record"}, {}, run.records};
+        item.title = {{TR_N("%n equal records"), "%n equal record"}, {}, run.records};
     }
 }
 
@@ -264,18 +255,18 @@ Text fieldDifferenceText(const Text& title, const FieldDifference& difference)
     const TextArg subject = arg::text(title);
     const TextArg field = arg::name(std::string(difference.name));
     if (difference.fields > 1) {
-        return {{CORE_TEXT_N("core", "%1: %2 and %n more fields differ."), "%1: %2 and %n more field differ."},
+        return {{TR_N("%1: %2 and %n more fields differ."), "%1: %2 and %n more field differ."},
                 {subject, field},
                 static_cast<std::int64_t>(difference.fields - 1)};
     }
     if (difference.hasOtherLength) {
-        return sentence(CORE_TEXT("core", "%1, %2: the length differs."), {subject, field});
+        return sentence(TR("%1, %2: the length differs."), {subject, field});
     }
     if (difference.bits == 1 && difference.firstByte) {
-        return sentence(CORE_TEXT("core", "%1, %2: one bit differs in byte %3."),
+        return sentence(TR("%1, %2: one bit differs in byte %3."),
                         {subject, field, arg::count(static_cast<std::int64_t>(*difference.firstByte + 1))});
     }
-    return {{CORE_TEXT_N("core", "%1, %2: %n bytes differ."), "%1, %2: %n byte differs."},
+    return {{TR_N("%1, %2: %n bytes differ."), "%1, %2: %n byte differs."},
             {subject, field},
             static_cast<std::int64_t>(difference.bytes)};
 }
@@ -285,28 +276,26 @@ Text pairConsequenceText(const DiffInput& input, const DiffPair& pair, const Fie
     const DiffUnit& left = *pair.units[kLeftSide];
     const DiffUnit& right = *pair.units[kRightSide];
     if (pair.state == PairState::Thinned) {
-        return sentence(CORE_TEXT("core", "Compaction has rewritten this batch."));
+        return sentence(TR("Compaction has rewritten this batch."));
     }
     if (pair.state == PairState::Diverged) {
-        return sentence(
-            CORE_TEXT("core", "Written in leader epochs %1 and %2."),
-            {arg::number(left.batch->partitionLeaderEpoch), arg::number(right.batch->partitionLeaderEpoch)});
+        return sentence(TR("Written in leader epochs %1 and %2."), {arg::number(left.batch->partitionLeaderEpoch),
+                                                                    arg::number(right.batch->partitionLeaderEpoch)});
     }
     if (left.isCorrupt && right.isCorrupt) {
-        return sentence(CORE_TEXT("core", "Both sides are corrupt."));
+        return sentence(TR("Both sides are corrupt."));
     }
     if (left.isValidBatch() && right.isValidBatch()) {
-        return pair.provenSide
-                   ? sentence(CORE_TEXT("core", "Both CRCs are valid, but most replicas agree with %1."),
-                              {sideInSentence(input, *pair.provenSide)})
-                   : sentence(CORE_TEXT("core", "Both CRCs are valid, so they do not tell which side is right."));
+        return pair.provenSide ? sentence(TR("Both CRCs are valid, but most replicas agree with %1."),
+                                          {sideInSentence(input, *pair.provenSide)})
+                               : sentence(TR("Both CRCs are valid, so they do not tell which side is right."));
     }
 
     // A codec has checks of its own, and a wrong length fails in any client.
     const bool isOnlyValue = difference.fields == 1 && difference.name == "value" && !difference.hasOtherLength;
     if (pair.provenSide && isOnlyValue && difference.bytes == 1 && input.sides[kLeftSide].partition != nullptr &&
         pair.leadingUnit().batch->codec() == CodecId::None) {
-        return sentence(CORE_TEXT("core", "Clients that check no CRC get the altered value from %1."),
+        return sentence(TR("Clients that check no CRC get the altered value from %1."),
                         {sideInSentence(input, oppositeOf(*pair.provenSide))});
     }
     return {};

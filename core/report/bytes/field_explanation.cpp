@@ -51,10 +51,10 @@ Text sumOfBits(std::uint64_t value)
 
 std::vector<ExplanationStep> varintSteps(const std::vector<unsigned>& bytes, std::int64_t value, bool hasZigzag)
 {
-    ExplanationStep split{.title = sentence(CORE_TEXT("core", "A top bit of 1 means: read on")),
-                          .remark = sentence(CORE_TEXT("core", "Each byte carries 7 bits."))};
-    ExplanationStep join{.title = sentence(bytes.size() > 1 ? CORE_TEXT("core", "Join them, last byte first")
-                                                            : CORE_TEXT("core", "Read the 7 bits"))};
+    ExplanationStep split{.title = sentence(TR("A top bit of 1 means: read on")),
+                          .remark = sentence(TR("Each byte carries 7 bits."))};
+    ExplanationStep join{.title =
+                             sentence(bytes.size() > 1 ? TR("Join them, last byte first") : TR("Read the 7 bits"))};
     std::uint64_t joined = 0;
     for (std::size_t i = 0; i < bytes.size(); ++i) {
         const ExplanationTerm bits{fmt::format("{:07b}", bytes[i] & kVarintMask), lookOfGroup(i)};
@@ -74,14 +74,14 @@ std::vector<ExplanationStep> varintSteps(const std::vector<unsigned>& bytes, std
     const std::string halving = value < 0 ? fmt::format("-({} + 1) / 2 =", joined) : fmt::format("{} / 2 =", joined);
     return {split,
             join,
-            {.title = sentence(CORE_TEXT("core", "Undo the zigzag")),
+            {.title = sentence(TR("Undo the zigzag")),
              .terms = {{halving}, {std::to_string(value), TermLook::Result}},
-             .remark = sentence(CORE_TEXT("core", "Odd numbers encode negatives."))}};
+             .remark = sentence(TR("Odd numbers encode negatives."))}};
 }
 
 std::vector<ExplanationStep> integerSteps(const std::vector<unsigned>& bytes, const Field& field, std::int64_t value)
 {
-    ExplanationStep order{.title = sentence(CORE_TEXT("core", "The highest byte comes first"))};
+    ExplanationStep order{.title = sentence(TR("The highest byte comes first"))};
     for (std::size_t i = 0; i < bytes.size(); ++i) {
         order.terms.push_back({fmt::format("{:02X}", bytes[i]), lookOfGroup(i)});
     }
@@ -90,9 +90,9 @@ std::vector<ExplanationStep> integerSteps(const std::vector<unsigned>& bytes, co
         return {order};
     }
 
-    const Text sign = sentence(CORE_TEXT("core", "A top bit of 1 makes it negative."));
+    const Text sign = sentence(TR("A top bit of 1 makes it negative."));
     return {order,
-            {.title = sentence(CORE_TEXT("core", "As a decimal number")),
+            {.title = sentence(TR("As a decimal number")),
              .terms = {{std::to_string(value), TermLook::Result}},
              .remark = value < 0 ? sign : field.note}};
 }
@@ -105,16 +105,15 @@ std::vector<ExplanationStep> attributeSteps(std::int64_t attributes)
     };
     const auto named = [](std::string_view name) { return sentence("%1", {arg::name(std::string(name))}); };
 
-    ExplanationStep time =
-        flag(CORE_TEXT("core", "Bit 3: timestamp type"), batch.timestampType() == TimestampType::LogAppendTime);
+    ExplanationStep time = flag(TR("Bit 3: timestamp type"), batch.timestampType() == TimestampType::LogAppendTime);
     time.remark = named(timestampTypeName(batch.timestampType()));
-    return {{.title = sentence(CORE_TEXT("core", "Bits 0 to 2: codec")),
+    return {{.title = sentence(TR("Bits 0 to 2: codec")),
              .terms = {{fmt::format("{:03b}", attributes & 0x07), TermLook::Group}},
              .remark = named(codecName(batch.codec()))},
             time,
-            flag(CORE_TEXT("core", "Bit 4: transactional"), batch.isTransactional()),
-            flag(CORE_TEXT("core", "Bit 5: control batch"), batch.isControl()),
-            flag(CORE_TEXT("core", "Bit 6: delete horizon"), batch.hasDeleteHorizon())};
+            flag(TR("Bit 4: transactional"), batch.isTransactional()),
+            flag(TR("Bit 5: control batch"), batch.isControl()),
+            flag(TR("Bit 6: delete horizon"), batch.hasDeleteHorizon())};
 }
 
 /// Nothing unless the field begins with printable ASCII.
@@ -125,8 +124,8 @@ std::vector<ExplanationStep> textSteps(std::vector<unsigned> bytes)
         return {};
     }
 
-    ExplanationStep stored{.title = sentence(CORE_TEXT("core", "Its first bytes"))};
-    ExplanationStep read{.title = sentence(CORE_TEXT("core", "As UTF-8 text"))};
+    ExplanationStep stored{.title = sentence(TR("Its first bytes"))};
+    ExplanationStep read{.title = sentence(TR("As UTF-8 text"))};
     for (std::size_t i = 0; i < bytes.size(); ++i) {
         stored.terms.push_back({fmt::format("{:02X}", bytes[i]), lookOfGroup(i)});
         read.terms.push_back({std::string(1, static_cast<char>(bytes[i])), lookOfGroup(i)});
@@ -147,16 +146,16 @@ FieldExplanation explainField(const ByteBlock& block, std::size_t number)
     FieldExplanation explanation{.meaning = sentence(field.spec->doc)};
     const auto* const value = std::get_if<std::int64_t>(&field.value);
     if (value == nullptr) {
-        explanation.title = {{CORE_TEXT_N("core", "%1 takes %n bytes"), "%1 takes %n byte"}, {name}, length};
+        explanation.title = {{TR_N("%1 takes %n bytes"), "%1 takes %n byte"}, {name}, length};
         explanation.steps = textSteps(bytes);
     } else if (fixedSize(type) == 0) {
-        explanation.title = sentence(CORE_TEXT("core", "%1 is a varint"), {name});
+        explanation.title = sentence(TR("%1 is a varint"), {name});
         explanation.steps = varintSteps(bytes, *value, type != FieldType::UnsignedVarint);
     } else if (field.spec == &specOf(kBatchV2, "attributes")) {
-        explanation.title = sentence(CORE_TEXT("core", "%1 is a set of bits"), {name});
+        explanation.title = sentence(TR("%1 is a set of bits"), {name});
         explanation.steps = attributeSteps(*value);
     } else {
-        explanation.title = sentence(CORE_TEXT("core", "%1 is an integer of %2 bits"), {name, arg::number(8 * length)});
+        explanation.title = sentence(TR("%1 is an integer of %2 bits"), {name, arg::number(8 * length)});
         explanation.steps = integerSteps(bytes, field, *value);
     }
     return explanation;

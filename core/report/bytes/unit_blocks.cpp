@@ -255,11 +255,11 @@ private:
     {
         const TextArg size = arg::fileSize(stream.bytes().size());
         if (stream.state() == Decompressed::State::Whole) {
-            return sentence(CORE_TEXT("core", "Decompressed below: %1."), {size});
+            return sentence(TR("Decompressed below: %1."), {size});
         }
         return sentence(stream.state() == Decompressed::State::OverLimit
-                            ? CORE_TEXT("core", "Only the first %1 are decompressed here.")
-                            : CORE_TEXT("core", "Decompression fails after %1."),
+                            ? TR("Only the first %1 are decompressed here.")
+                            : TR("Decompression fails after %1."),
                         {size});
     }
 
@@ -394,12 +394,12 @@ Text readableHeadline(const CorruptParts& counts, const CorruptRange& range, std
 {
     const std::int64_t readable = counts.readable;
     if (next && counts.offsetsCountRecords && *next - range.firstOffset > readable) {
-        return {{CORE_TEXT_N("core", "%n of %1 records are readable, but no checksum covers them."),
+        return {{TR_N("%n of %1 records are readable, but no checksum covers them."),
                  "%n of %1 records is readable, but no checksum covers it."},
                 {arg::count(*next - range.firstOffset)},
                 readable};
     }
-    return {{CORE_TEXT_N("core", "%n records are readable, but no checksum covers them."),
+    return {{TR_N("%n records are readable, but no checksum covers them."),
              "%n record is readable, but no checksum covers it."},
             {},
             readable};
@@ -417,15 +417,15 @@ bool isPlaceUnknown(const BlockMaker& maker, const CorruptRange& range, const Co
 Text faultNote(const BlockMaker& maker, const LogUnit& unit, const CorruptRange& range, const CorruptParts& parts)
 {
     if (maker.flip) {
-        return maker.flip->isInCrc ? sentence(CORE_TEXT("core", "One bit of the stored CRC is flipped."))
-                                   : sentence(CORE_TEXT("core", "One bit is flipped at position %1."),
+        return maker.flip->isInCrc ? sentence(TR("One bit of the stored CRC is flipped."))
+                                   : sentence(TR("One bit is flipped at position %1."),
                                               {arg::byte(static_cast<std::int64_t>(maker.flip->pos))});
     }
     if (Text wrongField = maker.wrongFieldOf(unit.batch.header); !wrongField.empty()) {
         return wrongField;
     }
     if (isPlaceUnknown(maker, range, parts)) {
-        return sentence(CORE_TEXT("core", "Which bytes are wrong is unknown."));
+        return sentence(TR("Which bytes are wrong is unknown."));
     }
     const std::optional<Offset> next = offsetAfter(unit);
     return next > range.firstOffset ? offsetRangeText(range.firstOffset, *next + -1) : Text();
@@ -441,7 +441,7 @@ void addCorruptHeading(OutlineBuilder& builder, const LogUnit& unit, const Corru
     if (counts.readable > 0) {
         headline = readableHeadline(counts, range, offsetAfter(unit));
     } else if (isNoBatch) {
-        headline = sentence(CORE_TEXT("core", "These %1 bytes are not a batch."),
+        headline = sentence(TR("These %1 bytes are not a batch."),
                             {arg::count(static_cast<std::int64_t>(range.bytes.to - range.bytes.from))});
     }
     builder.addHeading(headline, faultNote(builder.maker(), unit, range, counts), counts.withOffset);
@@ -478,8 +478,7 @@ UnitOutline UnitBlocks::outline(const LogUnit& unit)
     BlockMaker maker{request_, partition_.decoder, filter_, log_, unit.place.segment, unit.place.pos};
     if (!unit.isReadable || header.end() > log_.size()) {
         OutlineBuilder builder(maker, context_);
-        builder.addHeading(unit.isReadable ? sentence(CORE_TEXT("core", "The file changed while it was read."))
-                                           : unit.problem);
+        builder.addHeading(unit.isReadable ? sentence(TR("The file changed while it was read.")) : unit.problem);
         return builder.take();
     }
 

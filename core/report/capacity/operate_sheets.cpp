@@ -1,7 +1,7 @@
 // The sheets of monitor (disk use), move (a plan, or its progress) and advise (settings that would save space).
 //
 // A Sheet is a report that the terminal or the window lays out: the sentences of its `answer`, then tables and notes.
-// storageSheet(), moveSheet() and adviceSheet() only arrange figures that core/remedy/capacity has computed. CORE_TEXT
+// storageSheet(), moveSheet() and adviceSheet() only arrange figures that core/remedy/capacity has computed. TR()
 // marks a text for translation, and arg:: gives a value the type by which it is formatted.
 //
 // In StorageUse, retention deletes `expiredBytes` at its next run, and `expiringBytes` within a day. segmentSize()
@@ -30,7 +30,7 @@ SheetCell rateCell(std::optional<std::int64_t> rate)
     if (!rate) {
         return {};
     }
-    return sentence(*rate < 0 ? CORE_TEXT("core", "-%1/s") : CORE_TEXT("core", "%1/s"), {arg::size(std::abs(*rate))});
+    return sentence(*rate < 0 ? TR("-%1/s") : TR("%1/s"), {arg::size(std::abs(*rate))});
 }
 
 SheetCell rollCell(const PartitionStorage& partition)
@@ -40,12 +40,11 @@ SheetCell rollCell(const PartitionStorage& partition)
     }
     // A broker rolls a segment only when it appends, so an overdue roll waits for the next write.
     if (*partition.nextRoll <= partition.now) {
-        return sentence(CORE_TEXT("core", "at the next write"));
+        return sentence(TR("at the next write"));
     }
 
     // The time of a roll by segment.ms is known. That of any other roll is an estimate.
-    return sentence(partition.nextRollReason == RollReason::Time ? CORE_TEXT("core", "in %1")
-                                                                 : CORE_TEXT("core", "in about %1"),
+    return sentence(partition.nextRollReason == RollReason::Time ? TR("in %1") : TR("in about %1"),
                     {arg::duration(*partition.nextRoll - partition.now)});
 }
 
@@ -56,13 +55,12 @@ struct UseColumns {
     // `name` heads the first column. `own` are the columns that only this table has, and row() takes their cells.
     SheetTable table(const char* id, const char* title, const char* name, const std::vector<const char*>& own) const
     {
-        SheetTable out{id,
-                       title,
-                       {name, CORE_TEXT("core", "On disk"), CORE_TEXT("core", "Segments"), CORE_TEXT("core", "Median"),
-                        CORE_TEXT("core", "Largest"), CORE_TEXT("core", "Expired"),
-                        CORE_TEXT("core", "Freed in 24 h")}};
+        SheetTable out{
+            id,
+            title,
+            {name, TR("On disk"), TR("Segments"), TR("Median"), TR("Largest"), TR("Expired"), TR("Freed in 24 h")}};
         if (growth) {
-            out.columns.insert(out.columns.end(), {CORE_TEXT("core", "Appended"), CORE_TEXT("core", "Growth")});
+            out.columns.insert(out.columns.end(), {TR("Appended"), TR("Growth")});
         }
         out.columns.insert(out.columns.end(), own.begin(), own.end());
         return out;
@@ -83,9 +81,8 @@ struct UseColumns {
 
 SheetTable partitionUseTable(const Storage& storage, const UseColumns& columns)
 {
-    SheetTable table = columns.table("partition-use", CORE_TEXT("core", "Partitions"), CORE_TEXT("core", "Partition"),
-                                     {CORE_TEXT("core", "Active segment"), CORE_TEXT("core", "Active size"),
-                                      CORE_TEXT("core", "Next roll"), CORE_TEXT("core", "Log dir")});
+    SheetTable table = columns.table("partition-use", TR("Partitions"), TR("Partition"),
+                                     {TR("Active segment"), TR("Active size"), TR("Next roll"), TR("Log dir")});
     if (storage.logDirs.size() <= 1) {
         table.columns.pop_back(); // the log dir would be the same in every row
     }
@@ -110,28 +107,27 @@ Text moveStateText(const ReplicaMove& move)
 {
     switch (move.state) {
     case MoveState::Planned:
-        return sentence(CORE_TEXT("core", "Planned"));
+        return sentence(TR("Planned"));
     case MoveState::NotStarted:
-        return sentence(CORE_TEXT("core", "Not started"));
+        return sentence(TR("Not started"));
     case MoveState::Done:
-        return sentence(CORE_TEXT("core", "Moved; all checksums are valid"));
+        return sentence(TR("Moved; all checksums are valid"));
     case MoveState::Missing:
-        return sentence(CORE_TEXT("core", "Not in any of these log directories"));
+        return sentence(TR("Not in any of these log directories"));
     case MoveState::Duplicate:
-        return sentence(CORE_TEXT("core", "In more than one log directory"));
+        return sentence(TR("In more than one log directory"));
     case MoveState::ReplicasChanged:
-        return sentence(CORE_TEXT("core", "The replica list has changed; do not execute this plan"));
+        return sentence(TR("The replica list has changed; do not execute this plan"));
     case MoveState::Incomplete:
-        return sentence(CORE_TEXT("core", "Moved, but ends before its source or the high watermark"));
+        return sentence(TR("Moved, but ends before its source or the high watermark"));
     case MoveState::Corrupt:
-        return sentence(CORE_TEXT("core", "Moved, but has corrupt batches"));
+        return sentence(TR("Moved, but has corrupt batches"));
     case MoveState::Copying:
         break;
     }
     const TextArg copied = arg::size(move.copiedBytes.value_or(0));
-    return move.offsetLag
-               ? sentence(CORE_TEXT("core", "%1 copied, offset lag %2"), {copied, arg::count(*move.offsetLag)})
-               : sentence(CORE_TEXT("core", "%1 copied"), {copied});
+    return move.offsetLag ? sentence(TR("%1 copied, offset lag %2"), {copied, arg::count(*move.offsetLag)})
+                          : sentence(TR("%1 copied"), {copied});
 }
 
 /// Keeps only the first sentence of the answer, so that of several errors only the last is shown.
@@ -139,7 +135,7 @@ void addReadError(Sheet& sheet, const Error& error)
 {
     sheet.tone = SheetTone::Degraded;
     sheet.answer.resize(1);
-    sheet.answer.push_back(sentence(CORE_TEXT("core", "This result is incomplete: %1."), {arg::error(error)}));
+    sheet.answer.push_back(sentence(TR("This result is incomplete: %1."), {arg::error(error)}));
 }
 
 /// Adds a row for each setting that is worth changing.
@@ -149,8 +145,7 @@ void addAdviceRows(SheetTable& table, const TopicAdvice& topic)
         if (each.minor) {
             continue;
         }
-        const Text scope = sentence(each.scope == std::string_view("topic") ? CORE_TEXT("core", "the topic")
-                                                                            : CORE_TEXT("core", "its producers"));
+        const Text scope = sentence(each.scope == std::string_view("topic") ? TR("the topic") : TR("its producers"));
         table.rows.push_back(
             {.cells = {arg::path(topic.topic), arg::name(each.setting + ("=" + each.value)), scope, each.effect},
              .details = {each.effect}});
@@ -175,8 +170,7 @@ Sheet storageSheet(const Storage& storage)
     const UseColumns columns{
         std::ranges::any_of(uses, [](const StorageUse& use) { return use.growthPerSecond.has_value(); })};
 
-    SheetTable dirs = columns.table("log-dir-use", CORE_TEXT("core", "Log dirs"), CORE_TEXT("core", "Log dir"),
-                                    {CORE_TEXT("core", "Partitions"), CORE_TEXT("core", "Free space")});
+    SheetTable dirs = columns.table("log-dir-use", TR("Log dirs"), TR("Log dir"), {TR("Partitions"), TR("Free space")});
     StorageUse total;
     for (std::size_t i = 0; i < uses.size(); ++i) {
         dirs.add(columns.row(storage.logDirs[i].path, uses[i],
@@ -186,15 +180,14 @@ Sheet storageSheet(const Storage& storage)
         total.expiringBytes += uses[i].expiringBytes;
     }
 
-    SheetTable topics = columns.table("topic-use", CORE_TEXT("core", "Topics"), CORE_TEXT("core", "Topic"),
-                                      {CORE_TEXT("core", "Partitions")});
+    SheetTable topics = columns.table("topic-use", TR("Topics"), TR("Topic"), {TR("Partitions")});
     for (const auto& [topic, use] : storage.byTopic()) {
         topics.rows.push_back(columns.row(topic, use, {arg::count(use.partitions)}));
     }
 
     Sheet sheet;
     sheet.answer = {
-        sentence(CORE_TEXT("core", "%1 on disk. Retention frees %2 at its next run and %3 within 24 hours."),
+        sentence(TR("%1 on disk. Retention frees %2 at its next run and %3 within 24 hours."),
                  {arg::size(total.diskBytes), arg::size(total.expiredBytes), arg::size(total.expiringBytes)})};
     if (Text largest = largestTopicText(storage); !largest.empty()) {
         sheet.answer.push_back(std::move(largest));
@@ -204,10 +197,10 @@ Sheet storageSheet(const Storage& storage)
     sheet.tables.push_back(std::move(topics));
     sheet.tables.push_back(partitionUseTable(storage, columns));
 
-    sheet.notes = {{CORE_TEXT("core", "Assumptions"), {storage.settingsNote()}}};
+    sheet.notes = {{TR("Assumptions"), {storage.settingsNote()}}};
     if (!storage.partitions.empty()) {
         sheet.notes[0].paragraphs.push_back(
-            sentence(CORE_TEXT("core", "Times are relative to %1."),
+            sentence(TR("Times are relative to %1."),
                      {arg::time(std::ranges::max_element(storage.partitions, {}, &PartitionStorage::now)->now.value)}));
     }
     if (!storage.errors.empty()) {
@@ -220,20 +213,16 @@ Sheet moveSheet(const Storage& storage, const MovePlan& plan, const std::string&
 {
     Sheet sheet{.answer = {plan.summary}, .tone = plan.complete ? SheetTone::Info : SheetTone::Degraded};
 
-    SheetTable moves{"moves",
-                     CORE_TEXT("core", "Moves"),
-                     {CORE_TEXT("core", "Partition"), CORE_TEXT("core", "Size"), CORE_TEXT("core", "State"),
-                      CORE_TEXT("core", "Source log dir"), CORE_TEXT("core", "Destination")}};
+    SheetTable moves{
+        "moves", TR("Moves"), {TR("Partition"), TR("Size"), TR("State"), TR("Source log dir"), TR("Destination")}};
     for (const ReplicaMove& move : plan.moves) {
         moves.rows.push_back({{arg::name(move.key.shown()), sizeCell(move.bytes), moveStateText(move),
                                move.from ? SheetCell(arg::path(storage.logDirs[*move.from].path)) : SheetCell(),
                                arg::path(storage.logDirs[move.to].path)}});
     }
 
-    SheetTable dirs{"balance",
-                    CORE_TEXT("core", "Log dirs"),
-                    {CORE_TEXT("core", "Log dir"), CORE_TEXT("core", "Current size"),
-                     CORE_TEXT("core", "After the moves"), CORE_TEXT("core", "Free space")}};
+    SheetTable dirs{
+        "balance", TR("Log dirs"), {TR("Log dir"), TR("Current size"), TR("After the moves"), TR("Free space")}};
     for (std::size_t i = 0; i < storage.logDirs.size(); ++i) {
         dirs.add({{arg::path(storage.logDirs[i].path), arg::size(plan.bytesBefore[i]), arg::size(plan.bytesAfter[i]),
                    sizeCell(storage.logDirs[i].freeBytes)}});
@@ -244,34 +233,31 @@ Sheet moveSheet(const Storage& storage, const MovePlan& plan, const std::string&
     }
     sheet.tables.push_back(std::move(dirs));
     if (!plan.notes.empty()) {
-        sheet.notes = {{CORE_TEXT("core", "Notes"), plan.notes}};
+        sheet.notes = {{TR("Notes"), plan.notes}};
     }
 
     // The command is offered only for a saved plan that still has moves to start and whose replica lists still hold.
     const auto has = [&](MoveState state) { return std::ranges::count(plan.moves, state, &ReplicaMove::state) > 0; };
     if (!file.empty() && has(MoveState::NotStarted) && !has(MoveState::ReplicasChanged)) {
-        sheet.notes.push_back(
-            {CORE_TEXT("core", "Start the moves"),
-             {sentence(CORE_TEXT("core", "Seglens moves nothing itself. Run kafka-reassign-partitions.sh with the "
-                                         "saved plan and your broker's address."))},
-             moveCommands(storage, file).front()});
+        sheet.notes.push_back({TR("Start the moves"),
+                               {sentence(TR("Seglens moves nothing itself. Run kafka-reassign-partitions.sh with the "
+                                            "saved plan and your broker's address."))},
+                               moveCommands(storage, file).front()});
     }
     return sheet;
 }
 
 Sheet adviceSheet(const Storage& storage, const std::vector<TopicAdvice>& topics)
 {
-    SheetTable codecs{"codec-sizes",
-                      CORE_TEXT("core", "Estimated size by codec"),
-                      {CORE_TEXT("core", "Topic"), CORE_TEXT("core", "Sampled batches"),
-                       CORE_TEXT("core", "Current size"), "none", "gzip", "snappy", "lz4", "zstd"}};
-    SheetTable advice{"advice",
-                      CORE_TEXT("core", "Suggested settings"),
-                      {CORE_TEXT("core", "Topic"), CORE_TEXT("core", "Setting"), CORE_TEXT("core", "Set on"),
-                       CORE_TEXT("core", "Expected effect")}};
-    SheetNote notes{CORE_TEXT("core", "Assumptions"), {storage.settingsNote()}};
-    Sheet sheet{{sentence(topics.empty() ? CORE_TEXT("core", "There are no user topics to give advice on.")
-                                         : CORE_TEXT("core", "No setting change is suggested."))}};
+    SheetTable codecs{
+        "codec-sizes",
+        TR("Estimated size by codec"),
+        {TR("Topic"), TR("Sampled batches"), TR("Current size"), "none", "gzip", "snappy", "lz4", "zstd"}};
+    SheetTable advice{
+        "advice", TR("Suggested settings"), {TR("Topic"), TR("Setting"), TR("Set on"), TR("Expected effect")}};
+    SheetNote notes{TR("Assumptions"), {storage.settingsNote()}};
+    Sheet sheet{{sentence(topics.empty() ? TR("There are no user topics to give advice on.")
+                                         : TR("No setting change is suggested."))}};
 
     std::int64_t smallTopics = 0;
     for (const TopicAdvice& topic : topics) {
@@ -286,24 +272,22 @@ Sheet adviceSheet(const Storage& storage, const std::vector<TopicAdvice>& topics
             continue;
         }
         for (const Text& note : topic.notes) {
-            notes.paragraphs.push_back(
-                sentence(CORE_TEXT("core", "%1: %2"), {arg::path(topic.topic), arg::text(note)}));
+            notes.paragraphs.push_back(sentence(TR("%1: %2"), {arg::path(topic.topic), arg::text(note)}));
         }
         codecs.rows.push_back(codecSizesRow(topic));
     }
 
     if (smallTopics > 0) {
-        sheet.explanation.push_back({{CORE_TEXT_N("core", "%n topics hold less than 1 MiB, too little to save space."),
+        sheet.explanation.push_back({{TR_N("%n topics hold less than 1 MiB, too little to save space."),
                                       "%n topic holds less than 1 MiB, too little to save space."},
                                      {},
                                      smallTopics});
     }
     // The first sentence so far says that nothing is suggested. A read error after it stays.
     if (!advice.rows.empty()) {
-        sheet.answer[0] = {
-            {CORE_TEXT_N("core", "%n setting changes are suggested."), "%n setting change is suggested."},
-            {},
-            std::ssize(advice.rows)};
+        sheet.answer[0] = {{TR_N("%n setting changes are suggested."), "%n setting change is suggested."},
+                           {},
+                           std::ssize(advice.rows)};
         sheet.tables.push_back(std::move(advice));
     }
 

@@ -222,9 +222,7 @@ private:
         const Incident& first = incident.first;
         const bool saysInferred = incident.inferred && !first.isQuestion;
         return {say(incident.title), first.isQuestion ? Tone::Warning : toneOf(first.severity),
-                say(saysInferred ? CORE_TEXT("core", "%1 (inferred)") : "%1", {arg::text(labelOf(first).banner)}) +
-                    "  ",
-                2};
+                say(saysInferred ? TR("%1 (inferred)") : "%1", {arg::text(labelOf(first).banner)}) + "  ", 2};
     }
 
     /// With `namesPartition`, a step about one partition starts with its name, unless its text has the name already.
@@ -232,15 +230,14 @@ private:
     {
         std::string text = step.loses.empty() ? say(step.text) : joinedSentences({step.text, lossSentence(step.loses)});
         if (step.endsOutage && assessment_.stepsAreForOrigin) {
-            text = joinedSentences(
-                {sentence("%1", {arg::words(text)}), sentence(CORE_TEXT("core", "This ends the outage."))});
+            text = joinedSentences({sentence("%1", {arg::words(text)}), sentence(TR("This ends the outage."))});
         }
         if (!step.command.empty() && step.loses.empty() && step.note.empty()) {
             endWithColon(text);
         }
         if (const std::string place = escapeName(lastName(step.partition));
             namesPartition && !step.isShared() && !place.empty() && !hasWholeName(text, place)) {
-            text = say(CORE_TEXT("core", "%1: %2"), {arg::name(place), arg::words(text)});
+            text = say(TR("%1: %2"), {arg::name(place), arg::words(text)});
         }
         const std::string lead = fmt::format("  {}. ", number);
         return {text, Tone::Plain, lead, lead.size()};
@@ -328,7 +325,7 @@ private:
         std::string summary = say(sumSentence(only.account));
         if (const std::string name = lastName(only.name); !problems_.empty() && !name.empty()) {
             const OffsetSet offsets(std::vector<OffsetSpan>{{Offset{0}, only.account.end()}});
-            summary = say(CORE_TEXT("core", "Summary of %1 (%2): %3."),
+            summary = say(TR("Summary of %1 (%2): %3."),
                           {arg::path(name), arg::text(offsetsPhrase(offsets)), arg::text(sumPhrase(only.account))});
         }
         out.push_back({.text = std::move(summary), .spare = wanted ? ifWanted : Spare::Aside});
@@ -343,10 +340,9 @@ private:
         if (layout_.findingsListed || notes_.size() + normal == 0) {
             return {};
         }
-        return say(
-            {{CORE_TEXT_N("core", "Add --verbose to see %n minor details."), "Add --verbose to see %n minor detail."},
-             {},
-             static_cast<std::int64_t>(notes_.size() + normal)});
+        return say({{TR_N("Add --verbose to see %n minor details."), "Add --verbose to see %n minor detail."},
+                    {},
+                    static_cast<std::int64_t>(notes_.size() + normal)});
     }
 
     const Finding& causeOf(const CaseIncident& incident) const { return assessment_.findings[incident.first.cause]; }
@@ -375,8 +371,7 @@ private:
         const std::string words = say(cause.sentence);
         const bool named = cause.dir.empty() || words.find(dir.substr(dir.rfind('/') + 1)) != std::string::npos;
         const std::string total = say(totalOfNote(note, assessment_));
-        return {spacedAfter(total, named ? words : dir + ": " + words), Tone::Plain,
-                say(CORE_TEXT("core", "NOTE")) + "  ", 2};
+        return {spacedAfter(total, named ? words : dir + ": " + words), Tone::Plain, say(TR("NOTE")) + "  ", 2};
     }
 
     std::span<const FollowUp> openFollowUps() const
@@ -408,7 +403,7 @@ private:
     {
         Paragraphs block;
         for (const Text& line : followUpLines(openFollowUps())) {
-            block.push_back({say(line), Tone::Warning, say(CORE_TEXT("core", "FOLLOW-UP")) + "  ", 2});
+            block.push_back({say(line), Tone::Warning, say(TR("FOLLOW-UP")) + "  ", 2});
         }
         screen.insert(before, block.begin(), block.end());
     }
@@ -421,8 +416,7 @@ private:
         }
         const RecentDeletions& deletions = *assessment_.deletions;
         out.push_back({});
-        out.push_back(
-            {say(CORE_TEXT("core", "Recent deletions, %1:"), {arg::text(deletions.sources())}), Tone::Strong});
+        out.push_back({say(TR("Recent deletions, %1:"), {arg::text(deletions.sources())}), Tone::Strong});
         for (const RecentDeletion& line : deletions.lines) {
             out.push_back({.text = say(line.text), .lead = "  " + line.timeText() + "  ", .indent = 4});
         }
@@ -530,7 +524,7 @@ private:
 
     std::string scopedTitle() const
     {
-        std::string title = say(CORE_TEXT("core", "%1."), {arg::text(verdict_.problem.title)});
+        std::string title = say(TR("%1."), {arg::text(verdict_.problem.title)});
         if (const Text givenUp = givenUpWithoutFollowUp(); !givenUp.empty()) {
             title = spacedAfter(title, say(givenUp));
         }
@@ -548,17 +542,16 @@ private:
     {
         std::string text = titleOfAllClear();
         if (shownNotes > 0) { // a reader would stop at the all-clear
-            text = spacedAfter(text, say(CORE_TEXT("core", "However, the following notes may explain your symptoms.")));
+            text = spacedAfter(text, say(TR("However, the following notes may explain your symptoms.")));
             return shownNotes == notes_.size() ? text : spacedAfter(text, notesCount());
         }
         const bool canLoad = verdict_.startup.rating == Rating::Healthy && !layout_.loader.empty() && verdict_.complete;
         if (canLoad && assessment_.coverage.partitions == 0) { // a wiped disk or a wrong path looks the same
-            text = spacedAfter(text, say(CORE_TEXT("core", "There is no partition here. If you expected some, first "
-                                                           "compare this path with the broker's log.dirs.")));
+            text = spacedAfter(text, say(TR("There is no partition here. If you expected some, first "
+                                            "compare this path with the broker's log.dirs.")));
         } else if (canLoad) {
-            text = spacedAfter(text, say(assessment_.outlook.clean
-                                             ? CORE_TEXT("core", "%1 can load these files.")
-                                             : CORE_TEXT("core", "%1 can load these files after log recovery."),
+            text = spacedAfter(text, say(assessment_.outlook.clean ? TR("%1 can load these files.")
+                                                                   : TR("%1 can load these files after log recovery."),
                                          {arg::name(layout_.loader)}));
         } else if (!verdict_.complete && !verdict_.action.explanation.empty()) {
             text = spacedAfter(text, say(verdict_.action.explanation));
@@ -574,8 +567,7 @@ private:
         for (const std::vector<Text>& caveats : {verdict_.startup.notes, verdict_.notChecked}) {
             text = caveats.empty() ? text : spacedAfter(text, joinedSentences(caveats));
         }
-        return {notesCount().empty() ? text : spacedAfter(text, say(CORE_TEXT("core", "See --verbose."))),
-                Tone::Strong};
+        return {notesCount().empty() ? text : spacedAfter(text, say(TR("See --verbose."))), Tone::Strong};
     }
 
     /// Everything was read, but one unknown fact decides whether something is lost.
@@ -706,8 +698,8 @@ private:
         };
 
         Paragraphs longer = screen;
-        const std::string line = say(CORE_TEXT("core", "Size, retention and codec of each topic: %1"),
-                                     {arg::words(layout_.inventoryCommand)});
+        const std::string line =
+            say(TR("Size, retention and codec of each topic: %1"), {arg::words(layout_.inventoryCommand)});
         longer.push_back({.text = line, .wraps = false});
         if (!fits(longer)) {
             std::erase_if(longer, [](const Paragraph& each) { return each.text.empty(); });
@@ -750,15 +742,14 @@ private:
         const Finding& cause = causeOf(incident);
         std::string place = findingPath(layout_.originOf(cause), cause);
         if (!place.empty() && !cause.places.empty()) {
-            place = say(CORE_TEXT("core", "%1, position %2"),
+            place = say(TR("%1, position %2"),
                         {arg::name(place), arg::byte(static_cast<std::int64_t>(cause.places.front().filePos))});
         }
         if (!incident.repeats.empty() && place.empty()) {
-            place = say(CORE_TEXT("core", "in %1 places"), {arg::count(std::ssize(incident.repeats) + 1)});
+            place = say(TR("in %1 places"), {arg::count(std::ssize(incident.repeats) + 1)});
         } else if (!incident.repeats.empty()) {
-            const TextArg more = counted(incident.repeats.size(), CORE_TEXT("core", "and %1 more place"),
-                                         CORE_TEXT("core", "and %1 more places"));
-            place = say(CORE_TEXT("core", "%1, %2"), {arg::name(place), more});
+            const TextArg more = counted(incident.repeats.size(), TR("and %1 more place"), TR("and %1 more places"));
+            place = say(TR("%1, %2"), {arg::name(place), more});
         }
         return place.empty() ? cause.id : cause.id + "  " + place;
     }
@@ -774,7 +765,7 @@ private:
         if (!first && !cause.places.empty() && cause.places.front().offset) {
             first = arg::offset(cause.places.front().offset->value);
         }
-        return first ? say(CORE_TEXT("core", "offset %1"), {arg::offset(first->number)}) : "";
+        return first ? say(TR("offset %1"), {arg::offset(first->number)}) : "";
     }
 
     /// The other partitions of an incident, or its other entries of the log directory.
@@ -821,8 +812,7 @@ private:
 
     Paragraph alsoInParagraph(const OtherPlaces& places, const std::vector<Text>& names, std::size_t most) const
     {
-        const char* const words =
-            places.arePartitions ? CORE_TEXT("core", "Also in %1.") : CORE_TEXT("core", "The same applies to %1.");
+        const char* const words = places.arePartitions ? TR("Also in %1.") : TR("The same applies to %1.");
         return {
             .text = say(words, {arg::text(listPhrase(names, most))}), .tone = Tone::Dim, .lead = "    ", .indent = 4};
     }
@@ -852,11 +842,10 @@ private:
     void addQuestion(Paragraphs& out) const
     {
         out.push_back({});
-        out.push_back({say(question_->question), Tone::Warning, say(CORE_TEXT("core", "QUESTION")) + "  ", 2});
-        out.push_back(
-            indentedParagraph(say(CORE_TEXT("core", "Some files are incomplete or disagree, as after a crash or in a "
-                                                    "copy of a running broker. Ask whoever made the copy.")),
-                              Tone::Plain));
+        out.push_back({say(question_->question), Tone::Warning, say(TR("QUESTION")) + "  ", 2});
+        out.push_back(indentedParagraph(say(TR("Some files are incomplete or disagree, as after a crash or in a "
+                                               "copy of a running broker. Ask whoever made the copy.")),
+                                        Tone::Plain));
         const CrashSteps crashSteps = steps_.empty() ? CrashSteps::OnRequest : CrashSteps::AfterCommonOnes;
         for (const Text& line : answerSentences(*question_, crashSteps)) {
             out.push_back(indentedParagraph(say(line), Tone::Plain));
@@ -879,7 +868,7 @@ private:
         if (assessment_.onlyCopyNote.empty() || !printsCommand) {
             return listing_.setUp;
         }
-        const Text onHost = sentence(CORE_TEXT("core", "For the commands on the broker's host, run seglens report."));
+        const Text onHost = sentence(TR("For the commands on the broker's host, run seglens report."));
         return followedBy(followedBy(assessment_.onlyCopyNote, onHost), listing_.setUp);
     }
 
@@ -950,9 +939,8 @@ private:
         const bool repairsOnlyCopy =
             !assessment_.onlyCopyNote.empty() && std::ranges::count(steps_, StepSpec::Repair, &Step::kind) > 0;
         if (repairsOnlyCopy && step.startsBroker) {
-            const char* const warning = CORE_TEXT(
-                "core",
-                "A repair of this copy does not count. Before any start, do the same on the broker's own files.");
+            const char* const warning =
+                TR("A repair of this copy does not count. Before any start, do the same on the broker's own files.");
             out.push_back({.text = say(warning), .tone = Tone::Warning, .lead = "     ", .indent = 5});
         }
     }
@@ -962,9 +950,8 @@ private:
     {
         const Finding& finding = causeOf(incident);
         const bool isMeaningOfQuote = finding.has(Trait::Logged);
-        const Text cause = isMeaningOfQuote
-                               ? finding.cause
-                               : sentence(CORE_TEXT("core", "Likely cause: %1"), {arg::text(finding.cause)});
+        const Text cause =
+            isMeaningOfQuote ? finding.cause : sentence(TR("Likely cause: %1"), {arg::text(finding.cause)});
 
         std::vector<Text> proof = incident.why;
         const bool isAmongReasons =
@@ -1003,8 +990,8 @@ private:
             out.push_back({say(givenUp)});
         }
         if (!outlook.failure && !outlook.possibleFailure.empty()) {
-            out.push_back({say(CORE_TEXT("core", "Startup can fail after an unclean shutdown. %1"),
-                               {arg::text(outlook.possibleFailure)})});
+            out.push_back(
+                {say(TR("Startup can fail after an unclean shutdown. %1"), {arg::text(outlook.possibleFailure)})});
         }
         // The first detail is the reason for the failure. The second, if there is one, is about the next attempt.
         if (outlook.failure && outlook.retry == StartPrediction::Outcome::Started && startup.details.size() > 1) {
@@ -1052,14 +1039,12 @@ private:
             }
         }
         if (layout_.detailsFollowSteps) {
-            out.push_back(
-                {say(sentence(CORE_TEXT("core", "The details of all further problems follow the steps."))), Tone::Dim});
+            out.push_back({say(sentence(TR("The details of all further problems follow the steps."))), Tone::Dim});
             return out;
         }
         out.push_back(
-            {say(problems_.size() - first == 1
-                     ? CORE_TEXT("core", "Add --limit %2 to see the details of %1 more problem.")
-                     : CORE_TEXT("core", "Add --limit %2 to see the details of %1 more problems."),
+            {say(problems_.size() - first == 1 ? TR("Add --limit %2 to see the details of %1 more problem.")
+                                               : TR("Add --limit %2 to see the details of %1 more problems."),
                  {arg::count(static_cast<std::int64_t>(problems_.size() - first)), arg::number(std::ssize(problems_))}),
              Tone::Dim});
         return out;

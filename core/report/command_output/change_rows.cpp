@@ -118,12 +118,10 @@ void writeChange(JsonWriter& json, const ChangeRecord& change)
 Text changeLine(const ChangeRecord& change)
 {
     if (change.state == ChangeRecord::State::Unreadable) {
-        return sentence(CORE_TEXT("core", "%1  unreadable journal  %2"),
-                        {arg::time(change.startedMs), arg::path(change.journal)});
+        return sentence(TR("%1  unreadable journal  %2"), {arg::time(change.startedMs), arg::path(change.journal)});
     }
-    constexpr std::array kStates{CORE_TEXT("core", "started"), CORE_TEXT("core", "done"), CORE_TEXT("core", "undoing"),
-                                 CORE_TEXT("core", "undone")};
-    return {{CORE_TEXT_N("core", "%1  %2  %3  %n files  backup %4  %5"), "%1  %2  %3  %n file  backup %4  %5"},
+    constexpr std::array kStates{TR("started"), TR("done"), TR("undoing"), TR("undone")};
+    return {{TR_N("%1  %2  %3  %n files  backup %4  %5"), "%1  %2  %3  %n file  backup %4  %5"},
             {arg::time(change.startedMs), arg::path(change.verb),
              arg::text(sentence(kStates.at(static_cast<std::size_t>(change.state)))), arg::fileSize(change.backupBytes),
              arg::path(change.journal)},

@@ -16,21 +16,21 @@ const char* brokerLabel(BrokerEffect effect)
 {
     switch (effect) {
     case BrokerEffect::WillNotStart:
-        return CORE_TEXT("core", "broker does not start: %1");
+        return TR("broker does not start: %1");
     case BrokerEffect::DirOffline:
-        return CORE_TEXT("core", "broker takes the log directory offline: %1");
+        return TR("broker takes the log directory offline: %1");
     case BrokerEffect::MakesWorse:
-        return CORE_TEXT("core", "broker makes it worse: %1");
+        return TR("broker makes it worse: %1");
     case BrokerEffect::DoesNotNotice:
-        return CORE_TEXT("core", "broker does not notice: %1");
+        return TR("broker does not notice: %1");
     case BrokerEffect::LeavesIt:
-        return CORE_TEXT("core", "remains after startup: %1");
+        return TR("remains after startup: %1");
     case BrokerEffect::Repairs:
-        return CORE_TEXT("core", "broker repairs it: %1");
+        return TR("broker repairs it: %1");
     case BrokerEffect::Normal:
         break;
     }
-    return CORE_TEXT("core", "broker: %1");
+    return TR("broker: %1");
 }
 
 TonedLine findingHeading(const FindingOrigin& origin, const Finding& finding, const Translate& say)
@@ -40,15 +40,13 @@ TonedLine findingHeading(const FindingOrigin& origin, const Finding& finding, co
     text.erase(text.find_last_not_of(' ') + 1);
     if (!finding.places.empty()) {
         const FindingPlace& place = finding.places.front();
-        text += ' ' +
-                say(sentence(CORE_TEXT("core", "position %1"), {arg::byte(static_cast<std::int64_t>(place.filePos))}));
+        text += ' ' + say(sentence(TR("position %1"), {arg::byte(static_cast<std::int64_t>(place.filePos))}));
         if (place.offset) {
-            text += ' ' + say(sentence(CORE_TEXT("core", "offset %1"), {arg::offset(place.offset->value)}));
+            text += ' ' + say(sentence(TR("offset %1"), {arg::offset(place.offset->value)}));
         }
     }
     if (finding.count > 1) {
-        text += ' ' +
-                say(sentence(CORE_TEXT("core", "(%1 times)"), {arg::count(static_cast<std::int64_t>(finding.count))}));
+        text += ' ' + say(sentence(TR("(%1 times)"), {arg::count(static_cast<std::int64_t>(finding.count))}));
     }
     return {text, toneOf(finding.severity)};
 }
@@ -79,9 +77,9 @@ std::vector<TonedLine> findingLines(const FindingOrigin& origin, const Finding& 
     };
     add("%1", finding.sentence, Tone::Plain);
     add("%1", consumersText(finding), Tone::Plain);
-    add(CORE_TEXT("core", "likely cause: %1"), finding.harmless ? Text{} : finding.cause, Tone::Dim);
+    add(TR("likely cause: %1"), finding.harmless ? Text{} : finding.cause, Tone::Dim);
     add(brokerLabel(finding.effect), finding.broker == finding.sentence ? Text{} : finding.broker, Tone::Dim);
-    add(CORE_TEXT("core", "fix: %1"), finding.harmless ? Text{} : fixes.fixOf(finding).how, Tone::Plain);
+    add(TR("fix: %1"), finding.harmless ? Text{} : fixes.fixOf(finding).how, Tone::Plain);
     if (const std::optional<TextArg> command = finding.evidence.find("command")) {
         add("%1", sentence("%1", {arg::name(command->text)}), Tone::Plain);
     }

@@ -139,30 +139,30 @@ const char* differenceWords(RangeState state)
 {
     switch (state) {
     case RangeState::Epoch:
-        return CORE_TEXT("core", "only the leader epoch differs");
+        return TR("only the leader epoch differs");
     case RangeState::Records:
-        return CORE_TEXT("core", "different records at the same offsets");
+        return TR("different records at the same offsets");
     case RangeState::OnlyInA:
-        return CORE_TEXT("core", "only A has a batch there");
+        return TR("only A has a batch there");
     case RangeState::OnlyInB:
-        return CORE_TEXT("core", "only B has a batch there");
+        return TR("only B has a batch there");
     case RangeState::FewerInA:
-        return CORE_TEXT("core", "A is missing records from the batch");
+        return TR("A is missing records from the batch");
     case RangeState::FewerInB:
-        return CORE_TEXT("core", "B is missing records from the batch");
+        return TR("B is missing records from the batch");
     case RangeState::FewerInBoth:
-        return CORE_TEXT("core", "each is missing records that the other has");
+        return TR("each is missing records that the other has");
     case RangeState::DamagedInA:
-        return CORE_TEXT("core", "A is corrupt there");
+        return TR("A is corrupt there");
     case RangeState::DamagedInB:
-        return CORE_TEXT("core", "B is corrupt there");
+        return TR("B is corrupt there");
     case RangeState::DamagedInBoth:
-        return CORE_TEXT("core", "both are corrupt there");
+        return TR("both are corrupt there");
     case RangeState::Equal:
     case RangeState::SameRecords:
         break;
     }
-    return CORE_TEXT("core", "no difference");
+    return TR("no difference");
 }
 
 std::string_view outcomeName(Comparison::Outcome outcome)

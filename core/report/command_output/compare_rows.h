@@ -12,7 +12,7 @@ namespace core {
 
 /// "same", "behind", "compacted" ...
 std::string_view outcomeName(Comparison::Outcome outcome);
-/// A state in words, as a CORE_TEXT.
+/// A state in words, as a TR().
 const char* differenceWords(RangeState state);
 /// "equal", "same-records" ...
 std::string_view rangeStateName(RangeState state);

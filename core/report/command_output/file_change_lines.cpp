@@ -40,12 +40,10 @@ struct DerivedFileKind {
     Sentence counted;
 };
 constexpr std::array<DerivedFileKind, 4> kDerivedFileKinds{{
-    {FileKind::OffsetIndex, IndexKind::OffsetIndex, {CORE_TEXT_N("core", "%n offset indexes"), "%n offset index"}},
-    {FileKind::TimeIndex, IndexKind::TimeIndex, {CORE_TEXT_N("core", "%n time indexes"), "%n time index"}},
-    {FileKind::TxnIndex, IndexKind::TxnIndex, {CORE_TEXT_N("core", "%n transaction indexes"), "%n transaction index"}},
-    {FileKind::ProducerSnapshot,
-     IndexKind::Snapshot,
-     {CORE_TEXT_N("core", "%n producer snapshots"), "%n producer snapshot"}},
+    {FileKind::OffsetIndex, IndexKind::OffsetIndex, {TR_N("%n offset indexes"), "%n offset index"}},
+    {FileKind::TimeIndex, IndexKind::TimeIndex, {TR_N("%n time indexes"), "%n time index"}},
+    {FileKind::TxnIndex, IndexKind::TxnIndex, {TR_N("%n transaction indexes"), "%n transaction index"}},
+    {FileKind::ProducerSnapshot, IndexKind::Snapshot, {TR_N("%n producer snapshots"), "%n producer snapshot"}},
 }};
 
 /// A leftover such as BASE.log.deleted is no segment file here.
@@ -195,7 +193,7 @@ std::vector<StepGroup> groupSteps(PlanSteps steps)
 
 Text exactBytesPhrase(std::uint64_t bytes)
 {
-    return {{CORE_TEXT_N("core", "%n bytes"), "%n byte"}, {}, static_cast<std::int64_t>(bytes)};
+    return {{TR_N("%n bytes"), "%n byte"}, {}, static_cast<std::int64_t>(bytes)};
 }
 
 /// Returns "240 bytes (30 entries)". A rounded size could be the same before and after a change.
@@ -204,10 +202,9 @@ TextArg contentSizeArg(const std::string& file, std::uint64_t bytes, std::option
     if (!entries) {
         return arg::text(exactBytesPhrase(bytes));
     }
-    const Text held{{CORE_TEXT_N("core", "%n entries"), "%n entry"}, {}, static_cast<std::int64_t>(*entries)};
-    const char* const pattern = preallocatedBytes(file, bytes, *entries) > 0
-                                    ? CORE_TEXT("core", "%1 (%2, and the rest is preallocated)")
-                                    : CORE_TEXT("core", "%1 (%2)");
+    const Text held{{TR_N("%n entries"), "%n entry"}, {}, static_cast<std::int64_t>(*entries)};
+    const char* const pattern =
+        preallocatedBytes(file, bytes, *entries) > 0 ? TR("%1 (%2, and the rest is preallocated)") : TR("%1 (%2)");
     return arg::text(sentence(pattern, {arg::text(exactBytesPhrase(bytes)), arg::text(held)}));
 }
 
@@ -221,16 +218,16 @@ Text sizeSentenceOf(const PlanStep& step)
     const TextArg before = contentSizeArg(step.file, step.before.size, step.entriesBefore);
     const TextArg after = contentSizeArg(step.file, step.sizeAfter, step.entriesAfter);
     if (!step.before.exists) {
-        return sentence(CORE_TEXT("core", "The new file has %1."), {after});
+        return sentence(TR("The new file has %1."), {after});
     }
     if (step.kind == StepKind::Unlink) {
-        return sentence(CORE_TEXT("core", "The file has %1."), {before});
+        return sentence(TR("The file has %1."), {before});
     }
     if (step.sizeAfter == step.before.size) {
-        return sentence(CORE_TEXT("core", "The size stays at %1."), {after});
+        return sentence(TR("The size stays at %1."), {after});
     }
-    return sentence(step.sizeAfter < step.before.size ? CORE_TEXT("core", "The file shrinks from %1 to %2.")
-                                                      : CORE_TEXT("core", "The file grows from %1 to %2."),
+    return sentence(step.sizeAfter < step.before.size ? TR("The file shrinks from %1 to %2.")
+                                                      : TR("The file grows from %1 to %2."),
                     {before, after});
 }
 
@@ -249,9 +246,9 @@ Text removedBytesSentenceOf(const PlanSteps& steps)
         return {};
     }
     if (deletesLog(*steps.front())) {
-        return sentence(CORE_TEXT("core", "This removes %1 in total."), {arg::text(exactBytesPhrase(bytes))});
+        return sentence(TR("This removes %1 in total."), {arg::text(exactBytesPhrase(bytes))});
     }
-    return {{CORE_TEXT_N("core", "%n segments shrink by %1 in total."), "%n segment shrinks by %1."},
+    return {{TR_N("%n segments shrink by %1 in total."), "%n segment shrinks by %1."},
             {arg::text(exactBytesPhrase(bytes))},
             segments};
 }
@@ -261,7 +258,7 @@ Text removedBytesSentenceOf(const PlanSteps& steps)
 /// Returns "FILES: What is done. Why."
 Text stepSentenceFor(const Text& files, const PlanStep& step)
 {
-    return sentence(CORE_TEXT("core", "%1: %2. %3"), {arg::text(files), arg::text(step.what), arg::text(step.why)});
+    return sentence(TR("%1: %2. %3"), {arg::text(files), arg::text(step.what), arg::text(step.why)});
 }
 
 /// Names the replica if the steps copy from only one, and otherwise the directory that holds their sources.
@@ -276,10 +273,10 @@ Text whyAllAreRebuilt(const PlanSteps& steps)
 {
     const auto existing = std::ranges::count_if(steps, [](const PlanStep* step) { return step->before.exists; });
     if (existing == 0) {
-        return sentence(CORE_TEXT("core", "They are missing."));
+        return sentence(TR("They are missing."));
     }
-    return sentence(existing == std::ssize(steps) ? CORE_TEXT("core", "The existing files do not match it.")
-                                                  : CORE_TEXT("core", "They are missing or do not match it."));
+    return sentence(existing == std::ssize(steps) ? TR("The existing files do not match it.")
+                                                  : TR("They are missing or do not match it."));
 }
 
 /// Words the steps under one heading.
@@ -311,7 +308,7 @@ public:
         for (SimilarLines& similar : all) {
             std::ranges::move(similar.lines, std::back_inserter(lines));
             if (!similar.unlisted.empty()) {
-                const Sentence more{CORE_TEXT_N("core", "%n more files change in the same way."),
+                const Sentence more{TR_N("%n more files change in the same way."),
                                     "%n more file changes in the same way."};
                 lines.push_back({.change = {more, {}, std::ssize(similar.unlisted)},
                                  .size = removedBytesSentenceOf(similar.unlisted),
@@ -366,7 +363,7 @@ private:
     {
         // The default reason, that the directory does not exist, adds nothing.
         if (step.kind == StepKind::MakeDir && step.why == defaultWhy(step)) {
-            return {.change = sentence(CORE_TEXT("core", "Create the directory %1."), {arg::text(nameOf(step))})};
+            return {.change = sentence(TR("Create the directory %1."), {arg::text(nameOf(step))})};
         }
         const bool showsSize = style_.showsAllSizes || removesLogData(step);
         return {.change = stepSentenceFor(nameOf(step), step), .size = showsSize ? sizeSentenceOf(step) : Text{}};
@@ -378,31 +375,26 @@ private:
         const PlanStep& first = *steps.front();
         switch (group.action) {
         case GroupAction::CreateDirectories:
-            return sentence(CORE_TEXT("core", "Create the directories %1."), {arg::text(namesOf(steps, /*most=*/5))});
+            return sentence(TR("Create the directories %1."), {arg::text(namesOf(steps, /*most=*/5))});
         case GroupAction::CopyBatches:
             return describeCopiedBatches(steps);
         case GroupAction::CopyFiles:
-            return {
-                {CORE_TEXT_N("core", "Copy %n files that cannot be rebuilt, such as %2, from %1."), "Copy %2 from %1."},
-                {sourceArgOf(steps), arg::path(first.file)},
-                std::ssize(steps)};
+            return {{TR_N("Copy %n files that cannot be rebuilt, such as %2, from %1."), "Copy %2 from %1."},
+                    {sourceArgOf(steps), arg::path(first.file)},
+                    std::ssize(steps)};
         case GroupAction::DeleteReplacedSegments:
-            return followedBy(sentence(CORE_TEXT("core", "Delete %1."), {arg::text(deletedLogsPhrase(steps))}),
-                              first.why);
+            return followedBy(sentence(TR("Delete %1."), {arg::text(deletedLogsPhrase(steps))}), first.why);
         case GroupAction::DeleteDerivedFiles:
-            return followedBy(sentence(CORE_TEXT("core", "Delete %1."), {arg::text(derivedFilesPhrase(steps))}),
-                              first.why);
+            return followedBy(sentence(TR("Delete %1."), {arg::text(derivedFilesPhrase(steps))}), first.why);
         case GroupAction::Rebuild:
-            return followedBy(
-                sentence(CORE_TEXT("core", "Rebuild %1 from the log."), {arg::text(derivedFilesPhrase(steps))}),
-                whyAllAreRebuilt(steps));
+            return followedBy(sentence(TR("Rebuild %1 from the log."), {arg::text(derivedFilesPhrase(steps))}),
+                              whyAllAreRebuilt(steps));
         case GroupAction::RemoveLogData: // never shares a line
         case GroupAction::AsEachStepSays:
             break;
         }
         // The action and the reason of a step are worded for one file.
-        return stepSentenceFor(sentence(CORE_TEXT("core", "For each of %1"), {arg::text(namesOf(steps, /*most=*/1))}),
-                               first);
+        return stepSentenceFor(sentence(TR("For each of %1"), {arg::text(namesOf(steps, /*most=*/1))}), first);
     }
 
     /// The reason of such a step is the proof that its source is the same log, which differs between partitions.
@@ -412,9 +404,9 @@ private:
         for (const PlanStep* const step : steps) {
             partitions.insert(step->dir);
         }
-        const Sentence intoHeading{CORE_TEXT_N("core", "Copy batches from %1 into %n segments."),
+        const Sentence intoHeading{TR_N("Copy batches from %1 into %n segments."),
                                    "Copy batches from %1 into %n segment."};
-        const Sentence intoPartitions{CORE_TEXT_N("core", "Copy batches from %1 into %n segments of %2."),
+        const Sentence intoPartitions{TR_N("Copy batches from %1 into %n segments of %2."),
                                       "Copy batches from %1 into %n segment of %2."};
         const Text action{namesPartitions_ ? intoPartitions : intoHeading,
                           {sourceArgOf(steps), arg::text(partitionDirsPhrase(partitions))},
@@ -430,8 +422,8 @@ private:
     {
         std::vector<Text> logs;
         for (const PlanStep* const step : steps) {
-            logs.push_back(sentence(CORE_TEXT("core", "%1 (%2)"),
-                                    {arg::text(nameOf(*step)), arg::text(exactBytesPhrase(step->before.size))}));
+            logs.push_back(
+                sentence(TR("%1 (%2)"), {arg::text(nameOf(*step)), arg::text(exactBytesPhrase(step->before.size))}));
         }
         return listPhrase(logs, kMostLinesThatRemoveData);
     }
@@ -453,8 +445,7 @@ private:
             }
         }
         if (const std::int64_t checkpoints = countRebuiltEpochCheckpoints(steps); checkpoints > 0) {
-            parts.push_back(
-                {{CORE_TEXT_N("core", "%n leader epoch checkpoints"), "%n leader epoch checkpoint"}, {}, checkpoints});
+            parts.push_back({{TR_N("%n leader epoch checkpoints"), "%n leader epoch checkpoint"}, {}, checkpoints});
         }
         return listPhrase(parts, parts.size());
     }

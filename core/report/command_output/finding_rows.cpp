@@ -308,9 +308,9 @@ void writeIncidentSteps(JsonWriter& json, const CaseIncident& incident)
     for (const Step& step : incident.steps) {
         // Whoever runs the steps of one incident after another must not run a repair twice.
         const bool done = step.kind == StepSpec::Repair && incident.index > step.incidents.front();
-        writeStep(json, done ? Step(Action{.advice = sentence(CORE_TEXT(
-                                               "core", "The repair of an earlier incident resolves this too."))})
-                             : step);
+        writeStep(json,
+                  done ? Step(Action{.advice = sentence(TR("The repair of an earlier incident resolves this too."))})
+                       : step);
     }
     json.endArray();
 }

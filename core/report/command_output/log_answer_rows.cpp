@@ -67,11 +67,11 @@ std::vector<LogAnswer> printedAnswers(const Assessment& assessment)
         }
         const bool isOfHeadline = answer.incident == std::size_t{0} && assessment.question == nullptr;
         if (isOfHeadline && answer.kind != LogAnswer::Kind::NotSent) {
-            printed.back().explanation = sentence(CORE_TEXT("core", "It belongs to the problem above."));
+            printed.back().explanation = sentence(TR("It belongs to the problem above."));
         } else if (isBelowProblem && answer.kind == LogAnswer::Kind::Over) {
             // Otherwise "This is over" would seem to be about the headline.
             printed.back().explanation =
-                sentencesAsOneText({answer.explanation, sentence(CORE_TEXT("core", "The problem above remains."))});
+                sentencesAsOneText({answer.explanation, sentence(TR("The problem above remains."))});
         }
     }
     return printed;

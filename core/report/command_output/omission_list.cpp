@@ -121,8 +121,8 @@ std::vector<Text> OmissionList::sentences(bool verbose) const
     std::vector<Text> all;
     for (const Entry& entry : entries_) {
         const auto addSentenceAbout = [&](const Text& places) {
-            const char* const pattern = entry.kind == Kind::Skipped ? CORE_TEXT("core", "This plan skips %1: %2")
-                                                                    : CORE_TEXT("core", "Note on %1: %2");
+            const char* const pattern =
+                entry.kind == Kind::Skipped ? TR("This plan skips %1: %2") : TR("Note on %1: %2");
             all.push_back(sentence(pattern, {arg::text(places), arg::text(entry.reason)}));
         };
         std::vector<Text> places;
@@ -131,7 +131,7 @@ std::vector<Text> OmissionList::sentences(bool verbose) const
         }
 
         if (places.empty()) {
-            all.push_back(sentence(CORE_TEXT("core", "Note: %1"), {arg::text(entry.reason)}));
+            all.push_back(sentence(TR("Note: %1"), {arg::text(entry.reason)}));
         } else if (verbose && places.size() > kMostNamedPlaces) {
             std::ranges::for_each(places, addSentenceAbout); // one sentence could have thousands of names
         } else {
@@ -139,7 +139,7 @@ std::vector<Text> OmissionList::sentences(bool verbose) const
 
             const bool isShortened = places.size() > kMostNamedPlaces + 1; // listPhrase() never says "and 1 more"
             if (isShortened) {
-                all.back() = followedBy(all.back(), sentence(CORE_TEXT("core", "Add --verbose for the full list.")));
+                all.back() = followedBy(all.back(), sentence(TR("Add --verbose for the full list.")));
             }
         }
     }

@@ -22,17 +22,17 @@ const char* maskOf(const Field& field)
 {
     switch (field.spec->kind) {
     case FieldKind::Key:
-        return CORE_TEXT("core", "key");
+        return TR("key");
     case FieldKind::Value:
-        return CORE_TEXT("core", "value");
+        return TR("value");
     case FieldKind::Headers:
-        return CORE_TEXT("core", "headers");
+        return TR("headers");
     default:
         break;
     }
     const FieldType type = field.spec->type;
     const bool isNumber = fixedSize(type) > 0 || type == FieldType::Varint || type == FieldType::Varlong;
-    return isNumber && !field.payload ? nullptr : CORE_TEXT("core", "not shown");
+    return isNumber && !field.payload ? nullptr : TR("not shown");
 }
 
 bool isPrintableAscii(Bytes bytes)
@@ -168,8 +168,8 @@ ByteCell unexplainedCell(Bytes bytes, PayloadForm payload)
 Figure byteLinesFigure(const std::vector<ByteLine>& lines)
 {
     Figure figure;
-    figure.table.push_back({sentence(CORE_TEXT("core", "Position")), sentence(CORE_TEXT("core", "Bytes")),
-                            sentence(CORE_TEXT("core", "Meaning")), sentence(CORE_TEXT("core", "State"))});
+    figure.table.push_back(
+        {sentence(TR("Position")), sentence(TR("Bytes")), sentence(TR("Meaning")), sentence(TR("State"))});
     for (const ByteLine& line : lines) {
         drawByteLine(figure, line);
         figure.table.push_back({line.position, bytesAsText(line), line.title, line.state});

@@ -65,7 +65,7 @@ std::optional<Correction> correctionOf(const Mark& mark)
         return Correction::Reading{withFieldValue(std::vector<std::byte>(mark.length), mark.pos, mark, value),
                                    sentence("%1 = %2", {name, arg::number(value)})};
     };
-    return Correction{.caption = sentence(CORE_TEXT("core", "The field at position %1"), {cell::position(mark.pos)}),
+    return Correction{.caption = sentence(TR("The field at position %1"), {cell::position(mark.pos)}),
                       .pos = mark.pos,
                       .stored = readingOf(*mark.stored),
                       .right = mark.right ? std::optional(readingOf(*mark.right)) : std::nullopt};
@@ -79,10 +79,9 @@ void appendCorrection(Figure& figure, const Correction& correction)
     figure.labels.push_back({{kPanelTextLeft, top + 3, 600, kPanelLine}, correction.caption, kQuietInk});
 
     figure.height = top + kPanelLine + 3;
-    appendReading(figure, correction, correction.stored, sentence(CORE_TEXT("core", "is")), kWrongBytes.foreground);
+    appendReading(figure, correction, correction.stored, sentence(TR("is")), kWrongBytes.foreground);
     if (correction.right) {
-        appendReading(figure, correction, *correction.right, sentence(CORE_TEXT("core", "should be")),
-                      kHealthyColours.foreground);
+        appendReading(figure, correction, *correction.right, sentence(TR("should be")), kHealthyColours.foreground);
     }
     figure.height = top + height + 2;
 }

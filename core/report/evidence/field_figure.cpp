@@ -79,7 +79,7 @@ std::vector<ByteLine> linesOfText(const MarkedPlace& place, PayloadForm payload)
         if (first->field.pos == place.pos) {
             line.cells.front().isWrong = true;
             line.title = place.title;
-            line.state = sentence(CORE_TEXT("core", "affected"));
+            line.state = sentence(TR("affected"));
         }
         lines.push_back(std::move(line));
         first = end;

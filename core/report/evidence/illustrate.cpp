@@ -60,7 +60,7 @@ std::optional<Illustration> ofIndexEntry(const Finding& finding, const NearbySeg
     const SegmentIndexHealth& health = segments.indexes.segments[segments.indexes.rowOf(segments.subject)];
     std::optional<Illustration> entry = illustrateIndexEntry(*files.partition, health, finding, payload, context);
     if (entry && !entry->remark.empty() && entry->remark != finding.sentence && hasIntactLog(segments, files)) {
-        entry->remark = sentence(CORE_TEXT("core", "%1 The segment's log is intact."), {arg::text(entry->remark)});
+        entry->remark = sentence(TR("%1 The segment's log is intact."), {arg::text(entry->remark)});
     }
     return entry;
 }
@@ -69,8 +69,8 @@ Illustration ofSegmentFiles(const Finding& finding, const NearbySegments& segmen
 {
     Illustration grid{.figure = segmentGridFigure(segments, partition), .showsFirstPlaceOnly = false};
     if (finding.has(Trait::MissingIndex) && finding.count == 1) {
-        grid.heading = sentence(finding.has(Trait::TimeIndex) ? CORE_TEXT("core", "Segment %1 has no time index")
-                                                              : CORE_TEXT("core", "Segment %1 has no offset index"),
+        grid.heading = sentence(finding.has(Trait::TimeIndex) ? TR("Segment %1 has no time index")
+                                                              : TR("Segment %1 has no offset index"),
                                 {arg::number(segments.subject.value)});
         grid.remark = finding.broker;
     }

@@ -46,9 +46,9 @@ public:
 
     Figure draw() &&
     {
-        addLaneName(CORE_TEXT("core", "Index"), kEntriesTop);
-        addLaneName(CORE_TEXT("core", "Log"), kLogTop);
-        addLaneName(CORE_TEXT("core", "Position"), kPositionsTop);
+        addLaneName(TR("Index"), kEntriesTop);
+        addLaneName(TR("Log"), kLogTop);
+        addLaneName(TR("Position"), kPositionsTop);
         figure_.boxes.push_back(
             {{kLaneLeft, kEntriesTop + kLaneHeight / 2, kPictureWidth - kLaneLeft, 1}, kFigureRule});
         chooseLogBoxes();
@@ -108,7 +108,7 @@ private:
             if (row.batch) {
                 addBatch(*row.batch);
             } else {
-                log_[targetOf(row)] = {sentence(CORE_TEXT("core", "no valid batch"))};
+                log_[targetOf(row)] = {sentence(TR("no valid batch"))};
             }
         }
         if (wrong_.right) {
@@ -220,7 +220,7 @@ private:
         // The words stand on the side that the wrong arrow leaves free.
         const bool standsLeft = (actual > right && right > kWidth) || right + kWidth > kPictureWidth;
         figure_.labels.push_back({.area = {standsLeft ? right - kWidth - 2 : right + 2, kLogTop - 24, kWidth, 20},
-                                  .text = sentence(CORE_TEXT("core", "should point here")),
+                                  .text = sentence(TR("should point here")),
                                   .colour = kHealthyColours.foreground,
                                   .isCentred = true});
     }

@@ -18,13 +18,13 @@ Text entryMeaning(IndexFile file, const std::vector<TextArg>& values)
 {
     switch (file) {
     case IndexFile::OffsetIndex:
-        return sentence(CORE_TEXT("core", "offset %1 is at position %2"), values);
+        return sentence(TR("offset %1 is at position %2"), values);
     case IndexFile::TimeIndex:
-        return sentence(CORE_TEXT("core", "%1, offset %2"), values);
+        return sentence(TR("%1, offset %2"), values);
     case IndexFile::TxnIndex:
         break;
     }
-    return sentence(CORE_TEXT("core", "producer %1 aborted offsets %2 to %3"), values);
+    return sentence(TR("producer %1 aborted offsets %2 to %3"), values);
 }
 
 bool blamesEntryOffset(const Mark& mark)
@@ -70,8 +70,8 @@ Correction entryCorrection(const IndexScene& scene, const MarkedPlace& place, Of
         }
     }
 
-    correction.caption = sentence(CORE_TEXT("core", "Entry %1, at position %2 of the index"),
-                                  {cell::position(row.slot), cell::position(pos)});
+    correction.caption =
+        sentence(TR("Entry %1, at position %2 of the index"), {cell::position(row.slot), cell::position(pos)});
     return correction;
 }
 
@@ -96,8 +96,7 @@ bool mayBeStrayBytes(const IndexRow& row, IndexFile file, const SegmentIndexHeal
 std::vector<std::vector<Text>> entryTable(const IndexScene& scene)
 {
     std::vector<std::vector<Text>> table = {
-        {sentence(CORE_TEXT("core", "Position")), sentence(CORE_TEXT("core", "Index entry")),
-         sentence(CORE_TEXT("core", "Meaning")), sentence(CORE_TEXT("core", "State"))}};
+        {sentence(TR("Position")), sentence(TR("Index entry")), sentence(TR("Meaning")), sentence(TR("State"))}};
     for (const IndexRow& row : scene.rows) {
         table.push_back({cell::asText(cell::position(row.slot * entryBytesOf(scene.file))),
                          cell::asText(cell::position(row.slot)), entryMeaning(scene.file, row.values), row.has});
@@ -143,7 +142,7 @@ std::optional<Illustration> illustrateIndexEntry(const PartitionDir& partition, 
     result.figure.table = entryTable(scene);
     appendCorrection(result.figure, entryCorrection(scene, place.value(), segment.base));
     if (mark.isOneBit() && segment.of(file).wrong == 1) {
-        result.heading = sentence(CORE_TEXT("core", "One bit of an index entry is flipped"));
+        result.heading = sentence(TR("One bit of an index entry is flipped"));
         result.saysAll = true;
     }
     return result;

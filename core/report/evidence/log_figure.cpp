@@ -22,7 +22,7 @@ constexpr std::size_t kLinesOfPayload = 3;
 
 Text byteCountText(std::uint64_t bytes)
 {
-    return cell::counted({CORE_TEXT_N("core", "%n bytes"), "%n byte"}, bytes);
+    return cell::counted({TR_N("%n bytes"), "%n byte"}, bytes);
 }
 
 bool isReadableRecords(const ByteBlock& block)
@@ -43,20 +43,20 @@ ByteLine emptyLineOf(const ByteBlock& block, std::uint64_t pos)
     line.title = block.title;
     switch (block.state) {
     case BlockState::CrcValid:
-        line.state = sentence(CORE_TEXT("core", "CRC valid"));
+        line.state = sentence(TR("CRC valid"));
         line.stateColour = kHealthyColours.foreground;
         break;
     case BlockState::Corrupt:
-        line.state = sentence(CORE_TEXT("core", "corrupt"));
+        line.state = sentence(TR("corrupt"));
         break;
     case BlockState::Unverified:
-        line.state = sentence(CORE_TEXT("core", "unverified"));
+        line.state = sentence(TR("unverified"));
         break;
     case BlockState::Doubtful:
-        line.state = sentence(CORE_TEXT("core", "doubtful"));
+        line.state = sentence(TR("doubtful"));
         break;
     case BlockState::Incomplete:
-        line.state = sentence(CORE_TEXT("core", "incomplete"));
+        line.state = sentence(TR("incomplete"));
         line.stateColour = coloursOf(Severity::Loss).foreground;
         break;
     case BlockState::None:
@@ -71,11 +71,11 @@ ByteLine zerosLine(const ByteBlock& block)
     ByteLine line = emptyLineOf(block, block.pos);
     line.kind = ByteLine::Kind::Zeros;
     line.cells = {{.shown = spacedHex(zeros), .width = zeros.size()}};
-    line.title = sentence(CORE_TEXT("core", "%1 bytes of zeros"), {cell::count(block.length)});
+    line.title = sentence(TR("%1 bytes of zeros"), {cell::count(block.length)});
 
     // The loss has no count unless the zeros have hit a record at each of its offsets.
     if (const std::optional<std::int64_t> gone = block.loss.count.value()) {
-        line.state = sentence(CORE_TEXT("core", "%1 gone"), {arg::count(*gone)});
+        line.state = sentence(TR("%1 gone"), {arg::count(*gone)});
         line.stateColour = coloursOf(Severity::Loss).foreground;
     }
     return line;
@@ -91,9 +91,8 @@ ByteLine skippedLine(const ByteBlock& first, const ByteBlock& last)
 
     // The offset of a folded run is that of its first record.
     const bool hasOffsets = first.offset && last.offset && last.id.kind == BlockKind::Record;
-    line.title = hasOffsets ? sentence(CORE_TEXT("core", "Records %1–%2"),
-                                       {cell::offset(*first.offset), cell::offset(*last.offset)})
-                            : sentence(CORE_TEXT("core", "Further records"));
+    line.title = hasOffsets ? sentence(TR("Records %1–%2"), {cell::offset(*first.offset), cell::offset(*last.offset)})
+                            : sentence(TR("Further records"));
     return line;
 }
 
@@ -139,8 +138,8 @@ public:
         if (scene_.next) {
             addLine(*scene_.next, scene_.next->pos);
         } else if (scene_.endsFile) {
-            lines_.push_back({.position = cell::asText(cell::position(scene_.end)),
-                              .skipped = sentence(CORE_TEXT("core", "end of the file"))});
+            lines_.push_back(
+                {.position = cell::asText(cell::position(scene_.end)), .skipped = sentence(TR("end of the file"))});
         }
         return std::move(lines_);
     }
@@ -157,7 +156,7 @@ private:
 
         // "CRC valid" would not tell this batch from its neighbours.
         if (header < lines_.size()) {
-            lines_[header].state = sentence(CORE_TEXT("core", "affected"));
+            lines_[header].state = sentence(TR("affected"));
             lines_[header].stateColour = kWrongBytes.foreground;
         }
     }
@@ -184,7 +183,7 @@ private:
         if (shownEnd < scene_.end) {
             lines_.push_back({.position = cell::asText(cell::position(shownEnd)),
                               .skipped = byteCountText(scene_.end - shownEnd),
-                              .title = sentence(CORE_TEXT("core", "Further corrupt data"))});
+                              .title = sentence(TR("Further corrupt data"))});
         }
     }
 
@@ -227,7 +226,7 @@ private:
         const std::optional<std::size_t> field = block.fieldAt(wrong.from);
         if (field && addLine(block, wrong.from) > 0) {
             lines_.back().title = cell::asText(arg::name(block.fields[*field].field.spec->name));
-            lines_.back().state = sentence(CORE_TEXT("core", "affected"));
+            lines_.back().state = sentence(TR("affected"));
         }
     }
 
@@ -247,7 +246,7 @@ private:
         // The title would repeat a masked offset as a number.
         if (block.pos == block.unit && from == block.pos && !block.isDecompressed() &&
             hidesAsStrayBytes(bytes, payload_)) {
-            line.title = sentence(CORE_TEXT("core", "Batch"));
+            line.title = sentence(TR("Batch"));
         }
 
         if (block.id.kind == BlockKind::Compressed || !isConfirmed(block)) {
@@ -329,7 +328,7 @@ Text zeroPagesHeading(const LogScene& scene, const Finding& finding)
     if (zeros.pos % kPageBytes != 0 || zeros.length % kPageBytes != 0 || !zeros.loss.count.value()) {
         return {};
     }
-    return cell::counted({CORE_TEXT_N("core", "Segment %1 has %n pages of zeros"), "Segment %1 has one page of zeros"},
+    return cell::counted({TR_N("Segment %1 has %n pages of zeros"), "Segment %1 has one page of zeros"},
                          zeros.length / kPageBytes, {arg::number(zeros.id.place.segment.value)});
 }
 

@@ -36,16 +36,16 @@ FileKind fileKindBlamedBy(const Finding& finding)
 const char* briefOfProblem(const Finding& finding, const DirEntry& file)
 {
     if (isGapBeforeSegment(finding)) {
-        return CORE_TEXT("core", "after a gap");
+        return TR("after a gap");
     }
     if (file.size == 0) {
-        return CORE_TEXT("core", "empty");
+        return TR("empty");
     }
     if (finding.has(Trait::CorruptLog | Trait::WrongCrc | Trait::CorruptHeader)) {
         const bool hasZeros = factOf(finding, "zeroBytes").value_or(TextArg()).number > 0;
-        return hasZeros ? CORE_TEXT("core", "zeros") : CORE_TEXT("core", "corrupt");
+        return hasZeros ? TR("zeros") : TR("corrupt");
     }
-    return finding.has(Trait::OffsetGap) ? CORE_TEXT("core", "offset gap") : CORE_TEXT("core", "affected");
+    return finding.has(Trait::OffsetGap) ? TR("offset gap") : TR("affected");
 }
 
 class SegmentGrid {
@@ -107,7 +107,7 @@ private:
 
     void addHeader()
     {
-        beginRow(sentence(CORE_TEXT("core", "Segment")), /*isMonospaced=*/false);
+        beginRow(sentence(TR("Segment")), /*isMonospaced=*/false);
         for (std::size_t column = 0; column < segments_.bases.size(); ++column) {
             const Offset base = segments_.bases[column];
             const Text name = cell::asText(arg::number(base.value));
@@ -144,7 +144,7 @@ private:
             figure_.table.back().push_back(brief);
         } else if (entry != nullptr) {
             figure_.boxes.push_back({area, file.kind == FileKind::Log ? kIntact : fillOf(FieldKind::IndexEntry)});
-            figure_.table.back().push_back(sentence(CORE_TEXT("core", "present")));
+            figure_.table.back().push_back(sentence(TR("present")));
         } else {
             // Without a finding, the file is not missing: it may be optional, or may not have been sent.
             figure_.boxes.push_back({area, kPaper, kFigureRule, Figure::Box::Pattern::Dashed});
@@ -163,7 +163,7 @@ private:
     Text briefOf(const Finding& problem, Offset base, const DirEntry* entry) const
     {
         if (entry == nullptr) {
-            return sentence(CORE_TEXT("core", "missing"));
+            return sentence(TR("missing"));
         }
         const std::optional<IndexFile> index = indexFileOf(problem.file);
         if (index && problem.segment == base && problem.has(Trait::OffsetIndex | Trait::TimeIndex | Trait::TxnIndex)) {

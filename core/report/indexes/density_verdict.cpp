@@ -91,18 +91,16 @@ private:
         const bool isSparser = count(DensityState::Sparser) > 0;
         const bool differs = isSparser || count(DensityState::Denser) > 0;
         if (others == segments_) {
-            return sentence(CORE_TEXT("core", "Not as expected."));
+            return sentence(TR("Not as expected."));
         }
         if (others > 0) {
-            return sentence(differs ? CORE_TEXT("core", "Valid in %1 of %2 segments.")
-                                    : CORE_TEXT("core", "As expected in %1 of %2 segments."),
+            return sentence(differs ? TR("Valid in %1 of %2 segments.") : TR("As expected in %1 of %2 segments."),
                             {arg::count(segments_ - others), arg::count(segments_)});
         }
         if (differs) {
-            return sentence(isSparser ? CORE_TEXT("core", "Sparser, but valid.")
-                                      : CORE_TEXT("core", "Denser, but valid."));
+            return sentence(isSparser ? TR("Sparser, but valid.") : TR("Denser, but valid."));
         }
-        return sentence(CORE_TEXT("core", "As expected."));
+        return sentence(TR("As expected."));
     }
 
     Text uncompared() const
@@ -110,7 +108,7 @@ private:
         if (count(DensityState::Unknown) == 0) {
             return {};
         }
-        return {{CORE_TEXT_N("core", "%n segments were not compared, because their logs are corrupt or were not read."),
+        return {{TR_N("%n segments were not compared, because their logs are corrupt or were not read."),
                  "%n segment was not compared, because its log is corrupt or was not read."},
                 {},
                 count(DensityState::Unknown)};
@@ -126,7 +124,7 @@ private:
             return wordsOfDensity(DensityReason::SmallerInterval).explanation;
         }
         if (!hasEntries_ && count(DensityState::AsExpected) == segments_) {
-            return sentence(CORE_TEXT("core", "These batches need no entries."));
+            return sentence(TR("These batches need no entries."));
         }
         return {};
     }
@@ -136,15 +134,14 @@ private:
         if (hasWrongEntry_ || longestScan_ == 0 || count(DensityState::Unknown) > 0) {
             return {};
         }
-        Text bound = sentence(file_ == IndexFile::OffsetIndex ? CORE_TEXT("core", "A fetch scans at most %1.")
-                                                              : CORE_TEXT("core", "A lookup scans at most %1."),
+        Text bound = sentence(file_ == IndexFile::OffsetIndex ? TR("A fetch scans at most %1.")
+                                                              : TR("A lookup scans at most %1."),
                               {arg::size(longestScan_)});
         if (hasFaultyGap_) {
-            return sentence(hasStall_ ? CORE_TEXT("core", "Outside large gaps and stalls, %1")
-                                      : CORE_TEXT("core", "Outside large gaps, %1"),
+            return sentence(hasStall_ ? TR("Outside large gaps and stalls, %1") : TR("Outside large gaps, %1"),
                             {arg::afterComma(bound)});
         }
-        return hasStall_ ? sentence(CORE_TEXT("core", "Outside stalls, %1"), {arg::afterComma(bound)}) : bound;
+        return hasStall_ ? sentence(TR("Outside stalls, %1"), {arg::afterComma(bound)}) : bound;
     }
 
     IndexFile file_;
@@ -177,9 +174,8 @@ StallNote noteOfStall(const ProfiledStall& profiled, TimestampMs earlierTime)
     StallNote note{
         .from = stall.peak.lastOffset, .to = stall.end, .bytes = stall.bytes, .length = sentence("%1", {bytes})};
     if (stall.dropMs() < kLeastDropMs) {
-        note.cause =
-            sentence(CORE_TEXT("core", "Timestamps stop rising at offset %1."), {arg::offset(note.from.value)});
-        note.effect = sentence(CORE_TEXT("core", "A lookup by time can scan %1 there."), {bytes});
+        note.cause = sentence(TR("Timestamps stop rising at offset %1."), {arg::offset(note.from.value)});
+        note.effect = sentence(TR("A lookup by time can scan %1 there."), {bytes});
         return note;
     }
 
@@ -190,14 +186,14 @@ StallNote noteOfStall(const ProfiledStall& profiled, TimestampMs earlierTime)
     if (profiled.record && before.value >= 0 && aheadMs >= stall.dropMs() / 2 && stall.largestInside > before) {
         note.from = *profiled.record;
         note.length = sentence("%1", {roughDuration(stall.largestInside - stall.firstInside)});
-        note.cause = sentence(CORE_TEXT("core", "Record %1 is dated %2 ahead."),
-                              {arg::offset(note.from.value), roughDuration(aheadMs)});
-        note.effect = sentence(CORE_TEXT("core", "Lookups of %1 to %2 all return this record."),
+        note.cause =
+            sentence(TR("Record %1 is dated %2 ahead."), {arg::offset(note.from.value), roughDuration(aheadMs)});
+        note.effect = sentence(TR("Lookups of %1 to %2 all return this record."),
                                {arg::time((before + 1).value), arg::time(profiled.recordTime.value)});
     } else {
-        note.cause = sentence(CORE_TEXT("core", "Timestamps go back by %1 after offset %2."),
+        note.cause = sentence(TR("Timestamps go back by %1 after offset %2."),
                               {roughDuration(stall.dropMs()), arg::offset(note.from.value)});
-        note.effect = sentence(CORE_TEXT("core", "Lookups of those times return an earlier offset."));
+        note.effect = sentence(TR("Lookups of those times return an earlier offset."));
     }
     return note;
 }
@@ -209,17 +205,16 @@ std::optional<DensityRemark> remarkOnSegment(const SegmentIndexHealth& segment, 
     if (!offsets.expectedEntries) {
         return std::nullopt;
     }
-    const Text entries = sentence(CORE_TEXT("core", "%1 of %2 entries"),
-                                  {arg::count(static_cast<std::int64_t>(offsets.entries)),
-                                   arg::count(static_cast<std::int64_t>(*offsets.expectedEntries))});
+    const Text entries =
+        sentence(TR("%1 of %2 entries"), {arg::count(static_cast<std::int64_t>(offsets.entries)),
+                                          arg::count(static_cast<std::int64_t>(*offsets.expectedEntries))});
 
     if (worst.worst() != nullptr && !worst.worst()->finding.harmless) {
         const bool lacksEntries = worst.worst()->kind == IndexFault::Kind::Gap;
         return lacksEntries ? std::optional(DensityRemark{worst.headline, entries}) : std::nullopt;
     }
     if (!profile.stalls.empty()) {
-        return DensityRemark{sentence(CORE_TEXT("core", "Stalled, but valid")),
-                             sentence(CORE_TEXT("core", "A rebuild does not change it."))};
+        return DensityRemark{sentence(TR("Stalled, but valid")), sentence(TR("A rebuild does not change it."))};
     }
     if (const std::optional<DensityReason> reason = reasonOfDifference(segment, profile, IndexFile::OffsetIndex)) {
         return DensityRemark{wordsOfDensity(*reason).headline,
@@ -316,14 +311,12 @@ TextArg densityArg(double entriesPerMib)
 
 Text nameOfIndex(IndexFile file)
 {
-    return sentence(file == IndexFile::OffsetIndex ? CORE_TEXT("core", "Offset index")
-                                                   : CORE_TEXT("core", "Time index"));
+    return sentence(file == IndexFile::OffsetIndex ? TR("Offset index") : TR("Time index"));
 }
 
 Text expectedDensityLegend(std::int64_t interval)
 {
-    return sentence(CORE_TEXT("core", "expected for these batches and index.interval.bytes %1"),
-                    {arg::count(interval)});
+    return sentence(TR("expected for these batches and index.interval.bytes %1"), {arg::count(interval)});
 }
 
 } // namespace core

@@ -25,8 +25,7 @@ constexpr std::size_t kSceneNeighbours = 4; // entries on each side of the focus
 TextArg offsetsOf(Offset first, Offset last)
 {
     return first == last ? arg::offset(first.value)
-                         : arg::text(sentence(CORE_TEXT("core", "%1 to %2"),
-                                              {arg::offset(first.value), arg::offset(last.value)}));
+                         : arg::text(sentence(TR("%1 to %2"), {arg::offset(first.value), arg::offset(last.value)}));
 }
 
 TextArg offsetsOf(const BatchHeader& batch)
@@ -80,15 +79,15 @@ public:
 
         if (!segment_.hasLog) {
             row.has = {};
-            row.effect = sentence(CORE_TEXT("core", "Without its .log file, an index cannot be verified."));
+            row.effect = sentence(TR("Without its .log file, an index cannot be verified."));
         }
 
         // Where the comparison with the log has left a text empty, the check's finding supplies it.
         if (fault != nullptr && fault->kind == IndexFault::Kind::Entries && row.should.empty()) {
             row.should = indexBrief(fault->finding);
         } else if (fault == nullptr && slot >= segment_.of(file_).listedUpTo) {
-            row.should = sentence(CORE_TEXT("core", "may be wrong too"));
-            row.effect = sentence(CORE_TEXT("core", "This index has too many wrong entries to list them all."));
+            row.should = sentence(TR("may be wrong too"));
+            row.effect = sentence(TR("This index has too many wrong entries to list them all."));
         }
         if (wrong != nullptr && row.effect.empty()) {
             row.effect =
@@ -111,8 +110,8 @@ public:
         BatchDecoder().decode(locator_.log().bytes(), *row.batch, [&](const Record& record) {
             if (record.timestamp == time && record.offset != row.offset) {
                 row.effect =
-                    sentence(CORE_TEXT("core", "Record %1 has the timestamp %2. The entry holds the last "
-                                               "offset of its batch, %3, and a lookup scans that whole batch."),
+                    sentence(TR("Record %1 has the timestamp %2. The entry holds the last "
+                                "offset of its batch, %3, and a lookup scans that whole batch."),
                              {arg::offset(record.offset.value), arg::time(time.value), arg::offset(row.offset.value)});
             }
             return record.timestamp != time;
@@ -154,18 +153,17 @@ private:
         const auto logBytes = static_cast<std::int64_t>(locator_.log().size());
         const std::int64_t inside = row.batch ? position - row.batch->pos.value : 0;
         if (!row.batch) {
-            row.has = sentence(position < 0 || position >= logBytes ? CORE_TEXT("core", "nothing: outside the file")
-                                                                    : CORE_TEXT("core", "no valid batch"));
+            row.has =
+                sentence(position < 0 || position >= logBytes ? TR("nothing: outside the file") : TR("no valid batch"));
             row.effect = sentence(
-                CORE_TEXT("core", "A fetch of offsets %1 starts at a position with no batch, so the fetch can fail."),
-                {served});
+                TR("A fetch of offsets %1 starts at a position with no batch, so the fetch can fail."), {served});
         } else if (inside > 0) {
-            row.has = sentence(CORE_TEXT("core", "byte %1 of batch %2"), {arg::count(inside), offsetsOf(*row.batch)});
-            row.effect = sentence(
-                CORE_TEXT("core", "A fetch of offsets %1 starts %2 bytes inside a batch and can fail or skip records."),
-                {served, arg::count(inside)});
+            row.has = sentence(TR("byte %1 of batch %2"), {arg::count(inside), offsetsOf(*row.batch)});
+            row.effect =
+                sentence(TR("A fetch of offsets %1 starts %2 bytes inside a batch and can fail or skip records."),
+                         {served, arg::count(inside)});
         } else {
-            row.has = sentence(CORE_TEXT("core", "start of batch %1"), {offsetsOf(*row.batch)});
+            row.has = sentence(TR("start of batch %1"), {offsetsOf(*row.batch)});
         }
     }
 
@@ -188,7 +186,7 @@ private:
         const std::optional<BatchHeader> right = wrong ? batchWith(row.offset) : std::nullopt;
         if (right && right->pos.value != position) {
             row.right = right;
-            row.should = sentence(CORE_TEXT("core", "should be position %1"), {arg::byte(right->pos.value)});
+            row.should = sentence(TR("should be position %1"), {arg::byte(right->pos.value)});
         }
         if (!row.effect.empty()) {
             return;
@@ -197,14 +195,13 @@ private:
         // The entry points to the start of a batch. A broker scans only forward, so a batch too late skips records.
         if (row.right && row.right->pos.value < position && row.batch->baseOffset > row.offset) {
             row.effect =
-                sentence(CORE_TEXT("core", "A fetch of offsets %1 can skip to offset %2 without an error."),
+                sentence(TR("A fetch of offsets %1 can skip to offset %2 without an error."),
                          {offsetsOf(row.offset, row.batch->baseOffset + -1), arg::offset(row.batch->baseOffset.value)});
         } else if (!wrong) {
             row.effect =
-                gap > 0 ? sentence(CORE_TEXT("core", "A fetch of offsets %1 starts at position %2 and scans up to %3."),
+                gap > 0 ? sentence(TR("A fetch of offsets %1 starts at position %2 and scans up to %3."),
                                    {served, arg::byte(position), arg::size(gap)})
-                        : sentence(CORE_TEXT("core", "A fetch of offsets %1 starts at position %2."),
-                                   {served, arg::byte(position)});
+                        : sentence(TR("A fetch of offsets %1 starts at position %2."), {served, arg::byte(position)});
         }
     }
 
@@ -230,23 +227,23 @@ private:
 
         const std::int64_t logged = row.batch ? row.batch->maxTimestamp.value : time;
         if (!row.batch) {
-            row.has = sentence(CORE_TEXT("core", "no batch with this offset"));
+            row.has = sentence(TR("no batch with this offset"));
         } else if (logged == time) {
-            row.has = sentence(CORE_TEXT("core", "batch %1, with this timestamp"), {offsetsOf(*row.batch)});
+            row.has = sentence(TR("batch %1, with this timestamp"), {offsetsOf(*row.batch)});
         } else {
-            row.has = sentence(CORE_TEXT("core", "batch %1"), {offsetsOf(*row.batch)});
+            row.has = sentence(TR("batch %1"), {offsetsOf(*row.batch)});
         }
         if (logged != time) {
-            row.should = sentence(CORE_TEXT("core", "should be %1"), {arg::time(logged)});
+            row.should = sentence(TR("should be %1"), {arg::time(logged)});
         }
 
         if (!wrong) {
-            row.effect = sentence(CORE_TEXT("core", "A lookup by timestamp for %1 or later starts at offset %2."),
+            row.effect = sentence(TR("A lookup by timestamp for %1 or later starts at offset %2."),
                                   {arg::time(time), arg::offset(row.offset.value)});
         } else if (time >= 0 && time < logged) {
             // The entry's timestamp is too low, so a lookup for a time between the two can start past its record.
-            row.effect = sentence(CORE_TEXT("core", "A lookup for a timestamp that is up to %1 later than %2 starts at "
-                                                    "offset %3 and can skip records."),
+            row.effect = sentence(TR("A lookup for a timestamp that is up to %1 later than %2 starts at "
+                                     "offset %3 and can skip records."),
                                   {arg::duration(logged - time), arg::time(time), arg::offset(row.offset.value)});
         }
     }
@@ -259,25 +256,24 @@ private:
         row.batch = batchWith(row.offset);
 
         if (!row.batch) {
-            row.has = sentence(CORE_TEXT("core", "no batch with this offset"));
+            row.has = sentence(TR("no batch with this offset"));
         } else if (const std::optional<std::int16_t> type =
                        batchRow(locator_.log().bytes(), *row.batch, true).control) {
-            row.has = sentence(CORE_TEXT("core", "%1 marker of producer %2"),
+            row.has = sentence(TR("%1 marker of producer %2"),
                                {arg::words(std::string(controlTypeName(*type))), arg::number(row.batch->producerId)});
         } else {
-            row.has = sentence(CORE_TEXT("core", "batch %1, without a marker"), {offsetsOf(*row.batch)});
+            row.has = sentence(TR("batch %1, without a marker"), {offsetsOf(*row.batch)});
         }
 
         if (wrong == nullptr) {
-            row.effect =
-                sentence(CORE_TEXT("core", "read_committed consumers skip the records of producer %1 at offsets %2."),
-                         {arg::number(entry.producerId), offsetsOf(entry.firstOffset, entry.lastOffset)});
+            row.effect = sentence(TR("read_committed consumers skip the records of producer %1 at offsets %2."),
+                                  {arg::number(entry.producerId), offsetsOf(entry.firstOffset, entry.lastOffset)});
         } else if (const auto first = factOf(*wrong, "expectedFirstOffset");
                    first && isFirstEntryOf(*wrong, row.slot)) {
-            row.should = sentence(CORE_TEXT("core", "should start at %1"), {*first});
+            row.should = sentence(TR("should start at %1"), {*first});
         } else if (const auto stable = factOf(*wrong, "expectedLastStableOffset");
                    stable && isFirstEntryOf(*wrong, row.slot)) {
-            row.should = sentence(CORE_TEXT("core", "last stable offset should be %1"), {*stable});
+            row.should = sentence(TR("last stable offset should be %1"), {*stable});
         }
     }
 
@@ -383,13 +379,12 @@ void addSceneBatches(IndexScene& scene, const IndexFocus& focus, const EntryRead
 std::vector<const char*> indexColumns(IndexFile file)
 {
     if (file == IndexFile::TxnIndex) {
-        return {CORE_TEXT("core", "Producer"), CORE_TEXT("core", "First offset"), CORE_TEXT("core", "Last offset"),
-                CORE_TEXT("core", "Last stable offset")};
+        return {TR("Producer"), TR("First offset"), TR("Last offset"), TR("Last stable offset")};
     }
     if (file == IndexFile::TimeIndex) {
-        return {CORE_TEXT("core", "Timestamp"), CORE_TEXT("core", "Offset")};
+        return {TR("Timestamp"), TR("Offset")};
     }
-    return {CORE_TEXT("core", "Offset"), CORE_TEXT("core", "Position"), CORE_TEXT("core", "Gap")};
+    return {TR("Offset"), TR("Position"), TR("Gap")};
 }
 
 Result<std::vector<IndexRow>> readIndexRows(const PartitionDir& partition, const SegmentIndexHealth& health,

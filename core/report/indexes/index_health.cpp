@@ -86,16 +86,16 @@ void wordGap(IndexFileHealth& file, const Finding& finding, std::uint64_t logByt
     const std::int64_t position = numberOf(finding, "entryPosition").value_or(0);
     const bool isAfterLastEntry = position > 0 && static_cast<std::uint64_t>(position + gapBytes) == logBytes;
     if (!isAfterLastEntry) {
-        file.headline = sentence(CORE_TEXT("core", "Large gap"));
-        file.detail = sentence(CORE_TEXT("core", "%1 without an entry"), {arg::size(gapBytes)});
+        file.headline = sentence(TR("Large gap"));
+        file.detail = sentence(TR("%1 without an entry"), {arg::size(gapBytes)});
         return;
     }
 
     // The entries stop before the log does. At their density, the whole log would have `due` of them.
     const auto entries = static_cast<std::int64_t>(file.entries);
     const double due = static_cast<double>(entries) * static_cast<double>(logBytes) / static_cast<double>(position);
-    file.headline = sentence(CORE_TEXT("core", "Cut off"));
-    file.detail = sentence(CORE_TEXT("core", "%1 of about %2 entries"),
+    file.headline = sentence(TR("Cut off"));
+    file.detail = sentence(TR("%1 of about %2 entries"),
                            {arg::count(entries), arg::count(static_cast<std::int64_t>(std::min(due, 1e18)))});
 }
 
@@ -110,26 +110,26 @@ void wordWorst(IndexFileHealth& file, std::uint64_t logBytes)
 
     file.detail = indexBrief(finding);
     if (finding.harmless) {
-        file.headline = sentence(CORE_TEXT("core", "Normal"));
+        file.headline = sentence(TR("Normal"));
     } else if (fault.kind == IndexFault::Kind::Gap) {
         wordGap(file, finding, logBytes);
     } else if (fault.isCutOff()) {
-        file.headline = sentence(CORE_TEXT("core", "Cut off"));
-        file.detail = sentence(CORE_TEXT("core", "entries after offset %1 are missing"),
+        file.headline = sentence(TR("Cut off"));
+        file.detail = sentence(TR("entries after offset %1 are missing"),
                                {arg::offset(numberOf(finding, "entryOffset").value_or(0))});
     } else if (fault.kind == IndexFault::Kind::File) {
         file.headline = std::exchange(file.detail, {});
     } else if (!fault.isProblem()) {
-        file.headline = {{CORE_TEXT_N("core", "%n unusual entries"), "%n unusual entry"}, {}, count};
+        file.headline = {{TR_N("%n unusual entries"), "%n unusual entry"}, {}, count};
     } else if (count > 1 && file.wrong == file.entries) {
-        file.headline = sentence(CORE_TEXT("core", "All %1 entries wrong"), {arg::count(count)});
+        file.headline = sentence(TR("All %1 entries wrong"), {arg::count(count)});
     } else if (count == 1 && stored >= 0 && logged >= 0) {
         // Only a finding about the time index has both timestamps. An absent one compares as less than 0.
-        file.headline = sentence(CORE_TEXT("core", "1 wrong time"));
-        file.detail = sentence(stored < logged ? CORE_TEXT("core", "%1 too early") : CORE_TEXT("core", "%1 too late"),
+        file.headline = sentence(TR("1 wrong time"));
+        file.detail = sentence(stored < logged ? TR("%1 too early") : TR("%1 too late"),
                                {arg::duration(std::abs(*stored - *logged))});
     } else {
-        file.headline = {{CORE_TEXT_N("core", "%n wrong entries"), "%n wrong entry"}, {}, count};
+        file.headline = {{TR_N("%n wrong entries"), "%n wrong entry"}, {}, count};
     }
 }
 
@@ -342,7 +342,7 @@ void nameCopiedIndexes(IndexHealth& health, const PartitionDir& partition)
             const Result<FileContent> own = openFile(partition, segment->index->name);
             const Result<FileContent> theirs = openFile(partition, other.index->name);
             if (own && theirs && std::ranges::equal(own.value().bytes(), theirs.value().bytes())) {
-                file.detail = sentence(CORE_TEXT("core", "belongs to segment %1"), {arg::offset(other.base.value)});
+                file.detail = sentence(TR("belongs to segment %1"), {arg::offset(other.base.value)});
                 break;
             }
         }

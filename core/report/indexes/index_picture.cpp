@@ -339,7 +339,7 @@ private:
         const PictureBar bar = widenedBarOf(span);
         Text label;
         if (cause == file.worst() && bar.right - bar.left >= axis_.labelWidth) {
-            label = file.exists ? file.headline : sentence(CORE_TEXT("core", "No index"));
+            label = file.exists ? file.headline : sentence(TR("No index"));
             hasLabelledBox_.at(static_cast<std::size_t>(which)) = true;
         }
         picture_.boxes.push_back({bar.left, bar.right, span.largestGap, cause->finding.severity, label, row_, which});

@@ -22,9 +22,8 @@ Text countsLine(const DiskUse& disk)
 {
     const TextArg topics = arg::text(topicCountText(disk.topics));
     const TextArg partitions = arg::text(partitionCountText(disk.partitions));
-    return disk.nodeId
-               ? sentence(CORE_TEXT("core", "Broker %1: %2, %3."), {arg::number(*disk.nodeId), topics, partitions})
-               : sentence(CORE_TEXT("core", "%1, %2."), {topics, partitions});
+    return disk.nodeId ? sentence(TR("Broker %1: %2, %3."), {arg::number(*disk.nodeId), topics, partitions})
+                       : sentence(TR("%1, %2."), {topics, partitions});
 }
 
 Text diskLine(const DiskUse& disk)
@@ -32,20 +31,20 @@ Text diskLine(const DiskUse& disk)
     const TextArg topics = arg::fileSize(disk.topicBytes);
     const TextArg internal = arg::fileSize(disk.internalBytes);
     if (!disk.space) {
-        return sentence(CORE_TEXT("core", "Disk: topics %1, internal topics %2. The broker's free space is unknown."),
+        return sentence(TR("Disk: topics %1, internal topics %2. The broker's free space is unknown."),
                         {topics, internal});
     }
     const DiskUse::Space& space = *disk.space;
-    const TextArg fullness = arg::text(sentence(CORE_TEXT("core", "%1 of %2 used (%3%), %4 free"),
+    const TextArg fullness = arg::text(sentence(TR("%1 of %2 used (%3%), %4 free"),
                                                 {arg::fileSize(space.usedBytes), arg::fileSize(space.capacityBytes),
                                                  arg::number(space.percentUsed()), arg::fileSize(space.freeBytes)}));
     // Server logs are the broker's text logs, such as server.log. They are named only if their size is known.
     if (!space.serverLogBytes) {
-        return sentence(CORE_TEXT("core", "Disk: %1. Topics %2, internal topics %3, other %4."),
+        return sentence(TR("Disk: %1. Topics %2, internal topics %3, other %4."),
                         {fullness, topics, internal, arg::fileSize(space.otherBytes)});
     }
     return sentence(
-        CORE_TEXT("core", "Disk: %1. Topics %2, internal topics %3, server logs %4, other %5."),
+        TR("Disk: %1. Topics %2, internal topics %3, server logs %4, other %5."),
         {fullness, topics, internal, arg::fileSize(*space.serverLogBytes), arg::fileSize(space.otherBytes)});
 }
 
@@ -56,9 +55,7 @@ Text retentionWithPlace(const Retention* retention)
         return {};
     }
     const Text limit = retention->deletes ? retentionLimitText(*retention) : cleanupText(*retention);
-    return limit.empty()
-               ? limit
-               : sentence(CORE_TEXT("core", "%1 (%2)"), {arg::text(limit), arg::text(setOnText(retention->setOn))});
+    return limit.empty() ? limit : sentence(TR("%1 (%2)"), {arg::text(limit), arg::text(setOnText(retention->setOn))});
 }
 
 /// A quantity, so that the terminal aligns it to the right.
@@ -141,10 +138,7 @@ void writeTopicTotal(JsonWriter& json, const TopicTotal& topic)
 
 Sheet inventorySheet(const DiskUse& disk, std::span<const TopicTotal> topics)
 {
-    SheetTable table{"topics",
-                     CORE_TEXT("core", "Topics"),
-                     {CORE_TEXT("core", "Topic"), CORE_TEXT("core", "Size"), CORE_TEXT("core", "Oldest"),
-                      CORE_TEXT("core", "Retention"), CORE_TEXT("core", "Codec")}};
+    SheetTable table{"topics", TR("Topics"), {TR("Topic"), TR("Size"), TR("Oldest"), TR("Retention"), TR("Codec")}};
     for (const TopicTotal& topic : topics) {
         table.rows.push_back(
             {{arg::path(std::string(topic.name)), arg::fileSize(topic.figures.bytes), roundedAgeCell(topic.figures),
@@ -163,14 +157,13 @@ std::vector<Text> inventoryInBrief(const DiskUse& disk, std::span<const TopicTot
     std::vector<Text> largest;
     for (const TopicTotal& topic : topics.first(std::min(topics.size(), kMostTopics))) {
         if (topic.figures.bytes > 0 && escapeName(topic.name) != namedTopic) {
-            largest.push_back(sentence(CORE_TEXT("core", "%1 (%2)"),
-                                       {arg::path(std::string(topic.name)), arg::fileSize(topic.figures.bytes)}));
+            largest.push_back(
+                sentence(TR("%1 (%2)"), {arg::path(std::string(topic.name)), arg::fileSize(topic.figures.bytes)}));
         }
     }
     std::vector<Text> sentences{diskLine(disk)};
     if (!largest.empty()) {
-        sentences.push_back(sentence(namedTopic.empty() ? CORE_TEXT("core", "Largest topics: %1.")
-                                                        : CORE_TEXT("core", "Next largest topics: %1."),
+        sentences.push_back(sentence(namedTopic.empty() ? TR("Largest topics: %1.") : TR("Next largest topics: %1."),
                                      {arg::text(cell::list(largest))}));
     }
     return sentences;
@@ -179,7 +172,7 @@ std::vector<Text> inventoryInBrief(const DiskUse& disk, std::span<const TopicTot
 SheetTable topicTableForExport(std::span<const TopicTotal* const> topics)
 {
     SheetTable table{"topics",
-                     CORE_TEXT("core", "Topics"),
+                     TR("Topics"),
                      {"Topic", "Bytes", "Partitions", "Segments", "Oldest", "retention.ms", "retention.bytes", "Set on",
                       "Cleanup", "Codec"}};
     for (const TopicTotal* const topic : topics) {

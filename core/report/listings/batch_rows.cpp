@@ -13,32 +13,32 @@ namespace {
 constexpr Column kBatchColumns[] = {
     {"path", ""},
     {"dir", ""},
-    {"segment", CORE_TEXT("core", "SEGMENT")},
-    {"pos", CORE_TEXT("core", "POSITION")},
-    {"size", CORE_TEXT("core", "BYTES")},
+    {"segment", TR("SEGMENT")},
+    {"pos", TR("POSITION")},
+    {"size", TR("BYTES")},
     {"damaged", ""},
     {"expectedOffset", ""},
     {"nextOffset", ""},
-    {"baseOffset", CORE_TEXT("core", "FIRST")},
-    {"lastOffset", CORE_TEXT("core", "LAST")},
+    {"baseOffset", TR("FIRST")},
+    {"lastOffset", TR("LAST")},
     {"magic", "MAGIC"},
     {"crc", ""},
     {"crcValid", "CRC", Align::Left},
-    {"codec", CORE_TEXT("core", "CODEC"), Align::Left},
+    {"codec", TR("CODEC"), Align::Left},
     {"timestampType", ""},
     {"baseTimestamp", ""},
-    {"maxTimestamp", CORE_TEXT("core", "MAX TIMESTAMP"), Align::Left},
-    {"producerId", CORE_TEXT("core", "PRODUCER")},
+    {"maxTimestamp", TR("MAX TIMESTAMP"), Align::Left},
+    {"producerId", TR("PRODUCER")},
     {"producerEpoch", ""},
-    {"baseSequence", CORE_TEXT("core", "SEQUENCE")},
+    {"baseSequence", TR("SEQUENCE")},
     {"lastSequence", ""},
     {"partitionLeaderEpoch", "EPOCH"},
     {"isTransactional", ""},
     {"transaction", ""},
     {"isControl", ""},
     {"deleteHorizonMs", ""},
-    {"count", CORE_TEXT("core", "RECORDS")},
-    {"", CORE_TEXT("core", "NOTES"), Align::Left},
+    {"count", TR("RECORDS")},
+    {"", TR("NOTES"), Align::Left},
 };
 
 /// A field that the entry's format has, or null.
@@ -52,25 +52,24 @@ std::string notesOf(const Row& row, const BatchHeader& header, TxnOutcome outcom
     std::string notes;
     const auto add = [&](std::string_view words) {
         if (!notes.empty()) {
-            notes += row.say(CORE_TEXT("core", ", "));
+            notes += row.say(TR(", "));
         }
         notes += words;
     };
     if (header.isControl()) {
-        add(row.say(CORE_TEXT("core", "control")));
+        add(row.say(TR("control")));
     }
     if (header.isTransactional()) {
-        add(row.say(CORE_TEXT("core", "transactional")));
+        add(row.say(TR("transactional")));
     }
     if (outcome != TxnOutcome::None) {
-        add(outcome == TxnOutcome::Unknown ? row.say(CORE_TEXT("core", "outcome unknown"))
-                                           : row.say(outcomeText(outcome)));
+        add(outcome == TxnOutcome::Unknown ? row.say(TR("outcome unknown")) : row.say(outcomeText(outcome)));
     }
     if (header.magic != 0 && header.timestampType() == TimestampType::LogAppendTime) {
-        add(row.say(CORE_TEXT("core", "append time")));
+        add(row.say(TR("append time")));
     }
     if (header.hasDeleteHorizon()) {
-        add(row.say(sentence(CORE_TEXT("core", "delete horizon %1"), {arg::time(header.baseTimestamp.value)})));
+        add(row.say(sentence(TR("delete horizon %1"), {arg::time(header.baseTimestamp.value)})));
     }
     return notes;
 }
@@ -87,7 +86,7 @@ void fillHeader(Row& row, const BatchHeader& header, std::optional<bool> crcVali
     if (crcValid) {
         row.boolean(*crcValid).tone(*crcValid ? Tone::Good : Tone::Bad);
         if (row.forPeople()) {
-            row.shown(row.say(*crcValid ? CORE_TEXT("core", "ok") : CORE_TEXT("core", "bad")));
+            row.shown(row.say(*crcValid ? TR("ok") : TR("bad")));
         }
     } else {
         row.absent();
@@ -184,7 +183,7 @@ void fillDamageRow(Row& row, const RowOrigin& origin, const DamagedRange& range)
     while (row.cells().size() > row.filled() + 1) {
         row.absent();
     }
-    row.text(row.say(sentence(CORE_TEXT("core", "no batch: %1"), {arg::text(damageWords(range))}))).tone(Tone::Bad);
+    row.text(row.say(sentence(TR("no batch: %1"), {arg::text(damageWords(range))}))).tone(Tone::Bad);
 }
 
 void fitBatchRows(RowFormat& format, std::uint64_t logBytes, std::int64_t logEnd)
@@ -223,25 +222,25 @@ std::string_view damageName(DamageKind kind)
 Text damageWords(const DamagedRange& range)
 {
     if (range.isText) {
-        return sentence(CORE_TEXT("core", "plain text"));
+        return sentence(TR("plain text"));
     }
     switch (range.kind) {
     case DamageKind::TornTail:
-        return sentence(CORE_TEXT("core", "the last batch is incomplete"));
+        return sentence(TR("the last batch is incomplete"));
     case DamageKind::ZeroTail:
-        return sentence(CORE_TEXT("core", "trailing zeros"));
+        return sentence(TR("trailing zeros"));
     case DamageKind::ZeroHole:
-        return sentence(CORE_TEXT("core", "zeros"));
+        return sentence(TR("zeros"));
     case DamageKind::LengthInvalid:
-        return sentence(CORE_TEXT("core", "batch length too small"));
+        return sentence(TR("batch length too small"));
     case DamageKind::LengthHuge:
-        return sentence(CORE_TEXT("core", "batch length extends past the end of the file"));
+        return sentence(TR("batch length extends past the end of the file"));
     case DamageKind::Unreadable:
-        return sentence(CORE_TEXT("core", "read error"));
+        return sentence(TR("read error"));
     case DamageKind::Garbage:
         break;
     }
-    return sentence(CORE_TEXT("core", "garbage"));
+    return sentence(TR("garbage"));
 }
 
 bool OffsetRange::meets(const Segment& segment) const

@@ -74,32 +74,27 @@ private:
     FillRow fillRow_;
 };
 
-constexpr Column kOffsetColumns[] = {{"slot", CORE_TEXT("core", "SLOT")},
-                                     {"offset", CORE_TEXT("core", "OFFSET")},
-                                     {"relative", CORE_TEXT("core", "RELATIVE")},
-                                     {"position", CORE_TEXT("core", "POSITION")}};
-constexpr Column kTimeColumns[] = {{"slot", CORE_TEXT("core", "SLOT")},
-                                   {"timestamp", CORE_TEXT("core", "TIMESTAMP"), Align::Left},
-                                   {"offset", CORE_TEXT("core", "OFFSET")},
-                                   {"relative", CORE_TEXT("core", "RELATIVE")}};
-constexpr Column kTxnColumns[] = {
-    {"slot", CORE_TEXT("core", "SLOT")},           {"version", CORE_TEXT("core", "VERSION")},
-    {"producerId", CORE_TEXT("core", "PRODUCER")}, {"firstOffset", CORE_TEXT("core", "FIRST")},
-    {"lastOffset", CORE_TEXT("core", "LAST")},     {"lastStableOffset", CORE_TEXT("core", "LAST STABLE")}};
-constexpr Column kProducerColumns[] = {{"producerId", CORE_TEXT("core", "PRODUCER")},
+constexpr Column kOffsetColumns[] = {
+    {"slot", TR("SLOT")}, {"offset", TR("OFFSET")}, {"relative", TR("RELATIVE")}, {"position", TR("POSITION")}};
+constexpr Column kTimeColumns[] = {{"slot", TR("SLOT")},
+                                   {"timestamp", TR("TIMESTAMP"), Align::Left},
+                                   {"offset", TR("OFFSET")},
+                                   {"relative", TR("RELATIVE")}};
+constexpr Column kTxnColumns[] = {{"slot", TR("SLOT")},           {"version", TR("VERSION")},
+                                  {"producerId", TR("PRODUCER")}, {"firstOffset", TR("FIRST")},
+                                  {"lastOffset", TR("LAST")},     {"lastStableOffset", TR("LAST STABLE")}};
+constexpr Column kProducerColumns[] = {{"producerId", TR("PRODUCER")},
                                        {"producerEpoch", "EPOCH"},
-                                       {"lastSequence", CORE_TEXT("core", "LAST SEQUENCE")},
-                                       {"lastOffset", CORE_TEXT("core", "LAST OFFSET")},
-                                       {"offsetDelta", CORE_TEXT("core", "DELTA")},
-                                       {"timestamp", CORE_TEXT("core", "TIMESTAMP"), Align::Left},
-                                       {"coordinatorEpoch", CORE_TEXT("core", "COORDINATOR EPOCH")},
-                                       {"currentTxnFirstOffset", CORE_TEXT("core", "OPEN SINCE")}};
-constexpr Column kCheckpointColumns[] = {{"topic", CORE_TEXT("core", "TOPIC"), Align::Left},
-                                         {"partition", CORE_TEXT("core", "PARTITION")},
-                                         {"offset", CORE_TEXT("core", "OFFSET")}};
-constexpr Column kEpochColumns[] = {{"epoch", "EPOCH"}, {"startOffset", CORE_TEXT("core", "START OFFSET")}};
-constexpr Column kPropertyColumns[] = {{"key", CORE_TEXT("core", "KEY"), Align::Left},
-                                       {"value", CORE_TEXT("core", "VALUE"), Align::Left}};
+                                       {"lastSequence", TR("LAST SEQUENCE")},
+                                       {"lastOffset", TR("LAST OFFSET")},
+                                       {"offsetDelta", TR("DELTA")},
+                                       {"timestamp", TR("TIMESTAMP"), Align::Left},
+                                       {"coordinatorEpoch", TR("COORDINATOR EPOCH")},
+                                       {"currentTxnFirstOffset", TR("OPEN SINCE")}};
+constexpr Column kCheckpointColumns[] = {
+    {"topic", TR("TOPIC"), Align::Left}, {"partition", TR("PARTITION")}, {"offset", TR("OFFSET")}};
+constexpr Column kEpochColumns[] = {{"epoch", "EPOCH"}, {"startOffset", TR("START OFFSET")}};
+constexpr Column kPropertyColumns[] = {{"key", TR("KEY"), Align::Left}, {"value", TR("VALUE"), Align::Left}};
 
 template <class Entry>
 EntryList indexList(const FileContent& content, Offset base, std::span<const Column> columns,
@@ -108,13 +103,13 @@ EntryList indexList(const FileContent& content, Offset base, std::span<const Col
     auto table = std::make_unique<IndexTable<Entry>>(content, base, columns, fillRow);
     const IndexView<Entry>& view = table->view();
     EntryList list;
-    list.facts = {numberFact("base", CORE_TEXT("core", "base offset"), base.value),
-                  numberFact("slots", CORE_TEXT("core", "slots"), static_cast<std::int64_t>(view.slots())),
-                  numberFact("entries", CORE_TEXT("core", "entries"), static_cast<std::int64_t>(table->rows())),
-                  numberFact("zeroTail", CORE_TEXT("core", "trailing empty entries"),
-                             static_cast<std::int64_t>(view.slots() - table->rows())),
-                  numberFact("surplusBytes", CORE_TEXT("core", "bytes after the last entry"),
-                             static_cast<std::int64_t>(view.surplusBytes()), view.surplusBytes() != 0)};
+    list.facts = {
+        numberFact("base", TR("base offset"), base.value),
+        numberFact("slots", TR("slots"), static_cast<std::int64_t>(view.slots())),
+        numberFact("entries", TR("entries"), static_cast<std::int64_t>(table->rows())),
+        numberFact("zeroTail", TR("trailing empty entries"), static_cast<std::int64_t>(view.slots() - table->rows())),
+        numberFact("surplusBytes", TR("bytes after the last entry"), static_cast<std::int64_t>(view.surplusBytes()),
+                   view.surplusBytes() != 0)};
     list.table = std::move(table);
     return list;
 }
@@ -124,16 +119,15 @@ Result<EntryList> snapshotList(const FileContent& content, const std::string& sh
     Result<ProducerSnapshot> snapshot = readProducerSnapshot(content.bytes());
     if (!snapshot) {
         const Error& error = snapshot.error();
-        return makeError(error.code, CORE_TEXT("core", "%1: %2"), {arg::name(shownName), arg::error(error)},
-                         error.filePos);
+        return makeError(error.code, TR("%1: %2"), {arg::name(shownName), arg::error(error)}, error.filePos);
     }
     ProducerSnapshot& read = snapshot.value();
     EntryList list;
-    list.facts = {numberFact("version", CORE_TEXT("core", "version"), read.version),
-                  numberFact("storedCrc", CORE_TEXT("core", "stored CRC"), read.storedCrc, !read.crcValid()),
-                  numberFact("computedCrc", CORE_TEXT("core", "computed CRC"), read.computedCrc, !read.crcValid()),
-                  {"crcValid", CORE_TEXT("core", "CRC valid"), read.crcValid() ? "true" : "false",
-                   sentence(read.crcValid() ? CORE_TEXT("core", "yes") : CORE_TEXT("core", "no")), !read.crcValid()}};
+    list.facts = {numberFact("version", TR("version"), read.version),
+                  numberFact("storedCrc", TR("stored CRC"), read.storedCrc, !read.crcValid()),
+                  numberFact("computedCrc", TR("computed CRC"), read.computedCrc, !read.crcValid()),
+                  {"crcValid", TR("CRC valid"), read.crcValid() ? "true" : "false",
+                   sentence(read.crcValid() ? TR("yes") : TR("no")), !read.crcValid()}};
     list.table = std::make_unique<ListTable<ProducerEntry>>(
         std::move(read.entries), kProducerColumns, [](Row& row, const ProducerEntry& entry) {
             row.number(entry.producerId).number(entry.producerEpoch).number(entry.lastSequence);
@@ -151,14 +145,14 @@ void addFault(std::vector<FileFact>& facts, const std::optional<TextFileFault>& 
     if (!fault) {
         return;
     }
-    FileFact fact{"fault", CORE_TEXT("core", "fault"), {}, {}, true};
+    FileFact fact{"fault", TR("fault"), {}, {}, true};
     JsonWriter json(fact.json);
     json.beginObject();
     json.member("line", fault->line);
     json.member("pos", fault->pos);
     json.member("sentence", english(fault->what));
     json.endObject();
-    fact.shown = sentence(CORE_TEXT("core", "line %1, position %2: %3"),
+    fact.shown = sentence(TR("line %1, position %2: %3"),
                           {arg::number(static_cast<std::int64_t>(fault->line)),
                            arg::byte(static_cast<std::int64_t>(fault->pos)), arg::text(fault->what)});
     facts.push_back(std::move(fact));
@@ -336,15 +330,13 @@ Result<EntryList> entriesOf(const FileContent& content, const FileName& name, co
         return markerList(content);
     case FileKind::Log:
     case FileKind::KraftSnapshot:
-        return makeError(Errc::Unsupported,
-                         CORE_TEXT("core", "%1 contains record batches: use the batches or records command"),
+        return makeError(Errc::Unsupported, TR("%1 contains record batches: use the batches or records command"),
                          {arg::name(shownName)});
     case FileKind::Lock:
     case FileKind::Foreign:
         break;
     }
-    return makeError(Errc::Unsupported,
-                     CORE_TEXT("core", "%1 is not a Kafka index, snapshot, checkpoint or metadata file"),
+    return makeError(Errc::Unsupported, TR("%1 is not a Kafka index, snapshot, checkpoint or metadata file"),
                      {arg::name(shownName)});
 }
 

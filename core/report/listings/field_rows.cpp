@@ -13,9 +13,7 @@ namespace {
 std::string shownName(const Row& row, const Field& field)
 {
     std::string name = field.name();
-    for (const char* const word :
-         {CORE_TEXT("core", "batch"), CORE_TEXT("core", "record"), CORE_TEXT("core", "message"),
-          CORE_TEXT("core", "entry"), CORE_TEXT("core", "line"), CORE_TEXT("core", "padding")}) {
+    for (const char* const word : {TR("batch"), TR("record"), TR("message"), TR("entry"), TR("line"), TR("padding")}) {
         if (name == word && field.label.empty()) {
             return row.say(word);
         }
@@ -24,9 +22,8 @@ std::string shownName(const Row& row, const Field& field)
 }
 
 constexpr Column kFieldColumns[] = {
-    {"", CORE_TEXT("core", "POSITION")},           {"", CORE_TEXT("core", "BYTES")},
-    {"", CORE_TEXT("core", "FIELD"), Align::Left}, {"", CORE_TEXT("core", "VALUE"), Align::Left},
-    {"", CORE_TEXT("core", "NOTE"), Align::Left},
+    {"", TR("POSITION")},          {"", TR("BYTES")}, {"", TR("FIELD"), Align::Left}, {"", TR("VALUE"), Align::Left},
+    {"", TR("NOTE"), Align::Left},
 };
 constexpr std::size_t kNameWidth = 28;
 constexpr std::size_t kValueWidth = 16;

@@ -121,7 +121,7 @@ Status streamFields(const FileContent& file, const FileName& name, const std::st
     case FileKind::Foreign:
         break;
     }
-    return makeError(Errc::Unsupported, CORE_TEXT("core", "%1 has an unknown file format"), {arg::name(shownName)});
+    return makeError(Errc::Unsupported, TR("%1 has an unknown file format"), {arg::name(shownName)});
 }
 
 Result<std::optional<BatchHeader>> batchAround(const FileContent& log, std::uint64_t pos, const RunContext& context)

@@ -9,19 +9,19 @@ namespace core {
 namespace {
 
 constexpr Column kFindColumns[] = {
-    {"path", CORE_TEXT("core", "PATH"), Align::Left, true},
-    {"dir", CORE_TEXT("core", "PARTITION"), Align::Left, true},
-    {"segment", CORE_TEXT("core", "SEGMENT")},
-    {"pos", CORE_TEXT("core", "BATCH AT")},
+    {"path", TR("PATH"), Align::Left, true},
+    {"dir", TR("PARTITION"), Align::Left, true},
+    {"segment", TR("SEGMENT")},
+    {"pos", TR("BATCH AT")},
     {"batch", ""},
-    {"offset", CORE_TEXT("core", "OFFSET")},
-    {"timestamp", CORE_TEXT("core", "TIMESTAMP"), Align::Left},
+    {"offset", TR("OFFSET")},
+    {"timestamp", TR("TIMESTAMP"), Align::Left},
     {"isRecord", ""},
-    {"recordPos", CORE_TEXT("core", "RECORD AT")},
-    {"recordLength", CORE_TEXT("core", "BYTES")},
-    {"transaction", CORE_TEXT("core", "TRANSACTION"), Align::Left, true},
-    {"key", CORE_TEXT("core", "KEY"), Align::Left, true},
-    {"value", CORE_TEXT("core", "VALUE"), Align::Left, true},
+    {"recordPos", TR("RECORD AT")},
+    {"recordLength", TR("BYTES")},
+    {"transaction", TR("TRANSACTION"), Align::Left, true},
+    {"key", TR("KEY"), Align::Left, true},
+    {"value", TR("VALUE"), Align::Left, true},
     {"decoded", ""},
     {"crcValid", "CRC", Align::Left, true},
 };
@@ -170,7 +170,7 @@ void markCrcMismatch(Row& row)
     while (row.filled() + 1 < row.cells().size()) {
         row.absent();
     }
-    row.boolean(false).shown(row.say(CORE_TEXT("core", "unverified"))).tone(Tone::Bad);
+    row.boolean(false).shown(row.say(TR("unverified"))).tone(Tone::Bad);
 }
 
 } // namespace core

@@ -18,24 +18,24 @@ namespace {
 
 constexpr Column kRecordColumns[] = {
     {"path", ""},
-    {"dir", CORE_TEXT("core", "PARTITION"), Align::Left, /*whenUsed=*/true},
+    {"dir", TR("PARTITION"), Align::Left, /*whenUsed=*/true},
     {"segment", ""},
-    {"pos", CORE_TEXT("core", "BATCH AT")},
+    {"pos", TR("BATCH AT")},
     {"size", ""},
     {"damaged", ""},
     {"detail", ""},
     {"expectedOffset", ""},
     {"nextOffset", ""},
     // The JSON of a record is written by RecordJson.
-    {"", CORE_TEXT("core", "OFFSET")},
-    {"", CORE_TEXT("core", "TIMESTAMP"), Align::Left},
-    {"", CORE_TEXT("core", "KEY BYTES")},
-    {"", CORE_TEXT("core", "VALUE BYTES")},
-    {"", CORE_TEXT("core", "HEADERS"), Align::Left},
-    {"", CORE_TEXT("core", "SEQUENCE")},
-    {"", CORE_TEXT("core", "TRANSACTION"), Align::Left},
-    {"", CORE_TEXT("core", "KEY"), Align::Left},
-    {"", CORE_TEXT("core", "VALUE"), Align::Left},
+    {"", TR("OFFSET")},
+    {"", TR("TIMESTAMP"), Align::Left},
+    {"", TR("KEY BYTES")},
+    {"", TR("VALUE BYTES")},
+    {"", TR("HEADERS"), Align::Left},
+    {"", TR("SEQUENCE")},
+    {"", TR("TRANSACTION"), Align::Left},
+    {"", TR("KEY"), Align::Left},
+    {"", TR("VALUE"), Align::Left},
 };
 constexpr std::size_t kHeadersColumn = 13;
 constexpr std::size_t kTransactionColumn = 15;
@@ -178,7 +178,7 @@ void fillRecordRow(Row& row, const RowOrigin& origin, const BatchHeader& batch, 
         fillPayloadCell(row, record.value, RecordPart::Value, look);
     }
     if (look.marksTombstones && !record.value) {
-        row.shown(row.say(CORE_TEXT("core", "deleted"))).tone(Tone::Dim);
+        row.shown(row.say(TR("deleted"))).tone(Tone::Dim);
     }
 }
 
@@ -205,7 +205,7 @@ void fillUndecodableRow(Row& row, const RowOrigin& origin, const BatchHeader& ba
     row.number(static_cast<std::int64_t>(batch.size)).text("undecodable").text(outcome.detail);
     fillRest(row, kBeforeKey);
     if (row.forPeople()) {
-        row.text(row.say(CORE_TEXT("core", "the rest is unreadable"))).tone(Tone::Bad);
+        row.text(row.say(TR("the rest is unreadable"))).tone(Tone::Bad);
         row.text(outcome.detail).tone(Tone::Bad);
     }
     fillRest(row, row.cells().size());
@@ -220,7 +220,7 @@ void fillMissingRecordsRow(Row& row, const RowOrigin& origin, const DamagedRange
     offset(range.nextGood);
     fillRest(row, kBeforeKey);
     if (row.forPeople()) {
-        row.text(row.say(CORE_TEXT("core", "no batch"))).tone(Tone::Bad);
+        row.text(row.say(TR("no batch"))).tone(Tone::Bad);
         row.text(row.say(damageWords(range))).tone(Tone::Bad);
     }
     fillRest(row, row.cells().size());
@@ -232,9 +232,9 @@ void fillMissingOffsetsRow(Row& row, const RowOrigin& origin, Offset from, Offse
     row.null().number(0).text("missing").absent().number(from.value).number(to.value);
     fillRest(row, kBeforeKey);
     if (row.forPeople()) {
-        const Text words = sentence(CORE_TEXT("core", "offsets %1 to %2: %3"),
-                                    {arg::offset(from.value), arg::offset(to.value - 1), arg::text(why)});
-        row.text(row.say(CORE_TEXT("core", "no batch"))).tone(Tone::Bad);
+        const Text words =
+            sentence(TR("offsets %1 to %2: %3"), {arg::offset(from.value), arg::offset(to.value - 1), arg::text(why)});
+        row.text(row.say(TR("no batch"))).tone(Tone::Bad);
         row.text(row.say(words)).tone(Tone::Bad);
     }
     fillRest(row, row.cells().size());
@@ -242,8 +242,8 @@ void fillMissingOffsetsRow(Row& row, const RowOrigin& origin, Offset from, Offse
 
 Text unverifiedRecordsWarning()
 {
-    return sentence(CORE_TEXT("core", "The records marked as unverified are in corrupt data, so their contents may be "
-                                      "wrong. Run seglens check for details."));
+    return sentence(TR("The records marked as unverified are in corrupt data, so their contents may be "
+                       "wrong. Run seglens check for details."));
 }
 
 void fitRecordRows(RowFormat& format, std::uint64_t logBytes, std::int64_t logEnd, const InternalDecoder& decoder,
@@ -414,10 +414,10 @@ void RecordRowWriter::appendLine(std::string& out, const BatchHeader& batch, boo
         note(row_.cells()[kTransactionColumn].text);
     }
     if (!crcValid) {
-        note(row_.say(CORE_TEXT("core", "unverified")));
+        note(row_.say(TR("unverified")));
     }
     if (isBelowLogStart(record.offset)) {
-        note(row_.say(CORE_TEXT("core", "deleted: below the log start offset")));
+        note(row_.say(TR("deleted: below the log start offset")));
     }
 }
 

@@ -231,15 +231,13 @@ struct StateText {
 
 /// Indexed by State.
 constexpr auto kStateTexts = std::to_array<StateText>({
-    {"not-checked", CORE_TEXT("core", "Not checked.")},
-    {"confirmed", CORE_TEXT("core", "The check confirms a problem.")},
-    {"informational", CORE_TEXT("core", "The files have related findings, but no problem.")},
-    {"not-found", CORE_TEXT("core", "No such problem was found in the files as they are now.")},
-    {"absent",
-     CORE_TEXT("core",
-               "Not found in the opened directory. The file or partition was deleted, or is in another directory.")},
-    {"unreadable", CORE_TEXT("core", "Unknown, because some files could not be read.")},
-    {"not-sent", CORE_TEXT("core", "Unknown, because files that would show it were not sent.")},
+    {"not-checked", TR("Not checked.")},
+    {"confirmed", TR("The check confirms a problem.")},
+    {"informational", TR("The files have related findings, but no problem.")},
+    {"not-found", TR("No such problem was found in the files as they are now.")},
+    {"absent", TR("Not found in the opened directory. The file or partition was deleted, or is in another directory.")},
+    {"unreadable", TR("Unknown, because some files could not be read.")},
+    {"not-sent", TR("Unknown, because files that would show it were not sent.")},
 });
 
 std::string pathMarkdown(const std::string& dir, const std::string& file)
@@ -252,15 +250,15 @@ const char* failureSentence(MessageRole role)
 {
     switch (role) {
     case MessageRole::EndedStart:
-        return CORE_TEXT("core", "This is why the last startup failed.");
+        return TR("This is why the last startup failed.");
     case MessageRole::DelaysStart:
-        return CORE_TEXT("core", "This is why the broker does not become ready.");
+        return TR("This is why the broker does not become ready.");
     case MessageRole::EndedRun:
-        return CORE_TEXT("core", "This is why the broker stopped.");
+        return TR("This is why the broker stopped.");
     case MessageRole::TookDirOffline:
-        return CORE_TEXT("core", "This error took a log directory offline.");
+        return TR("This error took a log directory offline.");
     case MessageRole::EndedEarlierRun:
-        return CORE_TEXT("core", "This error stopped the broker in an earlier run.");
+        return TR("This error stopped the broker in an earlier run.");
     default:
         return nullptr;
     }
@@ -268,7 +266,7 @@ const char* failureSentence(MessageRole role)
 
 Text timesLogged(const LogMatch& match)
 {
-    return {{CORE_TEXT_N("core", "Logged %n times, first on line %1."), "Logged %n time, on line %1."},
+    return {{TR_N("Logged %n times, first on line %1."), "Logged %n time, on line %1."},
             {arg::count(match.firstLine)},
             match.count};
 }
@@ -320,7 +318,7 @@ std::string occurrenceMarkdown(const LogMatch& match, bool alone, const Translat
         if (!pasted) {
             add(sentenceOf(match.last));
         } else if (!isKnown(match)) {
-            add(sentence(CORE_TEXT("core", "%1"), {arg::words(match.last.text)}));
+            add(sentence(TR("%1"), {arg::words(match.last.text)}));
         }
     }
     out += out.empty() ? "" : "\n\n";
@@ -498,20 +496,19 @@ std::string diagnosisMarkdown(const Diagnosis& diagnosis, const CaseFixes& fixes
     std::string state = translate(sentence(kStateTexts.at(static_cast<std::size_t>(diagnosis.state)).sentence));
     if (diagnosis.state == DiagnosisState::Informational &&
         std::ranges::all_of(diagnosis.findings, &Finding::harmless)) {
-        state = translate(
-            sentence(CORE_TEXT("core", "The files explain this log message. It does not indicate corruption.")));
+        state = translate(sentence(TR("The files explain this log message. It does not indicate corruption.")));
     }
     if (diagnosis.state == DiagnosisState::NotChecked && path.empty()) {
         return {};
     }
     if (diagnosis.otherProblems > 0) {
-        state += " " + translate({{CORE_TEXT_N("core", "The check also found %n other problems."),
-                                   "The check also found %n other problem."},
-                                  {},
-                                  diagnosis.otherProblems});
+        state += " " +
+                 translate({{TR_N("The check also found %n other problems."), "The check also found %n other problem."},
+                            {},
+                            diagnosis.otherProblems});
     }
 
-    std::string out = labelled(path.empty() ? translate(sentence(CORE_TEXT("core", "Opened directory"))) : path, state);
+    std::string out = labelled(path.empty() ? translate(sentence(TR("Opened directory"))) : path, state);
     for (const Finding& finding : diagnosis.findings) {
         const std::string where = pathMarkdown(finding.dir, finding.file);
         out += fmt::format("- {}{} {} (`{}`)\n", where == path || where.empty() ? "" : where + ": ",
@@ -561,13 +558,11 @@ std::string matchesMarkdown(std::span<const LogMatch> matches, std::span<const D
             }
         }
         if (match.morePlaces) {
-            out +=
-                translate(sentence(CORE_TEXT("core", "The server log mentions more locations than are listed here."))) +
-                "\n\n";
+            out += translate(sentence(TR("The server log mentions more locations than are listed here."))) + "\n\n";
         }
     }
-    return out + listMarkdown(CORE_TEXT("core", "Errors that Seglens does not recognise"), unknown, translate) +
-           listMarkdown(CORE_TEXT("core", "Also in the server log"), sideNotes, translate);
+    return out + listMarkdown(TR("Errors that Seglens does not recognise"), unknown, translate) +
+           listMarkdown(TR("Also in the server log"), sideNotes, translate);
 }
 
 } // namespace core

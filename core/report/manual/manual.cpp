@@ -193,7 +193,7 @@ void appendPlainLine(std::string& out, std::string_view line)
 
 Manual::Manual(const Translate& translate, bool chinese)
     : chinese_(chinese)
-    , readMore_(translate(sentence(CORE_TEXT("core", "More in the manual:"))) + "\n\n")
+    , readMore_(translate(sentence(TR("More in the manual:"))) + "\n\n")
 {
     for (const ManualPage& page : manualPages()) {
         addPage(page.name, withReference(page.markdown, translate));

@@ -103,9 +103,8 @@ std::string catalogueParagraph(const char* label, const char* source, const Tran
 std::string fieldsMarkdown(std::span<const FieldSpec> fields, const Translate& translate)
 {
     std::string out =
-        fmt::format("| {} | {} | {} |\n|---|---|---|\n", catalogueText(CORE_TEXT("core", "Field"), translate),
-                    catalogueText(CORE_TEXT("core", "Type @ position"), translate),
-                    catalogueText(CORE_TEXT("core", "Meaning"), translate));
+        fmt::format("| {} | {} | {} |\n|---|---|---|\n", catalogueText(TR("Field"), translate),
+                    catalogueText(TR("Type @ position"), translate), catalogueText(TR("Meaning"), translate));
     for (const FieldSpec& field : fields) {
         out += fmt::format("| `{}` | {}{} | {} |\n", field.name, fieldTypeName(field.type),
                            field.at == kAfterPrevious ? "" : fmt::format(" @{}", field.at),
@@ -118,10 +117,10 @@ std::string findingMarkdown(const CheckRow& row, const Translate& translate)
 {
     std::string out = fmt::format("### {}\n\n", row.info.id);
     out += catalogueParagraph(row.info.title, row.info.meaning, translate);
-    out += catalogueParagraph(CORE_TEXT("core", "Likely cause"), row.text.cause, translate);
-    out += catalogueParagraph(CORE_TEXT("core", "What the broker does"), row.text.inService, translate);
-    out += catalogueParagraph(CORE_TEXT("core", "Usual fix"), row.text.fix.how, translate);
-    out += catalogueParagraph(CORE_TEXT("core", "Cost of the fix"), row.text.fix.loses, translate);
+    out += catalogueParagraph(TR("Likely cause"), row.text.cause, translate);
+    out += catalogueParagraph(TR("What the broker does"), row.text.inService, translate);
+    out += catalogueParagraph(TR("Usual fix"), row.text.fix.how, translate);
+    out += catalogueParagraph(TR("Cost of the fix"), row.text.fix.loses, translate);
     return out;
 }
 
@@ -270,8 +269,8 @@ std::string labelled(std::string_view label, std::string_view markdown)
 std::string messageMarkdown(const LogMessage& message, const Text& fix, const Translate& translate)
 {
     return catalogueText(message.meaning, translate) + "\n\n" +
-           labelled(catalogueText(CORE_TEXT("core", "Kafka versions"), translate), message.versions) +
-           labelled(catalogueText(CORE_TEXT("core", "Fix"), translate), markdownEscaped(translate(fix)));
+           labelled(catalogueText(TR("Kafka versions"), translate), message.versions) +
+           labelled(catalogueText(TR("Fix"), translate), markdownEscaped(translate(fix)));
 }
 
 std::string withReference(std::string_view markdown, const Translate& translate)

@@ -68,13 +68,12 @@ Result<std::vector<EffectiveSetting>> lookUpSettings(const std::vector<std::stri
 Text sentenceOf(const EffectiveSetting& setting)
 {
     if (!setting.value) {
-        return sentence(CORE_TEXT("core", "%1: no value found in these files. The default applies unless it is set "
-                                          "elsewhere, such as in server.properties."),
+        return sentence(TR("%1: no value found in these files. The default applies unless it is set "
+                           "elsewhere, such as in server.properties."),
                         {arg::path(setting.topic)});
     }
-    return sentence(CORE_TEXT("core", "%1: %2=%3 (%4)"),
-                    {arg::path(setting.topic), arg::name(setting.name), arg::path(*setting.value),
-                     arg::text(sourceText(setting.source))});
+    return sentence(TR("%1: %2=%3 (%4)"), {arg::path(setting.topic), arg::name(setting.name), arg::path(*setting.value),
+                                           arg::text(sourceText(setting.source))});
 }
 
 } // namespace core

@@ -58,10 +58,10 @@ struct RecordsInState {
     bool isUndecodable = false;
 };
 constexpr auto kRecordsInState = std::to_array<RecordsInState>({
-    {OffsetState::Readable, {CORE_TEXT_N("core", "%n intact records"), "%n intact record"}},
-    {OffsetState::Readable, {CORE_TEXT_N("core", "%n undecodable records"), "%n undecodable record"}, true},
-    {OffsetState::Corrupt, {CORE_TEXT_N("core", "%n corrupt records"), "%n corrupt record"}},
-    {OffsetState::Missing, {CORE_TEXT_N("core", "%n missing records"), "%n missing record"}},
+    {OffsetState::Readable, {TR_N("%n intact records"), "%n intact record"}},
+    {OffsetState::Readable, {TR_N("%n undecodable records"), "%n undecodable record"}, true},
+    {OffsetState::Corrupt, {TR_N("%n corrupt records"), "%n corrupt record"}},
+    {OffsetState::Missing, {TR_N("%n missing records"), "%n missing record"}},
 });
 
 } // namespace
@@ -88,7 +88,7 @@ Text recordsOrOffsetsPhrase(RecordCount count)
     if (count.onlyRecords) {
         return recordsPhrase(count);
     }
-    return Text{{CORE_TEXT_N("core", "the records at %n offsets"), "the record at %n offset"}, {}, count.offsets};
+    return Text{{TR_N("the records at %n offsets"), "the record at %n offset"}, {}, count.offsets};
 }
 
 Text atMostUnlessExact(Text phrase, RecordCount count)
@@ -96,7 +96,7 @@ Text atMostUnlessExact(Text phrase, RecordCount count)
     if (count.onlyRecords) {
         return phrase;
     }
-    return sentence(CORE_TEXT("core", "at most %1"), {arg::text(std::move(phrase))});
+    return sentence(TR("at most %1"), {arg::text(std::move(phrase))});
 }
 
 Text recordsByStatePhrase(std::span<const DamagedRecords> ranges)
@@ -129,13 +129,12 @@ Text acceptedLossSentence(std::span<const DamagedRecords> lost)
     const std::vector<DamagedRecords> discarded = exceptMissing(lost);
     const std::vector<DamagedRecords> missing = onlyMissing(lost);
     if (missing.empty()) {
-        return sentence(CORE_TEXT("core", "The repair discarded %1."), {arg::text(recordsByStatePhrase(discarded))});
+        return sentence(TR("The repair discarded %1."), {arg::text(recordsByStatePhrase(discarded))});
     }
     if (discarded.empty()) {
-        return sentence(CORE_TEXT("core", "The repair accepted the loss of %1."),
-                        {arg::text(recordsByStatePhrase(missing))});
+        return sentence(TR("The repair accepted the loss of %1."), {arg::text(recordsByStatePhrase(missing))});
     }
-    return sentence(CORE_TEXT("core", "The repair discarded %1, and accepted the loss of %2."),
+    return sentence(TR("The repair discarded %1, and accepted the loss of %2."),
                     {arg::text(recordsByStatePhrase(discarded)), arg::text(recordsByStatePhrase(missing))});
 }
 
@@ -146,15 +145,14 @@ Text timeSpanPhrase(const DamagedRecords& range)
 
     if (from && to) {
         const bool onSameDay = from->date == to->date;
-        return sentence(onSameDay ? CORE_TEXT("core", "%1 between %2 and %4 UTC")
-                                  : CORE_TEXT("core", "between %1 %2 and %3 %4 UTC"),
+        return sentence(onSameDay ? TR("%1 between %2 and %4 UTC") : TR("between %1 %2 and %3 %4 UTC"),
                         {from->date, from->minute, to->date, to->minute});
     }
     if (from) {
-        return sentence(CORE_TEXT("core", "after %1 %2 UTC"), {from->date, from->minute});
+        return sentence(TR("after %1 %2 UTC"), {from->date, from->minute});
     }
     if (to) {
-        return sentence(CORE_TEXT("core", "before %1 %2 UTC"), {to->date, to->minute});
+        return sentence(TR("before %1 %2 UTC"), {to->date, to->minute});
     }
     return {};
 }
@@ -166,8 +164,7 @@ Text writtenPhrase(const DamagedRecords& range)
         return {};
     }
 
-    return sentence(onlyDateOf(range) ? CORE_TEXT("core", "written on %1") : CORE_TEXT("core", "written %1"),
-                    {arg::text(times)});
+    return sentence(onlyDateOf(range) ? TR("written on %1") : TR("written %1"), {arg::text(times)});
 }
 
 Text furtherTimeSpanPhrase(const DamagedRecords& range, const DamagedRecords& previous)
@@ -175,9 +172,8 @@ Text furtherTimeSpanPhrase(const DamagedRecords& range, const DamagedRecords& pr
     if (!onlyDateOf(range) || onlyDateOf(range) != onlyDateOf(previous)) {
         return timeSpanPhrase(range);
     }
-    return sentence(CORE_TEXT("core", "between %1 and %2 UTC"),
-                    {dateAndMinuteOf(range.writtenAfter, Rounding::Down)->minute,
-                     dateAndMinuteOf(range.writtenBefore, Rounding::Up)->minute});
+    return sentence(TR("between %1 and %2 UTC"), {dateAndMinuteOf(range.writtenAfter, Rounding::Down)->minute,
+                                                  dateAndMinuteOf(range.writtenBefore, Rounding::Up)->minute});
 }
 
 } // namespace core

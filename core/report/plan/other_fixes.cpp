@@ -43,19 +43,19 @@ const char* wordsForFilesOf(FileKind kind)
 {
     switch (kind) {
     case FileKind::Log:
-        return CORE_TEXT("core", "the log segments");
+        return TR("the log segments");
     case FileKind::OffsetIndex:
     case FileKind::TimeIndex:
     case FileKind::TxnIndex:
-        return CORE_TEXT("core", "the indexes");
+        return TR("the indexes");
     case FileKind::ProducerSnapshot:
-        return CORE_TEXT("core", "the producer snapshots");
+        return TR("the producer snapshots");
     case FileKind::LeaderEpochCheckpoint:
     case FileKind::RecoveryPointCheckpoint:
     case FileKind::LogStartCheckpoint:
     case FileKind::ReplicationCheckpoint:
     case FileKind::CleanerCheckpoint:
-        return CORE_TEXT("core", "the checkpoints");
+        return TR("the checkpoints");
     default:
         return nullptr;
     }
@@ -69,7 +69,7 @@ Text kindsOfFilesPhrase(std::span<const PlanStep* const> steps)
         const FileName name = parseFileName(step->file);
         const char* const words = name.state == FileState::Live ? wordsForFilesOf(name.kind) : nullptr;
         if (words == nullptr) {
-            return sentence(CORE_TEXT("core", "the files"));
+            return sentence(TR("the files"));
         }
         if (std::ranges::count(kinds, sentence(words)) == 0) {
             kinds.push_back(sentence(words));
@@ -90,8 +90,8 @@ Text describeAllFixes(std::span<const PlanStep* const> steps)
     }
 
     // The root of the log dir has the empty name, and contains the other dirs.
-    const Text place = dirs.contains("") ? sentence(CORE_TEXT("core", "the log directory")) : partitionDirsPhrase(dirs);
-    return sentence(CORE_TEXT("core", "Repair %1 of %2."), {arg::text(kindsOfFilesPhrase(steps)), arg::text(place)});
+    const Text place = dirs.contains("") ? sentence(TR("the log directory")) : partitionDirsPhrase(dirs);
+    return sentence(TR("Repair %1 of %2."), {arg::text(kindsOfFilesPhrase(steps)), arg::text(place)});
 }
 
 std::set<std::string> partitionsLeftToTieredStorage(const PlanSummary& summary)

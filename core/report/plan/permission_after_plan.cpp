@@ -18,8 +18,7 @@ Text whyRepairProvesNoStartup(const Case& repaired, bool isPartial)
         return sentence(kOnlyCopyWasRepaired);
     }
     if (isPartial) {
-        return sentence(CORE_TEXT(
-            "core", "This repair was for a part of the files. Run seglens preview on the whole log directory."));
+        return sentence(TR("This repair was for a part of the files. Run seglens preview on the whole log directory."));
     }
     return {};
 }

@@ -20,7 +20,7 @@ namespace {
 Text correctedRecordsPhrase(std::span<const DamagedRecords> ranges)
 {
     const RecordCount count = countOf(ranges);
-    return count.onlyRecords ? recordsPhrase(count) : sentence(CORE_TEXT("core", "unreadable records"));
+    return count.onlyRecords ? recordsPhrase(count) : sentence(TR("unreadable records"));
 }
 
 /// Says what the copies do if their offsets were neither corrupt nor missing in the target, so none is "recovered".
@@ -31,7 +31,7 @@ Text copyActionWithoutRecovery(const PlanSummary& summary)
         return target != nullptr && copy.offsets.from >= target->before.account.end();
     };
     if (std::ranges::all_of(summary.copies, appends)) {
-        return sentence(CORE_TEXT("core", "Append the newer records of another replica, so that the replicas agree."));
+        return sentence(TR("Append the newer records of another replica, so that the replicas agree."));
     }
 
     // With overlapping segments, the replacement may only delete files, although all offsets count as copied.
@@ -40,9 +40,9 @@ Text copyActionWithoutRecovery(const PlanSummary& summary)
         return target != nullptr && target->hadRecordsIn(copy.offsets);
     };
     if (std::ranges::all_of(summary.copies, replaces)) {
-        return sentence(CORE_TEXT("core", "Make the log match another replica by replacing the files that differ."));
+        return sentence(TR("Make the log match another replica by replacing the files that differ."));
     }
-    return sentence(CORE_TEXT("core", "Copy batches from another replica, so that the replicas agree."));
+    return sentence(TR("Copy batches from another replica, so that the replicas agree."));
 }
 
 /// Whether the lines of the copies add up to this number of records. They do not if a log is compacted, if several
@@ -78,12 +78,12 @@ Text copiedRecordsPhrase(const PlanSummary& summary)
     const bool hasCorrupt = copiesRecoverOffsetsIn(summary, OffsetState::Corrupt);
     const bool hasMissing = copiesRecoverOffsetsIn(summary, OffsetState::Missing);
     if (hasCorrupt && !hasMissing) {
-        return sentence(CORE_TEXT("core", "corrupt records"));
+        return sentence(TR("corrupt records"));
     }
     if (hasMissing && !hasCorrupt) {
-        return sentence(CORE_TEXT("core", "missing records"));
+        return sentence(TR("missing records"));
     }
-    return sentence(CORE_TEXT("core", "corrupt or missing records"));
+    return sentence(TR("corrupt or missing records"));
 }
 
 /// Says which records the plan loses. Those that are missing already are counted apart from those that it discards.
@@ -93,19 +93,16 @@ Text lossOfRecordsSentence(const PlanSummary& summary)
     const Text discarded = discardedPhrase(summary);
     const RecordCount missing = countOf(onlyMissing(summary.lost));
     if (missing.offsets == 0) {
-        return discarded.empty() ? Text() : sentence(CORE_TEXT("core", "Discard %1."), {arg::text(discarded)});
+        return discarded.empty() ? Text() : sentence(TR("Discard %1."), {arg::text(discarded)});
     }
 
     const TextArg alreadyMissing = arg::text(atMostUnlessExact(
-        {{CORE_TEXT_N("core", "%n records that are already missing"), "%n record that is already missing"},
-         {},
-         missing.offsets},
+        {{TR_N("%n records that are already missing"), "%n record that is already missing"}, {}, missing.offsets},
         missing));
     if (discarded.empty()) {
-        return sentence(CORE_TEXT("core", "Accept the loss of %1."), {alreadyMissing});
+        return sentence(TR("Accept the loss of %1."), {alreadyMissing});
     }
-    return sentence(CORE_TEXT("core", "Discard %1, and accept the loss of %2."),
-                    {arg::text(discarded), alreadyMissing});
+    return sentence(TR("Discard %1, and accept the loss of %2."), {arg::text(discarded), alreadyMissing});
 }
 
 class ActionWriter {
@@ -142,7 +139,7 @@ private:
         std::vector<DamagedRecords> corrected;
         std::ranges::transform(summary_.corrections, std::back_inserter(corrected), &PlanSummary::Correction::range);
 
-        PlanAction action{.text = sentence(CORE_TEXT("core", "Restore %1 by correcting the files."),
+        PlanAction action{.text = sentence(TR("Restore %1 by correcting the files."),
                                            {arg::text(correctedRecordsPhrase(corrected))})};
         for (const PlanSummary::Correction& correction : listedRows(summary_.corrections, action)) {
             action.lines.push_back(lines_.correctionLine(correction));
@@ -160,8 +157,7 @@ private:
         if (summary_.copied.empty()) {
             action.text = copyActionWithoutRecovery(summary_);
         } else {
-            action.text = sentence(CORE_TEXT("core", "Restore %1 from another replica."),
-                                   {arg::text(copiedRecordsPhrase(summary_))});
+            action.text = sentence(TR("Restore %1 from another replica."), {arg::text(copiedRecordsPhrase(summary_))});
         }
 
         for (const CopiedBatches& batches : listedRows(summary_.copies, action)) {
@@ -175,7 +171,7 @@ private:
         std::vector<Text> lines;
         for (const PlanSummary::Replica& replica : summary_.replicas) {
             if (const OffsetSet offsets = replica.leftToTieredStorage(); !offsets.empty()) {
-                lines.push_back(sentence(CORE_TEXT("core", "The broker then reads %1 of %2 from tiered storage."),
+                lines.push_back(sentence(TR("The broker then reads %1 of %2 from tiered storage."),
                                          {arg::text(offsetsPhrase(offsets)), arg::path(replica.before.name)}));
             }
         }
@@ -183,8 +179,7 @@ private:
             return {};
         }
 
-        PlanAction action{
-            .text = sentence(CORE_TEXT("core", "Make the local log start after the corrupt or missing data."))};
+        PlanAction action{.text = sentence(TR("Make the local log start after the corrupt or missing data."))};
         std::ranges::copy(listedRows(lines, action), std::back_inserter(action.lines));
         return action;
     }
@@ -208,12 +203,12 @@ private:
 
         // The plan loses no record, so all of `otherLosses` are bytes that hold no complete batch.
         if (summary_.otherLosses.empty()) {
-            action.text = sentence(CORE_TEXT("core", "Accept that the outcome of a transaction can change."));
+            action.text = sentence(TR("Accept that the outcome of a transaction can change."));
         } else if (summary_.otherLosses.size() > 1) {
-            action.text = sentence(CORE_TEXT("core", "Discard the bytes that hold no complete batch."));
+            action.text = sentence(TR("Discard the bytes that hold no complete batch."));
         } else {
             const LostRange& lost = summary_.otherLosses.front();
-            action.text = {{CORE_TEXT_N("core", "Discard %n bytes of %1 that hold no complete batch."),
+            action.text = {{TR_N("Discard %n bytes of %1 that hold no complete batch."),
                             "Discard %n byte of %1 that holds no complete batch."},
                            {arg::path(lost.dir)},
                            static_cast<std::int64_t>(lost.bytes)};

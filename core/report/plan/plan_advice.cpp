@@ -35,7 +35,7 @@ struct WantedPartitions {
         if (names.size() <= kMostNames) {
             return partitionDirsPhrase(names);
         }
-        return {{CORE_TEXT_N("core", "%n partitions"), "%n partition"}, {}, std::ssize(names)};
+        return {{TR_N("%n partitions"), "%n partition"}, {}, std::ssize(names)};
     }
 };
 
@@ -124,22 +124,22 @@ private:
 
     void addWhatCanBeCorrected()
     {
-        addRanges(summary_.hasFlippedBit ? CORE_TEXT("core", "Add --restore-bits to restore %1 without any loss:")
-                                         : CORE_TEXT("core", "Run seglens repair --lossless to restore %1:"),
+        addRanges(summary_.hasFlippedBit ? TR("Add --restore-bits to restore %1 without any loss:")
+                                         : TR("Run seglens repair --lossless to restore %1:"),
                   remainder_.correctable);
     }
 
     void addWhatIsNotCopied(const std::vector<DamagedRecords>& ranges)
     {
-        addRanges(CORE_TEXT("core", "This plan does not restore %1 that another replica or tiered storage has. Run "
-                                    "seglens check afterwards for the next steps."),
+        addRanges(TR("This plan does not restore %1 that another replica or tiered storage has. Run "
+                     "seglens check afterwards for the next steps."),
                   ranges);
     }
 
     void addWhatIsHeldBack(const std::vector<DamagedRecords>& ranges)
     {
-        addRanges(CORE_TEXT("core", "The plan also skips %1 that another replica has. Copying is only possible once "
-                                    "the corrupt records above are restored or discarded."),
+        addRanges(TR("The plan also skips %1 that another replica has. Copying is only possible once "
+                     "the corrupt records above are restored or discarded."),
                   ranges);
     }
 
@@ -147,9 +147,8 @@ private:
     {
         // The accounts do not cover the replicas of --replica. One of those can have some of these records and still
         // stay unused, because a restore is refused as a whole.
-        addRanges(options_.hasCopies
-                      ? CORE_TEXT("core", "This plan does not restore %1:")
-                      : CORE_TEXT("core", "This plan cannot restore %1, because no intact copy was found:"),
+        addRanges(options_.hasCopies ? TR("This plan does not restore %1:")
+                                     : TR("This plan cannot restore %1, because no intact copy was found:"),
                   remainder_.withoutCopy, /*isWarning=*/true);
         if (const Text unproven = remainder_.unprovenSentence(); !unproven.empty()) {
             advice_.push_back({.text = unproven});
@@ -172,20 +171,20 @@ private:
             return;
         }
         const Text situation =
-            sentence(options_.hasCopies ? CORE_TEXT("core", "The plan does not restore these records of %1 from the "
-                                                            "replicas that you passed. Another replica may have them.")
-                                        : CORE_TEXT("core", "Another replica may have these records of %1."),
+            sentence(options_.hasCopies ? TR("The plan does not restore these records of %1 from the "
+                                             "replicas that you passed. Another replica may have them.")
+                                        : TR("Another replica may have these records of %1."),
                      {arg::text(fromReplica_.phrase())});
 
         const std::string& first = *fromReplica_.names.begin();
         const bool isOne = fromReplica_.names.size() == 1;
-        const Text what = sentence(isOne ? CORE_TEXT("core", "the partition") : CORE_TEXT("core", "each partition"));
-        const Text source = isOne ? remainder_.otherBrokersOf(first) : sentence(CORE_TEXT("core", "another broker"));
-        const Text action = sentence(
-            fromReplica_.planAcceptsLoss
-                ? CORE_TEXT("core", "Before you run this plan, copy %1 from %2, and try the copy with --replica.")
-                : CORE_TEXT("core", "Copy %1 from %2, and pass the copy with --replica."),
-            {arg::text(what), arg::text(source)});
+        const Text what = sentence(isOne ? TR("the partition") : TR("each partition"));
+        const Text source = isOne ? remainder_.otherBrokersOf(first) : sentence(TR("another broker"));
+        const Text action =
+            sentence(fromReplica_.planAcceptsLoss
+                         ? TR("Before you run this plan, copy %1 from %2, and try the copy with --replica.")
+                         : TR("Copy %1 from %2, and pass the copy with --replica."),
+                     {arg::text(what), arg::text(source)});
 
         std::vector<std::string> commands;
         if (std::string fetch = remainder_.fetchCommand(first); !fetch.empty()) {
@@ -199,12 +198,11 @@ private:
         if (fromBackup_.names.empty()) {
             return;
         }
-        const Text situation = sentence(CORE_TEXT("core", "No broker has these records of %1, but a backup may."),
-                                        {arg::text(fromBackup_.phrase())});
-        const Text action =
-            sentence(fromBackup_.planAcceptsLoss
-                         ? CORE_TEXT("core", "Before you run this plan, look for one, and try it with --replica.")
-                         : CORE_TEXT("core", "If you have one, pass it with --replica."));
+        const Text situation =
+            sentence(TR("No broker has these records of %1, but a backup may."), {arg::text(fromBackup_.phrase())});
+        const Text action = sentence(fromBackup_.planAcceptsLoss
+                                         ? TR("Before you run this plan, look for one, and try it with --replica.")
+                                         : TR("If you have one, pass it with --replica."));
         addHowToUseASource(followedBy(situation, action), /*commands=*/{}, "BACKUP");
     }
 
@@ -213,10 +211,10 @@ private:
     {
         Text introduction;
         if (summary_.hasSeveralBrokers) { // --replica takes only one broker as its target
-            introduction = sentence(CORE_TEXT("core", "Repair one broker at a time:"));
+            introduction = sentence(TR("Repair one broker at a time:"));
             commands.push_back("seglens repair LOG-DIR --replica " + placeholder);
         } else if (!commands.empty()) {
-            introduction = sentence(CORE_TEXT("core", "For example:"));
+            introduction = sentence(TR("For example:"));
         }
         advice_.push_back({.text = followedBy(text, introduction), .commands = std::move(commands)});
     }
@@ -233,12 +231,11 @@ private:
 
         const bool allAreCorrupt = std::ranges::all_of(
             ranges, [](const DamagedRecords& range) { return range.state == OffsetState::Corrupt; });
-        const Text action = sentence(allAreCorrupt ? CORE_TEXT("core", "discard the records with --accept-loss")
-                                                   : CORE_TEXT("core", "accept the loss with --accept-loss"));
-        const Text alternative =
-            sentence(fromReplica_.names.empty() ? CORE_TEXT("core", "If there is no backup, %1.")
-                                                : CORE_TEXT("core", "If no replica or backup helps, %1."),
-                     {arg::text(action)});
+        const Text action = sentence(allAreCorrupt ? TR("discard the records with --accept-loss")
+                                                   : TR("accept the loss with --accept-loss"));
+        const Text alternative = sentence(fromReplica_.names.empty() ? TR("If there is no backup, %1.")
+                                                                     : TR("If no replica or backup helps, %1."),
+                                          {arg::text(action)});
 
         PlanAdvice& last = advice_.back();
         if (last.commands.empty()) {
@@ -255,18 +252,16 @@ private:
         }
         for (const std::string& partition : summary_.stillRepeating) {
             advice_.push_back(
-                {.text =
-                     sentence(CORE_TEXT("core", "After this plan, %1 still has batches that repeat earlier offsets."),
-                              {arg::path(partition)}),
+                {.text = sentence(TR("After this plan, %1 still has batches that repeat earlier offsets."),
+                                  {arg::path(partition)}),
                  .isWarning = true});
         }
 
         // The offset summary cannot count records whose offsets occur twice. Only the salvage does.
         if (!options_.acceptsLoss) {
             advice_.push_back(
-                {.text = sentence(
-                     CORE_TEXT("core", "--accept-loss discards the batches with repeated offsets and keeps the batches "
-                                       "after them. Add --dry-run to see how many records would be discarded."))});
+                {.text = sentence(TR("--accept-loss discards the batches with repeated offsets and keeps the batches "
+                                     "after them. Add --dry-run to see how many records would be discarded."))});
         }
     }
 

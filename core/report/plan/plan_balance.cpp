@@ -153,11 +153,9 @@ private:
         const AffectedEntry* const entry = listed != nullptr ? listed->at(last) : nullptr;
         const TextArgs args{arg::offset(span.from.value), arg::offset(last.value), arg::path(partition)};
         if (entry != nullptr && entry->bound == CountBound::AtLeast && entry->offsets.spans().back().to == span.to) {
-            return sentence(CORE_TEXT("core", "offsets %1 to at least %2 of %3"), args);
+            return sentence(TR("offsets %1 to at least %2 of %3"), args);
         }
-        return sentence(span.size() == 1 ? CORE_TEXT("core", "offset %1 of %3")
-                                         : CORE_TEXT("core", "offsets %1 to %2 of %3"),
-                        args);
+        return sentence(span.size() == 1 ? TR("offset %1 of %3") : TR("offsets %1 to %2 of %3"), args);
     }
 
     void wordLost(std::span<const DamagedRecords> lost)
@@ -253,8 +251,7 @@ private:
         std::vector<Text>& proven = balance_.restored.details = lines;
         for (const CopiedBatches& copy : summary_.copies) {
             lines.push_back(lines_.copyLine(copy, /*namesTarget=*/!hasCopies_));
-            proven.push_back(
-                sentencesAsOneText({lines.back(), sentence(CORE_TEXT("core", "Every CRC is valid.")), copy.proof}));
+            proven.push_back(sentencesAsOneText({lines.back(), sentence(TR("Every CRC is valid.")), copy.proof}));
         }
 
         constexpr std::size_t kMostInText = 2;
@@ -303,7 +300,7 @@ private:
                                  std::ranges::none_of(found->second->ranges, &AccountRange::isUnexplained) &&
                                  balance_.otherLosses.empty();
             total.add({.count = records});
-            phrases.push_back(sentence(isWhole ? CORE_TEXT("core", "all %2 in %1") : CORE_TEXT("core", "%2 in %1"),
+            phrases.push_back(sentence(isWhole ? TR("all %2 in %1") : TR("%2 in %1"),
                                        {arg::path(partition), arg::text(recordsPhrase({.offsets = records}))}));
         }
         balance_.kept.records = total;
@@ -324,8 +321,8 @@ private:
         if (ranges.empty()) {
             return {};
         }
-        return sentence(isProven ? CORE_TEXT("core", "After this plan, a replica still lacks %1.")
-                                 : CORE_TEXT("core", "After this plan, a replica still seems to lack %1."),
+        return sentence(isProven ? TR("After this plan, a replica still lacks %1.")
+                                 : TR("After this plan, a replica still seems to lack %1."),
                         {arg::text(recordsPhrase(countOf(ranges)))});
     }
 
@@ -343,7 +340,7 @@ private:
         if (total.count == 0) {
             return {};
         }
-        return sentence(CORE_TEXT("core", "A wrong index still puts %1 at risk."),
+        return sentence(TR("A wrong index still puts %1 at risk."),
                         {arg::text(boundedRecordsPhrase(total.count, total.bound))});
     }
 
@@ -356,8 +353,8 @@ private:
 
         const Text elsewhere = remainder_.elsewhere.empty()
                                    ? Text()
-                                   : sentence(CORE_TEXT("core", "Another replica or tiered storage has %1, but this "
-                                                                "plan does not copy them."),
+                                   : sentence(TR("Another replica or tiered storage has %1, but this "
+                                                 "plan does not copy them."),
                                               {arg::text(recordsPhrase(countOf(remainder_.elsewhere)))});
         balance_.doubt = remainder_.unprovenSentence();
         balance_.remaining.text =
@@ -380,14 +377,14 @@ private:
             balance_.fetchCommand = remainder_.fetchCommand(first);
         }
         if (hasCopies_) {
-            balance_.copyAdvice = sentence(CORE_TEXT("core", "The given replicas do not have all of the records."));
+            balance_.copyAdvice = sentence(TR("The given replicas do not have all of the records."));
         } else if (summary_.unprovenLosses.contains(first)) {
             balance_.copyAdvice = summary_.unprovenLosses.at(first);
         } else if (offsetsByPartition(wanted).size() > 1) {
-            balance_.copyAdvice = sentence(CORE_TEXT("core", "A copy of these partitions may have the lost records."));
+            balance_.copyAdvice = sentence(TR("A copy of these partitions may have the lost records."));
         } else {
-            balance_.copyAdvice = sentence(
-                CORE_TEXT("core", "Another replica or a backup of %1 may have these records."), {arg::path(first)});
+            balance_.copyAdvice =
+                sentence(TR("Another replica or a backup of %1 may have these records."), {arg::path(first)});
         }
     }
 
@@ -432,9 +429,9 @@ Text partitionsWithoutExport(const PlanBalance& balance)
     }
 
     if (partitions.size() > 1) {
-        return sentence(CORE_TEXT("core", "%1 of the partitions have none."), {arg::count(std::ssize(partitions))});
+        return sentence(TR("%1 of the partitions have none."), {arg::count(std::ssize(partitions))});
     }
-    return partitions.empty() ? Text() : sentence(CORE_TEXT("core", "%1 has none."), {arg::path(*partitions.begin())});
+    return partitions.empty() ? Text() : sentence(TR("%1 has none."), {arg::path(*partitions.begin())});
 }
 
 } // namespace core

@@ -32,12 +32,12 @@ const char* damageFormatOf(const DamagedRecords& range)
 {
     const bool isOne = range.offsets.size() == 1;
     if (range.prospect == DamagedRecords::Prospect::GivenUp) {
-        return isOne ? CORE_TEXT("core", "%1 is lost: %2.") : CORE_TEXT("core", "%1 are lost: %2.");
+        return isOne ? TR("%1 is lost: %2.") : TR("%1 are lost: %2.");
     }
     if (range.state == OffsetState::Corrupt) {
-        return isOne ? CORE_TEXT("core", "%1 is corrupt: %2.") : CORE_TEXT("core", "%1 are corrupt: %2.");
+        return isOne ? TR("%1 is corrupt: %2.") : TR("%1 are corrupt: %2.");
     }
-    return isOne ? CORE_TEXT("core", "%1 is missing: %2.") : CORE_TEXT("core", "%1 are missing: %2.");
+    return isOne ? TR("%1 is missing: %2.") : TR("%1 are missing: %2.");
 }
 
 /// Returns "broker 2", or `path` if the node ID is unknown.
@@ -61,18 +61,18 @@ Text amountOfCopy(const CopiedBatches& copy, const PlanSummary::Replica* target)
     if (target == nullptr || !hasRecordAtEachOffset(target->after, copy.offsets)) {
         return sentence("%1", {size});
     }
-    return sentence(CORE_TEXT("core", "%1, %2"), {arg::text(recordsPhrase({.offsets = copy.offsets.size()})), size});
+    return sentence(TR("%1, %2"), {arg::text(recordsPhrase({.offsets = copy.offsets.size()})), size});
 }
 
 Sentence damagedShareFormat(std::int64_t corrupt, std::int64_t missing)
 {
     if (corrupt == 0) {
-        return {CORE_TEXT_N("core", "This includes the %n missing offsets."), "This includes the %n missing offset."};
+        return {TR_N("This includes the %n missing offsets."), "This includes the %n missing offset."};
     }
     if (missing == 0) {
-        return {CORE_TEXT_N("core", "This includes the %n corrupt offsets."), "This includes the %n corrupt offset."};
+        return {TR_N("This includes the %n corrupt offsets."), "This includes the %n corrupt offset."};
     }
-    return {CORE_TEXT_N("core", "This includes the %n corrupt or missing offsets."),
+    return {TR_N("This includes the %n corrupt or missing offsets."),
             "This includes the %n corrupt or missing offset."};
 }
 
@@ -93,7 +93,7 @@ Text damagedShareOfCopy(const CopiedBatches& copy, const PlanSummary::Replica* t
     if (!target->hadRecordsIn(copy.offsets)) {
         return share;
     }
-    return followedBy(share, sentence(CORE_TEXT("core", "The readable records in this range are replaced too.")));
+    return followedBy(share, sentence(TR("The readable records in this range are replaced too.")));
 }
 
 Text describeOtherLoss(const LostRange& lost)
@@ -105,22 +105,22 @@ Text describeOtherLoss(const LostRange& lost)
 
     const KindOfLoss kind = kindOfLoss(lost);
     if (kind == KindOfLoss::OpenEnd) {
-        return sentence(CORE_TEXT("core", "Any records that %1 had from offset %2 on are lost."), {partition, from});
+        return sentence(TR("Any records that %1 had from offset %2 on are lost."), {partition, from});
     }
     if (kind == KindOfLoss::BytesWithoutBatch) {
-        return {{CORE_TEXT_N("core", "%n bytes of %1 are lost near offset %2. They hold no complete batch."),
+        return {{TR_N("%n bytes of %1 are lost near offset %2. They hold no complete batch."),
                  "%n byte of %1 is lost near offset %2. It holds no complete batch."},
                 {partition, from},
                 bytes};
     }
     if (kind == KindOfLoss::RepeatingBatches) {
-        return {{CORE_TEXT_N("core", "%n records of %1 are lost, because their batches (%3 bytes) repeat offsets "
-                                     "before %2."),
+        return {{TR_N("%n records of %1 are lost, because their batches (%3 bytes) repeat offsets "
+                      "before %2."),
                  "%n record of %1 is lost, because its batch (%3 bytes) repeats offsets before %2."},
                 {partition, from, arg::count(bytes)},
                 records};
     }
-    return {{CORE_TEXT_N("core", "%n records of %1 are lost, starting at offset %2. Only this replica has them."),
+    return {{TR_N("%n records of %1 are lost, starting at offset %2. Only this replica has them."),
              "%n record of %1 is lost, at offset %2. Only this replica has it."},
             {partition, from},
             records};
@@ -133,12 +133,11 @@ Text howToExport(const PlanSummary::ReadableLoss& readable)
                     shellPath(readable.path), readable.offsets.from.value, readable.offsets.to.value - 1);
     if (readable.records == 0) {
         return sentence(
-            CORE_TEXT("core",
-                      "Some of the corrupt records may still be readable. To keep them, first save the output of: %1"),
+            TR("Some of the corrupt records may still be readable. To keep them, first save the output of: %1"),
             {arg::words(command)});
     }
-    return {{CORE_TEXT_N("core", "%n of the corrupt records are still readable, but unverified. To keep them, first "
-                                 "save the output of: %1"),
+    return {{TR_N("%n of the corrupt records are still readable, but unverified. To keep them, first "
+                  "save the output of: %1"),
              "%n of the corrupt records is still readable, but unverified. To keep it, first save the output of: %1"},
             {arg::words(command)},
             readable.records};
@@ -157,7 +156,7 @@ Text unlistedRangesSentence(std::size_t ranges)
     if (ranges == 0) {
         return {};
     }
-    return {{CORE_TEXT_N("core", "%n more ranges are not listed."), "%n more range is not listed."},
+    return {{TR_N("%n more ranges are not listed."), "%n more range is not listed."},
             {},
             static_cast<std::int64_t>(ranges)};
 }
@@ -173,8 +172,7 @@ Text PlanLines::offsetsOf(const std::string& partition, OffsetSpan offsets) cons
     if (!namesPartitions_) {
         return offsetsPhrase(OffsetSet({offsets}));
     }
-    return sentence(offsets.size() == 1 ? CORE_TEXT("core", "offset %1 of %3")
-                                        : CORE_TEXT("core", "offsets %1 to %2 of %3"),
+    return sentence(offsets.size() == 1 ? TR("offset %1 of %3") : TR("offsets %1 to %2 of %3"),
                     {arg::offset(offsets.from.value), arg::offset(offsets.to.value - 1), arg::path(partition)});
 }
 
@@ -183,16 +181,15 @@ Text PlanLines::subjectOf(const DamagedRecords& range) const
 {
     // Only `scattered` of the range's offsets are meant, in too many places to list.
     if (range.scattered > 0) {
-        return sentence(CORE_TEXT("core", "Some of %1"), {arg::text(offsetsOf(range.partition, range.offsets))});
+        return sentence(TR("Some of %1"), {arg::text(offsetsOf(range.partition, range.offsets))});
     }
 
     const TextArgs args{arg::offset(range.offsets.from.value), arg::offset(range.offsets.to.value - 1),
                         arg::path(range.partition)};
     if (range.offsets.size() == 1) {
-        return sentence(namesPartitions_ ? CORE_TEXT("core", "Offset %1 of %3") : CORE_TEXT("core", "Offset %1"), args);
+        return sentence(namesPartitions_ ? TR("Offset %1 of %3") : TR("Offset %1"), args);
     }
-    return sentence(
-        namesPartitions_ ? CORE_TEXT("core", "Offsets %1 to %2 of %3") : CORE_TEXT("core", "Offsets %1 to %2"), args);
+    return sentence(namesPartitions_ ? TR("Offsets %1 to %2 of %3") : TR("Offsets %1 to %2"), args);
 }
 
 Text PlanLines::damageLine(const DamagedRecords& range) const
@@ -201,7 +198,7 @@ Text PlanLines::damageLine(const DamagedRecords& range) const
     const bool isLost = range.prospect == DamagedRecords::Prospect::GivenUp;
     Text records = isLost ? recordsByStatePhrase({&range, 1}) : recordsPhrase(countOf({&range, 1}));
     if (const Text written = writtenPhrase(range); !written.empty()) {
-        records = sentence(CORE_TEXT("core", "%1, %2"), {arg::text(records), arg::text(written)});
+        records = sentence(TR("%1, %2"), {arg::text(records), arg::text(written)});
     }
     return sentence(damageFormatOf(range), {arg::text(subjectOf(range)), arg::text(records)});
 }
@@ -209,22 +206,20 @@ Text PlanLines::damageLine(const DamagedRecords& range) const
 Text PlanLines::correctionLine(const PlanSummary::Correction& correction) const
 {
     if (!correction.how.empty()) {
-        return sentence(CORE_TEXT("core", "%1: %2"),
-                        {arg::text(subjectOf(correction.range)), arg::text(correction.how)});
+        return sentence(TR("%1: %2"), {arg::text(subjectOf(correction.range)), arg::text(correction.how)});
     }
-    return sentence(correction.range.offsets.size() == 1 ? CORE_TEXT("core", "%1 becomes readable.")
-                                                         : CORE_TEXT("core", "%1 become readable."),
+    return sentence(correction.range.offsets.size() == 1 ? TR("%1 becomes readable.") : TR("%1 become readable."),
                     {arg::text(subjectOf(correction.range))});
 }
 
 Text PlanLines::copyLine(const CopiedBatches& copy, bool namesTarget) const
 {
     const PlanSummary::Replica* const target = summary_.targetOf(copy);
-    const Text action = sentence(
-        namesTarget ? CORE_TEXT("core", "Copy %1 from %3 to %4 (%2).") : CORE_TEXT("core", "Copy %1 from %3 (%2)."),
-        {arg::text(offsetsOf(copy.partition, copy.offsets)), arg::text(amountOfCopy(copy, target)),
-         arg::text(brokerInSentence(copy.sourceNode, copy.source)),
-         arg::text(brokerInSentence(copy.targetNode, copy.target))});
+    const Text action =
+        sentence(namesTarget ? TR("Copy %1 from %3 to %4 (%2).") : TR("Copy %1 from %3 (%2)."),
+                 {arg::text(offsetsOf(copy.partition, copy.offsets)), arg::text(amountOfCopy(copy, target)),
+                  arg::text(brokerInSentence(copy.sourceNode, copy.source)),
+                  arg::text(brokerInSentence(copy.targetNode, copy.target))});
     return followedBy(action, damagedShareOfCopy(copy, target));
 }
 
@@ -244,7 +239,7 @@ std::vector<Text> PlanLines::otherLossLines() const
         // The last repeating batch can reach beyond the earlier offsets. Later checks show that gap, and not the rest.
         if (kindOfLoss(lost) == KindOfLoss::RepeatingBatches && lost.from < lost.to) {
             lines.push_back(
-                sentence(CORE_TEXT("core", "These batches also hold %1 of %2, so the log will have a gap there."),
+                sentence(TR("These batches also hold %1 of %2, so the log will have a gap there."),
                          {arg::text(offsetsPhrase(OffsetSet({{lost.from, lost.to}}))), arg::path(lost.dir)}));
         }
     }
@@ -264,16 +259,16 @@ Text discardedPhrase(const PlanSummary& summary)
         repeated += std::min(records, INT64_MAX - repeated);
     }
     if (repeated > 0) {
-        kinds.push_back({{CORE_TEXT_N("core", "%n records in batches that repeat earlier offsets"),
+        kinds.push_back({{TR_N("%n records in batches that repeat earlier offsets"),
                           "%n record in a batch that repeats an earlier offset"},
                          {},
                          repeated});
     }
     if (summary.replacedRecords > 0) {
-        kinds.push_back({{CORE_TEXT_N("core", "%n records that the other replicas do not have"),
-                          "%n record that the other replicas do not have"},
-                         {},
-                         summary.replacedRecords});
+        kinds.push_back(
+            {{TR_N("%n records that the other replicas do not have"), "%n record that the other replicas do not have"},
+             {},
+             summary.replacedRecords});
     }
     return kinds.empty() ? Text() : listPhrase(kinds);
 }

@@ -22,7 +22,7 @@ namespace {
 Text brokerOrPathOf(const SurveyedPartition& surveyed, std::size_t replica)
 {
     if (const std::optional<std::int32_t> node = surveyed.partition.replicas[replica].node) {
-        return sentence(CORE_TEXT("core", "Broker %1"), {arg::number(*node)});
+        return sentence(TR("Broker %1"), {arg::number(*node)});
     }
     return sentence("%1", {arg::path(surveyed.files[replica].shown)});
 }

@@ -56,7 +56,7 @@ Text PlanRemainder::otherBrokersOf(const std::string& partition) const
 {
     const auto unseen = summary_.unseenBrokers.find(partition);
     const bool knowsBrokers = unseen != summary_.unseenBrokers.end() && !unseen->second.empty();
-    return knowsBrokers ? nodesPhrase(unseen->second) : sentence(CORE_TEXT("core", "another broker"));
+    return knowsBrokers ? nodesPhrase(unseen->second) : sentence(TR("another broker"));
 }
 
 std::string PlanRemainder::fetchCommand(const std::string& partition) const
@@ -80,7 +80,7 @@ RangeTable PlanRemainder::tableOf(std::span<const DamagedRecords> ranges, std::s
 
     // The rest is counted in offsets and not in rows, so that the table adds up to the total above it.
     if (listed < ranges.size()) {
-        table.unlisted = {{CORE_TEXT_N("core", "%n more offsets are not listed."), "%n more offset is not listed."},
+        table.unlisted = {{TR_N("%n more offsets are not listed."), "%n more offset is not listed."},
                           {},
                           countOf(ranges.subspan(listed)).offsets};
     }
@@ -95,9 +95,8 @@ Text PlanRemainder::stillCorruptSentence() const
     if (corrupt == summary_.remaining.end() || corrupt->prospect == DamagedRecords::Prospect::Elsewhere) {
         return {};
     }
-    const char* const format = lines_.namesPartitions()
-                                   ? CORE_TEXT("core", "After this plan, %2 is still corrupt at offset %1.")
-                                   : CORE_TEXT("core", "After this plan, the log is still corrupt at offset %1.");
+    const char* const format = lines_.namesPartitions() ? TR("After this plan, %2 is still corrupt at offset %1.")
+                                                        : TR("After this plan, the log is still corrupt at offset %1.");
     return sentence(format, {arg::offset(corrupt->offsets.from.value), arg::path(corrupt->partition)});
 }
 
@@ -107,7 +106,7 @@ Text PlanRemainder::unprovenSentence() const
     if (unproven.empty()) {
         return {};
     }
-    return sentence(CORE_TEXT("core", "The files suggest the loss of %1, but do not prove it."),
+    return sentence(TR("The files suggest the loss of %1, but do not prove it."),
                     {arg::text(recordsPhrase(countOf(unproven)))});
 }
 

@@ -79,8 +79,7 @@ std::vector<Text> forcedRecoveryWarningsOf(std::span<const RepairPlan> plans)
                 continue;
             }
             // The warning names only the partition, of which each log dir can have a replica.
-            const Text withLogDir =
-                sentence(CORE_TEXT("core", "%1: %2"), {arg::path(plan.rootPath), arg::text(omission.why)});
+            const Text withLogDir = sentence(TR("%1: %2"), {arg::path(plan.rootPath), arg::text(omission.why)});
             warnings.push_back(plans.size() > 1 ? withLogDir : omission.why);
         }
     }
@@ -114,7 +113,7 @@ Text remainingRiskSentence(const PlanSummary& summary)
         }
     }
     return total.count == 0 ? Text()
-                            : sentence(CORE_TEXT("core", "After this plan, a wrong index still puts %1 at risk."),
+                            : sentence(TR("After this plan, a wrong index still puts %1 at risk."),
                                        {arg::text(boundedRecordsPhrase(total.count, total.bound))});
 }
 
@@ -125,8 +124,8 @@ Text startupLossSentence(const PlanSummary& summary)
     }
     const FigureSum loss = sumOfFigure(summary.lossWithoutRepair, LossFigure::Discarded);
     return sentenceAboutFigure(isDiscardCertain(loss)
-                                   ? CORE_TEXT("core", "As the files are now, the next startup discards %1 of %2.")
-                                   : CORE_TEXT("core", "As the files are now, the next startup can discard %1 of %2."),
+                                   ? TR("As the files are now, the next startup discards %1 of %2.")
+                                   : TR("As the files are now, the next startup can discard %1 of %2."),
                                loss);
 }
 
@@ -137,37 +136,35 @@ Text startupLossOutcomeSentence(const PlanSummary& summary)
         return {};
     }
     if (!summary.lossAfterRepair) {
-        return sentence(CORE_TEXT("core", "That danger may remain after this plan, so check again before you start."));
+        return sentence(TR("That danger may remain after this plan, so check again before you start."));
     }
 
     const FigureSum remaining = sumOfFigure(*summary.lossAfterRepair, LossFigure::Discarded);
     if (remaining.count == before) {
-        return sentence(CORE_TEXT("core", "This plan does not prevent that."));
+        return sentence(TR("This plan does not prevent that."));
     }
     if (remaining.count > 0) {
-        return sentenceAboutFigure(isDiscardCertain(remaining)
-                                       ? CORE_TEXT("core", "After this plan, it still discards %1 of %2.")
-                                       : CORE_TEXT("core", "After this plan, it can still discard %1 of %2."),
+        return sentenceAboutFigure(isDiscardCertain(remaining) ? TR("After this plan, it still discards %1 of %2.")
+                                                               : TR("After this plan, it can still discard %1 of %2."),
                                    remaining);
     }
 
     if (discardedPhrase(summary).empty() && removesEndangeredBytes(summary)) {
-        return sentence(CORE_TEXT("core", "This plan does not save the records in the bytes that it discards."));
+        return sentence(TR("This plan does not save the records in the bytes that it discards."));
     }
 
     // The plan opens with a warning, of a forced log recovery or of the removal of an outdated log. The sentences
     // further down would be read as a promise that nothing else goes.
     if (!summary.forcedRecoveryWarnings.empty()) {
         const bool keepsThem = discardedPhrase(summary).empty();
-        return keepsThem ? sentence(CORE_TEXT("core", "This plan saves those records, but see the warning above."))
-                         : Text();
+        return keepsThem ? sentence(TR("This plan saves those records, but see the warning above.")) : Text();
     }
 
     // The startup may have nothing left to discard only because the plan discards the same records first.
     if (!discardedPhrase(summary).empty()) {
-        return sentence(CORE_TEXT("core", "With this plan, only the records listed below are lost."));
+        return sentence(TR("With this plan, only the records listed below are lost."));
     }
-    return sentence(CORE_TEXT("core", "This plan prevents that."));
+    return sentence(TR("This plan prevents that."));
 }
 
 } // namespace core

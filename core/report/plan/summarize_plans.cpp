@@ -71,12 +71,12 @@ Text describeCorrection(const Finding& finding)
     // the correct one (`right`), and then says more than the finding's fix.
     const Mark mark = finding.places.empty() ? Mark() : markOf(finding, 0);
     if (mark.flippedBit) {
-        return sentence(CORE_TEXT("core", "One flipped bit at position %1 is restored, and the CRC matches again."),
+        return sentence(TR("One flipped bit at position %1 is restored, and the CRC matches again."),
                         {arg::byte(static_cast<std::int64_t>(mark.pos))});
     }
     if (mark.field != nullptr && mark.stored && mark.right) {
         return sentence(
-            CORE_TEXT("core", "The header field %1 is corrected from %2 to %3."),
+            TR("The header field %1 is corrected from %2 to %3."),
             {arg::name(std::string(mark.field->name)), arg::offset(*mark.stored), arg::offset(*mark.right)});
     }
     return isCorrection(finding) ? finding.repair.how : Text();
@@ -103,7 +103,7 @@ Text describeRename(const RepairPlan& plan, const std::string& partition, Offset
         }
         const std::optional<Offset> base = parseFileName(lastName(step.to)).base;
         if (base && offsets.contains(*base)) {
-            return sentence(CORE_TEXT("core", "The records are in %1, which gets the name that the broker expects."),
+            return sentence(TR("The records are in %1, which gets the name that the broker expects."),
                             {arg::path(step.file)});
         }
     }
@@ -314,7 +314,7 @@ private:
             return how;
         }
         if (offsets.size() == 1 && isOffsetOfLostMarker(notes_.problems, replica, offsets.from)) {
-            return sentence(CORE_TEXT("core", "The transaction marker is written again."));
+            return sentence(TR("The transaction marker is written again."));
         }
         const auto plan = planByLogDir_.find(replica.logDir);
         return plan != planByLogDir_.end() ? describeRename(*plan->second, lastName(replica.name), offsets) : Text();

@@ -18,8 +18,7 @@ Text cleanerAside(const SizeOutlook& outlook)
     if (!outlook.isPassKnown || forecast.state == CleanerState::Corrupt || forecast.state == CleanerState::Disabled) {
         return {};
     }
-    return sentence(forecast.isDue() ? CORE_TEXT("core", "compaction is due")
-                                     : CORE_TEXT("core", "the log cleaner is idle"));
+    return sentence(forecast.isDue() ? TR("compaction is due") : TR("the log cleaner is idle"));
 }
 
 SizeLines dirtyRatioLines(const SizeOutlook& outlook)
@@ -39,12 +38,12 @@ SizeLines dirtyRatioLines(const SizeOutlook& outlook)
     const TextArg ratio =
         wholePercentArg(exceeds ? std::ceil(percent - kRoundingError) : std::floor(percent + kRoundingError));
 
-    return {{.text = sentence(exceeds ? CORE_TEXT("core", "The dirty ratio is %1, which exceeds %2.")
-                                      : CORE_TEXT("core", "The dirty ratio is %1. It must exceed %2."),
+    return {{.text = sentence(exceeds ? TR("The dirty ratio is %1, which exceeds %2.")
+                                      : TR("The dirty ratio is %1. It must exceed %2."),
                               {ratio, arg::text(minimum)}),
              .stressed = {ratio}},
             {.style = SizeLine::Style::Remark,
-             .text = sentence(CORE_TEXT("core", "%1 of %2"),
+             .text = sentence(TR("%1 of %2"),
                               {arg::fileSize(range.dirtyBytes), arg::fileSize(range.dirtyBytes + range.cleanBytes)}),
              .aside = sentence("min.cleanable.dirty.ratio"),
              .gauge = SizeLine::Gauge{range.dirtyRatio(), forecast.settings.minDirtyRatio}}};
@@ -55,16 +54,15 @@ SizeLine cleanerPassLine(const SizeOutlook& outlook)
     const CompactionForecast& forecast = *outlook.compaction;
     const SegmentCleaning& total = forecast.total;
     if (bytesFreedByPass(outlook) == 0) {
-        return {.text = sentence(CORE_TEXT("core", "A pass of the log cleaner would free nothing."))};
+        return {.text = sentence(TR("A pass of the log cleaner would free nothing."))};
     }
 
-    const Text removed =
-        total.removedRecords() == total.superseded
-            ? cell::counted({CORE_TEXT_N("core", "%n superseded records"), "%n superseded record"}, total.superseded)
-            : cell::counted({CORE_TEXT_N("core", "%n records"), "%n record"}, total.removedRecords());
+    const Text removed = total.removedRecords() == total.superseded
+                             ? cell::counted({TR_N("%n superseded records"), "%n superseded record"}, total.superseded)
+                             : cell::counted({TR_N("%n records"), "%n record"}, total.removedRecords());
     const TextArg freed = arg::fileSize(bytesFreedByPass(outlook));
-    return {.text = sentence(forecast.isDue() ? CORE_TEXT("core", "The next pass removes %1 and frees %2.")
-                                              : CORE_TEXT("core", "If it ran now, it would remove %1 and free %2."),
+    return {.text = sentence(forecast.isDue() ? TR("The next pass removes %1 and frees %2.")
+                                              : TR("If it ran now, it would remove %1 and free %2."),
                              {arg::text(removed), freed}),
             .stressed = {freed}};
 }
@@ -83,17 +81,16 @@ std::uint64_t bytesFreedByPass(const SizeOutlook& outlook)
 SizeLines compactionLines(const SizeOutlook& outlook)
 {
     using Style = SizeLine::Style;
-    SizeLines lines = {{.style = Style::Title, .text = sentence(CORE_TEXT("core", "Compaction"))}};
+    SizeLines lines = {{.style = Style::Title, .text = sentence(TR("Compaction"))}};
     const CleanupPolicy& policy = outlook.retention.policy;
     if (!policy.compacts) {
-        lines.push_back(
-            {.style = Style::Remark,
-             .text = sentence(policy.known ? CORE_TEXT("core", "This topic is not compacted.")
-                                           : CORE_TEXT("core", "Nothing shows that this topic is compacted."))});
+        lines.push_back({.style = Style::Remark,
+                         .text = sentence(policy.known ? TR("This topic is not compacted.")
+                                                       : TR("Nothing shows that this topic is compacted."))});
         return lines;
     }
     if (outlook.compaction == nullptr) {
-        lines.push_back({.style = Style::Remark, .text = sentence(CORE_TEXT("core", "There is no segment."))});
+        lines.push_back({.style = Style::Remark, .text = sentence(TR("There is no segment."))});
         return lines;
     }
 
@@ -102,7 +99,7 @@ SizeLines compactionLines(const SizeOutlook& outlook)
     if (forecast.range.dirtyBytes > 0) {
         std::ranges::move(dirtyRatioLines(outlook), std::back_inserter(lines));
     } else {
-        lines.push_back({.text = sentence(CORE_TEXT("core", "There is no dirty data that may be cleaned."))});
+        lines.push_back({.text = sentence(TR("There is no dirty data that may be cleaned."))});
     }
 
     const bool isStuck = forecast.state == CleanerState::Disabled || forecast.state == CleanerState::Corrupt;
@@ -131,20 +128,19 @@ std::vector<SheetSpan> compactionSpans(const SizeOutlook& outlook)
     const Offset cleanEnd = std::min(range.firstDirty, range.firstUncleanable);
 
     SheetSpan uncleanable{range.firstUncleanable, outlook.query.logEnd.value_or(range.firstUncleanable),
-                          sentence(CORE_TEXT("core", "active, uncleanable"))};
+                          sentence(TR("active, uncleanable"))};
     if (range.reason == UncleanableReason::OpenTransaction) {
-        uncleanable.label = sentence(CORE_TEXT("core", "uncleanable: open transaction"));
+        uncleanable.label = sentence(TR("uncleanable: open transaction"));
         uncleanable.tone = SheetTone::Degraded;
     } else if (range.reason == UncleanableReason::MinLag) {
-        uncleanable.label = sentence(CORE_TEXT("core", "uncleanable: min.compaction.lag.ms"));
+        uncleanable.label = sentence(TR("uncleanable: min.compaction.lag.ms"));
     }
 
-    std::vector<SheetSpan> spans = {
-        {outlook.partition().segments.front().base, cleanEnd,
-         sentence(CORE_TEXT("core", "cleaned · %1"), {arg::fileSize(range.cleanBytes)}), SheetTone::Ok},
-        {cleanEnd, range.firstUncleanable, sentence(CORE_TEXT("core", "dirty · %1"), {arg::fileSize(range.dirtyBytes)}),
-         SheetTone::Info},
-        uncleanable};
+    std::vector<SheetSpan> spans = {{outlook.partition().segments.front().base, cleanEnd,
+                                     sentence(TR("cleaned · %1"), {arg::fileSize(range.cleanBytes)}), SheetTone::Ok},
+                                    {cleanEnd, range.firstUncleanable,
+                                     sentence(TR("dirty · %1"), {arg::fileSize(range.dirtyBytes)}), SheetTone::Info},
+                                    uncleanable};
     std::erase_if(spans, [](const SheetSpan& span) { return span.to <= span.from; });
     return spans;
 }

@@ -28,22 +28,21 @@ SizeLine codecLine(const SizeProfile& profile)
     const double compressed =
         static_cast<double>(profile.compressedBatchBytes) / static_cast<double>(profile.dataBatchBytes);
     const bool isPartial = profile.isCompressed() && compressed < kNearlyAll;
-    return {.text = sentence(isPartial ? CORE_TEXT("core", "%1, in part") : "%1", {codec}),
+    return {.text = sentence(isPartial ? TR("%1, in part") : "%1", {codec}),
             .stressed = {codec},
-            .label = sentence(CORE_TEXT("core", "Codec"))};
+            .label = sentence(TR("Codec"))};
 }
 
 SizeLine averageLine(const SizeProfile& profile)
 {
     const RecordTally all = profile.records.sum();
     const auto perBatch = static_cast<std::int64_t>((all.records + profile.dataBatches / 2) / profile.dataBatches);
-    SizeLine line{
-        .text = {{CORE_TEXT_N("core", "%1 per record, %n records per batch"), "%1 per record, %n record per batch"},
-                 {arg::fileSize(all.averageBytes())},
-                 perBatch},
-        .label = sentence(CORE_TEXT("core", "Average"))};
+    SizeLine line{.text = {{TR_N("%1 per record, %n records per batch"), "%1 per record, %n record per batch"},
+                           {arg::fileSize(all.averageBytes())},
+                           perBatch},
+                  .label = sentence(TR("Average"))};
     if (profile.parts.indexes > 0) {
-        line.aside = sentence(CORE_TEXT("core", "Indexes add %1"), {arg::fileSize(profile.parts.indexes)});
+        line.aside = sentence(TR("Indexes add %1"), {arg::fileSize(profile.parts.indexes)});
     }
     return line;
 }
@@ -55,16 +54,15 @@ SizeLines contentLines(const SizeAnswer& content)
     using Style = SizeLine::Style;
     const SizeProfile& profile = content.profile;
     if (profile.records.sum().records == 0) {
-        return {{.text = sentence(profile.parts.unreadable > 0
-                                      ? CORE_TEXT("core", "No record could be read.")
-                                      : CORE_TEXT("core", "This partition has no data records."))}};
+        return {{.text = sentence(profile.parts.unreadable > 0 ? TR("No record could be read.")
+                                                               : TR("This partition has no data records."))}};
     }
 
     // This remark stands right below the parts, which can add up to more than the size on disk.
     SizeLines lines;
     if (profile.isCompressed()) {
         lines.push_back({.style = Style::Remark,
-                         .text = sentence(CORE_TEXT("core", "The parts take %1 before compression."),
+                         .text = sentence(TR("The parts take %1 before compression."),
                                           {arg::fileSize(profile.parts.total() - profile.parts.indexes)})});
     }
     const std::size_t lineOfCodec = lines.size();
@@ -74,9 +72,8 @@ SizeLines contentLines(const SizeAnswer& content)
         lines.push_back(
             {.style = Style::Remark,
              .text =
-                 sentence(large->tally.records == 1
-                              ? CORE_TEXT("core", "The large record takes %1, and the others %2 on average.")
-                              : CORE_TEXT("core", "The large records take %1 on average, and the others %2."),
+                 sentence(large->tally.records == 1 ? TR("The large record takes %1, and the others %2 on average.")
+                                                    : TR("The large records take %1 on average, and the others %2."),
                           {arg::fileSize(large->tally.averageBytes()), arg::fileSize(large->others.averageBytes())})});
     }
 
@@ -84,13 +81,13 @@ SizeLines contentLines(const SizeAnswer& content)
     for (const SizeMeasure& measure : content.measures) {
         if (!measure.codec.empty()) {
             SizeLine& codec = lines[lineOfCodec];
-            codec.aside = sentence(CORE_TEXT("core", "%1 would save about %2 % on new records"),
+            codec.aside = sentence(TR("%1 would save about %2 % on new records"),
                                    {arg::name(measure.codec), savedPercentOf(measure)});
             codec.asideStyle = Style::Advice;
             codec.hint = hintOfMeasure(measure);
         } else if (measure.kind != SizeMeasure::Kind::Compaction) {
             lines.push_back({.style = Style::Advice,
-                             .text = sentence(CORE_TEXT("core", "%1 to save about %2 % on new records."),
+                             .text = sentence(TR("%1 to save about %2 % on new records."),
                                               {arg::text(measure.title), savedPercentOf(measure)}),
                              .hint = hintOfMeasure(measure)});
         }

@@ -16,10 +16,10 @@ TextArg roundedWaitArg(std::int64_t ms)
     for (const std::int64_t unitMs : {86'400'000, 3'600'000, 60'000}) {
         if (ms >= 2 * unitMs) {
             const std::int64_t units = std::min((ms - unitMs / 2) / unitMs + 1, INT64_MAX / unitMs);
-            return arg::text(sentence(CORE_TEXT("core", "in %1"), {arg::duration(units * unitMs)}));
+            return arg::text(sentence(TR("in %1"), {arg::duration(units * unitMs)}));
         }
     }
-    return arg::text(sentence(CORE_TEXT("core", "in %1"), {arg::duration(ms)}));
+    return arg::text(sentence(TR("in %1"), {arg::duration(ms)}));
 }
 
 bool isSettingAssumed(const SizeOutlook& outlook, std::string_view name)
@@ -35,28 +35,28 @@ Text limitsAside(const SizeOutlook& outlook)
     if (forecast.limitMs < 0 && forecast.limitBytes < 0) {
         return {};
     }
-    const Text timeLimit = forecast.limitMs >= 0 ? cell::asText(arg::duration(forecast.limitMs))
-                                                 : sentence(CORE_TEXT("core", "no time limit"));
+    const Text timeLimit =
+        forecast.limitMs >= 0 ? cell::asText(arg::duration(forecast.limitMs)) : sentence(TR("no time limit"));
 
     // An absent size limit that is only assumed must not pass for a setting of the topic or the broker.
     Text sizeLimit;
     if (forecast.limitBytes >= 0) {
         sizeLimit = cell::asText(arg::size(forecast.limitBytes));
     } else if (forecast.isLimitAssumed || !isSettingAssumed(outlook, "retention.bytes")) {
-        sizeLimit = sentence(CORE_TEXT("core", "no size limit"));
+        sizeLimit = sentence(TR("no size limit"));
     }
     const Text limits = cell::list({timeLimit, sizeLimit});
 
     const char* origin = "%1";
     if (forecast.isLimitAssumed) {
-        origin = CORE_TEXT("core", "%1 · assumed");
+        origin = TR("%1 · assumed");
     } else if (forecast.tiered) {
-        origin = CORE_TEXT("core", "%1 · on this disk");
+        origin = TR("%1 · on this disk");
     } else if (outlook.origin != LimitOrigin::None) {
         // A value in server.properties is also stored under the topic's name.
         const SettingSource source = outlook.query.sheet.settings.sourceOf("retention.ms");
         const bool isOfTopic = outlook.origin == LimitOrigin::Topic && source != SettingSource::BrokerFile;
-        origin = isOfTopic ? CORE_TEXT("core", "%1 · topic setting") : CORE_TEXT("core", "%1 · broker setting");
+        origin = isOfTopic ? TR("%1 · topic setting") : TR("%1 · broker setting");
     }
     return sentence(origin, {arg::text(limits)});
 }
@@ -64,7 +64,7 @@ Text limitsAside(const SizeOutlook& outlook)
 SizeLine nextCheckLine(const RetentionForecast& forecast)
 {
     const TextArg freed = goingBytesArg(forecast);
-    return {.text = cell::counted({CORE_TEXT_N("core", "The next retention check deletes %n segments. That frees %1."),
+    return {.text = cell::counted({TR_N("The next retention check deletes %n segments. That frees %1."),
                                    "The next retention check deletes %n segment. That frees %1."},
                                   forecast.going, {freed}),
             .stressed = {freed}};
@@ -78,11 +78,11 @@ SizeLine expiryLine(const SizeOutlook& outlook, const NextExpiry& next)
     const TextArg wait = forecast.isLimitAssumed ? arg::text(assumedExpiryText(waitMs)) : roundedWaitArg(waitMs);
     const TextArg freed = arg::fileSize(next.bytes);
 
-    const char* words = CORE_TEXT("core", "Segment %1 expires next, %2. That frees %3.");
+    const char* words = TR("Segment %1 expires next, %2. That frees %3.");
     if (!kept.nextBase) {
-        words = CORE_TEXT("core", "The active segment expires %2, unless it gets newer records. That frees %3.");
+        words = TR("The active segment expires %2, unless it gets newer records. That frees %3.");
     } else if (forecast.tiered) {
-        words = CORE_TEXT("core", "Segment %1 expires next, %2. That frees %3 once it is uploaded.");
+        words = TR("Segment %1 expires next, %2. That frees %3 once it is uploaded.");
     }
     return {.text = sentence(words, {arg::number(kept.segment.value), wait, freed}), .stressed = {wait, freed}};
 }
@@ -100,14 +100,14 @@ Text expiredRecordsText(const SizeOutlook& outlook)
             return {};
         }
         if (count.isComplete) {
-            return cell::counted({CORE_TEXT_N("core", "%n of its %1 records are already older than %2."),
+            return cell::counted({TR_N("%n of its %1 records are already older than %2."),
                                   "%n of its %1 records is already older than %2."},
                                  count.expired, {cell::count(count.records), limit});
         }
     }
     const std::optional<TimestampMs> oldest = (*outlook.query.glances)[forecast.going].firstTimestamp;
     const bool hasExpired = oldest && *oldest < forecast.now && forecast.now - *oldest > forecast.limitMs;
-    return hasExpired ? sentence(CORE_TEXT("core", "Some of its records are already older than %1."), {limit}) : Text{};
+    return hasExpired ? sentence(TR("Some of its records are already older than %1."), {limit}) : Text{};
 }
 
 } // namespace
@@ -168,35 +168,32 @@ SizeLines firstKeptLines(const SizeOutlook& outlook, const MomentWords& moment)
     SizeLines lines;
     if (isHeldByFutureTimestamp(outlook)) {
         lines.push_back({.style = Style::Warning,
-                         .text = sentence(CORE_TEXT("core", "Segment %1 has a timestamp in the future, %2. It cannot "
-                                                            "expire before then."),
+                         .text = sentence(TR("Segment %1 has a timestamp in the future, %2. It cannot "
+                                             "expire before then."),
                                           {name, moment(*kept->age)})});
     } else if (next) {
         lines.push_back(expiryLine(outlook, *next));
     }
     if (growth) {
         const TextArg more = arg::fileSize(*growth);
-        lines.push_back(
-            {.text =
-                 sentence(CORE_TEXT("core", "The size limit deletes segment %1 once the log has grown by another %2."),
-                          {name, more}),
-             .stressed = {more}});
+        lines.push_back({.text = sentence(TR("The size limit deletes segment %1 once the log has grown by another %2."),
+                                          {name, more}),
+                         .stressed = {more}});
     }
     if (kept->rule == RetentionRule::Policy && forecast.policy.compacts && !forecast.policy.deletes) {
-        lines.push_back({.text = sentence(CORE_TEXT("core", "Nothing is deleted by time or size, because "
-                                                            "cleanup.policy does not include delete."))});
+        lines.push_back({.text = sentence(TR("Nothing is deleted by time or size, because "
+                                             "cleanup.policy does not include delete."))});
     } else if (lines.empty()) {
-        lines.push_back({.text = sentence(CORE_TEXT("core", "Segment %1: %2"), {name, arg::text(kept->sentence)})});
+        lines.push_back({.text = sentence(TR("Segment %1: %2"), {name, arg::text(kept->sentence)})});
     }
 
     // Later segments that wait behind an upload are normal in a tiered topic.
     const auto held = std::ranges::count(forecast.segments, RetentionRule::HeldBack, &SegmentFate::rule);
     if (held > 0 && kept->rule != RetentionRule::NotUploaded) {
         lines.push_back({.style = Style::Warning,
-                         .text = cell::counted(
-                             {CORE_TEXT_N("core", "Segment %1 blocks %n later segments that are due for deletion."),
-                              "Segment %1 blocks %n later segment that is due for deletion."},
-                             static_cast<std::uint64_t>(held), {name})});
+                         .text = cell::counted({TR_N("Segment %1 blocks %n later segments that are due for deletion."),
+                                                "Segment %1 blocks %n later segment that is due for deletion."},
+                                               static_cast<std::uint64_t>(held), {name})});
     }
     return lines;
 }
@@ -215,13 +212,12 @@ SizeLine rollLine(const SizeOutlook& outlook, const MomentWords& moment)
         const Text bytes =
             withOrigin(cell::asText(arg::size(settings.segmentBytes)),
                        isSettingAssumed(outlook, "segment.bytes") ? LimitOrigin::Assumed : LimitOrigin::None);
-        line.text = sentence(CORE_TEXT("core", "The active segment rolls at %1, or after %2."),
+        line.text = sentence(TR("The active segment rolls at %1, or after %2."),
                              {arg::text(bytes), arg::text(segmentMsText(settings))});
     } else if (*first + limitMs < outlook.retention.now) {
-        line.text = sentence(CORE_TEXT("core", "The active segment rolls at the next write (segment.ms)."));
+        line.text = sentence(TR("The active segment rolls at the next write (segment.ms)."));
     } else {
-        line.text =
-            sentence(CORE_TEXT("core", "The active segment can roll %1 (segment.ms)."), {moment(*first + limitMs)});
+        line.text = sentence(TR("The active segment can roll %1 (segment.ms)."), {moment(*first + limitMs)});
     }
     return line;
 }
@@ -230,16 +226,15 @@ SizeLines retentionLines(const SizeOutlook& outlook, const MomentWords& moment)
 {
     using Style = SizeLine::Style;
     const RetentionForecast& forecast = outlook.retention;
-    SizeLines lines = {
-        {.style = Style::Title, .text = sentence(CORE_TEXT("core", "Retention")), .aside = limitsAside(outlook)}};
+    SizeLines lines = {{.style = Style::Title, .text = sentence(TR("Retention")), .aside = limitsAside(outlook)}};
     const auto remark = [&lines](const Text& text) { lines.push_back({.style = Style::Remark, .text = text}); };
     if (!outlook.whyUnknown.empty()) {
-        lines.push_back({.style = Style::Warning,
-                         .text = sentence(CORE_TEXT("core", "No forecast: %1."), {arg::clause(outlook.whyUnknown)})});
+        lines.push_back(
+            {.style = Style::Warning, .text = sentence(TR("No forecast: %1."), {arg::clause(outlook.whyUnknown)})});
         return lines;
     }
     if (forecast.bytes == 0) {
-        remark(sentence(CORE_TEXT("core", "There is nothing to delete.")));
+        remark(sentence(TR("There is nothing to delete.")));
         return lines;
     }
 
@@ -248,8 +243,7 @@ SizeLines retentionLines(const SizeOutlook& outlook, const MomentWords& moment)
     }
     std::ranges::move(firstKeptLines(outlook, moment), std::back_inserter(lines));
     if (const Text expired = nextExpiryOf(outlook) ? expiredRecordsText(outlook) : Text{}; !expired.empty()) {
-        remark({{CORE_TEXT_N("core",
-                             "%1 They stay, because a segment is deleted only when its newest record has expired."),
+        remark({{TR_N("%1 They stay, because a segment is deleted only when its newest record has expired."),
                  "%1 It stays, because a segment is deleted only when its newest record has expired."},
                 {arg::text(expired)},
                 expired.count.value().value_or(0)});
@@ -260,11 +254,11 @@ SizeLines retentionLines(const SizeOutlook& outlook, const MomentWords& moment)
         lines.push_back(rollLine(outlook, moment));
     }
     if (forecast.tiered) {
-        remark(sentence(CORE_TEXT("core", "Retention in tiered storage is not predicted.")));
+        remark(sentence(TR("Retention in tiered storage is not predicted.")));
     }
     if (forecast.isLimitAssumed) {
-        remark(sentence(CORE_TEXT("core", "The files do not show retention.ms, so Kafka's default is assumed. Enter "
-                                          "the real value in Topic Settings.")));
+        remark(sentence(TR("The files do not show retention.ms, so Kafka's default is assumed. Enter "
+                           "the real value in Topic Settings.")));
     }
     return lines;
 }

@@ -10,11 +10,10 @@ namespace {
 SheetTable suggestionsTable(const std::vector<SizeMeasure>& measures)
 {
     SheetTable table{"suggestions",
-                     CORE_TEXT("core", "Suggestions"),
-                     {CORE_TEXT("core", "Change"), CORE_TEXT("core", "Saves"), CORE_TEXT("core", "Size afterwards"),
-                      CORE_TEXT("core", "Setting")},
-                     sentence(CORE_TEXT("core", "The savings overlap. Except for compaction, they apply only to new "
-                                                "records."))};
+                     TR("Suggestions"),
+                     {TR("Change"), TR("Saves"), TR("Size afterwards"), TR("Setting")},
+                     sentence(TR("The savings overlap. Except for compaction, they apply only to new "
+                                 "records."))};
     for (const SizeMeasure& measure : measures) {
         SheetRow row{.cells = {measure.title, arg::fileSize(measure.savedBytes()), arg::fileSize(measure.bytesAfter),
                                arg::name(measure.setting)},
@@ -52,7 +51,7 @@ Result<Sheet> segmentsSheet(const SizeOutlook& outlook, std::optional<Offset> of
         sheet.tables.push_back(suggestionsTable(outlook.content->measures));
     }
     if (isTrial) {
-        sheet.answer.insert(sheet.answer.begin(), sentence(CORE_TEXT("core", "These tables show the trial.")));
+        sheet.answer.insert(sheet.answer.begin(), sentence(TR("These tables show the trial.")));
         sheet.notes.clear(); // a command that deletes records must not rest on settings that the topic does not have
     }
     return result;

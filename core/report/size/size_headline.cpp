@@ -28,8 +28,7 @@ Text timeSpannedBy(const SizeOutlook& outlook)
         const char* words;
     };
     for (const Unit unit :
-         {Unit{86'400'000, CORE_TEXT("core", "%1 days")}, Unit{3'600'000, CORE_TEXT("core", "%1 hours")},
-          Unit{60'000, CORE_TEXT("core", "%1 minutes")}}) {
+         {Unit{86'400'000, TR("%1 days")}, Unit{3'600'000, TR("%1 hours")}, Unit{60'000, TR("%1 minutes")}}) {
         if (spanMs >= 2 * unit.ms) {
             return sentence(unit.words, {arg::count((spanMs - unit.ms / 2) / unit.ms + 1)});
         }
@@ -45,7 +44,7 @@ Text whyBigClause(const SizeOutlook& outlook)
     const RetentionForecast& forecast = outlook.retention;
 
     if (isHeldByFutureTimestamp(outlook)) {
-        return sentence(CORE_TEXT("core", "segment %1 has a timestamp in the future"),
+        return sentence(TR("segment %1 has a timestamp in the future"),
                         {arg::number(outlook.firstKept()->segment.value)});
     }
     std::uint64_t heldBytes = 0;
@@ -53,18 +52,18 @@ Text whyBigClause(const SizeOutlook& outlook)
         heldBytes += fate.rule == RetentionRule::HeldBack ? fate.bytes : 0;
     }
     if (heldBytes > tellingBytes && !forecast.isLimitAssumed) {
-        return sentence(CORE_TEXT("core", "segment %1 blocks the deletion of later ones"),
+        return sentence(TR("segment %1 blocks the deletion of later ones"),
                         {arg::number(outlook.firstKept()->segment.value)});
     }
     if (bytesFreedByPass(outlook) > tellingBytes) {
-        return sentence(CORE_TEXT("core", "it keeps records that compaction has yet to remove"));
+        return sentence(TR("it keeps records that compaction has yet to remove"));
     }
     if (outlook.content != nullptr && !outlook.content->cause.empty()) {
         return outlook.content->cause;
     }
     if (forecast.limitBytes >= 0 && forecast.bytes >= static_cast<std::uint64_t>(forecast.limitBytes) &&
         forecast.going == 0) {
-        return sentence(CORE_TEXT("core", "its size limit keeps at least %1"), {arg::size(forecast.limitBytes)});
+        return sentence(TR("its size limit keeps at least %1"), {arg::size(forecast.limitBytes)});
     }
 
     const Text span = timeSpannedBy(outlook);
@@ -73,8 +72,7 @@ Text whyBigClause(const SizeOutlook& outlook)
     }
     const SizeProfile* const profile = outlook.content != nullptr ? &outlook.content->profile : nullptr;
     const bool isUncompressed = profile != nullptr && profile->dataBatches > 0 && !profile->isCompressed();
-    return sentence(isUncompressed ? CORE_TEXT("core", "it keeps %1 of uncompressed records")
-                                   : CORE_TEXT("core", "it keeps %1 of records"),
+    return sentence(isUncompressed ? TR("it keeps %1 of uncompressed records") : TR("it keeps %1 of records"),
                     {arg::text(span)});
 }
 
@@ -85,10 +83,9 @@ Text expiryClause(const SizeOutlook& outlook, const NextExpiry& next, const Mome
         forecast.isLimitAssumed ? arg::text(assumedExpiryText(next.time - forecast.now)) : moment(next.time);
     const TextArgs args = {arg::fileSize(next.bytes), when};
     if (!outlook.firstKept()->nextBase) { // each new record postpones the expiry of the active segment
-        return sentence(CORE_TEXT("core", "it shrinks %2 at the earliest"), args);
+        return sentence(TR("it shrinks %2 at the earliest"), args);
     }
-    return sentence(forecast.limitBytes >= 0 ? CORE_TEXT("core", "it shrinks by %1 %2 at the latest")
-                                             : CORE_TEXT("core", "it shrinks by %1 %2"),
+    return sentence(forecast.limitBytes >= 0 ? TR("it shrinks by %1 %2 at the latest") : TR("it shrinks by %1 %2"),
                     args);
 }
 
@@ -96,11 +93,10 @@ Text whenSmallerClause(const SizeOutlook& outlook, const MomentWords& moment)
 {
     const RetentionForecast& forecast = outlook.retention;
     if (forecast.goingBytes > 0) {
-        return sentence(CORE_TEXT("core", "it shrinks by %1 at the next retention check"), {goingBytesArg(forecast)});
+        return sentence(TR("it shrinks by %1 at the next retention check"), {goingBytesArg(forecast)});
     }
     if (bytesFreedByPass(outlook) > 0 && outlook.compaction->isDue()) {
-        return sentence(CORE_TEXT("core", "it shrinks by %1 at the next compaction"),
-                        {arg::fileSize(bytesFreedByPass(outlook))});
+        return sentence(TR("it shrinks by %1 at the next compaction"), {arg::fileSize(bytesFreedByPass(outlook))});
     }
     if (const std::optional<NextExpiry> next = nextExpiryOf(outlook); next && !isHeldByFutureTimestamp(outlook)) {
         return expiryClause(outlook, *next, moment);
@@ -109,29 +105,28 @@ Text whenSmallerClause(const SizeOutlook& outlook, const MomentWords& moment)
     const SegmentFate* const kept = outlook.firstKept();
     const RetentionRule rule = kept != nullptr ? kept->rule : RetentionRule::Young;
     if (rule == RetentionRule::NotUploaded) {
-        return sentence(CORE_TEXT("core", "it shrinks once segment %1 is in tiered storage"),
-                        {arg::number(kept->segment.value)});
+        return sentence(TR("it shrinks once segment %1 is in tiered storage"), {arg::number(kept->segment.value)});
     }
     if (rule == RetentionRule::NotCommitted) {
-        return sentence(CORE_TEXT("core", "it shrinks once the high watermark has passed segment %1"),
+        return sentence(TR("it shrinks once the high watermark has passed segment %1"),
                         {arg::number(kept->segment.value)});
     }
     if (rule == RetentionRule::OwnRules) {
-        return sentence(CORE_TEXT("core", "topic retention does not apply to it"));
+        return sentence(TR("topic retention does not apply to it"));
     }
     if (rule == RetentionRule::Policy) {
-        const Text only = sentence(forecast.policy.compacts ? CORE_TEXT("core", "only compaction shrinks it")
-                                                            : CORE_TEXT("core", "no retention limit shrinks it"));
+        const Text only =
+            sentence(forecast.policy.compacts ? TR("only compaction shrinks it") : TR("no retention limit shrinks it"));
         const bool isAssumed = forecast.policy.compacts && !forecast.policy.known;
         return isAssumed ? withOrigin(only, LimitOrigin::Assumed) : only;
     }
     if (const std::optional<std::uint64_t> growth = growthUntilSizeLimit(outlook)) {
-        return sentence(CORE_TEXT("core", "it shrinks once it has grown by another %1"), {arg::fileSize(*growth)});
+        return sentence(TR("it shrinks once it has grown by another %1"), {arg::fileSize(*growth)});
     }
     if (isHeldByFutureTimestamp(outlook)) {
-        return sentence(CORE_TEXT("core", "it cannot shrink before that time"));
+        return sentence(TR("it cannot shrink before that time"));
     }
-    return sentence(CORE_TEXT("core", "the files do not show when it shrinks"));
+    return sentence(TR("the files do not show when it shrinks"));
 }
 
 } // namespace
@@ -139,18 +134,17 @@ Text whenSmallerClause(const SizeOutlook& outlook, const MomentWords& moment)
 Text sizeHeadline(const SizeOutlook& outlook, const MomentWords& moment)
 {
     const PartitionDir& partition = outlook.partition();
-    const TextArg name =
-        partition.dir.empty() ? arg::text(sentence(CORE_TEXT("core", "This partition"))) : arg::path(partition.dir);
+    const TextArg name = partition.dir.empty() ? arg::text(sentence(TR("This partition"))) : arg::path(partition.dir);
     if (partition.segments.empty()) {
-        return sentence(CORE_TEXT("core", "%1 has no segment here."), {name});
+        return sentence(TR("%1 has no segment here."), {name});
     }
     if (partition.logBytes() == 0) {
-        return sentence(CORE_TEXT("core", "%1 has no records on this disk."), {name});
+        return sentence(TR("%1 has no records on this disk."), {name});
     }
 
     const Text why = whyBigClause(outlook);
     return sentence(
-        why.empty() ? CORE_TEXT("core", "%1 takes %2, and %4.") : CORE_TEXT("core", "%1 takes %2 because %3, and %4."),
+        why.empty() ? TR("%1 takes %2, and %4.") : TR("%1 takes %2 because %3, and %4."),
         {name, arg::fileSize(partition.logBytes()), arg::text(why), arg::text(whenSmallerClause(outlook, moment))});
 }
 

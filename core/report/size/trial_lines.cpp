@@ -38,8 +38,8 @@ SizeLines trialLossLines(const TrialOutcome& outcome)
     const TrialLoss& loss = outcome.loss;
     const RetentionForecast& untried = outcome.untried;
     if (outcome.tried.retention.tiered) {
-        return {{.text = sentence(CORE_TEXT("core", "These segments are also in tiered storage. Retention there is not "
-                                                    "predicted, and can delete their records."))}};
+        return {{.text = sentence(TR("These segments are also in tiered storage. Retention there is not "
+                                     "predicted, and can delete their records."))}};
     }
     if (loss.records == 0) {
         return {};
@@ -47,9 +47,8 @@ SizeLines trialLossLines(const TrialOutcome& outcome)
 
     SizeLines lines;
     if (const std::uint64_t unexpired = loss.records - loss.expired; unexpired > 0) {
-        const Sentence counted = {CORE_TEXT_N("core", "lose %n unexpired records"), "lose %n unexpired record"};
-        const Sentence bounded = {CORE_TEXT_N("core", "lose up to %n unexpired records"),
-                                  "lose up to %n unexpired record"};
+        const Sentence counted = {TR_N("lose %n unexpired records"), "lose %n unexpired record"};
+        const Sentence bounded = {TR_N("lose up to %n unexpired records"), "lose up to %n unexpired record"};
         const Text lost = cell::counted(loss.isCounted ? counted : bounded, unexpired);
 
         // With a longer limit than the assumed one, the records that were left out would be unexpired too.
@@ -57,21 +56,19 @@ SizeLines trialLossLines(const TrialOutcome& outcome)
         lines.push_back({.style = Style::Loss, .text = isAssumed ? withOrigin(lost, LimitOrigin::Assumed) : lost});
     }
 
-    const Sentence all = {CORE_TEXT_N("core", "The %n segments hold offsets %1 to %2."),
-                          "The segment holds offsets %1 to %2."};
-    const Sentence others = {CORE_TEXT_N("core", "The other %n segments hold offsets %1 to %2."),
+    const Sentence all = {TR_N("The %n segments hold offsets %1 to %2."), "The segment holds offsets %1 to %2."};
+    const Sentence others = {TR_N("The other %n segments hold offsets %1 to %2."),
                              "The other segment holds offsets %1 to %2."};
     Text held = cell::counted(untried.going > 0 ? others : all, loss.segments,
                               {cell::offset(loss.from), cell::offset(loss.to + -1)});
     if (loss.expired > 0) {
         const Text limit = withOrigin(cell::asText(arg::duration(untried.limitMs)),
                                       untried.isLimitAssumed ? LimitOrigin::Assumed : LimitOrigin::None);
-        held = cell::counted({CORE_TEXT_N("core", "%1 Of the %2 records there, %n are older than %3."),
+        held = cell::counted({TR_N("%1 Of the %2 records there, %n are older than %3."),
                               "%1 Of the %2 records there, %n is older than %3."},
                              loss.expired, {arg::text(held), cell::count(loss.records), arg::text(limit)});
     }
-    lines.push_back(
-        {.text = sentence(CORE_TEXT("core", "%1 Kafka cannot bring deleted records back."), {arg::text(held)})});
+    lines.push_back({.text = sentence(TR("%1 Kafka cannot bring deleted records back."), {arg::text(held)})});
     return lines;
 }
 
@@ -84,25 +81,24 @@ SizeLines triedRetentionLines(const TrialOutcome& outcome, const MomentWords& mo
         return {retentionLines(outcome.tried, moment).back()};
     }
 
-    SizeLines lines = {{.style = Style::Remark, .text = sentence(CORE_TEXT("core", "The next retention check would"))}};
+    SizeLines lines = {{.style = Style::Remark, .text = sentence(TR("The next retention check would"))}};
     if (waitsForUpload(outcome.tried) && dueClosedBytes(tried) > 0) {
-        lines.push_back({.style = Style::Saving,
-                         .text = sentence(CORE_TEXT("core", "free up to %1"), {arg::fileSize(dueClosedBytes(tried))})});
+        lines.push_back(
+            {.style = Style::Saving, .text = sentence(TR("free up to %1"), {arg::fileSize(dueClosedBytes(tried))})});
     } else if (tried.goingBytes == 0) {
-        lines.push_back({.style = Style::Title, .text = sentence(CORE_TEXT("core", "free nothing"))});
+        lines.push_back({.style = Style::Title, .text = sentence(TR("free nothing"))});
     } else {
         const double share = static_cast<double>(tried.goingBytes) / static_cast<double>(tried.bytes);
         lines.push_back({.style = Style::Saving,
-                         .text = sentence(CORE_TEXT("core", "free %1"), {goingBytesArg(tried)}),
-                         .aside = sentence(CORE_TEXT("core", "%1 would be left"),
-                                           {arg::fileSize(tried.bytes - tried.goingBytes)})});
+                         .text = sentence(TR("free %1"), {goingBytesArg(tried)}),
+                         .aside = sentence(TR("%1 would be left"), {arg::fileSize(tried.bytes - tried.goingBytes)})});
         lines.push_back({.gauge = SizeLine::Gauge{share}});
     }
 
     if (untried.goingBytes > 0 && !outcome.trial.settings.empty()) {
-        lines.push_back({.style = Style::Remark,
-                         .text = sentence(CORE_TEXT("core", "With the topic's own settings, it frees %1."),
-                                          {goingBytesArg(untried)})});
+        lines.push_back(
+            {.style = Style::Remark,
+             .text = sentence(TR("With the topic's own settings, it frees %1."), {goingBytesArg(untried)})});
     }
     std::ranges::move(outcome.loss.segments > 0 ? trialLossLines(outcome) : firstKeptLines(outcome.tried, moment),
                       std::back_inserter(lines));
@@ -134,10 +130,9 @@ Text labelOfTrial(const TrialOutcome& outcome, const Text& effect)
 {
     const SizeTrial& trial = outcome.trial;
     if (trial.settings.empty()) {
-        return sentence(CORE_TEXT("core", "At the date of the trial, %1"), {arg::text(effect)});
+        return sentence(TR("At the date of the trial, %1"), {arg::text(effect)});
     }
-    return sentence(trial.now ? CORE_TEXT("core", "At the date of the trial and with %1, %2")
-                              : CORE_TEXT("core", "With %1, %2"),
+    return sentence(trial.now ? TR("At the date of the trial and with %1, %2") : TR("With %1, %2"),
                     {arg::text(triedSettingsText(outcome)), arg::text(effect)});
 }
 
@@ -152,7 +147,7 @@ SizeLines trialLines(const TrialOutcome& outcome, const MomentWords& moment)
 {
     const SizeTrial& trial = outcome.trial;
     if (outcome.tried.partition().segments.empty()) {
-        return {{.text = sentence(CORE_TEXT("core", "There is no segment."))}};
+        return {{.text = sentence(TR("There is no segment."))}};
     }
 
     SizeLines lines;
@@ -181,11 +176,11 @@ std::vector<SheetSpan> trialSpans(const TrialOutcome& outcome)
     const Offset start = tried.segments.front().segment;
     const Offset end = tried.logEnd.value_or(tried.segments.back().segment);
 
-    Text effect = sentence(CORE_TEXT("core", "the next retention check would delete nothing"));
+    Text effect = sentence(TR("the next retention check would delete nothing"));
     if (waitsForUpload(outcome.tried)) {
-        effect = sentence(CORE_TEXT("core", "segments would be deleted here once they are uploaded"));
+        effect = sentence(TR("segments would be deleted here once they are uploaded"));
     } else if (tried.going > 0) {
-        effect = cell::counted({CORE_TEXT_N("core", "the next retention check would delete these %n segments"),
+        effect = cell::counted({TR_N("the next retention check would delete these %n segments"),
                                 "the next retention check would delete this segment"},
                                tried.going);
     }
@@ -197,9 +192,8 @@ std::vector<SheetSpan> trialSpans(const TrialOutcome& outcome)
     const SegmentFate* const kept = outcome.tried.firstKept();
     std::vector<SheetSpan> spans = {{start, kept != nullptr ? kept->segment : end, label, SheetTone::Degraded}};
     if (kept != nullptr && !tried.tiered && tried.logStartAfter) {
-        spans.push_back(
-            {kept->segment, end,
-             sentence(CORE_TEXT("core", "the log would start at offset %1"), {cell::offset(*tried.logStartAfter)})});
+        spans.push_back({kept->segment, end,
+                         sentence(TR("the log would start at offset %1"), {cell::offset(*tried.logStartAfter)})});
     }
     return spans;
 }

@@ -274,9 +274,7 @@ private:
 };
 
 // The units of sizes and durations, as readable() writes them. A unit comes before those that are its prefix.
-constexpr std::array kValueUnits = {CORE_TEXT("core", " bytes"), CORE_TEXT("core", " byte"), CORE_TEXT("core", " d"),
-                                    CORE_TEXT("core", " h"),     CORE_TEXT("core", " min"),  CORE_TEXT("core", " ms"),
-                                    CORE_TEXT("core", " s")};
+constexpr std::array kValueUnits = {TR(" bytes"), TR(" byte"), TR(" d"), TR(" h"), TR(" min"), TR(" ms"), TR(" s")};
 
 std::string inChinese(const Text& text)
 {

@@ -68,7 +68,7 @@ std::string findingsMarkdown(std::span<const Finding> findings, const CaseFixes&
                              const ReportLanguage& language)
 {
     const auto said = [&](const Text& text) { return markdownEscaped(language.text(text)); };
-    std::string out = "# " + said({{CORE_TEXT("core", "Findings in %1"), ""}, {arg::name(title)}, {}}) + "\n\n";
+    std::string out = "# " + said({{TR("Findings in %1"), ""}, {arg::name(title)}, {}}) + "\n\n";
     for (const Finding& finding : findings) {
         out += "- **" + said(severityTitle(finding.severity)) + "**: " + said(finding.sentence) + "\n  - ";
         bool first = true;
@@ -84,7 +84,7 @@ std::string findingsMarkdown(std::span<const Finding> findings, const CaseFixes&
         }
     }
     if (findings.empty()) {
-        out += said({{CORE_TEXT("core", "No findings."), ""}, {}, {}}) + "\n";
+        out += said({{TR("No findings."), ""}, {}, {}}) + "\n";
     }
     return out;
 }

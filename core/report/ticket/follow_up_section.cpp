@@ -55,7 +55,7 @@ Text timesOfFollowUp(const FollowUp& followUp)
         all.writtenBefore = std::ranges::max(spans, {}, &DatedSpan::last).last;
     }
     const Text written = writtenPhrase(all);
-    return written.empty() ? Text() : sentence(CORE_TEXT("core", "They were %1."), {arg::text(written)});
+    return written.empty() ? Text() : sentence(TR("They were %1."), {arg::text(written)});
 }
 
 /// Of lost records, the groups that will never get them. Of intact ones, those that will not come back for them.
@@ -79,11 +79,9 @@ Text groupsOfFollowUp(const FollowUp& followUp)
         return names.empty() ? Text()
                              : sentence(names.size() == 1 ? ofOne : ofMany, {arg::text(listPhrase(names, kMostNamed))});
     };
-    return followedBy(
-        told(before, CORE_TEXT("core", "Group %1 had not read all of them."),
-             CORE_TEXT("core", "Groups %1 had not read all of them.")),
-        told(past, CORE_TEXT("core", "Group %1 had passed them, and will not read them again by itself."),
-             CORE_TEXT("core", "Groups %1 had passed them, and will not read them again by themselves.")));
+    return followedBy(told(before, TR("Group %1 had not read all of them."), TR("Groups %1 had not read all of them.")),
+                      told(past, TR("Group %1 had passed them, and will not read them again by itself."),
+                           TR("Groups %1 had passed them, and will not read them again by themselves.")));
 }
 
 Text detailsOfFollowUp(const FollowUp& followUp)
@@ -110,9 +108,7 @@ Text destroyedEndsSentence(std::span<const FollowUp> followUps)
         return {};
     }
     return sentence(
-        CORE_TEXT(
-            "core",
-            "A crash destroyed records of %1 above the checkpointed high watermark. They may have been acknowledged."),
+        TR("A crash destroyed records of %1 above the checkpointed high watermark. They may have been acknowledged."),
         {arg::text(partitionDirsPhrase(partitions))});
 }
 
@@ -184,10 +180,9 @@ void addFollowUps(FrontPage& page, const Assessment& assessment)
                                   followedBy(detailsOfFollowUp(followUp), advice)});
     }
     if (all.size() > kMostFollowUpsOnFront) {
-        page.followUps.push_back(
-            {OffsetState::GivenUp,
-             sentence(CORE_TEXT("core", "There are %1 follow-ups in all."), {arg::count(std::ssize(all))}),
-             sentence(CORE_TEXT("core", "The full report lists them."))});
+        page.followUps.push_back({OffsetState::GivenUp,
+                                  sentence(TR("There are %1 follow-ups in all."), {arg::count(std::ssize(all))}),
+                                  sentence(TR("The full report lists them."))});
     }
 
     if (page.incidents.empty()) {
@@ -219,7 +214,7 @@ void addPastRepairs(FrontPage& page, const Assessment& assessment)
     }
     if (page.story.empty() && page.incidents.empty()) {
         for (const Text& title : std::span(problems).first(std::min(problems.size(), kMostRepairs))) {
-            page.story = followedBy(page.story, sentence(CORE_TEXT("core", "%1."), {arg::text(title)}));
+            page.story = followedBy(page.story, sentence(TR("%1."), {arg::text(title)}));
         }
     }
 
@@ -232,15 +227,15 @@ void addPastRepairs(FrontPage& page, const Assessment& assessment)
         return;
     }
     for (const PastRepair& repair : std::span(repairs).first(std::min(repairs.size(), kMostRepairs))) {
-        const Text saved = sentence(repair.savedRecords > 0 ? CORE_TEXT("core", "This restored %1.") : "",
+        const Text saved = sentence(repair.savedRecords > 0 ? TR("This restored %1.") : "",
                                     {arg::text(recordsOrOffsetsPhrase({repair.savedRecords, /*onlyRecords=*/false}))});
         page.done.push_back({OffsetState::Readable,
-                             sentence(CORE_TEXT("core", "%1: %2"), {arg::name(repair.host), arg::text(repair.done)}),
+                             sentence(TR("%1: %2"), {arg::name(repair.host), arg::text(repair.done)}),
                              followedBy(saved, followUpEvent({.time = repair.time}))});
     }
     if (repairs.size() > kMostRepairs) {
-        page.done.push_back({OffsetState::Readable, sentence(CORE_TEXT("core", "There were %1 repairs in all."),
-                                                             {arg::count(std::ssize(repairs))})});
+        page.done.push_back(
+            {OffsetState::Readable, sentence(TR("There were %1 repairs in all."), {arg::count(std::ssize(repairs))})});
     }
 }
 
@@ -260,7 +255,7 @@ std::vector<ReportBlock> allFollowUpsBlocks(const Assessment& assessment, const 
             {language.text(followedBy(followUpRecords(followUp, kMostRanges), detailsOfFollowUp(followUp)))});
     }
     return {{.kind = ReportBlock::Kind::Heading,
-             .text = language.text(sentence(CORE_TEXT("core", "All follow-ups"))),
+             .text = language.text(sentence(TR("All follow-ups"))),
              .level = 2,
              .id = "follow-ups"},
             std::move(list)};

@@ -24,22 +24,22 @@ struct RecordsLook {
 
 // In the order of RecordState.
 constexpr auto kRecordsLooks = std::to_array<RecordsLook>({
-    {RecordsLook::Fill::Solid, CORE_TEXT("core", "%1 gone")},
-    {RecordsLook::Fill::Solid, CORE_TEXT("core", "%1 unreadable")},
-    {RecordsLook::Fill::Solid, CORE_TEXT("core", "%1 corrupt")},
-    {RecordsLook::Fill::Outlined, CORE_TEXT("core", "%1 unverified")},
-    {RecordsLook::Fill::Outlined, CORE_TEXT("core", "%1 missing")},
-    {RecordsLook::Fill::Solid, CORE_TEXT("core", "%1 lost")},
-    {RecordsLook::Fill::Hatched, CORE_TEXT("core", "%1 at risk")},
-    {RecordsLook::Fill::Dashed, CORE_TEXT("core", "%1 missing")},
-    {RecordsLook::Fill::Dashed, CORE_TEXT("core", "%1 correctable")},
-    {RecordsLook::Fill::Dashed, CORE_TEXT("core", "diverged offsets: %1")},
-    {RecordsLook::Fill::Outlined, CORE_TEXT("core", "%1 blocked")},
-    {RecordsLook::Fill::Hatched, CORE_TEXT("core", "%1 at risk")},
-    {RecordsLook::Fill::Hatched, CORE_TEXT("core", "%1 at risk")},
-    {RecordsLook::Fill::Solid, CORE_TEXT("core", "%1 corrupt")},
-    {RecordsLook::Fill::Outlined, CORE_TEXT("core", "%1 at risk")},
-    {RecordsLook::Fill::Outlined, CORE_TEXT("core", "%1 at risk")},
+    {RecordsLook::Fill::Solid, TR("%1 gone")},
+    {RecordsLook::Fill::Solid, TR("%1 unreadable")},
+    {RecordsLook::Fill::Solid, TR("%1 corrupt")},
+    {RecordsLook::Fill::Outlined, TR("%1 unverified")},
+    {RecordsLook::Fill::Outlined, TR("%1 missing")},
+    {RecordsLook::Fill::Solid, TR("%1 lost")},
+    {RecordsLook::Fill::Hatched, TR("%1 at risk")},
+    {RecordsLook::Fill::Dashed, TR("%1 missing")},
+    {RecordsLook::Fill::Dashed, TR("%1 correctable")},
+    {RecordsLook::Fill::Dashed, TR("diverged offsets: %1")},
+    {RecordsLook::Fill::Outlined, TR("%1 blocked")},
+    {RecordsLook::Fill::Hatched, TR("%1 at risk")},
+    {RecordsLook::Fill::Hatched, TR("%1 at risk")},
+    {RecordsLook::Fill::Solid, TR("%1 corrupt")},
+    {RecordsLook::Fill::Outlined, TR("%1 at risk")},
+    {RecordsLook::Fill::Outlined, TR("%1 at risk")},
 });
 static_assert(kRecordsLooks.size() == static_cast<std::size_t>(RecordState::Intact) + 1);
 
@@ -175,7 +175,7 @@ public:
         for (const ReplicaLane* const lane : lanes_) {
             paintLane(*lane, /*mayZoom=*/!isOneOfSeveral_ && lane == lanes_.back());
         }
-        return svgPicture(said(CORE_TEXT("core", "Offsets of %1"), arg::path(records_.name)), top_,
+        return svgPicture(said(TR("Offsets of %1"), arg::path(records_.name)), top_,
                           fmt::format(R"(<g font-size="{}">{}</g>)", fontSize_, out_));
     }
 
@@ -199,7 +199,7 @@ private:
     /// Replicas roll their segments at different offsets, so only a single one has its segments named.
     void paintAxis()
     {
-        const std::string end = said(CORE_TEXT("core", "end %1"), arg::offset(scale_.offsets.to.value));
+        const std::string end = said(TR("end %1"), arg::offset(scale_.offsets.to.value));
         out_ += svgText(scale_.pixels.right, top_ + 13, end, kQuietInk.light, R"( text-anchor="end")");
         std::vector<Extent> taken{{scale_.pixels.right - widthOf(end) * 0.9, 2 * kPictureWidth}};
         const auto tick = [&](const char* pattern, Offset offset) {
@@ -211,13 +211,13 @@ private:
 
         const std::vector<Offset>& segments = lanes_.front()->row.segments;
         if (lanes_.size() == 1 && !segments.empty() && segments.front() == scale_.offsets.from) {
-            tick(CORE_TEXT("core", "Segment %1"), segments.front());
+            tick(TR("Segment %1"), segments.front());
             const std::size_t stride = (segments.size() + 7) / 8;
             for (std::size_t i = stride; i < segments.size(); i += stride) {
                 tick("%1", segments[i]);
             }
         } else {
-            tick(CORE_TEXT("core", "offset %1"), scale_.offsets.from);
+            tick(TR("offset %1"), scale_.offsets.from);
             for (const OffsetSet worst = records_.worstOffsets(); const OffsetSpan& span : worst.spans()) {
                 tick("%1", span.from);
                 tick("%1", span.to);
@@ -241,8 +241,7 @@ private:
         if (!zoomed.empty()) {
             const bool hasZeros =
                 std::ranges::any_of(records_.zeroedAt, [zoomed](Offset each) { return zoomed.contains(each); });
-            labelBeside(scale_.extentOf(zoomed),
-                        said(hasZeros ? CORE_TEXT("core", "zeros") : CORE_TEXT("core", "corrupt")));
+            labelBeside(scale_.extentOf(zoomed), said(hasZeros ? TR("zeros") : TR("corrupt")));
         }
         for (const PaintedRange& range : ranges) {
             if (!zoomed.contains(range.offsets.from) && !labelInside(range, scale_)) {
@@ -264,11 +263,11 @@ private:
     {
         switch (state) {
         case OffsetState::Tiered:
-            return CORE_TEXT("core", "in tiered storage");
+            return TR("in tiered storage");
         case OffsetState::Compacted:
-            return CORE_TEXT("core", "compacted");
+            return TR("compacted");
         case OffsetState::NotSent:
-            return CORE_TEXT("core", "not sent");
+            return TR("not sent");
         default:
             return nullptr;
         }
@@ -359,7 +358,7 @@ private:
         for (const Offset base : lane.unindexed) {
             const auto next = std::ranges::upper_bound(lane.row.segments, base);
             const Offset end = next != lane.row.segments.end() ? *next : lane.account.end();
-            labelIfFree(scale_.extentOf({base, end}), said(CORE_TEXT("core", "no index")),
+            labelIfFree(scale_.extentOf({base, end}), said(TR("no index")),
                         coloursOf(Severity::Degraded).foreground.light);
         }
     }
@@ -387,7 +386,7 @@ private:
     void paintCloseUp(const std::vector<PaintedRange>& ranges, OffsetSpan span)
     {
         constexpr double kFunnelHeight = 24;
-        const std::string first = said(CORE_TEXT("core", "offset %1"), arg::offset(span.from.value));
+        const std::string first = said(TR("offset %1"), arg::offset(span.from.value));
         const std::string last = said("%1", arg::offset(span.to.value - 1));
         const OffsetScale near{span, {widthOf(first) + 4, kPictureWidth - widthOf(last) - 50}};
         const Extent far = scale_.extentOf(span);

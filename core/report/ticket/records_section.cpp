@@ -19,8 +19,7 @@ namespace core {
 namespace {
 
 // In the order of CountBound.
-constexpr std::array<const char*, 3> kBoundedCounts{"%1", CORE_TEXT("core", "up to %1"),
-                                                    CORE_TEXT("core", "at least %1")};
+constexpr std::array<const char*, 3> kBoundedCounts{"%1", TR("up to %1"), TR("at least %1")};
 
 Text spanCell(OffsetSpan span)
 {
@@ -41,13 +40,12 @@ Text offsetsCell(const AffectedEntry& records)
         list = cell::list({list, spanCell(span)});
     }
     if (list.empty()) {
-        return sentence(CORE_TEXT("core", "unknown"));
+        return sentence(TR("unknown"));
     }
     if (spans.size() > kMostListedRanges) {
-        list = sentence(CORE_TEXT("core", "%1 and other ranges"), {arg::text(list)});
+        list = sentence(TR("%1 and other ranges"), {arg::text(list)});
     }
-    return hasUnsimulatedOffsets(records) ? sentence(CORE_TEXT("core", "%1; the rest is unknown"), {arg::text(list)})
-                                          : list;
+    return hasUnsimulatedOffsets(records) ? sentence(TR("%1; the rest is unknown"), {arg::text(list)}) : list;
 }
 
 /// The records of all partitions that have the same states now and afterwards.
@@ -63,7 +61,7 @@ std::string placesCell(const RowTotal& total, std::size_t mostNamed, const Repor
         lines += (lines.empty() ? "" : "\n") + language.text(place);
     }
     if (total.places.size() > mostNamed) {
-        constexpr Sentence kRest{CORE_TEXT_N("core", "and %n more partitions"), "and %n more partition"};
+        constexpr Sentence kRest{TR_N("and %n more partitions"), "and %n more partition"};
         lines += "\n" + language.text(cell::counted(kRest, total.places.size() - mostNamed));
     }
     return lines;
@@ -85,8 +83,7 @@ ReportBlock affectedTable(std::span<const PartitionRecords> partitions, bool nam
             total.sum.add(each);
             const Text offsets = offsetsCell(each);
             total.places.push_back(
-                namesPartitions ? sentence(CORE_TEXT("core", "%1: %2"), {arg::path(partition.name), arg::text(offsets)})
-                                : offsets);
+                namesPartitions ? sentence(TR("%1: %2"), {arg::path(partition.name), arg::text(offsets)}) : offsets);
         }
     }
 
@@ -96,10 +93,9 @@ ReportBlock affectedTable(std::span<const PartitionRecords> partitions, bool nam
     const bool isOnlyAccepted = totals.size() == 1 && totals.contains({RecordState::GivenUp, StateAfter::NeedsBackup});
     const bool isSettled = !hasSteps || isOnlyAccepted;
     ReportBlock table{.kind = ReportBlock::Kind::Records};
-    table.records.push_back(
-        {.count = said(CORE_TEXT("core", "Records")),
-         .offsets = said(CORE_TEXT("core", "Offsets")),
-         .outcome = said(isSettled ? CORE_TEXT("core", "Result") : CORE_TEXT("core", "After the steps below"))});
+    table.records.push_back({.count = said(TR("Records")),
+                             .offsets = said(TR("Offsets")),
+                             .outcome = said(isSettled ? TR("Result") : TR("After the steps below"))});
     const std::size_t mostNamed = partitions.size() > kMostDrawnPartitions ? 1 : kMostDrawnPartitions;
     for (const auto& [key, total] : totals) {
         const auto [state, outcome] = key;
@@ -128,16 +124,15 @@ Text sumOfRows(const PartitionRecords& partition)
 
     std::vector<Text> sentences;
     if (states.size() > 1) {
-        sentences.push_back(sentence(CORE_TEXT("core", "Together, %1 are gone or unverified."),
+        sentences.push_back(sentence(TR("Together, %1 are gone or unverified."),
                                      {arg::text(boundedRecordsPhrase(sum.count, sum.bound))}));
     }
     if (partition.openEnd && destroyedEndSentence(partition).empty()) {
-        sentences.push_back(sentence(CORE_TEXT("core", "After a crash, records from offset %1 on may be lost too."),
+        sentences.push_back(sentence(TR("After a crash, records from offset %1 on may be lost too."),
                                      {arg::offset(partition.openEnd->value)}));
     }
     if (const std::int64_t intact = partition.intact.value_or(0); intact > 0) {
-        sentences.push_back(
-            {{CORE_TEXT_N("core", "The other %n records are intact."), "The other record is intact."}, {}, intact});
+        sentences.push_back({{TR_N("The other %n records are intact."), "The other record is intact."}, {}, intact});
     }
     return sentencesAsOneText(sentences);
 }
@@ -167,12 +162,12 @@ Text writeTimesSentence(const PartitionRecords& partition)
     }
 
     const AffectedEntry& worst = partition.entries.front();
-    const char* pattern = CORE_TEXT("core", "The affected records were %1.");
+    const char* pattern = TR("The affected records were %1.");
     if (isLost(worst.state)) {
-        pattern = CORE_TEXT("core", "The lost records were %1.");
+        pattern = TR("The lost records were %1.");
     } else if (partition.entries.size() > 1 || hasUnsimulatedOffsets(worst)) {
-        pattern = partition.worstOffsets().size() == 1 ? CORE_TEXT("core", "The record at offset %2 was %1.")
-                                                       : CORE_TEXT("core", "The records at offsets %2 were %1.");
+        pattern = partition.worstOffsets().size() == 1 ? TR("The record at offset %2 was %1.")
+                                                       : TR("The records at offsets %2 were %1.");
     }
     return sentence(pattern,
                     {arg::text(listPhrase(times)), arg::text(offsetsCell({.offsets = partition.worstOffsets()}))});
@@ -193,8 +188,8 @@ Text waitingGroupsSentence(const PartitionRecords& partition)
     if (names.empty()) {
         return {};
     }
-    return sentence(names.size() == 1 ? CORE_TEXT("core", "Group %1 has not read past them.")
-                                      : CORE_TEXT("core", "Groups %1 have not read past them."),
+    return sentence(names.size() == 1 ? TR("Group %1 has not read past them.")
+                                      : TR("Groups %1 have not read past them."),
                     {arg::text(listPhrase(names, kMostNamed))});
 }
 
@@ -232,7 +227,7 @@ std::vector<ReportBlock> recordsBlocks(std::span<const PartitionRecords> partiti
          partitions.first(partitions.size() > kMostDrawnPartitions ? 1 : partitions.size())) {
         if (const Text times = writeTimesSentence(partition); !times.empty()) {
             const Text note = sentencesAsOneText({times, waitingGroupsSentence(partition)});
-            const Text named = sentence(CORE_TEXT("core", "%1: %2"), {arg::path(partition.name), arg::text(note)});
+            const Text named = sentence(TR("%1: %2"), {arg::path(partition.name), arg::text(note)});
             blocks.push_back({ReportBlock::Kind::Aside, language.text(areSeveral ? named : note)});
         }
     }
@@ -244,8 +239,7 @@ ReportBlock allRangesTable(std::span<const PartitionRecords> partitions, std::sp
 {
     ReportBlock table{.kind = ReportBlock::Kind::Table};
     for (auto& header = table.rows.emplace_back();
-         const char* const title : {CORE_TEXT("core", "Partition"), CORE_TEXT("core", "State"),
-                                    CORE_TEXT("core", "Offsets"), CORE_TEXT("core", "Written")}) {
+         const char* const title : {TR("Partition"), TR("State"), TR("Offsets"), TR("Written")}) {
         header.push_back(language.text(sentence(title)));
     }
 
@@ -268,8 +262,7 @@ ReportBlock allRangesTable(std::span<const PartitionRecords> partitions, std::sp
     if (isAllOnFrontPage) {
         table.rows.clear();
     } else if (ranges > mostRows) {
-        table.text =
-            language.text(sentence(CORE_TEXT("core", "%1 more in the full report."), {cell::count(ranges - mostRows)}));
+        table.text = language.text(sentence(TR("%1 more in the full report."), {cell::count(ranges - mostRows)}));
     }
     return table;
 }

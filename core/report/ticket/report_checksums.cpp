@@ -108,15 +108,15 @@ void addFileChecksums(Report& report, const ReportInput& input)
         if (content && !content.value().changedWhileReading()) {
             report.checksums.push_back({file.checksum.path, content.value().size(), sha256});
         } else {
-            report.omitted.push_back(sentence(CORE_TEXT("core", "The checksum of %1, which could not be read."),
-                                              {arg::path(file.checksum.path)}));
+            report.omitted.push_back(
+                sentence(TR("The checksum of %1, which could not be read."), {arg::path(file.checksum.path)}));
         }
     }
 
     std::ranges::sort(report.checksums, {}, &ReportChecksum::path);
     if (skipped > 0) {
-        report.omitted.push_back(sentence(
-            CORE_TEXT("core", "Checksums of further files (%1). The full report has them."), {cell::count(skipped)}));
+        report.omitted.push_back(
+            sentence(TR("Checksums of further files (%1). The full report has them."), {cell::count(skipped)}));
     }
 }
 

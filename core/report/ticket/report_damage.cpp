@@ -40,7 +40,7 @@ std::optional<std::int64_t> offsetFact(const Finding& finding, std::string_view 
 
 Text brokerName(std::int32_t node)
 {
-    return sentence(CORE_TEXT("core", "Broker %1"), {arg::number(node)});
+    return sentence(TR("Broker %1"), {arg::number(node)});
 }
 
 bool isMissingOrCorrupt(Harm harm)

@@ -65,10 +65,9 @@ void explainTrigger(ReportEvidence& evidence, const Finding& trigger, const Find
     }
     Illustration& picture = found->second;
     picture.saysAll = true;
-    picture.remark =
-        sentence(CORE_TEXT("core", "Recovering segment %1 deletes the later producer snapshots. To rebuild them, the "
-                                   "broker reads segment %2, which a normal startup skips."),
-                 {arg::number(trigger.segment->value), arg::number(worst.segment->value)});
+    picture.remark = sentence(TR("Recovering segment %1 deletes the later producer snapshots. To rebuild them, the "
+                                 "broker reads segment %2, which a normal startup skips."),
+                              {arg::number(trigger.segment->value), arg::number(worst.segment->value)});
 }
 
 /// `findings` are all in one directory, which is listed only once for them.
@@ -132,7 +131,7 @@ std::vector<Text> sentencesAbout(const Finding& finding, const Illustration* pic
     if (finding.has(Trait::Logged)) {
         add(finding.cause); // what the quoted message means
     } else if (!finding.cause.empty()) {
-        add(sentence(CORE_TEXT("core", "Likely cause: %1"), {arg::text(finding.cause)}));
+        add(sentence(TR("Likely cause: %1"), {arg::text(finding.cause)}));
     }
     // The reason for which startup fails mostly repeats the finding in the broker's words.
     const bool fails = finding.effect == BrokerEffect::WillNotStart || finding.effect == BrokerEffect::DirOffline;
@@ -144,7 +143,7 @@ std::vector<Text> sentencesAbout(const Finding& finding, const Illustration* pic
         sentences.resize(2);
     }
     if (picture != nullptr && picture->showsFirstPlaceOnly && finding.count > 1) {
-        add(sentence(CORE_TEXT("core", "This is the first of %1 places."), {cell::count(finding.count)}));
+        add(sentence(TR("This is the first of %1 places."), {cell::count(finding.count)}));
     }
     return sentences;
 }

@@ -40,7 +40,7 @@ Status writeUserFile(const std::string& file, const StreamedContent& source)
     FileAttributes attributes{.uid = sys::userId(), .gid = sys::groupId()};
     if (const std::optional<PathStatus> status = statusOf(file)) {
         if (status->kind != PathKind::File) { // a FIFO or a device would be replaced by a file
-            return makeError(Errc::Io, CORE_TEXT("core", "cannot write %1: not a regular file"), {arg::path(file)});
+            return makeError(Errc::Io, TR("cannot write %1: not a regular file"), {arg::path(file)});
         }
         attributes.mode = status->mode;
     }

@@ -78,15 +78,13 @@ private:
 
         const TextArg subject = arg::name(page_.subject);
         const char* const footer =
-            page_.hasPayloads
-                ? CORE_TEXT("core", "Made with Seglens from %1. This report can contain record keys and values.")
-                : CORE_TEXT("core", "Made with Seglens from %1. This report contains no record keys or values.");
+            page_.hasPayloads ? TR("Made with Seglens from %1. This report can contain record keys and values.")
+                              : TR("Made with Seglens from %1. This report contains no record keys or values.");
         const bool isCalm = page_.incidents.empty() && page_.done.empty() && page_.followUps.empty();
         blocks_.push_back({.kind = Kind::Title,
-                           .text = said(isCalm ? CORE_TEXT("core", "Kafka health report")
-                                               : CORE_TEXT("core", "Kafka incident report")),
+                           .text = said(isCalm ? TR("Kafka health report") : TR("Kafka incident report")),
                            .rows = {{page_.ticket.empty() ? said("%1", {subject}) : page_.ticket, origin,
-                                     said(footer, {subject}), said(CORE_TEXT("core", "Contents"))}},
+                                     said(footer, {subject}), said(TR("Contents"))}},
                            .aside = isCalm ? "" : said(page_.scope)}); // a calm page lists it under "What was checked"
     }
 
@@ -99,12 +97,11 @@ private:
             const bool isOfHeadline =
                 answer.kind == LogAnswer::Kind::StillAProblem && answer.incident == std::size_t{0};
             if (isFirst) {
-                section(answer.pasted || answer.incident ? CORE_TEXT("core", "Your error")
-                                                         : CORE_TEXT("core", "In your server log"));
+                section(answer.pasted || answer.incident ? TR("Your error") : TR("In your server log"));
             }
 
             if (isFirst && isOfHeadline && !hasChain && !page_.asksForSource) {
-                blocks_.back().loss = said(CORE_TEXT("core", "is still a problem"));
+                blocks_.back().loss = said(TR("is still a problem"));
                 blocks_.back().style = page_.style;
                 addLogLine(answer);
                 addChain();
@@ -116,7 +113,7 @@ private:
         }
 
         if (!hasChain) {
-            section(page_.lossAwaitsAnswer ? CORE_TEXT("core", "What the files show") : CORE_TEXT("core", "The cause"));
+            section(page_.lossAwaitsAnswer ? TR("What the files show") : TR("The cause"));
             addChain();
         }
     }
@@ -161,8 +158,7 @@ private:
 
         // Markdown has no pictures, and would be left with an empty section.
         if (std::ranges::count(blocks, Kind::Records, &ReportBlock::kind) > 0) {
-            section(page_.lossAwaitsAnswer ? CORE_TEXT("core", "The records, if the answer is no")
-                                           : CORE_TEXT("core", "The records"));
+            section(page_.lossAwaitsAnswer ? TR("The records, if the answer is no") : TR("The records"));
         }
         append(std::move(blocks));
     }
@@ -181,7 +177,7 @@ private:
                 continue;
             }
             const Text doubt = incident.inferred && !incident.first.isQuestion
-                                   ? sentence(CORE_TEXT("core", "This is inferred; the files do not prove it."))
+                                   ? sentence(TR("This is inferred; the files do not prove it."))
                                    : Text();
             listed.push_back({.kind = Kind::Incident,
                               .text = said(incident.title),
@@ -192,11 +188,11 @@ private:
         }
 
         if (!listed.empty()) {
-            section(CORE_TEXT("core", "Other problems"));
+            section(TR("Other problems"));
             append(std::move(listed));
         }
         if (unlisted > 0) {
-            constexpr Sentence kNotTold{CORE_TEXT_N("core", "%n more problems did not fit on this page."),
+            constexpr Sentence kNotTold{TR_N("%n more problems did not fit on this page."),
                                         "%n more problem did not fit on this page."};
             blocks_.push_back({Kind::Aside, said(cell::counted(kNotTold, unlisted))});
         }
@@ -205,16 +201,16 @@ private:
     void addStory()
     {
         if (!page_.story.empty()) {
-            section(CORE_TEXT("core", "What was wrong"));
+            section(TR("What was wrong"));
             blocks_.push_back({.kind = Kind::Incident, .rows = linesOf({page_.story})});
             addEvents(page_.happened);
         }
         if (!page_.done.empty()) {
-            section(CORE_TEXT("core", "What was done"));
+            section(TR("What was done"));
             addEvents(page_.done);
         }
         if (!page_.followUps.empty()) {
-            section(CORE_TEXT("core", "Follow-up"));
+            section(TR("Follow-up"));
             addEvents(page_.followUps);
         }
     }
@@ -231,7 +227,7 @@ private:
         if (page_.deletions == nullptr) {
             return;
         }
-        section(CORE_TEXT("core", "Recent deletions"));
+        section(TR("Recent deletions"));
         for (const RecentDeletion& line : page_.deletions->lines) {
             blocks_.push_back({Kind::Event, swatchSvg(OffsetState::Deleted), {{line.timeText(), said(line.text)}}});
         }
@@ -244,20 +240,20 @@ private:
         const std::size_t mostQuestions = hasProblem ? 1 : 6;
         std::vector<Text> lines = page_.openQuestions;
         if (lines.size() > mostQuestions) {
-            constexpr Sentence kRest{CORE_TEXT_N("core", "The full report lists %n more limits."),
+            constexpr Sentence kRest{TR_N("The full report lists %n more limits."),
                                      "The full report lists %n more limit."};
             lines.resize(mostQuestions);
             lines.push_back(cell::counted(kRest, page_.openQuestions.size() - mostQuestions));
         }
         if (!page_.notChecked.empty()) {
-            lines.push_back(sentence(CORE_TEXT("core", "Not checked: %1."),
-                                     {arg::text(listPhrase(page_.notChecked, page_.notChecked.size()))}));
+            lines.push_back(
+                sentence(TR("Not checked: %1."), {arg::text(listPhrase(page_.notChecked, page_.notChecked.size()))}));
         }
 
         if (hasProblem || !page_.done.empty() || !page_.followUps.empty()) {
             blocks_.push_back({Kind::Aside, said(sentencesAsOneText(lines))});
         } else {
-            section(CORE_TEXT("core", "What was checked"));
+            section(TR("What was checked"));
             lines.insert(lines.begin(), page_.scope);
             blocks_.push_back({.kind = Kind::List, .rows = linesOf(lines)});
         }

@@ -56,15 +56,13 @@ std::string gapBarsSvg(const GapHistogram& histogram, Extent plot, const ReportL
 
 std::string gapHistogramSvg(const GapHistogram& histogram, IndexFile file, Extent plot, const ReportLanguage& language)
 {
-    const Text heading =
-        sentence(CORE_TEXT("core", "%1: median %2"), {arg::text(nameOfIndex(file)), arg::size(histogram.median)});
+    const Text heading = sentence(TR("%1: median %2"), {arg::text(nameOfIndex(file)), arg::size(histogram.median)});
     std::string shapes = svgText(plot.left, kGapBarsTop - 8, language.text(heading), kInk.light);
     shapes += gapBarsSvg(histogram, plot, language);
 
     if (histogram.outliers > 0) {
-        const Text outliers =
-            cell::counted({CORE_TEXT_N("core", "Not drawn: %n gaps of up to %1"), "Not drawn: %n gap of %1"},
-                          histogram.outliers, {arg::size(histogram.largestOutlier)});
+        const Text outliers = cell::counted({TR_N("Not drawn: %n gaps of up to %1"), "Not drawn: %n gap of %1"},
+                                            histogram.outliers, {arg::size(histogram.largestOutlier)});
         const ThemedColour ink = histogram.problem ? coloursOf(*histogram.problem).foreground : kQuietInk;
         shapes += svgText(plot.left, kGapBarsBottom + 2 * kGapTextRow, language.text(outliers), ink.light);
     }
@@ -110,8 +108,8 @@ std::string gapChartSvg(const ReportGaps& gaps, const ReportLanguage& language)
         return {};
     }
 
-    const std::string title = language.text(
-        sentence(CORE_TEXT("core", "Gaps between the index entries of segment %1"), {arg::number(gaps.segment.value)}));
+    const std::string title =
+        language.text(sentence(TR("Gaps between the index entries of segment %1"), {arg::number(gaps.segment.value)}));
     shapes += svgText(0, 12, title, kInk.light, R"( font-size="13" font-weight="bold")");
     return svgPicture(title, kGapBarsBottom + 2 * kGapTextRow + 6, shapes);
 }

@@ -48,7 +48,7 @@ public:
 
     std::string write()
     {
-        const std::string title = language_.text(sentence(CORE_TEXT("core", "Index density")));
+        const std::string title = language_.text(sentence(TR("Index density")));
         writeTitle(title);
         writeSegmentNames();
         for (const IndexFile file : kSparseIndexes) {
@@ -64,8 +64,7 @@ public:
             writePin(pin);
         }
         for (const IndexPicture::Stall& stall : picture_.stalls) {
-            writeCentred(sentence(CORE_TEXT("core", "Stalled")), {stall.left, stall.right}, IndexFile::TimeIndex,
-                         Severity::Info);
+            writeCentred(sentence(TR("Stalled")), {stall.left, stall.right}, IndexFile::TimeIndex, Severity::Info);
         }
 
         const double below = takenIn(IndexFile::TxnIndex).empty() ? 0 : kChartPinRow;
@@ -84,8 +83,7 @@ private:
     void writeTitle(const std::string& title)
     {
         out_ += svgText(0, 12, title, kInk.light, R"( font-size="13" font-weight="bold")");
-        out_ += svgText(kChartLeft, 12, language_.text(sentence(CORE_TEXT("core", "entries per MiB of log"))),
-                        kQuietInk.light);
+        out_ += svgText(kChartLeft, 12, language_.text(sentence(TR("entries per MiB of log"))), kQuietInk.light);
         if (!picture_.of(IndexFile::OffsetIndex).expected.empty()) {
             out_ += svgText(kPictureWidth, 12, "— " + language_.text(expectedDensityLegend(indexes_.interval)),
                             kInk.light, R"( text-anchor="end")");
@@ -95,7 +93,7 @@ private:
     void writeSegmentNames()
     {
         const double baseline = kChartTop - 14;
-        out_ += svgText(0, baseline, language_.text(sentence(CORE_TEXT("core", "Segment"))), kQuietInk.light);
+        out_ += svgText(0, baseline, language_.text(sentence(TR("Segment"))), kQuietInk.light);
 
         // A segment gets a line and its base offset if the label has room.
         double freeFrom = 0;
@@ -272,10 +270,8 @@ std::string indexChartSvg(const ReportIndexes& indexes, const ReportLanguage& la
 
 SheetTable indexTable(const ReportIndexes& indexes)
 {
-    SheetTable table{"indexes",
-                     CORE_TEXT("core", "Index files with a problem"),
-                     {CORE_TEXT("core", "Segment"), CORE_TEXT("core", "File"), CORE_TEXT("core", "State"),
-                      CORE_TEXT("core", "Detail")}};
+    SheetTable table{
+        "indexes", TR("Index files with a problem"), {TR("Segment"), TR("File"), TR("State"), TR("Detail")}};
     for (const SegmentIndexHealth& segment : indexes.health.segments) {
         for (const IndexFile kind : kIndexFiles) {
             if (const IndexFileHealth& file = segment.of(kind); file.hasProblem()) {

@@ -100,7 +100,7 @@ private:
         }
         if (opened_.what != Opened::What::LogDir && opened_.partitionDir.empty()) {
             return makeError(Errc::Unsupported,
-                             CORE_TEXT("core", "a report requires a partition directory or a log directory, not %1"),
+                             TR("a report requires a partition directory or a log directory, not %1"),
                              {arg::name(report_.path)});
         }
         report_.title = opened_.what == Opened::What::LogDir ? names : escapeName(opened_.partitionDir);
@@ -241,9 +241,9 @@ private:
             return each->findings.empty() ? Severity::Loss : each->findings.front().finding.severity;
         });
         if (!all && wanted.size() > kDetailedPartitions) {
-            report_.omitted.push_back(sentence(
-                CORE_TEXT("core", "Details of further partitions with findings (%1). The full report has them."),
-                {cell::count(wanted.size() - kDetailedPartitions)}));
+            report_.omitted.push_back(
+                sentence(TR("Details of further partitions with findings (%1). The full report has them."),
+                         {cell::count(wanted.size() - kDetailedPartitions)}));
             wanted.resize(kDetailedPartitions);
         }
         return wanted;
@@ -300,8 +300,8 @@ private:
         const auto files = readFiles(report_, partition);
         partition.detailed = static_cast<bool>(files);
         if (!files) {
-            report_.omitted.push_back(sentence(CORE_TEXT("core", "Details of %1: %2."),
-                                               {arg::path(partition.dir), arg::error(files.error())}));
+            report_.omitted.push_back(
+                sentence(TR("Details of %1: %2."), {arg::path(partition.dir), arg::error(files.error())}));
             return;
         }
         partition.files = files.value();
@@ -340,7 +340,7 @@ private:
             return prediction.error();
         }
         report_.omitted.push_back(
-            sentence(CORE_TEXT("core", "The next startup cannot be predicted: %1."), {arg::error(prediction.error())}));
+            sentence(TR("The next startup cannot be predicted: %1."), {arg::error(prediction.error())}));
         return Done{};
     }
 
@@ -411,7 +411,7 @@ private:
 Result<Report> makeReport(const Case& subject, const ReportOptions& options, const RunContext& context)
 {
     if (subject.inputs().empty()) {
-        return makeError(Errc::Unsupported, CORE_TEXT("core", "none of the given files could be read"));
+        return makeError(Errc::Unsupported, TR("none of the given files could be read"));
     }
     return ReportMaker(subject, options, context).make();
 }

@@ -53,12 +53,12 @@ public:
             return std::move(blocks_);
         }
 
-        heading(1, sentence(CORE_TEXT("core", "Evidence")));
+        heading(1, sentence(TR("Evidence")));
         addIncidents();
         if (ReportBlock ranges =
                 allRangesTable(front.records, front.dated, full_ ? SIZE_MAX : kRangesOnPage, language_);
             !ranges.rows.empty()) {
-            section(CORE_TEXT("core", "All affected offsets"), Fold::Open);
+            section(TR("All affected offsets"), Fold::Open);
             blocks_.push_back(std::move(ranges));
         }
         std::ranges::move(allFollowUpsBlocks(*report_.assessment, language_), std::back_inserter(blocks_));
@@ -142,8 +142,7 @@ private:
     void noteUnlisted(std::size_t count)
     {
         if (count > listed(count)) {
-            add(Kind::Aside,
-                sentence(CORE_TEXT("core", "%1 more in the full report."), {cell::count(count - listed(count))}));
+            add(Kind::Aside, sentence(TR("%1 more in the full report."), {cell::count(count - listed(count))}));
         }
     }
 
@@ -189,7 +188,7 @@ private:
     void addOmissions()
     {
         if (!report_.omitted.empty()) {
-            section(CORE_TEXT("core", "Omitted from this report"));
+            section(TR("Omitted from this report"));
             sentenceList(report_.omitted);
         }
     }
@@ -208,18 +207,18 @@ private:
 
     void addAbout()
     {
-        section(CORE_TEXT("core", "About this report"));
+        section(TR("About this report"));
         pairs(identityLines(report_));
         pairs(makingOf(report_));
         if (!report_.verdict.notChecked.empty()) {
-            subsection(CORE_TEXT("core", "What was not checked"));
+            subsection(TR("What was not checked"));
             sentenceList(report_.verdict.notChecked);
         }
     }
 
     void addSettings()
     {
-        section(CORE_TEXT("core", "Settings"));
+        section(TR("Settings"));
         SheetTable used = settingTable(settingsOf(report_));
         if (report_.partitions.size() < 2) {
             table(std::move(used));
@@ -227,9 +226,9 @@ private:
         }
 
         // With several partitions, a table of its own lists where a topic differs from the common settings.
-        SheetTable own{"topic-settings", CORE_TEXT("core", "Topic-level settings used"), used.columns};
-        own.columns.insert(own.columns.begin(), CORE_TEXT("core", "Topic"));
-        used.title = CORE_TEXT("core", "Settings used where a topic has none of its own");
+        SheetTable own{"topic-settings", TR("Topic-level settings used"), used.columns};
+        own.columns.insert(own.columns.begin(), TR("Topic"));
+        used.title = TR("Settings used where a topic has none of its own");
         const std::vector<SettingValue> common = settingValues(report_.settings);
         std::set<std::string> topics;
         for (const ReportPartition& partition : report_.partitions) {
@@ -265,9 +264,9 @@ private:
         // Page 1 is only sure to have the steps of the first few incidents.
         const Repair& fix = incident.fix.repair;
         if (incident.told.index >= FrontPage::kMaxIncidents && !fix.how.empty()) {
-            pairs({{sentence(CORE_TEXT("core", "Fix")), fix.how}});
+            pairs({{sentence(TR("Fix")), fix.how}});
             if (!fix.loses.empty()) {
-                pairs({{sentence(CORE_TEXT("core", "Cost of the fix")), fix.loses}});
+                pairs({{sentence(TR("Cost of the fix")), fix.loses}});
             }
         }
 
@@ -278,8 +277,8 @@ private:
             std::ranges::partition_copy(findings, std::back_inserter(pictured), std::back_inserter(others), hasPicture);
             findingList(label, others);
         };
-        listOthers(CORE_TEXT("core", "Related findings"), incident.related);
-        listOthers(CORE_TEXT("core", "Similar findings elsewhere"), incident.repeats);
+        listOthers(TR("Related findings"), incident.related);
+        listOthers(TR("Similar findings elsewhere"), incident.repeats);
 
         for (const Finding* const finding : pictured) {
             addFinding(incident, *finding, "finding-" + std::to_string(blocks_.size()));
@@ -317,10 +316,10 @@ private:
         }
 
         if (!notes.empty() || !normal.empty()) {
-            section(CORE_TEXT("core", "Notes"), report_.verdict.problem.severity ? Fold::Closed : Fold::Open);
+            section(TR("Notes"), report_.verdict.problem.severity ? Fold::Closed : Fold::Open);
         }
-        findingList(CORE_TEXT("core", "For information"), notes);
-        findingList(CORE_TEXT("core", "Normal, nothing to do"), normal);
+        findingList(TR("For information"), notes);
+        findingList(TR("Normal, nothing to do"), normal);
     }
 
     void addRepairs()
@@ -328,11 +327,11 @@ private:
         if (report_.repairs.empty()) {
             return;
         }
-        section(CORE_TEXT("core", "Repairs made with Seglens"), Fold::Open);
+        section(TR("Repairs made with Seglens"), Fold::Open);
         if (report_.beforeRepair) {
             const Problem& before = *report_.beforeRepair;
-            pairs({{sentence(CORE_TEXT("core", "Before the last repair")), headlineOf(before, language_.text)},
-                   {sentence(CORE_TEXT("core", "Now")), headlineOf(report_.verdict.problem, language_.text)}});
+            pairs({{sentence(TR("Before the last repair")), headlineOf(before, language_.text)},
+                   {sentence(TR("Now")), headlineOf(report_.verdict.problem, language_.text)}});
         }
         for (const Journal& repair : std::span(report_.repairs).first(listed(report_.repairs.size()))) {
             heading(3, repairTitle(repair));
@@ -356,7 +355,7 @@ private:
                 continue;
             }
             if (std::exchange(first, false)) {
-                section(CORE_TEXT("core", "Startup by Kafka version"));
+                section(TR("Startup by Kafka version"));
             }
             if (report_.logDirs.size() > 1) {
                 heading(3, cell::asText(arg::path(logDir.path)));
@@ -371,11 +370,10 @@ private:
         if (std::ranges::none_of(report_.logDirs, [](const ReportLogDir& each) { return each.root->known; })) {
             return;
         }
-        section(CORE_TEXT("core", "Log directories"));
+        section(TR("Log directories"));
         table(logDirTable(report_));
         if (report_.start != nullptr) {
-            addActions(actionTable(report_.start->rootActions),
-                       CORE_TEXT("core", "Changes to top-level files at the next startup"));
+            addActions(actionTable(report_.start->rootActions), TR("Changes to top-level files at the next startup"));
         }
     }
 
@@ -388,7 +386,7 @@ private:
         // This goes from the bottom up, so that each row is compared with one that still has its own words.
         for (std::size_t i = rows.size(); i > 1; --i) {
             if (cell::asText(rows[i - 1].cells.back()) == cell::asText(rows[i - 2].cells.back())) {
-                rows[i - 1].cells.back() = sentence(CORE_TEXT("core", "As above."));
+                rows[i - 1].cells.back() = sentence(TR("As above."));
             }
         }
 
@@ -414,16 +412,15 @@ private:
         }
 
         if (report_.partitions.size() > 1) {
-            section(CORE_TEXT("core", "Partitions"));
+            section(TR("Partitions"));
             SheetTable all = partitionTable(report_);
             // partitionTable() leaves out the partitions that are empty and healthy.
             const std::size_t empty = report_.partitions.size() - all.rows.size();
             table(std::move(all));
             if (empty > 0) {
-                add(Kind::Aside,
-                    cell::counted({CORE_TEXT_N("core", "%n empty partitions without problems are not listed."),
-                                   "%n empty partition without problems is not listed."},
-                                  empty));
+                add(Kind::Aside, cell::counted({TR_N("%n empty partitions without problems are not listed."),
+                                                "%n empty partition without problems is not listed."},
+                                               empty));
             }
         }
     }
@@ -437,8 +434,7 @@ private:
             picture(indexChartSvg(*partition.indexes, language_));
             for (const IndexFile file : kSparseIndexes) {
                 if (const Text verdict = partition.indexes->verdicts.paragraphOf(file); !verdict.empty()) {
-                    add(Kind::Paragraph,
-                        sentence(CORE_TEXT("core", "%1: %2"), {arg::text(nameOfIndex(file)), arg::text(verdict)}));
+                    add(Kind::Paragraph, sentence(TR("%1: %2"), {arg::text(nameOfIndex(file)), arg::text(verdict)}));
                 }
             }
             picture(gapChartSvg(partition.indexes->gaps, language_));
@@ -448,7 +444,7 @@ private:
         table(withWorstFindings(segmentTable(info), partition));
 
         if (partition.start != nullptr) {
-            subsection(CORE_TEXT("core", "Next startup"));
+            subsection(TR("Next startup"));
             const Sheet sheet = startupAnswer(*partition.start);
             for (const auto* const sentences : {&sheet.answer, &sheet.explanation}) {
                 std::ranges::for_each(*sentences, [this](const Text& text) { add(Kind::Paragraph, text); });
@@ -477,8 +473,8 @@ private:
             lines += (lines.empty() ? "" : "\n") + each.sha256 + "  " + escapeName(each.path);
         }
         if (!lines.empty()) {
-            section(CORE_TEXT("core", "File checksums"));
-            add(Kind::Aside, sentence(CORE_TEXT("core", "SHA-256, in the format of sha256sum.")));
+            section(TR("File checksums"));
+            add(Kind::Aside, sentence(TR("SHA-256, in the format of sha256sum.")));
             code(lines);
         }
     }

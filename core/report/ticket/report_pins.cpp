@@ -16,10 +16,10 @@ Text placeOfUndrawnPin(const ReportPin& pin)
         place = sentence("%1 · %2", {arg::text(place), arg::text(part)});
     };
     if (pin.pos) {
-        append(sentence(CORE_TEXT("core", "position %1"), {arg::byte(pin.pos->value)}));
+        append(sentence(TR("position %1"), {arg::byte(pin.pos->value)}));
     }
     if (pin.offset) {
-        append(sentence(CORE_TEXT("core", "offset %1"), {arg::offset(pin.offset->value)}));
+        append(sentence(TR("offset %1"), {arg::offset(pin.offset->value)}));
     }
     return place;
 }
@@ -28,7 +28,7 @@ Text placeOfUndrawnPin(const ReportPin& pin)
 Text originOfPin(const ReportPin& pin, const PinFigure& figure, std::span<const Journal> repairs)
 {
     if (figure.svg.empty() || !pin.pinnedMs) {
-        return sentence(CORE_TEXT("core", "%1. Its picture was not stored."), {arg::text(placeOfUndrawnPin(pin))});
+        return sentence(TR("%1. Its picture was not stored."), {arg::text(placeOfUndrawnPin(pin))});
     }
 
     const Text dir = pin.dir.empty() ? Text() : cell::asText(arg::path(pin.dir));
@@ -36,11 +36,10 @@ Text originOfPin(const ReportPin& pin, const PinFigure& figure, std::span<const 
     const TextArg place = arg::text(cell::list({dir, subject}));
     // The report lists the repairs with their times, so the reader can tell which came first.
     if (std::ranges::any_of(repairs, [&pin](const Journal& repair) { return repair.startedMs <= *pin.pinnedMs; })) {
-        return sentence(CORE_TEXT("core", "%1. Pinned %2."), {place, arg::time(*pin.pinnedMs)});
+        return sentence(TR("%1. Pinned %2."), {place, arg::time(*pin.pinnedMs)});
     }
     const std::string time = englishTime(*pin.pinnedMs);
-    return sentence(CORE_TEXT("core", "%1. Pinned %2, before any repair."),
-                    {place, arg::words(time.substr(0, time.find(' ')))});
+    return sentence(TR("%1. Pinned %2, before any repair."), {place, arg::words(time.substr(0, time.find(' ')))});
 }
 
 } // namespace
@@ -76,10 +75,8 @@ std::vector<ReportBlock> figureBlocks(const Report& report, const ReportLanguage
     }
 
     std::vector<ReportBlock> blocks;
-    blocks.push_back({.kind = Kind::Heading,
-                      .text = language.text(sentence(CORE_TEXT("core", "Figures"))),
-                      .style = kFiguresStyle,
-                      .level = 1});
+    blocks.push_back(
+        {.kind = Kind::Heading, .text = language.text(sentence(TR("Figures"))), .style = kFiguresStyle, .level = 1});
 
     const std::vector<ReportPin> allowed = allowedPins(report);
     for (std::int64_t number = 0; const ReportPin& pin : allowed) {
@@ -87,13 +84,13 @@ std::vector<ReportBlock> figureBlocks(const Report& report, const ReportLanguage
         blocks.push_back({.kind = Kind::Pinned,
                           .text = figure.svg,
                           .rows = figure.table,
-                          .badge = language.text(sentence(CORE_TEXT("core", "Figure %1."), {arg::number(++number)})),
+                          .badge = language.text(sentence(TR("Figure %1."), {arg::number(++number)})),
                           .aside = language.text(originOfPin(pin, figure, report.repairs)),
                           .caption = pin.caption.empty() ? figure.kind : pin.caption});
     }
 
     if (const std::size_t leftOut = report.pins.size() - allowed.size(); leftOut > 0) {
-        const Sentence why{CORE_TEXT_N("core", "%n figures are left out, because they show record contents."),
+        const Sentence why{TR_N("%n figures are left out, because they show record contents."),
                            "%n figure is left out, because it shows record contents."};
         blocks.push_back({Kind::Aside, language.text(cell::counted(why, leftOut))});
     }

@@ -27,7 +27,7 @@ void addLanesOfReplicas(PartitionRecords& records, const Report& report, const C
         ReplicaLane& lane = row < logDirs.size() ? records.lanes[row] : records.lanes.emplace_back();
         // A replica whose directory is gone has only an account.
         if (const auto node = subject.brokerOf(replica->logDir).nodeId; node && row == logDirs.size()) {
-            lane.row.name = sentence(CORE_TEXT("core", "Broker %1"), {arg::number(*node)});
+            lane.row.name = sentence(TR("Broker %1"), {arg::number(*node)});
         }
         if (Account account = accountAsListed(replica->account, records, replica->logDir); !account.ranges.empty()) {
             lane.account = std::move(account);

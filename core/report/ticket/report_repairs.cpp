@@ -170,8 +170,8 @@ void addLocalRepairs(Report& report, const ReportInput& input)
         if (Result<Journal> journal = loadJournal(change.journal)) {
             report.repairs.push_back(std::move(journal).value());
         } else {
-            report.omitted.push_back(sentence(CORE_TEXT("core", "The repair of %1, because its journal is unreadable."),
-                                              {arg::time(change.startedMs)}));
+            report.omitted.push_back(
+                sentence(TR("The repair of %1, because its journal is unreadable."), {arg::time(change.startedMs)}));
         }
     }
 
@@ -181,15 +181,15 @@ void addLocalRepairs(Report& report, const ReportInput& input)
     }
     if (report.scanned.bytes > input.limitBytes()) {
         report.omitted.push_back(
-            sentence(CORE_TEXT("core", "The check results from before the last repair, because there is too much data "
-                                       "for this report. The full report includes them.")));
+            sentence(TR("The check results from before the last repair, because there is too much data "
+                        "for this report. The full report includes them.")));
         return;
     }
     report.beforeRepair = problemBefore(report.repairs.front(), changes.front().journal, input);
     if (!report.beforeRepair) {
         report.omitted.push_back(
-            sentence(CORE_TEXT("core", "The result of checking the files as they were before the last repair, because "
-                                       "that state cannot be reconstructed.")));
+            sentence(TR("The result of checking the files as they were before the last repair, because "
+                        "that state cannot be reconstructed.")));
     }
 }
 

@@ -270,9 +270,8 @@ private:
 
         // The figure of the headline belongs to the problem, while there is one.
         if (needsFurtherWork()) {
-            page_.outlook.push_back(
-                sentence(CORE_TEXT("core", "In addition, an earlier repair recorded the loss of %1."),
-                         {arg::text(boundedRecordsPhrase(total.count, total.bound))}));
+            page_.outlook.push_back(sentence(TR("In addition, an earlier repair recorded the loss of %1."),
+                                             {arg::text(boundedRecordsPhrase(total.count, total.bound))}));
         } else {
             page_.loss = permanentLossSentence(total);
             page_.style = "loss";
@@ -305,10 +304,10 @@ private:
     void addHeadlineWithoutAllClear()
     {
         page_.outlook.insert(page_.outlook.begin(), page_.headline);
-        page_.headline = sentence(CORE_TEXT("core", "A repair was made."));
+        page_.headline = sentence(TR("A repair was made."));
         if (const std::set<std::string> names = partitions(); !names.empty()) {
             page_.headline =
-                sentence(CORE_TEXT("core", "A repair was made in %1."),
+                sentence(TR("A repair was made in %1."),
                          {arg::text(ownTopicsFirstPhrase({names.begin(), names.end()}, kMostDrawnPartitions))});
         }
     }
@@ -317,11 +316,11 @@ private:
     {
         const std::set<std::string> names = partitions();
         if (names.empty()) {
-            page_.headline = sentence(CORE_TEXT("core", "The files are repaired."));
+            page_.headline = sentence(TR("The files are repaired."));
         } else if (names.size() == 1) {
-            page_.headline = sentence(CORE_TEXT("core", "Partition %1 is repaired."), {arg::path(*names.begin())});
+            page_.headline = sentence(TR("Partition %1 is repaired."), {arg::path(*names.begin())});
         } else {
-            page_.headline = sentence(CORE_TEXT("core", "%1 partitions are repaired."), {cell::count(names.size())});
+            page_.headline = sentence(TR("%1 partitions are repaired."), {cell::count(names.size())});
         }
 
         // The outlook now opens with what the repair kept. The next startup is left to a step of addWhatRemains().
@@ -331,16 +330,16 @@ private:
             const bool gaveUpOffsets =
                 std::ranges::any_of(report_.repairs, [](const Journal& each) { return !each.gaps.empty(); });
             if (!gaveUpOffsets && !hasFollowUpOfLoss(*report_.assessment)) {
-                page_.outlook = {sentence(CORE_TEXT("core", "The repair discarded no records."))};
+                page_.outlook = {sentence(TR("The repair discarded no records."))};
             }
         } else if (const Account& account = report_.assessment->accounts.front().account;
                    report_.partitions.size() == 1 && account.onlyRecords) {
-            page_.outlook = {{{CORE_TEXT_N("core", "The other %n records in the partition are readable."),
+            page_.outlook = {{{TR_N("The other %n records in the partition are readable."),
                                "The other record in the partition is readable."},
                               {},
                               account.count(OffsetState::Readable)}};
         } else {
-            page_.outlook = {sentence(CORE_TEXT("core", "All other records are readable."))};
+            page_.outlook = {sentence(TR("All other records are readable."))};
         }
         std::ranges::copy(later, std::back_inserter(page_.outlook));
     }
@@ -349,7 +348,7 @@ private:
     {
         std::ranges::sort(nodes);
         nodes.erase(std::unique(nodes.begin(), nodes.end()), nodes.end());
-        return nodes.empty() ? sentence(CORE_TEXT("core", "the broker")) : nodesPhrase(nodes);
+        return nodes.empty() ? sentence(TR("the broker")) : nodesPhrase(nodes);
     }
 
     template <class Test>
@@ -391,17 +390,15 @@ private:
         }
 
         if (places > 0) {
-            page_.story = {{CORE_TEXT_N("core", "The logs of %1 had damage in %n places."),
-                            "The log of %1 had damage in %n place."},
+            page_.story = {{TR_N("The logs of %1 had damage in %n places."), "The log of %1 had damage in %n place."},
                            {arg::text(brokersWhere(wasDamaged))},
                            static_cast<std::int64_t>(places)};
             if (places > kMostEvents) {
-                page_.story =
-                    sentence(CORE_TEXT("core", "%1 The first ones are listed here."), {arg::text(page_.story)});
+                page_.story = sentence(TR("%1 The first ones are listed here."), {arg::text(page_.story)});
             }
         } else if (report_.beforeRepair && report_.beforeRepair->severity) {
-            page_.story = sentence(CORE_TEXT("core", "Before the last repair: %1"),
-                                   {arg::text(sentenceOf(*report_.beforeRepair, translate))});
+            page_.story =
+                sentence(TR("Before the last repair: %1"), {arg::text(sentenceOf(*report_.beforeRepair, translate))});
         }
     }
 
@@ -410,17 +407,15 @@ private:
     {
         const bool missing = range.state == OffsetState::Missing;
         const CheckInfo* const cause = findCheck(finding);
-        const char* const plainTitle =
-            missing ? CORE_TEXT("core", "Missing records") : CORE_TEXT("core", "Corrupt data");
+        const char* const plainTitle = missing ? TR("Missing records") : TR("Corrupt data");
         const Text title = sentence(cause != nullptr ? cause->title : plainTitle);
 
         Text place = offsetsPhrase(OffsetSet({range.offsets}));
         if (replicas_.size() > 1) {
-            place = sentence(CORE_TEXT("core", "%1 of %2"), {arg::text(place), arg::path(replica.now->name)});
+            place = sentence(TR("%1 of %2"), {arg::text(place), arg::path(replica.now->name)});
         }
-        return {range.state, sentence(CORE_TEXT("core", "%1."), {arg::text(title)}),
-                sentence(missing ? CORE_TEXT("core", "The log was missing %1 at %2.")
-                                 : CORE_TEXT("core", "This made %1 unreadable at %2."),
+        return {range.state, sentence(TR("%1."), {arg::text(title)}),
+                sentence(missing ? TR("The log was missing %1 at %2.") : TR("This made %1 unreadable at %2."),
                          {arg::text(recordsPhrase({range.offsets.size(), replica.now->account.onlyRecords})),
                           arg::text(place)})};
     }
@@ -446,32 +441,29 @@ private:
                 page_.done.push_back({mark, sentence(lead, {arg::text(recordsPhrase(count))}), sentence(rest)});
             }
         };
-        add(OffsetState::Readable, CORE_TEXT("core", "The repair restored %1 by correcting the corrupt data."),
-            recovered(&RepairedReplica::corrected),
-            CORE_TEXT("core", "The checksums confirm that the data is intact."));
-        add(OffsetState::Readable, CORE_TEXT("core", "The repair restored %1 from another replica."),
-            recovered(&RepairedReplica::copied), CORE_TEXT("core", "The checksums confirm that the data is intact."));
+        add(OffsetState::Readable, TR("The repair restored %1 by correcting the corrupt data."),
+            recovered(&RepairedReplica::corrected), TR("The checksums confirm that the data is intact."));
+        add(OffsetState::Readable, TR("The repair restored %1 from another replica."),
+            recovered(&RepairedReplica::copied), TR("The checksums confirm that the data is intact."));
 
         const bool wereDamaged =
             std::ranges::all_of(givenUp_, [](const DamagedRecords& each) { return isDamage(each.state); });
         if (!givenUp_.empty()) {
-            page_.done.push_back(
-                {OffsetState::GivenUp, acceptedLossSentence(givenUp_),
-                 sentence(wereDamaged ? CORE_TEXT("core", "No intact copy of these records was provided.")
-                                      : CORE_TEXT("core", "The removed data is in the backup."))});
+            page_.done.push_back({OffsetState::GivenUp, acceptedLossSentence(givenUp_),
+                                  sentence(wereDamaged ? TR("No intact copy of these records was provided.")
+                                                       : TR("The removed data is in the backup."))});
         }
 
         // A repair that neither recovered nor gave up records, such as a rebuilt index, is told by its files.
         if (page_.done.empty()) {
-            page_.done.push_back(
-                {OffsetState::Readable,
-                 {{CORE_TEXT_N("core", "%n files were repaired."), "%n file was repaired."}, {}, std::ssize(files_)},
-                 sentence(CORE_TEXT("core", "The originals are in the backup."))});
+            page_.done.push_back({OffsetState::Readable,
+                                  {{TR_N("%n files were repaired."), "%n file was repaired."}, {}, std::ssize(files_)},
+                                  sentence(TR("The originals are in the backup."))});
         }
         if (report_.verdict.problem.rating == Rating::Healthy) {
-            page_.done.push_back({OffsetState::Readable, sentence(CORE_TEXT("core", "The files were checked again.")),
-                                  sentence(isOfCopy_ ? CORE_TEXT("core", "No problems remain in the copy.")
-                                                     : CORE_TEXT("core", "No problems remain."))});
+            page_.done.push_back(
+                {OffsetState::Readable, sentence(TR("The files were checked again.")),
+                 sentence(isOfCopy_ ? TR("No problems remain in the copy.") : TR("No problems remain."))});
         }
     }
 
@@ -496,7 +488,7 @@ private:
         page_.pictured = english(arg::path(replica.now->name));
         page_.accounts = {{*replica.before},
                           {withLostEnd(replica.now->account, replica.lostEnds), replica.corrected | replica.copied}};
-        for (const char* const name : {CORE_TEXT("core", "Before"), CORE_TEXT("core", "After")}) {
+        for (const char* const name : {TR("Before"), TR("After")}) {
             // The page had no picture yet, so the number of rows so far is the index of this row's account.
             const Account& account = page_.accounts[page_.replicas.size()].account;
             page_.replicas.push_back({sentence(name), account.logStart().value, account.end().value});
@@ -516,16 +508,15 @@ private:
     void addStartStep()
     {
         if (isOfCopy_) {
-            addStep(sentence(CORE_TEXT("core", "Run seglens check on the broker's own files, and follow its steps.")));
+            addStep(sentence(TR("Run seglens check on the broker's own files, and follow its steps.")));
             return;
         }
 
         const auto isStopped = [](const RepairedReplica& each) { return !each.logDir->broker.running; };
         const StartPermission& permission = report_.assessment->startPermission;
         if (permission.state() == StartState::Safe && permission.brokers.size() == report_.brokers) {
-            const Text start = report_.brokers > 1
-                                   ? sentence(CORE_TEXT("core", "Start the brokers."))
-                                   : sentence(CORE_TEXT("core", "Start %1."), {arg::text(brokersWhere(isStopped))});
+            const Text start = report_.brokers > 1 ? sentence(TR("Start the brokers."))
+                                                   : sentence(TR("Start %1."), {arg::text(brokersWhere(isStopped))});
             // Consumers skip only a gap that has records after it. A lost end of the log is no such gap.
             const bool hasGaps = std::ranges::any_of(replicas_, [](const auto& each) {
                 const Account& account = each.second.now->account;
@@ -533,7 +524,7 @@ private:
                 return !gaps.empty() && gaps.spans().front().to < account.end();
             });
             addStep(!hasGaps ? start
-                             : sentence(CORE_TEXT("core", "%1 Consumers will skip the lost offsets without an error."),
+                             : sentence(TR("%1 Consumers will skip the lost offsets without an error."),
                                         {arg::text(start)}));
         }
     }
@@ -544,12 +535,10 @@ private:
             const bool timed =
                 std::ranges::none_of(givenUp_, [](const DamagedRecords& each) { return timeSpanPhrase(each).empty(); });
             addStep(sentence(
-                timed ? CORE_TEXT(
-                            "core",
-                            "Send the lost records again if the producing application still has them. Use the time "
-                            "ranges above. Some records at the start and end of each range will then be duplicated.")
-                      : CORE_TEXT("core", "Send the lost records again, if the producing application still "
-                                          "has them.")));
+                timed ? TR("Send the lost records again if the producing application still has them. Use the time "
+                           "ranges above. Some records at the start and end of each range will then be duplicated.")
+                      : TR("Send the lost records again, if the producing application still "
+                           "has them.")));
         }
     }
 
@@ -560,11 +549,11 @@ private:
         }
         const bool corrupt = std::ranges::count(page_.happened, OffsetState::Corrupt, &FrontPage::Event::mark) > 0;
         const bool missing = std::ranges::count(page_.happened, OffsetState::Missing, &FrontPage::Event::mark) > 0;
-        const char* advice = CORE_TEXT("core", "Find out what removed the records from %1.");
+        const char* advice = TR("Find out what removed the records from %1.");
         if (corrupt && missing) {
-            advice = CORE_TEXT("core", "Have the disks of %1 checked. Also find out what removed the missing records.");
+            advice = TR("Have the disks of %1 checked. Also find out what removed the missing records.");
         } else if (corrupt) {
-            advice = CORE_TEXT("core", "Have the disks of %1 checked.");
+            advice = TR("Have the disks of %1 checked.");
         }
         addStep(sentence(advice, {arg::text(brokersWhere(wasDamaged))}));
     }

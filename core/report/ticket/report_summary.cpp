@@ -76,18 +76,18 @@ void addWhatWasNotChecked(FrontPage& page, const Report& report)
     const auto isOfUnsentSegments = [](const Finding& each) { return isAmong(each.id, kLeftOutSegments); };
     const bool asksForNothing = page.steps.empty() && page.requests.empty();
     if (asksForNothing && std::ranges::any_of(report.assessment->findings, isOfUnsentSegments)) {
-        page.openQuestions.push_back(sentence(CORE_TEXT(
-            "core", "If a partition causes trouble, send it with the collector, or run seglens check on its host.")));
+        page.openQuestions.push_back(sentence(
+            TR("If a partition causes trouble, send it with the collector, or run seglens check on its host.")));
     }
 
     if (!report.hasLogs) {
-        page.notChecked.push_back(sentence(CORE_TEXT("core", "the server log")));
+        page.notChecked.push_back(sentence(TR("the server log")));
     }
     if (!report.partitions.empty() && report.brokers == 1) {
-        page.notChecked.push_back(sentence(CORE_TEXT("core", "other brokers")));
+        page.notChecked.push_back(sentence(TR("other brokers")));
     }
-    page.notChecked.push_back(sentence(CORE_TEXT("core", "disks, network, clients")));
-    page.notChecked.push_back(sentence(CORE_TEXT("core", "later changes to the files")));
+    page.notChecked.push_back(sentence(TR("disks, network, clients")));
+    page.notChecked.push_back(sentence(TR("later changes to the files")));
 }
 
 /// The page is the reply to an error, so it opens with the line that the headline explains, pasted or not.
@@ -131,7 +131,7 @@ void namePartitionInChain(FrontPage& page, const Finding& cause)
     const TextArg partition = arg::path(lastName(cause.partition()));
     Text& first = page.causes.links.front();
     if (!hasWholeName(english(page.headline) + ' ' + english(first), partition.text)) {
-        first = sentence(CORE_TEXT("core", "%1: %2"), {partition, arg::text(first)});
+        first = sentence(TR("%1: %2"), {partition, arg::text(first)});
     }
 }
 
@@ -171,9 +171,8 @@ void addStepsOfCase(FrontPage& page, const Report& report)
     // first in `localPaths`, and all count from one folder.
     const bool shortensPaths = !report.showsPaths && !report.localPaths.empty() && report.localPaths.front().isData;
     if (shortensPaths && !assessment.stepsAreForOrigin) {
-        page.whereToRun =
-            sentence(CORE_TEXT("core", "Paths in the commands are relative to the folder that contains %1."),
-                     {arg::path(report.localPaths.front().shown)});
+        page.whereToRun = sentence(TR("Paths in the commands are relative to the folder that contains %1."),
+                                   {arg::path(report.localPaths.front().shown)});
     }
 }
 
@@ -188,8 +187,8 @@ void addOutlook(FrontPage& page, const NextStartup& startup, const Assessment& a
     }
     // `possibleFailure` is for a log dir without its top-level files, whose last shutdown is unknown.
     if (!outlook.failure && !outlook.possibleFailure.empty()) {
-        page.outlook.push_back(sentence(CORE_TEXT("core", "Startup can fail after an unclean shutdown. %1"),
-                                        {arg::text(outlook.possibleFailure)}));
+        page.outlook.push_back(
+            sentence(TR("Startup can fail after an unclean shutdown. %1"), {arg::text(outlook.possibleFailure)}));
     }
 
     // That a broker starts is no comfort if it then loses records.
@@ -233,7 +232,7 @@ FrontPage frontPageOf(const Report& report, const Translate& translate)
         page.records = report.summary->partitions;
     }
     if (report.isOfEmptyLogDir) {
-        page.headline = sentence(CORE_TEXT("core", "The log directory is empty."));
+        page.headline = sentence(TR("The log directory is empty."));
     }
     page.deletions = report.assessment->deletions;
     page.answers = answersOnFrontPage(*report.assessment);

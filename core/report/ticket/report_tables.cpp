@@ -28,7 +28,7 @@ Text contentCell(const std::optional<Fingerprint>& content)
 {
     // Without a fingerprint, the file does not exist.
     return content ? sentence("%1, CRC-32 %2", {arg::fileSize(content->size), arg::hex32(content->crc32)})
-                   : sentence(CORE_TEXT("core", "absent"));
+                   : sentence(TR("absent"));
 }
 
 Text attributeCell(const FileAttributes& attributes)
@@ -45,7 +45,7 @@ Text worstCell(const ReportPartition& partition)
             return findingTitle(each.finding);
         }
     }
-    return sentence(partition.complete ? CORE_TEXT("core", "none") : CORE_TEXT("core", "Not fully checked"));
+    return sentence(partition.complete ? TR("none") : TR("Not fully checked"));
 }
 
 } // namespace
@@ -84,41 +84,40 @@ std::vector<SheetFact> identityLines(const Report& report)
         return values;
     };
 
-    add(CORE_TEXT("core", "Path"), report.showsPaths ? report.path : "");
-    add(CORE_TEXT("core", "Broker ID"), distinct("node.id"));
-    add(CORE_TEXT("core", "Cluster ID"), distinct("cluster.id"));
-    add(CORE_TEXT("core", "Checked for Kafka version"), releaseText(report.settings.release));
-    add(CORE_TEXT("core", "Generated at"), englishTime(report.madeMs));
+    add(TR("Path"), report.showsPaths ? report.path : "");
+    add(TR("Broker ID"), distinct("node.id"));
+    add(TR("Cluster ID"), distinct("cluster.id"));
+    add(TR("Checked for Kafka version"), releaseText(report.settings.release));
+    add(TR("Generated at"), englishTime(report.madeMs));
     return lines;
 }
 
 Text repairTitle(const Journal& repair)
 {
-    return sentence(repair.state == ChangeRecord::State::Done
-                        ? CORE_TEXT("core", "%1: completed")
-                        : CORE_TEXT("core", "%1: incomplete, so some steps are not in effect"),
+    return sentence(repair.state == ChangeRecord::State::Done ? TR("%1: completed")
+                                                              : TR("%1: incomplete, so some steps are not in effect"),
                     {arg::time(repair.startedMs)});
 }
 
 std::pair<Text, Text> beforeAndAfter(const JournalStep& step)
 {
-    const Text present = sentence(CORE_TEXT("core", "present"));
+    const Text present = sentence(TR("present"));
     switch (step.kind) {
     case StepKind::MakeDir:
         return {contentCell({}), present};
     case StepKind::Rename:
     case StepKind::RenameDir:
-        return {present, sentence(CORE_TEXT("core", "renamed to %1"), {arg::path(step.to)})};
+        return {present, sentence(TR("renamed to %1"), {arg::path(step.to)})};
     case StepKind::MoveOut:
-        return {present, sentence(CORE_TEXT("core", "moved into the backup"))};
+        return {present, sentence(TR("moved into the backup"))};
     case StepKind::MoveIn:
-        return {contentCell({}), sentence(CORE_TEXT("core", "moved here from %1"), {arg::path(step.to)})};
+        return {contentCell({}), sentence(TR("moved here from %1"), {arg::path(step.to)})};
     // A change of owner, mode or modification time.
     case StepKind::Attributes:
         return {attributeCell(step.attributes), attributeCell(step.attributesAfter.value_or(step.attributes))};
     case StepKind::Truncate: // exact positions, because a rounded size would hide a truncation of a few bytes
-        return {sentence(CORE_TEXT("core", "ends at position %1"), {cell::count(step.size)}),
-                sentence(CORE_TEXT("core", "ends at position %1"), {cell::count(step.after ? step.after->size : 0)})};
+        return {sentence(TR("ends at position %1"), {cell::count(step.size)}),
+                sentence(TR("ends at position %1"), {cell::count(step.after ? step.after->size : 0)})};
     default:
         return {contentCell(step.before), contentCell(step.after)};
     }
@@ -126,9 +125,7 @@ std::pair<Text, Text> beforeAndAfter(const JournalStep& step)
 
 SheetTable repairTable(std::span<const JournalStep> steps)
 {
-    SheetTable table{"repair",
-                     CORE_TEXT("core", "Files before and after the repair"),
-                     {CORE_TEXT("core", "File"), CORE_TEXT("core", "Before"), CORE_TEXT("core", "After")}};
+    SheetTable table{"repair", TR("Files before and after the repair"), {TR("File"), TR("Before"), TR("After")}};
     for (const JournalStep& step : steps) {
         const auto [before, after] = beforeAndAfter(step);
         table.rows.push_back({{arg::path(step.path), before, after}});
@@ -138,8 +135,7 @@ SheetTable repairTable(std::span<const JournalStep> steps)
 
 SheetTable versionTable(const ReportLogDir& logDir)
 {
-    SheetTable table{
-        "versions", "", {CORE_TEXT("core", "Kafka versions"), CORE_TEXT("core", "Next startup")}, logDir.versionScope};
+    SheetTable table{"versions", "", {TR("Kafka versions"), TR("Next startup")}, logDir.versionScope};
     for (const ReportVersion& version : logDir.versions) {
         // Neighbouring versions with the same outcome share a row.
         if (!table.rows.empty() && std::get<Text>(table.rows.back().cells.back()) == version.sentence) {
@@ -154,9 +150,8 @@ SheetTable versionTable(const ReportLogDir& logDir)
 SheetTable logDirTable(const Report& report)
 {
     SheetTable table{"log-dirs",
-                     CORE_TEXT("core", "IDs from meta.properties"),
-                     {CORE_TEXT("core", "Path"), CORE_TEXT("core", "Broker ID"), CORE_TEXT("core", "Cluster ID"),
-                      CORE_TEXT("core", "Directory ID"), CORE_TEXT("core", "Clean shutdown file")}};
+                     TR("IDs from meta.properties"),
+                     {TR("Path"), TR("Broker ID"), TR("Cluster ID"), TR("Directory ID"), TR("Clean shutdown file")}};
     for (const ReportLogDir& logDir : report.logDirs) {
         table.add({{arg::path(logDir.path), cellOf(metaValue(logDir, "node.id")),
                     cellOf(metaValue(logDir, "cluster.id")), cellOf(metaValue(logDir, "directory.id")),
@@ -181,7 +176,7 @@ SheetTable withWorstFindings(SheetTable segments, const ReportPartition& partiti
         return segments;
     }
 
-    segments.columns.insert(segments.columns.begin() + 1, CORE_TEXT("core", "Worst finding"));
+    segments.columns.insert(segments.columns.begin() + 1, TR("Worst finding"));
     for (std::size_t i = 0; i < segments.rows.size(); ++i) {
         std::vector<SheetCell>& cells = segments.rows[i].cells;
         cells.insert(cells.begin() + 1, problems.contains(i) ? SheetCell(problems[i]) : SheetCell());
@@ -202,11 +197,9 @@ SheetTable partitionTable(const Report& report)
     }
 
     SheetTable table{"overview",
-                     CORE_TEXT("core", "Offsets and checkpoints of each replica"),
-                     {CORE_TEXT("core", "Partition"), CORE_TEXT("core", "Log start offset"),
-                      CORE_TEXT("core", "Log end offset"), CORE_TEXT("core", "Recovery point"),
-                      CORE_TEXT("core", "High watermark"), CORE_TEXT("core", "Log size"),
-                      CORE_TEXT("core", "Worst finding")}};
+                     TR("Offsets and checkpoints of each replica"),
+                     {TR("Partition"), TR("Log start offset"), TR("Log end offset"), TR("Recovery point"),
+                      TR("High watermark"), TR("Log size"), TR("Worst finding")}};
     for (const auto& [key, each] : sorted) {
         table.rows.push_back({{arg::path(each->dir), cell::knownOffset(each->logStart), cell::knownOffset(each->logEnd),
                                cell::knownOffset(each->recoveryPoint), cell::knownOffset(each->highWatermark),

@@ -28,13 +28,13 @@ constexpr ThemedColour kDeletedFill = {0xE7EAEF, 0x252B35};
 
 // In the order of Harm.
 constexpr auto kHarmLooks = std::to_array<HarmLook>({
-    {Severity::Wrong, "-", CORE_TEXT("core", "faulty index"), ""},
-    {Severity::Degraded, "|", CORE_TEXT("core", "blocked"), CORE_TEXT("core", "%1 blocked")},
-    {Severity::Wrong, "\\", CORE_TEXT("core", "diverged"), CORE_TEXT("core", "diverged offsets: %1")},
-    {Severity::Loss, "/", CORE_TEXT("core", "at risk"), CORE_TEXT("core", "%1 at risk")},
-    {Severity::Loss, "", CORE_TEXT("core", "missing"), CORE_TEXT("core", "%1 missing")},
-    {Severity::Wrong, "/\\", CORE_TEXT("core", "corrupt"), CORE_TEXT("core", "%1 corrupt")},
-    {Severity::Loss, "-|", CORE_TEXT("core", "unreadable"), CORE_TEXT("core", "%1 unreadable")},
+    {Severity::Wrong, "-", TR("faulty index"), ""},
+    {Severity::Degraded, "|", TR("blocked"), TR("%1 blocked")},
+    {Severity::Wrong, "\\", TR("diverged"), TR("diverged offsets: %1")},
+    {Severity::Loss, "/", TR("at risk"), TR("%1 at risk")},
+    {Severity::Loss, "", TR("missing"), TR("%1 missing")},
+    {Severity::Wrong, "/\\", TR("corrupt"), TR("%1 corrupt")},
+    {Severity::Loss, "-|", TR("unreadable"), TR("%1 unreadable")},
 });
 
 std::string harmBox(Harm harm, Extent box, double top, double height)
@@ -124,7 +124,7 @@ public:
         }
         top = writeGroups(groups, top);
         writeCaption(partition, top + 10);
-        const Text title = sentence(CORE_TEXT("core", "Timeline of %1"), {arg::name(partition)});
+        const Text title = sentence(TR("Timeline of %1"), {arg::name(partition)});
         return svgPicture(language_.text(title), top + 16, out_);
     }
 
@@ -208,7 +208,7 @@ private:
                 const Extent box = extentOf(range.offsets.from.value, range.offsets.to.value);
                 out_ += stateBox(range.state, box, top, kRowHeight);
                 if (lost) {
-                    marked.push_back({box, sentence(CORE_TEXT("core", "%1 lost"), {arg::count(range.offsets.size())}),
+                    marked.push_back({box, sentence(TR("%1 lost"), {arg::count(range.offsets.size())}),
                                       inkOf(range.state), inkOf(range.state)});
                 }
             }
@@ -291,8 +291,7 @@ private:
         }
         const std::span<const OffsetSpan> spans = recovered.spans();
         for (const OffsetSpan& span : spans.first(std::min(spans.size(), kMostRanges))) {
-            const std::string label =
-                language_.text(sentence(CORE_TEXT("core", "%1 restored"), {arg::count(span.size())}));
+            const std::string label = language_.text(sentence(TR("%1 restored"), {arg::count(span.size())}));
             const double width = textWidth(label, kLabelSize) + 22;
             const Extent box = extentOf(span.from.value, span.to.value);
             const double left =
@@ -333,8 +332,7 @@ private:
                 mark.group.size() > kLongestName ? mark.group.find_last_of("-_. ", kLongestName) : std::string::npos;
             const std::string name = space == std::string::npos ? mark.group : mark.group.substr(0, space) + "...";
             const std::string label = language_.text(sentence(
-                mark.others > 0 ? CORE_TEXT("core", "Group %1 and %3 more continue at %2")
-                                : CORE_TEXT("core", "Group %1 continues at %2"),
+                mark.others > 0 ? TR("Group %1 and %3 more continue at %2") : TR("Group %1 continues at %2"),
                 {arg::name(name), arg::offset(mark.offset), arg::count(static_cast<std::int64_t>(mark.others))}));
             out_ += fmt::format(R"(<path d="M{:.1f} {}l4 7h-8z" fill="#{:06X}"/>)", std::min(at, kPictureWidth - 4),
                                 top, kGroupInk.light);
@@ -347,8 +345,7 @@ private:
 
     void writeCaption(const std::string& partition, double baseline)
     {
-        text(gutter_, baseline, language_.text(sentence(CORE_TEXT("core", "Offsets of %1"), {arg::name(partition)})),
-             kQuietInk.light);
+        text(gutter_, baseline, language_.text(sentence(TR("Offsets of %1"), {arg::name(partition)})), kQuietInk.light);
         double at = kPictureWidth;
         for (const Harm harm : unlabelled_) {
             const std::string name = language_.text(sentence(harmLook(harm).name));

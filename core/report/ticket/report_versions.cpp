@@ -46,28 +46,24 @@ std::uint64_t recoveredBytes(const ReportPartition& partition, const PartitionDi
 ReportVersion outcomeWith(const Release& release, const StartOutlook& outlook)
 {
     if (outlook.failure && outlook.failure->effect != StartFailure::Effect::AbortStart) {
-        return {
-            release, "dir-offline",
-            sentence(CORE_TEXT("core", "Takes the log directory offline. %1"), {arg::text(outlook.failure->reason)})};
+        return {release, "dir-offline",
+                sentence(TR("Takes the log directory offline. %1"), {arg::text(outlook.failure->reason)})};
     }
     if (outlook.failure) {
-        return {release, "start-aborted",
-                sentence(CORE_TEXT("core", "Fails to start. %1"), {arg::text(outlook.failure->reason)})};
+        return {release, "start-aborted", sentence(TR("Fails to start. %1"), {arg::text(outlook.failure->reason)})};
     }
 
     // The broker starts. The sentence names the worst that it does on the way.
-    Text text =
-        sentence(outlook.rebuiltSegments > 0 ? CORE_TEXT("core", "Starts, rebuilds indexes and discards no records.")
-                                             : CORE_TEXT("core", "Starts and discards no records."));
+    Text text = sentence(outlook.rebuiltSegments > 0 ? TR("Starts, rebuilds indexes and discards no records.")
+                                                     : TR("Starts and discards no records."));
     if (outlook.lostRecords > 0) {
         const Text records = recordCountPhrase(static_cast<std::int64_t>(outlook.lostRecords), outlook.isUpperBound());
-        text = sentence(CORE_TEXT("core", "Starts and discards %1."), {arg::text(records)});
+        text = sentence(TR("Starts and discards %1."), {arg::text(records)});
     } else if (!outlook.stray.empty()) {
         // `stray` is the reason why the broker sets a partition directory aside instead of serving it.
-        text = sentence(CORE_TEXT("core", "Starts without a stray partition. %1"), {arg::text(outlook.stray)});
+        text = sentence(TR("Starts without a stray partition. %1"), {arg::text(outlook.stray)});
     } else if (outlook.lostBytes > 0) {
-        text = sentence(CORE_TEXT("core", "Starts and truncates %1 that held no complete batch."),
-                        {arg::fileSize(outlook.lostBytes)});
+        text = sentence(TR("Starts and truncates %1 that held no complete batch."), {arg::fileSize(outlook.lostBytes)});
     }
     return {release, "started", text, outlook.lostRecords};
 }
@@ -75,19 +71,15 @@ ReportVersion outcomeWith(const Release& release, const StartOutlook& outlook)
 /// Says what the predictions for a log directory assume, and what they leave out.
 Text versionScopeOf(const ReportLogDir& logDir, bool clean, std::size_t compared, std::size_t all)
 {
-    const Text covered =
-        sentence(logDir.root->known ? CORE_TEXT("core", "Covers the top-level files and %1 of %2 partitions.")
-                                    : CORE_TEXT("core", "Covers only whether the partitions load (%1 of %2), not "
-                                                        "whether the Kafka version is compatible with the cluster."),
-                 {cell::count(compared), cell::count(all)});
-    Text scope = sentence(clean ? CORE_TEXT("core", "After a clean shutdown. %1")
-                                : CORE_TEXT("core", "After an unclean shutdown. %1"),
-                          {arg::text(covered)});
+    const Text covered = sentence(logDir.root->known ? TR("Covers the top-level files and %1 of %2 partitions.")
+                                                     : TR("Covers only whether the partitions load (%1 of %2), not "
+                                                          "whether the Kafka version is compatible with the cluster."),
+                                  {cell::count(compared), cell::count(all)});
+    Text scope =
+        sentence(clean ? TR("After a clean shutdown. %1") : TR("After an unclean shutdown. %1"), {arg::text(covered)});
     if (logDir.broker.kraft && logDir.broker.cluster == nullptr) {
-        return sentence(
-            CORE_TEXT("core",
-                      "%1 The metadata log was not read; its metadata.version may rule out older Kafka versions."),
-            {arg::text(scope)});
+        return sentence(TR("%1 The metadata log was not read; its metadata.version may rule out older Kafka versions."),
+                        {arg::text(scope)});
     }
     return scope;
 }
@@ -96,14 +88,13 @@ Text versionScopeOf(const ReportLogDir& logDir, bool clean, std::size_t compared
 Text omittedVersionsText(const ReportLogDir& logDir, std::size_t omitted, std::size_t all, bool hasReachedLimit)
 {
     constexpr Sentence kOverLimit{
-        CORE_TEXT_N("core",
-                    "Startup by Kafka version for %1 of %n partitions in %2, because there is too much data for "
-                    "this report. The full report has no such limit."),
+        TR_N("Startup by Kafka version for %1 of %n partitions in %2, because there is too much data for "
+             "this report. The full report has no such limit."),
         "Startup by Kafka version for the only partition in %2, because there is too much data for this report. The "
         "full report has no such limit."};
     constexpr Sentence kUnreadableByVersion{
-        CORE_TEXT_N("core", "Startup by Kafka version for %1 of %n partitions in %2, because not all partitions could "
-                            "be read."),
+        TR_N("Startup by Kafka version for %1 of %n partitions in %2, because not all partitions could "
+             "be read."),
         "Startup by Kafka version for the only partition in %2, because it could not be read."};
     return cell::counted(hasReachedLimit ? kOverLimit : kUnreadableByVersion, all,
                          {cell::count(omitted), arg::path(logDir.path)});
@@ -147,11 +138,10 @@ public:
                 continue;
             }
             const Result<StartOutlook> outlook = predict(logDir, partitions, start, release);
-            logDir.versions.push_back(
-                outlook ? outcomeWith(release, outlook.value())
-                        : ReportVersion{release, "unknown",
-                                        sentence(CORE_TEXT("core", "The next startup cannot be predicted: %1."),
-                                                 {arg::error(outlook.error())})});
+            logDir.versions.push_back(outlook ? outcomeWith(release, outlook.value())
+                                              : ReportVersion{release, "unknown",
+                                                              sentence(TR("The next startup cannot be predicted: %1."),
+                                                                       {arg::error(outlook.error())})});
         }
         logDir.versionScope = versionScopeOf(logDir, clean, partitions.size(), all);
     }

@@ -15,9 +15,9 @@ namespace {
 Text titleOnPage(const FrontPage& page, const StepListing& listing)
 {
     if (page.asksForSource) {
-        return listing.titled(sentence(CORE_TEXT("core", "If no: what to do")));
+        return listing.titled(sentence(TR("If no: what to do")));
     }
-    return page.done.empty() ? listing.title() : listing.titled(sentence(CORE_TEXT("core", "What remains to do")));
+    return page.done.empty() ? listing.title() : listing.titled(sentence(TR("What remains to do")));
 }
 
 std::string commandOnPage(const Step& step, const FrontPage& page, const ReportLanguage& language)
@@ -48,7 +48,7 @@ ReportBlock blockOfStep(const ListedStep& listed, const FrontPage& page, const R
             .text = text,
             .rows = {{command, lossCell, isNamedAlready ? "" : partition}},
             .badge = listed.number,
-            .aside = step.endsOutage ? language.text(sentence(CORE_TEXT("core", "Ends the outage"))) : ""};
+            .aside = step.endsOutage ? language.text(sentence(TR("Ends the outage"))) : ""};
 }
 
 bool runsSeglensHere(const Step& step)

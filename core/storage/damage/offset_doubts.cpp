@@ -18,11 +18,11 @@ void OffsetDoubts::take(const PartitionDir& partition, const Segment& segment, c
     const bool continuesPrevious = previous_ && header.baseOffset == previous_->nextOffset();
     if (!continuesPrevious) {
         if (const Text doubt = doubtAbout(partition, segment, header); !doubt.empty()) {
-            warnings_.push_back(sentence(
-                CORE_TEXT("core", "Offsets in segment %1 of %2 may be wrong: the batch at position %3 has base offset "
-                                  "%4, %5. No CRC covers that field. Run seglens check."),
-                {arg::offset(segment.base.value), arg::path(partition.dir), arg::byte(header.pos.value),
-                 arg::offset(header.baseOffset.value), arg::text(doubt)}));
+            warnings_.push_back(
+                sentence(TR("Offsets in segment %1 of %2 may be wrong: the batch at position %3 has base offset "
+                            "%4, %5. No CRC covers that field. Run seglens check."),
+                         {arg::offset(segment.base.value), arg::path(partition.dir), arg::byte(header.pos.value),
+                          arg::offset(header.baseOffset.value), arg::text(doubt)}));
             hasWarned_ = true;
         }
     }
@@ -32,7 +32,7 @@ void OffsetDoubts::take(const PartitionDir& partition, const Segment& segment, c
 Text OffsetDoubts::doubtAbout(const PartitionDir& partition, const Segment& segment, const BatchHeader& header) const
 {
     if (previous_ && header.baseOffset <= previous_->lastOffset) {
-        return sentence(CORE_TEXT("core", "but the batch at position %1 already reaches offset %2"),
+        return sentence(TR("but the batch at position %1 already reaches offset %2"),
                         {arg::byte(previous_->pos.value), arg::offset(previous_->lastOffset.value)});
     }
 
@@ -40,15 +40,14 @@ Text OffsetDoubts::doubtAbout(const PartitionDir& partition, const Segment& segm
     const bool isOutside = header.lastOffset < segment.base || header.lastOffset - segment.base > INT32_MAX ||
                            (segment.nextBase && header.lastOffset >= *segment.nextBase);
     if (isOutside) {
-        return sentence(CORE_TEXT("core", "which does not fit this segment"));
+        return sentence(TR("which does not fit this segment"));
     }
 
     // No batch follows the last one, so only the checkpoint can contradict it.
     const bool isAdjacent = previous_ && std::cmp_equal(previous_->end(), header.pos.value);
     const bool endsLog = segment.isActive() && header.end() == segment.log.size && !header.isLegacy();
     if (isAdjacent && endsLog && previous_->nextOffset() + header.lastOffsetDelta + 1 == partition.highWatermark) {
-        return sentence(CORE_TEXT("core", "but the high watermark suggests %1"),
-                        {arg::offset(previous_->nextOffset().value)});
+        return sentence(TR("but the high watermark suggests %1"), {arg::offset(previous_->nextOffset().value)});
     }
     return {};
 }

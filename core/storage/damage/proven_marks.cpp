@@ -18,7 +18,7 @@ constexpr FieldSpec kUnreadableSpec{
     kAfterPrevious,
     FieldKind::Unparsed,
     "",
-    CORE_TEXT("core", "Bytes that cannot be decoded. They may be intact, because the corruption can lie before them."),
+    TR("Bytes that cannot be decoded. They may be intact, because the corruption can lie before them."),
     ""};
 
 void unmarkUnreadableBytes(Field& field)

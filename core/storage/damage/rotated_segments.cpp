@@ -337,9 +337,8 @@ SegmentRejoiner::SegmentRejoiner(const PartitionDir& partition, bool isCompacted
 
 Result<RejoinedSegment> SegmentRejoiner::rejoin(Offset base)
 {
-    const Error refusal =
-        makeError(Errc::Refused, CORE_TEXT("core", "no rotated copy has the batches that segment %1 lacks"),
-                  {arg::offset(base.value)});
+    const Error refusal = makeError(Errc::Refused, TR("no rotated copy has the batches that segment %1 lacks"),
+                                    {arg::offset(base.value)});
     const Segment* const segment = partition_.segment(base);
     if (segment == nullptr) {
         return refusal;

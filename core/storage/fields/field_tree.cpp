@@ -17,8 +17,7 @@ namespace core {
 
 namespace {
 
-constexpr FieldSpec kFileSpec{
-    "file", FieldType::Group, 0, FieldKind::Unparsed, "", CORE_TEXT("core", "An empty file."), "files 1"};
+constexpr FieldSpec kFileSpec{"file", FieldType::Group, 0, FieldKind::Unparsed, "", TR("An empty file."), "files 1"};
 constexpr std::size_t kSnapshotHeaderBytes = fixedBytes(kSnapshotHeader);
 constexpr std::size_t kSnapshotEntryBytes = fixedBytes(kSnapshotEntry);
 

@@ -228,36 +228,33 @@ const char* brokersSentence(const std::vector<BrokerDirs>& brokers)
     clusters.erase("");
 
     if (std::ranges::any_of(brokers, [](const BrokerDirs& each) { return each.successor || each.newerSetup; })) {
-        return CORE_TEXT("core",
-                         "Reading %1 log directories. Those left over from an earlier deployment are read separately.");
+        return TR("Reading %1 log directories. Those left over from an earlier deployment are read separately.");
     }
     if (nodes.contains("")) {
-        return CORE_TEXT("core", "Reading %1 directories with Kafka data. Not all of them have a meta.properties file "
-                                 "that identifies the broker.");
+        return TR("Reading %1 directories with Kafka data. Not all of them have a meta.properties file "
+                  "that identifies the broker.");
     }
     if (brokers.size() == 1) {
         return brokers.front().mixedClusters
-                   ? CORE_TEXT(
-                         "core",
-                         "Reading %1 log directories as the disks of broker %2. They belong to different clusters.")
-                   : CORE_TEXT("core", "Reading %1 log directories as the disks of broker %2.");
+                   ? TR("Reading %1 log directories as the disks of broker %2. They belong to different clusters.")
+                   : TR("Reading %1 log directories as the disks of broker %2.");
     }
     if (clusters.size() > 1) {
-        return CORE_TEXT("core", "Reading %1 log directories from different clusters as separate brokers. A broker "
-                                 "fails to start if its log.dirs mixes clusters.");
+        return TR("Reading %1 log directories from different clusters as separate brokers. A broker "
+                  "fails to start if its log.dirs mixes clusters.");
     }
     if (nodes.size() < brokers.size()) {
-        return CORE_TEXT("core", "Reading %1 log directories separately. Some are copies of the same directory. A "
-                                 "broker fails to start if its log.dirs lists two copies.");
+        return TR("Reading %1 log directories separately. Some are copies of the same directory. A "
+                  "broker fails to start if its log.dirs lists two copies.");
     }
 
     const auto mayBeOnlyController = [](const BrokerDirs& each) {
         return each.partitions.size() == 1 && each.partitions.contains(kClusterMetadataDir);
     };
     if (std::ranges::any_of(brokers, mayBeOnlyController)) {
-        return CORE_TEXT("core", "Reading %1 log directories as %3 nodes of one cluster (node IDs %2).");
+        return TR("Reading %1 log directories as %3 nodes of one cluster (node IDs %2).");
     }
-    return CORE_TEXT("core", "Reading %1 log directories as %3 brokers of one cluster (node IDs %2).");
+    return TR("Reading %1 log directories as %3 brokers of one cluster (node IDs %2).");
 }
 
 } // namespace

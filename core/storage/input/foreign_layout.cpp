@@ -47,30 +47,27 @@ const char* layoutSentence(ForeignLayout layout)
 {
     switch (layout) {
     case ForeignLayout::Redpanda:
-        return CORE_TEXT(
-            "core",
+        return TR(
             "%1 contains Redpanda data, whose on-disk format is not Kafka's. Read its records with "
             "tools/offline_log_viewer from the Redpanda repository, or with rpk topic consume from a running cluster.");
     case ForeignLayout::TieredStorage:
-        return CORE_TEXT("core", "%1 contains tiered storage objects, not a log directory. Open a single .log object; "
-                                 "it is readable unless the storage plugin compressed or encrypted it.");
+        return TR("%1 contains tiered storage objects, not a log directory. Open a single .log object; "
+                  "it is readable unless the storage plugin compressed or encrypted it.");
     case ForeignLayout::ZooKeeper:
-        return CORE_TEXT("core", "%1 contains ZooKeeper data, but no Kafka log directory. Open the directory named by "
-                                 "log.dirs in server.properties.");
+        return TR("%1 contains ZooKeeper data, but no Kafka log directory. Open the directory named by "
+                  "log.dirs in server.properties.");
     case ForeignLayout::ApplicationLogs:
-        return CORE_TEXT("core", "%1 contains server logs, not a broker's data. Open the directory named by "
-                                 "log.dirs in server.properties.");
+        return TR("%1 contains server logs, not a broker's data. Open the directory named by "
+                  "log.dirs in server.properties.");
     case ForeignLayout::RenamedFile:
-        return CORE_TEXT(
-            "core", "%1 contains no log directory or partition. %2 may be a renamed Kafka file: open it directly.");
+        return TR("%1 contains no log directory or partition. %2 may be a renamed Kafka file: open it directly.");
     case ForeignLayout::Archive:
-        return CORE_TEXT(
-            "core", "No Kafka log directory, partition or segment was found in %1 or in the archives it contains.");
+        return TR("No Kafka log directory, partition or segment was found in %1 or in the archives it contains.");
     case ForeignLayout::None:
         break;
     }
-    return CORE_TEXT("core", "%1 contains no Kafka log directory, partition or segment. Open the directory named by "
-                             "log.dirs, or pass the results of check --jsonl to seglens report --from.");
+    return TR("%1 contains no Kafka log directory, partition or segment. Open the directory named by "
+              "log.dirs, or pass the results of check --jsonl to seglens report --from.");
 }
 
 } // namespace

@@ -48,8 +48,7 @@ bool isWithin(std::int64_t ms, std::int64_t fileTimeMs, TimestampMs now = fileCl
 
 Error changedByBroker(const std::string& path)
 {
-    return makeError(Errc::Io,
-                     CORE_TEXT("core", "the running broker changed or removed %1 before it was read; try again"),
+    return makeError(Errc::Io, TR("the running broker changed or removed %1 before it was read; try again"),
                      {arg::path(path)});
 }
 

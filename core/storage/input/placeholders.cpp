@@ -97,8 +97,8 @@ public:
         }
         const Error error =
             makeError(Errc::Unsupported,
-                      CORE_TEXT("core", "Some files were not sent and are only %1 pointers, such as %2. Fetch the "
-                                        "files with %3, and check again"),
+                      TR("Some files were not sent and are only %1 pointers, such as %2. Fetch the "
+                         "files with %3, and check again"),
                       {arg::name(kind_->program), arg::path(paths_.front()), arg::name(kind_->command)});
 
         std::vector<ReadFailure> all;

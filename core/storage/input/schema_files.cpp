@@ -105,7 +105,7 @@ public:
                           std::string_view("{[\"").find(first) != std::string_view::npos ||
                           (first == '/' && readJsonDocument(loose.text));
         if (!binary && !json && !loose.path.ends_with(".proto") && !RE2::PartialMatch(loose.text, kProto)) {
-            return unusable(loose, makeError(Errc::Malformed, CORE_TEXT("core", "it is neither JSON nor Protobuf")));
+            return unusable(loose, makeError(Errc::Malformed, TR("it is neither JSON nor Protobuf")));
         }
 
         if (binary || !json) {
@@ -147,8 +147,7 @@ public:
 private:
     static Error unusable(const LooseSchema& loose, const Error& why)
     {
-        return makeError(why.code, CORE_TEXT("core", "%1 is not a usable schema: %2"),
-                         {arg::path(loose.path), arg::error(why)});
+        return makeError(why.code, TR("%1 is not a usable schema: %2"), {arg::path(loose.path), arg::error(why)});
     }
 
     /// An export may be one value after another, as the console consumer prints the registry's topic.
@@ -174,7 +173,7 @@ private:
                 return Done{};
             }
         }
-        return exported ? Status(Done{}) : makeError(Errc::Malformed, CORE_TEXT("core", "it holds no schema"));
+        return exported ? Status(Done{}) : makeError(Errc::Malformed, TR("it holds no schema"));
     }
 
     /// Adds the registry entries at any depth of `json`. False if it has none.

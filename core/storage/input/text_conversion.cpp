@@ -130,33 +130,29 @@ const char* conversionSentence(TextConversion conversion)
 {
     switch (conversion) {
     case TextConversion::AddedCarriageReturns:
-        return CORE_TEXT("core", "%1 was altered in transit: a carriage return was added before every line feed. FTP "
-                                 "text mode does this, and so does a terminal (ssh, docker or kubectl with -t). Do not "
-                                 "repair the file. Copy it again in binary mode, preferably as a tar file");
+        return TR("%1 was altered in transit: a carriage return was added before every line feed. FTP "
+                  "text mode does this, and so does a terminal (ssh, docker or kubectl with -t). Do not "
+                  "repair the file. Copy it again in binary mode, preferably as a tar file");
     case TextConversion::OtherLineEnds:
-        return CORE_TEXT("core",
-                         "%1 was altered in transit: its line ends were converted, for example by an editor, "
-                         "dos2unix or FTP text mode. Do not repair it. Copy it again in binary mode, preferably "
-                         "as a tar file");
+        return TR("%1 was altered in transit: its line ends were converted, for example by an editor, "
+                  "dos2unix or FTP text mode. Do not repair it. Copy it again in binary mode, preferably "
+                  "as a tar file");
     case TextConversion::ZerosReplaced:
-        return CORE_TEXT("core",
-                         "%1 was altered in transit: its zero bytes were replaced or removed, as when a text "
-                         "editor such as Notepad saves a file. Do not repair it. Get the file again, and do not "
-                         "open it in an editor");
+        return TR("%1 was altered in transit: its zero bytes were replaced or removed, as when a text "
+                  "editor such as Notepad saves a file. Do not repair it. Get the file again, and do not "
+                  "open it in an editor");
     case TextConversion::Base64:
-        return CORE_TEXT("core", "%1 was altered in transit: it contains base64 text instead of binary segment data. "
-                                 "Do not repair it. Decode it with base64 -d, or copy it again as a tar file");
+        return TR("%1 was altered in transit: it contains base64 text instead of binary segment data. "
+                  "Do not repair it. Decode it with base64 -d, or copy it again as a tar file");
     case TextConversion::HexDump:
-        return CORE_TEXT(
-            "core",
+        return TR(
             "%1 was altered in transit: it contains a hex dump instead of binary segment data. Do not repair it. Copy "
             "it again as a tar file, or decode it with xxd -r (use xxd -r -p if the dump was made with xxd -p)");
     case TextConversion::Reencoded:
         break;
     }
-    return CORE_TEXT("core",
-                     "%1 was altered in transit: it was converted as text, for example by PowerShell's > operator or "
-                     "by an editor. Do not repair it. Copy it again with scp, docker cp or kubectl cp");
+    return TR("%1 was altered in transit: it was converted as text, for example by PowerShell's > operator or "
+              "by an editor. Do not repair it. Copy it again with scp, docker cp or kubectl cp");
 }
 
 } // namespace

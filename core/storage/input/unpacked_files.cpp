@@ -49,7 +49,7 @@ Result<FileContent> onlyFileOfTree(const ArchiveTree& tree)
     }
     const std::vector<std::string> files = tree.files();
     if (files.size() > 1) {
-        return makeError(Errc::Unsupported, CORE_TEXT("core", "%1 was not unpacked: pass it as a separate path"),
+        return makeError(Errc::Unsupported, TR("%1 was not unpacked: pass it as a separate path"),
                          {arg::path(tree.name())});
     }
     return files.empty() ? Result<FileContent>(FileContent()) : tree.open(files.front());

@@ -35,13 +35,13 @@ Error failedDownloadError(const std::string& path)
 {
     if (isNamedLikeArchive(path)) {
         return makeError(Errc::Unsupported,
-                         CORE_TEXT("core", "%1 has an archive extension but is not an archive: a failed download left "
-                                           "a web page in it. Download the file again"),
+                         TR("%1 has an archive extension but is not an archive: a failed download left "
+                            "a web page in it. Download the file again"),
                          {arg::path(path)});
     }
     return makeError(Errc::Io,
-                     CORE_TEXT("core", "%1 is a failed download: it contains a web page, such as a sign-in form or an "
-                                       "error message. Download the file again"),
+                     TR("%1 is a failed download: it contains a web page, such as a sign-in form or an "
+                        "error message. Download the file again"),
                      {arg::path(path)});
 }
 

@@ -117,7 +117,7 @@ void ClusterChanges::apply(const std::string& file, FilePos pos, Offset offset, 
         held_.push_back({file, pos, offset, {value.begin(), value.end()}});
         heldBytes_ += value.size();
     } else {
-        skip(file, pos, {{CORE_TEXT("core", "The transaction is larger than %1.")}, {arg::size(kMostHeldBytes)}});
+        skip(file, pos, {{TR("The transaction is larger than %1.")}, {arg::size(kMostHeldBytes)}});
     }
 }
 
@@ -175,8 +175,7 @@ void ClusterChanges::applyPartition(const std::string& file, FilePos pos, const 
 {
     const auto topic = state_.topics.find(record.text("TopicId"));
     if (topic == state_.topics.end()) {
-        skip(file, pos,
-             {{CORE_TEXT("core", "A record refers to an unknown topic: %1.")}, {arg::words(record.text("TopicId"))}});
+        skip(file, pos, {{TR("A record refers to an unknown topic: %1.")}, {arg::words(record.text("TopicId"))}});
         return;
     }
     ClusterPartition& partition = topic->second.partitions[record.int32("PartitionId")];
@@ -198,7 +197,7 @@ void ClusterChanges::applyPartitionChange(const std::string& file, FilePos pos, 
     const std::int32_t number = record.int32("PartitionId");
     if (topic == state_.topics.end() || !topic->second.partitions.contains(number)) {
         skip(file, pos,
-             {{CORE_TEXT("core", "A record changes unknown partition %1 of topic %2.")},
+             {{TR("A record changes unknown partition %1 of topic %2.")},
               {arg::number(number), arg::words(record.text("TopicId"))}});
         return;
     }
@@ -246,7 +245,7 @@ void ClusterChanges::removeTopic(const std::string& file, FilePos pos, const std
 {
     const auto topic = state_.topics.find(id);
     if (topic == state_.topics.end()) {
-        skip(file, pos, {{CORE_TEXT("core", "A record removes an unknown topic: %1.")}, {arg::words(id)}});
+        skip(file, pos, {{TR("A record removes an unknown topic: %1.")}, {arg::words(id)}});
         return;
     }
     const std::string name = topic->second.name;

@@ -167,8 +167,8 @@ private:
                 state_ = std::move(whole);
                 return Done{};
             }
-            ClusterChanges(state_).skip(
-                file.name, {}, {{CORE_TEXT("core", "The snapshot is incomplete, so an older one is used.")}, {}});
+            ClusterChanges(state_).skip(file.name, {},
+                                        {{TR("The snapshot is incomplete, so an older one is used.")}, {}});
         }
         return Done{};
     }
@@ -259,7 +259,7 @@ private:
             if (file.base > state_.asOf) {
                 noteJumpTo(file.base);
                 changes.skip(file.name, {},
-                             {{CORE_TEXT("core", "The records from offset %1 to %2 are missing.")},
+                             {{TR("The records from offset %1 to %2 are missing.")},
                               {arg::offset(state_.asOf.value), arg::offset(file.base.value - 1)}});
                 state_.asOf = file.base;
             }
@@ -270,7 +270,7 @@ private:
                     }
                     noteJumpTo(offset);
                     if (lastRead_ >= offset) { // no checksum covers the base offset of a batch
-                        changes.skip(file.name, pos, {{CORE_TEXT("core", "The offsets are out of order.")}, {}});
+                        changes.skip(file.name, pos, {{TR("The offsets are out of order.")}, {}});
                     }
                     lastRead_ = offset;
                     if (!control) {
@@ -345,11 +345,10 @@ private:
     void skipDamage(const std::string& name, const DamagedRange& range, ClusterChanges& changes)
     {
         noteCorruption(name);
-        changes.skip(
-            name, range.from,
-            {{CORE_TEXT_N("core", "%n bytes contain no complete batch."), "%n byte contains no complete batch."},
-             {},
-             static_cast<std::int64_t>(range.bytes)});
+        changes.skip(name, range.from,
+                     {{TR_N("%n bytes contain no complete batch."), "%n byte contains no complete batch."},
+                      {},
+                      static_cast<std::int64_t>(range.bytes)});
     }
 
     template <class Sink>
@@ -359,7 +358,7 @@ private:
         const FilePos pos = batch.header.pos;
         if (!batch.crcValid()) {
             noteCorruption(name);
-            changes.skip(name, pos, {{CORE_TEXT("core", "A batch has a checksum mismatch.")}, {}});
+            changes.skip(name, pos, {{TR("A batch has a checksum mismatch.")}, {}});
             return;
         }
         if (name != kBootstrapFile) {
@@ -371,7 +370,7 @@ private:
             return true;
         });
         if (outcome.state != DecodeOutcome::State::Whole) {
-            changes.skip(name, pos, {{CORE_TEXT("core", "The records of a batch cannot be decoded.")}, {}});
+            changes.skip(name, pos, {{TR("The records of a batch cannot be decoded.")}, {}});
         }
     }
 

@@ -42,8 +42,8 @@ void takeValue(InternalRecord& record, Bytes bytes)
 {
     PayloadMessage message = readValue(*record.kind, *record.version, bytes, record.early);
     if (record.kind->value.newest < 0 && record.early == nullptr) {
-        record.why = {{CORE_TEXT("core", "Records of kind %1 were written only by early-access Kafka versions, and "
-                                         "this one matches none of their formats.")},
+        record.why = {{TR("Records of kind %1 were written only by early-access Kafka versions, and "
+                          "this one matches none of their formats.")},
                       {arg::name(record.kind->name)}};
         return;
     }
@@ -59,7 +59,7 @@ void takeValue(InternalRecord& record, Bytes bytes)
 void readFrame(InternalRecord& record, const std::optional<Bytes>& value)
 {
     if (!value) {
-        record.why = {{CORE_TEXT("core", "The record has no value.")}, {}};
+        record.why = {{TR("The record has no value.")}, {}};
         return;
     }
     const FrameStart start = readFrameStart(*value);
@@ -82,8 +82,8 @@ void readKeyed(InternalRecord& record, const std::optional<Bytes>& key, const st
     record.tombstone = !value;
     const std::optional<Numbered> typed = key ? readNumbered(*key) : std::nullopt;
     if (!typed) {
-        record.why = key ? Text{{CORE_TEXT("core", "The key is too short to contain the type field.")}, {}}
-                         : Text{{CORE_TEXT("core", "The record has no key.")}, {}};
+        record.why = key ? Text{{TR("The key is too short to contain the type field.")}, {}}
+                         : Text{{TR("The record has no key.")}, {}};
         return;
     }
     record.type = typed->number;
@@ -106,7 +106,7 @@ void readKeyed(InternalRecord& record, const std::optional<Bytes>& key, const st
     if (versioned) {
         takeValue(record, versioned->message);
     } else if (value) {
-        record.why = {{CORE_TEXT("core", "The value is too short to hold a version.")}, {}};
+        record.why = {{TR("The value is too short to hold a version.")}, {}};
     }
 }
 
@@ -128,17 +128,17 @@ Text unknownRecordType(InternalTopic topic, std::int16_t type)
     };
     switch (topic) {
     case InternalTopic::Groups:
-        return of(CORE_TEXT("core", "This group record has type %1, which is unknown in Kafka %2."));
+        return of(TR("This group record has type %1, which is unknown in Kafka %2."));
     case InternalTopic::Transactions:
-        return of(CORE_TEXT("core", "This transaction record has type %1, which is unknown in Kafka %2."));
+        return of(TR("This transaction record has type %1, which is unknown in Kafka %2."));
     case InternalTopic::ShareStates:
-        return of(CORE_TEXT("core", "This share state record has type %1, which is unknown in Kafka %2."));
+        return of(TR("This share state record has type %1, which is unknown in Kafka %2."));
     case InternalTopic::ClusterMetadata:
-        return of(CORE_TEXT("core", "This metadata record has type %1, which is unknown in Kafka %2."));
+        return of(TR("This metadata record has type %1, which is unknown in Kafka %2."));
     case InternalTopic::RemoteLogMetadata:
         break;
     }
-    return of(CORE_TEXT("core", "This remote log record has type %1, which is unknown in Kafka %2."));
+    return of(TR("This remote log record has type %1, which is unknown in Kafka %2."));
 }
 
 std::optional<Numbered> readNumbered(Bytes bytes)
@@ -155,13 +155,13 @@ FrameStart readFrameStart(Bytes value)
     ByteCursor cursor(value);
     const std::optional<std::uint32_t> frame = cursor.readUnsignedVarint();
     if (frame && *frame != kFrameVersion) {
-        start.why = {{CORE_TEXT("core", "Frame version %1 of a metadata record is not known.")}, {arg::number(*frame)}};
+        start.why = {{TR("Frame version %1 of a metadata record is not known.")}, {arg::number(*frame)}};
         return start;
     }
     const std::optional<std::uint32_t> type = frame ? cursor.readUnsignedVarint() : std::nullopt;
     const std::optional<std::uint32_t> version = type ? cursor.readUnsignedVarint() : std::nullopt;
     if (!version || *type > kMost || *version > kMost) {
-        start.why = {{CORE_TEXT("core", "The value is not a metadata record: its frame cannot be read.")}, {}};
+        start.why = {{TR("The value is not a metadata record: its frame cannot be read.")}, {}};
         return start;
     }
     start.type = static_cast<std::int16_t>(*type);

@@ -181,46 +181,45 @@ Text offsetCommit(const InternalRecord& record)
     const TextArg group = shown(key.at("group"));
     const TextArg place = arg::words(topicPartition(key.at("topic"), key.at("partition")));
     if (record.tombstone) {
-        return {{CORE_TEXT("core", "group %1, %2: committed offset removed")}, {group, place}};
+        return {{TR("group %1, %2: committed offset removed")}, {group, place}};
     }
-    return {{CORE_TEXT("core", "group %1, %2: offset %3")},
-            {group, place, arg::offset(record.value->root.at("offset").number)}};
+    return {{TR("group %1, %2: offset %3")}, {group, place, arg::offset(record.value->root.at("offset").number)}};
 }
 
 Text classicGroup(const InternalRecord& record)
 {
     const TextArg group = shown(record.key->root.at("group"));
     if (record.tombstone) {
-        return {{CORE_TEXT("core", "group %1: removed")}, {group}};
+        return {{TR("group %1: removed")}, {group}};
     }
     const PayloadValue& value = record.value->root;
     const TextArg generation = arg::number(value.at("generation").number);
     const std::size_t members = value.at("members").count;
     if (members == 0) {
-        return {{CORE_TEXT("core", "group %1: generation %2, no members")}, {group, generation}};
+        return {{TR("group %1: generation %2, no members")}, {group, generation}};
     }
     if (value.at("protocol").null) {
-        return {{CORE_TEXT_N("core", "group %1: generation %2, %n members"), "group %1: generation %2, %n member"},
+        return {{TR_N("group %1: generation %2, %n members"), "group %1: generation %2, %n member"},
                 {group, generation},
                 static_cast<std::int64_t>(members)};
     }
-    return {{CORE_TEXT_N("core", "group %1: generation %2, %n members, protocol %3"),
-             "group %1: generation %2, %n member, protocol %3"},
-            {group, generation, shown(value.at("protocol"))},
-            static_cast<std::int64_t>(members)};
+    return {
+        {TR_N("group %1: generation %2, %n members, protocol %3"), "group %1: generation %2, %n member, protocol %3"},
+        {group, generation, shown(value.at("protocol"))},
+        static_cast<std::int64_t>(members)};
 }
 
 Text transaction(const InternalRecord& record)
 {
     const TextArg id = shown(record.key->root.at("TransactionalId"));
     if (record.tombstone) {
-        return {{CORE_TEXT("core", "transactional id %1: expired")}, {id}};
+        return {{TR("transactional id %1: expired")}, {id}};
     }
     const PayloadValue& value = record.value->root;
     const PayloadValue& state = value.at("TransactionStatus");
     const bool named = state.number >= 0 && static_cast<std::size_t>(state.number) < state.field->names.size();
     return {
-        {CORE_TEXT("core", "transactional id %1: %2, producer id %3, epoch %4")},
+        {TR("transactional id %1: %2, producer id %3, epoch %4")},
         {id,
          arg::words(named ? state.field->names[static_cast<std::size_t>(state.number)] : std::to_string(state.number)),
          arg::number(value.at("ProducerId").number), arg::number(value.at("ProducerEpoch").number)}};
@@ -230,7 +229,7 @@ Text otherRecord(const InternalRecord& record)
 {
     std::string words = record.key ? FieldWords(record.cluster).of(record.key->root) : std::string();
     if (record.tombstone) {
-        return {{CORE_TEXT("core", "%1: removed")}, {arg::words(words)}};
+        return {{TR("%1: removed")}, {arg::words(words)}};
     }
     const std::string value = FieldWords(record.cluster).of(record.value->root);
     if (!words.empty() && !value.empty()) {

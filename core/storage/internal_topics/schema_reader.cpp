@@ -325,20 +325,20 @@ Text PayloadMessage::why() const
     const auto name = arg::name(schema->name);
     switch (fault.kind) {
     case MessageFaultKind::None:
-        return {{CORE_TEXT_N("core", "%n bytes are left over after a %1."), "%n byte is left over after a %1."},
+        return {{TR_N("%n bytes are left over after a %1."), "%n byte is left over after a %1."},
                 {name},
                 static_cast<std::int64_t>(leftOver)};
     case MessageFaultKind::Version:
-        return {{CORE_TEXT("core", "Version %1 of a %2 is not known; the newest known is %3.")},
+        return {{TR("Version %1 of a %2 is not known; the newest known is %3.")},
                 {arg::number(version), name, arg::number(schema->newest)}};
     case MessageFaultKind::ShortTags:
     case MessageFaultKind::Tags:
-        return {{CORE_TEXT("core", "The tagged fields of a %1 cannot be read.")}, {name}};
+        return {{TR("The tagged fields of a %1 cannot be read.")}, {name}};
     case MessageFaultKind::TooManyFields:
-        return {{CORE_TEXT("core", "%1 has more than %2 fields, too many to show.")},
+        return {{TR("%1 has more than %2 fields, too many to show.")},
                 {name, arg::count(static_cast<std::int64_t>(kMostPayloadValues))}};
     default:
-        return {{CORE_TEXT("core", "Field %1 of a %2 cannot be read.")}, {arg::name(fault.field->name), name}};
+        return {{TR("Field %1 of a %2 cannot be read.")}, {arg::name(fault.field->name), name}};
     }
 }
 

@@ -175,10 +175,9 @@ Result<Opened> openArchive(const FileContent& file, const std::string& path, con
         archive->notes.push_back(split->message());
     }
     if (banner > 0) {
-        archive->notes.push_back(sentence(
-            CORE_TEXT("core",
-                      "Skipped %1 of text (such as a message from kubectl or ssh) at the start of the archive %2."),
-            {arg::fileSize(banner), arg::path(archive->name)}));
+        archive->notes.push_back(
+            sentence(TR("Skipped %1 of text (such as a message from kubectl or ssh) at the start of the archive %2."),
+                     {arg::fileSize(banner), arg::path(archive->name)}));
     }
     opened.value().archive = std::move(archive);
     return opened;
@@ -210,8 +209,7 @@ Result<Opened> openPath(const std::string& path, const RunContext& context)
         return dir ? openFileIn(*dir, place->name) : Result<Opened>(ioError("open", path, errno));
     }
     if (status->kind != PathKind::Directory) {
-        return makeError(Errc::Io, CORE_TEXT("core", "cannot open %1: neither a directory nor a regular file"),
-                         {arg::path(path)});
+        return makeError(Errc::Io, TR("cannot open %1: neither a directory nor a regular file"), {arg::path(path)});
     }
     const Result<std::vector<DirEntry>> entries = listDir(place->path());
     if (!entries) {

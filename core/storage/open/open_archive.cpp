@@ -88,11 +88,9 @@ std::vector<Error> openArchivesBesideData(ArchiveTree& tree, FoundData& found, c
             const Result<FileContent> content =
                 level < tree.limits().depth && tried.size() <= kMostArchives
                     ? tree.open(path)
-                    : makeError(
-                          Errc::Unsupported,
-                          CORE_TEXT("core",
-                                    "%1 was not unpacked: extract it and pass the extracted files as another path"),
-                          {arg::path(name)});
+                    : makeError(Errc::Unsupported,
+                                TR("%1 was not unpacked: extract it and pass the extracted files as another path"),
+                                {arg::path(name)});
             Result<ArchiveTree> inner =
                 content ? readArchive(content.value(), name, context, tree.limitsLeft()) : content.error();
             if (const Status grafted = inner ? tree.graft(path, std::move(inner).value()) : inner.error(); !grafted) {
@@ -153,15 +151,17 @@ public:
         }
         if (tree_->appleDoubles() > 0) {
             facts->notes.push_back(
-                sentence(CORE_TEXT("core", "Skipped the ._NAME files that macOS added to %1 (%2). Do not extract them "
-                                           "into a log directory: they prevent the broker from starting."),
+                sentence(TR("Skipped the ._NAME files that macOS added to %1 (%2). Do not extract them "
+                            "into a log directory: they prevent the broker from starting."),
                          {arg::path(facts->name), arg::count(static_cast<std::int64_t>(tree_->appleDoubles()))}));
         }
         if (const std::set<std::string>& links = tree_->falseLinks(); !links.empty()) {
-            facts->notes.push_back(
-                {{CORE_TEXT_N("core", "%n files of %1 were not sent, such as %2: tar mistook them for hard links to other files. Use tar --hard-dereference."),
-                  "%n file of %1 was not sent: tar mistook %2 for a hard link to another file. Use tar --hard-dereference."},
-                 {arg::path(facts->name), arg::path(*links.begin())}, std::ssize(links)});
+            facts->notes.push_back({{TR_N("%n files of %1 were not sent, such as %2: tar mistook them for hard links "
+                                          "to other files. Use tar --hard-dereference."),
+                                     "%n file of %1 was not sent: tar mistook %2 for a hard link to another file. Use "
+                                     "tar --hard-dereference."},
+                                    {arg::path(facts->name), arg::path(*links.begin())},
+                                    std::ssize(links)});
         }
         return facts;
     }
@@ -171,8 +171,8 @@ private:
 
     Text noteOfSkippedEntries() const
     {
-        return {Sentence{CORE_TEXT_N("core", "Skipped %n entries of %1, because their paths are too long, are more "
-                                             "than 64 levels deep, or point outside the archive. The first is %2."),
+        return {Sentence{TR_N("Skipped %n entries of %1, because their paths are too long, are more "
+                              "than 64 levels deep, or point outside the archive. The first is %2."),
                          "Skipped %n entry of %1, because its path is too long, is more than 64 levels deep, or points "
                          "outside the archive: %2."},
                 {arg::path(lastName(tree_->name())), arg::path(tree_->firstLeftOut())},
@@ -195,7 +195,7 @@ private:
         });
         if (!mayBeBundle && (found_.layout == ForeignLayout::None || found_.layout == ForeignLayout::Archive)) {
             if (tree_->leftOut() > 0) { // the data may be among those
-                return makeError(Errc::Unsupported, CORE_TEXT("core", "%1. %2"),
+                return makeError(Errc::Unsupported, TR("%1. %2"),
                                  {arg::error(noKafkaFilesIn(tree_->name())), arg::text(noteOfSkippedEntries())});
             }
             return noKafkaFilesIn(tree_->name());
@@ -272,7 +272,7 @@ Result<Opened> openTree(ArchiveTree tree, const RunContext& context)
             break;
         }
         if (level == depth && !innerArchives(tree).empty()) {
-            return makeError(Errc::Unsupported, CORE_TEXT("core", "%1 contains archives nested deeper than %2"),
+            return makeError(Errc::Unsupported, TR("%1 contains archives nested deeper than %2"),
                              {arg::path(tree.name()), arg::count(static_cast<std::int64_t>(depth))});
         }
         const Result<std::size_t> opened = level < depth ? openInnerArchives(tree, context) : Result<std::size_t>(0U);
@@ -301,16 +301,15 @@ Result<Opened> openTree(ArchiveTree tree, const RunContext& context)
 
 Error splitPartError(const std::string& path)
 {
-    return makeError(
-        Errc::Unsupported,
-        CORE_TEXT("core", "%1 is one part of a split archive. Join the parts first: use zip -s 0 NAME.zip --out "
-                          "WHOLE.zip for .z01, or cat for .001 and .aa. Extract a rar archive with unrar"),
-        {arg::path(path)});
+    return makeError(Errc::Unsupported,
+                     TR("%1 is one part of a split archive. Join the parts first: use zip -s 0 NAME.zip --out "
+                        "WHOLE.zip for .z01, or cat for .001 and .aa. Extract a rar archive with unrar"),
+                     {arg::path(path)});
 }
 
 Error noKafkaFilesIn(const std::string& archive)
 {
-    return makeError(Errc::Unsupported, CORE_TEXT("core", "%1 contains no Kafka partition or log directory files"),
+    return makeError(Errc::Unsupported, TR("%1 contains no Kafka partition or log directory files"),
                      {arg::path(archive)});
 }
 

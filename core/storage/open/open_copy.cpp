@@ -101,9 +101,8 @@ public:
         if (hasAppleDouble()) {
             return makeError(
                 Errc::Io,
-                CORE_TEXT("core",
-                          "macOS added ._NAME files when %1 was copied. They are not Kafka's files, and they prevent "
-                          "the broker from starting. Remove them (find %2 -name '._*' -delete), and check again"),
+                TR("macOS added ._NAME files when %1 was copied. They are not Kafka's files, and they prevent "
+                   "the broker from starting. Remove them (find %2 -name '._*' -delete), and check again"),
                 {arg::path(copy), arg::name(shellWord(copy))});
         }
 
@@ -129,13 +128,12 @@ private:
     {
         for (std::size_t i = 0; i + 1 < std::min(bases_.size(), kComparedSegments); ++i) {
             if (indexReaches(bases_[i], bases_[i + 1]) && areOfTwoLogs(bases_[i], bases_[i + 1])) {
-                return makeError(
-                    Errc::Io,
-                    CORE_TEXT("core", "%1 holds the files of two different logs: segments %2 and %3 have different "
-                                      "records at offset %3. Files with the same name have overwritten each other. Do "
-                                      "not repair it. Copy each partition again, into a folder of its own"),
-                    {arg::path(logDir_.displayPath(dir_)), arg::offset(bases_[i].value),
-                     arg::offset(bases_[i + 1].value)});
+                return makeError(Errc::Io,
+                                 TR("%1 holds the files of two different logs: segments %2 and %3 have different "
+                                    "records at offset %3. Files with the same name have overwritten each other. Do "
+                                    "not repair it. Copy each partition again, into a folder of its own"),
+                                 {arg::path(logDir_.displayPath(dir_)), arg::offset(bases_[i].value),
+                                  arg::offset(bases_[i + 1].value)});
             }
         }
         return std::nullopt;

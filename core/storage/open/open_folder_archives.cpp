@@ -207,9 +207,9 @@ void addFolderArchive(FolderArchives& archives, const Directory& folder, const s
     if (other && isWebPage(other.value().bytes())) {
         archives.unread.push_back(failedDownloadError(shownPath));
     } else if (archive == nullptr) {
-        archives.unread.push_back(makeError(
-            Errc::Io, CORE_TEXT("core", "%1 has an archive extension but is not an archive, or its header is corrupt"),
-            {arg::path(shownPath)}));
+        archives.unread.push_back(
+            makeError(Errc::Io, TR("%1 has an archive extension but is not an archive, or its header is corrupt"),
+                      {arg::path(shownPath)}));
     } else if (isExtracted(folder, path, opened.value(), found)) {
         archives.extracted.push_back(path);
     } else if (archive->damage && isSplitPart(path)) {
@@ -242,9 +242,9 @@ FolderArchives openFolderArchives(const Directory& folder, const std::vector<std
             continue;
         }
         if (++tried > kMostFolderArchives) {
-            archives.unread.push_back(makeError(
-                Errc::Unsupported, CORE_TEXT("core", "%1 has too many archives; the first one left out is %2"),
-                {arg::path(folder.displayPath("")), arg::path(path)}));
+            archives.unread.push_back(makeError(Errc::Unsupported,
+                                                TR("%1 has too many archives; the first one left out is %2"),
+                                                {arg::path(folder.displayPath("")), arg::path(path)}));
             break;
         }
 
@@ -252,7 +252,7 @@ FolderArchives openFolderArchives(const Directory& folder, const std::vector<std
         const std::uint64_t size = entry ? entry->size : 0;
         if (size > bytesLeft) {
             archives.unread.push_back(makeError(Errc::Unsupported,
-                                                CORE_TEXT("core", "%1 was not unpacked: pass it as a separate path"),
+                                                TR("%1 was not unpacked: pass it as a separate path"),
                                                 {arg::path(folder.displayPath(path))}));
             continue;
         }

@@ -54,8 +54,8 @@ std::optional<Error> whyUnusable(const Directory& folder, const std::string& nam
     const Result<FileContent> content = folder.open(name);
     if (content && content.value().size() == 0) {
         return makeError(Errc::Unsupported,
-                         CORE_TEXT("core", "%1 is empty. If it is supposed to be a server log, ask for it again. It "
-                                           "may have been rotated, or the broker may log to standard output"),
+                         TR("%1 is empty. If it is supposed to be a server log, ask for it again. It "
+                            "may have been rotated, or the broker may log to standard output"),
                          {arg::path(path)});
     }
     const bool isMeantAsPage = name.ends_with(".html") || name.ends_with(".xml") || name.ends_with(".svg") ||
@@ -65,8 +65,8 @@ std::optional<Error> whyUnusable(const Directory& folder, const std::string& nam
     }
     if (content && hasPastedBytes(textOf(content.value().bytes()))) {
         return makeError(Errc::Unsupported,
-                         CORE_TEXT("core", "%1 contains bytes as text, but does not begin with a batch. Remove what "
-                                           "comes before the batch, or ask for the file itself"),
+                         TR("%1 contains bytes as text, but does not begin with a batch. Remove what "
+                            "comes before the batch, or ask for the file itself"),
                          {arg::path(path)});
     }
     const bool suspect = content && mayBeConverted(content.value().bytes(0, kConversionHeadBytes));
@@ -174,8 +174,7 @@ Opened openFound(const Opened& literal, const FoundData& found, std::vector<LogD
 
     opened.match = Opened::Match::Below;
     if (members.size() == 1) {
-        opened.takenAs =
-            sentence(CORE_TEXT("core", "Reading the log directory \"%1\"."), {arg::path(members.front().path)});
+        opened.takenAs = sentence(TR("Reading the log directory \"%1\"."), {arg::path(members.front().path)});
     }
     return opened;
 }
@@ -199,9 +198,8 @@ Opened chooseInFolder(const Opened& literal, const std::string& path, const Foun
 
     // Remote objects or Redpanda's files say what the folder is, even if a part of it could not be searched.
     if (!found.unsearched.empty() && found.layout < ForeignLayout::TieredStorage) {
-        return withoutData(path,
-                           sentence(CORE_TEXT("core", "No Kafka data found in %1, but the search is incomplete: %2."),
-                                    {arg::path(path), arg::error(found.unsearched.front())}));
+        return withoutData(path, sentence(TR("No Kafka data found in %1, but the search is incomplete: %2."),
+                                          {arg::path(path), arg::error(found.unsearched.front())}));
     }
     Opened nothing = withoutData(path, describeForeignLayout(found.layout, path, found.layoutExample));
     nothing.layout = found.layout;
@@ -271,7 +269,7 @@ Result<Opened> searchFolder(const Opened& literal, const std::string& path, cons
     FoundData found = findDataAndArchives(*top, archivePaths, context);
     const FolderArchives archives = openFolderArchives(*top, archivePaths, found, context);
     if (context.stopRequested()) {
-        return makeError(Errc::Cancelled, CORE_TEXT("core", "cancelled while opening"));
+        return makeError(Errc::Cancelled, TR("cancelled while opening"));
     }
 
     const std::vector<Error> unread = unreadOf(archives);
@@ -292,7 +290,7 @@ Result<Opened> searchFolder(const Opened& literal, const std::string& path, cons
     opened.surroundings = withArchivesOpened(top, archives);
 
     if (!archives.extracted.empty()) {
-        const Text note = sentence(CORE_TEXT("core", "Skipped %1, because its extracted files are next to it."),
+        const Text note = sentence(TR("Skipped %1, because its extracted files are next to it."),
                                    {arg::path(archives.extracted.front())});
         opened.takenAs = followedBy(opened.takenAs, note);
     }
@@ -374,7 +372,7 @@ Result<Opened> findInput(const std::string& path, const RunContext& context)
         return std::move(*saved);
     }
     if (!inLogDir && !parsePartitionDirName(literal.partitionDir)) {
-        literal.takenAs = sentence(CORE_TEXT("core", "Reading %1 as a copy of a partition."), {arg::path(path)});
+        literal.takenAs = sentence(TR("Reading %1 as a copy of a partition."), {arg::path(path)});
     }
     return literal;
 }

@@ -24,8 +24,8 @@ namespace {
 Error dumpInsteadOfFile(const std::string& path)
 {
     return makeError(Errc::Unsupported,
-                     CORE_TEXT("core", "%1 is the output of kafka-dump-log, which does not contain the raw bytes. Ask "
-                                       "for the file itself; see seglens explain getting-the-files"),
+                     TR("%1 is the output of kafka-dump-log, which does not contain the raw bytes. Ask "
+                        "for the file itself; see seglens explain getting-the-files"),
                      {arg::path(path)});
 }
 
@@ -35,11 +35,10 @@ Result<Opened> openPaste(std::string_view text, const std::string& folderPath, c
     std::vector<std::byte> bytes = pastedBytes(text);
     // The caller has recognised the first lines, but pastedBytes() returns nothing if it cannot decode the whole text.
     if (!beginsLikeBatch(bytes)) {
-        return makeError(
-            Errc::Unsupported,
-            CORE_TEXT("core", "%1 starts like a batch in hex or base64, but it also contains other text or is larger "
-                              "than 16 MiB. Keep only the encoded bytes, or ask for the file itself"),
-            {arg::path(path)});
+        return makeError(Errc::Unsupported,
+                         TR("%1 starts like a batch in hex or base64, but it also contains other text or is larger "
+                            "than 16 MiB. Keep only the encoded bytes, or ask for the file itself"),
+                         {arg::path(path)});
     }
 
     // A paste often ends inside a batch. That is a failure to read it, and no corruption of the broker's file.
@@ -52,8 +51,8 @@ Result<Opened> openPaste(std::string_view text, const std::string& folderPath, c
     if (const Frame::State last = frameAt(bytes, end).state;
         last != Frame::State::End && last != Frame::State::BadSize) {
         failures.push_back({path, makeError(Errc::Io,
-                                            CORE_TEXT("core", "%1 is cut off inside the batch at position %2, so its "
-                                                              "checksum cannot be verified. Ask for the file itself"),
+                                            TR("%1 is cut off inside the batch at position %2, so its "
+                                               "checksum cannot be verified. Ask for the file itself"),
                                             {arg::path(path), arg::byte(static_cast<std::int64_t>(end))})});
     }
 
@@ -62,9 +61,7 @@ Result<Opened> openPaste(std::string_view text, const std::string& folderPath, c
     const std::string name =
         embedded.ends_with(".log") ? embedded : segmentFileName(Offset{loadBe<std::int64_t>(bytes.data())}, ".log");
     const Text takenAs = sentence(
-        CORE_TEXT(
-            "core",
-            "Reading %1 as %2 of segment data that was pasted as text. Checks that need other files are skipped."),
+        TR("Reading %1 as %2 of segment data that was pasted as text. Checks that need other files are skipped."),
         {arg::path(file.name), arg::fileSize(bytes.size())});
     const auto view =
         std::make_shared<const LoneFile>(pastedFolder(folderPath, file, std::move(bytes)), file.name, name);

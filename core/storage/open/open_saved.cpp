@@ -27,9 +27,8 @@ Opened openLoneFile(const std::shared_ptr<const Directory>& folder, const std::s
 {
     const auto view = std::make_shared<const LoneFile>(folder, name, kafkaName);
     const bool renamed = name != kafkaName;
-    const char* const note =
-        renamed ? CORE_TEXT("core", "Reading %1 as %2, on its own. Checks that need other files are skipped.")
-                : CORE_TEXT("core", "Reading %1 on its own. Checks that need other files are skipped.");
+    const char* const note = renamed ? TR("Reading %1 as %2, on its own. Checks that need other files are skipped.")
+                                     : TR("Reading %1 on its own. Checks that need other files are skipped.");
     return {.what = Opened::What::File,
             .directory = view,
             .partitionDir = view->partitionDir(),
@@ -86,8 +85,8 @@ public:
             unread_.push_back(unpacked.error());
             return;
         }
-        const Text note = sentence(CORE_TEXT("core", "Reading renamed files such as %1 under Kafka's names. A broker "
-                                                     "cannot use them until they have those names again."),
+        const Text note = sentence(TR("Reading renamed files such as %1 under Kafka's names. A broker "
+                                      "cannot use them until they have those names again."),
                                    {arg::path(savedSegmentsIn(entries).front().front())});
         opened_[dir] = {.directory = std::make_shared<const RenamedFiles>(unpacked.value(), names),
                         .partitionDir = names.partitionDir,
@@ -101,10 +100,10 @@ public:
         const std::string& name = files.front();
         const std::size_t count = opened_.size() + unread_.size();
         if (count == kMostSavedSegments) {
-            unread_.push_back(makeError(
-                Errc::Unsupported,
-                CORE_TEXT("core", "too many segments lie outside a partition directory; the first one left out is %1"),
-                {arg::path(joinPath(dir, name))}));
+            unread_.push_back(
+                makeError(Errc::Unsupported,
+                          TR("too many segments lie outside a partition directory; the first one left out is %1"),
+                          {arg::path(joinPath(dir, name))}));
         }
         if (count >= kMostSavedSegments || context_.stopRequested()) {
             return;
@@ -144,8 +143,7 @@ public:
     Result<Opened> joinedWith(std::vector<LogDirSet::Member> members, std::vector<Error> unread) const
     {
         unread.insert(unread.begin(), unread_.begin(), unread_.end());
-        Text note = sentence(
-            CORE_TEXT("core", "Reading each saved segment on its own. Checks that need other files are skipped."));
+        Text note = sentence(TR("Reading each saved segment on its own. Checks that need other files are skipped."));
         for (const auto& [path, each] : opened_) {
             // A set shows a partition below the path of its member, which would repeat the name.
             const bool endsInPartition = lastName(path) == each.partitionDir;
@@ -243,7 +241,7 @@ std::optional<Result<Opened>> openSavedFiles(const FolderAt& folderAt, const Fou
     }
 
     if (context.stopRequested()) {
-        return makeError(Errc::Cancelled, CORE_TEXT("core", "cancelled while opening"));
+        return makeError(Errc::Cancelled, TR("cancelled while opening"));
     }
     return opener.isEmpty() ? std::nullopt : std::optional(opener.joinedWith(std::move(packed), found.unsearched));
 }

@@ -247,12 +247,12 @@ std::string pathWithinArchive(const Opened& input, const Directory& logDir)
 const char* noteOnEarlierArchive(bool wasReplaced, bool addsFiles)
 {
     if (wasReplaced) {
-        return CORE_TEXT("core", "A disk was replaced or formatted between %2 and %1. Reading %1, which is newer. Keep "
-                                 "%2, which shows what the old disk held.");
+        return TR("A disk was replaced or formatted between %2 and %1. Reading %1, which is newer. Keep "
+                  "%2, which shows what the old disk held.");
     }
-    return addsFiles ? CORE_TEXT("core", "%1 and %2 are archives of the same broker. Reading %1, which is newer, "
-                                         "together with the segments that are only in %2.")
-                     : CORE_TEXT("core", "%1 is a later archive of the same broker, so %2 is only compared.");
+    return addsFiles ? TR("%1 and %2 are archives of the same broker. Reading %1, which is newer, "
+                          "together with the segments that are only in %2.")
+                     : TR("%1 is a later archive of the same broker, so %2 is only compared.");
 }
 
 void setLogDirsOf(Opened& input, const std::vector<LogDirSet::Member>& members)
@@ -327,9 +327,8 @@ bool addArchiveToFolders(const Opened& archive, std::int64_t packedAt, const std
         setLogDirsOf(*inputs[input], members);
     }
     Text& takenAs = inputs[joined.begin()->first]->takenAs;
-    takenAs = followedBy(
-        takenAs, sentence(CORE_TEXT("core", "%1 is an earlier archive of the same broker, so it is only compared."),
-                          {arg::path(archive.archive->name)}));
+    takenAs = followedBy(takenAs, sentence(TR("%1 is an earlier archive of the same broker, so it is only compared."),
+                                           {arg::path(archive.archive->name)}));
     return true;
 }
 

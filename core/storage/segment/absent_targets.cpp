@@ -41,12 +41,12 @@ Text targetOfLinkPhrase(const Directory& logDir, const std::string& path)
 {
     const std::string link = logDir.displayPath(path);
     const std::optional<std::string> target = isOfKind(link, PathKind::Link) ? resolvedPath(link) : std::nullopt;
-    return target ? sentence("%1", {arg::path(*target)}) : sentence(CORE_TEXT("core", "a path outside these files"));
+    return target ? sentence("%1", {arg::path(*target)}) : sentence(TR("a path outside these files"));
 }
 
 Error recordAbsentTarget(const Directory& logDir, const std::string& path)
 {
-    const Error error = makeError(Errc::Io, CORE_TEXT("core", "%1 is a link to %2, which cannot be reached"),
+    const Error error = makeError(Errc::Io, TR("%1 is a link to %2, which cannot be reached"),
                                   {arg::path(path), arg::text(targetOfLinkPhrase(logDir, path))});
     return ReadFailures::record(logDir.displayPath(path), error);
 }

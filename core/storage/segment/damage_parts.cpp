@@ -16,9 +16,8 @@ constexpr FieldSpec kDamageSpec{
     kAfterPrevious,
     FieldKind::Damaged,
     "",
-    CORE_TEXT("core",
-              "Bytes that contain no complete batch with a valid checksum. Consumers stop or skip here, and log "
-              "recovery of this segment truncates it here."),
+    TR("Bytes that contain no complete batch with a valid checksum. Consumers stop or skip here, and log "
+       "recovery of this segment truncates it here."),
     "record batches 1"};
 constexpr FieldSpec kBrokenSpec{
     "broken batch",
@@ -26,24 +25,23 @@ constexpr FieldSpec kBrokenSpec{
     kAfterPrevious,
     FieldKind::Damaged,
     "",
-    CORE_TEXT("core",
-              "An incomplete batch starts here. The fields that are present are shown, but no checksum verifies them."),
+    TR("An incomplete batch starts here. The fields that are present are shown, but no checksum verifies them."),
     "record batches 2"};
 constexpr FieldSpec kZerosSpec{"zeros",
                                FieldType::Raw,
                                kAfterPrevious,
                                FieldKind::Damaged,
                                "",
-                               CORE_TEXT("core", "Zeros instead of batches. Whole pages of zeros were never written, "
-                                                 "because of a power failure, a full disk or preallocation."),
+                               TR("Zeros instead of batches. Whole pages of zeros were never written, "
+                                  "because of a power failure, a full disk or preallocation."),
                                "record batches 1"};
 constexpr FieldSpec kSkippedSpec{"skipped",
                                  FieldType::Raw,
                                  kAfterPrevious,
                                  FieldKind::Unparsed,
                                  "",
-                                 CORE_TEXT("core", "Bytes up to the next complete batch with a valid checksum. They "
-                                                   "may include the rest of a batch whose beginning is lost."),
+                                 TR("Bytes up to the next complete batch with a valid checksum. They "
+                                    "may include the rest of a batch whose beginning is lost."),
                                  "record batches 1"};
 constexpr FieldSpec kReadErrorSpec{
     "read error",
@@ -51,57 +49,48 @@ constexpr FieldSpec kReadErrorSpec{
     kAfterPrevious,
     FieldKind::Damaged,
     "",
-    CORE_TEXT("core", "The disk fails to read some of these bytes, so the batches here cannot be verified or copied."),
+    TR("The disk fails to read some of these bytes, so the batches here cannot be verified or copied."),
     "record batches 1"};
 
 Text brokenWords(DamageKind kind, std::int64_t bytes)
 {
     switch (kind) {
     case DamageKind::TornTail:
-        return {{CORE_TEXT_N("core", "%n bytes of an incomplete batch"),
-                 CORE_TEXT("core", "%n byte of an incomplete batch")},
-                {},
-                bytes};
+        return {{TR_N("%n bytes of an incomplete batch"), TR("%n byte of an incomplete batch")}, {}, bytes};
     case DamageKind::ZeroHole:
     case DamageKind::ZeroTail:
-        return {{CORE_TEXT_N("core", "%n bytes of a batch that ends in zeros"),
-                 CORE_TEXT("core", "%n byte of a batch that ends in zeros")},
-                {},
-                bytes};
+        return {
+            {TR_N("%n bytes of a batch that ends in zeros"), TR("%n byte of a batch that ends in zeros")}, {}, bytes};
     case DamageKind::LengthHuge:
-        return {{CORE_TEXT_N("core", "%n bytes after a batch length that exceeds the file"),
-                 CORE_TEXT("core", "%n byte after a batch length that exceeds the file")},
+        return {{TR_N("%n bytes after a batch length that exceeds the file"),
+                 TR("%n byte after a batch length that exceeds the file")},
                 {},
                 bytes};
     case DamageKind::LengthInvalid:
-        return {{CORE_TEXT_N("core", "%n bytes after an invalid batch length"),
-                 CORE_TEXT("core", "%n byte after an invalid batch length")},
-                {},
-                bytes};
+        return {
+            {TR_N("%n bytes after an invalid batch length"), TR("%n byte after an invalid batch length")}, {}, bytes};
     case DamageKind::Unreadable:
-        return sentence(CORE_TEXT("core", "%1 of batches with a read error"), {arg::size(bytes)});
+        return sentence(TR("%1 of batches with a read error"), {arg::size(bytes)});
     case DamageKind::Garbage:
         break;
     }
-    return {{CORE_TEXT_N("core", "%n bytes of invalid data"), CORE_TEXT("core", "%n byte of invalid data")}, {}, bytes};
+    return {{TR_N("%n bytes of invalid data"), TR("%n byte of invalid data")}, {}, bytes};
 }
 
 Text zeroWords(std::uint64_t from, std::uint64_t bytes)
 {
     const auto count = static_cast<std::int64_t>(bytes);
     if (from % kPage == 0 && bytes % kPage == 0) {
-        return {{CORE_TEXT_N("core", "%n bytes of zeros in whole pages of %1"),
-                 CORE_TEXT("core", "%n byte of zeros in whole pages of %1")},
+        return {{TR_N("%n bytes of zeros in whole pages of %1"), TR("%n byte of zeros in whole pages of %1")},
                 {arg::size(static_cast<std::int64_t>(kPage))},
                 count};
     }
-    return {{CORE_TEXT_N("core", "%n bytes of zeros"), CORE_TEXT("core", "%n byte of zeros")}, {}, count};
+    return {{TR_N("%n bytes of zeros"), TR("%n byte of zeros")}, {}, count};
 }
 
 Text skippedWords(std::uint64_t bytes)
 {
-    return {{CORE_TEXT_N("core", "%n bytes skipped up to the next valid batch"),
-             CORE_TEXT("core", "%n byte skipped up to the next valid batch")},
+    return {{TR_N("%n bytes skipped up to the next valid batch"), TR("%n byte skipped up to the next valid batch")},
             {},
             static_cast<std::int64_t>(bytes)};
 }
@@ -123,9 +112,7 @@ DamagePart textPart(const DamagedRange& range)
     return {.kind = DamagePart::Kind::Skipped,
             .from = static_cast<std::uint64_t>(range.from.value),
             .length = range.bytes,
-            .words = {{CORE_TEXT_N("core", "%n bytes of text"), "%n byte of text"},
-                      {},
-                      static_cast<std::int64_t>(range.bytes)}};
+            .words = {{TR_N("%n bytes of text"), "%n byte of text"}, {}, static_cast<std::int64_t>(range.bytes)}};
 }
 
 } // namespace
@@ -164,32 +151,32 @@ std::vector<DamagePart> damageParts(const DamagedRange& range)
 
 Text zerosPhrase(std::uint64_t from, std::uint64_t bytes)
 {
-    return sentence(CORE_TEXT("core", "%1 bytes of zeros at position %2"),
+    return sentence(TR("%1 bytes of zeros at position %2"),
                     {arg::count(static_cast<std::int64_t>(bytes)), arg::byte(static_cast<std::int64_t>(from))});
 }
 
 Text damageTitle(const DamagedRange& range)
 {
     if (range.isText) {
-        return sentence(CORE_TEXT("core", "text instead of batches"));
+        return sentence(TR("text instead of batches"));
     }
     switch (range.kind) {
     case DamageKind::TornTail:
-        return {{CORE_TEXT("core", "incomplete last batch")}};
+        return {{TR("incomplete last batch")}};
     case DamageKind::ZeroTail:
-        return {{CORE_TEXT("core", "zeros at the end of the log")}};
+        return {{TR("zeros at the end of the log")}};
     case DamageKind::ZeroHole:
-        return {{CORE_TEXT("core", "zeros inside the log")}};
+        return {{TR("zeros inside the log")}};
     case DamageKind::LengthInvalid:
-        return {{CORE_TEXT("core", "invalid batch length")}};
+        return {{TR("invalid batch length")}};
     case DamageKind::LengthHuge:
-        return {{CORE_TEXT("core", "batch length exceeds the file")}};
+        return {{TR("batch length exceeds the file")}};
     case DamageKind::Unreadable:
-        return {{CORE_TEXT("core", "read error")}};
+        return {{TR("read error")}};
     case DamageKind::Garbage:
         break;
     }
-    return {{CORE_TEXT("core", "invalid data")}};
+    return {{TR("invalid data")}};
 }
 
 bool isPlainText(Bytes bytes)

@@ -133,19 +133,17 @@ std::optional<std::uint64_t> Lookup::lookUpPosition(const Segment& segment, Offs
     }
     std::int64_t position = 0;
     if (!segment.index) {
-        step.text = text(CORE_TEXT("core", "There is no %1, so reading starts at position 0."), {arg::name(step.file)});
+        step.text = text(TR("There is no %1, so reading starts at position 0."), {arg::name(step.file)});
     } else if (index.slots() == 0) {
-        step.text =
-            text(CORE_TEXT("core", "%1 has no entries, so reading starts at position 0."), {arg::name(step.file)});
+        step.text = text(TR("%1 has no entries, so reading starts at position 0."), {arg::name(step.file)});
     } else if (!step.taken) {
-        step.text = text(
-            CORE_TEXT("core", "The first entry of %1 is already above offset %2, so reading starts at position 0."),
-            {arg::name(step.file), arg::offset(key.value)});
+        step.text = text(TR("The first entry of %1 is already above offset %2, so reading starts at position 0."),
+                         {arg::name(step.file), arg::offset(key.value)});
     } else {
         const OffsetEntry entry = index.at(*step.taken);
         position = entry.position;
-        step.text = {{CORE_TEXT_N("core", "The nearest entry at or below offset %3 is entry %1 of %2: offset %4 at "
-                                          "position %5. The search took %n comparisons."),
+        step.text = {{TR_N("The nearest entry at or below offset %3 is entry %1 of %2: offset %4 at "
+                           "position %5. The search took %n comparisons."),
                       "The nearest entry at or below offset %3 is entry %1 of %2: offset %4 at position %5. The search "
                       "took %n comparison."},
                      {arg::number(static_cast<std::int64_t>(*step.taken)), arg::name(step.file), arg::offset(key.value),
@@ -156,13 +154,12 @@ std::optional<std::uint64_t> Lookup::lookUpPosition(const Segment& segment, Offs
         step.pos = static_cast<std::uint64_t>(position);
     } else if (wanted_.offset) {
         step.pos = 0;
-        step.text = text(CORE_TEXT("core", "Entry %1 of %2 has a negative position, so reading starts at position 0."),
+        step.text = text(TR("Entry %1 of %2 has a negative position, so reading starts at position 0."),
                          {arg::number(static_cast<std::int64_t>(*step.taken)), arg::name(step.file)});
     } else {
         result_.fails = true;
-        step.text = text(
-            CORE_TEXT("core", "The broker selects entry %1 of %2, which has a negative position, so the lookup fails."),
-            {arg::number(static_cast<std::int64_t>(*step.taken)), arg::name(step.file)});
+        step.text = text(TR("The broker selects entry %1 of %2, which has a negative position, so the lookup fails."),
+                         {arg::number(static_cast<std::int64_t>(*step.taken)), arg::name(step.file)});
     }
     const std::optional<std::uint64_t> pos = step.pos;
     result_.steps.push_back(std::move(step));
@@ -185,15 +182,14 @@ void Lookup::batchesStep(const Segment& segment, const ScanOutcome& outcome, std
     case ScanOutcome::End::Found:
     case ScanOutcome::End::Undecodable:
         step.text = {
-            {CORE_TEXT_N("core",
-                         "The broker reads from position %1, skips %n batches and stops at the batch at position %2."),
+            {TR_N("The broker reads from position %1, skips %n batches and stops at the batch at position %2."),
              "The broker reads from position %1, skips %n batch and stops at the batch at position %2."},
             {start, end},
             count};
         break;
     case ScanOutcome::End::BadFrame:
-        step.text = {{CORE_TEXT_N("core", "Scanning from position %1, the broker skips %n batches and fails at "
-                                          "position %2, where there is no valid batch."),
+        step.text = {{TR_N("Scanning from position %1, the broker skips %n batches and fails at "
+                           "position %2, where there is no valid batch."),
                       "Scanning from position %1, the broker skips %n batch and fails at position %2, where there is "
                       "no valid batch."},
                      {start, end},
@@ -202,20 +198,18 @@ void Lookup::batchesStep(const Segment& segment, const ScanOutcome& outcome, std
     case ScanOutcome::End::EndOfData:
     case ScanOutcome::End::Stopped:
         if (outcome.endPos < segment.log.size) {
-            step.text = text(CORE_TEXT("core", "No complete batch starts at position %1, so the broker stops reading "
-                                               "there and skips the remaining %2 of the segment."),
+            step.text = text(TR("No complete batch starts at position %1, so the broker stops reading "
+                                "there and skips the remaining %2 of the segment."),
                              {end, arg::fileSize(segment.log.size - outcome.endPos)});
             break;
         }
         if (outcome.endPos > segment.log.size) {
             step.text = text(
-                CORE_TEXT("core",
-                          "Position %1 is beyond the end of the file, so the broker reads nothing in this segment."),
-                {end});
+                TR("Position %1 is beyond the end of the file, so the broker reads nothing in this segment."), {end});
             break;
         }
-        step.text = {{CORE_TEXT_N("core", "Scanning from position %1, the broker skips %n batches and reaches the end "
-                                          "of the data at position %2 without a match."),
+        step.text = {{TR_N("Scanning from position %1, the broker skips %n batches and reaches the end "
+                           "of the data at position %2 without a match."),
                       "Scanning from position %1, the broker skips %n batch and reaches the end of the data at "
                       "position %2 without a match."},
                      {start, end},
@@ -233,8 +227,8 @@ void Lookup::emptiedBatchSteps(const Segment& segment, ScanOutcome outcome, std:
     batchesStep(segment, outcome, from);
 
     Text& told = result_.steps.back().text;
-    told = text(CORE_TEXT("core", "%1 It sends that batch, whose header covers offsets %2 to %3, although it has no "
-                                  "record from offset %4 on. The consumer has to move past it."),
+    told = text(TR("%1 It sends that batch, whose header covers offsets %2 to %3, although it has no "
+                   "record from offset %4 on. The consumer has to move past it."),
                 {arg::text(told), arg::offset(batch.baseOffset.value), arg::offset(batch.lastOffset.value),
                  arg::offset(wanted_.offset->value)});
     hasSentEmptiedBatch_ = true;
@@ -250,28 +244,25 @@ void Lookup::recordStep(const Segment& segment, const ScanOutcome& outcome)
     const RecordPlace& place = *outcome.place;
     const auto batch = arg::byte(place.batch.pos.value);
     if (!place.isRecord) {
-        step.text = text(
-            CORE_TEXT("core", "The batch at position %1 should contain the target, but its records cannot be read."),
-            {batch});
+        step.text =
+            text(TR("The batch at position %1 should contain the target, but its records cannot be read."), {batch});
     } else if (wanted_.timestamp) {
         step.text = text(
-            CORE_TEXT("core", "Its first record at or after %1 has offset %2 and timestamp %3."),
+            TR("Its first record at or after %1 has offset %2 and timestamp %3."),
             {arg::time(wanted_.timestamp->value), arg::offset(place.offset.value), arg::time(place.timestamp.value)});
     } else if (place.offset == *wanted_.offset && place.control) {
         step.text = controlText(place);
     } else if (place.offset == *wanted_.offset) {
-        step.text = text(CORE_TEXT("core", "The record with offset %1 is in the batch at position %2."),
+        step.text = text(TR("The record with offset %1 is in the batch at position %2."),
                          {arg::offset(place.offset.value), batch});
     } else if (hasSentEmptiedBatch_) {
-        step.text = text(CORE_TEXT("core", "A fetch of offset %1 gets a batch whose last records were compacted away. "
-                                           "The next record is offset %2, in segment %3."),
-                         {arg::offset(wanted_.offset->value), arg::offset(place.offset.value),
-                          arg::offset(segment.base.value)});
+        step.text = text(
+            TR("A fetch of offset %1 gets a batch whose last records were compacted away. "
+               "The next record is offset %2, in segment %3."),
+            {arg::offset(wanted_.offset->value), arg::offset(place.offset.value), arg::offset(segment.base.value)});
     } else {
         step.text = text(
-            CORE_TEXT(
-                "core",
-                "The broker finds no record with offset %1. The next one is offset %2, in the batch at position %3."),
+            TR("The broker finds no record with offset %1. The next one is offset %2, in the batch at position %3."),
             {arg::offset(wanted_.offset->value), arg::offset(place.offset.value), batch});
     }
     result_.steps.push_back(std::move(step));
@@ -315,19 +306,16 @@ Result<LookupResult> Lookup::offset()
     step.kind = LookupStep::Kind::Segment;
     if (segment == nullptr || target < *logStart) {
         step.text =
-            logStart
-                ? text(CORE_TEXT(
-                           "core",
-                           "Offset %1 is below the log start offset %2, so the broker reports it as out of range."),
-                       {arg::offset(target.value), arg::offset(logStart->value)})
-                : text(CORE_TEXT("core", "There is no segment."));
+            logStart ? text(TR("Offset %1 is below the log start offset %2, so the broker reports it as out of range."),
+                            {arg::offset(target.value), arg::offset(logStart->value)})
+                     : text(TR("There is no segment."));
         result_.steps.push_back(std::move(step));
         return std::move(result_);
     }
     step.segment = segment->base;
     step.file = segment->log.name;
-    step.text = text(CORE_TEXT("core", "Offset %1 belongs to segment %2."),
-                     {arg::offset(target.value), arg::offset(segment->base.value)});
+    step.text =
+        text(TR("Offset %1 belongs to segment %2."), {arg::offset(target.value), arg::offset(segment->base.value)});
     result_.steps.push_back(std::move(step));
     for (const Segment* const end = partition_.segments.data() + partition_.segments.size(); segment != end;) {
         const Result<bool> done = readSegment(*segment, target);
@@ -341,12 +329,11 @@ Result<LookupResult> Lookup::offset()
         next.kind = LookupStep::Kind::Segment;
         next.segment = segment->base;
         next.file = segment->log.name;
-        next.text = text(
-            hasSentEmptiedBatch_
-                ? CORE_TEXT("core", "That segment has no record from offset %1 on, so the next fetch reads segment %2.")
-                : CORE_TEXT("core",
-                            "The broker has not found offset %1 in that segment, so it continues with segment %2."),
-            {arg::offset(target.value), arg::offset(segment->base.value)});
+        next.text =
+            text(hasSentEmptiedBatch_
+                     ? TR("That segment has no record from offset %1 on, so the next fetch reads segment %2.")
+                     : TR("The broker has not found offset %1 in that segment, so it continues with segment %2."),
+                 {arg::offset(target.value), arg::offset(segment->base.value)});
         result_.steps.push_back(std::move(next));
     }
     return std::move(result_);
@@ -396,21 +383,20 @@ const Segment* Lookup::chooseByTime()
         chosen = largest.timestamp >= target ? &segment : nullptr;
     }
     if (chosen == nullptr) {
-        step.text = text(CORE_TEXT("core", "No segment has a timestamp of %1 or later, so the broker finds nothing."),
-                         {arg::time(target)});
+        step.text =
+            text(TR("No segment has a timestamp of %1 or later, so the broker finds nothing."), {arg::time(target)});
     } else {
         const std::size_t passed = step.slots.size() - 1;
         step.segment = chosen->base;
         step.file = chosen->log.name;
         step.taken = passed;
-        const Sentence byIndex{CORE_TEXT_N("core", "Segment %1 is the first whose largest timestamp (%2) is %3 or "
-                                                   "later. The broker skips %n earlier segments."),
+        const Sentence byIndex{TR_N("Segment %1 is the first whose largest timestamp (%2) is %3 or "
+                                    "later. The broker skips %n earlier segments."),
                                "Segment %1 is the first whose largest timestamp (%2) is %3 or later. The broker skips "
                                "%n earlier segment."};
         const Sentence byFileTime{
-            CORE_TEXT_N("core",
-                        "Segment %1 is the first with a timestamp of %3 or later. Its time index has no timestamp, so "
-                        "the modification time of its .log file (%2) is used. The broker skips %n earlier segments."),
+            TR_N("Segment %1 is the first with a timestamp of %3 or later. Its time index has no timestamp, so "
+                 "the modification time of its .log file (%2) is used. The broker skips %n earlier segments."),
             "Segment %1 is the first with a timestamp of %3 or later. Its time index has no timestamp, so the "
             "modification time of its .log file (%2) is used. The broker skips %n earlier segment."};
         step.text = {largest.isFileTime ? byFileTime : byIndex,
@@ -441,19 +427,19 @@ std::optional<Offset> Lookup::lookUpTime(const Segment& segment)
     }
     std::optional<Offset> offset;
     if (!segment.timeIndex || index.slots() == 0) {
-        const char* const sentence =
-            segment.timeIndex ? CORE_TEXT("core", "%1 has no entries, so the segment is searched from its start.")
-                              : CORE_TEXT("core", "There is no %1, so the segment is searched from its start.");
+        const char* const sentence = segment.timeIndex
+                                         ? TR("%1 has no entries, so the segment is searched from its start.")
+                                         : TR("There is no %1, so the segment is searched from its start.");
         step.text = text(sentence, {arg::name(step.file)});
     } else if (!step.taken) {
-        step.text = text(CORE_TEXT("core", "The first entry of %1 is already later than %2, so the segment is searched "
-                                           "from its start."),
+        step.text = text(TR("The first entry of %1 is already later than %2, so the segment is searched "
+                            "from its start."),
                          {arg::name(step.file), arg::time(target)});
     } else {
         const TimeEntry entry = index.at(*step.taken);
         offset = entry.offset;
-        step.text = {{CORE_TEXT_N("core", "The nearest entry at or before %3 is entry %1 of %2: timestamp %4, offset "
-                                          "%5. The search took %n comparisons."),
+        step.text = {{TR_N("The nearest entry at or before %3 is entry %1 of %2: timestamp %4, offset "
+                           "%5. The search took %n comparisons."),
                       "The nearest entry at or before %3 is entry %1 of %2: timestamp %4, offset %5. The search took "
                       "%n comparison."},
                      {arg::number(static_cast<std::int64_t>(*step.taken)), arg::name(step.file), arg::time(target),
@@ -484,17 +470,15 @@ Result<LookupResult> Lookup::timestamp()
 Text truthText(const LookupResult& result, bool outOfRange)
 {
     if (!result.truth) {
-        return text(
-            CORE_TEXT("core", "The log has no such record, so the broker's result comes from an incorrect index."));
+        return text(TR("The log has no such record, so the broker's result comes from an incorrect index."));
     }
-    const char* sentence = CORE_TEXT(
-        "core",
-        "Offset %1 is in the batch at position %2 of segment %3, beyond the point where the broker fails.");
+    const char* sentence =
+        TR("Offset %1 is in the batch at position %2 of segment %3, beyond the point where the broker fails.");
     if (result.indexWrong) {
-        sentence = CORE_TEXT("core", "An index gives the broker a wrong result. The correct result is offset %1, in "
-                                     "the batch at position %2 of segment %3.");
+        sentence = TR("An index gives the broker a wrong result. The correct result is offset %1, in "
+                      "the batch at position %2 of segment %3.");
     } else if (outOfRange || (result.broker && result.broker->isRecord)) {
-        sentence = CORE_TEXT("core", "The files still contain offset %1, in the batch at position %2 of segment %3.");
+        sentence = TR("The files still contain offset %1, in the batch at position %2 of segment %3.");
     }
     return text(sentence, {arg::offset(result.truth->offset.value), arg::byte(result.truth->batch.pos.value),
                            arg::offset(result.truth->segment.value)});
@@ -559,14 +543,12 @@ Text controlText(const RecordPlace& place)
     const auto offset = arg::offset(place.offset.value);
     const auto batch = arg::byte(place.batch.pos.value);
     if (!endsTransaction) {
-        return {
-            {CORE_TEXT("core",
-                       "Offset %1 is a control record, %2, in the batch at position %3; consumers never receive it.")},
-            {offset, name, batch},
-            {}};
+        return {{TR("Offset %1 is a control record, %2, in the batch at position %3; consumers never receive it.")},
+                {offset, name, batch},
+                {}};
     }
-    return {{CORE_TEXT("core", "Offset %1 is the %2 marker of producer %3 (epoch %4), in the batch at position %5; it "
-                               "occupies an offset, but consumers never receive it.")},
+    return {{TR("Offset %1 is the %2 marker of producer %3 (epoch %4), in the batch at position %5; it "
+                "occupies an offset, but consumers never receive it.")},
             {offset, name, arg::number(place.batch.producerId), arg::number(place.batch.producerEpoch), batch},
             {}};
 }

@@ -133,7 +133,7 @@ void addDanglingLogDirs(const std::vector<std::string>& links, FoundData& found)
     for (const std::string& link : links) {
         if (patterns.contains(withoutDigits(link)) && found.unsearched.size() < kMostReportedDirs) {
             found.unsearched.push_back(
-                makeError(Errc::Io, CORE_TEXT("core", "%1 is a link whose target is missing"), {arg::path(link)}));
+                makeError(Errc::Io, TR("%1 is a link whose target is missing"), {arg::path(link)}));
         }
     }
 }
@@ -198,8 +198,7 @@ FoundData findKafkaData(const ListOnce& list, const RunContext& context)
     for (std::size_t i = 0; i < queue.size() && !context.stopRequested(); ++i) {
         // Partitions don't count towards the limit, so a large broker is searched to its end.
         if (i - found.partitions.size() > kMaxUnrelatedDirs) {
-            found.unsearched.push_back(
-                makeError(Errc::Unsupported, CORE_TEXT("core", "too many subdirectories to search")));
+            found.unsearched.push_back(makeError(Errc::Unsupported, TR("too many subdirectories to search")));
             break;
         }
 
@@ -280,7 +279,7 @@ Result<std::optional<std::string>> findNestedLogDir(const Directory& directory, 
                 continue;
             }
             if (queue.size() == kMaxSearchedDirs) {
-                incomplete = makeError(Errc::Unsupported, CORE_TEXT("core", "too many subdirectories to search"));
+                incomplete = makeError(Errc::Unsupported, TR("too many subdirectories to search"));
                 break;
             }
             queue.push_back(joinPath(path, entry.name));
@@ -312,14 +311,13 @@ Status requireNoNestedData(const Directory& directory, const std::string& dir)
 {
     const auto nested = findNestedLogDir(directory, dir);
     if (!nested) {
-        return makeError(Errc::Refused, CORE_TEXT("core", "%1 is left unchanged because it may contain partitions: %2"),
+        return makeError(Errc::Refused, TR("%1 is left unchanged because it may contain partitions: %2"),
                          {arg::path(dir), arg::error(nested.error())});
     }
     if (const std::optional<std::string>& found = nested.value()) {
-        return makeError(
-            Errc::Refused,
-            CORE_TEXT("core", "%1 is left unchanged because it contains Kafka data of its own; open %2 instead"),
-            {arg::path(dir), arg::path(directory.displayPath(*found))});
+        return makeError(Errc::Refused,
+                         TR("%1 is left unchanged because it contains Kafka data of its own; open %2 instead"),
+                         {arg::path(dir), arg::path(directory.displayPath(*found))});
     }
     return Done{};
 }

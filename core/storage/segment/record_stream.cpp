@@ -134,9 +134,7 @@ Field RecordStream::fields(std::uint64_t first, std::uint64_t count) const
     FieldBuilder builder(bytes_, fieldsPos());
     if (from > 0) {
         builder.skip(kUnparsedSpec, from,
-                     {{CORE_TEXT_N("core", "%n records"), CORE_TEXT("core", "%n record")},
-                      {},
-                      static_cast<std::int64_t>(first)});
+                     {{TR_N("%n records"), TR("%n record")}, {}, static_cast<std::int64_t>(first)});
     }
     Field after = recordsField(spec, bytes_.subspan(from), fieldsPos() + from, headerFrom(first),
                                static_cast<std::size_t>(count));
@@ -145,9 +143,7 @@ Field RecordStream::fields(std::uint64_t first, std::uint64_t count) const
         if (child.spec->type == FieldType::Group) {
             child.label = fmt::format("{} {}", child.spec->name, number++);
         } else if (child.spec == &kUnparsedSpec && number < records_) {
-            child.note = {{CORE_TEXT_N("core", "%n records"), CORE_TEXT("core", "%n record")},
-                          {},
-                          static_cast<std::int64_t>(records_ - number)};
+            child.note = {{TR_N("%n records"), TR("%n record")}, {}, static_cast<std::int64_t>(records_ - number)};
         }
         builder.add(std::move(child));
     }

@@ -165,8 +165,7 @@ std::vector<bool> fillerAmong(const std::vector<const PartitionDir*>& copies)
 
 Error scrubbedSource(const std::string& path)
 {
-    return makeError(Errc::Refused, CORE_TEXT("core", "%1 was scrubbed, so its records contain only filler data"),
-                     {arg::path(path)});
+    return makeError(Errc::Refused, TR("%1 was scrubbed, so its records contain only filler data"), {arg::path(path)});
 }
 
 } // namespace core

@@ -385,13 +385,13 @@ Text outcomeText(TxnOutcome outcome)
 {
     switch (outcome) {
     case TxnOutcome::Committed:
-        return sentence(CORE_TEXT("core", "committed"));
+        return sentence(TR("committed"));
     case TxnOutcome::Aborted:
-        return sentence(CORE_TEXT("core", "aborted"));
+        return sentence(TR("aborted"));
     case TxnOutcome::Open:
-        return sentence(CORE_TEXT("core", "open"));
+        return sentence(TR("open"));
     case TxnOutcome::Unknown:
-        return sentence(CORE_TEXT("core", "unknown"));
+        return sentence(TR("unknown"));
     case TxnOutcome::None:
         break;
     }

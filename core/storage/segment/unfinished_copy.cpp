@@ -53,9 +53,8 @@ std::string targetOfTransfer(const std::string& name)
 Error unfinishedCopyError(const std::string& path)
 {
     return makeError(Errc::Unsupported,
-                     CORE_TEXT("core",
-                               "The copy is unfinished: %1 is the temporary file of a transfer that did not "
-                               "complete. Do not rename or repair it. Copy the files again, into an empty folder"),
+                     TR("The copy is unfinished: %1 is the temporary file of a transfer that did not "
+                        "complete. Do not rename or repair it. Copy the files again, into an empty folder"),
                      {arg::path(path)});
 }
 

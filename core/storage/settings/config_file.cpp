@@ -88,7 +88,7 @@ public:
 
             readLine(whole);
             if (error_ && !firstError) {
-                firstError = makeError(Errc::Malformed, CORE_TEXT("core", "line %1: %2"),
+                firstError = makeError(Errc::Malformed, TR("line %1: %2"),
                                        {arg::count(static_cast<std::int64_t>(line->number)), arg::error(*error_)});
             }
         }
@@ -184,11 +184,10 @@ Status setTypedSetting(Settings& settings, std::string_view assignment)
     const std::size_t equals = assignment.find('=');
     const std::string name(trimTyped(assignment.substr(0, equals)));
     if (equals == std::string_view::npos || name.empty()) {
-        return makeError(Errc::Malformed, CORE_TEXT("core", "expected NAME=VALUE, not %1"),
-                         {arg::path(std::string(assignment))});
+        return makeError(Errc::Malformed, TR("expected NAME=VALUE, not %1"), {arg::path(std::string(assignment))});
     }
     if (!isSettingName(name)) {
-        return makeError(Errc::Malformed, CORE_TEXT("core", "Kafka has no topic setting %1; the closest is %2"),
+        return makeError(Errc::Malformed, TR("Kafka has no topic setting %1; the closest is %2"),
                          {arg::path(name), arg::name(closestSettingName(name))});
     }
     return setSetting(settings, name, plainSettingValue(assignment.substr(equals + 1)));
@@ -200,11 +199,10 @@ Result<std::size_t> readConfigFile(Settings& settings, std::string_view content)
     const bool tooLarge = content.size() > kMaxConfigBytes;
     const std::string text = plainText(narrowedText(tooLarge ? "" : content));
     if (tooLarge || hasMoreLinesThan(1'000'000, text)) {
-        return makeError(Errc::Malformed,
-                         CORE_TEXT("core", "expected a text file of at most 64 MiB and 1 million lines"));
+        return makeError(Errc::Malformed, TR("expected a text file of at most 64 MiB and 1 million lines"));
     }
     if (text.find('\0') != std::string::npos) {
-        return makeError(Errc::Malformed, CORE_TEXT("core", "expected a text file, but it contains binary data"));
+        return makeError(Errc::Malformed, TR("expected a text file, but it contains binary data"));
     }
     return ConfigFileReader(settings).read(withToolLinesJoined(text));
 }

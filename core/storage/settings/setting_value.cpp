@@ -143,31 +143,30 @@ Text expectedInsteadOf(const std::string& name, std::string_view text)
     const SettingType type = typeOfSetting(name);
     const std::string value = canonicalSetting(name, text);
     if (type == SettingType::Boolean) {
-        return settingFlag(value) ? Text() : sentence(CORE_TEXT("core", "true or false"));
+        return settingFlag(value) ? Text() : sentence(TR("true or false"));
     }
     if (type == SettingType::Double) {
-        return settingRatio(value) ? Text() : sentence(CORE_TEXT("core", "a number such as 0.5"));
+        return settingRatio(value) ? Text() : sentence(TR("a number such as 0.5"));
     }
     if (type == SettingType::String || type == SettingType::List) {
         const std::string_view choices = choicesOf(name);
         return choices.empty() || isAmongChoices(value, type, choices)
                    ? Text()
-                   : sentence(CORE_TEXT("core", "one of %1"), {arg::name(std::string(choices))});
+                   : sentence(TR("one of %1"), {arg::name(std::string(choices))});
     }
 
     const std::optional<std::int64_t> number = settingNumber(value);
     if (!number) {
-        return sentence(CORE_TEXT("core", "an integer"));
+        return sentence(TR("an integer"));
     }
     const std::int64_t most = largestValueOf(type);
     if (*number > most || *number < -most - 1) {
-        return sentence(CORE_TEXT("core", "a number up to %1"), {arg::number(most)});
+        return sentence(TR("a number up to %1"), {arg::number(most)});
     }
 
     // setSetting() knows the lower limits of the settings that Seglens uses.
     Settings scratch;
-    return setSetting(scratch, name, value, SettingSource::BrokerFile) ? Text()
-                                                                       : sentence(CORE_TEXT("core", "a larger number"));
+    return setSetting(scratch, name, value, SettingSource::BrokerFile) ? Text() : sentence(TR("a larger number"));
 }
 
 std::optional<std::int64_t> givenNumber(const Settings& settings, std::initializer_list<const char*> names)

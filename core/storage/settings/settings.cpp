@@ -73,7 +73,7 @@ constexpr KeptNumber kKeptNumbers[] = {
 
 Error notInRange(const std::string& name, const std::string& value, std::int64_t least, std::int64_t most)
 {
-    return makeError(Errc::Malformed, CORE_TEXT("core", "%1 expects an integer from %2 to %3, not \"%4\""),
+    return makeError(Errc::Malformed, TR("%1 expects an integer from %2 to %3, not \"%4\""),
                      {arg::path(name), arg::number(least), arg::number(most), arg::path(value)});
 }
 
@@ -111,8 +111,7 @@ Status setCleanupPolicy(Settings& settings, const std::string& name, const std::
 {
     for (const std::string_view policy : piecesOf(value, ",")) {
         if (policy != "compact" && policy != "delete") {
-            return makeError(Errc::Malformed,
-                             CORE_TEXT("core", "%1 expects compact, delete or both separated by a comma, not \"%2\""),
+            return makeError(Errc::Malformed, TR("%1 expects compact, delete or both separated by a comma, not \"%2\""),
                              {arg::path(name), arg::path(value)});
         }
     }
@@ -204,10 +203,10 @@ std::vector<std::string> settingWarnings(const Settings& settings)
     for (const Minimum& minimum : {Minimum{"segment.bytes", 1'048'576, 4}, Minimum{"segment.ms", 1, 2}}) {
         const std::optional<std::int64_t> value = givenNumber(settings, {minimum.name});
         if (value && *value < minimum.least && settings.release.major >= minimum.sinceMajor) {
-            warnings.push_back(english(
-                sentence(CORE_TEXT("core", "Kafka %1 rejects %2=%3 (the minimum is %4); the value is used anyway"),
-                         {arg::name(releaseText(settings.release)), arg::name(minimum.name), arg::number(*value),
-                          arg::number(minimum.least)})));
+            warnings.push_back(
+                english(sentence(TR("Kafka %1 rejects %2=%3 (the minimum is %4); the value is used anyway"),
+                                 {arg::name(releaseText(settings.release)), arg::name(minimum.name),
+                                  arg::number(*value), arg::number(minimum.least)})));
         }
     }
     return warnings;

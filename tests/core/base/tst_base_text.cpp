@@ -49,7 +49,7 @@ void TestBaseText::argumentsFillPlaces()
 
 void TestBaseText::countsChooseTheForm()
 {
-    const Sentence lost{CORE_TEXT_N("core", "%n records are lost."), "%n record is lost."};
+    const Sentence lost{TR_N("%n records are lost."), "%n record is lost."};
     COMPARE(english({lost, {}, 0}), "0 records are lost.");
     COMPARE(english({lost, {}, 1}), "1 record is lost.");
     COMPARE(english({lost, {}, 2}), "2 records are lost.");

@@ -135,11 +135,7 @@ void TestShellTranslations::everySentenceIsThere()
     const QString copy = folder.filePath(u"app_zh_CN.ts"_s);
     QVERIFY(QFile::copy(catalogue("zh_CN"), copy));
     const QString root = QString::fromStdString(test::sourceDir());
-    const test::ProgramRun lupdate = test::runProgram(
-        tool, {u"-silent"_s, u"-I"_s, root, u"-extensions"_s, u"h,cpp"_s, u"-locations"_s, u"none"_s,
-               u"-no-ui-lines"_s, u"-tr-function-alias"_s, u"QT_TRANSLATE_NOOP+=CORE_TEXT"_s,
-               u"-tr-function-alias"_s, u"QT_TRANSLATE_N_NOOP+=CORE_TEXT_N"_s, root + u"/core"_s,
-               root + u"/ui"_s, root + u"/app/cli"_s, u"-ts"_s, copy});
+    const test::ProgramRun lupdate = test::runProgram(root + u"/packaging/collect-sentences"_s, {tool, copy});
     QCOMPARE(lupdate.exitCode, 0);
     for (const Message& message : readCatalogue(copy)) {
         QVERIFY2(message.finished, qPrintable(message.context + u": "_s + message.source));

@@ -83,8 +83,8 @@ public:
         const bool changed = stage_.setCheckpointLine(kLogStartFile, nameOf(partition), oldStart);
         if (changed) {
             outcome_.notes.push_back(
-                {kLogStartFile, std::nullopt, sentence(CORE_TEXT("core", "Carry over the old log start offsets")),
-                 sentence(CORE_TEXT("core", "Without the old log start offsets, deleted records would reappear."))});
+                {kLogStartFile, std::nullopt, sentence(TR("Carry over the old log start offsets")),
+                 sentence(TR("Without the old log start offsets, deleted records would reappear."))});
         }
     }
 
@@ -108,8 +108,8 @@ private:
 
     void copyOldLog(const std::string& dir, const PartitionDir& old)
     {
-        const Text why = sentence(CORE_TEXT("core", "No old replica is more complete than %1."),
-                                  {arg::path(old.directory->displayPath(old.dir))});
+        const Text why =
+            sentence(TR("No old replica is more complete than %1."), {arg::path(old.directory->displayPath(old.dir))});
         for (const NamedFile& file : old.files) {
             if (!isPartOfLog(file)) {
                 continue;
@@ -119,7 +119,7 @@ private:
             outcome_.watched.addSource(old, file.entry);
             // Kafka's retention goes by the file's time if the records have no timestamps.
             orThrow(overlay().setTime(path, file.entry.mtimeMs));
-            outcome_.notes.push_back({path, file.name.base, sentence(CORE_TEXT("core", "Copy the old file")), why});
+            outcome_.notes.push_back({path, file.name.base, sentence(TR("Copy the old file")), why});
         }
     }
 
@@ -169,10 +169,10 @@ std::set<std::int32_t> absentBrokersOf(const Case& newCluster, const Adoption& a
 void remindOfAbsentBrokers(RepairPlan& plan, const std::set<std::int32_t>& nodeIds)
 {
     for (const std::int32_t nodeId : nodeIds) {
-        Text reminder = sentence(
-            CORE_TEXT("core", "Broker %1 also has replicas. Give that broker the same files from the old cluster "
-                              "before any broker starts; otherwise, it can cause the other replicas to be truncated."),
-            {arg::number(nodeId)});
+        Text reminder =
+            sentence(TR("Broker %1 also has replicas. Give that broker the same files from the old cluster "
+                        "before any broker starts; otherwise, it can cause the other replicas to be truncated."),
+                     {arg::number(nodeId)});
         plan.omissions.push_back({.segment = std::nullopt, .file = "", .why = std::move(reminder)});
     }
 }
@@ -192,8 +192,8 @@ Error swappedArguments(const std::vector<CaseInput>& namedAsNew, const std::vect
     }
 
     return makeError(Errc::Refused,
-                     CORE_TEXT("core", "you swapped the old and the new cluster: --adopt names the new one, whose "
-                                       "topics are empty. Name the new cluster first: %1"),
+                     TR("you swapped the old and the new cluster: --adopt names the new one, whose "
+                        "topics are empty. Name the new cluster first: %1"),
                      {arg::name(escapeName(command))});
 }
 
@@ -213,16 +213,14 @@ Result<std::vector<RepairPlan>> planAdoption(const Case& newCluster, std::vector
     if (!adoption || adoption->partitions.empty()) {
         return makeError(
             Errc::Refused,
-            CORE_TEXT(
-                "core",
-                "adoption needs the log directories of a KRaft cluster, and old directories that contain partitions"));
+            TR("adoption needs the log directories of a KRaft cluster, and old directories that contain partitions"));
     }
 
     const AdoptionPaths paths(newCluster, adoption->logDirs, workingDir().value_or(""));
     // Only the obstacle's sentence is used. The working directory matters for the steps, which are dropped.
     if (const std::optional<Text> obstacle =
             checkAdoption(newCluster, *adoption, /*workingDir=*/"", context).obstacle) {
-        return makeError(Errc::Refused, CORE_TEXT("core", "nothing was changed. %1 For the steps, run: %2"),
+        return makeError(Errc::Refused, TR("nothing was changed. %1 For the steps, run: %2"),
                          {arg::text(*obstacle), arg::name(render(paths.checkCommand(adoption->oldInputs)))});
     }
 

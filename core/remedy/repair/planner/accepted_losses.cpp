@@ -190,8 +190,8 @@ Error refusalWithExport(const SurveyedPartition& surveyed, const FoundAgain& los
                                 " --to " + last + " --jsonl --payload base64 --include-deleted > " +
                                 shellPath(surveyed.partition.name + "-from-" + from + ".jsonl");
     return makeError(Errc::Refused,
-                     CORE_TEXT("core", "the loss of %1 was accepted earlier, and this copy cannot restore them. %2 To "
-                                       "keep the old records, export them from the copy: %3"),
+                     TR("the loss of %1 was accepted earlier, and this copy cannot restore them. %2 To "
+                        "keep the old records, export them from the copy: %3"),
                      {arg::text(offsetsPhrase(OffsetSet({loss.offsets}))), arg::text(reason), arg::name(command)});
 }
 
@@ -216,7 +216,7 @@ bool wasReused(const SurveyedPartition& surveyed, const FoundAgain& loss)
 
 Text reusedOffsetsSentence()
 {
-    return sentence(CORE_TEXT("core", "The broker has since written newer records at those offsets."));
+    return sentence(TR("The broker has since written newer records at those offsets."));
 }
 
 /// Returns the producer of a transaction whose marker the copy has at these offsets, and which a later marker of the
@@ -309,8 +309,8 @@ std::optional<Error> refusalToUndoLaterHistory(const SurveyedPartition& surveyed
 
         // Until the broker runs again, no consumer has seen the outcome that the repair left.
         if (const auto producer = accepted.fresh ? std::nullopt : producerWithOtherOutcome(surveyed, loss)) {
-            const Text reason = sentence(CORE_TEXT("core", "A transaction of producer %1 has since ended with another "
-                                                           "outcome than in the copy, and consumers may have read it."),
+            const Text reason = sentence(TR("A transaction of producer %1 has since ended with another "
+                                            "outcome than in the copy, and consumers may have read it."),
                                          {arg::number(*producer)});
             return refusalWithExport(surveyed, loss, reason);
         }
@@ -335,14 +335,14 @@ std::optional<Error> offerToExportAcceptedLoss(const SurveyedPartition& surveyed
         }
         if (loss.offsets.to <= firstUndeletedOffsetOf(surveyed)) {
             return refusalWithExport(surveyed, loss,
-                                     sentence(CORE_TEXT("core", "The log start offset has since moved to %1."),
+                                     sentence(TR("The log start offset has since moved to %1."),
                                               {arg::offset(firstUndeletedOffsetOf(surveyed).value)}));
         }
 
         // The refusal has its own reason, which may also say how to get a restore after all.
         const bool isStillLacking = !hasBatchIn(surveyed.files[kRepairedReplica], loss.offsets);
         if (refusal && isStillLacking && loss.offsets.from < own.facts.cleanedBelow()) {
-            return refusalWithExport(surveyed, loss, sentence(CORE_TEXT("core", "%1."), {arg::error(*refusal)}));
+            return refusalWithExport(surveyed, loss, sentence(TR("%1."), {arg::error(*refusal)}));
         }
     }
     return std::nullopt;

@@ -72,8 +72,7 @@ std::optional<Error> unreadReplicas(const Case& files, const Assessment& assessm
     if (!cause) {
         return std::nullopt;
     }
-    return makeError(Errc::Refused,
-                     CORE_TEXT("core", "%1. A repair depends on all replicas, so run it as a user who can read them"),
+    return makeError(Errc::Refused, TR("%1. A repair depends on all replicas, so run it as a user who can read them"),
                      {arg::error(*cause)});
 }
 

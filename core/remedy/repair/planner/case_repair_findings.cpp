@@ -353,7 +353,7 @@ Status CaseRepair::repairDir(const CaseDir& dir, std::vector<Finding>& findings,
     // whole request fails.
     const bool mustKeepAll = wanted.lossless && !request_.acceptLoss;
     if (outcome && mustKeepAll && !outcome.value().transactions.empty()) {
-        return makeError(Errc::Refused, CORE_TEXT("core", "%1 Nothing was changed"),
+        return makeError(Errc::Refused, TR("%1 Nothing was changed"),
                          {arg::text(outcome.value().transactions.front().consequence)});
     }
 

@@ -145,8 +145,7 @@ Result<std::vector<Text>> warningsAboutHangs(const Case& before, const Case& aft
             return hang.error();
         }
         if (hang.value()) {
-            warnings.push_back(
-                sentence(CORE_TEXT("core", "This plan forces log recovery. %1"), {arg::text(*hang.value())}));
+            warnings.push_back(sentence(TR("This plan forces log recovery. %1"), {arg::text(*hang.value())}));
         }
     }
     return warnings;

@@ -90,8 +90,7 @@ Text whatToDoAbout(const Finding& finding, const Directory& logDir)
     const std::string command = "seglens records " + shellPath(joinPath(*logDirPath, partition)) + " --from " + offset +
                                 " --jsonl --payload base64 --include-deleted > " +
                                 shellPath(partition + "-from-" + offset + ".jsonl");
-    return sentence(CORE_TEXT("core", "Before this broker starts, export the records that only it has: %1"),
-                    {arg::name(command)});
+    return sentence(TR("Before this broker starts, export the records that only it has: %1"), {arg::name(command)});
 }
 
 } // namespace
@@ -105,7 +104,7 @@ void CaseRepair::reportUnmetIds() const
     const FindingRepairRequest wanted = findingRequest();
     for (const std::string& id : request_.ids) {
         if (const std::optional<Text> why = whyNoneIsRepaired(id, findings_, wanted, request_.acceptLoss)) {
-            events_.unmet(makeError(Errc::Refused, CORE_TEXT("core", "%1: %2"), {arg::name(id), arg::text(*why)}));
+            events_.unmet(makeError(Errc::Refused, TR("%1: %2"), {arg::name(id), arg::text(*why)}));
         }
     }
 
@@ -114,7 +113,7 @@ void CaseRepair::reportUnmetIds() const
     // absent, the command must not look as if it had repaired them.
     const auto isNamed = [this](const Finding& finding) { return request_.ids.contains(finding.id); };
     if (std::ranges::none_of(findings_, isNamed)) {
-        events_.unmet(makeError(Errc::Refused, CORE_TEXT("core", "none of the requested findings is present")));
+        events_.unmet(makeError(Errc::Refused, TR("none of the requested findings is present")));
     }
 }
 
@@ -135,10 +134,9 @@ void CaseRepair::explainWhatStays()
         // done. So it is given even if the plan has a reason already, or the broker is running.
         const std::vector<std::int32_t> otherBrokers = brokersThatMayHaveRecords(original_, finding);
         if (!otherBrokers.empty()) {
-            const Text advice =
-                sentence(CORE_TEXT("core", "The missing records may be intact on %1. Add that log directory to the "
-                                           "paths, or pass a copy of the partition with --replica."),
-                         {arg::text(nodesPhrase(otherBrokers))});
+            const Text advice = sentence(TR("The missing records may be intact on %1. Add that log directory to the "
+                                            "paths, or pass a copy of the partition with --replica."),
+                                         {arg::text(nodesPhrase(otherBrokers))});
             workOf(dir.logDir).omit(dir.name, {.segment = {}, .file = dir.name, .why = advice});
             explained.insert(dir);
             continue;
@@ -154,7 +152,7 @@ void CaseRepair::explainWhatStays()
             continue;
         }
         const bool isRunning = original_.brokerOf(dir.logDir).running;
-        const Text reason = isRunning ? sentence(CORE_TEXT("core", "The broker is running."))
+        const Text reason = isRunning ? sentence(TR("The broker is running."))
                                       : whatToDoAbout(finding, *original_.logDirs()[dir.logDir].directory);
         const Text why = problemWithReason(finding, reason);
         // A broker with an empty folder has no plan of its own, so its finding is filed under a neighbouring log dir.
@@ -185,7 +183,7 @@ void CaseRepair::mentionWrongCopies()
             continue;
         }
         const ReplicaState& ownReplica = surveyed.partition.replicas.front();
-        const Text why = sentence(CORE_TEXT("core", "%1."), {arg::error(*wrongCopy)});
+        const Text why = sentence(TR("%1."), {arg::error(*wrongCopy)});
         workOf(ownReplica.logDir).omit(partition, {.segment = {}, .file = {}, .why = why});
     }
 }

@@ -333,7 +333,7 @@ std::optional<Error> CaseRepair::obstacleAmongReplicas(const RestoreRequest& req
         const ReplicaState& state = surveyed.partition.replicas[replica];
         const bool isRehearsedOnCopy = scope_ == Scope::Rehearsal && !original_.brokerOf(state.logDir).running;
         if (state.running && !isRehearsedOnCopy) {
-            return makeError(Errc::Refused, CORE_TEXT("core", "the broker of %1 is running"),
+            return makeError(Errc::Refused, TR("the broker of %1 is running"),
                              {arg::path(surveyed.files[replica].shown)});
         }
     }
@@ -344,8 +344,8 @@ std::optional<Error> CaseRepair::obstacleAmongReplicas(const RestoreRequest& req
     const std::optional<std::size_t> withWrongHeaders = replicaWithWrongHeaders(surveyed);
     if (withWrongHeaders && request.allowed != AllowedLoss::None) {
         return makeError(Errc::Refused,
-                         CORE_TEXT("core", "%1 has batches with a valid CRC and a wrong header, which may hold "
-                                           "the missing records"),
+                         TR("%1 has batches with a valid CRC and a wrong header, which may hold "
+                            "the missing records"),
                          {arg::path(surveyed.files[*withWrongHeaders].shown)});
     }
     return std::nullopt;

@@ -55,9 +55,9 @@ Text hintAtCheaperRepair(const TargetedRequest& job, const RepairPlan& truncatio
         return {};
     }
     if (lost == 0) {
-        return sentence(CORE_TEXT("core", "seglens repair corrects this log without losing a record."));
+        return sentence(TR("seglens repair corrects this log without losing a record."));
     }
-    return {{CORE_TEXT_N("core", "seglens repair removes only the corrupt data, and loses at most %n records."),
+    return {{TR_N("seglens repair removes only the corrupt data, and loses at most %n records."),
              "seglens repair removes only the corrupt data, and loses at most %n record."},
             {},
             lost};

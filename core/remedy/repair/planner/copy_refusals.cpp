@@ -64,7 +64,7 @@ std::optional<Error> wrongCopyAmong(const SurveyedPartition& surveyed)
     for (std::size_t i = 1; i < needs.size(); ++i) {
         const ReplicaFiles& copy = surveyed.files[i];
         if (needs[i].otherTopic) {
-            return makeError(Errc::Refused, CORE_TEXT("core", "%1 has a different topic ID"), {arg::path(copy.shown)});
+            return makeError(Errc::Refused, TR("%1 has a different topic ID"), {arg::path(copy.shown)});
         }
 
         // All partitions of a topic share its ID, so only the name can show that mistake. But a name is weak evidence.
@@ -72,7 +72,7 @@ std::optional<Error> wrongCopyAmong(const SurveyedPartition& surveyed)
         // refuses otherwise.
         const bool givesBatches = std::ranges::count(ownNeeds.fills, i, &ReplicaFill::source) > 0;
         if (isNamedAsOtherPartition(copy.files, surveyed.partition.name) && !givesBatches) {
-            return makeError(Errc::Refused, CORE_TEXT("core", "%1 is a different partition"), {arg::path(copy.shown)});
+            return makeError(Errc::Refused, TR("%1 is a different partition"), {arg::path(copy.shown)});
         }
     }
     return std::nullopt;
@@ -83,15 +83,14 @@ Error nothingToRestore(const SurveyedPartition& surveyed)
     const std::vector<ReplicaNeeds>& needs = surveyed.comparison.needs;
     const TextArg lastCopyPath = arg::path(surveyed.files.back().shown);
     if (needs.empty()) {
-        return makeError(
-            Errc::Refused,
-            CORE_TEXT("core", "%1 could not be compared with this replica; run seglens check on both to see why"),
-            {lastCopyPath});
+        return makeError(Errc::Refused,
+                         TR("%1 could not be compared with this replica; run seglens check on both to see why"),
+                         {lastCopyPath});
     }
 
     // Only the last copy is examined, since there is usually just one.
     if (needs.back().otherTopic) {
-        return makeError(Errc::Refused, CORE_TEXT("core", "%1 has a different topic ID"), {lastCopyPath});
+        return makeError(Errc::Refused, TR("%1 has a different topic ID"), {lastCopyPath});
     }
 
     // After an unclean election, two replicas can have different records at the same offsets.
@@ -99,33 +98,32 @@ Error nothingToRestore(const SurveyedPartition& surveyed)
     const ReplicaState& lastCopy = surveyed.partition.replicas.back();
     if (const std::optional<Offset> conflict = firstEpochConflict(own, lastCopy)) {
         return makeError(Errc::Refused,
-                         CORE_TEXT("core", "%1 has a different leader epoch starting at offset %2, so its records at "
-                                           "those offsets are not the missing ones"),
+                         TR("%1 has a different leader epoch starting at offset %2, so its records at "
+                            "those offsets are not the missing ones"),
                          {lastCopyPath, arg::offset(conflict->value)});
     }
 
     const std::vector<OffsetSpan>& lostEverywhere = needs.front().lost;
     if (lostEverywhere.empty() && lastCopy.extraKeys && lastCopy.extraKeys->replicaWithout == 0 &&
         !lastCopy.holdsKeysOthersDeleted()) {
-        return makeError(
-            Errc::Refused,
-            CORE_TEXT("core", "starting at offset %2, %1 has keys that this replica lacks. They were either deleted or "
-                              "lost; run seglens check on all replicas together to find out. If an earlier repair left "
-                              "records missing, run this command as the same user and with the same --backup option"),
-            {lastCopyPath, arg::offset(lastCopy.extraKeys->firstOffset.value)});
+        return makeError(Errc::Refused,
+                         TR("starting at offset %2, %1 has keys that this replica lacks. They were either deleted or "
+                            "lost; run seglens check on all replicas together to find out. If an earlier repair left "
+                            "records missing, run this command as the same user and with the same --backup option"),
+                         {lastCopyPath, arg::offset(lastCopy.extraKeys->firstOffset.value)});
     }
     if (lostEverywhere.empty()) {
         // After a repair has replaced the files that showed a loss, only its journal shows it (hidden_losses.h).
         return makeError(Errc::Refused,
-                         CORE_TEXT("core", "%1 has no records that this replica is missing. If an earlier repair left "
-                                           "records missing, only its journal may show that, so run this command as "
-                                           "the same user and with the same --backup option"),
+                         TR("%1 has no records that this replica is missing. If an earlier repair left "
+                            "records missing, only its journal may show that, so run this command as "
+                            "the same user and with the same --backup option"),
                          {lastCopyPath});
     }
     const OffsetSpan firstLost = lostEverywhere.front();
     return makeError(Errc::Refused,
-                     CORE_TEXT("core", "%1 does not have offsets %2 to %3 intact either. If no other replica has them, "
-                                       "add --accept-loss"),
+                     TR("%1 does not have offsets %2 to %3 intact either. If no other replica has them, "
+                        "add --accept-loss"),
                      {lastCopyPath, arg::offset(firstLost.from.value), arg::offset(firstLost.to.value - 1)});
 }
 

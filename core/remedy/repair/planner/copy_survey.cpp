@@ -87,7 +87,7 @@ Error whyNotSurveyed(const ReplicaFiles& files, const RunContext& context)
     if (context.stopRequested()) {
         return Error{Errc::Cancelled, "stopped"};
     }
-    return makeError(Errc::Refused, CORE_TEXT("core", "%1 cannot be compared; run seglens check on it to see why"),
+    return makeError(Errc::Refused, TR("%1 cannot be compared; run seglens check on it to see why"),
                      {arg::path(files.shown)});
 }
 
@@ -207,11 +207,10 @@ Status judgeExtentOfCopies(SurveyedPartition& surveyed, const RepairRequest& req
     // they have below 500. Only the user can accept that, so it is not enough that `noOtherCopies` is assumed.
     const bool replicaIsEmpty = surveyed.files[kOwnReplica].runs.empty();
     if (replicaIsEmpty && start == CopyStart::Later && !request.acceptLoss) {
-        return makeError(
-            Errc::Refused,
-            CORE_TEXT("core", "an empty replica needs a copy of the whole partition, but the copy provided lacks the "
-                              "offsets before %1. If no replica has them, add --accept-loss"),
-            {arg::offset(copy.start.value)});
+        return makeError(Errc::Refused,
+                         TR("an empty replica needs a copy of the whole partition, but the copy provided lacks the "
+                            "offsets before %1. If no replica has them, add --accept-loss"),
+                         {arg::offset(copy.start.value)});
     }
 
     // The copies count as whole replicas only where that is both proven and needed. If this replica ends at offset 100

@@ -78,11 +78,11 @@ Result<std::optional<Error>> refusalForFlippedBit(const SurveyedPartition& surve
             return batch.error();
         }
         if (batch.value()) {
-            return std::optional(makeError(
-                Errc::Refused,
-                CORE_TEXT("core", "no replica has an intact copy of the batch at offset %1, but the copy in %2 has "
-                                  "only one flipped bit. Repair that replica with --restore-bits to recover the batch"),
-                {arg::offset(batch.value()->value), arg::path(files.shown)}));
+            return std::optional(
+                makeError(Errc::Refused,
+                          TR("no replica has an intact copy of the batch at offset %1, but the copy in %2 has "
+                             "only one flipped bit. Repair that replica with --restore-bits to recover the batch"),
+                          {arg::offset(batch.value()->value), arg::path(files.shown)}));
         }
     }
     return std::optional<Error>();

@@ -463,17 +463,17 @@ Status checkLossesStayVisible(const GuardedFiles& before, const GuardedFiles& af
         const OffsetSet forbidden = plan.mayAcceptLosses ? OffsetSet() : comparison.acceptedLosses();
         if (!forbidden.empty()) {
             return makeError(Errc::Refused,
-                             CORE_TEXT("core", "this plan would accept the loss of the records at %2 of %1, which "
-                                               "--lossless does not allow"),
+                             TR("this plan would accept the loss of the records at %2 of %1, which "
+                                "--lossless does not allow"),
                              {arg::path(dir), arg::text(offsetsPhrase(forbidden))});
         }
 
         const OffsetSet hidden = reportedOffsetsOf(comparison.hiddenLosses(StillShown::EvenIfInferred));
         if (!hidden.empty()) {
             return makeError(Errc::Refused,
-                             CORE_TEXT("core", "after this plan, no check could show that the records at %2 of %1 are "
-                                               "missing. Restore them with repair --replica, or accept their loss with "
-                                               "repair --accept-loss"),
+                             TR("after this plan, no check could show that the records at %2 of %1 are "
+                                "missing. Restore them with repair --replica, or accept their loss with "
+                                "repair --accept-loss"),
                              {arg::path(dir), arg::text(offsetsPhrase(hidden))});
         }
     }

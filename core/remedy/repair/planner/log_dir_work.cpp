@@ -131,7 +131,7 @@ bool LogDirWork::mayForceRecovery() const
 
 void LogDirWork::leaveOut(const std::string& dir, const Error& why)
 {
-    const Text reason = sentence(CORE_TEXT("core", "%1."), {arg::error(why)});
+    const Text reason = sentence(TR("%1."), {arg::error(why)});
     omissions_[dir].tentative = {PlanOmission{.segment = {}, .file = dir, .why = reason}};
 }
 
@@ -193,10 +193,10 @@ void LogDirWork::addOpenGapsTo(RepairPlan& plan) const
 
         // A check of this broker alone is silent about a doubt, so the plan is the only place to learn of it.
         if (!doubted.empty()) {
-            const Text why = sentence(
-                CORE_TEXT("core", "An old index of %1 points into the gap at %2, so records may be missing there, "
-                                  "unless compaction removed them. Only a check of all replicas together can tell."),
-                {arg::path(dir), arg::text(offsetsPhrase(doubted))});
+            const Text why =
+                sentence(TR("An old index of %1 points into the gap at %2, so records may be missing there, "
+                            "unless compaction removed them. Only a check of all replicas together can tell."),
+                         {arg::path(dir), arg::text(offsetsPhrase(doubted))});
             plan.omissions.push_back({.segment = {}, .file = {}, .why = why});
         }
         if (!missing.empty()) {

@@ -208,8 +208,8 @@ Status checkLossBounds(const OffsetsByPartition& lost, std::span<const LossBound
     const bool isShortened = excess.size() > kMostExcessRangesNamed;
     excess.resize(std::min(excess.size(), kMostExcessRangesNamed));
     return makeError(Errc::Refused,
-                     CORE_TEXT("core", "nothing was changed, because the repair would also lose data at offsets that "
-                                       "--only-offsets does not allow: %1"),
+                     TR("nothing was changed, because the repair would also lose data at offsets that "
+                        "--only-offsets does not allow: %1"),
                      {arg::path(lossBoundsText(excess) + (isShortened ? ",..." : ""))});
 }
 

@@ -159,7 +159,7 @@ Result<std::vector<RepairPlan>> planWithCopies(const Case& files, const Assessme
         if (plans.empty()) {
             return *firstRefusal;
         }
-        const Text why = sentence(CORE_TEXT("core", "%1."), {arg::error(*firstRefusal)});
+        const Text why = sentence(TR("%1."), {arg::error(*firstRefusal)});
         plans.front().omissions.push_back({.segment = {}, .file = {}, .why = why});
     }
     undoTogether(plans);
@@ -241,8 +241,7 @@ Result<std::vector<RepairPlan>> planCaseRepair(const Case& files, const RepairRe
     // A mistyped name would otherwise select nothing, and look like a healthy partition.
     for (const std::string& dir : request.partitions) {
         if (!caseHasPartition(files, assessed.value(), dir)) {
-            return makeError(Errc::Refused, CORE_TEXT("core", "--partition: these paths have no partition %1"),
-                             {arg::path(dir)});
+            return makeError(Errc::Refused, TR("--partition: these paths have no partition %1"), {arg::path(dir)});
         }
     }
 

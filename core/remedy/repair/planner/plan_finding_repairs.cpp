@@ -84,9 +84,8 @@ std::optional<Error> refusalOfEmptyRepair(const CaseRepair& repair, const Target
 
     // The user has accepted a loss, and so expects a change. CaseRepair leaves the partitions of a running broker
     // alone.
-    const char* const why = job.subject.brokerOf(job.logDir).running
-                                ? CORE_TEXT("core", "the broker of %1 is running")
-                                : CORE_TEXT("core", "%1 has no loss for this repair to accept");
+    const char* const why = job.subject.brokerOf(job.logDir).running ? TR("the broker of %1 is running")
+                                                                     : TR("%1 has no loss for this repair to accept");
     return makeError(Errc::Refused, why, {arg::path(job.path())});
 }
 

@@ -40,8 +40,7 @@ Status checkBrokerStillStarts(const GuardedFiles& before, const GuardedFiles& af
     if (failure == after.findings.end() || std::ranges::any_of(before.findings, keepsLogDirOffline)) {
         return Done{};
     }
-    return makeError(Errc::Refused,
-                     CORE_TEXT("core", "in a simulation of this plan, the broker did not start afterwards: %1"),
+    return makeError(Errc::Refused, TR("in a simulation of this plan, the broker did not start afterwards: %1"),
                      {arg::clause(failure->sentence)});
 }
 
@@ -101,8 +100,8 @@ Status checkKeepsNoMisplacedBatches(const SurveyedPartition& before, const Surve
         std::ranges::max_element(before.partition.replicas, {}, &ReplicaState::formerEnd)->formerEnd;
     if (after.comparison.end > formerEnd) {
         return makeError(Errc::Refused,
-                         CORE_TEXT("core", "this repair would keep batches in %1 that lie beyond its former log end "
-                                           "offset %2. They probably belong to another log"),
+                         TR("this repair would keep batches in %1 that lie beyond its former log end "
+                            "offset %2. They probably belong to another log"),
                          {dir, arg::offset(formerEnd.value)});
     }
 
@@ -112,8 +111,7 @@ Status checkKeepsNoMisplacedBatches(const SurveyedPartition& before, const Surve
     if (!displaced.empty()) {
         return makeError(
             Errc::Refused,
-            CORE_TEXT("core",
-                      "this repair would keep batches with wrong offsets in %1, and lose the intact records at %2"),
+            TR("this repair would keep batches with wrong offsets in %1, and lose the intact records at %2"),
             {dir, arg::text(offsetsPhrase(displaced))});
     }
     return Done{};
@@ -206,8 +204,7 @@ Status checkSurveyLosesNoRecords(const SurveyedPartition& before, const Surveyed
     }
     const TextArg dir = arg::path(before.partition.name);
     if (!couldBeSurveyed(after)) {
-        return makeError(Errc::Refused,
-                         CORE_TEXT("core", "in a simulation of this plan, %1 could not be read afterwards"), {dir});
+        return makeError(Errc::Refused, TR("in a simulation of this plan, %1 could not be read afterwards"), {dir});
     }
 
     // `restoreWouldDropBatches` matters here although the plan may be a salvage: it is how the comparison says that a
@@ -233,8 +230,7 @@ Status checkSurveyLosesNoRecords(const SurveyedPartition& before, const Surveyed
     }
     return makeError(
         Errc::Refused,
-        CORE_TEXT("core",
-                  "in a simulation, the repair lost the records at %2 of %1, although the plan does not list them"),
+        TR("in a simulation, the repair lost the records at %2 of %1, although the plan does not list them"),
         {dir, arg::text(offsetsPhrase(unannounced))});
 }
 
@@ -289,9 +285,7 @@ Status checkCorrectedLogKeepsCount(const GuardedFiles& before, const GuardedFile
         return Done{};
     }
     const Sentence unlisted{
-        CORE_TEXT_N(
-            "core",
-            "in a simulation, the repair lost the records at %n offsets of %1, although the plan does not list them"),
+        TR_N("in a simulation, the repair lost the records at %n offsets of %1, although the plan does not list them"),
         "in a simulation, the repair lost a record of %1, although the plan does not list it"};
     return makeError(Errc::Refused, "%1", {arg::text({unlisted, {arg::path(dir)}, lost})});
 }
@@ -370,11 +364,11 @@ Result<std::vector<Text>> warningsAboutForcedRecovery(const Case& before, const 
     for (const auto& [dir, discarded] : withPlan.value()) {
         const std::uint64_t discardedAnyway = withoutPlan.value()[dir];
         if (discarded > discardedAnyway) {
-            warnings.push_back(sentence(
-                CORE_TEXT("core", "This plan forces log recovery, which truncates %1. The next startup would then "
-                                  "discard %2 of its intact records instead of %3. Repair that partition first."),
-                {arg::path(dir), arg::count(static_cast<std::int64_t>(discarded)),
-                 arg::count(static_cast<std::int64_t>(discardedAnyway))}));
+            warnings.push_back(
+                sentence(TR("This plan forces log recovery, which truncates %1. The next startup would then "
+                            "discard %2 of its intact records instead of %3. Repair that partition first."),
+                         {arg::path(dir), arg::count(static_cast<std::int64_t>(discarded)),
+                          arg::count(static_cast<std::int64_t>(discardedAnyway))}));
         }
     }
     return warnings;
@@ -401,8 +395,7 @@ Result<std::vector<Text>> guardPlan(const GuardedFiles& before, const GuardedFil
     Result<std::vector<Text>> warnings = warningsAboutForcedRecovery(before.files, after.files, plan.logDir, context);
     const bool discardsMore = warnings && !warnings.value().empty();
     if (discardsMore && plan.recovery == GuardedPlan::Recovery::MustKeepAll) {
-        return makeError(Errc::Refused, CORE_TEXT("core", "%1 Nothing was changed"),
-                         {arg::text(warnings.value().front())});
+        return makeError(Errc::Refused, TR("%1 Nothing was changed"), {arg::text(warnings.value().front())});
     }
     return warnings;
 }

@@ -125,7 +125,7 @@ private:
             return listing.error();
         }
         if (listing.value().partitionDirs.empty()) {
-            return makeError(Errc::Io, CORE_TEXT("core", "%1 contains no partition"), {arg::path(job_.rootPath)});
+            return makeError(Errc::Io, TR("%1 contains no partition"), {arg::path(job_.rootPath)});
         }
         return std::move(listing.value().partitionDirs);
     }
@@ -217,8 +217,7 @@ private:
         if (!job_.isForOnePartition()) {
             work_.leaveOut(dir, error);
             if (!dir.empty()) {
-                error = makeError(error.code, CORE_TEXT("core", "%1: %2"), {arg::path(dir), arg::error(error)},
-                                  error.filePos);
+                error = makeError(error.code, TR("%1: %2"), {arg::path(dir), arg::error(error)}, error.filePos);
             }
         }
 
@@ -263,10 +262,9 @@ private:
         }
 
         if (cluster->quorum.voters.size() > 1 && !leavesFailingDisk()) {
-            return makeError(
-                Errc::Refused,
-                CORE_TEXT("core", "Salvage would leave a gap in the metadata log, and a gap stops the node. The other "
-                                  "voters also have this log; run seglens check to see how to restore it"));
+            return makeError(Errc::Refused,
+                             TR("Salvage would leave a gap in the metadata log, and a gap stops the node. The other "
+                                "voters also have this log; run seglens check to see how to restore it"));
         }
         work_.omit(kWholeTarget, {.segment = {}, .file = {}, .why = gapReason(*cluster->quorum.gap)});
         return Done{};

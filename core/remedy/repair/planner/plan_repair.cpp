@@ -43,8 +43,8 @@ Status refusePartlySentPartitions(const Case& subject, const RepairTarget& targe
     for (const std::string& dir : dirs) {
         if (lacksSegments(subject, logDir, dir)) {
             return makeError(Errc::Refused,
-                             CORE_TEXT("core", "the broker's file list shows segments of %1 that are not in this copy. "
-                                               "Ask for the whole partition"),
+                             TR("the broker's file list shows segments of %1 that are not in this copy. "
+                                "Ask for the whole partition"),
                              {arg::path(dir)});
         }
     }
@@ -52,8 +52,7 @@ Status refusePartlySentPartitions(const Case& subject, const RepairTarget& targe
     // Without a list, the .log files may as well have been deleted. Restoring them from a replica is then still right.
     const bool mayRestore = verb == RepairRequest::Verb::Findings || verb == RepairRequest::Verb::Place;
     if (!mayRestore && segmentsWereNotSent(subject)) {
-        return makeError(Errc::Refused,
-                         CORE_TEXT("core", "no partition here has a .log file, so the segments may just have been left "
+        return makeError(Errc::Refused, TR("no partition here has a .log file, so the segments may just have been left "
                                            "out of this copy. Ask for the .log files, or restore them first"));
     }
     return Done{};
@@ -68,7 +67,7 @@ Status refusePlaceholders(const RepairTarget& target, RepairRequest::Verb verb)
     const std::vector<std::string> wholeLogDir{""};
     for (const std::string& dir : target.dirs.empty() ? wholeLogDir : target.dirs) {
         if (const std::vector<ReadFailure> found = placeholdersIn(*target.logDir, dir); !found.empty()) {
-            return makeError(Errc::Refused, CORE_TEXT("core", "%1"), {arg::error(found.front().error)});
+            return makeError(Errc::Refused, TR("%1"), {arg::error(found.front().error)});
         }
     }
     return Done{};
@@ -161,8 +160,7 @@ Result<RequestedPlan> planByVerb(TargetedRequest job)
 Status checkDowngrade(const StartOptions& start)
 {
     if (rulesOf(start.settings.release).directoryIds) {
-        return makeError(Errc::Refused,
-                         CORE_TEXT("core", "only Kafka versions below 3.7 need a change to meta.properties"));
+        return makeError(Errc::Refused, TR("only Kafka versions below 3.7 need a change to meta.properties"));
     }
 
     // A version that does not know the cluster's metadata.version fails to start whatever meta.properties says.
@@ -182,8 +180,7 @@ Result<RequestedPlan> planRepair(const Case& subject, RepairTarget target, const
 {
     const std::optional<std::string> rootPath = target.logDir->diskPath();
     if (!rootPath) {
-        return makeError(Errc::Unsupported,
-                         CORE_TEXT("core", "a repair needs one log directory or partition directory on disk"));
+        return makeError(Errc::Unsupported, TR("a repair needs one log directory or partition directory on disk"));
     }
     if (const Status complete = refusePartlySentPartitions(subject, target, request.verb); !complete) {
         return complete.error();
@@ -202,7 +199,7 @@ Result<RequestedPlan> planRepair(const Case& subject, RepairTarget target, const
                         .context = context,
                         .events = events};
     if (!verbFitsTarget(job)) {
-        return makeError(Errc::Unsupported, CORE_TEXT("core", "this repair cannot be planned for these directories"));
+        return makeError(Errc::Unsupported, TR("this repair cannot be planned for these directories"));
     }
 
     ReadFailures failures;

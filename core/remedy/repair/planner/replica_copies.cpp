@@ -119,7 +119,7 @@ Result<std::vector<ReplicaCopy>> copiesAt(const std::string& path, const RunCont
         }
     }
     if (copies.empty()) {
-        return makeError(Errc::Io, CORE_TEXT("core", "%1 contains no segment"), {arg::path(path)});
+        return makeError(Errc::Io, TR("%1 contains no segment"), {arg::path(path)});
     }
     return copies;
 }
@@ -237,7 +237,7 @@ Result<Case> caseWithCopies(const Case& original, const RepairTarget& target, co
     }
     if (copies.empty()) {
         const std::string path = target.logDir->displayPath(target.dirs.size() == 1 ? target.dirs.front() : "");
-        return makeError(Errc::Refused, CORE_TEXT("core", "none of these replicas belongs to %1"), {arg::path(path)});
+        return makeError(Errc::Refused, TR("none of these replicas belongs to %1"), {arg::path(path)});
     }
     return original.viewing({{logDir, std::move(dirsInView)}}).withCopies(logDir, std::move(copies));
 }

@@ -94,7 +94,7 @@ Status refuseLossOfTieredOffsets(const Case& before, const Case& after, std::siz
         // A wrong leader-epoch-checkpoint hides the uploads before the plan, and a shortened one after it.
         const OffsetSet stored = tieredBefore.of(dir, *uploads, context) | tieredAfter.of(dir, *uploads, context);
         if (const OffsetSet tiered = commonOffsets(gaps, stored); !tiered.empty()) {
-            return makeError(Errc::Refused, CORE_TEXT("core", "%1 Nothing was changed"),
+            return makeError(Errc::Refused, TR("%1 Nothing was changed"),
                              {arg::text(whyTieredOffsetsStay(dir, tiered))});
         }
     }

@@ -70,8 +70,8 @@ std::optional<Error> refusalOfCuttingRotatedLog(const Case& files, const CaseDir
     if (rotated.empty()) {
         return std::nullopt;
     }
-    return refusalOf(sentence(CORE_TEXT("core", "%1 has records that log rotation took out of %2. Restore them first, "
-                                                "with seglens repair --lossless."),
+    return refusalOf(sentence(TR("%1 has records that log rotation took out of %2. Restore them first, "
+                                 "with seglens repair --lossless."),
                               {arg::path(rotated.front().copies.front()), arg::path(replica.name)}));
 }
 

@@ -43,7 +43,7 @@ void writeTopicIdOfVanished(RepairWork& work, const Broker& broker, const Case& 
     const std::string topic = parsePartitionDirName(work.dir()).value().topic;
     const std::shared_ptr<const ClusterState> metadata = subject.newestMetadata(broker, work.run());
     if (metadata == nullptr || !metadata->topicIdByName.contains(topic)) {
-        refuse(sentence(CORE_TEXT("core", "The topic ID of %1 is unknown. Add the directory with the metadata log."),
+        refuse(sentence(TR("The topic ID of %1 is unknown. Add the directory with the metadata log."),
                         {arg::path(work.dir())}));
     }
     partitionMetadataStep(work, metadata->topicIdByName.at(topic), why);
@@ -55,8 +55,8 @@ std::optional<Error> refusalOfMovedPartition(const Case& subject, const Broker& 
     // In ZooKeeper mode, a new disk stays an empty folder until the broker starts.
     const std::size_t newDisks = broker.kraft ? 0 : broker.emptyDisks.size();
     if (disksOf(subject, broker, broker.cluster.get()).unseen > newDisks) {
-        return refusalOf(sentence(CORE_TEXT("core", "%1 may be on a disk that was not given, or is not mounted. Pass "
-                                                    "all log directories of the broker."),
+        return refusalOf(sentence(TR("%1 may be on a disk that was not given, or is not mounted. Pass "
+                                     "all log directories of the broker."),
                                   {arg::path(dir)}));
     }
 
@@ -67,8 +67,8 @@ std::optional<Error> refusalOfMovedPartition(const Case& subject, const Broker& 
         }
         for (const DirEntry& entry : entries.value()) {
             if (entry.name.starts_with(dir + '.') && entry.name.ends_with("-future")) {
-                return refusalOf(sentence(CORE_TEXT("core", "%1 is left of a move between disks, and may have the "
-                                                            "records. Rename it to %2, and check again."),
+                return refusalOf(sentence(TR("%1 is left of a move between disks, and may have the "
+                                             "records. Rename it to %2, and check again."),
                                           {arg::path(logDir->displayPath(entry.name)), arg::path(dir)}));
             }
         }
@@ -149,15 +149,15 @@ Result<RepairOutcome> giveUpVanishedPartition(const RepairStage& logDir, const F
         work.enter(dir);
         listVanishedRecords(work, absence, subject);
 
-        const Text why = sentence(CORE_TEXT("core", "The partition starts again at offset 0."));
+        const Text why = sentence(TR("The partition starts again at offset 0."));
         writeTopicIdOfVanished(work, broker, subject, why);
         for (const char* const suffix : {".log", ".index", ".timeindex"}) {
             work.write(work.in(segmentFileName(Offset{0}, suffix)), std::vector<std::byte>(),
-                       sentence(CORE_TEXT("core", "Create an empty file")), why);
+                       sentence(TR("Create an empty file")), why);
         }
         for (const char* const file : {kRecoveryPointFile, kLogStartFile, kHighWatermarkFile, kCleanerPointFile}) {
             if (logDir.setCheckpointLine(file, parsePartitionDirName(dir).value(), std::nullopt)) {
-                work.note(file, sentence(CORE_TEXT("core", "Remove the entries of the lost partitions")), why);
+                work.note(file, sentence(TR("Remove the entries of the lost partitions")), why);
             }
         }
     });

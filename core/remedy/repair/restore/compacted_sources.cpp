@@ -31,9 +31,8 @@ namespace {
 
 [[noreturn]] void refuseDifferentCompaction()
 {
-    refuse(sentence(
-        CORE_TEXT("core", "The other replicas were compacted differently, and none of them is complete. Copying their "
-                          "batches could bring back deleted keys.")));
+    refuse(sentence(TR("The other replicas were compacted differently, and none of them is complete. Copying their "
+                       "batches could bring back deleted keys.")));
 }
 
 } // namespace
@@ -397,8 +396,8 @@ void CompactedSources::requireUndisputedKeys(const std::vector<ReplicaFill>& fil
         };
         if (std::ranges::any_of(fills, takesSides)) {
             refuse(sentence(
-                CORE_TEXT("core", "Starting at offset %3, %1 has keys that %2 lacks, and nothing shows whether those "
-                                  "keys were deleted or lost."),
+                TR("Starting at offset %3, %1 has keys that %2 lacks, and nothing shows whether those "
+                   "keys were deleted or lost."),
                 {target_.nameOf(replica), target_.nameOf(keys->replicaWithout), arg::offset(keys->firstOffset.value)}));
         }
     }

@@ -152,9 +152,8 @@ void updateLeaderEpochs(RepairWork& work, const RestoreTarget& target, const Res
     }
     std::vector<EpochEntry> epochs = epochsOfRestoredLog(target, log);
     if (!epochs.empty()) { // old message formats have no leader epochs
-        writeEpochsStep(
-            work, std::move(epochs),
-            sentence(CORE_TEXT("core", "The checkpoint's entries do not match the leader epochs in the batches.")));
+        writeEpochsStep(work, std::move(epochs),
+                        sentence(TR("The checkpoint's entries do not match the leader epochs in the batches.")));
     }
 }
 
@@ -164,7 +163,7 @@ void raiseCheckpointsToNewStart(RepairWork& work, const PartitionDir& source)
 {
     const PartitionDir restored = work.partition();
     const Offset start = restored.segments.front().base;
-    const Text why = sentence(CORE_TEXT("core", "The restored log starts at offset %1."), {arg::offset(start.value)});
+    const Text why = sentence(TR("The restored log starts at offset %1."), {arg::offset(start.value)});
     if (restored.highWatermark && *restored.highWatermark < start) {
         setCheckpointLine(work, kHighWatermarkFile, start, why);
     }
@@ -202,7 +201,7 @@ void updateCheckpoints(RepairWork& work, const RestoreTarget& target, const Part
     const bool isReadable = !restored.root->recoveryPoints.fault;
     if (isReadable && ((isBeyondEnd && mayLower) || lagsAfterCleanShutdown)) {
         setCheckpointLine(work, kRecoveryPointFile, logEnd,
-                          sentence(CORE_TEXT("core", "The log end offset is now %1."), {arg::offset(logEnd.value)}));
+                          sentence(TR("The log end offset is now %1."), {arg::offset(logEnd.value)}));
     }
 
     // A log dir from before the topic was created has no entries for it. A recovery point without a high watermark
@@ -211,7 +210,7 @@ void updateCheckpoints(RepairWork& work, const RestoreTarget& target, const Part
     const bool isNewToLogDir = target.state().absent && !restored.highWatermark && !restored.root->highWatermarks.fault;
     if (isNewToLogDir && lagsAfterCleanShutdown && ofSource) {
         setCheckpointLine(work, kHighWatermarkFile, std::min(*ofSource, logEnd),
-                          sentence(CORE_TEXT("core", "A follower takes its high watermark from the leader.")));
+                          sentence(TR("A follower takes its high watermark from the leader.")));
     }
 }
 

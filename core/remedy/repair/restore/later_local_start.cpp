@@ -36,8 +36,8 @@ void deleteSnapshotsBelow(RepairWork& work, Offset start)
     for (const NamedFile& file : partition.files) {
         const std::optional<Offset> offset = liveBase(file.name, FileKind::ProducerSnapshot);
         if (offset && *offset < start) {
-            work.unlink(work.in(file.entry.name), sentence(CORE_TEXT("core", "Delete the file")),
-                        sentence(CORE_TEXT("core", "The restored log has no such segment.")));
+            work.unlink(work.in(file.entry.name), sentence(TR("Delete the file")),
+                        sentence(TR("The restored log has no such segment.")));
         }
     }
 }
@@ -48,7 +48,7 @@ void copySnapshotAt(RepairWork& work, const RestoreTarget& target, Offset start)
     for (const std::size_t replica : replicasWithStateAt(target, start)) {
         if (std::optional<FileContent> snapshot = validSnapshotAt(target.dirOf(replica), start)) {
             work.write(work.in(segmentFileName(start, ".snapshot")), std::move(*snapshot),
-                       sentence(CORE_TEXT("core", "Copy the file from %1"), {target.nameOf(replica)}),
+                       sentence(TR("Copy the file from %1"), {target.nameOf(replica)}),
                        proveSameLog(target, replica, locator));
             return;
         }
@@ -56,10 +56,9 @@ void copySnapshotAt(RepairWork& work, const RestoreTarget& target, Offset start)
 
     // A transaction that is open at `start` would be forgotten, and consumers would get its records even if it aborts.
     if (std::ranges::any_of(target.surveyed.partition.replicas, &ReplicaState::transactional)) {
-        refuse(sentence(
-            CORE_TEXT("core", "The local log must start at offset %1, because some earlier records exist only in "
-                              "tiered storage. However, no replica has an intact producer snapshot at that offset."),
-            {arg::offset(start.value)}));
+        refuse(sentence(TR("The local log must start at offset %1, because some earlier records exist only in "
+                           "tiered storage. However, no replica has an intact producer snapshot at that offset."),
+                        {arg::offset(start.value)}));
     }
 }
 
@@ -77,8 +76,7 @@ void copyEpochsBelow(RepairWork& work, const RestoreTarget& target, Offset start
 
     std::vector<EpochEntry> epochs = target.stateOf(*best).epochs;
     std::erase_if(epochs, [start](const EpochEntry& entry) { return entry.startOffset >= start; });
-    writeEpochsStep(work, std::move(epochs),
-                    sentence(CORE_TEXT("core", "The broker finds remote segments by their leader epochs.")));
+    writeEpochsStep(work, std::move(epochs), sentence(TR("The broker finds remote segments by their leader epochs.")));
 }
 
 } // namespace

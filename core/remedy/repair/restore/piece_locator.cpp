@@ -57,8 +57,7 @@ FileContent openLogOf(const SurveyedPartition& surveyed, const RestorePiece& pie
 
 void refuseChangedReplica(const SurveyedPartition& surveyed, std::size_t replica)
 {
-    refuse(sentence(CORE_TEXT("core", "%1 has changed since it was checked."),
-                    {arg::path(surveyed.files[replica].shown)}));
+    refuse(sentence(TR("%1 has changed since it was checked."), {arg::path(surveyed.files[replica].shown)}));
 }
 
 /// The position from which the headers must be read to find `offset`. Without a usable index entry, that is the start
@@ -125,9 +124,8 @@ std::uint64_t PieceLocator::positionOf(const RestorePiece& piece, Offset offset)
     // Followers copy whole batches, so the replicas of one log have their batch boundaries at the same offsets.
     const BatchHeader header = batchFrom(piece, offset);
     if (header.baseOffset < offset) {
-        refuse(sentence(
-            CORE_TEXT("core", "Offset %1 is in the middle of a batch in %2, so that copy is not the same log."),
-            {arg::offset(offset.value), arg::path(surveyed_.files[piece.replica].shown)}));
+        refuse(sentence(TR("Offset %1 is in the middle of a batch in %2, so that copy is not the same log."),
+                        {arg::offset(offset.value), arg::path(surveyed_.files[piece.replica].shown)}));
     }
     return static_cast<std::uint64_t>(header.pos.value);
 }

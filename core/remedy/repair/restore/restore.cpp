@@ -42,8 +42,8 @@ bool mayOtherCopiesHaveMore(const PartitionReplicas& partition)
 
 [[noreturn]] void refuseWithoutOtherCopy(OffsetSpan lacking)
 {
-    refuse(sentence(CORE_TEXT("core", "None of these copies has offsets %1 to %2 intact. Add a replica that "
-                                      "has them. If there is none, add --accept-loss."),
+    refuse(sentence(TR("None of these copies has offsets %1 to %2 intact. Add a replica that "
+                       "has them. If there is none, add --accept-loss."),
                     {arg::offset(lacking.from.value), arg::offset(lacking.to.value - 1)}));
 }
 
@@ -83,9 +83,8 @@ void deleteProducerFiles(RepairWork& work, const PartitionDir& before)
         const bool isProducerFile =
             file.name.kind == FileKind::ProducerSnapshot || file.name.kind == FileKind::TxnIndex;
         if (isProducerFile && file.name.state == FileState::Live) {
-            work.unlink(
-                work.in(file.entry.name), sentence(CORE_TEXT("core", "Delete the file")),
-                sentence(CORE_TEXT("core", "The producer state of the old log does not apply to the restored one.")));
+            work.unlink(work.in(file.entry.name), sentence(TR("Delete the file")),
+                        sentence(TR("The producer state of the old log does not apply to the restored one.")));
         }
     }
 }
@@ -202,10 +201,8 @@ void writeRestoredReplica(RepairWork& work, const RestoreRequest& request, const
 void requireLossAllowed(const std::vector<OffsetSpan>& lost, AllowedLoss allowed)
 {
     if (allowed == AllowedLoss::None && !lost.empty()) {
-        refuse(sentence(
-            CORE_TEXT("core",
-                      "No replica has offsets %1 to %2 intact, so the partition cannot be restored without loss."),
-            {arg::offset(lost.front().from.value), arg::offset(lost.front().to.value - 1)}));
+        refuse(sentence(TR("No replica has offsets %1 to %2 intact, so the partition cannot be restored without loss."),
+                        {arg::offset(lost.front().from.value), arg::offset(lost.front().to.value - 1)}));
     }
 }
 
@@ -234,14 +231,12 @@ void requireConsentToDropRecords(const RestoreTarget& target, const RestoredLog&
     }
     if (target.needs().mustReplaceDivergedEnd) {
         refuse(sentence(
-            CORE_TEXT(
-                "core",
-                "The records at or after offset %1 exist only on this replica. Export them, then add --accept-loss."),
+            TR("The records at or after offset %1 exist only on this replica. Export them, then add --accept-loss."),
             {arg::offset(target.needs().divergedAt->value)}));
     }
     if (log.unproven) {
-        refuse(sentence(CORE_TEXT("core", "The whole replica must be replaced, but %1 may lack some keys at or after "
-                                          "offset %2. Add a third replica. If there is none, add --accept-loss."),
+        refuse(sentence(TR("The whole replica must be replaced, but %1 may lack some keys at or after "
+                           "offset %2. Add a third replica. If there is none, add --accept-loss."),
                         {target.nameOf(log.unproven->replicaWithout), arg::offset(log.unproven->firstOffset.value)}));
     }
 }
@@ -251,7 +246,7 @@ void requireOutcomeAllowed(const RepairWork& work, AllowedLoss allowed)
 {
     const std::vector<ChangedTransaction>& changed = work.outcome().transactions;
     if (allowed != AllowedLoss::Any && !changed.empty()) {
-        refuse(sentence(CORE_TEXT("core", "%1 If no backup has the marker, add --accept-loss."),
+        refuse(sentence(TR("%1 If no backup has the marker, add --accept-loss."),
                         {arg::text(changed.front().consequence)}));
     }
     requireLossAllowed(offsetsGivenUpBy(work).spans(), allowed);

@@ -153,9 +153,9 @@ private:
         const OffsetSet disputed =
             target_.surveyed.files[fill.source].disputed.from(fill.offsets.from).below(fill.offsets.to);
         if (fill.source != target_.index && !disputed.empty()) {
-            refuse(sentence(CORE_TEXT("core", "%1 and another replica have different records at offset %2, and there "
-                                              "is no third replica to break the tie. Run seglens compare on the two "
-                                              "replicas, then run the repair again without the incorrect one."),
+            refuse(sentence(TR("%1 and another replica have different records at offset %2, and there "
+                               "is no third replica to break the tie. Run seglens compare on the two "
+                               "replicas, then run the repair again without the incorrect one."),
                             {target_.nameOf(fill.source), arg::offset(disputed.first().value)}));
         }
     }

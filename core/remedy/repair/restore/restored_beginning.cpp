@@ -33,8 +33,8 @@ void copyFilesThatCannotBeRebuilt(RepairWork& work, const RestoreTarget& target,
             liveBase(file.name, FileKind::ProducerSnapshot) == first.run.segment && !target.needs().newLocalStart;
         if ((lacksValidFile && file.name.state == FileState::Live) || isFirstProducerSnapshot) {
             work.write(path, orThrow(openFile(source, file.entry.name)),
-                       sentence(CORE_TEXT("core", "Copy the file from %1"), {target.nameOf(first.replica)}),
-                       sentence(CORE_TEXT("core", "Its content cannot be rebuilt from the log.")));
+                       sentence(TR("Copy the file from %1"), {target.nameOf(first.replica)}),
+                       sentence(TR("Its content cannot be rebuilt from the log.")));
             work.markAsCopied(path, target.surveyed.files[first.replica].shown);
         }
     }
@@ -50,7 +50,7 @@ void takeLogStartOffset(RepairWork& work, const RestoreTarget& target, const Par
     const bool isOfEarlierTopic = target.needs().otherTopic && before.logStartCheckpoint;
     if (sourceStartsLater || isOfEarlierTopic) {
         setCheckpointLine(work, kLogStartFile, source.logStartCheckpoint,
-                          sentence(CORE_TEXT("core", "The records before this offset were deleted.")));
+                          sentence(TR("The records before this offset were deleted.")));
     }
 }
 
@@ -62,9 +62,9 @@ void startAtRestoredRecords(RepairWork& work, const EarlyDeletion& deletion, con
     const bool needsEntry = deletion.offsets.from > work.partition().segments.front().base;
     const std::optional<Offset> entry = needsEntry ? std::optional(deletion.offsets.from) : std::nullopt;
     if (entry != before.logStartCheckpoint) {
-        setCheckpointLine(work, kLogStartFile, entry,
-                          sentence(CORE_TEXT("core", "The restored log starts at offset %1."),
-                                   {arg::offset(deletion.offsets.from.value)}));
+        setCheckpointLine(
+            work, kLogStartFile, entry,
+            sentence(TR("The restored log starts at offset %1."), {arg::offset(deletion.offsets.from.value)}));
     }
 }
 
@@ -84,9 +84,8 @@ void warnOfUnknownLogStart(RepairWork& work, const RestoreTarget& target, const 
     if (epochs.front().startOffset > restoredStart) {
         work.omit(
             /*segment=*/std::nullopt, kLogStartFile,
-            sentence(CORE_TEXT("core",
-                               "The copy does not include the log directory's top-level files, so its log start offset "
-                               "is unknown. Records before offset %1 may have been deleted and can reappear."),
+            sentence(TR("The copy does not include the log directory's top-level files, so its log start offset "
+                        "is unknown. Records before offset %1 may have been deleted and can reappear."),
                      {arg::offset(epochs.front().startOffset.value)}));
     }
 }
@@ -112,7 +111,7 @@ void takeBeginningFromSource(RepairWork& work, const RestoreTarget& target, cons
     // A malformed file gives the cleaner no point either, and its repair keeps none.
     if (log.replaced && before.root->known && !before.root->cleanerPoints.fault) {
         setCheckpointLine(work, kCleanerPointFile, /*offset=*/std::nullopt,
-                          sentence(CORE_TEXT("core", "The restored log may be less compacted.")));
+                          sentence(TR("The restored log may be less compacted.")));
     }
 
     // Suppose someone deleted the target's segments below offset 500 by hand. The target then led, and its followers
@@ -127,7 +126,7 @@ void takeBeginningFromSource(RepairWork& work, const RestoreTarget& target, cons
     } else if (spread->former >
                std::max(work.partition().segments.front().base, before.logStartCheckpoint.value_or(Offset{}))) {
         setCheckpointLine(work, kLogStartFile, spread->former,
-                          sentence(CORE_TEXT("core", "The records before this offset were deleted.")));
+                          sentence(TR("The records before this offset were deleted.")));
     }
     if (spread && !callerLowersOtherReplicas) {
         work.omit(/*segment=*/std::nullopt, kLogStartFile, howToLower(*spread, work.dir()));

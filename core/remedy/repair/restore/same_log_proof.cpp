@@ -84,11 +84,10 @@ std::optional<Text> proofByCommonBatch(const RestoreTarget& target, std::size_t 
     if (batch.lastOffset == common->ofSource.lastOffset && batch.crc == common->ofSource.crc) {
         return sentence(
             hasExpectedTopicId(target, source)
-                ? CORE_TEXT("core", "The source matches this replica: both have the same topic ID, and the same "
-                                    "batch at offset %2 (leader epoch %1, CRC %3).")
-                : CORE_TEXT("core",
-                            "The source matches this replica: both have the same batch at offset %2 (leader epoch %1, "
-                            "CRC %3)."),
+                ? TR("The source matches this replica: both have the same topic ID, and the same "
+                     "batch at offset %2 (leader epoch %1, CRC %3).")
+                : TR("The source matches this replica: both have the same batch at offset %2 (leader epoch %1, "
+                     "CRC %3)."),
             {arg::number(batch.partitionLeaderEpoch), arg::offset(batch.lastOffset.value), arg::hex32(batch.crc)});
     }
 
@@ -96,7 +95,7 @@ std::optional<Text> proofByCommonBatch(const RestoreTarget& target, std::size_t 
     const Offset cleanedBelow =
         std::max(target.state().facts.cleanedBelow(), target.stateOf(source).facts.cleanedBelow());
     if (batch.lastOffset >= cleanedBelow) {
-        refuse(sentence(CORE_TEXT("core", "%1 has different records at offset %2, so it is not the same log."),
+        refuse(sentence(TR("%1 has different records at offset %2, so it is not the same log."),
                         {target.nameOf(source), arg::offset(batch.lastOffset.value)}));
     }
     return std::nullopt;
@@ -152,24 +151,21 @@ std::optional<Text> proofByNameAndTopicId(const RestoreTarget& target, std::size
         // If a diverged end is replaced, the comparison of the replicas has found the divergence by the epochs, so they
         // are not compared again.
         if (hasNothingToCompare || target.needs().mustReplaceDivergedEnd) {
-            return sentence(CORE_TEXT("core", "The source is the same partition, with the topic ID %1."),
-                            {arg::name(topicId)});
+            return sentence(TR("The source is the same partition, with the topic ID %1."), {arg::name(topicId)});
         }
 
         const Offset last = lastCommonOffset(target.state(), target.stateOf(source));
         if (agreeOnEpochAt(target.state(), target.stateOf(source), last)) {
             return sentence(
-                CORE_TEXT(
-                    "core",
-                    "The source is the same partition, with the topic ID %1 and the same leader epoch at offset %2."),
+                TR("The source is the same partition, with the topic ID %1 and the same leader epoch at offset %2."),
                 {arg::name(topicId), arg::offset(last.value)});
         }
     }
 
     // Proof 4: with neither a batch nor a topic ID, the name is all there is to go by.
     if (targetIsEmpty && topicId.empty()) {
-        return sentence(CORE_TEXT(
-            "core", "The source is the same partition, and this replica has no batches that could conflict with it."));
+        return sentence(
+            TR("The source is the same partition, and this replica has no batches that could conflict with it."));
     }
     return std::nullopt;
 }
@@ -181,12 +177,12 @@ Text proveSameLog(const RestoreTarget& target, std::size_t source, const PieceLo
     // When the target's log is written anew, its own intact batches are copied into it like any others. They need no
     // proof, but the plan shows a sentence for each source.
     if (source == target.index) {
-        return sentence(CORE_TEXT("core", "These are the replica's own batches, and they stay unchanged."));
+        return sentence(TR("These are the replica's own batches, and they stay unchanged."));
     }
     // Proof 1 needs no test here. A target of another topic ID only gets fills if the cluster metadata names the
     // current ID, so the assignment is there. And findFills() takes no replica of another topic ID as a source.
     if (target.needs().otherTopic) {
-        return sentence(CORE_TEXT("core", "The source has the current topic ID from the cluster metadata, %1."),
+        return sentence(TR("The source has the current topic ID from the cluster metadata, %1."),
                         {arg::name(target.surveyed.partition.assignment->topicId)});
     }
     if (const std::optional<Text> proof = proofByCommonBatch(target, source, locator)) {
@@ -195,11 +191,10 @@ Text proveSameLog(const RestoreTarget& target, std::size_t source, const PieceLo
     if (const std::optional<Text> proof = proofByNameAndTopicId(target, source)) {
         return *proof;
     }
-    refuse(
-        sentence(CORE_TEXT("core", "Nothing proves that %1 is a copy of this log. Add a segment that overlaps an "
-                                   "intact segment of this log, or put the files into a directory named %2 with their "
-                                   "partition.metadata and leader-epoch-checkpoint."),
-                 {target.nameOf(source), arg::path(target.dirOf(target.index).dir)}));
+    refuse(sentence(TR("Nothing proves that %1 is a copy of this log. Add a segment that overlaps an "
+                       "intact segment of this log, or put the files into a directory named %2 with their "
+                       "partition.metadata and leader-epoch-checkpoint."),
+                    {target.nameOf(source), arg::path(target.dirOf(target.index).dir)}));
 }
 
 } // namespace core

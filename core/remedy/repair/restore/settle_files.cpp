@@ -25,19 +25,16 @@ std::set<Offset> settleFilesAsSurveyed(RepairWork& work, const PartitionDir& sur
         const bool isLogOrIndex = file.name.kind == FileKind::Log || isIndexKind(file.name.kind);
         const bool mayBeSwappedOut = !toRename.empty() && isLogOrIndex && file.name.state == FileState::Live;
         if ((isUnfinished || mayBeSwappedOut) && !surveyedFiles.contains(file.entry.name)) {
-            work.unlink(work.in(file.entry.name), sentence(CORE_TEXT("core", "Remove the leftover file")),
-                        sentence(CORE_TEXT(
-                            "core", "The file is left over from an interrupted log compaction or segment split.")));
+            work.unlink(work.in(file.entry.name), sentence(TR("Remove the leftover file")),
+                        sentence(TR("The file is left over from an interrupted log compaction or segment split.")));
         }
     }
 
     std::set<Offset> stale;
     for (const Segment* const segment : toRename) {
         const std::string name = segmentFileName(segment->base, ".log");
-        work.rename(
-            work.in(segment->log.name), work.in(name),
-            sentence(CORE_TEXT("core", "Rename it to %1"), {arg::name(name)}),
-            sentence(CORE_TEXT("core", "The segment starts at offset %1."), {arg::offset(segment->base.value)}));
+        work.rename(work.in(segment->log.name), work.in(name), sentence(TR("Rename it to %1"), {arg::name(name)}),
+                    sentence(TR("The segment starts at offset %1."), {arg::offset(segment->base.value)}));
         stale.insert(segment->base);
     }
     return stale;

@@ -130,10 +130,9 @@ Result<RepairOutcome> lowerLogStart(const RepairStage& logDir, const std::string
 {
     return makeRepair(logDir, dir, settings, context, [&](RepairWork& work) {
         const PartitionDir partition = work.partition();
-        const Text why = sentence(
-            CORE_TEXT("core",
-                      "With the adopted log start offset %1, retention would delete the restored records again."),
-            {arg::offset(spread.adopted.value)});
+        const Text why =
+            sentence(TR("With the adopted log start offset %1, retention would delete the restored records again."),
+                     {arg::offset(spread.adopted.value)});
 
         // Without an entry in the checkpoint, a log starts at its first segment.
         const bool needsEntry = spread.former > partition.segments.front().base;
@@ -155,10 +154,10 @@ Text howToLower(const SpreadLogStart& spread, const std::string& dir)
     const auto lineWith = [&name](Offset start) {
         return arg::path(name.topic + ' ' + std::to_string(name.partition) + ' ' + std::to_string(start.value));
     };
-    return sentence(CORE_TEXT("core", "Other replicas have adopted the log start offset %1, so retention would delete "
-                                      "the restored records again. Before any broker starts, change the line \"%2\" in "
-                                      "this file to \"%3\" on every broker that has it, or repair all their log "
-                                      "directories together."),
+    return sentence(TR("Other replicas have adopted the log start offset %1, so retention would delete "
+                       "the restored records again. Before any broker starts, change the line \"%2\" in "
+                       "this file to \"%3\" on every broker that has it, or repair all their log "
+                       "directories together."),
                     {arg::offset(spread.adopted.value), lineWith(spread.adopted), lineWith(spread.former)});
 }
 

@@ -93,8 +93,8 @@ public:
         // The layout has a new segment without pieces if compaction has removed the source's last batches. Only the
         // name of an empty active segment then keeps the log end offset.
         if (old == nullptr && pieces.empty()) {
-            work_.write(path, std::vector<std::byte>(), sentence(CORE_TEXT("core", "Create an empty segment")),
-                        sentence(CORE_TEXT("core", "The other replica's log ends at this offset.")));
+            work_.write(path, std::vector<std::byte>(), sentence(TR("Create an empty segment")),
+                        sentence(TR("The other replica's log ends at this offset.")));
             return;
         }
 
@@ -169,8 +169,8 @@ private:
         }
         const bool hasOtherReplicas = target_.surveyed.files.size() > 1;
         return {.what = removeCorruptDataAction(),
-                .why = sentence(hasOtherReplicas ? CORE_TEXT("core", "No replica has an intact copy.")
-                                                 : CORE_TEXT("core", "The repair has no other replica to copy from."))};
+                .why = sentence(hasOtherReplicas ? TR("No replica has an intact copy.")
+                                                 : TR("The repair has no other replica to copy from."))};
     }
 
     /// Lists the copied ranges, and gives each source's proof once, which is the sentence that says why it is the same
@@ -193,22 +193,22 @@ private:
             }
 
             const Text range = describeRange({pieces[first].run.offsets.from, pieces[last].run.offsets.to}, source);
-            ranges = ranges ? sentence(CORE_TEXT("core", "%1, %2"), {arg::text(*ranges), arg::text(range)}) : range;
+            ranges = ranges ? sentence(TR("%1, %2"), {arg::text(*ranges), arg::text(range)}) : range;
             sources.insert(source);
 
             // This keeps the sentence short. The limit counts pieces and not ranges, so it is only approximate.
             if (last > kMostDescribedPieces) {
-                ranges = sentence(CORE_TEXT("core", "%1, and more"), {arg::text(*ranges)});
+                ranges = sentence(TR("%1, and more"), {arg::text(*ranges)});
                 break;
             }
         }
 
         const bool hasOneSource = sources.size() == 1 && next == pieces.size();
-        Text what = sentence(CORE_TEXT("core", "Restore %1"), {arg::text(*ranges)});
+        Text what = sentence(TR("Restore %1"), {arg::text(*ranges)});
         // The target's own batches are written again if their segment does not stay, which restores nothing.
         if (hasOneSource && sources.contains(target_.index)) {
             const OffsetSpan kept{pieces.front().run.offsets.from, pieces.back().run.offsets.to};
-            what = sentence(CORE_TEXT("core", "Keep %1 in this file"), {arg::text(offsetsPhrase(OffsetSet({kept})))});
+            what = sentence(TR("Keep %1 in this file"), {arg::text(offsetsPhrase(OffsetSet({kept})))});
         }
         return {.what = std::move(what),
                 .why = proofsOf(sources),
@@ -219,9 +219,9 @@ private:
     {
         const TextArg first = arg::offset(offsets.from.value);
         if (offsets.size() == 1) {
-            return sentence(CORE_TEXT("core", "offset %1 from %2"), {first, target_.nameOf(source)});
+            return sentence(TR("offset %1 from %2"), {first, target_.nameOf(source)});
         }
-        return sentence(CORE_TEXT("core", "offsets %1 to %2 from %3"),
+        return sentence(TR("offsets %1 to %2 from %3"),
                         {first, arg::offset(offsets.to.value - 1), target_.nameOf(source)});
     }
 
@@ -232,9 +232,9 @@ private:
         for (const std::size_t source : sources) {
             Text proof = log_.proofs.at(source);
             if (sources.size() > 1) {
-                proof = sentence(CORE_TEXT("core", "%1: %2"), {target_.nameOf(source), arg::text(proof)});
+                proof = sentence(TR("%1: %2"), {target_.nameOf(source), arg::text(proof)});
             }
-            all = all.empty() ? proof : sentence(CORE_TEXT("core", "%1 %2"), {arg::text(all), arg::text(proof)});
+            all = all.empty() ? proof : sentence(TR("%1 %2"), {arg::text(all), arg::text(proof)});
         }
         return all;
     }
@@ -251,11 +251,9 @@ void deleteDroppedLog(RepairWork& work, const Segment& segment, const RestoredLa
     if (next != layout.begin()) {
         const auto& [base, pieces] = *std::prev(next);
         if (!pieces.empty() && pieces.back().run.offsets.to > segment.base) {
-            work.unlink(
-                work.in(segment.log.name), sentence(CORE_TEXT("core", "Delete the file")),
-                sentence(
-                    CORE_TEXT("core", "The restored log has other segment boundaries, and uses segment %1 instead."),
-                    {arg::offset(base.value)}));
+            work.unlink(work.in(segment.log.name), sentence(TR("Delete the file")),
+                        sentence(TR("The restored log has other segment boundaries, and uses segment %1 instead."),
+                                 {arg::offset(base.value)}));
             return;
         }
     }
@@ -299,8 +297,7 @@ std::set<Offset> writeRestoredSegments(RepairWork& work, const RestoreTarget& ta
 
 void deleteFileOfDroppedSegment(RepairWork& work, const std::string& file)
 {
-    work.unlink(work.in(file), sentence(CORE_TEXT("core", "Delete the file")),
-                sentence(CORE_TEXT("core", "The restored log has no such segment.")));
+    work.unlink(work.in(file), sentence(TR("Delete the file")), sentence(TR("The restored log has no such segment.")));
 }
 
 } // namespace core

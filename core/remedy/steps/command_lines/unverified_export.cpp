@@ -10,8 +10,8 @@ namespace core {
 
 Text unverifiedExportText(std::int64_t records)
 {
-    return {{CORE_TEXT_N("core", "Export the %n records that are readable, but unverified, so that seglens-replay can "
-                                 "produce them again. A warning about corrupt data is expected."),
+    return {{TR_N("Export the %n records that are readable, but unverified, so that seglens-replay can "
+                  "produce them again. A warning about corrupt data is expected."),
              "Export the %n record that is readable, but unverified, so that seglens-replay can produce it again. A "
              "warning about corrupt data is expected."},
             {},

@@ -294,10 +294,9 @@ private:
             addRestore(disk, needs.restored);
             if (!needs.lost.empty() || disk.unnamedReplicas > 0) {
                 losesPartitions = true;
-                const Text lost =
-                    disk.unnamedReplicas > 0
-                        ? sentence(CORE_TEXT("core", "the partitions whose only replica was on this disk"))
-                        : partitionDirsPhrase(needs.lost);
+                const Text lost = disk.unnamedReplicas > 0
+                                      ? sentence(TR("the partitions whose only replica was on this disk"))
+                                      : partitionDirsPhrase(needs.lost);
                 procedure_.turns.back().manualFixes = {
                     action(disk, act::kCopyFromBackup.with({arg::text(lost), arg::path(disk.logDir)}))};
             }

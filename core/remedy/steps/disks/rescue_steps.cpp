@@ -264,8 +264,8 @@ void addRescues(Procedure& procedure, std::span<const Rescue> rescues)
 
 Text fixByRescue()
 {
-    return sentence(CORE_TEXT("core", "Do not stop the broker if it still runs, because it keeps deleted segments "
-                                      "open. Follow the steps of the check."));
+    return sentence(TR("Do not stop the broker if it still runs, because it keeps deleted segments "
+                       "open. Follow the steps of the check."));
 }
 
 } // namespace core

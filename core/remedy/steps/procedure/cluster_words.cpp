@@ -9,22 +9,19 @@ namespace {
 
 Text workOfRepairFromResults(const act::RepairFromResults& repair)
 {
-    const Sentence counted = repair.isRestoredExact
-                                 ? Sentence{CORE_TEXT_N("core", "%n records"), "%n record"}
-                                 : Sentence{CORE_TEXT_N("core", "up to %n records"), "up to %n record"};
+    const Sentence counted = repair.isRestoredExact ? Sentence{TR_N("%n records"), "%n record"}
+                                                    : Sentence{TR_N("up to %n records"), "up to %n record"};
     const TextArg records = arg::text({counted, {}, repair.restored});
 
     if (!repair.givenUp.empty()) {
-        return sentence(repair.restored > 0
-                            ? CORE_TEXT("core", "Restore %2 of %1, and accept the loss of the rest.")
-                            : CORE_TEXT("core", "Repair %1, and accept the loss of what no replica has."),
+        return sentence(repair.restored > 0 ? TR("Restore %2 of %1, and accept the loss of the rest.")
+                                            : TR("Repair %1, and accept the loss of what no replica has."),
                         {act::logsOfCluster(repair.givenUp), records});
     }
     if (repair.repaired.empty()) {
-        return sentence(CORE_TEXT("core", "Restore %1 from the fetched files."), {records});
+        return sentence(TR("Restore %1 from the fetched files."), {records});
     }
-    return sentence(repair.restored > 0 ? CORE_TEXT("core", "Restore %2 from the fetched files, and repair %1.")
-                                        : CORE_TEXT("core", "Repair %1."),
+    return sentence(repair.restored > 0 ? TR("Restore %2 from the fetched files, and repair %1.") : TR("Repair %1."),
                     {act::logsOfCluster(repair.repaired), records});
 }
 
@@ -33,42 +30,41 @@ Text workOfRepairFromResults(const act::RepairFromResults& repair)
 TextArg act::logsOfCluster(const std::set<std::string>& partitions)
 {
     const bool isMetadataLog = partitions.size() == 1 && partitions.contains(kClusterMetadataDir);
-    return arg::text(isMetadataLog ? sentence(CORE_TEXT("core", "the metadata log")) : partitionDirsPhrase(partitions));
+    return arg::text(isMetadataLog ? sentence(TR("the metadata log")) : partitionDirsPhrase(partitions));
 }
 
 Text act::wordsOf(const FetchFromDonor& fetch, const Wording& /*wording*/)
 {
-    Text text =
-        sentence(fetch.bytes > 0 ? CORE_TEXT("core", "Fetch %1 from %2 (%3).") : CORE_TEXT("core", "Fetch %1 from %2."),
-                 {logsOfCluster(fetch.partitions), arg::path(fetch.donor), arg::fileSize(fetch.bytes)});
+    Text text = sentence(fetch.bytes > 0 ? TR("Fetch %1 from %2 (%3).") : TR("Fetch %1 from %2."),
+                         {logsOfCluster(fetch.partitions), arg::path(fetch.donor), arg::fileSize(fetch.bytes)});
     if (!fetch.isInContainer) {
         return text;
     }
-    return followedBy(text, sentence(CORE_TEXT("core", "Run the first tar in a container with that broker's volumes, "
-                                                       "and pass its output on.")));
+    return followedBy(text, sentence(TR("Run the first tar in a container with that broker's volumes, "
+                                        "and pass its output on.")));
 }
 
 Text act::wordsOf(const RepairFromResults& repair, const Wording& /*wording*/)
 {
-    return followedBy(workOfRepairFromResults(repair), sentence(CORE_TEXT("core", "This can be undone.")));
+    return followedBy(workOfRepairFromResults(repair), sentence(TR("This can be undone.")));
 }
 
 Text act::wordsOf(const CheckForAdvice& check, const Wording& wording)
 {
-    const Text problem = check.findingId.empty() ? sentence(CORE_TEXT("core", "this problem"))
-                                                 : sentence("%1", {arg::name(check.findingId)});
+    const Text problem =
+        check.findingId.empty() ? sentence(TR("this problem")) : sentence("%1", {arg::name(check.findingId)});
     if (wording.action.kind == StepSpec::Hold) {
-        return sentence(CORE_TEXT("core", "Do not start a broker yet. Run this check, and follow its advice on %1. "
-                                          "Take no repair from it, because it does not see the other hosts."),
+        return sentence(TR("Do not start a broker yet. Run this check, and follow its advice on %1. "
+                           "Take no repair from it, because it does not see the other hosts."),
                         {arg::text(problem)});
     }
     if (wording.action.startsBroker) {
-        return sentence(CORE_TEXT("core", "Run this check, and follow its advice on %1. That includes a start. Take no "
-                                          "repair from it, because it does not see the other hosts."),
+        return sentence(TR("Run this check, and follow its advice on %1. That includes a start. Take no "
+                           "repair from it, because it does not see the other hosts."),
                         {arg::text(problem)});
     }
-    return sentence(CORE_TEXT("core", "Run this check, and follow its advice on %1. Take no repair and no start from "
-                                      "it, because it does not see the other hosts."),
+    return sentence(TR("Run this check, and follow its advice on %1. Take no repair and no start from "
+                       "it, because it does not see the other hosts."),
                     {arg::text(problem)});
 }
 

@@ -37,67 +37,59 @@ Text wordsOf(const CheckForAdvice& check, const Wording& wording);
 /// Names partitions, or else the metadata log.
 TextArg logsOfCluster(const std::set<std::string>& partitions);
 
-inline constexpr Saying kReturnOwnership{CORE_TEXT("core", "Give the files back to the broker's user.")};
+inline constexpr Saying kReturnOwnership{TR("Give the files back to the broker's user.")};
 inline constexpr Saying kExportFromHost{
-    CORE_TEXT("core", "Export the records of %1 that are readable, but unverified, so that seglens-replay can produce "
-                      "them again. A warning about corrupt data is expected.")};
-inline constexpr Saying kSaveLeaders{CORE_TEXT("core", "Save the current leaders of all partitions.")};
+    TR("Export the records of %1 that are readable, but unverified, so that seglens-replay can produce "
+       "them again. A warning about corrupt data is expected.")};
+inline constexpr Saying kSaveLeaders{TR("Save the current leaders of all partitions.")};
 inline constexpr Saying kCopyLeadersToHosts{
-    CORE_TEXT("core", "Copy the saved description of the topics to each host, as topics.txt.")};
-inline constexpr Saying kWriteResultForStart{CORE_TEXT("core", "Write a new result.")};
-inline constexpr Saying kMergeResults{
-    CORE_TEXT("core", "Copy the new results of all hosts to this one, and merge them.")};
+    TR("Copy the saved description of the topics to each host, as topics.txt.")};
+inline constexpr Saying kWriteResultForStart{TR("Write a new result.")};
+inline constexpr Saying kMergeResults{TR("Copy the new results of all hosts to this one, and merge them.")};
 inline constexpr Saying kMergeAllResults{
-    CORE_TEXT("core", "Copy the new results into the folder with all earlier ones, and merge them all. Only the "
-                      "earlier results show every loss.")};
-inline constexpr Saying kMergeAgain{CORE_TEXT("core", "Collect and merge the results again."),
-                                    CORE_TEXT("core", "Send us a new result from each host.")};
-inline constexpr Saying kMergeForRemainingSteps{
-    CORE_TEXT("core", "Merge the results again afterwards to get the remaining steps.")};
-inline constexpr Saying kCheckHostAtEnd{CORE_TEXT("core", "Check all files.")};
-inline constexpr Saying kCleanUpAndCheckHost{CORE_TEXT("core", "Delete the fetched copies, and check all files.")};
+    TR("Copy the new results into the folder with all earlier ones, and merge them all. Only the "
+       "earlier results show every loss.")};
+inline constexpr Saying kMergeAgain{TR("Collect and merge the results again."),
+                                    TR("Send us a new result from each host.")};
+inline constexpr Saying kMergeForRemainingSteps{TR("Merge the results again afterwards to get the remaining steps.")};
+inline constexpr Saying kCheckHostAtEnd{TR("Check all files.")};
+inline constexpr Saying kCleanUpAndCheckHost{TR("Delete the fetched copies, and check all files.")};
 
 inline constexpr Saying kLookForNewerCopy{
-    CORE_TEXT("core", "Look for a newer copy of %1, as on the old disk. If you find one, put it back and merge new "
-                      "results. After the start, that is too late.")};
-inline constexpr Saying kLookForLostPartitions{CORE_TEXT(
-    "core", "Look for a copy of the partitions that no host has. If you find one, put it back and merge new results.")};
+    TR("Look for a newer copy of %1, as on the old disk. If you find one, put it back and merge new "
+       "results. After the start, that is too late.")};
+inline constexpr Saying kLookForLostPartitions{
+    TR("Look for a copy of the partitions that no host has. If you find one, put it back and merge new results.")};
 inline constexpr Saying kStartWithoutLostPartitions{
-    CORE_TEXT("core", "If you decide to give up the lost partitions, start %1. They will start empty.")};
+    TR("If you decide to give up the lost partitions, start %1. They will start empty.")};
 
 // For problems about which the results say too little.
-inline constexpr Saying kAskForMissingResults{CORE_TEXT(
-    "core", "The results do not show a safe repair. Do not accept any loss until you have a result from %1.")};
-inline constexpr Saying kAskForFiles{CORE_TEXT("core", "The results do not show a safe repair.")};
-inline constexpr Saying kAskForFilesAsLastResort{
-    CORE_TEXT("core", "Take this step only if you cannot get that result.")};
+inline constexpr Saying kAskForMissingResults{
+    TR("The results do not show a safe repair. Do not accept any loss until you have a result from %1.")};
+inline constexpr Saying kAskForFiles{TR("The results do not show a safe repair.")};
+inline constexpr Saying kAskForFilesAsLastResort{TR("Take this step only if you cannot get that result.")};
 
 } // namespace core::act
 
 namespace core::caveat {
 
-inline constexpr Saying kNoAutomaticRestart{CORE_TEXT("core", "Turn off any automatic restart.")};
-inline constexpr Saying kStartIsForAssignments{CORE_TEXT(
-    "core",
+inline constexpr Saying kNoAutomaticRestart{TR("Turn off any automatic restart.")};
+inline constexpr Saying kStartIsForAssignments{TR(
     "This is your decision: one that has lost records too can truncate the rest. Copy their log directories first.")};
 inline constexpr Saying kIfRefusedAgain{
-    CORE_TEXT("core", "If it changes nothing, go on: the next merge tries again. After two such tries, run the "
-                      "collector with these partitions on each host.")};
-inline constexpr Saying kIfMergeObjects{CORE_TEXT("core", "Otherwise follow its steps."),
-                                        CORE_TEXT("core", "Otherwise send us the results.")};
-inline constexpr Saying kIfPreviewObjects{CORE_TEXT("core", "Otherwise skip to the closing check of all files.")};
-inline constexpr Saying kNewDisksStartLast{CORE_TEXT(
-    "core", "A node with a new disk (%1) goes last. If it exits, or its partitions get no leader, restart it once.")};
-inline constexpr Saying kResultIsNeeded{
-    CORE_TEXT("core", "Then merge the results of all hosts."),
-    CORE_TEXT("core", "Send us the file that this command writes. It has no records.")};
+    TR("If it changes nothing, go on: the next merge tries again. After two such tries, run the "
+       "collector with these partitions on each host.")};
+inline constexpr Saying kIfMergeObjects{TR("Otherwise follow its steps."), TR("Otherwise send us the results.")};
+inline constexpr Saying kIfPreviewObjects{TR("Otherwise skip to the closing check of all files.")};
+inline constexpr Saying kNewDisksStartLast{
+    TR("A node with a new disk (%1) goes last. If it exits, or its partitions get no leader, restart it once.")};
+inline constexpr Saying kResultIsNeeded{TR("Then merge the results of all hosts."),
+                                        TR("Send us the file that this command writes. It has no records.")};
 inline constexpr Saying kArchivesAreNeeded{
-    CORE_TEXT("core", "Run the collector, and check the archives of all hosts together. An archive can contain records "
-                      "and credentials."),
-    CORE_TEXT("core", "Run the collector, and send us its archive. An archive can contain records and credentials.")};
-inline constexpr Saying kDestroyedEnd{
-    CORE_TEXT("core", "The end of %1 is destroyed from offset %2 on, and no other replica has it.")};
-inline constexpr Saying kDestroyedEnds{
-    CORE_TEXT("core", "The ends of %1 are destroyed, and no other replica has them.")};
+    TR("Run the collector, and check the archives of all hosts together. An archive can contain records "
+       "and credentials."),
+    TR("Run the collector, and send us its archive. An archive can contain records and credentials.")};
+inline constexpr Saying kDestroyedEnd{TR("The end of %1 is destroyed from offset %2 on, and no other replica has it.")};
+inline constexpr Saying kDestroyedEnds{TR("The ends of %1 are destroyed, and no other replica has them.")};
 
 } // namespace core::caveat

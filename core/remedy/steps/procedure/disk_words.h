@@ -6,32 +6,29 @@
 namespace core::act {
 
 inline constexpr Saying kHoldEmptyBroker{
-    CORE_TEXT("core", "Do not start %1 yet, and turn off its automatic restart. If it is elected while it is empty, it "
-                      "serves empty logs, and any other replicas erase theirs.")};
+    TR("Do not start %1 yet, and turn off its automatic restart. If it is elected while it is empty, it "
+       "serves empty logs, and any other replicas erase theirs.")};
 inline constexpr Saying kConfirmMount{
-    CORE_TEXT("core", "Confirm that the right volume is mounted at %1. If the old data is still somewhere, do not go "
-                      "on: it needs a check first.")};
-inline constexpr Saying kGiveDiskToUser{
-    CORE_TEXT("core", "Give the new disk to the user that runs the other brokers.")};
+    TR("Confirm that the right volume is mounted at %1. If the old data is still somewhere, do not go "
+       "on: it needs a check first.")};
+inline constexpr Saying kGiveDiskToUser{TR("Give the new disk to the user that runs the other brokers.")};
 inline constexpr Saying kConfirmLeaders{
-    CORE_TEXT("core", "Go on only if this shows another broker leading every replicated partition of %1. Otherwise "
-                      "skip the format and the start, and add its output to the results.")};
+    TR("Go on only if this shows another broker leading every replicated partition of %1. Otherwise "
+       "skip the format and the start, and add its output to the results.")};
 inline constexpr Saying kConfirmQuorum{
-    CORE_TEXT("core", "Likewise, go on only if this shows another node as the LeaderId of the quorum.")};
-inline constexpr Saying kFormatNewDisk{CORE_TEXT("core", "Format the new disk for this cluster.")};
+    TR("Likewise, go on only if this shows another node as the LeaderId of the quorum.")};
+inline constexpr Saying kFormatNewDisk{TR("Format the new disk for this cluster.")};
 inline constexpr Saying kRestoreToNewDisk{
-    CORE_TEXT("core", "Restore the replicas from those copies, which you can delete afterwards.")};
-inline constexpr Saying kCopyFromBackup{CORE_TEXT(
-    "core", "None of these hosts has %1. If you have the old disk or a backup, copy those directories into %2 now.")};
-inline constexpr Saying kAskUnseenPeers{
-    CORE_TEXT("core", "Add such a result from %1, which may have further records.")};
-inline constexpr Saying kStartForAssignments{CORE_TEXT("core", "Start %1 to learn the replica assignment.")};
+    TR("Restore the replicas from those copies, which you can delete afterwards.")};
+inline constexpr Saying kCopyFromBackup{
+    TR("None of these hosts has %1. If you have the old disk or a backup, copy those directories into %2 now.")};
+inline constexpr Saying kAskUnseenPeers{TR("Add such a result from %1, which may have further records.")};
+inline constexpr Saying kStartForAssignments{TR("Start %1 to learn the replica assignment.")};
 
 } // namespace core::act
 
 namespace core::caveat {
 
-inline constexpr Saying kFetchesReplicas{
-    CORE_TEXT("core", "Keep the other brokers running until this command lists no partitions.")};
+inline constexpr Saying kFetchesReplicas{TR("Keep the other brokers running until this command lists no partitions.")};
 
 } // namespace core::caveat

@@ -27,19 +27,18 @@ Text wordsOf(const Preview& action, const Wording& wording);
 
 /// The files look like a copy that broke off (open_questions.h).
 inline constexpr Saying kConfirmCopy{
-    CORE_TEXT("core", "If this is a copy, first confirm that it is complete: files are missing despite a clean "
-                      "shutdown. Compare the names and sizes with the broker's, and copy again what differs.")};
+    TR("If this is a copy, first confirm that it is complete: files are missing despite a clean "
+       "shutdown. Compare the names and sizes with the broker's, and copy again what differs.")};
 inline constexpr Saying kAnswerQuestion{
-    CORE_TEXT("core", "Answer the question first, with the broker's settings or server log. The steps for that problem "
-                      "hold only if the answer is yes.")};
+    TR("Answer the question first, with the broker's settings or server log. The steps for that problem "
+       "hold only if the answer is yes.")};
 /// Stands for the advice that a hold has left to a later check (start_gate.h).
-inline constexpr Saying kCheckForWithheldAdvice{CORE_TEXT(
-    "core",
+inline constexpr Saying kCheckForWithheldAdvice{TR(
     "Once the brokers run again, repeat the check with their current files to see whether further steps are needed.")};
-inline constexpr Saying kLeaveStartsToMerge{CORE_TEXT("core", "Leave every start to the merge of new results.")};
+inline constexpr Saying kLeaveStartsToMerge{TR("Leave every start to the merge of new results.")};
 inline constexpr Saying kCheckWholeHost{
-    CORE_TEXT("core", "Check all files. The file that this command writes has the result, and no records."),
-    CORE_TEXT("core", "Check all files. Send us the file that this command writes. It has no records.")};
+    TR("Check all files. The file that this command writes has the result, and no records."),
+    TR("Check all files. Send us the file that this command writes. It has no records.")};
 
 } // namespace act
 
@@ -50,23 +49,20 @@ struct OutageOfStop {};
 Text wordsOf(const OutageOfStop& caveat, const Wording& wording);
 
 // On a command of Kafka's tools, where all brokers are stopped and no step starts one.
-inline constexpr Saying kStartOneBroker{CORE_TEXT("core", "If no broker is running, start one first.")};
+inline constexpr Saying kStartOneBroker{TR("If no broker is running, start one first.")};
 inline constexpr Saying kPreviewOneBroker{
-    CORE_TEXT("core", "This needs a running broker. If there is none, preview its startup first.")};
+    TR("This needs a running broker. If there is none, preview its startup first.")};
 
 /// One command serves several turns, and would seem to do all its work in the first.
-inline constexpr Saying kOnlyStoppedBrokers{
-    CORE_TEXT("core", "This run is for %1 only, since a repair skips running brokers.")};
+inline constexpr Saying kOnlyStoppedBrokers{TR("This run is for %1 only, since a repair skips running brokers.")};
 /// The repairs were worked out without the change that earlier advice suggests.
 inline constexpr Saying kCheckIfChanged{
-    CORE_TEXT("core", "If you have restored or changed any file, repeat this check and follow its steps instead.")};
+    TR("If you have restored or changed any file, repeat this check and follow its steps instead.")};
 /// On advice to restart, after the brokers have started.
-inline constexpr Saying kIfProblemRemains{
-    CORE_TEXT("core", "This is only for a problem that remains after the startup.")};
+inline constexpr Saying kIfProblemRemains{TR("This is only for a problem that remains after the startup.")};
 /// Nobody on a host can repeat the check of the case.
-inline constexpr Saying kCheckOnHosts{
-    CORE_TEXT("core", "A check needs a new result of Seglens from each host."),
-    CORE_TEXT("core", "For a check, send us a new result of Seglens from each host.")};
+inline constexpr Saying kCheckOnHosts{TR("A check needs a new result of Seglens from each host."),
+                                      TR("For a check, send us a new result of Seglens from each host.")};
 
 } // namespace caveat
 

@@ -10,13 +10,13 @@ const char* whereToLookForCopy(LookForCopy::Replicas replicas)
 {
     switch (replicas) {
     case LookForCopy::Replicas::OnlyThisOne:
-        return CORE_TEXT("core", "Look for a backup of %1. The replication factor is 1.");
+        return TR("Look for a backup of %1. The replication factor is 1.");
     case LookForCopy::Replicas::AllLackThem:
-        return CORE_TEXT("core", "Look for a backup of %1. No other replica has these records.");
+        return TR("Look for a backup of %1. No other replica has these records.");
     case LookForCopy::Replicas::Unknown:
         break;
     }
-    return CORE_TEXT("core", "Look for a copy of %1 on another broker or in a backup.");
+    return TR("Look for a copy of %1 on another broker or in a backup.");
 }
 
 const char* useOfFoundCopy(const LookForCopy& look, const Wording& wording)
@@ -24,11 +24,11 @@ const char* useOfFoundCopy(const LookForCopy& look, const Wording& wording)
     if (!wording.action.command.empty()) {
         // The alternative gives up all these partitions at once, so it must wait for a copy of any of them.
         return look.partitions.size() > 1
-                   ? CORE_TEXT("core", "If there is one, pass it as COPY, even for only some of them, and check again.")
-                   : CORE_TEXT("core", "If there is one, pass it as COPY, and accept no loss.");
+                   ? TR("If there is one, pass it as COPY, even for only some of them, and check again.")
+                   : TR("If there is one, pass it as COPY, and accept no loss.");
     }
-    return wording.isForCustomer() ? CORE_TEXT("core", "If there is one, tell us, and accept no loss.")
-                                   : CORE_TEXT("core", "If there is one, restore from it, and accept no loss.");
+    return wording.isForCustomer() ? TR("If there is one, tell us, and accept no loss.")
+                                   : TR("If there is one, restore from it, and accept no loss.");
 }
 
 } // namespace
@@ -39,18 +39,17 @@ Text wordsOf(const LookForCopy& look, const Wording& wording)
     if (look.logDir.empty()) {
         return followedBy(where, sentence(useOfFoundCopy(look, wording)));
     }
-    return followedBy(where, sentence(CORE_TEXT("core", "If you have one, or the old disk, copy those directories into "
-                                                        "%1, and check again."),
+    return followedBy(where, sentence(TR("If you have one, or the old disk, copy those directories into "
+                                         "%1, and check again."),
                                       {arg::path(look.logDir)}));
 }
 
 Text wordsOf(const AcceptMissingRecords& accept, const Wording& /*wording*/)
 {
     if (accept.isOfWholePartitions) {
-        return sentence(CORE_TEXT("core", "If there is no copy, accept the loss. The partitions start empty."));
+        return sentence(TR("If there is no copy, accept the loss. The partitions start empty."));
     }
-    return sentence(
-        CORE_TEXT("core", "If there is no copy, accept the loss. The broker can run without these records."));
+    return sentence(TR("If there is no copy, accept the loss. The broker can run without these records."));
 }
 
 } // namespace core::act

@@ -36,29 +36,26 @@ struct AcceptMissingRecords {
 Text wordsOf(const AcceptMissingRecords& accept, const Wording& wording);
 
 inline constexpr Saying kProduceAgain{
-    CORE_TEXT("core", "Unless that was done already, produce the exported records again with seglens-replay, which "
-                      "leaves out aborted records and transaction markers. They get new offsets, and so replace any "
-                      "newer values of the same keys.")};
+    TR("Unless that was done already, produce the exported records again with seglens-replay, which "
+       "leaves out aborted records and transaction markers. They get new offsets, and so replace any "
+       "newer values of the same keys.")};
 
 // These groups have committed offsets that an accepted loss leaves beyond the log end.
-inline constexpr Saying kResetGroup{CORE_TEXT("core", "If the records stay lost, stop and reset group %1. It stands "
-                                                      "beyond the new end of %2, and can skip new records.")};
-inline constexpr Saying kResetGroups{CORE_TEXT("core", "If the records stay lost, stop and reset groups %1. They stand "
-                                                       "beyond the new end of %2, and can skip new records.")};
+inline constexpr Saying kResetGroup{TR("If the records stay lost, stop and reset group %1. It stands "
+                                       "beyond the new end of %2, and can skip new records.")};
+inline constexpr Saying kResetGroups{TR("If the records stay lost, stop and reset groups %1. They stand "
+                                        "beyond the new end of %2, and can skip new records.")};
 
 } // namespace core::act
 
 namespace core::caveat {
 
 /// On the advice for the first of several partitions that lack records. One start can discard them all.
-inline constexpr Saying kSameForOthers{CORE_TEXT("core", "Do the same for %1.")};
-inline constexpr Saying kRecordsAreSetAside{
-    CORE_TEXT("core", "%1 has records of %2. To put it back, rename it to %3.")};
+inline constexpr Saying kSameForOthers{TR("Do the same for %1.")};
+inline constexpr Saying kRecordsAreSetAside{TR("%1 has records of %2. To put it back, rename it to %3.")};
 /// The controller knows a replica by the ID of its disk, and learns of the new disk only after the first startup.
-inline constexpr Saying kLeaderMayNeedRestart{
-    CORE_TEXT("core", "If they have no leader after the startup, restart the broker once.")};
-inline constexpr Saying kShareToolMayLackOffset{CORE_TEXT(
-    "core",
-    "If your version of the tool lacks --to-offset, use --to-earliest, which delivers the older records again.")};
+inline constexpr Saying kLeaderMayNeedRestart{TR("If they have no leader after the startup, restart the broker once.")};
+inline constexpr Saying kShareToolMayLackOffset{
+    TR("If your version of the tool lacks --to-offset, use --to-earliest, which delivers the older records again.")};
 
 } // namespace core::caveat

@@ -9,7 +9,7 @@ namespace core {
 Text namesOfBrokers(const BrokerIndexes& named, std::span<const StepBroker> brokers)
 {
     if (named.empty() || brokers.empty()) {
-        return sentence(CORE_TEXT("core", "the broker"));
+        return sentence(TR("the broker"));
     }
 
     const bool isOne = named.size() == 1;
@@ -19,7 +19,7 @@ Text namesOfBrokers(const BrokerIndexes& named, std::span<const StepBroker> brok
         for (const std::size_t broker : named) {
             hosts.push_back(sentence("%1", {arg::name(brokers[broker].host)}));
         }
-        return sentence(isOne ? CORE_TEXT("core", "the broker on %1") : CORE_TEXT("core", "the brokers on %1"),
+        return sentence(isOne ? TR("the broker on %1") : TR("the brokers on %1"),
                         {arg::text(listPhrase(hosts, hosts.size()))});
     }
 
@@ -28,7 +28,7 @@ Text namesOfBrokers(const BrokerIndexes& named, std::span<const StepBroker> brok
         const StepBroker& broker = brokers[i];
         // An ID only helps if there are other brokers to tell this one from.
         if (!broker.node || !broker.hasPeers) {
-            return sentence(isOne ? CORE_TEXT("core", "the broker") : CORE_TEXT("core", "the brokers"));
+            return sentence(isOne ? TR("the broker") : TR("the brokers"));
         }
         nodes.push_back(*broker.node);
     }

@@ -115,7 +115,7 @@ private:
             if (caveat.is<core::caveat::RemovesOutdatedLogs>()) {
                 step.loses = caveat.words(wording);
                 if (step.loses != action.loses) {
-                    addCaveatTo(step, sentence(CORE_TEXT("core", "The restore removes outdated records.")));
+                    addCaveatTo(step, sentence(TR("The restore removes outdated records.")));
                 }
             } else {
                 addCaveatTo(step, caveat.words(wording));
@@ -134,7 +134,7 @@ private:
 
         const Command& command = commandOfStep(action);
         if (command.place.kind == CommandPlace::Kind::Container && command.user == Command::User::Root) {
-            addCaveatTo(step, sentence(CORE_TEXT("core", "For this command only, run the helper container as root.")));
+            addCaveatTo(step, sentence(TR("For this command only, run the helper container as root.")));
         }
         setCommand(step, withAccess(command, accessFor(action)));
         step.setUp = setUpFor(commandOfStep(step));
@@ -190,8 +190,8 @@ private:
         if (!hasSeveralHosts_ || hosts == hostsOfProgram_.end()) {
             return bringProgramText(place);
         }
-        return sentence(CORE_TEXT("core", "On %1: %2"), {arg::path(fmt::format("{}", fmt::join(hosts->second, ", "))),
-                                                         arg::text(bringProgramText(place))});
+        return sentence(TR("On %1: %2"), {arg::path(fmt::format("{}", fmt::join(hosts->second, ", "))),
+                                          arg::text(bringProgramText(place))});
     }
 
     const Procedure& procedure_;

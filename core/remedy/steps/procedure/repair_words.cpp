@@ -16,23 +16,23 @@ struct MethodOfVerb {
 
 /// Each phrase must be true of every fix in the catalogue that has its verb.
 constexpr MethodOfVerb kMethodsOfVerbs[] = {
-    {RepairVerb::RebuildIndexes, CORE_TEXT("core", "rebuilding indexes")},
-    {RepairVerb::RebuildTxnIndex, CORE_TEXT("core", "rebuilding indexes")},
-    {RepairVerb::RebuildSnapshots, CORE_TEXT("core", "rebuilding producer snapshots")},
-    {RepairVerb::Truncate, CORE_TEXT("core", "truncating segments")},
-    {RepairVerb::Split, CORE_TEXT("core", "splitting segments")},
-    {RepairVerb::LeaderEpochs, CORE_TEXT("core", "rewriting leader-epoch-checkpoint")},
-    {RepairVerb::Checkpoint, CORE_TEXT("core", "correcting checkpoint files")},
-    {RepairVerb::PartitionMetadata, CORE_TEXT("core", "rewriting partition.metadata")},
-    {RepairVerb::Clean, CORE_TEXT("core", "removing obsolete files")},
-    {RepairVerb::HandOver, CORE_TEXT("core", "making the broker run log recovery")},
-    {RepairVerb::DropRepeats, CORE_TEXT("core", "removing repeated batches")},
-    {RepairVerb::PatchHeader, CORE_TEXT("core", "correcting batch headers")},
-    {RepairVerb::Permissions, CORE_TEXT("core", "restoring ownership and permissions")},
-    {RepairVerb::ModifiedTime, CORE_TEXT("core", "correcting the modification times of files")},
-    {RepairVerb::Names, CORE_TEXT("core", "renaming or moving files")},
-    {RepairVerb::FinishSwap, CORE_TEXT("core", "finishing interrupted segment swaps")},
-    {RepairVerb::Restore, CORE_TEXT("core", "restoring batches from the other replicas")},
+    {RepairVerb::RebuildIndexes, TR("rebuilding indexes")},
+    {RepairVerb::RebuildTxnIndex, TR("rebuilding indexes")},
+    {RepairVerb::RebuildSnapshots, TR("rebuilding producer snapshots")},
+    {RepairVerb::Truncate, TR("truncating segments")},
+    {RepairVerb::Split, TR("splitting segments")},
+    {RepairVerb::LeaderEpochs, TR("rewriting leader-epoch-checkpoint")},
+    {RepairVerb::Checkpoint, TR("correcting checkpoint files")},
+    {RepairVerb::PartitionMetadata, TR("rewriting partition.metadata")},
+    {RepairVerb::Clean, TR("removing obsolete files")},
+    {RepairVerb::HandOver, TR("making the broker run log recovery")},
+    {RepairVerb::DropRepeats, TR("removing repeated batches")},
+    {RepairVerb::PatchHeader, TR("correcting batch headers")},
+    {RepairVerb::Permissions, TR("restoring ownership and permissions")},
+    {RepairVerb::ModifiedTime, TR("correcting the modification times of files")},
+    {RepairVerb::Names, TR("renaming or moving files")},
+    {RepairVerb::FinishSwap, TR("finishing interrupted segment swaps")},
+    {RepairVerb::Restore, TR("restoring batches from the other replicas")},
 };
 
 struct WordsOfRepairPart {
@@ -42,22 +42,21 @@ struct WordsOfRepairPart {
 };
 
 constexpr WordsOfRepairPart kWordsOfRepairParts[] = {
-    {RepairPart::Kind::ServeFromTieredStorage, nullptr,
-     CORE_TEXT("core", "letting tiered storage serve the earlier records")},
-    {RepairPart::Kind::RestoreBit, CORE_TEXT("core", "Restore the flipped bit that causes the CRC mismatch."),
-     CORE_TEXT("core", "restoring a flipped bit")},
-    {RepairPart::Kind::CorrectFromOwnFiles, CORE_TEXT("core", "Repair the log using the partition's own files."),
-     CORE_TEXT("core", "correcting the log from its own files")},
-    {RepairPart::Kind::RewriteMarker, CORE_TEXT("core", "Write the lost transaction marker again."),
-     CORE_TEXT("core", "writing the lost transaction marker again")},
-    {RepairPart::Kind::RemoveRepeats, CORE_TEXT("core", "Remove the batches that repeat earlier offsets."),
-     CORE_TEXT("core", "removing the batches that repeat earlier offsets")},
-    {RepairPart::Kind::RemoveCorruption, CORE_TEXT("core", "Remove the corrupt data, and keep the batches after it."),
-     CORE_TEXT("core", "removing the corrupt data")},
-    {RepairPart::Kind::AcceptMissing, CORE_TEXT("core", "Accept the loss of the missing records."),
-     CORE_TEXT("core", "accepting the loss of the missing records")},
-    {RepairPart::Kind::AcceptUnrestored, CORE_TEXT("core", "Accept the loss of the records that no replica has."),
-     CORE_TEXT("core", "accepting the loss of the records that no replica has")},
+    {RepairPart::Kind::ServeFromTieredStorage, nullptr, TR("letting tiered storage serve the earlier records")},
+    {RepairPart::Kind::RestoreBit, TR("Restore the flipped bit that causes the CRC mismatch."),
+     TR("restoring a flipped bit")},
+    {RepairPart::Kind::CorrectFromOwnFiles, TR("Repair the log using the partition's own files."),
+     TR("correcting the log from its own files")},
+    {RepairPart::Kind::RewriteMarker, TR("Write the lost transaction marker again."),
+     TR("writing the lost transaction marker again")},
+    {RepairPart::Kind::RemoveRepeats, TR("Remove the batches that repeat earlier offsets."),
+     TR("removing the batches that repeat earlier offsets")},
+    {RepairPart::Kind::RemoveCorruption, TR("Remove the corrupt data, and keep the batches after it."),
+     TR("removing the corrupt data")},
+    {RepairPart::Kind::AcceptMissing, TR("Accept the loss of the missing records."),
+     TR("accepting the loss of the missing records")},
+    {RepairPart::Kind::AcceptUnrestored, TR("Accept the loss of the records that no replica has."),
+     TR("accepting the loss of the records that no replica has")},
 };
 
 WordsOfRepairPart wordsOfRepairPart(const RepairPart& part)
@@ -75,8 +74,7 @@ Text repairedPlacesPhrase(const std::vector<std::string>& partitions)
     std::vector<Text> names;
     names.reserve(partitions.size());
     for (const std::string& partition : partitions) {
-        names.push_back(partition.empty() ? sentence(CORE_TEXT("core", "the log directory"))
-                                          : sentence("%1", {arg::path(partition)}));
+        names.push_back(partition.empty() ? sentence(TR("the log directory")) : sentence("%1", {arg::path(partition)}));
     }
     return listPhrase(names);
 }
@@ -111,12 +109,12 @@ Text act::wordsOf(const RunRepair& repair, const Wording& wording)
     if (std::ranges::all_of(repair.parts, isLikeFirst)) {
         const char* const own = wordsOfRepairPart(first).alone;
         const Text words = own != nullptr ? sentence(own) : wording.action.advice;
-        return repair.namesPartitions ? sentence(CORE_TEXT("core", "%1: %2"), {places, arg::text(words)}) : words;
+        return repair.namesPartitions ? sentence(TR("%1: %2"), {places, arg::text(words)}) : words;
     }
 
     const Text methods = repairMethodsPhrase(repair.parts);
-    return methods.empty() ? sentence(CORE_TEXT("core", "Repair %1."), {places})
-                           : sentence(CORE_TEXT("core", "Repair %1 by %2."), {places, arg::text(methods)});
+    return methods.empty() ? sentence(TR("Repair %1."), {places})
+                           : sentence(TR("Repair %1 by %2."), {places, arg::text(methods)});
 }
 
 Text caveat::wordsOf(const RemovesOutdatedLogs& caveat, const Wording& wording)
@@ -129,18 +127,16 @@ Text caveat::wordsOf(const RemovesOutdatedLogs& caveat, const Wording& wording)
     std::vector<Text> phrases;
     for (const auto& [partition, offsets] : caveat.byPartition) {
         if (coversAll || action.repair->partitions.contains(partition)) {
-            phrases.push_back(sentence(CORE_TEXT("core", "%1 of partition %2"),
-                                       {arg::text(offsetsPhrase(offsets)), arg::path(partition)}));
+            phrases.push_back(
+                sentence(TR("%1 of partition %2"), {arg::text(offsetsPhrase(offsets)), arg::path(partition)}));
         }
     }
     if (phrases.empty()) {
         return action.loses;
     }
     return followedBy(
-        sentence(
-            CORE_TEXT("core",
-                      "%1. The other replicas have deleted them, but the files do not show that they have expired."),
-            {arg::text(listPhrase(phrases, kMostPartitions))}),
+        sentence(TR("%1. The other replicas have deleted them, but the files do not show that they have expired."),
+                 {arg::text(listPhrase(phrases, kMostPartitions))}),
         action.loses.empty() ? Text() : lossSentence(action.loses));
 }
 

@@ -38,24 +38,24 @@ struct RunRepair {
 Text wordsOf(const RunRepair& repair, const Wording& wording);
 
 /// On a host, for partitions that the repair of the whole case has changed in passing.
-inline constexpr Saying kRepairInPassing{CORE_TEXT("core", "Make the lossless repairs in %1. This can be undone.")};
+inline constexpr Saying kRepairInPassing{TR("Make the lossless repairs in %1. This can be undone.")};
 
 } // namespace act
 
 namespace caveat {
 
-inline constexpr Saying kChangesNoLog{CORE_TEXT("core", "No .log file is changed, and this can be undone.")};
-inline constexpr Saying kCanBeUndone{CORE_TEXT("core", "This can be undone.")};
+inline constexpr Saying kChangesNoLog{TR("No .log file is changed, and this can be undone.")};
+inline constexpr Saying kCanBeUndone{TR("This can be undone.")};
 inline constexpr Saying kLeavesDestroyedEnd{
-    CORE_TEXT("core", "Any records that the fault has destroyed stay lost. This can be undone.")};
-inline constexpr Saying kReliesOnTieredStorage{CORE_TEXT(
-    "core", "Nothing is lost if the remote segments are intact, which Seglens cannot check. This can be undone.")};
-inline constexpr Saying kNothingIsLostByStep{CORE_TEXT("core", "Nothing is lost by this step, and it can be undone.")};
-inline constexpr Saying kNothingIsLost{CORE_TEXT("core", "Nothing is lost, and it can be undone.")};
+    TR("Any records that the fault has destroyed stay lost. This can be undone.")};
+inline constexpr Saying kReliesOnTieredStorage{
+    TR("Nothing is lost if the remote segments are intact, which Seglens cannot check. This can be undone.")};
+inline constexpr Saying kNothingIsLostByStep{TR("Nothing is lost by this step, and it can be undone.")};
+inline constexpr Saying kNothingIsLost{TR("Nothing is lost, and it can be undone.")};
 inline constexpr Saying kNotSimulatedButLossless{
-    CORE_TEXT("core", "The repair was not simulated because %1. With --lossless, it refuses to lose records.")};
+    TR("The repair was not simulated because %1. With --lossless, it refuses to lose records.")};
 inline constexpr Saying kNotSimulated{
-    CORE_TEXT("core", "The repair was not simulated because %1, so read its plan before you confirm it.")};
+    TR("The repair was not simulated because %1, so read its plan before you confirm it.")};
 
 /// Even a lossless restore removes a log that ends before those of the other replicas start (outdated_log.h).
 struct RemovesOutdatedLogs {
@@ -65,7 +65,7 @@ struct RemovesOutdatedLogs {
 Text wordsOf(const RemovesOutdatedLogs& caveat, const Wording& wording);
 
 /// The words of a repair are about the whole case, of which a command on a host may be only a part.
-inline constexpr Saying kCoversOnly{CORE_TEXT("core", "This command covers %1.")};
+inline constexpr Saying kCoversOnly{TR("This command covers %1.")};
 
 } // namespace caveat
 

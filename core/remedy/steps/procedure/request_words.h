@@ -13,32 +13,30 @@ struct RunCollector {
 };
 Text wordsOf(const RunCollector& run, const Wording& wording);
 
-inline constexpr Saying kHoldUntilReport{CORE_TEXT("core", "Do not start a broker yet.")};
+inline constexpr Saying kHoldUntilReport{TR("Do not start a broker yet.")};
 /// In the place of the full check, which would keep a large broker down.
 inline constexpr Saying kCheckStartupOfHost{
-    CORE_TEXT("core", "Check what the startup reads, and any partition under suspicion. The full check can wait until "
-                      "the brokers run."),
-    CORE_TEXT("core", "Check what the startup reads, and any partition under suspicion. Send us the file that this "
-                      "command writes. It has no records.")};
+    TR("Check what the startup reads, and any partition under suspicion. The full check can wait until "
+       "the brokers run."),
+    TR("Check what the startup reads, and any partition under suspicion. Send us the file that this "
+       "command writes. It has no records.")};
 
 // These end a procedure before the start. The second follows a step that has written a report on all files.
 inline constexpr Saying kAwaitAnswer{
-    CORE_TEXT("core", "Change no other file, and start or restart no broker, until that answer allows it."),
-    CORE_TEXT("core", "Change no other file, and start or restart no broker, until our answer allows it.")};
+    TR("Change no other file, and start or restart no broker, until that answer allows it."),
+    TR("Change no other file, and start or restart no broker, until our answer allows it.")};
 inline constexpr Saying kFollowNewReport{
-    CORE_TEXT("core",
-              "Follow the steps of that report. Until then, change no other file, and start or restart no broker."),
-    CORE_TEXT("core", "Follow the steps of that report, or wait for our answer. Until then, change no other file, and "
-                      "start or restart no broker.")};
+    TR("Follow the steps of that report. Until then, change no other file, and start or restart no broker."),
+    TR("Follow the steps of that report, or wait for our answer. Until then, change no other file, and "
+       "start or restart no broker.")};
 
 } // namespace core::act
 
 namespace core::caveat {
 
-inline constexpr Saying kSizeOfRecords{CORE_TEXT("core", "It has {size} of records.")};
-inline constexpr Saying kHasCredentials{CORE_TEXT("core", "With -m, it can contain credentials.")};
-inline constexpr Saying kNeedsNewCollector{CORE_TEXT("core", "Use the seglens-collect of this Seglens version.")};
-inline constexpr Saying kIsForEveryNode{
-    CORE_TEXT("core", "Do the same on any other node, even one with an empty disk.")};
+inline constexpr Saying kSizeOfRecords{TR("It has {size} of records.")};
+inline constexpr Saying kHasCredentials{TR("With -m, it can contain credentials.")};
+inline constexpr Saying kNeedsNewCollector{TR("Use the seglens-collect of this Seglens version.")};
+inline constexpr Saying kIsForEveryNode{TR("Do the same on any other node, even one with an empty disk.")};
 
 } // namespace core::caveat

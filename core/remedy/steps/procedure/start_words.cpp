@@ -17,7 +17,7 @@ TextArg namesOfStarted(const Wording& wording)
 {
     const BrokerIndexes& started = wording.action.brokers;
     const bool isWholeCluster = started.size() > 1 && started.size() == wording.places.size();
-    return isWholeCluster ? arg::text(sentence(CORE_TEXT("core", "the brokers"))) : wording.names(started);
+    return isWholeCluster ? arg::text(sentence(TR("the brokers"))) : wording.names(started);
 }
 
 /// Returns "Brokers 1 and 2 can be started." Empty if a node ID is unknown.
@@ -38,8 +38,7 @@ Text awaitedSentence(const BrokerIndexes& started, std::span<const StepBroker> p
 
 Text startOnceItIsSaid(const Text& awaited, bool isOne)
 {
-    return sentence(isOne ? CORE_TEXT("core", "If that says \"%1\", start it.")
-                          : CORE_TEXT("core", "If that says \"%1\", start them."),
+    return sentence(isOne ? TR("If that says \"%1\", start it.") : TR("If that says \"%1\", start them."),
                     {arg::clause(awaited)});
 }
 
@@ -62,13 +61,13 @@ public:
     void operator()(const AwaitedPermission& basis)
     {
         if (basis.gates.empty()) {
-            addCondition(sentence(CORE_TEXT("core", "The next step includes a start. Take it only when Seglens has "
-                                                    "previewed the broker's files and allows it.")));
+            addCondition(sentence(TR("The next step includes a start. Take it only when Seglens has "
+                                     "previewed the broker's files and allows it.")));
             addStart();
         } else if (isPlain()) {
             allowExportedTails(addStartSaying(startIfPermitted()));
         } else {
-            putConditionOnGates(CORE_TEXT("core", "Go on only if it says \"can be started\" of each stopped broker."));
+            putConditionOnGates(TR("Go on only if it says \"can be started\" of each stopped broker."));
             addStart();
         }
     }
@@ -95,16 +94,15 @@ public:
         }
 
         if (!basis.free.empty()) {
-            addStartSaying(sentence(CORE_TEXT("core", "Start %1."), {wording_.names(basis.free)})).brokers = basis.free;
+            addStartSaying(sentence(TR("Start %1."), {wording_.names(basis.free)})).brokers = basis.free;
         }
-        const char* words =
-            CORE_TEXT("core", "Start %1 only if kafka-topics shows another broker leading each replicated partition.");
+        const char* words = TR("Start %1 only if kafka-topics shows another broker leading each replicated partition.");
         if (mayBeAlone) {
-            words = CORE_TEXT("core", "Start %1 if it is the only one, or kafka-topics shows other brokers leading all "
-                                      "its replicated partitions.");
+            words = TR("Start %1 if it is the only one, or kafka-topics shows other brokers leading all "
+                       "its replicated partitions.");
         } else if (areAllCheckedTogether(waiting)) {
-            words = CORE_TEXT("core", "Start %1 if they are the only ones, or kafka-topics shows other brokers leading "
-                                      "all their replicated partitions.");
+            words = TR("Start %1 if they are the only ones, or kafka-topics shows other brokers leading "
+                       "all their replicated partitions.");
         }
         addStartSaying(sentence(words, {wording_.names(waiting)})).brokers = waiting;
         addWayWithoutLeaders(basis);
@@ -141,9 +139,9 @@ private:
         if (!isPlain()) {
             actions_.push_back(start_);
         } else if (start_.brokers.empty() && std::ranges::any_of(wording_.places, runs)) {
-            addStartSaying(sentence(CORE_TEXT("core", "Restart the broker.")));
+            addStartSaying(sentence(TR("Restart the broker.")));
         } else {
-            addStartSaying(sentence(CORE_TEXT("core", "Start %1."), {namesOfStarted(wording_)}));
+            addStartSaying(sentence(TR("Start %1."), {namesOfStarted(wording_)}));
         }
     }
 
@@ -154,9 +152,8 @@ private:
         const bool followsPreview = commandOfStep(actions_.back()).isSeglens("preview");
         const Text awaited = isOne || !followsPreview ? awaitedSentence(start_.brokers, wording_.places) : Text();
         if (awaited.empty()) {
-            return sentence(
-                isOne ? CORE_TEXT("core", "If that says \"can be started\", start the broker.")
-                      : CORE_TEXT("core", "If that says \"can be started\" of all stopped brokers, start them."));
+            return sentence(isOne ? TR("If that says \"can be started\", start the broker.")
+                                  : TR("If that says \"can be started\" of all stopped brokers, start them."));
         }
         return startOnceItIsSaid(awaited, isOne);
     }
@@ -166,8 +163,8 @@ private:
     {
         const auto hasTail = [](const StepBroker& place) { return place.proof.afterSteps.hasTailToExport; };
         if (std::ranges::any_of(wording_.places, hasTail)) {
-            conditional.caveats.emplace_back(caveat::Quoted{sentence(
-                CORE_TEXT("core", "After the export, the answer \"nothing speaks against the start\" counts too."))});
+            conditional.caveats.emplace_back(caveat::Quoted{
+                sentence(TR("After the export, the answer \"nothing speaks against the start\" counts too."))});
         }
     }
 
@@ -186,12 +183,10 @@ private:
     void addConditionOnLeaders(const BrokerIndexes& waiting, bool mayBeAlone)
     {
         const char* const words =
-            mayBeAlone
-                ? CORE_TEXT("core",
-                            "In a cluster of several brokers, run kafka-topics --describe just before the next step "
+            mayBeAlone ? TR("In a cluster of several brokers, run kafka-topics --describe just before the next step "
                             "starts %1. Go on only if it shows other brokers leading all its replicated partitions.")
-                : CORE_TEXT("core", "Run kafka-topics --describe just before the next step starts %1. Go on only if it "
-                                    "shows another broker leading each replicated partition.");
+                       : TR("Run kafka-topics --describe just before the next step starts %1. Go on only if it "
+                            "shows another broker leading each replicated partition.");
         addCondition(sentence(words, {wording_.names(waiting)}));
     }
 
@@ -212,9 +207,8 @@ private:
         const std::span<const StepBroker> places = wording_.places;
         const bool areHostsMerged = places.size() > 1 && !places.front().host.empty();
         if (!areHostsMerged) {
-            addFirstCaveat(
-                condition,
-                CORE_TEXT("core", "Other cases, and any unclean election, need a check of all brokers together."));
+            addFirstCaveat(condition,
+                           TR("Other cases, and any unclean election, need a check of all brokers together."));
         }
         if (areHostsMerged || (isWholeClusterDown(places) && basis.free.empty())) {
             condition.caveats.emplace_back(caveat::kStartWithoutProof);
@@ -244,9 +238,9 @@ Text startByPermissionOfRepair(const Wording& wording)
 Text act::wordsOf(const CheckAndStart& /*start*/, const Wording& wording)
 {
     if (isWholeClusterDown(wording.places)) {
-        return sentence(CORE_TEXT("core", "Check again, then start the brokers."));
+        return sentence(TR("Check again, then start the brokers."));
     }
-    return sentence(CORE_TEXT("core", "Check again, then start %1."), {wording.names(wording.action.brokers)});
+    return sentence(TR("Check again, then start %1."), {wording.names(wording.action.brokers)});
 }
 
 } // namespace core

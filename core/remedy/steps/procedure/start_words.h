@@ -21,13 +21,12 @@ struct CheckAndStart {};
 Text wordsOf(const CheckAndStart& start, const Wording& wording);
 
 /// Between two turns. Its command lists the under-replicated partitions.
-inline constexpr Saying kStartAndAwaitIsr{
-    CORE_TEXT("core", "Start %1, and wait until this command lists no partitions.")};
+inline constexpr Saying kStartAndAwaitIsr{TR("Start %1, and wait until this command lists no partitions.")};
 
 /// The start stays unsafe after all steps.
 inline constexpr Saying kLeaveStartToUser{
-    CORE_TEXT("core", "These steps do not make it safe to start %1. If nothing more can be saved, the start is your "
-                      "decision. Copy the affected partitions elsewhere first.")};
+    TR("These steps do not make it safe to start %1. If nothing more can be saved, the start is your "
+       "decision. Copy the affected partitions elsewhere first.")};
 
 } // namespace act
 
@@ -35,22 +34,21 @@ namespace caveat {
 
 /// What is left if no proof can be had, as when a peer cannot return.
 inline constexpr Saying kStartWithoutProof{
-    CORE_TEXT("core", "Without that, a start is your decision. It can truncate logs, so it needs a fresh copy of the "
-                      "log directories first.")};
+    TR("Without that, a start is your decision. It can truncate logs, so it needs a fresh copy of the "
+       "log directories first.")};
 
 /// Of a preview that reads a server log with a failed run, and so cannot allow the start (permission_words.cpp).
 inline constexpr Saying kLoggedFailureStays{
-    CORE_TEXT("core", "The answer \"Only a start can show that it is over\" also allows the start.")};
+    TR("The answer \"Only a start can show that it is over\" also allows the start.")};
 
 /// On the preview of a host, whose later steps send the result that has the next answer.
-inline constexpr Saying kSkipOnlyStart{CORE_TEXT("core", "Otherwise skip only the start.")};
+inline constexpr Saying kSkipOnlyStart{TR("Otherwise skip only the start.")};
 /// The peers were judged on the repaired files, and a preview passes a log that is short.
 inline constexpr Saying kSkipStartAfterFailedRepair{
-    CORE_TEXT("core", "Without that, or after a failed or declined repair, skip only the start.")};
+    TR("Without that, or after a failed or declined repair, skip only the start.")};
 
 /// It quotes permission_words.cpp, since a host alone can prove no more than that.
-inline constexpr Saying kOwnFilesMustLoad{
-    CORE_TEXT("core", "Go on only if it allows the start or says \"own files will load\".")};
+inline constexpr Saying kOwnFilesMustLoad{TR("Go on only if it allows the start or says \"own files will load\".")};
 
 } // namespace caveat
 

@@ -411,8 +411,8 @@ private:
         if (request.acceptLoss && request.onlyOffsets.empty()) {
             // Nobody has seen what this would lose, so nobody can have agreed to it.
             Action hold = servingRepair(hostOf(index_).action(StepSpec::Hold, {}, command.add("--dry-run")));
-            hold.advice = sentence(CORE_TEXT("core", "Send us the plan that this command prints. It changes nothing. "
-                                                     "The repair can lose records, and could not be simulated."));
+            hold.advice = sentence(TR("Send us the plan that this command prints. It changes nothing. "
+                                      "The repair can lose records, and could not be simulated."));
             return hold;
         }
         setCommand(step, atOrigin(origin_, command));

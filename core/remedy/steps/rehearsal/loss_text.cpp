@@ -70,17 +70,17 @@ struct LossOfRepair {
 void appendLossPhrases(std::vector<Text>& phrases, const std::string& partition, const LossOfRepair& loss)
 {
     if (!loss.offsets.empty()) {
-        phrases.push_back(sentence(CORE_TEXT("core", "the records at %2 of %1"),
+        phrases.push_back(sentence(TR("the records at %2 of %1"),
                                    {arg::path(partition), arg::text(offsetsPhrase(OffsetSet(loss.offsets)))}));
     }
     for (const auto& [firstOffset, records] : loss.replacedRecords) {
-        phrases.push_back({{CORE_TEXT_N("core", "%n intact records of %1 starting at offset %2"),
-                            "%n intact record of %1 at offset %2"},
-                           {arg::path(partition), arg::offset(firstOffset.value)},
-                           static_cast<std::int64_t>(records)});
+        phrases.push_back(
+            {{TR_N("%n intact records of %1 starting at offset %2"), "%n intact record of %1 at offset %2"},
+             {arg::path(partition), arg::offset(firstOffset.value)},
+             static_cast<std::int64_t>(records)});
     }
     if (loss.misplacedRecords > 0) {
-        phrases.push_back({{CORE_TEXT_N("core", "%n records of %1 in batches that repeat earlier offsets"),
+        phrases.push_back({{TR_N("%n records of %1 in batches that repeat earlier offsets"),
                             "%n record of %1 in a batch that repeats an earlier offset"},
                            {arg::path(partition)},
                            static_cast<std::int64_t>(loss.misplacedRecords)});
@@ -89,7 +89,7 @@ void appendLossPhrases(std::vector<Text>& phrases, const std::string& partition,
     // Bytes are only worth naming if no offset can be named, because offsets tell the user more. Misplaced records name
     // no offsets.
     if (!loss.namesOffsets() && loss.bytesWithoutBatch > 0) {
-        phrases.push_back(sentence(CORE_TEXT("core", "%2 of %1 without a complete batch"),
+        phrases.push_back(sentence(TR("%2 of %1 without a complete batch"),
                                    {arg::path(partition), arg::fileSize(loss.bytesWithoutBatch)}));
     }
 }
@@ -129,9 +129,9 @@ Text totalLossText(const std::map<std::string, LossOfRepair>& byPartition)
         totals.push_back(boundedRecordsPhrase(static_cast<std::int64_t>(records), CountBound::UpTo));
     }
     if (bytes > 0) {
-        totals.push_back(sentence(CORE_TEXT("core", "%1 without a complete batch"), {arg::fileSize(bytes)}));
+        totals.push_back(sentence(TR("%1 without a complete batch"), {arg::fileSize(bytes)}));
     }
-    return sentence(CORE_TEXT("core", "%1 in %2 partitions: %3."),
+    return sentence(TR("%1 in %2 partitions: %3."),
                     {arg::text(listPhrase(totals)), arg::count(static_cast<std::int64_t>(partitions.size())),
                      arg::text(partitionDirsPhrase(partitions))});
 }
@@ -150,14 +150,11 @@ Text lostRecordsText(std::span<const LostRange> lost)
 
     std::vector<Text> phrases;
     if (!uncounted.empty()) {
-        phrases.push_back(
-            sentence(CORE_TEXT("core", "all records of %1"), {arg::text(partitionDirsPhrase(uncounted))}));
+        phrases.push_back(sentence(TR("all records of %1"), {arg::text(partitionDirsPhrase(uncounted))}));
     }
     if (byPartition.size() > kMostPartitionsWithOffsets) {
         const Text total = totalLossText(byPartition);
-        return phrases.empty()
-                   ? total
-                   : sentence(CORE_TEXT("core", "%1, and %2"), {arg::text(phrases.front()), arg::text(total)});
+        return phrases.empty() ? total : sentence(TR("%1, and %2"), {arg::text(phrases.front()), arg::text(total)});
     }
     for (const auto& [partition, loss] : byPartition) {
         appendLossPhrases(phrases, partition, loss);
@@ -165,7 +162,7 @@ Text lostRecordsText(std::span<const LostRange> lost)
     if (phrases.empty()) {
         return {};
     }
-    return sentence(CORE_TEXT("core", "%1."), {arg::text(listPhrase(phrases, kMostNamedLosses))});
+    return sentence(TR("%1."), {arg::text(listPhrase(phrases, kMostNamedLosses))});
 }
 
 /// Each replica reports the same transaction, so equal sentences are returned once.

@@ -97,13 +97,13 @@ RehearsalDecision decideOnRehearsal(const Case& subject, const Assessment& asses
     // after an incomplete check the command may find more than the rehearsal knows. One command covers all partitions,
     // so any such reason rules out the whole rehearsal.
     if (extent.hasRunningBroker) {
-        return {.whyNot = sentence(CORE_TEXT("core", "the broker is running"))};
+        return {.whyNot = sentence(TR("the broker is running"))};
     }
     if (extent.hasRunningAdopter) {
-        return {.whyNot = sentence(CORE_TEXT("core", "another broker is still running"))};
+        return {.whyNot = sentence(TR("another broker is still running"))};
     }
     if (!assessment.verdict.complete) {
-        return {.whyNot = sentence(CORE_TEXT("core", "the check is incomplete"))};
+        return {.whyNot = sentence(TR("the check is incomplete"))};
     }
     return {.rehearses = true};
 }
@@ -128,9 +128,9 @@ ChosenRepairs rehearseRepairs(const Case& subject, const Assessment& assessment,
             attemptRepairs(trials);
             return std::move(trials).finish();
         } catch (const Error& error) { // such as no room for a temporary file
-            decision.whyNot = sentence(CORE_TEXT("core", "the simulation failed (%1)"), {arg::error(error)});
+            decision.whyNot = sentence(TR("the simulation failed (%1)"), {arg::error(error)});
         } catch (const std::bad_alloc&) {
-            decision.whyNot = sentence(CORE_TEXT("core", "there was not enough memory"));
+            decision.whyNot = sentence(TR("there was not enough memory"));
         }
     }
 

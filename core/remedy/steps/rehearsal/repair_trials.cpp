@@ -48,7 +48,7 @@ Text lossOfRequest(const RepairRequest& request, const CaseRepair& before, const
     // A step's loss completes a sentence, so it must begin with a thing that is lost.
     Text loss = lossText(lost, transactions);
     if (!transactions.empty() && lossText(lost, {}).empty()) {
-        return sentence(CORE_TEXT("core", "the outcome of at least one transaction. %1"), {arg::text(loss)});
+        return sentence(TR("the outcome of at least one transaction. %1"), {arg::text(loss)});
     }
     return loss;
 }
@@ -150,8 +150,7 @@ Actions exportsOfOutdatedLogs(const OffsetsByPartition& removals, const Assessme
         const Action atHand{.kind = StepSpec::Export, .brokers = {broker}};
         exports.push_back(commands.isForOrigin() ? hostOfCase(commands, broker).action(StepSpec::Export, {}, command)
                                                  : withCommand(atHand, command));
-        exports.back().advice =
-            sentence(CORE_TEXT("core", "If you still need the old records that the repair removes, export them."));
+        exports.back().advice = sentence(TR("If you still need the old records that the repair removes, export them."));
     }
     return exports;
 }
@@ -310,8 +309,8 @@ void RepairTrials::addStep(Action step, const std::set<ProblemKey>& before, cons
     Command command = commands_.repair(bounded);
     if (!after && bounded.acceptLoss && bounded.onlyOffsets.empty()) {
         command.add("--dry-run");
-        step.caveats.emplace_back(caveat::Quoted{
-            sentence(CORE_TEXT("core", "This only prints the plan, because its loss is unknown. To accept that, run it "
+        step.caveats.emplace_back(
+            caveat::Quoted{sentence(TR("This only prints the plan, because its loss is unknown. To accept that, run it "
                                        "again without --dry-run."))});
     }
     steps_.push_back(withCommand(std::move(step), std::move(command)));
@@ -362,7 +361,7 @@ Text RepairTrials::assumedLoss(const RepairRequest& request, const CandidateGrou
     if (group.size() == 1 && !ofFirst.empty()) {
         return ofFirst;
     }
-    return sentence(CORE_TEXT("core", "the records that the plan lists."));
+    return sentence(TR("the records that the plan lists."));
 }
 
 /// A command helps if it ends a decisive problem. Ending another problem counts only once no decisive one remains.

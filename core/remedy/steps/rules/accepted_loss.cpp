@@ -247,10 +247,10 @@ std::vector<Meaning> hintsAtUploadedRecords(const CaseFacts& ofCase, const std::
     std::vector<Meaning> hints;
     hints.reserve(byPartition.size());
     for (const auto& [partition, offsets] : byPartition) {
-        hints.emplace_back(caveat::Quoted{
-            sentence(CORE_TEXT("core", "Tiered storage has %2 of %1. Without a backup, download those remote segments "
+        hints.emplace_back(
+            caveat::Quoted{sentence(TR("Tiered storage has %2 of %1. Without a backup, download those remote segments "
                                        "and the one before them, and use them as the copy."),
-                     {arg::path(partition), arg::text(offsetsPhrase(offsets))})});
+                                    {arg::path(partition), arg::text(offsetsPhrase(offsets))})});
     }
     return hints;
 }
@@ -290,7 +290,7 @@ void noteWayToGiveUp(Action& advice, const CaseFacts& ofCase, const Finding& fin
         advice.caveats.emplace_back(caveat::Quoted{losses.transactions.front().consequence});
     }
     advice.caveats.emplace_back(
-        caveat::Quoted{sentence(CORE_TEXT("core", "If no replica or backup has the records, this accepts the loss: %1"),
+        caveat::Quoted{sentence(TR("If no replica or backup has the records, this accepts the loss: %1"),
                                 {arg::name(escapeName(render(ofCase.commands().repair(request))))})});
 }
 
@@ -349,8 +349,8 @@ Actions give::lookForCopy(const IncidentFacts& incident)
 
     restore.takesCopy = true;
     if (std::ranges::any_of(fixes, [](const Finding* each) { return isAmong(each->id, kEmptiedPartition); })) {
-        restore.caveats.emplace_back(caveat::Quoted{
-            sentence(CORE_TEXT("core", "If only your copy lacks the .log files, it just needs them too."))});
+        restore.caveats.emplace_back(
+            caveat::Quoted{sentence(TR("If only your copy lacks the .log files, it just needs them too."))});
     }
 
     RepairRequest ofAll = ofCase.commands().request();

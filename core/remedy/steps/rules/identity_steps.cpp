@@ -95,15 +95,14 @@ std::string formerDirectoryId(const Case& subject, const Broker& broker, const O
 Action writeMetaPropertiesStep(const CaseFacts& ofCase, const Finding& fix)
 {
     const std::vector<std::string> lines = linesOfLostMetaProperties(ofCase.subject(), fix);
-    const Text text =
-        sentence(CORE_TEXT("core", "Write meta.properties again. First confirm that the node's own volume is "
-                                   "mounted. Never reformat a log directory that contains data."));
+    const Text text = sentence(TR("Write meta.properties again. First confirm that the node's own volume is "
+                                  "mounted. Never reformat a log directory that contains data."));
     const bool lacksDirectoryId = lines.front() == "version=1" && !lines.back().starts_with("directory.id=") &&
                                   rulesOf(ofCase.subject().brokerOf(fix.logDir).settings.release).directoryIds;
     std::vector<Meaning> caveats;
     if (lacksDirectoryId) {
-        caveats = {caveat::Quoted{sentence(CORE_TEXT("core", "The old directory.id is unknown, so the partitions may "
-                                                             "have no leader until the broker's second startup."))}};
+        caveats = {caveat::Quoted{sentence(TR("The old directory.id is unknown, so the partitions may "
+                                              "have no leader until the broker's second startup."))}};
     }
 
     // A file that is there after all, as when the right volume has been mounted meanwhile, is kept.
@@ -197,22 +196,22 @@ Actions give::writeMetaProperties(const IncidentFacts& incident)
 
 Actions give::makeIdentityReadable(const IncidentFacts& /*incident*/)
 {
-    return {Action{.advice = sentence(CORE_TEXT("core", "Make meta.properties readable for the broker's user, and run "
-                                                        "Seglens as that user. The file may be intact.")),
+    return {Action{.advice = sentence(TR("Make meta.properties readable for the broker's user, and run "
+                                         "Seglens as that user. The file may be intact.")),
                    .changesLogDir = true}};
 }
 
 Actions give::findIdentity(const IncidentFacts& /*incident*/)
 {
-    const Text find = sentence(CORE_TEXT(
-        "core", "Find the cluster.id in another meta.properties of this cluster, or in an old server log. A "
-                "cluster with only this log directory can take a new one from kafka-storage.sh random-uuid."));
-    const Text write = sentence(
-        CORE_TEXT("core", "Write version=1, the node.id of this node's settings and that cluster.id into "
-                          "meta.properties, each on its own line. Never reformat a log directory that contains data."));
-    const Text restart = sentence(CORE_TEXT("core", "The partitions may have no leader until the second startup."));
-    const Text mounted = sentence(
-        CORE_TEXT("core", "First confirm that the node's own volume is mounted, and that no backup has the file."));
+    const Text find =
+        sentence(TR("Find the cluster.id in another meta.properties of this cluster, or in an old server log. A "
+                    "cluster with only this log directory can take a new one from kafka-storage.sh random-uuid."));
+    const Text write =
+        sentence(TR("Write version=1, the node.id of this node's settings and that cluster.id into "
+                    "meta.properties, each on its own line. Never reformat a log directory that contains data."));
+    const Text restart = sentence(TR("The partitions may have no leader until the second startup."));
+    const Text mounted =
+        sentence(TR("First confirm that the node's own volume is mounted, and that no backup has the file."));
     return {Action{.advice = find, .caveats = {caveat::Quoted{mounted}}},
             Action{.advice = write, .caveats = {caveat::Quoted{restart}}, .changesLogDir = true}};
 }
@@ -222,11 +221,11 @@ Actions give::formatOfNewNode(const IncidentFacts& incident)
     const Command command = commandToFormatNewNode(incident.ofCase().subject(), incident.fix());
     const char* const text =
         !command.has("CLUSTER_ID")
-            ? CORE_TEXT("core", "Only if this is a new cluster that has never held data, format the node as its user. "
-                                "It can then start. SERVER_PROPERTIES is its server.properties.")
-            : CORE_TEXT("core", "Only if this is a new node that has never held data, format it as its user. It "
-                                "can then start. CLUSTER_ID is in the other nodes' meta.properties, and "
-                                "SERVER_PROPERTIES is its own server.properties.");
+            ? TR("Only if this is a new cluster that has never held data, format the node as its user. "
+                 "It can then start. SERVER_PROPERTIES is its server.properties.")
+            : TR("Only if this is a new node that has never held data, format it as its user. It "
+                 "can then start. CLUSTER_ID is in the other nodes' meta.properties, and "
+                 "SERVER_PROPERTIES is its own server.properties.");
     return command.empty() ? Actions() : Actions{withCommand({.advice = sentence(text)}, command)};
 }
 

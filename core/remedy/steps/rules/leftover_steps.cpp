@@ -145,9 +145,9 @@ Action stepForLeftoverFile(const CaseFacts& ofCase, const Finding& fix, const Un
 {
     const TextArgs names{arg::path(lastName(fix.partition())), arg::path(lastName(file.path))};
     if (file.kind == UncomparedFile::Kind::Unread) {
-        const Text text = sentence(CORE_TEXT("core", "%2 may have records that %1 lacks, but cannot be read. Make it "
-                                                     "readable, or unpack it. If that fails, move it out of the log "
-                                                     "directory and keep it."),
+        const Text text = sentence(TR("%2 may have records that %1 lacks, but cannot be read. Make it "
+                                      "readable, or unpack it. If that fails, move it out of the log "
+                                      "directory and keep it."),
                                    names);
         return {.advice = text, .changesLogDir = true};
     }
@@ -157,17 +157,15 @@ Action stepForLeftoverFile(const CaseFacts& ofCase, const Finding& fix, const Un
         partitionDir == lastName(fix.partition())) {
         const std::string logDir = ofCase.commands().pathOfLogDir(file.logDir);
         const Text text = sentence(
-            CORE_TEXT(
-                "core",
-                "%2 has records that %1 lacks. Move it into the partition directory. The next check then uses it."),
+            TR("%2 has records that %1 lacks. Move it into the partition directory. The next check then uses it."),
             names);
         return withCommand({.advice = text, .changesLogDir = true},
                            Command("mv -n %1 %2", {word::path(joinPath(logDir, file.entry)),
                                                    word::path(joinPath(logDir, partitionDir))}));
     }
 
-    const Text restore = sentence(CORE_TEXT("core", "%2 is not part of a log, but has records that %1 lacks. Restore "
-                                                    "them from it before a startup deletes it."),
+    const Text restore = sentence(TR("%2 is not part of a log, but has records that %1 lacks. Restore "
+                                     "them from it before a startup deletes it."),
                                   names);
     Action fromFile =
         withCommand({.advice = restore, .kind = StepSpec::Fetch}, ofCase.commands().restoreFromCopy(fix, file.path));
@@ -178,22 +176,20 @@ Action stepForLeftoverFile(const CaseFacts& ofCase, const Finding& fix, const Un
     }
 
     if (Command rename = commandToKeepDeletedSegments(ofCase, fix); !rename.empty()) {
-        const Text text =
-            sentence(CORE_TEXT("core", "The records that %1 lacks are in segments that other brokers were about to "
-                                       "delete. Give those their names back. The next check then has the repair."),
-                     names);
+        const Text text = sentence(TR("The records that %1 lacks are in segments that other brokers were about to "
+                                      "delete. Give those their names back. The next check then has the repair."),
+                                   names);
         return withCommand({.advice = text, .rehearsed = true, .changesLogDir = true}, std::move(rename));
     }
     if (!canBeTried) {
-        fromFile.caveats = {caveat::Quoted{
-            sentence(CORE_TEXT("core", "If that is refused, move the file out of the log directory, and keep it."))}};
+        fromFile.caveats = {
+            caveat::Quoted{sentence(TR("If that is refused, move the file out of the log directory, and keep it."))}};
         return fromFile;
     }
 
-    const Text text =
-        sentence(CORE_TEXT("core", "%2 has records that %1 lacks, but they cannot be restored from it. Move it out of "
-                                   "the log directory and keep it, because it may be their last copy."),
-                 names);
+    const Text text = sentence(TR("%2 has records that %1 lacks, but they cannot be restored from it. Move it out of "
+                                  "the log directory and keep it, because it may be their last copy."),
+                               names);
     return withCommand({.advice = text, .changesLogDir = true}, commandToMoveOutOf(ofCase, file.logDir, file.entry));
 }
 

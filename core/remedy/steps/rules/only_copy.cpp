@@ -126,12 +126,10 @@ Text warningAboutRemoval(const std::vector<Action::Removal>& removed, const Case
     };
     std::erase_if(uncompared, [&partitions](const std::string& dir) { return partitions.contains(dir); });
     const char* const loss =
-        isCertain
-            ? CORE_TEXT("core", "That takes away the only copy of records of %1, and consumers lose them.")
-            : CORE_TEXT("core", "That can take away the only copy of records of %1, and consumers then lose them.");
-    const char* const doubt = CORE_TEXT(
-        "core",
-        "The files do not show whether that takes away the only copy of records of %1. If so, consumers lose them.");
+        isCertain ? TR("That takes away the only copy of records of %1, and consumers lose them.")
+                  : TR("That can take away the only copy of records of %1, and consumers then lose them.");
+    const char* const doubt =
+        TR("The files do not show whether that takes away the only copy of records of %1. If so, consumers lose them.");
     return followedBy(about(partitions, loss), about(uncompared, doubt));
 }
 
@@ -164,7 +162,7 @@ Text warningAboutAdvice(const IncidentFacts& incident)
     const std::vector<Action::Removal> removed = partitionDirsOf(incident);
     // The files are not here, or the user chooses the segment or the partitions.
     if (removed.empty() || incident.fix().segment || removed.front().dir == kClusterMetadataDir) {
-        return sentence(CORE_TEXT("core", "Consumers lose any record that only those files have."));
+        return sentence(TR("Consumers lose any record that only those files have."));
     }
     return isAmong(incident.fix().id, kDuplicatePartition) ? warningAboutDuplicates(removed, subject)
                                                            : warningAboutRemoval(removed, subject);
@@ -175,9 +173,8 @@ Text warningAboutStep(const Action& step, const IncidentFacts& incident)
 {
     const Case& subject = incident.ofCase().subject();
     if (step.movesOut == MovedOut::ForAdoption) { // all replicas move, so there is nothing to compare
-        return sentence(CORE_TEXT(
-            "core",
-            "These files are still needed: consumers lose their records until a new cluster has adopted them."));
+        return sentence(
+            TR("These files are still needed: consumers lose their records until a new cluster has adopted them."));
     }
     if (step.movesOut != MovedOut::Nothing) {
         return warningAboutRemoval(partitionDirsOfNodes(incident, step.movesOut), subject);

@@ -34,9 +34,8 @@ namespace {
 
 Action listLargestFilesStep(const std::string& logDirPath)
 {
-    const Text text =
-        sentence(CORE_TEXT("core", "If you cannot enlarge the volume, delete old server logs or other files that are "
-                                   "not Kafka data. Do not delete segments. This command lists the largest files."));
+    const Text text = sentence(TR("If you cannot enlarge the volume, delete old server logs or other files that are "
+                                  "not Kafka data. Do not delete segments. This command lists the largest files."));
     return withCommand({.advice = text},
                        Command("sudo du -xak \"$(df -P %1 | sed -n \"2s/.*% *//p\")\" | sort -rn | head -n 20",
                                {word::path(logDirPath)}));
@@ -88,8 +87,8 @@ public:
 private:
     Action enlargeStep() const
     {
-        return {.advice = sentence(CORE_TEXT("core", "Enlarge the volume of %1. It needs at least %2 more, plus room "
-                                                     "for new records."),
+        return {.advice = sentence(TR("Enlarge the volume of %1. It needs at least %2 more, plus room "
+                                      "for new records."),
                                    {arg::path(path_), arg::fileSize(missingBytesOf(finding_))})};
     }
 
@@ -123,29 +122,27 @@ private:
         std::vector<Text> parts;
         Command commands;
         if (plan.pendingDeletionBytes > 0) {
-            parts.push_back(sentence(CORE_TEXT("core", "segments that are pending deletion (%1)"),
-                                     {arg::fileSize(plan.pendingDeletionBytes)}));
+            parts.push_back(
+                sentence(TR("segments that are pending deletion (%1)"), {arg::fileSize(plan.pendingDeletionBytes)}));
             commands.andThen(Command("find %1 -maxdepth 2 \\( -type f -name '*.deleted' -o -type d -name "
                                      "'*-[0-9]*.*-delete' \\) -prune -exec rm -r {} +",
                                      {word::path(path_ + '/')}));
         }
         if (plan.rotatedLogs.bytes > 0) {
-            parts.push_back(
-                sentence(CORE_TEXT("core", "the rotated server logs (%1)"), {arg::fileSize(plan.rotatedLogs.bytes)}));
+            parts.push_back(sentence(TR("the rotated server logs (%1)"), {arg::fileSize(plan.rotatedLogs.bytes)}));
             commands.andThen(Command("rm %1", {wordsOfFiles(plan.rotatedLogs)}));
         }
         if (plan.currentLogs.bytes > 0) {
-            parts.push_back(sentence(CORE_TEXT("core", "the contents of the current server logs (%1)"),
-                                     {arg::fileSize(plan.currentLogs.bytes)}));
+            parts.push_back(
+                sentence(TR("the contents of the current server logs (%1)"), {arg::fileSize(plan.currentLogs.bytes)}));
             commands.andThen(Command("truncate -s 0 %1", {wordsOfFiles(plan.currentLogs)}));
         }
         if (commands.empty()) {
             return std::nullopt;
         }
-        const Text text =
-            sentence(CORE_TEXT("core", "If you cannot enlarge the volume, delete %1."), {arg::text(listPhrase(parts))});
-        const Text keep = sentence(
-            CORE_TEXT("core", "The broker does not need them. Copy what you want to keep to another disk first."));
+        const Text text = sentence(TR("If you cannot enlarge the volume, delete %1."), {arg::text(listPhrase(parts))});
+        const Text keep =
+            sentence(TR("The broker does not need them. Copy what you want to keep to another disk first."));
         return withCommand({.advice = text, .caveats = {caveat::Quoted{keep}}}, commands);
     }
 
@@ -165,12 +162,10 @@ private:
     /// A start would fetch the replicas again and fill the disk. The next check has the command that prevents it.
     Action removeReplicasStep(const RemovableFiles& replicas) const
     {
-        const Text text =
-            sentence(CORE_TEXT("core", "If you cannot enlarge the volume, remove this broker's whole copy of %1 "
-                                       "(%2). Do not start the broker before the next check."),
-                     {arg::text(namesPhrase(replicas.words)), arg::fileSize(replicas.bytes)});
-        const Text reason =
-            sentence(CORE_TEXT("core", "It cannot become leader, and the in-sync replicas have all its records."));
+        const Text text = sentence(TR("If you cannot enlarge the volume, remove this broker's whole copy of %1 "
+                                      "(%2). Do not start the broker before the next check."),
+                                   {arg::text(namesPhrase(replicas.words)), arg::fileSize(replicas.bytes)});
+        const Text reason = sentence(TR("It cannot become leader, and the in-sync replicas have all its records."));
         Action step{.advice = text, .caveats = {caveat::Quoted{reason}}, .kind = StepSpec::Hold};
         for (const std::string& dir : replicas.words) {
             step.removes.push_back({.logDir = finding_.logDir, .dir = dir});
@@ -185,25 +180,23 @@ private:
         const Command move(
             "mv %1 OTHER_DISK/. && ln -s %2 %3",
             {wordsOfDirs(path_, replicas.words), wordsOfDirs("OTHER_DISK", replicas.words), word::path(path_ + '/')});
-        const Text text = sentence(
-            CORE_TEXT("core",
-                      "If you cannot enlarge the volume, move %1 (%2) to another disk and leave a symlink. Do not "
-                      "delete segments."),
-            {arg::text(namesPhrase(replicas.words)), arg::fileSize(replicas.bytes)});
-        const Text place =
-            sentence(CORE_TEXT("core", "OTHER_DISK is the absolute path of a folder there, outside log.dirs."));
+        const Text text =
+            sentence(TR("If you cannot enlarge the volume, move %1 (%2) to another disk and leave a symlink. Do not "
+                        "delete segments."),
+                     {arg::text(namesPhrase(replicas.words)), arg::fileSize(replicas.bytes)});
+        const Text place = sentence(TR("OTHER_DISK is the absolute path of a folder there, outside log.dirs."));
         return withCommand({.advice = text, .caveats = {caveat::Quoted{place}}}, move);
     }
 
     static Action lowerRetentionStep(const RoomPlan& plan)
     {
         const Text text =
-            sentence(CORE_TEXT("core", "If you cannot enlarge the volume, limit each partition of %1 to %2, and wait "
-                                       "until the broker has deleted the older segments. That frees %3 here."),
+            sentence(TR("If you cannot enlarge the volume, limit each partition of %1 to %2, and wait "
+                        "until the broker has deleted the older segments. That frees %3 here."),
                      {arg::path(plan.topic), arg::fileSize(plan.retentionBytes), arg::fileSize(plan.freedByRetention)});
         return withCommand({.advice = text,
-                            .loses = sentence(CORE_TEXT("core", "The oldest records of %1, on all replicas: up to %2 "
-                                                                "unexpired ones of the partitions on this disk."),
+                            .loses = sentence(TR("The oldest records of %1, on all replicas: up to %2 "
+                                                 "unexpired ones of the partitions on this disk."),
                                               {arg::path(plan.topic), arg::count(plan.unexpiredRecords)})},
                            alterTopicCommand(plan.topic, fmt::format("retention.bytes={}", plan.retentionBytes)));
     }
@@ -246,13 +239,11 @@ private:
 
         const TextArg node = arg::number(*broker_.nodeId);
         const std::string json = fmt::format("{{\"version\":1,\"partitions\":[{}]}}", fmt::join(entries, ","));
-        const Text later = sentence(CORE_TEXT("core", "Add the replica again on a broker with free space."));
+        const Text later = sentence(TR("Add the replica again on a broker with free space."));
         Action reassign{
             .advice = sentence(
-                CORE_TEXT(
-                    "core",
-                    "If you cannot enlarge the volume, first reassign %1 away from broker %2. For that, start the "
-                    "other brokers that are stopped."),
+                TR("If you cannot enlarge the volume, first reassign %1 away from broker %2. For that, start the "
+                   "other brokers that are stopped."),
                 {arg::text(namesPhrase(dirs)), node}),
             .caveats = {caveat::Quoted{later}},
             .kind = StepSpec::Start};
@@ -262,9 +253,8 @@ private:
         if (broker_.wasRunning()) {
             return {reassign};
         }
-        return {reassign, Action{.advice = sentence(CORE_TEXT("core", "Start broker %1."), {node}),
-                                 .needsCluster = true,
-                                 .startsBroker = true}};
+        return {reassign,
+                Action{.advice = sentence(TR("Start broker %1."), {node}), .needsCluster = true, .startsBroker = true}};
     }
 
     const CaseFacts& ofCase_;
@@ -303,11 +293,10 @@ Actions stepsForMeasuredDisks(const IncidentFacts& incident)
 
     // What would be deleted from a copy is the evidence, and the broker would gain nothing.
     if (mayAllBeCopies) {
-        work.insert(
-            work.begin(),
-            Action{.advice = sentence(CORE_TEXT(
-                       "core", "If these files are a copy, the full disk is on this machine. In that case, "
-                               "delete nothing. Move the copy to a disk with free space and check it there."))});
+        work.insert(work.begin(),
+                    Action{.advice = sentence(
+                               TR("If these files are a copy, the full disk is on this machine. In that case, "
+                                  "delete nothing. Move the copy to a disk with free space and check it there."))});
     }
 
     if (lacksRoomOnlyToFetch(incident.cause())) {
@@ -317,8 +306,8 @@ Actions stepsForMeasuredDisks(const IncidentFacts& incident)
         // Whether the startup fits on the disk is only known from a preview on the host.
         work.front().changesLogDir = true;
     } else if (!isAnyHere) {
-        work.push_back({.advice = sentence(CORE_TEXT("core", "Check again on the broker's host, or run seglens-collect "
-                                                             "again. These files only show the disk as it was."))});
+        work.push_back({.advice = sentence(TR("Check again on the broker's host, or run seglens-collect "
+                                              "again. These files only show the disk as it was."))});
         return work;
     }
 
@@ -338,7 +327,7 @@ Text whereDiskWasFull(const IncidentFacts& incident)
         const Broker& broker = subject.brokerOf(incident.ofCase().finding(occurrence->cause).logDir);
         const bool isAuthor = loggedFullDisk(subject, broker) != nullptr;
         if (subject.brokers().size() == 1 || !isAuthor || !broker.nodeId) {
-            return sentence(CORE_TEXT("core", "the broker's host"));
+            return sentence(TR("the broker's host"));
         }
         nodes.insert(*broker.nodeId);
     }
@@ -367,18 +356,17 @@ Actions stepsForLoggedFullDisk(const IncidentFacts& incident)
         const std::string path = ofCase.subject().logDirs()[incident.cause().logDir].collectedPath;
         const bool namesFilesAtHand = path.empty() || ofCase.commands().isForOrigin();
         const std::string logDir = namesFilesAtHand ? ofCase.commands().pathOfLogDir(incident.cause().logDir) : path;
-        work.push_back({.advice = sentence(CORE_TEXT(
-                            "core", "The disk has free space again. If nobody has freed space since the failure, the "
-                                    "broker ran out of inodes or quota. This command shows the free inodes."))});
+        work.push_back(
+            {.advice = sentence(TR("The disk has free space again. If nobody has freed space since the failure, the "
+                                   "broker ran out of inodes or quota. This command shows the free inodes."))});
         setCommand(work.back(), Command("df -i %1", {word::path(logDir)}));
     } else if (std::optional<Action> move = moveOffLoggedDisk(incident)) {
         return joinedActions({give::stop(incident), {*move}, give::repair(incident), give::startAfterChange(incident)});
     } else {
         work.push_back(
-            {.advice =
-                 sentence(CORE_TEXT("core", "Enlarge the volume on %1, unless space has been freed since the error was "
-                                            "logged. On a full disk, log recovery in Kafka 4.x can empty a segment."),
-                          {arg::text(whereDiskWasFull(incident))})});
+            {.advice = sentence(TR("Enlarge the volume on %1, unless space has been freed since the error was "
+                                   "logged. On a full disk, log recovery in Kafka 4.x can empty a segment."),
+                                {arg::text(whereDiskWasFull(incident))})});
         const std::size_t logDir = incident.cause().logDir;
         const bool isPathKnown = ofCase.commands().isForOrigin() &&
                                  loggedFullDisk(ofCase.subject(), ofCase.subject().brokerOf(logDir)) != nullptr;

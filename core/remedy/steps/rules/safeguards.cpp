@@ -36,9 +36,8 @@ void turnAdviceIntoHold(const IncidentFacts& incident, Actions& steps)
     if (incident.hasCaseManualChange() || incident.isRoomMadeFirst()) {
         return;
     }
-    const Text text = sentence(CORE_TEXT(
-        "core",
-        "Do not start a broker while a check still reports this problem, because the startup can discard records."));
+    const Text text = sentence(
+        TR("Do not start a broker while a check still reports this problem, because the startup can discard records."));
     const auto checkOrEnd = std::ranges::find(steps, StepSpec::Check, &Action::kind);
     steps.insert(checkOrEnd, Action{.advice = text, .kind = StepSpec::Hold});
 }
@@ -85,14 +84,13 @@ Actions withSafeguards(const IncidentFacts& problem, Actions steps)
     }
     const CaseFacts& ofCase = problem.ofCase();
     if (!problem.mustChangeFilesByHand() && waitsForChanges(steps, problem.fixes(), ofCase.manualChanges(), ofCase)) {
-        const Text text =
-            sentence(CORE_TEXT("core", "Do not start a broker yet. These steps fix only some of the problems, and the "
-                                       "check after them gives the steps for the others."));
+        const Text text = sentence(TR("Do not start a broker yet. These steps fix only some of the problems, and the "
+                                      "check after them gives the steps for the others."));
         steps = {Action{.advice = text, .kind = StepSpec::Hold}};
     }
     if (!isLeftByFailedWrite(problem) && waitsForChanges(steps, problem.causes(), ofCase.disksWithoutRoom(), ofCase)) {
-        const Text text = sentence(CORE_TEXT("core", "Once the disk has room, the next check gives the steps for the "
-                                                     "remaining problems. Do not start a broker before that check."));
+        const Text text = sentence(TR("Once the disk has room, the next check gives the steps for the "
+                                      "remaining problems. Do not start a broker before that check."));
         steps = {Action{.advice = text, .kind = StepSpec::Hold}};
     }
     return steps;

@@ -94,13 +94,12 @@ std::optional<Action> moveToSpareDisk(const CaseFacts& ofCase, std::size_t fullL
     }
 
     const Text text = sentence(
-        CORE_TEXT("core", "Kafka does not balance its disks. Move %1 (%2) with the checkpoint lines to the emptier log "
-                          "directory %3."),
+        TR("Kafka does not balance its disks. Move %1 (%2) with the checkpoint lines to the emptier log "
+           "directory %3."),
         {arg::text(partitionDirsPhrase(dirs)), arg::fileSize(moved), arg::path(subject.logDirs()[spare].use.path)});
     Action move{.advice = text, .changesLogDir = true};
     if (!fileSystemOf(subject, spare)) {
-        move.caveats = {
-            caveat::Quoted{sentence(CORE_TEXT("core", "If df shows no room there, enlarge the full volume instead."))}};
+        move.caveats = {caveat::Quoted{sentence(TR("If df shows no room there, enlarge the full volume instead."))}};
     }
     return withCommand(move, moveBetweenDisks(ofCase, fullLogDir, spare, dirs));
 }

@@ -89,8 +89,8 @@ Action fetchCopyStep(const CaseFacts& ofCase, const Finding& fix)
         return stepForLeftoverFile(ofCase, fix, *file);
     }
 
-    const Text text = sentence(CORE_TEXT("core", "Copy %1 from another replica (%2) to a folder outside the log "
-                                                 "directory, and pass that folder as COPY."),
+    const Text text = sentence(TR("Copy %1 from another replica (%2) to a folder outside the log "
+                                  "directory, and pass that folder as COPY."),
                                {arg::path(lastName(fix.partition())), arg::text(nodesPhrase(facts.unseenReplicas()))});
     Action fetch{.advice = text, .kind = StepSpec::Fetch, .takesCopy = true};
     if (facts.givesUpRecords() || facts.lacksRecordsWithoutRepair()) {
@@ -146,12 +146,11 @@ Text extractionText(const CaseFacts& ofCase)
     // One archive withholds the commands of the whole case, so a problem in a plain directory can get this step too.
     const std::string name = nameOfReadOnlyLogDir(ofCase);
     if (name.empty()) {
-        return sentence(CORE_TEXT(
-            "core",
-            "To get the repair commands, extract or copy the whole partition into a directory and check that."));
+        return sentence(
+            TR("To get the repair commands, extract or copy the whole partition into a directory and check that."));
     }
-    return sentence(CORE_TEXT("core", "Seglens cannot change the files in %1. To get the repair commands, extract or "
-                                      "copy the whole partition into a directory, and check that directory instead."),
+    return sentence(TR("Seglens cannot change the files in %1. To get the repair commands, extract or "
+                       "copy the whole partition into a directory, and check that directory instead."),
                     {arg::path(name)});
 }
 
@@ -163,7 +162,7 @@ void appendOneStepPerAction(Actions& steps, Action step)
     }
     for (const Command& action : actions) {
         steps.push_back(withCommand(step, action));
-        step.advice = sentence(CORE_TEXT("core", "Do the same for the next log directory."));
+        step.advice = sentence(TR("Do the same for the next log directory."));
         step.loses = {};
         step.movesOut = MovedOut::Nothing;
     }
@@ -181,13 +180,12 @@ Action holdAfterRefusal(const TextArg& refusal, const std::string& partition)
     // A step without the name of its partition is labelled with it, and equal steps of several partitions become one.
     // Neither happens if the refusal has the name, so the first mention of the problem must have it too.
     const bool namesPartition = !partition.empty() && hasWholeName(english(sentence("%1", {refusal})), partition);
-    const Text problem = namesPartition ? sentence(CORE_TEXT("core", "the problem in %1"), {arg::path(partition)})
-                                        : sentence(CORE_TEXT("core", "this problem"));
+    const Text problem =
+        namesPartition ? sentence(TR("the problem in %1"), {arg::path(partition)}) : sentence(TR("this problem"));
 
-    const Text reason = sentence(
-        isWholeSentence(refusal) ? CORE_TEXT("core", "%1.") : CORE_TEXT("core", "That is because %1."), {refusal});
-    const Text text = sentence(CORE_TEXT("core", "Do not start any broker until you have backed up the files and "
-                                                 "decided what to keep. Seglens has no safe repair for %1."),
+    const Text reason = sentence(isWholeSentence(refusal) ? TR("%1.") : TR("That is because %1."), {refusal});
+    const Text text = sentence(TR("Do not start any broker until you have backed up the files and "
+                                  "decided what to keep. Seglens has no safe repair for %1."),
                                {arg::text(problem)});
     return {.advice = text, .caveats = {caveat::Quoted{reason}}, .kind = StepSpec::Hold};
 }
@@ -206,8 +204,8 @@ Action stepInsteadOfRepair(const CaseFacts& ofCase, const RepairCandidate& left)
         return adviceOfFix(fix); // unlike give::advice(), without a command, and so without its loss
     }
     if (facts.waitsForReplicas()) {
-        const Text text = sentence(CORE_TEXT(
-            "core", "Run a full check before a repair that loses records, because another replica may be intact."));
+        const Text text =
+            sentence(TR("Run a full check before a repair that loses records, because another replica may be intact."));
         return {.advice = text, .kind = StepSpec::Hold};
     }
 
@@ -215,8 +213,7 @@ Action stepInsteadOfRepair(const CaseFacts& ofCase, const RepairCandidate& left)
     if (left.refusal) {
         return holdAfterRefusal(arg::error(*left.refusal), lastName(fix.partition()));
     }
-    const Text text =
-        sentence(CORE_TEXT("core", "The simulated repairs left the following problem, so you must fix it by hand."));
+    const Text text = sentence(TR("The simulated repairs left the following problem, so you must fix it by hand."));
     return {.advice = text,
             .caveats = {caveat::Quoted{fix.sentence}, caveat::Quoted{fix.repair.how}},
             .kind = isAtLeast(fix.severity, Severity::Loss) ? StepSpec::Hold : StepSpec::Own};
@@ -367,8 +364,8 @@ Actions give::adviceForUnrepaired(const IncidentFacts& incident)
 
 Actions give::checkOriginal(const IncidentFacts& /*incident*/)
 {
-    const Text text = sentence(CORE_TEXT("core", "These files were copied from a running broker. To get the repair "
-                                                 "commands, check the log directories on the broker's host."));
+    const Text text = sentence(TR("These files were copied from a running broker. To get the repair "
+                                  "commands, check the log directories on the broker's host."));
     return {Action{.advice = text}};
 }
 
@@ -379,23 +376,22 @@ Actions give::extractFirst(const IncidentFacts& incident)
 
 Actions give::grantAccess(const IncidentFacts& /*incident*/)
 {
-    const Text text = sentence(CORE_TEXT("core", "Seglens repairs nothing until it can read all replicas. Give "
-                                                 "this user access to the files that were not read."));
+    const Text text = sentence(TR("Seglens repairs nothing until it can read all replicas. Give "
+                                  "this user access to the files that were not read."));
     return {Action{.advice = text, .kind = StepSpec::Hold}};
 }
 
 Actions give::fixFirstProblem(const IncidentFacts& incident)
 {
-    const Text text =
-        sentence(CORE_TEXT("core", "Fix the problem \"%1\" first, and check again to get the other repairs."),
-                 {arg::text(findingTitle(*incident.ofCase().problemThatComesFirst()))});
+    const Text text = sentence(TR("Fix the problem \"%1\" first, and check again to get the other repairs."),
+                               {arg::text(findingTitle(*incident.ofCase().problemThatComesFirst()))});
     return {Action{.advice = text, .role = StepRole::AsksForCheck}};
 }
 
 Actions give::startAfterChange(const IncidentFacts& /*incident*/)
 {
     // start_words.cpp words a plain start. Without any advice, this would be the mark for a start despite a loss.
-    const Text text = sentence(CORE_TEXT("core", "Start %1."), {arg::text(sentence(CORE_TEXT("core", "the broker")))});
+    const Text text = sentence(TR("Start %1."), {arg::text(sentence(TR("the broker")))});
     return {Action{.advice = text, .kind = StepSpec::Start, .role = StepRole::PlainStart}};
 }
 
@@ -403,10 +399,10 @@ Actions give::startToRepair(const IncidentFacts& incident)
 {
     // All such incidents share one start, and so its words.
     const auto isProven = [](const AffectedPartition& each) { return !destroyedOffsetsOf(each).empty(); };
-    const Text text = sentence(
-        std::ranges::any_of(incident.ofCase().assessment().verdict.affected().partitions, isProven)
-            ? CORE_TEXT("core", "Start the broker. It repairs the files itself, but the destroyed records stay lost.")
-            : CORE_TEXT("core", "Start the broker. It repairs this problem itself."));
+    const Text text =
+        sentence(std::ranges::any_of(incident.ofCase().assessment().verdict.affected().partitions, isProven)
+                     ? TR("Start the broker. It repairs the files itself, but the destroyed records stay lost.")
+                     : TR("Start the broker. It repairs this problem itself."));
     Actions steps = exportsOfDestroyedEnds(incident);
     steps.push_back({.advice = text, .loses = incident.fix().repair.loses, .kind = StepSpec::Start});
     return steps;
@@ -448,8 +444,7 @@ void appendCatalogueStep(Actions& steps, const StepSpec& spec, const Finding& fi
         if (std::optional<Action> step = incident.ofCase().commands().fromRow(spec, finding)) {
             // The row says "start the broker and check its new log", but a broker starts only once, after its repairs.
             if (spec.kind == StepSpec::Recheck && incident.isLoggedBesideRepairs()) {
-                step->advice = sentence(
-                    CORE_TEXT("core", "After the startup, repeat the check with the broker's new server log."));
+                step->advice = sentence(TR("After the startup, repeat the check with the broker's new server log."));
                 step->needsCluster = true;
                 step->startsBroker = false;
             }

@@ -32,13 +32,9 @@ public:
     {
         switch (stranding_.remedy) {
         case Stranding::Remedy::PointAtIt:
-            return {stop(),
-                    changeSetting(CORE_TEXT("core", "Point log.dirs at %1. Do not move, delete or format anything.")),
-                    start};
+            return {stop(), changeSetting(TR("Point log.dirs at %1. Do not move, delete or format anything.")), start};
         case Stranding::Remedy::ListAgain:
-            return {stop(),
-                    changeSetting(
-                        CORE_TEXT("core", "Add %1 to log.dirs again. No other log directory has its partitions.")),
+            return {stop(), changeSetting(TR("Add %1 to log.dirs again. No other log directory has its partitions.")),
                     start};
         case Stranding::Remedy::GoBack:
             return goBack(start);
@@ -46,8 +42,7 @@ public:
             return {keepUnlisted(), exportOfStranded(), produceAgain()};
         case Stranding::Remedy::CompareBoth:
             return {keepUnlisted(),
-                    {.advice = sentence(
-                         CORE_TEXT("core", "Check it together with the directories in log.dirs. That check shows which "
+                    {.advice = sentence(TR("Check it together with the directories in log.dirs. That check shows which "
                                            "side has fewer records to export, and gives the steps.")),
                      .role = StepRole::AsksForCheck}};
         case Stranding::Remedy::None:
@@ -76,15 +71,14 @@ private:
 
     Action keepUnlisted() const
     {
-        const Text keep = sentence(CORE_TEXT("core", "Keep %1, but do not add it to log.dirs: a broker does not start "
-                                                     "with two directories for one partition."),
+        const Text keep = sentence(TR("Keep %1, but do not add it to log.dirs: a broker does not start "
+                                      "with two directories for one partition."),
                                    {nameOf(logDir_)});
         if (stranding_.uncompared.empty()) {
             return {.advice = keep};
         }
-        const Text doubt =
-            sentence(CORE_TEXT("core", "The files do not show whether it also has the only copy of records of %1."),
-                     {arg::text(partitionDirsPhrase(stranding_.uncompared))});
+        const Text doubt = sentence(TR("The files do not show whether it also has the only copy of records of %1."),
+                                    {arg::text(partitionDirsPhrase(stranding_.uncompared))});
         return {.advice = keep, .caveats = {caveat::Quoted{doubt}}};
     }
 
@@ -97,8 +91,7 @@ private:
         if (partitions.size() > kMostCommands || commands_.isForOrigin()) {
             Command whole("seglens records %1 --jsonl --payload base64 --include-deleted", {word::path(path)});
             whole.outputFile = "log-dir-" + std::to_string(logDir + 1) + ".jsonl";
-            const Text text =
-                sentence(CORE_TEXT("core", "Export all of %2. Of that file, you need the records of %1."), names);
+            const Text text = sentence(TR("Export all of %2. Of that file, you need the records of %1."), names);
             return withCommand(
                 {.advice = text, .kind = StepSpec::Export, .exportedDirs = {partitions.begin(), partitions.end()}},
                 whole);
@@ -112,7 +105,7 @@ private:
                         {word::path(joinPath(path, dir)), word::number(finder.in(logDir, dir).offsets.from.value),
                          word::value(dir + "-of-log-dir-" + std::to_string(logDir + 1) + ".jsonl")}));
         }
-        const Text text = sentence(CORE_TEXT("core", "Export the records of %1 that only %2 has."), names);
+        const Text text = sentence(TR("Export the records of %1 that only %2 has."), names);
         return withCommand({.advice = text, .kind = StepSpec::Export}, each);
     }
 
@@ -122,7 +115,7 @@ private:
         partitions.insert(stranding_.uncompared.begin(), stranding_.uncompared.end());
         Action step = exportOf(logDir_, partitions);
         if (!stranding_.uncompared.empty()) {
-            const Text onlyLacking = sentence(CORE_TEXT("core", "Of %1, produce only those again that consumers lack."),
+            const Text onlyLacking = sentence(TR("Of %1, produce only those again that consumers lack."),
                                               {arg::text(partitionDirsPhrase(stranding_.uncompared))});
             step.caveats = {caveat::Quoted{onlyLacking}};
         }
@@ -131,7 +124,7 @@ private:
 
     static Action produceAgain()
     {
-        const Text later = sentence(CORE_TEXT("core", "Then leave the unused directory out of later checks."));
+        const Text later = sentence(TR("Then leave the unused directory out of later checks."));
         return {.what = act::kProduceAgain, .caveats = {caveat::Quoted{later}}, .needsCluster = true};
     }
 
@@ -147,14 +140,14 @@ private:
         const std::size_t current = stranding_.current.front();
         Actions steps;
         if (mayHavePeers(logDir_) || mayHavePeers(current)) {
-            steps.push_back({.advice = sentence(CORE_TEXT(
-                                 "core", "Confirm that no other broker has a replica of these partitions. Otherwise "
-                                         "change nothing, and check the files of all brokers together."))});
+            steps.push_back(
+                {.advice = sentence(TR("Confirm that no other broker has a replica of these partitions. Otherwise "
+                                       "change nothing, and check the files of all brokers together."))});
         }
         steps.push_back(stop());
 
-        Action change = changeSetting(CORE_TEXT("core", "Set log.dirs to %1 alone: with both directories, the broker "
-                                                        "does not start. It then no longer serves the other one."));
+        Action change = changeSetting(TR("Set log.dirs to %1 alone: with both directories, the broker "
+                                         "does not start. It then no longer serves the other one."));
         UniqueRecordsFinder finder(case_);
         std::set<std::string> written;
         for (const std::string& dir : userPartitionsIn(*case_.logDirs()[current].directory)) {
@@ -169,8 +162,8 @@ private:
             steps.insert(steps.end(), {change, start});
         } else {
             Action save = exportOf(current, written);
-            save.caveats = {caveat::Quoted{
-                sentence(CORE_TEXT("core", "After the start, produce them again with seglens-replay, which leaves out "
+            save.caveats = {
+                caveat::Quoted{sentence(TR("After the start, produce them again with seglens-replay, which leaves out "
                                            "aborted records and transaction markers."))}};
             steps.insert(steps.end(), {save, change, start});
         }

@@ -48,23 +48,22 @@ public:
     {
         Actions steps;
         if (!exported_.empty()) {
-            const Text text = sentence(CORE_TEXT("core", "The old and the new records of %1 have the same offsets. "
-                                                         "Export those that will not be served."),
+            const Text text = sentence(TR("The old and the new records of %1 have the same offsets. "
+                                          "Export those that will not be served."),
                                        {arg::text(partitionDirsPhrase(exported_))});
             steps.push_back(withCommand({.advice = text, .kind = StepSpec::Export}, exports_));
         }
         if (!topicIds_.empty()) {
-            const Text text = sentence(CORE_TEXT("core", "Give each -stray directory the topic ID of its partition."));
+            const Text text = sentence(TR("Give each -stray directory the topic ID of its partition."));
             steps.push_back(withCommand({.advice = text, .changesLogDir = true}, topicIds_));
         }
         if (!moves_.empty()) {
-            const Text text =
-                sentence(CORE_TEXT("core", "Move the exported directories out of the log directory, and keep them."));
+            const Text text = sentence(TR("Move the exported directories out of the log directory, and keep them."));
             steps.push_back(withCommand({.advice = text, .changesLogDir = true}, moves_));
         }
         if (!putBack_.empty()) {
-            const Text text = sentence(CORE_TEXT("core", "Put the records of %1 back, by giving the -stray directory "
-                                                         "its old name. Nothing is deleted."),
+            const Text text = sentence(TR("Put the records of %1 back, by giving the -stray directory "
+                                          "its old name. Nothing is deleted."),
                                        {arg::text(partitionDirsPhrase(putBack_))});
             steps.push_back(withCommand({.advice = text, .changesLogDir = true}, renames_));
         }

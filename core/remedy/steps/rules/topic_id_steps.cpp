@@ -27,18 +27,14 @@ Actions give::adoptNewTopicId(const IncidentFacts& incident)
         mayHavePeers = mayHavePeers || hasOtherReplica(ofCase.subject(), logDir, dir) != Tri::No;
     }
 
-    const Text ask =
-        sentence(CORE_TEXT("core", "Skip this step unless %1 was deleted on purpose. In that case, only stop the "
-                                   "broker and move these partition directories out of the log directory."),
-                 {arg::text(partitionDirsPhrase(topics))});
+    const Text ask = sentence(TR("Skip this step unless %1 was deleted on purpose. In that case, only stop the "
+                                 "broker and move these partition directories out of the log directory."),
+                              {arg::text(partitionDirsPhrase(topics))});
     const Text adopt = followedBy(
-        sentence(CORE_TEXT("core",
-                           "Move partition.metadata aside. The broker then takes the new ID and keeps all records.")),
-        sentence(
-            mayHavePeers
-                ? CORE_TEXT("core",
-                            "Do this on every stopped replica with the old ID, and only if no replica has the new one.")
-                : ""));
+        sentence(TR("Move partition.metadata aside. The broker then takes the new ID and keeps all records.")),
+        sentence(mayHavePeers
+                     ? TR("Do this on every stopped replica with the old ID, and only if no replica has the new one.")
+                     : ""));
     return {{.advice = ask, .removes = replicas},
             give::stopOwnBrokers(incident).front(),
             withCommand({.advice = adopt, .changesLogDir = true}, move),

@@ -17,16 +17,15 @@ Actions give::rebuildZooKeeperData(const IncidentFacts& incident)
     Action stop{.kind = StepSpec::Stop, .brokers = std::vector<std::size_t>(ofCase.subject().brokers().size())};
     std::iota(stop.brokers.begin(), stop.brokers.end(), std::size_t{0});
 
-    const Text restore = sentence(CORE_TEXT(
-        "core", "Correct a wrong zookeeper.connect, or restore ZooKeeper's dataDir and dataLogDir from a backup. If "
-                "either is possible, go on with the startup. Do not edit meta.properties or create the topics again."));
+    const Text restore = sentence(
+        TR("Correct a wrong zookeeper.connect, or restore ZooKeeper's dataDir and dataLogDir from a backup. If "
+           "either is possible, go on with the startup. Do not edit meta.properties or create the topics again."));
     if (showsFurtherBrokers(ofCase.subject())) {
-        const Text ask = sentence(CORE_TEXT(
-            "core", "Otherwise keep all brokers stopped, and check again with the server logs and log directories "
-                    "of all of them, to get the commands that rebuild ZooKeeper's data."));
-        const Text reason =
-            sentence(CORE_TEXT("core", "These files show that the cluster has more brokers than were given. If their "
-                                       "files are gone, see seglens explain adoption."));
+        const Text ask =
+            sentence(TR("Otherwise keep all brokers stopped, and check again with the server logs and log directories "
+                        "of all of them, to get the commands that rebuild ZooKeeper's data."));
+        const Text reason = sentence(TR("These files show that the cluster has more brokers than were given. If their "
+                                        "files are gone, see seglens explain adoption."));
         return {std::move(stop),
                 {.advice = restore},
                 {.advice = ask, .caveats = {caveat::Quoted{reason}}, .role = StepRole::AsksForCheck}};
@@ -37,18 +36,17 @@ Actions give::rebuildZooKeeperData(const IncidentFacts& incident)
         return incident.hasCatalogueSteps() ? give::catalogueSteps(incident) : give::advice(incident);
     }
 
-    const Text write = sentence(
-        CORE_TEXT("core",
-                  "Otherwise write the topics, cluster ID and used producer IDs of %1 into a file. If the cluster "
-                  "has other brokers, check again with all of them instead."),
-        {arg::text(nodesPhrase(rebuild->nodes))});
-    const Text load = sentence(CORE_TEXT(
-        "core", "Load that file into ZooKeeper. ZOOKEEPER_CONNECT is the value of zookeeper.connect. If ZooKeeper has "
-                "any broker or topic, the command fails and changes nothing; then see seglens explain adoption."));
-    const Text start = sentence(CORE_TEXT("core", "Start the brokers, and restart their clients."));
+    const Text write =
+        sentence(TR("Otherwise write the topics, cluster ID and used producer IDs of %1 into a file. If the cluster "
+                    "has other brokers, check again with all of them instead."),
+                 {arg::text(nodesPhrase(rebuild->nodes))});
+    const Text load = sentence(
+        TR("Load that file into ZooKeeper. ZOOKEEPER_CONNECT is the value of zookeeper.connect. If ZooKeeper has "
+           "any broker or topic, the command fails and changes nothing; then see seglens explain adoption."));
+    const Text start = sentence(TR("Start the brokers, and restart their clients."));
     const Text settings =
-        sentence(CORE_TEXT("core", "If you have loaded the file, set the retention and other settings of the topics, "
-                                   "the ACLs, quotas and users again. Until then, retention is turned off."));
+        sentence(TR("If you have loaded the file, set the retention and other settings of the topics, "
+                    "the ACLs, quotas and users again. Until then, retention is turned off."));
     return {std::move(stop),
             {.advice = restore},
             withCommand({.advice = write, .role = StepRole::AsksForCheck}, Command::script(rebuild->write)),

@@ -56,11 +56,11 @@ Text outageOfPartitions(const ClusterState& cluster, const PlannedStop& stop, co
     }
 
     if (!offline.empty()) {
-        return sentence(CORE_TEXT("core", "Stopping this broker takes %1 offline until the broker is back."),
+        return sentence(TR("Stopping this broker takes %1 offline until the broker is back."),
                         {arg::text(listPhrase(offline))});
     }
     if (!readOnly.empty()) {
-        return sentence(CORE_TEXT("core", "While this broker is stopped, writes with acks=all fail for %1."),
+        return sentence(TR("While this broker is stopped, writes with acks=all fail for %1."),
                         {arg::text(listPhrase(readOnly))});
     }
     return {};
@@ -75,8 +75,8 @@ Text worstOutage(const ClusterState& cluster, const PlannedStop& stop, const Min
         return {};
     }
     if (endsQuorumMajority(cluster, stop)) {
-        return sentence(CORE_TEXT("core", "While this node is stopped, the controller quorum has no majority, so no "
-                                          "leader can be elected and the cluster can go offline."));
+        return sentence(TR("While this node is stopped, the controller quorum has no majority, so no "
+                           "leader can be elected and the cluster can go offline."));
     }
     return outageOfPartitions(cluster, stop, minIsrOf);
 }
@@ -95,8 +95,7 @@ Text stopWarning(const ClusterState& cluster, std::int32_t node, const std::set<
 
     // The outage may be due to the nodes that are down already. With those back, the stop may cause none at all.
     return sentence(
-        CORE_TEXT("core",
-                  "%1 The cluster is already running without %2, so this stop is safer after that outage has ended."),
+        TR("%1 The cluster is already running without %2, so this stop is safer after that outage has ended."),
         {arg::text(outage), arg::text(nodesPhrase(othersDown))});
 }
 
