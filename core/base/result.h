@@ -62,3 +62,32 @@ struct Done {
 using Status = Result<Done>; // succeeded, or why not
 
 } // namespace core
+
+// These pass an error on to the caller, as the macros of Abseil do:
+//
+//     RETURN_IF_ERROR(writer.finish());
+//     ASSIGN_OR_RETURN(const FileContent log, directory.open(name));
+//
+// A type with a comma in its name must be declared as auto.
+#define RETURN_IF_ERROR(...) CORE_RETURN_IF_ERROR(CORE_NAME_OF_LINE(checked, __LINE__), __VA_ARGS__)
+#define ASSIGN_OR_RETURN(target, ...) CORE_ASSIGN_OR_RETURN(CORE_NAME_OF_LINE(result, __LINE__), target, __VA_ARGS__)
+
+// NOLINTBEGIN(bugprone-macro-parentheses): the arguments are declarations
+#define CORE_RETURN_IF_ERROR(name, ...)                                                                                \
+    do {                                                                                                               \
+        if (const auto& name = (__VA_ARGS__); !name) {                                                                 \
+            return name.error();                                                                                       \
+        }                                                                                                              \
+    } while (false)
+
+#define CORE_ASSIGN_OR_RETURN(name, target, ...)                                                                       \
+    auto name = (__VA_ARGS__);                                                                                         \
+    if (!name) {                                                                                                       \
+        return name.error();                                                                                           \
+    }                                                                                                                  \
+    target = std::move(name).value()
+// NOLINTEND(bugprone-macro-parentheses)
+
+// The second step lets __LINE__ become a number first.
+#define CORE_NAME_OF_LINE(stem, line) CORE_JOINED(stem, line)
+#define CORE_JOINED(left, right) left##right

@@ -63,11 +63,8 @@ bool addOnlyFileAsLog(CaseEvidence& evidence, const ArchiveTree& archive, const 
 Status addLogsOfArchive(CaseEvidence& evidence, const FileContent& content, const std::string& name,
                         EvidenceOrigin origin, const RunContext& context)
 {
-    Result<ArchiveTree> read = readArchive(content, name, context);
-    if (!read) {
-        return read.error();
-    }
-    const auto archive = std::make_shared<const ArchiveTree>(std::move(read).value());
+    ASSIGN_OR_RETURN(ArchiveTree read, readArchive(content, name, context));
+    const auto archive = std::make_shared<const ArchiveTree>(std::move(read));
 
     // A named archive only gets here from a pipe, which cannot be read a second time as data.
     const auto isKafkaFile = [](const std::string& path) { return isKafkaFileName(lastName(path)); };
@@ -108,13 +105,10 @@ Status addPipe(CaseEvidence& evidence, int fd, const std::string& name, Evidence
 {
     // Plain text goes to the reader as it arrives. What is compressed or an archive is returned whole instead.
     EvidenceReader reader(evidence, sourceNameOf(name), origin);
-    const Result<FileContent> packed = readPipedText(fd, name, context, reader.sink());
-    if (!packed) {
-        return packed.error();
-    }
-    const bool isPacked = packed.value().size() > 0;
+    ASSIGN_OR_RETURN(const FileContent packed, readPipedText(fd, name, context, reader.sink()));
+    const bool isPacked = packed.size() > 0;
     if (isPacked) {
-        return addLogsOfContent(evidence, packed.value(), name, origin, context);
+        return addLogsOfContent(evidence, packed, name, origin, context);
     }
 
     // finish() wants to know how the reading has ended. A read error has already been returned above.
@@ -193,11 +187,8 @@ Status addLogs(CaseEvidence& evidence, const std::string& path, const RunContext
         return requireMoreLogsThan(logsBefore, evidence, path);
     }
 
-    const Result<FileContent> content = openDiskFile(path);
-    if (!content) {
-        return content.error();
-    }
-    return addLogsOfContent(evidence, content.value(), path, EvidenceOrigin::GivenAsLog, context);
+    ASSIGN_OR_RETURN(const FileContent content, openDiskFile(path));
+    return addLogsOfContent(evidence, content, path, EvidenceOrigin::GivenAsLog, context);
 }
 
 Status addPipedLogs(CaseEvidence& evidence, int fd, const std::string& name, const RunContext& context)

@@ -212,9 +212,7 @@ public:
             if (const auto other = orSo.find(path); same && !same.value() && other != orSo.end()) {
                 same = isAs(path, other->second);
             }
-            if (!same) {
-                return same.error();
-            }
+            RETURN_IF_ERROR(same);
             if (!same.value()) {
                 return std::optional(joinPath(journal_.rootPath, path));
             }
@@ -270,10 +268,7 @@ private:
 Result<bool> isTailComingBack(const JournalStep& step, const std::string& path, const std::string& backup,
                               const RunContext& context)
 {
-    const Result<std::optional<Fingerprint>> head = fingerprintOfFile(path, {0, step.after->size}, context);
-    if (!head) {
-        return head.error();
-    }
+    ASSIGN_OR_RETURN(const std::optional<Fingerprint> head, fingerprintOfFile(path, {0, step.after->size}, context));
     const OpenFile file = sys::open(path, sys::Open::Read);
     const OpenFile saved = sys::open(backup, sys::Open::Read);
     const std::optional<PathStatus> status = file && saved ? statusOfOpen(file.fd()) : std::nullopt;
@@ -281,7 +276,7 @@ Result<bool> isTailComingBack(const JournalStep& step, const std::string& path, 
         return ioError("read", file ? backup : path, errno);
     }
     const std::uint64_t size = status->size;
-    if (head.value() != step.after || size > step.size) {
+    if (head != step.after || size > step.size) {
         return false;
     }
     constexpr std::size_t kBlock = std::size_t{1} << 18;
@@ -440,12 +435,9 @@ Objection objectionToUndo(const Journal& journal, const std::string& journalPath
     if (touched > 0) {
         const std::size_t last = touched - 1;
         const bool sure = journal.step >= static_cast<std::int64_t>(journal.steps.size());
-        const Result<bool> taken = sure ? Result<bool>(true) : work.isTaken(last);
-        if (!taken) {
-            return taken.error();
-        }
+        ASSIGN_OR_RETURN(const bool taken, sure ? Result<bool>(true) : work.isTaken(last));
         const JournalStep& step = journal.steps[last];
-        if (taken.value()) {
+        if (taken) {
             take(files, step);
         } else if (step.kind == StepKind::Truncate && journal.state == ChangeRecord::State::Undoing) {
             const Result<bool> ours = isTailComingBack(step, work.pathOf(last), work.backupOf(last), context);
@@ -485,11 +477,8 @@ Objection objectionToResume(const Journal& journal, const std::string& journalPa
     const Looking looking(journal, context);
     auto at = static_cast<std::size_t>(journal.step);
     if (at < journal.steps.size()) {
-        const Result<bool> taken = work.isTaken(at);
-        if (!taken) {
-            return taken.error();
-        }
-        at += taken.value() ? 1U : 0U;
+        ASSIGN_OR_RETURN(const bool taken, work.isTaken(at));
+        at += taken ? 1U : 0U;
     }
     ExpectedFiles taken;
     for (std::size_t i = 0; i < at; ++i) {
@@ -506,12 +495,9 @@ Objection objectionToResume(const Journal& journal, const std::string& journalPa
         coming[journal.steps[at].path] = Overwritten{journal.steps[at].size};
     }
     for (const ExpectedFiles& files : {taken, coming}) {
-        const Result<std::optional<std::string>> other = looking.firstOther(files);
-        if (!other) {
-            return other.error();
-        }
-        if (other.value()) {
-            return std::optional(Text{kChangedMeanwhile, {arg::path(*other.value())}});
+        ASSIGN_OR_RETURN(const std::optional<std::string> other, looking.firstOther(files));
+        if (other) {
+            return std::optional(Text{kChangedMeanwhile, {arg::path(*other)}});
         }
     }
     if (const std::optional<std::string> dir = dirWithChangedLogs(journal, journalPath)) {
@@ -535,13 +521,9 @@ Status checkDone(const Journal& journal, const RunContext& context)
     for (const JournalStep& step : journal.steps) {
         take(files, step);
     }
-    const Result<std::optional<std::string>> other = Looking(journal, context).firstOther(files);
-    if (!other) {
-        return other.error();
-    }
-    return other.value() ? Status(makeError(Errc::Io, TR("%1 does not match the data written to it"),
-                                            {arg::path(*other.value())}))
-                         : Status(Done{});
+    ASSIGN_OR_RETURN(const std::optional<std::string> other, Looking(journal, context).firstOther(files));
+    return other ? Status(makeError(Errc::Io, TR("%1 does not match the data written to it"), {arg::path(*other)}))
+                 : Status(Done{});
 }
 
 Result<std::vector<TreeFile>> treeOfDirectory(const std::string& dir)

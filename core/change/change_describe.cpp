@@ -64,15 +64,10 @@ public:
         }
         journal.openGaps = plan_.openGaps;
         for (const PlanStep& step : plan_.steps) {
-            Result<JournalStep> described = describe(step);
-            if (!described) {
-                return described.error();
-            }
-            journal.steps.push_back(std::move(described).value());
+            ASSIGN_OR_RETURN(JournalStep described, describe(step));
+            journal.steps.push_back(std::move(described));
         }
-        if (Status done = addDirs(journal); !done) {
-            return done.error();
-        }
+        RETURN_IF_ERROR(addDirs(journal));
         journal.otherLogs = otherLogsOf(journal);
         return journal;
     }
@@ -86,16 +81,10 @@ private:
             if (step.before.exists && stampOf(path) != step.before) {
                 return changed(path);
             }
-            Result<FileAttributes> attributes = readAttributes(path);
-            if (!attributes) {
-                return attributes.error();
-            }
-            out.attributes = attributes.value();
+            ASSIGN_OR_RETURN(out.attributes, readAttributes(path));
             out.size = step.before.size;
         }
-        if (Status done = addPrints(step, path, out); !done) {
-            return done.error();
-        }
+        RETURN_IF_ERROR(addPrints(step, path, out));
         if (step.before.exists && stampOf(path) != step.before) {
             return changed(path);
         }
@@ -104,20 +93,13 @@ private:
 
     Status addPrints(const PlanStep& step, const std::string& path, JournalStep& out) const
     {
-        const Result<std::optional<Fingerprint>> discarded = fingerprintOfDiscarded(step, root_, context_);
-        if (!discarded) {
-            return discarded.error();
-        }
-        out.backup = discarded.value();
+        ASSIGN_OR_RETURN(out.backup, fingerprintOfDiscarded(step, root_, context_));
         switch (step.kind) {
         case StepKind::Write: {
-            const Result<Fingerprint> written = fingerprintOfWritten(step, context_);
-            if (!written) {
-                return written.error();
-            }
+            ASSIGN_OR_RETURN(const Fingerprint written, fingerprintOfWritten(step, context_));
             out.pos = step.only ? std::optional(step.only->pos) : std::nullopt;
             out.before = out.backup;
-            out.after = written.value();
+            out.after = written;
             return Done{};
         }
         case StepKind::Unlink:
@@ -148,34 +130,23 @@ private:
 
     Status print(const std::string& path, const FilePart& part, std::optional<Fingerprint>& out) const
     {
-        const Result<std::optional<Fingerprint>> print = fingerprintOfFile(path, part, context_);
+        ASSIGN_OR_RETURN(const std::optional<Fingerprint> print, fingerprintOfFile(path, part, context_));
         if (!print) {
-            return print.error();
-        }
-        if (!print.value()) {
             return changed(path);
         }
-        out = print.value();
+        out = print;
         return Done{};
     }
 
     Status newDirAttributes(JournalStep& out) const
     {
-        const Result<FileAttributes> attributes = attributesOfNewDir(root_);
-        if (!attributes) {
-            return attributes.error();
-        }
-        out.attributes = attributes.value();
+        ASSIGN_OR_RETURN(out.attributes, attributesOfNewDir(root_));
         return Done{};
     }
 
     static Status tree(const std::string& dir, JournalStep& out)
     {
-        Result<std::vector<TreeFile>> files = treeOfDirectory(dir);
-        if (!files) {
-            return files.error();
-        }
-        out.tree = std::move(files).value();
+        ASSIGN_OR_RETURN(out.tree, treeOfDirectory(dir));
         return Done{};
     }
 
@@ -200,11 +171,8 @@ private:
             if (made.contains(dir)) {
                 continue;
             }
-            const Result<FileAttributes> attributes = readAttributes(joinPath(root_, dir));
-            if (!attributes) {
-                return attributes.error();
-            }
-            journal.dirs.push_back({dir, attributes.value().mtimeSeconds, attributes.value().mtimeNanoseconds});
+            ASSIGN_OR_RETURN(const FileAttributes attributes, readAttributes(joinPath(root_, dir)));
+            journal.dirs.push_back({dir, attributes.mtimeSeconds, attributes.mtimeNanoseconds});
         }
         return Done{};
     }
@@ -263,13 +231,10 @@ FileAttributes attributesAfter(const PlanStep& step, const FileAttributes& befor
 
 Result<FileAttributes> attributesOfNewDir(const std::string& root)
 {
-    const Result<FileAttributes> model = modelInLogDir(root);
-    if (!model) {
-        return model.error();
-    }
+    ASSIGN_OR_RETURN(const FileAttributes model, modelInLogDir(root));
     // A broker that does not own its log directory writes to it through these bits.
-    const std::uint32_t sharing = model.value().mode & (kSetGroupId | kWriteByGroup | kWriteByAll);
-    return FileAttributes{kDirMode | sharing, model.value().uid, model.value().gid, 0, 0};
+    const std::uint32_t sharing = model.mode & (kSetGroupId | kWriteByGroup | kWriteByAll);
+    return FileAttributes{kDirMode | sharing, model.uid, model.gid, 0, 0};
 }
 
 Result<NewAttributes> attributesOfNew(const PlanStep& step, const std::string& root)
@@ -291,9 +256,7 @@ Result<NewAttributes> attributesOfNew(const PlanStep& step, const std::string& r
         if (isInNewDir || step.dir.empty()) {
             parent = modelInLogDir(root);
         }
-        if (!parent) {
-            return parent.error();
-        }
+        RETURN_IF_ERROR(parent);
         made.attributes = parent.value();
         made.attributes.mode &= 0666U;
         made.attributes.extended.reset(); // the default ACL of the directory applies

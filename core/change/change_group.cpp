@@ -188,9 +188,7 @@ Result<ChangeOutlook> outlookByFiles(const std::vector<GroupMember>& members, co
 
         if (!outlook.undo && journal.state != State::Undone) {
             const Objection undo = objectionToUndo(journal, member.path, context);
-            if (!undo) {
-                return undo.error();
-            }
+            RETURN_IF_ERROR(undo);
             outlook.undo = undo.value();
         }
 
@@ -198,9 +196,7 @@ Result<ChangeOutlook> outlookByFiles(const std::vector<GroupMember>& members, co
         const bool isSkipped = started && journal.state == State::Done;
         if (!outlook.resume && !isSkipped) {
             const Objection resume = objectionToResume(journal, member.path, context);
-            if (!resume) {
-                return resume.error();
-            }
+            RETURN_IF_ERROR(resume);
             outlook.resume = resume.value();
         }
     }
@@ -211,9 +207,7 @@ Result<ChangeRecord> changeAt(const std::string& journalPath)
 {
     const std::vector<GroupMember> members = membersOf(journalPath);
     const Result<Journal>& own = std::ranges::find(members, journalPath, &GroupMember::path)->journal;
-    if (!own) {
-        return own.error();
-    }
+    RETURN_IF_ERROR(own);
     ChangeRecord record = recordOf(journalPath, own.value());
     statesOf(members).apply(own.value().group, record);
     return record;

@@ -97,12 +97,9 @@ public:
 
     Status putBack() const
     {
-        const Result<FileAttributes> attributes = readAttributes(link());
-        if (!attributes) {
-            return attributes.error();
-        }
+        ASSIGN_OR_RETURN(const FileAttributes attributes, readAttributes(link()));
         const std::string temporary = path_ + kTemporarySuffix;
-        const Status copied = copyPart(link(), 0, stampOf(link()).size, temporary, attributes.value(), {});
+        const Status copied = copyPart(link(), 0, stampOf(link()).size, temporary, attributes, {});
         return copied ? renameFile(temporary, path_) : copied;
     }
 
@@ -141,13 +138,9 @@ Status ChangeGuard::mayBegin(const Journal& journal, const std::string& journalP
             continue;
         }
         const std::string other = step.kind == StepKind::MoveIn ? step.to : backupPathIn(parentPath(journalPath), i);
-        if (Status locked = locks_->keepBrokersOut(other); !locked) {
-            return locked;
-        }
+        RETURN_IF_ERROR(locks_->keepBrokersOut(other));
     }
-    if (Status alone = requireNoBroker(); !alone) {
-        return alone;
-    }
+    RETURN_IF_ERROR(requireNoBroker());
 
     std::set<std::string> paths;
     for (const JournalStep& step : journal.steps) {
@@ -172,9 +165,7 @@ Status ChangeGuard::run(const JournalStep& step, const std::function<Status()>& 
     std::optional<OutgoingFile> outgoing;
     if (touchesMetadataLog(step)) {
         outgoing.emplace(path);
-        if (Status alone = mayGoOn(context); !alone) {
-            return alone;
-        }
+        RETURN_IF_ERROR(mayGoOn(context));
     }
     const Status locked = locks_->keepBrokersOut(logDir_);
     if (const Status unchanged = locked ? requireUnchanged(pathsOf(step)) : locked; !unchanged) {
@@ -182,9 +173,7 @@ Status ChangeGuard::run(const JournalStep& step, const std::function<Status()>& 
     }
 
     const FileStamp incoming = stampOf(path + kTemporarySuffix);
-    if (Status done = work(); !done) {
-        return done;
-    }
+    RETURN_IF_ERROR(work());
 
     if (outgoing && outgoing->wasWrittenAndIsGone()) {
         outlastStartingNode(context);
@@ -274,9 +263,7 @@ Status ChangeGuard::requireUnchanged(const std::vector<std::string>& paths) cons
 
 Status ChangeGuard::requireNoBroker()
 {
-    if (Status locked = locks_->keepBrokersOut(logDir_); !locked) {
-        return locked;
-    }
+    RETURN_IF_ERROR(locks_->keepBrokersOut(logDir_));
     // A node that waits for its quorum has the files open, and writes nothing yet.
     const std::vector<std::string> files = metadataFiles();
     const auto inUse = std::ranges::find_if(files, isOpenForWriting);

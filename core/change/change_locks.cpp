@@ -22,13 +22,10 @@ Error anotherProcessModifies(const std::string& path)
 Result<FileAttributes> attributesOfLockFile(const std::string& logDir)
 {
     const Result<FileAttributes> dir = readAttributes(logDir);
-    const Result<NewAttributes> rootFile = dir ? attributesOfNew(PlanStep(), logDir) : dir.error();
-    if (!rootFile) {
-        return rootFile.error();
-    }
+    ASSIGN_OR_RETURN(const NewAttributes rootFile, dir ? attributesOfNew(PlanStep(), logDir) : dir.error());
 
     constexpr std::uint32_t kAllReadAndWrite = 0666;
-    FileAttributes wanted = rootFile.value().attributes;
+    FileAttributes wanted = rootFile.attributes;
     wanted.mode = hasAccessControlList(dir.value()) ? kAllReadAndWrite : dir.value().mode & kAllReadAndWrite;
     return withPossibleOwner(wanted).value_or(wanted);
 }
@@ -68,18 +65,13 @@ Status ChangeLocks::keepBrokersOut(const std::string& logDir)
         return Done{};
     }
 
-    const Result<FileAttributes> attributes = attributesOfLockFile(logDir);
-    if (!attributes) {
-        return attributes.error();
-    }
-    Result<LogDirLock> taken = LogDirLock::take(logDir, attributes.value());
+    ASSIGN_OR_RETURN(const FileAttributes attributes, attributesOfLockFile(logDir));
+    Result<LogDirLock> taken = LogDirLock::take(logDir, attributes);
     if (!taken && taken.error().code == Errc::Refused) {
         const PreflightLine broker = checkLock(logDir, logDir);
         return broker.ok ? anotherProcessModifies(logDir) : refusalOf(broker);
     }
-    if (!taken) {
-        return taken.error();
-    }
+    RETURN_IF_ERROR(taken);
     if (protectsIt(taken.value())) {
         logDirs_.push_back(std::move(taken).value());
     }

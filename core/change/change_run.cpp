@@ -27,9 +27,7 @@ Status advanceToStep(OpenChange& change, UnfinishedMark& mark, std::size_t index
     const JournalStep& step = change.journal.steps[index];
     const bool liftsMark = mark.isInTheWayOf(step);
     if (liftsMark) {
-        if (Status removed = mark.remove(); !removed) {
-            return removed;
-        }
+        RETURN_IF_ERROR(mark.remove());
         change.guard.noteResultOf(step);
     }
 
@@ -43,9 +41,7 @@ Result<ChangeRecord> endChangeAs(ChangeRecord::State state, OpenChange& change, 
 {
     change.journal.state = state;
     const Status saved = saveJournal(change.path, change.journal);
-    if (const Status ended = saved ? mark.remove() : saved; !ended) {
-        return ended.error();
-    }
+    RETURN_IF_ERROR(saved ? mark.remove() : saved);
     return recordOf(change.path, change.journal);
 }
 
@@ -108,25 +104,15 @@ Result<ChangeRecord> takeSteps(OpenChange& change, const RunContext& context)
             }
             return makeError(Errc::Cancelled, TR("cancelled; all files are unchanged"));
         }
-        if (Status moved = advanceToStep(change, mark, i); !moved) {
-            return moved.error();
-        }
+        RETURN_IF_ERROR(advanceToStep(change, mark, i));
         const auto take = [&] { return work.take(i); };
-        if (Status taken = change.guard.run(journal.steps[i], take, context); !taken) {
-            return taken.error();
-        }
+        RETURN_IF_ERROR(change.guard.run(journal.steps[i], take, context));
         context.report(done, total);
     }
-    if (Status moved = moveTo(journalPath, journal, static_cast<std::int64_t>(journal.steps.size())); !moved) {
-        return moved.error();
-    }
+    RETURN_IF_ERROR(moveTo(journalPath, journal, static_cast<std::int64_t>(journal.steps.size())));
     const Status whole = checkDone(journal, {});
-    if (Status alone = change.guard.mayGoOn(context); !alone) { // first, since it explains a mismatch
-        return alone.error();
-    }
-    if (!whole) {
-        return whole.error();
-    }
+    RETURN_IF_ERROR(change.guard.mayGoOn(context)); // first, since it explains a mismatch
+    RETURN_IF_ERROR(whole);
     return endChangeAs(ChangeRecord::State::Done, change, mark);
 }
 
@@ -145,9 +131,7 @@ Status takeStepsOfAll(std::vector<OpenChange>& changes, const RunContext& contex
         }
         for (OpenChange& other : changes) {
             if (change.journal.state == ChangeRecord::State::Undone && &other != &change) {
-                if (const Result<ChangeRecord> back = takeBackSteps(other, {}); !back) {
-                    return back.error();
-                }
+                RETURN_IF_ERROR(takeBackSteps(other, {}));
             }
         }
         return taken.error();
@@ -165,9 +149,7 @@ Result<ChangeRecord> takeBackSteps(OpenChange& change, const RunContext& context
     if (journal.state != ChangeRecord::State::Undoing) {
         journal.state = ChangeRecord::State::Undoing;
         journal.step = static_cast<std::int64_t>(touched) - 1;
-        if (Status saved = saveJournal(journalPath, journal); !saved) {
-            return saved.error();
-        }
+        RETURN_IF_ERROR(saveJournal(journalPath, journal));
     }
     for (std::size_t i = touched; i > 0; --i) {
         if (context.stopRequested()) {
@@ -175,27 +157,15 @@ Result<ChangeRecord> takeBackSteps(OpenChange& change, const RunContext& context
                 Errc::Cancelled, TR("cancelled after %1 of %2 steps; run undo again to continue"),
                 {arg::count(static_cast<std::int64_t>(touched - i)), arg::count(static_cast<std::int64_t>(touched))});
         }
-        if (Status moved = advanceToStep(change, mark, i - 1); !moved) {
-            return moved.error();
-        }
-        if (Status staged = work.stageBackup(i - 1, context); !staged) {
-            return staged.error();
-        }
+        RETURN_IF_ERROR(advanceToStep(change, mark, i - 1));
+        RETURN_IF_ERROR(work.stageBackup(i - 1, context));
         const auto takeBack = [&] { return work.takeBack(i - 1, context); };
-        if (Status back = change.guard.run(journal.steps[i - 1], takeBack, context); !back) {
-            return back.error();
-        }
+        RETURN_IF_ERROR(change.guard.run(journal.steps[i - 1], takeBack, context));
         context.report(touched - i + 1, touched);
     }
-    if (Status alone = touched > 0 ? change.guard.mayGoOn(context) : Status(Done{}); !alone) {
-        return alone.error();
-    }
-    if (Status tidied = work.removeTemporaries(); !tidied) {
-        return tidied.error();
-    }
-    if (Status timed = work.restoreDirTimes(); !timed) {
-        return timed.error();
-    }
+    RETURN_IF_ERROR(touched > 0 ? change.guard.mayGoOn(context) : Status(Done{}));
+    RETURN_IF_ERROR(work.removeTemporaries());
+    RETURN_IF_ERROR(work.restoreDirTimes());
     return endChangeAs(ChangeRecord::State::Undone, change, mark);
 }
 
@@ -206,9 +176,7 @@ Result<std::string> journalFor(const std::string& pathOrJournal, const std::stri
     if (isOfKind(file, PathKind::File)) {
         return file;
     }
-    if (const Status readable = requireReadableBackups(backupRoot); !readable) {
-        return readable.error();
-    }
+    RETURN_IF_ERROR(requireReadableBackups(backupRoot));
     const std::optional<ChangeRecord> last = lastChange(pathOrJournal, backupRoot);
     if (last && last->state == ChangeRecord::State::Unreadable) {
         return makeError(Errc::Refused,

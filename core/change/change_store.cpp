@@ -157,9 +157,7 @@ Status makeDirs(const std::string& path)
     }
     const std::string parent = parentPath(path);
     if (parent != path) {
-        if (Status done = makeDirs(parent); !done) {
-            return done;
-        }
+        RETURN_IF_ERROR(makeDirs(parent));
     }
     if (!sys::makeDirectory(path, kPrivateDir) && errno != EEXIST) {
         return ioError("create", path, errno);
@@ -177,9 +175,7 @@ Result<std::string> makeChangeDir(const std::string& backupRoot, const std::stri
         }
         path = fmt::format("{}-{}", first, i);
     }
-    if (Status done = syncDirectory(backupRoot); !done) {
-        return done.error();
-    }
+    RETURN_IF_ERROR(syncDirectory(backupRoot));
     return path;
 }
 
@@ -270,18 +266,13 @@ std::optional<ChangeRecord> lastChange(const std::string& path, const std::strin
 Result<ChangeRecord> dropChange(const std::string& journalPath)
 {
     const std::string path = realPath(journalPath).value_or(journalPath);
-    const Result<Journal> journal = loadJournal(path);
-    if (!journal) {
-        return journal.error();
-    }
+    ASSIGN_OR_RETURN(const Journal journal, loadJournal(path));
     const std::string changeDir = parentPath(path);
     if (path != journalPathIn(changeDir)) {
         return makeError(Errc::Refused, TR("%1 is not in a backup directory"), {arg::path(journalPath)});
     }
-    const Result<HeldLock> own = HeldLock::take(lockPathIn(parentPath(changeDir), journal.value().rootPath), true);
-    if (!own) {
-        return own.error();
-    }
+    const Result<HeldLock> own = HeldLock::take(lockPathIn(parentPath(changeDir), journal.rootPath), true);
+    RETURN_IF_ERROR(own);
     Result<ChangeRecord> change = changeAt(path);
     if (!change) {
         return change;
@@ -291,7 +282,7 @@ Result<ChangeRecord> dropChange(const std::string& journalPath)
         return makeError(Errc::Refused, TR("the change is incomplete: its backup is needed to resume or undo it"));
     }
     // The journal goes last: without it, nobody would know what the rest is.
-    for (std::size_t i = 0; i < journal.value().steps.size(); ++i) {
+    for (std::size_t i = 0; i < journal.steps.size(); ++i) {
         if (const std::string backup = backupPathIn(changeDir, i); !sys::removeTree(backup)) {
             return ioError("remove", backup, errno);
         }

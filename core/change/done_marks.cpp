@@ -37,10 +37,7 @@ std::set<std::string> doneMarksBeside(const std::string& journalPath)
 Status addDoneMark(const std::string& journalPath, const std::string& dir)
 {
     // Whoever can read the journal must be able to read its marks.
-    const Result<FileAttributes> attributes = readAttributes(journalPath);
-    if (!attributes) {
-        return attributes.error();
-    }
+    ASSIGN_OR_RETURN(const FileAttributes attributes, readAttributes(journalPath));
 
     std::set<std::string> dirs = doneMarksBeside(journalPath);
     dirs.insert(escapeName(dir));
@@ -48,7 +45,7 @@ Status addDoneMark(const std::string& journalPath, const std::string& dir)
     for (const std::string& each : dirs) {
         text += each + '\n';
     }
-    return replaceFile(pathOfDoneMarks(journalPath), std::as_bytes(std::span(text)), attributes.value(),
+    return replaceFile(pathOfDoneMarks(journalPath), std::as_bytes(std::span(text)), attributes,
                        /*keepTime=*/false);
 }
 

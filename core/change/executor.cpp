@@ -46,42 +46,29 @@ public:
     /// First, as it tells what the backups are of.
     Status writeJournal()
     {
-        Result<std::string> changeDir = makeChangeDir(backupRoot_, journal_.partitionPath, journal_.startedMs);
-        if (!changeDir) {
-            return changeDir.error();
-        }
-        journalPath_ = journalPathIn(changeDir.value());
+        ASSIGN_OR_RETURN(std::string changeDir, makeChangeDir(backupRoot_, journal_.partitionPath, journal_.startedMs));
+        journalPath_ = journalPathIn(changeDir);
         return saveJournal(journalPath_, journal_);
     }
 
     Status writeContents()
     {
         for (std::size_t i = 0; i < plan_.steps.size(); ++i) {
-            if (Status done = backUp(i); !done) {
-                return done;
-            }
+            RETURN_IF_ERROR(backUp(i));
         }
-        if (Status done = syncDirectory(parentPath(journalPath_)); !done) {
-            return done;
-        }
+        RETURN_IF_ERROR(syncDirectory(parentPath(journalPath_)));
         for (std::size_t i = 0; i < plan_.steps.size(); ++i) {
-            if (Status done = stage(i); !done) {
-                return done;
-            }
+            RETURN_IF_ERROR(stage(i));
         }
         for (const JournalDir& dir : journal_.dirs) {
-            if (Status done = syncDirectory(joinPath(journal_.rootPath, dir.path)); !done) {
-                return done;
-            }
+            RETURN_IF_ERROR(syncDirectory(joinPath(journal_.rootPath, dir.path)));
         }
         return Done{};
     }
 
     Status markReady()
     {
-        if (Status alone = guard_.mayBegin(journal_, journalPath_); !alone) {
-            return alone;
-        }
+        RETURN_IF_ERROR(guard_.mayBegin(journal_, journalPath_));
         if (const PreflightLine line = checkFiles(plan_); !line.ok) {
             return refusalOf(line);
         }
@@ -119,23 +106,15 @@ private:
         const std::string from = joinPath(journal_.rootPath, plan_.steps[i].basePath);
         // Owned by whoever repairs: only root could give the copy to the broker's user, and the journal knows.
         FileAttributes attributes = step.attributes;
-        const Result<FileAttributes> own = readAttributes(parentPath(journalPath_));
-        if (!own) {
-            return own.error();
-        }
-        attributes.uid = own.value().uid;
-        attributes.gid = own.value().gid;
+        ASSIGN_OR_RETURN(const FileAttributes own, readAttributes(parentPath(journalPath_)));
+        attributes.uid = own.uid;
+        attributes.gid = own.gid;
         attributes.mode = 0600;
         attributes.extended.reset();
         const std::uint64_t pos = step.kind == StepKind::Truncate ? step.after->size : step.pos.value_or(0);
-        if (Status done = copyPart(from, pos, step.backup->size, work.backupOf(i), attributes, context_); !done) {
-            return done;
-        }
-        const Result<std::optional<Fingerprint>> copied = fingerprintOfFile(work.backupOf(i), {}, context_);
-        if (!copied) {
-            return copied.error();
-        }
-        if (copied.value() != step.backup) {
+        RETURN_IF_ERROR(copyPart(from, pos, step.backup->size, work.backupOf(i), attributes, context_));
+        ASSIGN_OR_RETURN(const std::optional<Fingerprint> copied, fingerprintOfFile(work.backupOf(i), {}, context_));
+        if (copied != step.backup) {
             return makeError(Errc::Refused, TR("%1 has changed since the plan was made"), {arg::path(from)});
         }
         progress_(plan_.steps[i].backupBytes);
@@ -152,9 +131,7 @@ private:
             return stopped();
         }
         const std::string temporary = StepWork(journal_, journalPath_).temporaryOf(i);
-        if (Status done = stageContent(step, *journal_.steps[i].after, journal_.rootPath, temporary, context_); !done) {
-            return done;
-        }
+        RETURN_IF_ERROR(stageContent(step, *journal_.steps[i].after, journal_.rootPath, temporary, context_));
         progress_(step.bytesChanged());
         return Done{};
     }
@@ -237,13 +214,10 @@ private:
                 return refusalOf(line);
             }
         }
-        Result<Journal> journal = describeChange(plan, realRootOf(plan), context_.clock().value, context_);
-        if (!journal) {
-            return journal.error();
-        }
-        journal.value().groupSize = plan.group.empty() ? 0 : std::ssize(plans_);
-        ChangeGuard guard(journal.value(), locks_);
-        changes_.push_back({{}, std::move(journal).value(), std::move(guard)});
+        ASSIGN_OR_RETURN(Journal journal, describeChange(plan, realRootOf(plan), context_.clock().value, context_));
+        journal.groupSize = plan.group.empty() ? 0 : std::ssize(plans_);
+        ChangeGuard guard(journal, locks_);
+        changes_.push_back({{}, std::move(journal), std::move(guard)});
         return Done{};
     }
 

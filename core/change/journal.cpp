@@ -67,31 +67,22 @@ void reopenForMark(Journal& journal)
 Status saveJournal(const std::string& path, const Journal& journal)
 {
     const std::string text = journalText(journal);
-    if (Status done = replaceFile(path, textAsBytes(text), {kPrivate, sys::userId(), sys::groupId(), 0, 0}, false);
-        !done) {
-        return done;
-    }
+    RETURN_IF_ERROR(replaceFile(path, textAsBytes(text), {kPrivate, sys::userId(), sys::groupId(), 0, 0}, false));
     return removeFile(progressPath(path));
 }
 
 Result<Journal> loadJournal(const std::string& path)
 {
-    const Result<FileContent> content = openDiskFile(path);
-    if (!content) {
-        return content.error();
-    }
+    ASSIGN_OR_RETURN(const FileContent content, openDiskFile(path));
     // The parser would keep any amount of leading white space in memory.
-    const bool isObject = std::ranges::count(content.value().bytes(0, 64), std::byte{'{'}) > 0;
-    std::optional<Journal> journal = isObject ? parseJournal(content.value().bytes()) : std::nullopt;
+    const bool isObject = std::ranges::count(content.bytes(0, 64), std::byte{'{'}) > 0;
+    std::optional<Journal> journal = isObject ? parseJournal(content.bytes()) : std::nullopt;
     if (!journal) {
         return makeError(Errc::Malformed, TR("%1 is not a valid journal"), {arg::path(path)});
     }
     if (statusOf(progressPath(path))) {
-        const Result<FileContent> progress = openDiskFile(progressPath(path));
-        if (!progress) {
-            return progress.error();
-        }
-        const std::string_view text = textOf(progress.value().bytes());
+        ASSIGN_OR_RETURN(const FileContent progress, openDiskFile(progressPath(path)));
+        const std::string_view text = textOf(progress.bytes());
         journal->step =
             lastStep(text, journal->state, static_cast<std::int64_t>(journal->steps.size())).value_or(journal->step);
     }

@@ -8,25 +8,15 @@ namespace {
 
 Status moveIn(Overlay& overlay, const std::string& from, const std::string& dir)
 {
-    if (Status done = overlay.makeDirectory(dir); !done) {
-        return done;
-    }
+    RETURN_IF_ERROR(overlay.makeDirectory(dir));
     const std::shared_ptr<const Directory> copy = diskDirectory(from, false);
-    const Result<std::vector<DirEntry>> entries = copy->list({});
-    if (!entries) {
-        return entries.error();
-    }
-    for (const DirEntry& entry : entries.value()) {
+    ASSIGN_OR_RETURN(const std::vector<DirEntry> entries, copy->list({}));
+    for (const DirEntry& entry : entries) {
         if (entry.kind != EntryKind::File) {
             continue; // the files in further directories are not a broker's
         }
-        Result<FileContent> content = copy->open(entry.name);
-        if (!content) {
-            return content.error();
-        }
-        if (Status done = overlay.write(joinPath(dir, entry.name), std::move(content).value()); !done) {
-            return done;
-        }
+        ASSIGN_OR_RETURN(FileContent content, copy->open(entry.name));
+        RETURN_IF_ERROR(overlay.write(joinPath(dir, entry.name), std::move(content)));
     }
     return Done{};
 }
@@ -65,9 +55,7 @@ Result<std::shared_ptr<const Overlay>> directoryAfter(const RepairPlan& plan,
 {
     auto overlay = std::make_shared<Overlay>(logDir);
     for (const PlanStep& step : plan.steps) {
-        if (Status done = take(*overlay, step); !done) {
-            return done.error();
-        }
+        RETURN_IF_ERROR(take(*overlay, step));
     }
     return std::shared_ptr<const Overlay>(std::move(overlay));
 }

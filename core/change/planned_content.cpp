@@ -51,9 +51,7 @@ Result<Fingerprint> fingerprintOfCopiedBatches(const PlanStep& step, const RunCo
     };
 
     const Result<WalkSummary> walked = walkLog(log, {}, {.stop = context.stop, .threads = 1}, addIntactBatches);
-    if (!walked) {
-        return walked.error();
-    }
+    RETURN_IF_ERROR(walked);
     return intact.result().size == log.size() ? Result<Fingerprint>(intact.result()) : notThePlannedBytes(step);
 }
 
@@ -106,22 +104,16 @@ Result<std::optional<Fingerprint>> fingerprintOfDiscarded(const PlanStep& step, 
 Status stageContent(const PlanStep& step, const Fingerprint& planned, const std::string& root,
                     const std::string& temporary, const RunContext& context)
 {
-    const Result<NewAttributes> made = attributesOfNew(step, root);
-    if (!made) {
-        return made.error();
-    }
-    Status written = writeTemporary(temporary, contentWrittenBy(step), made.value().attributes, made.value().keepTime);
+    ASSIGN_OR_RETURN(const NewAttributes made, attributesOfNew(step, root));
+    Status written = writeTemporary(temporary, contentWrittenBy(step), made.attributes, made.keepTime);
 
     // A preallocated index is a few entries from memory and megabytes of zeros. Nothing of it is copied.
     const bool isPreallocated = step.content.size() < step.sizeAfter;
     if (!written || isPreallocated) {
         return written;
     }
-    const Result<std::optional<Fingerprint>> staged = fingerprintOfFile(temporary, {}, context);
-    if (!staged) {
-        return staged.error();
-    }
-    return staged.value() == planned ? Status(Done{}) : notThePlannedBytes(step);
+    ASSIGN_OR_RETURN(const std::optional<Fingerprint> staged, fingerprintOfFile(temporary, {}, context));
+    return staged == planned ? Status(Done{}) : notThePlannedBytes(step);
 }
 
 } // namespace core

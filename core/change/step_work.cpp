@@ -52,9 +52,7 @@ Status giveAttributes(const std::string& path, const FileAttributes& attributes)
     if (!file) {
         return ioError("open", path, errno);
     }
-    if (Status done = applyAttributes(path, attributes, !isOfKind(path, PathKind::Directory)); !done) {
-        return done;
-    }
+    RETURN_IF_ERROR(applyAttributes(path, attributes, !isOfKind(path, PathKind::Directory)));
     if (!sys::sync(file.fd(), sys::Sync::File, path)) {
         return ioError("write", path, errno);
     }
@@ -66,9 +64,7 @@ Status makePartitionDir(const std::string& path, const FileAttributes& attribute
     if (!sys::makeDirectory(path, 0700) && errno != EEXIST) {
         return ioError("create", path, errno);
     }
-    if (Status done = applyAttributes(path, withPossibleOwner(attributes).value_or(attributes), false); !done) {
-        return done;
-    }
+    RETURN_IF_ERROR(applyAttributes(path, withPossibleOwner(attributes).value_or(attributes), false));
     return syncDirectory(parentPath(path));
 }
 
@@ -77,9 +73,7 @@ Status takeOver(const JournalStep& step, FileAttributes TakenOver::*which)
 {
     for (const TakenOver& entry : step.takenOver) {
         const std::string path = joinPath(step.to, entry.path);
-        if (Status done = isThere(path) ? applyAttributes(path, entry.*which, false) : Status(Done{}); !done) {
-            return done;
-        }
+        RETURN_IF_ERROR(isThere(path) ? applyAttributes(path, entry.*which, false) : Status(Done{}));
     }
     return Done{};
 }
@@ -87,11 +81,8 @@ Status takeOver(const JournalStep& step, FileAttributes TakenOver::*which)
 /// A backup can change between its check and its copy, and one that has shrunk is copied with zeros.
 Status verifyCopy(const std::string& path, std::uint64_t pos, const Fingerprint& expected, const RunContext& context)
 {
-    const Result<std::optional<Fingerprint>> found = fingerprintOfFile(path, {pos}, context);
-    if (!found) {
-        return found.error();
-    }
-    if (found.value() != expected) {
+    ASSIGN_OR_RETURN(const std::optional<Fingerprint> found, fingerprintOfFile(path, {pos}, context));
+    if (found != expected) {
         return makeError(Errc::Io, TR("%1 does not match the data written to it"), {arg::path(path)});
     }
     return Done{};
@@ -168,9 +159,7 @@ Status StepWork::take(std::size_t step) const
     case StepKind::MoveOut:
         return rename(path, backupOf(step));
     case StepKind::MoveIn:
-        if (Status done = takeOver(at, &TakenOver::after); !done) {
-            return done;
-        }
+        RETURN_IF_ERROR(takeOver(at, &TakenOver::after));
         return rename(at.to, path);
     case StepKind::Attributes:
         return giveAttributes(path, *at.attributesAfter);
@@ -207,9 +196,7 @@ Status StepWork::takeBack(std::size_t step, const RunContext& context) const
     case StepKind::MoveOut:
         return rename(backupOf(step), path);
     case StepKind::MoveIn:
-        if (Status done = rename(path, at.to); !done) {
-            return done;
-        }
+        RETURN_IF_ERROR(rename(path, at.to));
         return takeOver(at, &TakenOver::before);
     case StepKind::Attributes:
         return giveAttributes(path, at.attributes);
@@ -266,18 +253,13 @@ Status StepWork::overwrite(std::size_t step, const std::string& source) const
 {
     const JournalStep& at = journal_.steps[step];
     const std::string path = pathOf(step);
-    const Result<FileContent> content = openDiskFile(source);
-    if (!content) {
-        return content.error();
-    }
+    ASSIGN_OR_RETURN(const FileContent content, openDiskFile(source));
     {
         const OpenFile file = sys::open(path, sys::Open::WriteNoLink);
         if (!file || !sys::seek(file.fd(), *at.pos)) {
             return ioError("open", path, errno);
         }
-        if (Status done = writeAll(file.fd(), content.value().bytes(0, at.after->size), path); !done) {
-            return done;
-        }
+        RETURN_IF_ERROR(writeAll(file.fd(), content.bytes(0, at.after->size), path));
     }
     return resize(step, at.size);
 }
@@ -294,9 +276,7 @@ Status StepWork::restoreTail(std::size_t step, const RunContext& context) const
             return ioError("open", source ? path : backup, errno);
         }
         const CopyEnds ends{source.fd(), file.fd(), backup, path};
-        if (Status done = copyData(ends, {0, at.after->size, at.backup->size}, context, {}); !done) {
-            return done;
-        }
+        RETURN_IF_ERROR(copyData(ends, {0, at.after->size, at.backup->size}, context, {}));
     }
     const Status resized = resize(step, at.size);
     return resized ? verifyCopy(path, at.after->size, *at.backup, context) : resized;
@@ -330,9 +310,7 @@ Status StepWork::removeTemporaries() const
         }
         const std::string temporary = temporaryOf(i);
         if (isThere(temporary)) {
-            if (Status done = removeFile(temporary); !done) {
-                return done;
-            }
+            RETURN_IF_ERROR(removeFile(temporary));
         }
     }
     return Done{};

@@ -20,9 +20,7 @@ using State = ChangeRecord::State;
 
 Status refusedBy(const Objection& objection)
 {
-    if (!objection) {
-        return objection.error();
-    }
+    RETURN_IF_ERROR(objection);
     return objection.value() ? Status(refusalOf(*objection.value())) : Status(Done{});
 }
 
@@ -31,24 +29,17 @@ Result<std::vector<GroupMember>> lockedMembers(const std::string& journalPath, S
 {
     std::vector<GroupMember> members = membersOf(journalPath);
     for (GroupMember& member : members) {
-        if (!member.journal) {
-            return member.journal.error();
-        }
+        RETURN_IF_ERROR(member.journal);
         if (const Journal& journal = member.journal.value(); journal.state != ended) {
             const std::string backupRoot = parentPath(parentPath(member.path));
-            if (Status locked = locks.add(backupRoot, journal.rootPath, journal.partitionPath, journal.logDirPath);
-                !locked) {
-                return locked.error();
-            }
+            RETURN_IF_ERROR(locks.add(backupRoot, journal.rootPath, journal.partitionPath, journal.logDirPath));
         } else if (!journal.logDirPath.empty()) {
             LogDirLock::removeLeftover(journal.logDirPath);
         }
     }
     for (GroupMember& member : members) { // it may have gone on before the locks were ours
         member.journal = loadJournal(member.path);
-        if (!member.journal) {
-            return member.journal.error();
-        }
+        RETURN_IF_ERROR(member.journal);
     }
     return members;
 }
@@ -65,9 +56,7 @@ Result<std::vector<OpenChange>> verifiedChanges(std::vector<GroupMember> members
         ChangeGuard guard(journal, locks);
         if (journal.state != ended) {
             const Status verified = refusedBy(objectionTo(journal, member.path, context));
-            if (const Status may = verified ? guard.mayBegin(journal, member.path) : verified; !may) {
-                return may.error();
-            }
+            RETURN_IF_ERROR(verified ? guard.mayBegin(journal, member.path) : verified);
         }
         changes.push_back({member.path, std::move(journal), std::move(guard)});
     }
@@ -80,54 +69,39 @@ Result<ChangeRecord> undo(const std::string& pathOrJournal, const std::string& b
 {
     const Result<std::string> path = journalFor(pathOrJournal, backupRoot, false);
     ChangeLocks locks;
-    Result<std::vector<GroupMember>> members = path ? lockedMembers(path.value(), State::Undone, locks) : path.error();
-    if (!members) {
-        return members.error();
-    }
+    ASSIGN_OR_RETURN(std::vector<GroupMember> members,
+                     path ? lockedMembers(path.value(), State::Undone, locks) : path.error());
     // The one that was named goes last, so that the same command continues after an interruption.
-    std::vector<GroupMember>& all = members.value();
+    std::vector<GroupMember>& all = members;
     std::ranges::reverse(all);
     std::stable_partition(all.begin(), all.end(), [&](const GroupMember& each) { return each.path != path.value(); });
-    auto changes = verifiedChanges(all, State::Undone, objectionToUndo, locks, context);
-    if (!changes) {
-        return changes.error();
-    }
+    ASSIGN_OR_RETURN(auto changes, verifiedChanges(all, State::Undone, objectionToUndo, locks, context));
     if (const std::optional<Text> noRoom = whyNoRoomForUndo(all)) {
         return refusalOf(*noRoom);
     }
-    if (const Status marked = markAllAsUnfinished(changes.value(), State::Undone); !marked) {
-        return marked.error();
-    }
-    for (OpenChange& change : changes.value()) {
+    RETURN_IF_ERROR(markAllAsUnfinished(changes, State::Undone));
+    for (OpenChange& change : changes) {
         if (change.journal.state != State::Undone) {
-            if (const auto undone = takeBackSteps(change, context); !undone) {
-                return undone.error();
-            }
+            RETURN_IF_ERROR(takeBackSteps(change, context));
         }
     }
-    return recordOf(path.value(), changes.value().back().journal);
+    return recordOf(path.value(), changes.back().journal);
 }
 
 Result<ChangeRecord> resume(const std::string& pathOrJournal, const std::string& backupRoot, const RunContext& context)
 {
     const Result<std::string> path = journalFor(pathOrJournal, backupRoot, true);
     ChangeLocks locks;
-    Result<std::vector<GroupMember>> members = path ? lockedMembers(path.value(), State::Done, locks) : path.error();
-    if (!members) {
-        return members.error();
-    }
-    if (const std::optional<Text> objection = objectionToResumeAll(members.value())) {
+    ASSIGN_OR_RETURN(std::vector<GroupMember> members,
+                     path ? lockedMembers(path.value(), State::Done, locks) : path.error());
+    if (const std::optional<Text> objection = objectionToResumeAll(members)) {
         return refusalOf(*objection);
     }
-    auto verified = verifiedChanges(std::move(members).value(), State::Done, objectionToResume, locks, context);
-    if (!verified) {
-        return verified.error();
-    }
-    std::vector<OpenChange>& changes = verified.value();
+    ASSIGN_OR_RETURN(auto verified,
+                     verifiedChanges(std::move(members), State::Done, objectionToResume, locks, context));
+    std::vector<OpenChange>& changes = verified;
     const Status marked = markAllAsUnfinished(changes, State::Done);
-    if (const Status taken = marked ? takeStepsOfAll(changes, context) : marked; !taken) {
-        return taken.error();
-    }
+    RETURN_IF_ERROR(marked ? takeStepsOfAll(changes, context) : marked);
     return recordOf(path.value(), std::ranges::find(changes, path.value(), &OpenChange::path)->journal);
 }
 

@@ -42,15 +42,12 @@ struct MarkRecord {
 /// A copy, since the file is about to change.
 Result<std::string> readMarkText(const std::string& path)
 {
-    const Result<FileContent> content = openDiskFile(path);
-    if (!content) {
-        return content.error();
-    }
+    ASSIGN_OR_RETURN(const FileContent content, openDiskFile(path));
     constexpr std::size_t kMostBytes = std::size_t{1} << 20;
-    if (content.value().size() > kMostBytes) {
+    if (content.size() > kMostBytes) {
         return ioError("read", path, EFBIG);
     }
-    return std::string(textOf(content.value().bytes()));
+    return std::string(textOf(content.bytes()));
 }
 
 Status writeMarkRecord(const std::string& path, const MarkRecord& record)
@@ -227,24 +224,17 @@ Status UnfinishedMark::set()
 
 Status UnfinishedMark::setAnew()
 {
-    if (Status tidied = remove(); !tidied) { // what a killed attempt has left
-        return tidied;
-    }
+    RETURN_IF_ERROR(remove()); // what a killed attempt has left
 
     const bool exists = linkStatusOf(file_).has_value();
-    const Result<std::string> content = exists ? readMarkText(file_) : std::string();
-    if (!content) {
-        return content.error();
-    }
+    ASSIGN_OR_RETURN(const std::string content, exists ? readMarkText(file_) : std::string());
     const PathStatus original = statusOf(file_).value_or(PathStatus());
-    const MarkRecord record{.size = exists ? std::ssize(content.value()) : MarkRecord::kNoFile,
-                            .checksum = crc32c(textAsBytes(content.value())),
+    const MarkRecord record{.size = exists ? std::ssize(content) : MarkRecord::kNoFile,
+                            .checksum = crc32c(textAsBytes(content)),
                             .mtimeSeconds = original.mtimeSeconds,
                             .mtimeNanoseconds = original.mtimeNanoseconds};
     journal_.isMarked = true;
-    if (Status recorded = writeMarkRecord(markRecordBeside(journalPath_), record); !recorded) {
-        return recorded;
-    }
+    RETURN_IF_ERROR(writeMarkRecord(markRecordBeside(journalPath_), record));
 
     if (!exists) {
         return keepingTimeOfLogDir(journal_.logDirPath, [this] { return createFile(); });
@@ -253,15 +243,13 @@ Status UnfinishedMark::setAnew()
     const bool isLink = isOfKind(file_, PathKind::Link); // it may lead anywhere, so its target is never written
     const bool isShared = original.links > 1 || isLink;
     if (!mayWrite || isShared || !actsAsOwner(original.uid)) {
-        Status replaced = putMarkedCopyInPlace(content.value(), original);
+        Status replaced = putMarkedCopyInPlace(content, original);
         if (replaced || !mayWrite || isLink) {
             return replaced;
         }
-        if (Status back = putOriginalBack(); !back) {
-            return back;
-        }
+        RETURN_IF_ERROR(putOriginalBack());
     }
-    return appendLine(content.value());
+    return appendLine(content);
 }
 
 /// The line must not be absent for a moment, so the word is overwritten in place. If that fails, the line still stops
@@ -294,9 +282,7 @@ Status UnfinishedMark::appendLine(const std::string& content) const
         return ioError("open", file_, errno);
     }
     const std::string line = unfinishedLineAfter(content, journalPath_, work_);
-    if (Status written = writeAll(file.fd(), textAsBytes(line), file_); !written) {
-        return written;
-    }
+    RETURN_IF_ERROR(writeAll(file.fd(), textAsBytes(line), file_));
     // A check takes the times of the root files for the broker's last writes.
     return settleMarkedFile(file, file_,
                             {.mtimeSeconds = before.mtimeSeconds, .mtimeNanoseconds = before.mtimeNanoseconds});
@@ -338,13 +324,10 @@ Status UnfinishedMark::putOriginalBack() const
     if (!linkStatusOf(setAside_)) {
         return Done{};
     }
-    const Result<std::string> content = linkStatusOf(file_) ? readMarkText(file_) : std::string();
-    if (!content) {
-        return content.error();
-    }
+    ASSIGN_OR_RETURN(const std::string content, linkStatusOf(file_) ? readMarkText(file_) : std::string());
 
     // Before the exchange it is the copy that has the other name. A user may also have deleted the copy.
-    const bool isOriginalAside = !linkStatusOf(file_) || journalInUnfinishedLine(content.value());
+    const bool isOriginalAside = !linkStatusOf(file_) || journalInUnfinishedLine(content);
     return keepingTimeOfLogDir(journal_.logDirPath,
                                [&] { return isOriginalAside ? renameFile(setAside_, file_) : removeFile(setAside_); });
 }
@@ -356,12 +339,9 @@ Status UnfinishedMark::takeLineOut() const
         return Done{};
     }
     const Result<std::string> recorded = readMarkText(recordPath);
-    const Result<std::string> content = recorded ? readMarkText(file_) : recorded;
-    if (!content) {
-        return content.error();
-    }
+    ASSIGN_OR_RETURN(const std::string content, recorded ? readMarkText(file_) : recorded);
 
-    if (const auto record = parseMarkRecord(recorded.value()); record && isRecordedContent(content.value(), *record)) {
+    if (const auto record = parseMarkRecord(recorded.value()); record && isRecordedContent(content, *record)) {
         if (record->size == MarkRecord::kNoFile) {
             return keepingTimeOfLogDir(journal_.logDirPath, [this] { return removeFile(file_); });
         }
@@ -369,15 +349,12 @@ Status UnfinishedMark::takeLineOut() const
     }
 
     // Somebody has edited the file meanwhile, and that stays.
-    if (!journalInUnfinishedLine(content.value())) {
+    if (!journalInUnfinishedLine(content)) {
         return Done{};
     }
-    const Result<FileAttributes> attributes = readAttributes(file_);
-    if (!attributes) {
-        return attributes.error();
-    }
-    const std::string rest = withoutUnfinishedLine(content.value());
-    return replaceFile(file_, textAsBytes(rest), attributes.value(), /*keepTime=*/true);
+    ASSIGN_OR_RETURN(const FileAttributes attributes, readAttributes(file_));
+    const std::string rest = withoutUnfinishedLine(content);
+    return replaceFile(file_, textAsBytes(rest), attributes, /*keepTime=*/true);
 }
 
 } // namespace core

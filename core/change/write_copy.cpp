@@ -149,23 +149,16 @@ Status takeStepsInCopy(const RepairPlan& plan, const std::string& original, cons
         JournalStep out{step.kind, step.path(), step.to};
         const std::string path = joinPath(journal.rootPath, step.basePath);
         if (step.kind == StepKind::MakeDir || (step.before.exists && step.kind != StepKind::RenameDir)) {
-            Result<FileAttributes> attributes =
-                step.kind == StepKind::MakeDir ? attributesOfNewDir(journal.rootPath) : readAttributes(path);
-            if (!attributes) {
-                return attributes.error();
-            }
-            out.attributes = attributes.value();
+            ASSIGN_OR_RETURN(out.attributes, step.kind == StepKind::MakeDir ? attributesOfNewDir(journal.rootPath)
+                                                                            : readAttributes(path));
         }
         out.after = Fingerprint{step.sizeAfter};
         if (step.kind == StepKind::Attributes) {
-            const Result<FileAttributes> own = readAttributes(path);
-            if (!own) {
-                return own.error();
-            }
-            out.attributesAfter = attributesAfter(step, own.value());
+            ASSIGN_OR_RETURN(const FileAttributes own, readAttributes(path));
+            out.attributesAfter = attributesAfter(step, own);
             if (sys::userId() != 0) { // only root can give the copy away
-                out.attributesAfter->uid = own.value().uid;
-                out.attributesAfter->gid = own.value().gid;
+                out.attributesAfter->uid = own.uid;
+                out.attributesAfter->gid = own.gid;
             }
         }
         journal.steps.push_back(std::move(out));
@@ -181,14 +174,8 @@ Status takeStepsInCopy(const RepairPlan& plan, const std::string& original, cons
             steps[i].only.reset();
             steps[i].written.reset();
         }
-        const Result<Fingerprint> planned = fingerprintOfWritten(steps[i], context);
-        if (!planned) {
-            return planned.error();
-        }
-        if (Status done = stageContent(steps[i], planned.value(), journal.rootPath, work.temporaryOf(i), context);
-            !done) {
-            return done;
-        }
+        ASSIGN_OR_RETURN(const Fingerprint planned, fingerprintOfWritten(steps[i], context));
+        RETURN_IF_ERROR(stageContent(steps[i], planned, journal.rootPath, work.temporaryOf(i), context));
     }
     for (std::size_t i = 0; i < steps.size(); ++i) {
         if (context.stopRequested()) {
@@ -200,9 +187,7 @@ Status takeStepsInCopy(const RepairPlan& plan, const std::string& original, cons
             }
             continue;
         }
-        if (Status done = work.take(i); !done) {
-            return done;
-        }
+        RETURN_IF_ERROR(work.take(i));
     }
     return Done{};
 }

@@ -336,9 +336,7 @@ Result<ClusterReport> mergeResults(const std::vector<std::string>& files, const 
 
     RunContext readers = context;
     readers.threads = std::min(threadCount(context), kMaxReaders);
-    if (const Status status = parallelOrdered<HostResult>(files.size(), readers, readFile, addInOrder); !status) {
-        return status.error();
-    }
+    RETURN_IF_ERROR(parallelOrdered<HostResult>(files.size(), readers, readFile, addInOrder));
 
     std::vector<ResultRound> rounds = roundsOfResults(files, std::move(results));
     EarlierLosses earlier;

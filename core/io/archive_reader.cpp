@@ -77,11 +77,8 @@ public:
         }
         tree_.setDiskBytesLeft(diskBudget() - std::min(diskBudget(), spool_ ? spool_->writtenBytes() : 0));
         if (spool_) {
-            Result<FileContent> unpacked = spool_->finish();
-            if (!unpacked) {
-                return unpacked.error();
-            }
-            tree_.setSource(spoolSource_, std::move(unpacked).value());
+            ASSIGN_OR_RETURN(FileContent unpacked, spool_->finish());
+            tree_.setSource(spoolSource_, std::move(unpacked));
         }
         return Done{};
     }
@@ -286,14 +283,11 @@ private:
             return passwordError();
         }
         hasPlainFile_ = hasPlainFile_ || (isFile && archive_entry_size(entry) > 0);
-        const Result<std::string> path = tree_.add(pathOf(entry), std::move(member));
-        if (!path) {
-            return path.error();
-        }
-        if (!isFile || path.value().empty()) {
+        ASSIGN_OR_RETURN(const std::string path, tree_.add(pathOf(entry), std::move(member)));
+        if (!isFile || path.empty()) {
             return Done{};
         }
-        return readData(entry, path.value());
+        return readData(entry, path);
     }
 
     std::string pathOf(archive_entry* entry) const
@@ -353,16 +347,11 @@ private:
                        archive_entry_sparse_count(entry) == 0;
         const auto stated =
             static_cast<std::uint64_t>(std::max<std::int64_t>(0, archive_entry_size(entry))); // 0 where it is not
-        if (Status may = tree_.mayUnpack(data.inPlace && source_.kind() == ArchiveKind::Tar ? 0 : stated); !may) {
-            return may;
-        }
-        const Result<bool> whole = readBlocks(data, path);
-        if (!whole) {
-            return whole.error();
-        }
+        RETURN_IF_ERROR(tree_.mayUnpack(data.inPlace && source_.kind() == ArchiveKind::Tar ? 0 : stated));
+        ASSIGN_OR_RETURN(const bool whole, readBlocks(data, path));
         ArchiveTree::Member& member = *tree_.member(path);
-        member.entry.size = whole.value() ? std::max(stated, data.end) : data.end;
-        if (!whole.value() && data.end == 0 && !fatal_) { // locked or packed in a way that nobody knows
+        member.entry.size = whole ? std::max(stated, data.end) : data.end;
+        if (!whole && data.end == 0 && !fatal_) { // locked or packed in a way that nobody knows
             member.entry.size = stated;
             member.entry.readable = false;
             return Done{};
@@ -373,13 +362,9 @@ private:
             member.entry.allocated = member.entry.size;
             return Done{};
         }
-        if (Status counted = tree_.countUnpacked(member.entry.size); !counted) {
-            return counted;
-        }
+        RETURN_IF_ERROR(tree_.countUnpacked(member.entry.size));
         if (!data.part) { // a hole at its end
-            if (Status moved = moveToSpool(data); !moved) {
-                return moved;
-            }
+            RETURN_IF_ERROR(moveToSpool(data));
         }
         spool_->end(member.entry.size);
         member.source = spoolSource_;
@@ -415,9 +400,7 @@ private:
             if (code == ARCHIVE_WARN) {
                 noteDamage(path); // all bytes are here, but not those that its sum is of
             }
-            if (Status taken = takeBlock(data, at, {static_cast<const std::byte*>(block), size}); !taken) {
-                return taken.error();
-            }
+            RETURN_IF_ERROR(takeBlock(data, at, {static_cast<const std::byte*>(block), size}));
             report();
         }
     }
@@ -437,17 +420,11 @@ private:
             return Done{};
         }
         data.inPlace = false;
-        if (Status may = tree_.mayUnpack(block.size() > ~at ? ~std::uint64_t{0} : at + block.size()); !may) {
-            return may;
-        }
+        RETURN_IF_ERROR(tree_.mayUnpack(block.size() > ~at ? ~std::uint64_t{0} : at + block.size()));
         if (!data.part) {
-            if (Status moved = moveToSpool(data); !moved) {
-                return moved;
-            }
+            RETURN_IF_ERROR(moveToSpool(data));
         }
-        if (Status written = spool_->write(at, block); !written) {
-            return written;
-        }
+        RETURN_IF_ERROR(spool_->write(at, block));
         data.end = at + block.size();
         return checkRatio();
     }
@@ -466,11 +443,8 @@ private:
     Status moveToSpool(Data& data)
     {
         if (!spool_) {
-            Result<Spool> made = Spool::make();
-            if (!made) {
-                return made.error();
-            }
-            spool_.emplace(std::move(made).value());
+            ASSIGN_OR_RETURN(Spool made, Spool::make());
+            spool_.emplace(std::move(made));
         }
         data.writtenBefore = spool_->writtenBytes();
         data.part = spool_->begin();
@@ -479,9 +453,7 @@ private:
                 return cancelled();
             }
             const std::uint64_t length = std::min(kCopyBlock, data.length - done);
-            if (Status written = spool_->write(done, source_.bytes().subspan(data.start + done, length)); !written) {
-                return written;
-            }
+            RETURN_IF_ERROR(spool_->write(done, source_.bytes().subspan(data.start + done, length)));
         }
         return Done{};
     }
@@ -649,9 +621,7 @@ Result<ArchiveTree> readFrom(ArchiveSource& source, const FileContent& content, 
             {arg::path(name)});
     }
     ArchiveTree tree(name, limits);
-    if (Status done = ArchiveReading(source, tree, content, context).run(); !done) {
-        return done.error();
-    }
+    RETURN_IF_ERROR(ArchiveReading(source, tree, content, context).run());
     if (tree.damage() && tree.isEmpty()) {
         return *tree.damage();
     }
@@ -715,9 +685,7 @@ Result<std::size_t> openInnerArchives(ArchiveTree& tree, const RunContext& conte
             tree.setDamage(inner.error(), joinPath(tree.name(), path));
             continue;
         }
-        if (Status grafted = tree.graft(path, std::move(inner).value()); !grafted) {
-            return grafted.error();
-        }
+        RETURN_IF_ERROR(tree.graft(path, std::move(inner).value()));
         ++opened;
     }
     return opened;

@@ -197,15 +197,11 @@ Result<std::string> ArchiveTree::add(const std::string& path, Member member)
             implied.entry.kind = EntryKind::Directory;
             implied.entry.mtimeMs = member.entry.mtimeMs;
             implied.entry.mode = 0755;
-            if (Status done = insert(parent, std::move(implied)); !done) {
-                return done.error();
-            }
+            RETURN_IF_ERROR(insert(parent, std::move(implied)));
         }
     }
     const std::string whole = joinPath(parent, parts->back());
-    if (Status done = insert(whole, std::move(member)); !done) {
-        return done.error();
-    }
+    RETURN_IF_ERROR(insert(whole, std::move(member)));
     return whole;
 }
 
@@ -239,9 +235,7 @@ Status ArchiveTree::addFalseLink(const std::string& path)
 
     // Adding the member first makes its directories, and applies the limits.
     const Result<std::string> added = add(path, {});
-    if (!added) {
-        return added.error();
-    }
+    RETURN_IF_ERROR(added);
     members_.erase(path);
     falseLinks_.insert(path);
     return Done{};
@@ -404,9 +398,7 @@ Status ArchiveTree::graft(const std::string& path, ArchiveTree&& inner)
     dir.entry.kind = EntryKind::Directory;
     dir.entry.mtimeMs = file->entry.mtimeMs;
     dir.entry.mode = 0755;
-    if (Status done = insert(path, std::move(dir)); !done) {
-        return done;
-    }
+    RETURN_IF_ERROR(insert(path, std::move(dir)));
     const std::size_t firstSource = sources_.size();
     sources_.insert(sources_.end(), inner.sources_.begin(), inner.sources_.end());
     for (auto& [name, member] : inner.members_) {
@@ -414,9 +406,7 @@ Status ArchiveTree::graft(const std::string& path, ArchiveTree&& inner)
         if (member.isLink && member.target.starts_with('/')) {
             member.target.insert(0, '/' + path);
         }
-        if (Status done = insert(joinPath(path, name), std::move(member)); !done) {
-            return done;
-        }
+        RETURN_IF_ERROR(insert(joinPath(path, name), std::move(member)));
     }
     if (inner.leftOut_ > 0 && leftOut_ == 0) {
         firstLeftOut_ = inner.firstLeftOut_;

@@ -62,9 +62,7 @@ Status applyTo(int fd, const FileAttributes& attributes, bool keepTime, const st
         return ioError("set the owner of", path, errno);
     }
     if (attributes.extended) {
-        if (Status done = applyExtendedAttributes(fd, *attributes.extended, path); !done) {
-            return done;
-        }
+        RETURN_IF_ERROR(applyExtendedAttributes(fd, *attributes.extended, path));
     }
     if (makeStep("chmod", path, [&] { return ::fchmod(fd, static_cast<mode_t>(attributes.mode & 07777U)); }) != 0) {
         return ioError("set the permissions of", path, errno);
@@ -114,15 +112,10 @@ Result<std::string> finalTarget(const std::string& file)
 
 Status replaceWith(const std::string& file, const std::function<Status(const std::string& temporary)>& write)
 {
-    const Result<std::string> target = finalTarget(file);
-    if (!target) {
-        return target.error();
-    }
-    const std::string temporary = target.value() + kTemporarySuffix;
-    if (Status done = write(temporary); !done) {
-        return done;
-    }
-    Status done = renameFile(temporary, target.value());
+    ASSIGN_OR_RETURN(const std::string target, finalTarget(file));
+    const std::string temporary = target + kTemporarySuffix;
+    RETURN_IF_ERROR(write(temporary));
+    Status done = renameFile(temporary, target);
     if (!done) {
         ::unlink(temporary.c_str()); // not there any more when only the directory could not be synced
     }

@@ -75,14 +75,11 @@ private:
             at = static_cast<std::uint64_t>(data);
             const std::uint64_t stop = std::min(end, static_cast<std::uint64_t>(hole));
             while (at < stop) {
-                const Result<std::uint64_t> done = copyBlock(at, stop);
-                if (!done) {
-                    return done.error();
-                }
-                if (done.value() == 0) {
+                ASSIGN_OR_RETURN(const std::uint64_t done, copyBlock(at, stop));
+                if (done == 0) {
                     return Done{}; // it became shorter meanwhile
                 }
-                at += done.value();
+                at += done;
             }
             at = std::max(at, stop);
         }

@@ -67,9 +67,7 @@ public:
         if (!copied) {
             return copied;
         }
-        if (Status kept = keepAttributes(from, to, status); !kept) {
-            return kept;
-        }
+        RETURN_IF_ERROR(keepAttributes(from, to, status));
         return syncDirectory(to);
     }
 
@@ -80,17 +78,12 @@ private:
         if (depth > kMostDepth) {
             return makeError(Errc::Io, TR("%1 is nested too deeply to copy"), {arg::path(dir)});
         }
-        const Result<std::vector<DirEntry>> entries = diskDirectory(dir, false)->list("");
-        if (!entries) {
-            return entries.error();
-        }
-        for (const DirEntry& entry : entries.value()) {
+        ASSIGN_OR_RETURN(const std::vector<DirEntry> entries, diskDirectory(dir, false)->list(""));
+        for (const DirEntry& entry : entries) {
             if (context_.stopRequested()) {
                 return makeError(Errc::Cancelled, TR("the copy was cancelled"));
             }
-            if (Status done = visit(entry); !done) {
-                return done;
-            }
+            RETURN_IF_ERROR(visit(entry));
         }
         return Done{};
     }
@@ -182,22 +175,16 @@ Status mayCopyTree(const std::string& from, const std::string& to)
     if (isAtOrBelow(parent, *source)) {
         return makeError(Errc::Refused, TR("%1 is inside the directory being copied"), {arg::path(to)});
     }
-    if (Status may = mayWriteDirectory(to); !may) {
-        return may;
-    }
+    RETURN_IF_ERROR(mayWriteDirectory(to));
     return realPath(parent) ? Status(Done{}) : ioError("create", to, errno);
 }
 
 Status copyTree(const std::string& from, const std::string& to, const RunContext& context,
                 const std::set<std::string>& replaced)
 {
-    if (Status may = mayCopyTree(from, to); !may) {
-        return may;
-    }
+    RETURN_IF_ERROR(mayCopyTree(from, to));
     TreeCopy copy(from, replaced, context);
-    if (Status measured = copy.measure(from, 0); !measured) {
-        return measured;
-    }
+    RETURN_IF_ERROR(copy.measure(from, 0));
     Status copied = copy.copyDir(from, to, 0);
     setMark(to, kCopyOfMark, realPath(from).value_or(from));
     if (!copied && copied.error().code == Errc::Io) {

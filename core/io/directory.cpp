@@ -31,21 +31,15 @@ const DirEntry* entryNamed(std::span<const DirEntry> entries, std::string_view n
 Result<std::optional<DirEntry>> Directory::find(const std::string& path) const
 {
     const std::size_t nameStart = path.rfind('/') + 1;
-    const auto entries = list(nameStart == 0 ? std::string() : path.substr(0, nameStart - 1));
-    if (!entries) {
-        return entries.error();
-    }
-    const auto found = std::ranges::find(entries.value(), path.substr(nameStart), &DirEntry::name);
-    return found == entries.value().end() ? std::nullopt : std::optional(*found);
+    ASSIGN_OR_RETURN(const auto entries, list(nameStart == 0 ? std::string() : path.substr(0, nameStart - 1)));
+    const auto found = std::ranges::find(entries, path.substr(nameStart), &DirEntry::name);
+    return found == entries.end() ? std::nullopt : std::optional(*found);
 }
 
 Result<FileContent> Directory::readPart(const std::string& path, std::uint64_t pos, std::size_t length) const
 {
-    const Result<FileContent> whole = open(path);
-    if (!whole) {
-        return whole.error();
-    }
-    const Bytes part = whole.value().bytes(pos, length);
+    ASSIGN_OR_RETURN(const FileContent whole, open(path));
+    const Bytes part = whole.bytes(pos, length);
     return FileContent::ofMemory({part.begin(), part.end()});
 }
 

@@ -421,10 +421,7 @@ Result<FileContent> readFile(int fd, const FileKey& file, std::optional<FileRang
     const std::size_t size = std::min<std::uint64_t>(part ? part->length : SIZE_MAX, file.stamp.size - pos);
     const UnreadablePages pages(file.stamp);
     std::vector<std::byte> bytes(size);
-    const Result<std::size_t> filled = readAroundFailures(fd, bytes, pos, pages, path);
-    if (!filled) {
-        return filled.error();
-    }
+    ASSIGN_OR_RETURN(const std::size_t filled, readAroundFailures(fd, bytes, pos, pages, path));
 
     const std::vector<ByteSpan> failed = pages.in({pos, pos + size});
     if (!failed.empty()) {
@@ -434,11 +431,10 @@ Result<FileContent> readFile(int fd, const FileKey& file, std::optional<FileRang
         }
     }
 
-    bytes.resize(filled.value());
+    bytes.resize(filled);
     ReadCounter::noteOpened(fd, path);
     ReadCounter::noteRead(fd, std::ssize(bytes));
-    const auto backing = std::make_shared<const ReadFile>(std::move(bytes), filled.value() < size,
-                                                          part ? 0 : file.source,
+    const auto backing = std::make_shared<const ReadFile>(std::move(bytes), filled < size, part ? 0 : file.source,
                                                           failed.empty() ? std::nullopt : std::optional(pages));
     return FileContent(backing->bytes(), backing);
 }

@@ -19,9 +19,7 @@ Status GrowingContent::append(Bytes bytes)
         memory_.insert(memory_.end(), piece.begin(), piece.end());
         bytes = bytes.subspan(piece.size());
         if (memory_.size() >= kMostInMemory) {
-            if (Status spooled = spoolMemory(); !spooled) {
-                return spooled;
-            }
+            RETURN_IF_ERROR(spoolMemory());
         }
     }
     return Done{};
@@ -34,9 +32,7 @@ Status GrowingContent::append(const FileContent& content, std::uint64_t pos, std
         if (piece.empty()) {
             break;
         }
-        if (Status appended = append(piece); !appended) {
-            return appended;
-        }
+        RETURN_IF_ERROR(append(piece));
         content.giveBack(pos + done, pos + done + piece.size());
         done += piece.size();
     }
@@ -46,16 +42,11 @@ Status GrowingContent::append(const FileContent& content, std::uint64_t pos, std
 Status GrowingContent::spoolMemory()
 {
     if (!spool_) {
-        Result<Spool> made = Spool::makeForRepair();
-        if (!made) {
-            return made.error();
-        }
-        spool_.emplace(std::move(made).value());
+        ASSIGN_OR_RETURN(Spool made, Spool::makeForRepair());
+        spool_.emplace(std::move(made));
         spool_->begin();
     }
-    if (Status written = spool_->write(spooled_, memory_); !written) {
-        return written;
-    }
+    RETURN_IF_ERROR(spool_->write(spooled_, memory_));
     spooled_ += memory_.size();
     memory_.clear();
     return Done{};
@@ -66,9 +57,7 @@ Result<FileContent> GrowingContent::finish()
     if (!spool_) {
         return FileContent::ofMemory(std::move(memory_));
     }
-    if (Status written = spoolMemory(); !written) {
-        return written.error();
-    }
+    RETURN_IF_ERROR(spoolMemory());
     memory_ = {};
     spool_->end(spooled_);
     return spool_->finish();

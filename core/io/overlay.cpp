@@ -84,23 +84,17 @@ Result<Overlay::Dir*> Overlay::readDir(std::string_view name)
     Dir* dir = dirOf(name);
     if (dir == nullptr) {
         // A directory of the base that nobody has asked for yet.
-        auto root = readDir("");
-        if (!root) {
-            return root.error();
-        }
-        const std::optional<Node> node = root.value()->node(name);
+        ASSIGN_OR_RETURN(auto root, readDir(""));
+        const std::optional<Node> node = root->node(name);
         if (!node || node->entry.kind != EntryKind::Directory) {
             return ioError("list", std::string(name), ENOENT);
         }
         dir = &(dirs_[std::string(name)] = Dir{node->origin.basePath});
     }
     if (dir->listed == nullptr) {
-        auto entries = dir->baseDir ? base_->list(*dir->baseDir) : std::vector<DirEntry>();
-        if (!entries) {
-            return entries.error();
-        }
-        entries.value().shrink_to_fit();
-        dir->listed = std::make_shared<const std::vector<DirEntry>>(std::move(entries).value());
+        ASSIGN_OR_RETURN(auto entries, dir->baseDir ? base_->list(*dir->baseDir) : std::vector<DirEntry>());
+        entries.shrink_to_fit();
+        dir->listed = std::make_shared<const std::vector<DirEntry>>(std::move(entries));
     }
     return dir;
 }
@@ -108,15 +102,12 @@ Result<Overlay::Dir*> Overlay::readDir(std::string_view name)
 Result<Overlay::Node*> Overlay::nodeToChange(std::string_view doing, const std::string& path)
 {
     const auto [dirName, name] = split(path);
-    auto dir = readDir(dirName);
-    if (!dir) {
-        return dir.error();
-    }
-    std::optional<Node> node = dir.value()->node(name);
+    ASSIGN_OR_RETURN(auto dir, readDir(dirName));
+    std::optional<Node> node = dir->node(name);
     if (!node) {
         return ioError(doing, path, ENOENT);
     }
-    return &dir.value()->nodes.try_emplace(std::string(name), *std::move(node)).first->second;
+    return &dir->nodes.try_emplace(std::string(name), *std::move(node)).first->second;
 }
 
 const DirEntry* Overlay::entryIn(std::string_view dirName, std::string_view name) const
@@ -178,11 +169,7 @@ Result<FileContent> Overlay::contentOf(const Node& node) const
     if (node.content) {
         whole = *node.content;
     } else if (node.origin.basePath && (node.origin.kept > 0 || !node.entry.readable)) {
-        auto opened = base_->open(*node.origin.basePath);
-        if (!opened) {
-            return opened.error();
-        }
-        whole = std::move(opened).value();
+        ASSIGN_OR_RETURN(whole, base_->open(*node.origin.basePath));
     }
     const std::uint64_t size = node.entry.size;
     // The base may have grown since it was listed.
@@ -283,14 +270,11 @@ void Overlay::rollBack()
 Status Overlay::makeDirectory(const std::string& name)
 {
     aboutToChange(name);
-    auto root = readDir("");
-    if (!root) {
-        return root.error();
-    }
-    if (root.value()->node(name)) {
+    ASSIGN_OR_RETURN(auto root, readDir(""));
+    if (root->node(name)) {
         return ioError("make", name, EEXIST);
     }
-    root.value()->nodes[name] = Node{DirEntry{.name = name, .kind = EntryKind::Directory, .mode = kNewDirMode}};
+    root->nodes[name] = Node{DirEntry{.name = name, .kind = EntryKind::Directory, .mode = kNewDirMode}};
     dirs_[name] = Dir();
     return hold(name);
 }
@@ -304,11 +288,8 @@ Status Overlay::write(const std::string& path, FileContent content)
 {
     aboutToChange(path);
     const auto [dirName, name] = split(path);
-    auto dir = readDir(dirName);
-    if (!dir) {
-        return dir.error();
-    }
-    Node node = dir.value()->node(name).value_or(Node{DirEntry{.name = std::string(name), .mode = kNewFileMode}});
+    ASSIGN_OR_RETURN(auto dir, readDir(dirName));
+    Node node = dir->node(name).value_or(Node{DirEntry{.name = std::string(name), .mode = kNewFileMode}});
     if (node.entry.kind != EntryKind::File) {
         return notRegularFile("write", path);
     }
@@ -317,18 +298,15 @@ Status Overlay::write(const std::string& path, FileContent content)
     node.entry.identity = newIdentity();
     node.origin = {std::nullopt, content.size()};
     node.content = std::move(content);
-    dir.value()->nodes[std::string(name)] = std::move(node);
+    dir->nodes[std::string(name)] = std::move(node);
     return Done{};
 }
 
 Status Overlay::resize(const std::string& path, std::uint64_t size)
 {
     aboutToChange(path);
-    auto found = nodeToChange("resize", path);
-    if (!found) {
-        return found.error();
-    }
-    Node* const node = found.value();
+    ASSIGN_OR_RETURN(auto found, nodeToChange("resize", path));
+    Node* const node = found;
     if (node->entry.kind != EntryKind::File) {
         return notRegularFile("resize", path);
     }
@@ -343,31 +321,22 @@ Status Overlay::rename(const std::string& from, const std::string& to)
 {
     aboutToChange(from);
     aboutToChange(to);
-    auto found = nodeToChange("rename", from);
-    if (!found) {
-        return found.error();
-    }
+    ASSIGN_OR_RETURN(auto found, nodeToChange("rename", from));
     const auto [fromDir, fromName] = split(from);
     const auto [toDir, toName] = split(to);
-    const bool isDirectory = found.value()->entry.kind == EntryKind::Directory;
-    auto target = readDir(toDir);
-    if (!target) {
-        return target.error();
-    }
-    const std::optional<Node> old = target.value()->node(toName);
+    const bool isDirectory = found->entry.kind == EntryKind::Directory;
+    ASSIGN_OR_RETURN(auto target, readDir(toDir));
+    const std::optional<Node> old = target->node(toName);
     if (old && (isDirectory || old->entry.kind == EntryKind::Directory)) {
         return ioError("rename", from, EEXIST);
     }
     if (isDirectory) {
-        auto dir = readDir(fromName);
-        if (!dir) {
-            return dir.error();
-        }
-        Dir moved = std::move(*dir.value());
+        ASSIGN_OR_RETURN(auto dir, readDir(fromName));
+        Dir moved = std::move(*dir);
         dirs_.erase(std::string(fromName));
         dirs_[std::string(toName)] = std::move(moved);
     }
-    Node node = std::move(*found.value());
+    Node node = std::move(*found);
     dirOf(fromDir)->remove(fromName);
     node.entry.name = toName;
     dirOf(toDir)->nodes[std::string(toName)] = std::move(node);
@@ -377,11 +346,8 @@ Status Overlay::rename(const std::string& from, const std::string& to)
 Status Overlay::unlink(const std::string& path)
 {
     aboutToChange(path);
-    auto found = nodeToChange("remove", path);
-    if (!found) {
-        return found.error();
-    }
-    if (found.value()->entry.kind == EntryKind::Directory) {
+    ASSIGN_OR_RETURN(auto found, nodeToChange("remove", path));
+    if (found->entry.kind == EntryKind::Directory) {
         return ioError("remove", path, EISDIR);
     }
     const auto [dirName, name] = split(path);
@@ -392,40 +358,31 @@ Status Overlay::unlink(const std::string& path)
 Status Overlay::setOwner(const std::string& path, std::uint32_t uid, std::uint32_t gid, std::uint32_t mode)
 {
     aboutToChange(path);
-    auto found = nodeToChange("set the owner of", path);
-    if (!found) {
-        return found.error();
-    }
-    DirEntry& entry = found.value()->entry;
+    ASSIGN_OR_RETURN(auto found, nodeToChange("set the owner of", path));
+    DirEntry& entry = found->entry;
     entry.uid = uid;
     entry.gid = gid;
     entry.mode = mode;
     entry.identity = newIdentity();
-    found.value()->given.owner = true;
+    found->given.owner = true;
     return Done{};
 }
 
 Status Overlay::setTime(const std::string& path, std::int64_t mtimeMs)
 {
     aboutToChange(path);
-    auto found = nodeToChange("set the modification time of", path);
-    if (!found) {
-        return found.error();
-    }
-    found.value()->entry.mtimeMs = mtimeMs;
-    found.value()->entry.identity = newIdentity();
-    found.value()->given.mtimeMs = mtimeMs;
+    ASSIGN_OR_RETURN(auto found, nodeToChange("set the modification time of", path));
+    found->entry.mtimeMs = mtimeMs;
+    found->entry.identity = newIdentity();
+    found->given.mtimeMs = mtimeMs;
     return Done{};
 }
 
 Status Overlay::removeDirectory(const std::string& name)
 {
     aboutToChange(name);
-    auto found = nodeToChange("remove", name);
-    if (!found) {
-        return found.error();
-    }
-    if (found.value()->entry.kind != EntryKind::Directory) {
+    ASSIGN_OR_RETURN(auto found, nodeToChange("remove", name));
+    if (found->entry.kind != EntryKind::Directory) {
         return ioError("remove", name, ENOTDIR);
     }
     dirs_.erase(name);
@@ -452,15 +409,12 @@ Result<std::optional<Overlay::Origin>> Overlay::origin(const std::string& path) 
         std::optional<Node> node = dir->node(name);
         return node ? std::optional(std::move(node->origin)) : std::nullopt;
     }
-    const auto entry = find(path);
+    ASSIGN_OR_RETURN(const auto entry, find(path));
     if (!entry) {
-        return entry.error();
-    }
-    if (!entry.value()) {
         return std::optional<Origin>();
     }
     const Dir unread{baseDirOf(std::string(dirName)).value_or("")};
-    return std::optional(Origin{unread.inBase(name), entry.value()->size});
+    return std::optional(Origin{unread.inBase(name), entry->size});
 }
 
 bool Overlay::isRead(const std::string& dir) const
@@ -490,12 +444,9 @@ std::optional<std::string> Overlay::baseDirOf(const std::string& name) const
 
 Status Overlay::writeOut(const std::string& path) const
 {
-    const auto root = list("");
-    if (!root) {
-        return root.error();
-    }
+    ASSIGN_OR_RETURN(const auto root, list(""));
     std::vector<std::string> files;
-    for (const DirEntry& entry : root.value()) {
+    for (const DirEntry& entry : root) {
         if (entry.kind == EntryKind::File) {
             files.push_back(entry.name);
         } else if (entry.kind == EntryKind::Directory) {
@@ -503,11 +454,8 @@ Status Overlay::writeOut(const std::string& path) const
             if (!sys::makeDirectory(dir, kNewDirMode)) {
                 return ioError("make", dir, errno);
             }
-            const auto inner = list(entry.name);
-            if (!inner) {
-                return inner.error();
-            }
-            for (const DirEntry& file : inner.value()) {
+            ASSIGN_OR_RETURN(const auto inner, list(entry.name));
+            for (const DirEntry& file : inner) {
                 if (file.kind == EntryKind::File) {
                     files.push_back(entry.name + "/" + file.name);
                 }
@@ -515,24 +463,16 @@ Status Overlay::writeOut(const std::string& path) const
         }
     }
     for (const std::string& file : files) {
-        const auto content = open(file);
-        if (!content) {
-            return content.error();
-        }
-        const auto made = origin(file);
-        if (!made) {
-            return made.error();
-        }
+        ASSIGN_OR_RETURN(const auto content, open(file));
+        ASSIGN_OR_RETURN(const auto made, origin(file));
         const std::string target = joinPath(path, file);
         const OpenFile out = sys::create(target, sys::Create::New, kNewFileMode);
         if (!out) {
             return ioError("create", target, errno);
         }
-        const std::uint64_t size = content.value().size();
-        const std::uint64_t kept = made.value() ? std::min(made.value()->kept, size) : size;
-        if (Status written = writeAll(out.fd(), content.value().bytes(0, kept), target); !written) {
-            return written;
-        }
+        const std::uint64_t size = content.size();
+        const std::uint64_t kept = made ? std::min(made->kept, size) : size;
+        RETURN_IF_ERROR(writeAll(out.fd(), content.bytes(0, kept), target));
         if (kept < size && !sys::resize(out.fd(), size, target)) {
             return ioError("resize", target, errno);
         }

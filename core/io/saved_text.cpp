@@ -59,20 +59,17 @@ Result<FileContent> unpackedText(const FileContent& content, const std::string& 
     if (archiveKind(content.bytes(0, kArchiveHeadBytes)) == ArchiveKind::None) {
         return content;
     }
-    const Result<ArchiveTree> tree = readArchive(content, path, {}, {.unpackedBytes = kMaxSavedTextBytes});
-    if (!tree) {
-        return tree.error();
-    }
-    if (tree.value().damage()) {
-        return *tree.value().damage();
+    ASSIGN_OR_RETURN(const ArchiveTree tree, readArchive(content, path, {}, {.unpackedBytes = kMaxSavedTextBytes}));
+    if (tree.damage()) {
+        return *tree.damage();
     }
 
-    const std::vector<std::string> files = tree.value().files();
+    const std::vector<std::string> files = tree.files();
     if (files.size() != 1) {
         return makeError(Errc::Unsupported, TR("%1 is an archive of %2 files; extract the one to read"),
                          {arg::path(path), arg::count(std::ssize(files))});
     }
-    return tree.value().open(files.front());
+    return tree.open(files.front());
 }
 
 std::vector<std::byte> utf8OfUtf16(Bytes wide, bool bigEndian)

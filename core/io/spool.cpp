@@ -126,9 +126,7 @@ Status Spool::write(std::uint64_t pos, Bytes bytes)
         const std::size_t piece = std::min<std::size_t>(
             bytes.size() - seen, static_cast<std::size_t>(kSpoolPageBytes - (at + seen) % kSpoolPageBytes));
         if (isZero(bytes.subspan(seen, piece))) {
-            if (Status done = writeRun(at + run, bytes.subspan(run, seen - run)); !done) {
-                return done;
-            }
+            RETURN_IF_ERROR(writeRun(at + run, bytes.subspan(run, seen - run)));
             run = seen + piece;
         }
         seen += piece;
@@ -142,9 +140,7 @@ Status Spool::writeRun(std::uint64_t pos, Bytes bytes)
         return Done{};
     }
     if (written_ >= nextLook_) {
-        if (Status room = lookForRoom(); !room) {
-            return room;
-        }
+        RETURN_IF_ERROR(lookForRoom());
         nextLook_ = written_ + kLookEvery;
     }
     for (std::size_t done = 0; done < bytes.size();) {

@@ -385,12 +385,9 @@ Result<std::string> lessonHandout(const Lesson& lesson, const Lab& start, std::s
     };
     Lab lab = start;
     for (std::size_t i = 0; i < lesson.steps.size() && (answers != HandoutAnswers::Without || !tellsAnswers(i)); ++i) {
-        const Result<PlayedStep> played = playLessonStep(lab, lesson, i, context);
-        if (!played) {
-            return played.error();
-        }
-        writer.add(lesson.steps[i], i + 1, played.value());
-        lab = played.value().done.lab;
+        ASSIGN_OR_RETURN(const PlayedStep played, playLessonStep(lab, lesson, i, context));
+        writer.add(lesson.steps[i], i + 1, played);
+        lab = played.done.lab;
     }
     return std::move(writer).end();
 }

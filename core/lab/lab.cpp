@@ -306,15 +306,10 @@ LabReply Lab::redo(const RunContext& context)
 
 Status Lab::save(const std::string& dir) const
 {
-    if (Status allowed = mayWriteDirectory(dir); !allowed) {
-        return allowed;
-    }
+    RETURN_IF_ERROR(mayWriteDirectory(dir));
     for (const LabBroker* const each : brokers()) {
         const bool alone = state_.cluster.others.empty();
-        if (Status saved = saveLabBroker(*each, alone ? dir : joinPath(dir, fmt::format("broker-{}", each->node())));
-            !saved) {
-            return saved;
-        }
+        RETURN_IF_ERROR(saveLabBroker(*each, alone ? dir : joinPath(dir, fmt::format("broker-{}", each->node()))));
     }
     return Done{};
 }

@@ -109,21 +109,13 @@ Result<PlayedStep> playLessonStep(const Lab& before, const Lesson& lesson, std::
 
     // A step with a question has two frames: one after the commands that prepare the question, and one after the rest.
     if (!step.choices.empty()) {
-        Result<LabFrame> asked =
-            runLabCommands(before, commands.first(step.prepared), lesson.file, lesson.isPuzzle(index), context);
-        if (!asked) {
-            return asked.error();
-        }
-        played.asked = std::move(asked).value();
+        ASSIGN_OR_RETURN(played.asked, runLabCommands(before, commands.first(step.prepared), lesson.file,
+                                                      lesson.isPuzzle(index), context));
         commands = commands.subspan(step.prepared);
     }
 
-    Result<LabFrame> done = runLabCommands(played.asked ? played.asked->lab : before, commands, lesson.file,
-                                           lesson.isPuzzle(index), context);
-    if (!done) {
-        return done.error();
-    }
-    played.done = std::move(done).value();
+    ASSIGN_OR_RETURN(played.done, runLabCommands(played.asked ? played.asked->lab : before, commands, lesson.file,
+                                                 lesson.isPuzzle(index), context));
     return played;
 }
 

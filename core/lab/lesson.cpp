@@ -344,11 +344,8 @@ Result<Lesson> loadLesson(const std::string& name, std::string_view language)
         return std::move(lessons[static_cast<std::size_t>(*number - 1)]);
     }
 
-    const Result<FileContent> file = openDiskFile(name);
-    if (!file) {
-        return file.error();
-    }
-    return parseLesson(name, textOf(file.value().bytes()));
+    ASSIGN_OR_RETURN(const FileContent file, openDiskFile(name));
+    return parseLesson(name, textOf(file.bytes()));
 }
 
 std::string lessonMarkdown(const Lesson& lesson)

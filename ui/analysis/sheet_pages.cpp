@@ -22,13 +22,10 @@ auto clusterWork(const Document& document, core::Sheet (*answer)(const core::Clu
 {
     return [reader = document.scopeReader(), subject = document.subject(), now = document.now(),
             answer](const core::RunContext& context) -> core::Result<core::Sheet> {
-        const core::Result<ScopedPartitions> partitions = reader.read(context);
-        if (!partitions) {
-            return partitions.error();
-        }
+        ASSIGN_OR_RETURN(const ScopedPartitions partitions, reader.read(context));
 
         // A case can hold several clusters. The one of the first partition is analysed.
-        const std::vector<ScopedPartition>& list = partitions.value().list;
+        const std::vector<ScopedPartition>& list = partitions.list;
         const std::string cluster = list.empty() ? "" : subject->brokerOf(*list.front().files).clusterId;
         core::ClusterFiles files;
         for (const ScopedPartition& each : list) {
@@ -49,7 +46,7 @@ auto clusterWork(const Document& document, core::Sheet (*answer)(const core::Clu
             sheet.answer.push_back(core::sentence(
                 TR("Only one of the opened clusters is shown. To see another, choose one of its brokers.")));
         }
-        if (partitions.value().unreadable > 0) {
+        if (partitions.unreadable > 0) {
             sheet.markIncomplete();
         }
         return sheet;

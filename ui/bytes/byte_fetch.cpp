@@ -141,11 +141,8 @@ core::Result<std::vector<BytePage>> readPages(const ByteSource& source, std::sha
         if (source.isStream()) {
             page.leaves = core::streamLeaves(*source.stream, page.from, to);
         } else {
-            auto leaves = core::fieldLeaves(fieldsOf(*source.file, index.get()), page.from, to, context);
-            if (!leaves) {
-                return leaves.error();
-            }
-            page.leaves = std::move(leaves).value();
+            ASSIGN_OR_RETURN(page.leaves,
+                             core::fieldLeaves(fieldsOf(*source.file, index.get()), page.from, to, context));
             page.unreadable = source.file->content.unreadableIn({page.from, to});
         }
         pages.push_back(std::move(page));
@@ -160,16 +157,14 @@ core::Result<std::vector<FoundRange>> findRanges(const ByteSource& source, std::
     if (index != nullptr && !source.isStream()) {
         addDamage(found, *index);
     }
-    const auto runs = source.isStream() ? core::findByteRuns(source.bytes(), kShortestRun, kMostRuns, context)
-                                        : core::findByteRuns(source.file->content, kShortestRun, kMostRuns, context);
-    if (!runs) {
-        return runs.error();
-    }
+    ASSIGN_OR_RETURN(const auto runs, source.isStream()
+                                          ? core::findByteRuns(source.bytes(), kShortestRun, kMostRuns, context)
+                                          : core::findByteRuns(source.file->content, kShortestRun, kMostRuns, context));
     if (!source.isStream()) { // the search for runs has touched every page
         addUnreadable(found, source.file->content);
     }
     std::ranges::sort(found, {}, [](const FoundRange& each) { return each.range.from; });
-    addRuns(found, runs.value(), source);
+    addRuns(found, runs, source);
     return found;
 }
 

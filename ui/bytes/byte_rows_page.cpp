@@ -170,11 +170,8 @@ void ByteRowsPage::read()
     context_.document.run<Rows>(
         this, QStringLiteral("rows"), QString(),
         [reader = reader_, request = std::move(request)](const core::RunContext& context) -> core::Result<Rows> {
-            core::Result<core::ByteRows> rows = reader->read(request, context);
-            if (!rows) {
-                return rows.error();
-            }
-            return std::make_shared<const core::ByteRows>(std::move(rows).value());
+            ASSIGN_OR_RETURN(core::ByteRows rows, reader->read(request, context));
+            return std::make_shared<const core::ByteRows>(std::move(rows));
         },
         [this](const core::Result<Rows>& rows) {
             if (rows) {

@@ -138,11 +138,9 @@ void DiffView::read(Arrival arrival, const core::DiffItemId& anchor, const Stret
             const auto stretch = find ? find(*shown.difference, context) : std::nullopt;
             const core::DiffRowsRequest request{stretch ? core::DiffItemId{stretch->first.number} : anchor, count,
                                                 count, folding};
-            core::Result<core::DiffRows> rows = core::readDiffRows(*shown.difference, shown.decoder, request, context);
-            if (!rows) {
-                return rows.error();
-            }
-            return Read{request.anchor, std::move(rows).value()};
+            ASSIGN_OR_RETURN(core::DiffRows rows,
+                             core::readDiffRows(*shown.difference, shown.decoder, request, context));
+            return Read{request.anchor, std::move(rows)};
         },
         [this, arrival, wanted = difference()](const core::Result<Read>& result) {
             if (wanted != difference()) {

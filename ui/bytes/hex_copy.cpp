@@ -40,11 +40,8 @@ void useBytes(const ViewContext& context, QObject* owner, const ByteSource& sour
     context.document.run<QString>(
         owner, QStringLiteral("copy"), QCoreApplication::translate("ui::BytesPanel", "Copying bytes"),
         [source, span, form](const core::RunContext&) -> core::Result<QString> {
-            const core::Result<core::Bytes> bytes = source.read({span.from, std::min(span.length, kMostCopied)});
-            if (!bytes) {
-                return bytes.error();
-            }
-            return copiedBytes(bytes.value(), form);
+            ASSIGN_OR_RETURN(const core::Bytes bytes, source.read({span.from, std::min(span.length, kMostCopied)}));
+            return copiedBytes(bytes, form);
         },
         [pages = &context.pages, use](const core::Result<QString>& text) {
             if (text) {

@@ -83,11 +83,7 @@ core::Result<std::shared_ptr<const Glance>> glanceAt(const std::vector<std::stri
     if (known) {
         glance->dataPaths = before != nullptr ? before->dataPaths : paths;
     }
-    auto opened = known ? core::Result<core::Opened>(*known) : openData(paths, *glance, context);
-    if (!opened) {
-        return opened.error();
-    }
-    glance->opened = std::move(opened).value();
+    ASSIGN_OR_RETURN(glance->opened, known ? core::Result<core::Opened>(*known) : openData(paths, *glance, context));
     if (place) {
         glance->opened = core::selectPartition(glance->opened, *place);
     }
@@ -97,42 +93,31 @@ core::Result<std::shared_ptr<const Glance>> glanceAt(const std::vector<std::stri
         return core::Error{core::Errc::Unsupported, Document::tr("not a Kafka file").toStdString()};
     }
     const core::Directory& directory = *glance->opened.directory;
-    auto root = core::readRoot(directory);
-    if (!root) {
-        return root.error();
-    }
-    glance->root = std::move(root).value();
+    ASSIGN_OR_RETURN(glance->root, core::readRoot(directory));
     for (const core::LogDirSet::Member& member : core::logDirsIn(glance->opened.directory)) {
         const auto own = member.directory.get() == &directory ? glance->root : core::readRoot(*member.directory);
         glance->cleanShutdowns.push_back(own && own.value()->known ? std::optional(own.value()->cleanMarker)
                                                                    : std::nullopt);
     }
     if (glance->opened.what == core::Opened::What::LogDir) {
-        auto listing = core::listLogDir(directory, context);
-        if (!listing) {
-            return listing.error();
-        }
-        glance->map = std::make_shared<const CaseMap>(mapOf(glance->opened.directory, listing.value()));
-        glance->partitionDirs = std::move(listing.value().partitionDirs);
+        ASSIGN_OR_RETURN(auto listing, core::listLogDir(directory, context));
+        glance->map = std::make_shared<const CaseMap>(mapOf(glance->opened.directory, listing));
+        glance->partitionDirs = std::move(listing.partitionDirs);
         return std::shared_ptr<const Glance>(std::move(glance));
     }
     glance->map = before != nullptr ? before->map : mapAround(glance->opened);
     if (glance->opened.what == core::Opened::What::File && glance->opened.partitionDir.empty()) {
         return std::shared_ptr<const Glance>(std::move(glance)); // a root file
     }
-    auto partition = core::glancePartition(glance->opened.directory, glance->opened.partitionDir, glance->root);
-    if (!partition) {
-        return partition.error();
-    }
-    auto shared = std::make_shared<const core::PartitionDir>(std::move(partition).value());
+    ASSIGN_OR_RETURN(auto partition,
+                     core::glancePartition(glance->opened.directory, glance->opened.partitionDir, glance->root));
+    auto shared = std::make_shared<const core::PartitionDir>(std::move(partition));
     glance->segments.resize(shared->segments.size());
     const core::Status glanced = core::parallelOrdered(
         shared->segments.size(), context.withoutProgress(),
         [&](std::size_t i) { glance->segments[i] = core::glanceSegment(*shared, shared->segments[i]); },
         [](std::size_t) { return true; }, shared->segments.size());
-    if (!glanced) {
-        return glanced.error();
-    }
+    RETURN_IF_ERROR(glanced);
     glance->logEnd = core::glanceLogEnd(*shared);
     glance->partition = std::move(shared);
     return std::shared_ptr<const Glance>(std::move(glance));
@@ -669,15 +654,12 @@ std::shared_ptr<const BatchIndex> Document::batchIndex(core::Offset segment)
         [partition = sharedPartition(), segment,
          deliver](const core::RunContext& context) -> core::Result<std::shared_ptr<const BatchIndex>> {
             const core::Segment* found = partition->segment(segment);
-            auto log = core::openFile(*partition, found->log.name);
-            if (!log) {
-                return log.error();
-            }
+            ASSIGN_OR_RETURN(auto log, core::openFile(*partition, found->log.name));
             auto index = std::make_shared<BatchIndex>();
             std::size_t nextPart = 1; // batches: a part is shown at once, then each time it has doubled
             core::WalkOptions options;
             options.to = kMostIndexedBytes;
-            const auto summary = core::walkLog(log.value(), options, context, [&](const core::WalkBlock& block) {
+            const auto summary = core::walkLog(log, options, context, [&](const core::WalkBlock& block) {
                 for (const core::WalkedBatch& batch : block.batches) {
                     index->positions.push_back(static_cast<std::uint32_t>(batch.header.pos.value));
                 }
@@ -688,9 +670,7 @@ std::shared_ptr<const BatchIndex> Document::batchIndex(core::Offset segment)
                 }
                 return true;
             });
-            if (!summary) {
-                return summary.error();
-            }
+            RETURN_IF_ERROR(summary);
             index->complete = true;
             return std::shared_ptr<const BatchIndex>(std::move(index));
         },

@@ -35,9 +35,7 @@ core::Status writeWithTime(const std::string& path, core::Bytes bytes, std::int6
             break;
         }
     }
-    if (core::Status written = writer.finish(); !written) {
-        return written;
-    }
+    RETURN_IF_ERROR(writer.finish());
 
     QFile file(decodedName(path));
     const bool hasTime = file.open(QIODevice::ReadOnly) &&
@@ -49,18 +47,15 @@ core::Status writeWithTime(const std::string& path, core::Bytes bytes, std::int6
 core::Status extractFiles(const core::ArchiveTree& tree, const std::string& dir, const std::string& to,
                           const core::RunContext& context)
 {
-    const core::Result<std::vector<core::DirEntry>> entries = tree.list(dir);
-    if (!entries) {
-        return entries.error();
-    }
+    ASSIGN_OR_RETURN(const std::vector<core::DirEntry> entries, tree.list(dir));
     if (!QDir().mkpath(decodedName(to))) {
         return cannotExtractTo(to);
     }
 
     // A server log at which the archive breaks off can be left out. A missing file of the broker would look lost.
-    const core::DirEvidence kinds = core::evidenceOf(entries.value());
+    const core::DirEvidence kinds = core::evidenceOf(entries);
     const bool mustBeComplete = kinds.segmentFiles || kinds.partitionFiles || kinds.rootFiles;
-    for (const core::DirEntry& entry : entries.value()) {
+    for (const core::DirEntry& entry : entries) {
         if (context.stopRequested()) {
             return core::Error{core::Errc::Cancelled, "stopped"};
         }
@@ -69,10 +64,7 @@ core::Status extractFiles(const core::ArchiveTree& tree, const std::string& dir,
         }
 
         if (const core::Result<core::FileContent> content = tree.open(core::joinPath(dir, entry.name))) {
-            core::Status done = writeWithTime(core::joinPath(to, entry.name), content.value().bytes(), entry.mtimeMs);
-            if (!done) {
-                return done;
-            }
+            RETURN_IF_ERROR(writeWithTime(core::joinPath(to, entry.name), content.value().bytes(), entry.mtimeMs));
         } else if (mustBeComplete) {
             return content.error();
         }
@@ -105,9 +97,7 @@ core::Status extractArchive(const core::Opened& opened, const std::string& to, c
         return cannotExtractTo(to);
     }
 
-    if (core::Status allowed = core::mayWriteDirectory(to); !allowed) {
-        return allowed;
-    }
+    RETURN_IF_ERROR(core::mayWriteDirectory(to));
 
     // A part of the files would look like a loss of records, so the folder gets its name only when it is complete.
     const QTemporaryDir scratch(decodedName(to + ".incomplete-XXXXXX"));
@@ -121,9 +111,7 @@ core::Status extractArchive(const core::Opened& opened, const std::string& to, c
     const std::string top = isBarePartition ? core::joinPath(unfinished, opened.partitionDir) : unfinished;
 
     for (const std::string& dir : foldersToExtract(*tree)) {
-        if (core::Status done = extractFiles(*tree, dir, core::joinPath(top, dir), context); !done) {
-            return done;
-        }
+        RETURN_IF_ERROR(extractFiles(*tree, dir, core::joinPath(top, dir), context));
     }
     return core::sys::rename(unfinished, to) ? core::Status(core::Done{}) : cannotExtractTo(to);
 }

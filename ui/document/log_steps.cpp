@@ -83,11 +83,8 @@ void LogSteps::selectRow(core::Offset segment, const BatchIndex& index, std::uin
             if (open != nullptr && encodedName(open->file) == name) {
                 return core::readBatchHeader(open->content.bytes(), from);
             }
-            const auto log = core::openFile(*shared, name);
-            if (!log) {
-                return log.error();
-            }
-            return core::readBatchHeader(log.value().bytes(), from);
+            ASSIGN_OR_RETURN(const auto log, core::openFile(*shared, name));
+            return core::readBatchHeader(log.bytes(), from);
         },
         [this, segment, from, end, dir = partition->dir, name = found->log.name](const core::Result<Head>& head) {
             Selection next{decodedName(dir), decodedName(name), segment, from, end - from};

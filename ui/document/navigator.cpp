@@ -295,12 +295,9 @@ void Navigator::lookUp(std::function<core::Result<core::LookupResult>(const core
         this, QStringLiteral("look-up"), tr("Looking up"),
         [work = std::move(work), partition = document_.sharedPartition(), wanted,
          isCorrupt](const core::RunContext& context) -> core::Result<Selection> {
-            const core::Result<core::LookupResult> result = work(context);
-            if (!result) {
-                return result.error();
-            }
+            ASSIGN_OR_RETURN(const core::LookupResult result, work(context));
             // What reading finds counts; a broken index may have led the broker elsewhere.
-            const auto& place = result.value().truth ? result.value().truth : result.value().broker;
+            const auto& place = result.truth ? result.truth : result.broker;
             const Selection found = place ? selectionOf(*place, *partition, partition->dir) : Selection();
             const bool mayBeUnverified = wanted && isCorrupt && found.offset != wanted;
             const Selection unverified = mayBeUnverified ? unverifiedRecordAt(*partition, *wanted, context) : Selection();

@@ -60,11 +60,8 @@ public:
         if (listedTopic_.empty() || reader_.scope.topic != topics_[number]) {
             listedTopic_.clear();
             reader_.scope.topic = topics_[number];
-            core::Result<ScopedPartitions> read = reader_.read(context);
-            if (!read) {
-                return read.error();
-            }
-            listedTopic_ = std::move(read).value().list;
+            ASSIGN_OR_RETURN(ScopedPartitions read, reader_.read(context));
+            listedTopic_ = std::move(read).list;
         }
         const auto found = std::ranges::find(listedTopic_, names_[number], &ScopedPartition::name);
         if (found == listedTopic_.end()) {
@@ -82,12 +79,10 @@ private:
         // The cluster metadata and the schemas are unknown until the case has been recognised.
         const auto cluster =
             core::topicNamesFor(files, case_ != nullptr ? case_->brokerOf(files).cluster : nullptr, context);
-        const auto schemas = schemas_ != nullptr ? schemas_->loadedDecoderFor(files, context) : core::SchemaDecoder();
-        if (!schemas) {
-            return schemas.error();
-        }
+        ASSIGN_OR_RETURN(const auto schemas,
+                         schemas_ != nullptr ? schemas_->loadedDecoderFor(files, context) : core::SchemaDecoder());
         return std::make_shared<const core::ListedPartition>(path, files,
-                                                             core::InternalDecoder(topic, cluster, schemas.value()));
+                                                             core::InternalDecoder(topic, cluster, schemas));
     }
 
     ScopeReader reader_;
@@ -190,12 +185,9 @@ std::shared_ptr<const core::RecordList> ScopeRecords::correctedList()
     const auto open = [stored, findings](std::size_t number,
                                          const core::RunContext& context) -> core::Result<core::RecordList::Shared> {
         const auto listed = stored->open(number, context);
-        const auto files = listed ? core::correctedPartition(listed.value()->dir, findings, context) : listed.error();
-        if (!files) {
-            return files.error();
-        }
-        return std::make_shared<const core::ListedPartition>(listed.value()->path, files.value(),
-                                                             listed.value()->decoder);
+        ASSIGN_OR_RETURN(const auto files,
+                         listed ? core::correctedPartition(listed.value()->dir, findings, context) : listed.error());
+        return std::make_shared<const core::ListedPartition>(listed.value()->path, files, listed.value()->decoder);
     };
     corrected_ = std::make_shared<const core::RecordList>(stored->names(), open);
     return corrected_;

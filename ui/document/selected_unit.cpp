@@ -86,14 +86,12 @@ core::Result<std::shared_ptr<const OpenedFile>> openFile(const Request& request)
         !hasGrown(request)) {
         return request.file;
     }
-    auto content = request.directory->open(core::joinPath(encodedName(place.dir), encodedName(place.file)));
-    if (!content) {
-        return content.error();
-    }
+    ASSIGN_OR_RETURN(auto content,
+                     request.directory->open(core::joinPath(encodedName(place.dir), encodedName(place.file))));
     auto opened = std::make_shared<OpenedFile>();
     opened->dir = place.dir;
     opened->file = place.file;
-    opened->content = std::move(content).value();
+    opened->content = std::move(content);
     opened->name = core::parseFileName(encodedName(place.file));
     if (opened->name.kind == core::FileKind::Log && opened->name.base && request.partition != nullptr) {
         const core::Segment* const segment = request.partition->segment(*opened->name.base);
@@ -211,17 +209,14 @@ core::Status completeBatch(Unit& unit, const Request& request, const core::Field
     Selection& place = unit.place;
     if (!unit.batch && !unit.damage) { // of a .log
         const std::uint64_t at = place.decompressed || place.length == 0 ? place.batch.value_or(place.pos) : place.pos;
-        const auto piece = core::logPieceAt(of, std::min(at, unit.file->bytes() - 1), context);
-        if (!piece) {
-            return piece.error();
-        }
-        unit.batch = piece.value().batch;
-        unit.damage = piece.value().damage;
+        ASSIGN_OR_RETURN(const auto piece, core::logPieceAt(of, std::min(at, unit.file->bytes() - 1), context));
+        unit.batch = piece.batch;
+        unit.damage = piece.damage;
         if (unit.damage) {
             place.batch.reset();
             place.decompressed = false;
             if (place.length == 0 && place.pos == 0) {
-                place.pos = piece.value().from;
+                place.pos = piece.from;
             }
         }
     }
@@ -236,11 +231,7 @@ core::Status completeBatch(Unit& unit, const Request& request, const core::Field
     if (enough) {
         unit.stream = request.stream;
     } else {
-        auto stream = core::RecordStream::read(of.file, header, request.limitOf(header), context);
-        if (!stream) {
-            return stream.error();
-        }
-        unit.stream = std::move(stream).value();
+        ASSIGN_OR_RETURN(unit.stream, core::RecordStream::read(of.file, header, request.limitOf(header), context));
     }
     completeRecord(unit);
     unit.content = contentOfRecord(unit, request, context);
@@ -297,9 +288,7 @@ core::Result<Unit> loadUnit(Request request, const core::RunContext& context)
     const core::FieldsOf of = fieldsOf(*unit.file, request.index.get());
     if (unit.file->isLog() && unit.file->bytes() > 0) {
         const auto status = completeBatch(unit, request, of, context);
-        if (!status) {
-            return status.error();
-        }
+        RETURN_IF_ERROR(status);
         if (const auto listed = request.listed ? request.list->open(*request.listed, context) : core::Error()) {
             selectUnverifiedRecord(unit, request.place, *listed.value(), context);
         }
@@ -309,14 +298,11 @@ core::Result<Unit> loadUnit(Request request, const core::RunContext& context)
         unit.stored = request.stored;
         return unit;
     }
-    auto tree = core::fieldsAt(of, at, {}, context);
-    if (!tree) {
-        return tree.error();
-    }
+    ASSIGN_OR_RETURN(auto tree, core::fieldsAt(of, at, {}, context));
     if (!unit.file->isLog()) {
-        dropUnreadableValues(tree.value(), unit.file->content);
+        dropUnreadableValues(tree, unit.file->content);
     }
-    unit.stored = std::make_shared<const core::Field>(std::move(tree).value());
+    unit.stored = std::make_shared<const core::Field>(std::move(tree));
     return unit;
 }
 

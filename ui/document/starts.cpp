@@ -296,12 +296,9 @@ void Starts::makeAfter(QObject* receiver, std::function<void(const core::Result<
          subject = document_.subject()](const core::RunContext& context) -> core::Result<LogDirAfter> {
             core::StartOptions start = subject->startOptions(subject->indexOf()); // the cache keeps no files
             start.onlyDir = dir;
-            auto made = core::predictStart(core::frozenIfRunning(directory), start, context);
-            if (!made) {
-                return made.error();
-            }
-            const auto& partitions = made.value().partitions;
-            return LogDirAfter{made.value().after, partitions.empty() ? dir : partitions.front().dirAfter};
+            ASSIGN_OR_RETURN(auto made, core::predictStart(core::frozenIfRunning(directory), start, context));
+            const auto& partitions = made.partitions;
+            return LogDirAfter{made.after, partitions.empty() ? dir : partitions.front().dirAfter};
         },
         std::move(done));
 }

@@ -23,11 +23,8 @@ core::Result<SharedResults> mergeIfResults(const std::vector<std::string>& paths
         return SharedResults();
     }
 
-    core::Result<core::ClusterReport> merged = core::mergeResults(paths, core::openSavedText, context);
-    if (!merged) {
-        return merged.error();
-    }
-    return std::make_shared<const core::ClusterReport>(std::move(merged).value());
+    ASSIGN_OR_RETURN(core::ClusterReport merged, core::mergeResults(paths, core::openSavedText, context));
+    return std::make_shared<const core::ClusterReport>(std::move(merged));
 }
 
 QString summaryOfResults(const core::ClusterReport& merged)

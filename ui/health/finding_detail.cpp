@@ -47,11 +47,8 @@ struct PlaceOfFinding {
 core::Result<PlaceOfFinding> readPlaceOfFinding(const core::Directory& directory, const core::Finding& finding,
                                                 std::size_t place, const core::RunContext& context)
 {
-    const core::Result<core::MarkedPlace> marked = core::readMarkedPlace(directory, finding, place, context);
-    if (!marked) {
-        return marked.error();
-    }
-    return PlaceOfFinding{marked.value(), core::readEntryTargets(directory, finding, marked.value().mark, context)};
+    ASSIGN_OR_RETURN(const core::MarkedPlace marked, core::readMarkedPlace(directory, finding, place, context));
+    return PlaceOfFinding{marked, core::readEntryTargets(directory, finding, marked.mark, context)};
 }
 
 /// The incident of a problem, if no plan does all of its steps. Otherwise null.

@@ -97,15 +97,12 @@ core::Result<CheckedLines> checkLines(std::span<const core::LogMatch> matches,
                                       const std::vector<core::Diagnosis>& unchecked, const core::Case& subject,
                                       const core::RunContext& context)
 {
-    const auto diagnoses = core::diagnose(unchecked, subject, context);
-    if (!diagnoses) {
-        return diagnoses.error();
-    }
+    ASSIGN_OR_RETURN(const auto diagnoses, core::diagnose(unchecked, subject, context));
     core::AdviceInCase inCase;
-    if (core::needsPermission(matches, diagnoses.value())) {
+    if (core::needsPermission(matches, diagnoses)) {
         inCase = core::AdviceInCase(core::assessForStart(subject, context));
     }
-    return CheckedLines{diagnoses.value(), inCase};
+    return CheckedLines{diagnoses, inCase};
 }
 
 } // namespace

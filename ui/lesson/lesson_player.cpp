@@ -59,12 +59,10 @@ core::Result<LessonPlayer::Run> LessonPlayer::Run::completed(const core::RunCont
 {
     Run run = *this;
     while (run.frames.size() <= lesson.steps.size()) {
-        auto next = core::playLessonStep(run.frames.back()->lab, lesson, run.frames.size() - 1, context);
-        if (!next) {
-            return next.error();
-        }
+        ASSIGN_OR_RETURN(auto next,
+                         core::playLessonStep(run.frames.back()->lab, lesson, run.frames.size() - 1, context));
         context.report(run.frames.size(), lesson.steps.size());
-        auto& [question, done] = next.value();
+        auto& [question, done] = next;
         run.asked.push_back(question ? std::make_shared<const core::LabFrame>(std::move(*question)) : nullptr);
         run.frames.push_back(std::make_shared<const core::LabFrame>(std::move(done)));
     }

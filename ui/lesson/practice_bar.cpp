@@ -19,14 +19,9 @@ namespace {
 
 core::Result<QString> writePracticeCopy(const core::Lab& lab, const QString& name)
 {
-    const core::Result<QString> folder = newExerciseFolder();
-    if (!folder) {
-        return folder.error();
-    }
-    QString copy = folder.value() + u'/' + name;
-    if (const core::Status saved = lab.save(encodedName(copy)); !saved) {
-        return saved.error();
-    }
+    ASSIGN_OR_RETURN(const QString folder, newExerciseFolder());
+    QString copy = folder + u'/' + name;
+    RETURN_IF_ERROR(lab.save(encodedName(copy)));
     return copy;
 }
 

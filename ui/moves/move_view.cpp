@@ -50,20 +50,14 @@ core::Result<core::MovePlan> planOrVerify(const core::Storage& storage, int goal
                                           const std::string& planFile, const core::RunContext& context)
 {
     // An empty path gives an empty reassignment, not an error.
-    const core::Result<core::Reassignment> current = core::loadReassignment(assignmentFile);
-    if (!current) {
-        return current.error();
-    }
-    const core::Result<core::Reassignment> planned = core::loadReassignment(planFile);
-    if (!planned) {
-        return planned.error();
-    }
+    ASSIGN_OR_RETURN(const core::Reassignment current, core::loadReassignment(assignmentFile));
+    ASSIGN_OR_RETURN(const core::Reassignment planned, core::loadReassignment(planFile));
 
     if (!planFile.empty()) {
-        return core::verifyMoves(storage, planned.value(), current.value(), context);
+        return core::verifyMoves(storage, planned, current, context);
     }
     const std::optional<std::size_t> drained = goal > 0 ? std::optional<std::size_t>(goal - 1) : std::nullopt;
-    return core::planMoves(storage, {.drain = drained, .current = current.value()});
+    return core::planMoves(storage, {.drain = drained, .current = current});
 }
 
 } // namespace
@@ -129,17 +123,15 @@ void MoveView::save(const QString& file)
 SheetView::Work MoveView::work(const core::SheetQuery&)
 {
     plan_ = std::make_shared<core::MovePlan>();
-    return [survey = storageSurvey(context_.document), shown = plan_, goal = goal_->currentIndex(),
-            assignment = assignmentFile_,
-            file = planFile_](const core::RunContext& context) -> core::Result<core::Sheet> {
-        const core::Result<core::Storage> storage = survey(context);
-        const auto plan = storage ? planOrVerify(storage.value(), goal, assignment, file, context) : storage.error();
-        if (!plan) {
-            return plan.error();
-        }
-        *shown = plan.value();
-        return core::moveSheet(storage.value(), *shown, file);
-    };
+    return
+        [survey = storageSurvey(context_.document), shown = plan_, goal = goal_->currentIndex(),
+         assignment = assignmentFile_, file = planFile_](const core::RunContext& context) -> core::Result<core::Sheet> {
+            const core::Result<core::Storage> storage = survey(context);
+            ASSIGN_OR_RETURN(const auto plan, storage ? planOrVerify(storage.value(), goal, assignment, file, context)
+                                                      : storage.error());
+            *shown = plan;
+            return core::moveSheet(storage.value(), *shown, file);
+        };
 }
 
 void MoveView::updateControls()

@@ -90,14 +90,12 @@ void CaseInventory::read(core::InventoryDepth depth)
                        given = document_.given()](const core::RunContext& context) -> core::Result<SharedInventory> {
         // With an empty name, selectPartition() widens the input to all of its partitions.
         const core::CaseInput around{core::selectPartition(glance->opened, {})};
-        core::Result<core::Inventory> taken =
-            known != nullptr ? core::takeInventory(*known, depth, context)
+        ASSIGN_OR_RETURN(core::Inventory taken,
+                         known != nullptr
+                             ? core::takeInventory(*known, depth, context)
                              : core::takeInventory(core::openCase({{around}, *glance->evidence}, given, {}, context),
-                                                   depth, context);
-        if (!taken) {
-            return taken.error();
-        }
-        return std::make_shared<const core::Inventory>(std::move(taken).value());
+                                                   depth, context));
+        return std::make_shared<const core::Inventory>(std::move(taken));
     };
     const auto done = [this, run = ++run_](const core::Result<SharedInventory>& result) {
         if (run != run_) {

@@ -105,12 +105,10 @@ core::Result<PlannedRepair> makeCasePlan(const PlanSource& source, core::RepairR
         notes.take(*found, request.partitions);
         events.assessed = {}; // the notes have it
     }
-    core::Result<std::vector<core::RepairPlan>> made = core::planCaseRepair(subject, request, context, events, found);
-    if (!made) {
-        return made.error();
-    }
+    ASSIGN_OR_RETURN(std::vector<core::RepairPlan> made,
+                     core::planCaseRepair(subject, request, context, events, found));
 
-    std::vector<core::RepairPlan>& plans = made.value();
+    std::vector<core::RepairPlan>& plans = made;
     PlannedRepair planned;
     planned.plan = std::make_shared<const core::RepairPlan>(joinedPlan(plans, subject));
     std::erase_if(plans, [](const core::RepairPlan& plan) { return plan.isEmpty(); });

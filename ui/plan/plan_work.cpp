@@ -94,9 +94,7 @@ core::Result<PlannedRepair> makeDirectoryPlan(const PlanSource& source, core::Re
     if (request.downgrade && source.partition != nullptr) {
         return core::makeError(core::Errc::Refused, TR("a downgrade applies to a whole log directory"));
     }
-    if (const core::Status allowed = request.downgrade ? core::checkDowngrade(request.start) : core::Done{}; !allowed) {
-        return allowed.error();
-    }
+    RETURN_IF_ERROR(request.downgrade ? core::checkDowngrade(request.start) : core::Done{});
     core::RepairTarget target{source.directory, source.dirs};
     target.namesFromRoot = source.partition == nullptr;
     const auto isAbsent = [&source](const std::string& dir) {
@@ -122,11 +120,8 @@ core::Result<PlannedRepair> makeDirectoryPlan(const PlanSource& source, core::Re
     }
     core::RepairEvents events;
     notes.listenTo(events, request, context);
-    core::Result<core::RequestedPlan> made = core::planRepair(subject, std::move(target), request, context, events);
-    if (!made) {
-        return made.error();
-    }
-    core::RepairPlan& plan = made.value().plan;
+    ASSIGN_OR_RETURN(core::RequestedPlan made, core::planRepair(subject, std::move(target), request, context, events));
+    core::RepairPlan& plan = made.plan;
     PlannedRepair planned;
     planned.output = request.isCopy() ? request.output : "";
     planned.plan = std::make_shared<const core::RepairPlan>(std::move(plan));

@@ -36,11 +36,8 @@ struct RebuildAttempt {
 core::Result<RebuildAttempt> planAndExecute(const PlanSource& source, const core::RepairRequest& request,
                                             const core::RunContext& context)
 {
-    const core::Result<PlannedRepair> planned = makePlan(source, request, context);
-    if (!planned) {
-        return planned.error();
-    }
-    const core::RepairPlan& plan = *planned.value().plan;
+    ASSIGN_OR_RETURN(const PlannedRepair planned, makePlan(source, request, context));
+    const core::RepairPlan& plan = *planned.plan;
     // Forcing log recovery concerns every partition of the broker, so it is never done unseen.
     const bool forcesRecovery = std::ranges::any_of(plan.steps, [](const core::PlanStep& step) {
         return step.file == core::kCleanShutdownFile || step.file == core::kRecoveryPointFile;
@@ -55,7 +52,7 @@ core::Result<RebuildAttempt> planAndExecute(const PlanSource& source, const core
     if (const auto owners = core::checkOwners(plan); owners && owners->unverified) {
         return RebuildAttempt{.needsConsent = true};
     }
-    return RebuildAttempt{.done = carryOut(planned.value(), source.backupRoot, context)};
+    return RebuildAttempt{.done = carryOut(planned, source.backupRoot, context)};
 }
 
 /// An entry about an offset without a readable record may be the only proof that the log has lost it.

@@ -63,9 +63,7 @@ core::Result<FollowPoll> pollOnce(const core::LogFollower& follower, core::Offse
             appendBatch(polled, index, event.batch);
         }
     });
-    if (!status) {
-        return status.error();
-    }
+    RETURN_IF_ERROR(status);
     return polled;
 }
 

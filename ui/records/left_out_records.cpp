@@ -42,11 +42,8 @@ core::Result<LeftOutNotes> findLeftOut(ScopeReader reader, const SegmentsWithGap
     // One topic at a time, since a case can have tens of thousands of partitions.
     for (const std::string& topic : topicsInScopeOf(reader)) {
         reader.scope.topic = topic;
-        const core::Result<ScopedPartitions> partitions = reader.read(context);
-        if (!partitions) {
-            return partitions.error();
-        }
-        for (const ScopedPartition& partition : partitions.value().list) {
+        ASSIGN_OR_RETURN(const ScopedPartitions partitions, reader.read(context));
+        for (const ScopedPartition& partition : partitions.list) {
             const std::string name = core::escapeName(reader.open ? partition.name : partition.dir);
             deleted.add(name, *partition.files);
             std::ranges::copy(partition.notes, std::back_inserter(notes.otherReplicas));

@@ -83,9 +83,7 @@ core::Result<QString> formatRecord(const core::RecordList& list, const RecordAdd
         text = format(core::hitOfRecord(entry), *entry.partition);
         return core::Done{};
     });
-    if (!read) {
-        return read.error();
-    }
+    RETURN_IF_ERROR(read);
     return text;
 }
 
@@ -106,18 +104,11 @@ core::Result<QString> transactionFilter(const core::RecordList& list, const core
         };
     };
 
-    const auto previousMarker = list.findBack(markers, place, 1, context);
-    if (!previousMarker) {
-        return previousMarker.error();
-    }
-    const auto readBefore = list.read(markers, previousMarker.value().place, place, context, bound(" and offset > "));
-    if (!readBefore) {
-        return readBefore.error();
-    }
+    ASSIGN_OR_RETURN(const auto previousMarker, list.findBack(markers, place, 1, context));
+    const auto readBefore = list.read(markers, previousMarker.place, place, context, bound(" and offset > "));
+    RETURN_IF_ERROR(readBefore);
     const auto readAfter = list.read(markers, place, list.end(), context, bound(" and offset <= "));
-    if (!readAfter) {
-        return readAfter.error();
-    }
+    RETURN_IF_ERROR(readAfter);
     return QString::fromStdString(filter);
 }
 
@@ -289,9 +280,7 @@ core::Result<Exported> writeMerged(const std::shared_ptr<const core::RecordList>
                                  .latest = scope.latest,
                                  .hidesDeleted = scope.deleted == DeletedRecords::LeaveOut});
     const auto merged = order.merge({}, context, render, [&](const auto& row) { return output.write(row.text); });
-    if (!merged) {
-        return merged.error();
-    }
+    RETURN_IF_ERROR(merged);
     for (const core::RecordList::Shared& partition : partitions) {
         done.noteGapsOf(*partition);
     }

@@ -22,13 +22,11 @@ core::Error segmentHasChanged()
 core::Status saveBatch(const core::PartitionDir& partition, const RecordAddress& address, const FileWriter& write)
 {
     const core::Segment* const segment = partition.segment(address.segment);
-    const auto log = segment == nullptr ? segmentHasChanged() : core::openFile(partition, segment->log.name);
-    if (!log) {
-        return log.error();
-    }
+    ASSIGN_OR_RETURN(const auto log,
+                     segment == nullptr ? segmentHasChanged() : core::openFile(partition, segment->log.name));
 
     // The file may have been truncated or rewritten since the batch was listed.
-    const core::Bytes bytes = log.value().bytes();
+    const core::Bytes bytes = log.bytes();
     const auto pos = static_cast<std::uint64_t>(address.batch.pos.value);
     if (address.batch.end() > bytes.size() || core::batchAt(bytes, pos) != address.batch) {
         return segmentHasChanged();

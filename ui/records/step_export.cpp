@@ -32,16 +32,9 @@ std::optional<std::string> filterOfOptions(QString options)
 
 core::Result<core::RecordList::Shared> listedPartitionAt(const std::string& path, const core::RunContext& context)
 {
-    const core::Result<core::Opened> opened = core::openInput(path, context);
-    if (!opened) {
-        return opened.error();
-    }
-    const auto files = core::glancePartition(opened.value().directory, opened.value().partitionDir);
-    if (!files) {
-        return files.error();
-    }
-    return std::make_shared<const core::ListedPartition>(files.value().dir, files.value(),
-                                                         core::InternalDecoder(std::string_view()));
+    ASSIGN_OR_RETURN(const core::Opened opened, core::openInput(path, context));
+    ASSIGN_OR_RETURN(const auto files, core::glancePartition(opened.directory, opened.partitionDir));
+    return std::make_shared<const core::ListedPartition>(files.dir, files, core::InternalDecoder(std::string_view()));
 }
 
 } // namespace

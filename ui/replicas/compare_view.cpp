@@ -71,11 +71,8 @@ struct CompareJob {
     core::Result<ShownDifference> operator()(const core::RunContext& context) const
     {
         const core::Result<core::DiffInput> sides = input(context);
-        const auto found = sides ? core::Difference::find(sides.value(), context) : sides.error();
-        if (!found) {
-            return found.error();
-        }
-        ShownDifference shown{found.value()};
+        ASSIGN_OR_RETURN(const auto found, sides ? core::Difference::find(sides.value(), context) : sides.error());
+        ShownDifference shown{found};
         if (!records->names().empty()) {
             const auto listed = records->open(0, context);
             shown.decoder = listed ? listed.value()->decoder : shown.decoder;

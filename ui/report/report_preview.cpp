@@ -85,11 +85,8 @@ void ReportPreview::load()
     document_.run<Made>(
         this, {QStringLiteral("preview"), JobSlot::Lasting}, {},
         [source](const core::RunContext& context) -> core::Result<Made> {
-            core::Result<core::Report> report = reportOf(source, context);
-            if (!report) {
-                return report.error();
-            }
-            return std::make_shared<const core::Report>(std::move(report).value());
+            ASSIGN_OR_RETURN(core::Report report, reportOf(source, context));
+            return std::make_shared<const core::Report>(std::move(report));
         },
         [this](const core::Result<Made>& made) {
             if (made) {

@@ -220,14 +220,11 @@ core::Status writeReport(const ReportSource& source, const ReportRequest& reques
         return core::makeError(core::Errc::Refused, TR("%1 is inside the directory being reported on"),
                                {core::arg::path(file)});
     }
-    const core::Result<core::Report> report = reportOf(source, context);
-    if (!report) {
-        return report.error();
-    }
+    ASSIGN_OR_RETURN(const core::Report report, reportOf(source, context));
     if (request.form == ReportForm::Json) {
-        return core::saveJsonReport(report.value(), file, context);
+        return core::saveJsonReport(report, file, context);
     }
-    return writePages(core::blocksOf(report.value(), reportLanguage(request.language)), request, context);
+    return writePages(core::blocksOf(report, reportLanguage(request.language)), request, context);
 }
 
 } // namespace ui

@@ -380,11 +380,7 @@ void TimelineView::read()
         [partition, starts, stretch, insides, list, listed](const core::RunContext& context) -> core::Result<Read> {
             Read found;
             if (stretch) {
-                core::Result<core::CloseUp> closeUp = readBricks(*partition, starts, *stretch, context);
-                if (!closeUp) {
-                    return closeUp.error();
-                }
-                found.first = std::move(closeUp).value();
+                ASSIGN_OR_RETURN(found.first, readBricks(*partition, starts, *stretch, context));
             }
             for (const core::BatchInside& each : insides) {
                 const auto opened = listed ? list->open(*listed, context) : core::Error();

@@ -79,9 +79,7 @@ private:
         const core::RunContext quiet = session_.context().withoutProgress();
         const auto how =
             session_.arguments().outputDir.empty() ? core::ErasedLoss::StaysOpen : core::ErasedLoss::IsListedAsLost;
-        if (const core::Status told = core::announceErasedLoss(plan, partition, case_.get(), how, quiet); !told) {
-            return told.error();
-        }
+        RETURN_IF_ERROR(core::announceErasedLoss(plan, partition, case_.get(), how, quiet));
         return made;
     }
 

@@ -45,10 +45,7 @@ public:
     {
         readSettings(uploads);
         for (const Segment& segment : partition_.segments) {
-            const Status read = readAge(segment, active);
-            if (!read) {
-                return read.error();
-            }
+            RETURN_IF_ERROR(readAge(segment, active));
         }
         out_.now = now.value_or(latestFileTime(partition_));
         return conclude();
@@ -141,9 +138,7 @@ private:
             if (log) {
                 const Result<WalkSummary> walked =
                     walkLogOnce(log.value(), context_, [](const WalkBlock&) { return true; });
-                if (!walked) {
-                    return walked.error();
-                }
+                RETURN_IF_ERROR(walked);
                 largest = walked.value().maxTimestamp;
                 out_.logEnd = walked.value().nextOffset;
             }

@@ -37,9 +37,7 @@ Result<RebuiltIndexes> rebuildIndexes(const FileContent& log, Offset base, const
                                       const RunContext& context)
 {
     SegmentRebuild rebuild(log, base, settings);
-    if (const Status taken = takeAllBatches(rebuild, log, context, [](const BatchHeader&) {}); !taken) {
-        return taken.error();
-    }
+    RETURN_IF_ERROR(takeAllBatches(rebuild, log, context, [](const BatchHeader&) {}));
     return rebuild.finish(rebuild.stop());
 }
 
@@ -62,9 +60,7 @@ Result<RebuiltIndexes> rebuildIndexesOnce(const FileContent& log, const Partitio
             found.note(header);
         }
     };
-    if (const Status taken = takeAllBatches(rebuild, log, context, summarize); !taken) {
-        return taken.error();
-    }
+    RETURN_IF_ERROR(takeAllBatches(rebuild, log, context, summarize));
     found.finish(rebuild, log);
     summary.keep(found, RecoverySummary::Need::Likely);
     return std::move(found.indexes);

@@ -207,10 +207,7 @@ Result<StartLoss> startLoss(const Directory& before, const PartitionStart& start
     }
     for (StartLoss::Part& part : removedParts(start)) {
         if (const auto log = before.open(joinPath(start.dir, part.file))) {
-            const Status measured = measure(log.value(), part, snapshotEnd, start.lost, context);
-            if (!measured) {
-                return measured.error();
-            }
+            RETURN_IF_ERROR(measure(log.value(), part, snapshotEnd, start.lost, context));
         }
         if (!snapshotEnd || part.records > 0) {
             loss.parts.push_back(std::move(part));
@@ -225,10 +222,7 @@ Result<StartLoss> startLoss(const Directory& before, const PartitionStart& start
                              .firstOffset = active,
                              .endOffset = start.result->logEnd};
         if (const auto log = before.open(joinPath(start.dir, part.file))) {
-            if (const Status measured = measure(log.value(), part, start.result->logEnd, start.lost, context);
-                !measured) {
-                return measured.error();
-            }
+            RETURN_IF_ERROR(measure(log.value(), part, start.result->logEnd, start.lost, context));
             part.to = part.from;
             loss.parts.push_back(std::move(part));
         }

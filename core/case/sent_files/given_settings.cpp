@@ -27,11 +27,8 @@ Result<GivenSettingsFile> readGivenSettings(Settings& settings, const std::strin
             return makeError(Errc::Malformed, TR("%1 must be %2, not %3"),
                              {arg::name(name), arg::text(invalid.expected), arg::name(invalid.value)});
         }
-        const Result<std::size_t> used = readConfigFile(settings, file.text);
-        if (!used) {
-            return used.error();
-        }
-        given.used += used.value();
+        ASSIGN_OR_RETURN(const std::size_t used, readConfigFile(settings, file.text));
+        given.used += used;
         for (const auto& [name, byNode] : file.valuesByNode) {
             given.unread.push_back(makeError(Errc::Unsupported, "%1", {arg::text(differingSettingNote(file, name))}));
         }

@@ -106,9 +106,7 @@ public:
             if (isCluster && isUnusedLogDir(case_, broker)) {
                 continue;
             }
-            if (const Status predicted = predictBroker(broker); !predicted) {
-                return predicted.error();
-            }
+            RETURN_IF_ERROR(predictBroker(broker));
         }
 
         std::ranges::stable_sort(result_.logDirs, {},
@@ -125,9 +123,7 @@ private:
             if (case_.logDirs()[index].views.empty()) {
                 continue;
             }
-            if (const Status predicted = predictLogDir(index); !predicted) {
-                return predicted.error();
-            }
+            RETURN_IF_ERROR(predictLogDir(index));
         }
 
         // A fatal error on one disk stops the whole broker.
@@ -160,12 +156,10 @@ private:
         if (logDir && request_.withoutIndexes) {
             logDir = withoutIndexFiles(logDir.value(), options.onlyDir);
         }
-        Result<StartPrediction> prediction = logDir ? predictStart(logDir.value(), options, context_) : logDir.error();
-        if (!prediction) {
-            return prediction.error();
-        }
+        ASSIGN_OR_RETURN(StartPrediction prediction,
+                         logDir ? predictStart(logDir.value(), options, context_) : logDir.error());
 
-        LogDirPreview preview{case_.logDirs()[index].path, std::move(prediction).value()};
+        LogDirPreview preview{case_.logDirs()[index].path, std::move(prediction)};
         preview.index = index;
         leaveOutPartial(preview, [&](const PartitionStart& each) { return lacksSegments(case_, index, each.dir); });
         noteFilesNotSent(preview, index);

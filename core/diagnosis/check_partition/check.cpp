@@ -374,9 +374,7 @@ Result<CheckScanned> walkBatches(CheckContext& context, const CheckOptions& opti
             },
             [&](const Segment& segment, const Result<WalkSummary>& summary) { return walk.end(segment, summary); },
             use);
-        if (!walked) {
-            return walked.error();
-        }
+        RETURN_IF_ERROR(walked);
     }
     if (runContext.stopRequested()) {
         return Error{Errc::Cancelled, "check stopped"};
@@ -418,12 +416,7 @@ Result<CheckScanned> checkPartition(const PartitionDir& partition, const CheckOp
     CheckScanned scanned;
     if (effective.depth != Depth::Glance) {
         const auto read = [&] { return walkBatches(context, options, runContext); };
-        const Result<CheckScanned> walked =
-            options.cache != nullptr ? options.cache->walk(context, effective, read) : read();
-        if (!walked) {
-            return walked.error();
-        }
-        scanned = walked.value();
+        ASSIGN_OR_RETURN(scanned, options.cache != nullptr ? options.cache->walk(context, effective, read) : read());
         tellReach(partition, options, std::nullopt);
         checkTieredStorage(context, effective, runContext);
     } else {

@@ -58,18 +58,14 @@ Result<StartHandle> predictAlone(const PartitionDir& partition, const StartOptio
     }
 
     const auto before = partitionView(partition);
-    Result<StartPrediction> made = predictStart(before, options, context);
-    if (!made) {
-        return made.error();
-    }
-    const Result<StartLoss> loss = countLoss(*before, &made.value(), context);
-    const Result<StartLoss> nextLoss = countLoss(*made.value().after, made.value().next.get(), context);
+    ASSIGN_OR_RETURN(StartPrediction made, predictStart(before, options, context));
+    const Result<StartLoss> loss = countLoss(*before, &made, context);
+    const Result<StartLoss> nextLoss = countLoss(*made.after, made.next.get(), context);
     if (!loss || !nextLoss) {
         return loss ? nextLoss.error() : loss.error();
     }
-    return std::make_shared<const PredictedStart>(
-        PredictedStart{std::make_shared<const StartPrediction>(withoutFiles(std::move(made).value())), loss.value(),
-                       nextLoss.value()});
+    return std::make_shared<const PredictedStart>(PredictedStart{
+        std::make_shared<const StartPrediction>(withoutFiles(std::move(made))), loss.value(), nextLoss.value()});
 }
 
 } // namespace
@@ -152,31 +148,22 @@ Result<StartHandle> StartPredictor::ofPartition(const PartitionDir& partition, c
 
 Result<CombinedStart> StartPredictor::combined(const RunContext& context) const
 {
-    Result<StartPrediction> root = ofRoot(context);
-    if (!root) {
-        return root.error();
-    }
-    return CombinedStart(withoutFiles(std::move(root).value()), options_.checksIdentity);
+    ASSIGN_OR_RETURN(StartPrediction root, ofRoot(context));
+    return CombinedStart(withoutFiles(std::move(root)), options_.checksIdentity);
 }
 
 Result<StartHandle> StartPredictor::ofLogDir(const PartitionDir& partition, const RunContext& context) const
 {
-    Result<CombinedStart> logDir = combined(context);
-    if (!logDir) {
-        return logDir.error();
-    }
+    ASSIGN_OR_RETURN(CombinedStart logDir, combined(context));
 
     PredictedStart start;
-    if (logDir.value().loads(partition.dir)) {
-        const Result<StartHandle> one = ofPartition(partition, context);
-        if (!one) {
-            return one.error();
-        }
-        start = *one.value();
-        logDir.value().add(*start.prediction);
+    if (logDir.loads(partition.dir)) {
+        ASSIGN_OR_RETURN(const StartHandle one, ofPartition(partition, context));
+        start = *one;
+        logDir.add(*start.prediction);
     }
 
-    StartPrediction all = std::move(logDir).value().take();
+    StartPrediction all = std::move(logDir).take();
     if (start.prediction != nullptr) {
         all.partitions = start.prediction->partitions;
     }

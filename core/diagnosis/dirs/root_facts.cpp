@@ -79,28 +79,22 @@ Result<LogDirFacts> factsOf(const std::shared_ptr<const Directory>& directory,
                             const std::optional<std::vector<std::string>>& onlyDirs, const CheckOptions& options,
                             const RunContext& context)
 {
-    Result<std::shared_ptr<const RootState>> root = readRoot(*directory);
-    if (!root) {
-        return root.error();
-    }
+    ASSIGN_OR_RETURN(std::shared_ptr<const RootState> root, readRoot(*directory));
     LogDirFacts facts;
     facts.directory = directory;
-    facts.root = std::move(root).value();
+    facts.root = std::move(root);
     facts.brokerUid = options.brokerUid;
     if (const std::optional<std::string> path = directory->diskPath(); path && !facts.brokerUid && facts.root->known) {
         if (const std::optional<PathStatus> status = statusOf(*path)) {
             facts.brokerUid = status->uid;
         }
     }
-    const Result<LogDirListing> listing = listLogDir(*directory);
-    if (!listing) {
-        return listing.error();
-    }
+    ASSIGN_OR_RETURN(const LogDirListing listing, listLogDir(*directory));
     facts.whole = !onlyDirs;
-    facts.foreignDirs = listing.value().foreignDirs;
-    facts.dirs = onlyDirs ? *onlyDirs : listing.value().partitionDirs;
+    facts.foreignDirs = listing.foreignDirs;
+    facts.dirs = onlyDirs ? *onlyDirs : listing.partitionDirs;
     std::vector<std::string> toSearch = facts.foreignDirs;
-    for (const std::string& dir : listing.value().partitionDirs) {
+    for (const std::string& dir : listing.partitionDirs) {
         if (context.stopRequested()) {
             return Error{Errc::Cancelled, "check stopped"};
         }

@@ -167,12 +167,9 @@ Status parseProtoText(std::string text, pb::FileDescriptorProto& file)
 {
     constexpr std::string_view kByteOrderMark = "\xef\xbb\xbf";
     text.erase(0, text.starts_with(kByteOrderMark) ? kByteOrderMark.size() : 0);
-    const Result<bool> hasSyntax = screenProtoTokens(text);
-    if (!hasSyntax) {
-        return hasSyntax.error();
-    }
+    ASSIGN_OR_RETURN(const bool hasSyntax, screenProtoTokens(text));
     // The parser logs a warning for a file that does not name its syntax.
-    text.insert(0, hasSyntax.value() ? "" : "syntax = \"proto2\"; ");
+    text.insert(0, hasSyntax ? "" : "syntax = \"proto2\"; ");
 
     FirstProtoError errors;
     pb::io::ArrayInputStream input(text.data(), static_cast<int>(text.size()));
@@ -454,9 +451,7 @@ private:
         const bool binary = text.find('{') == std::string_view::npos && parseBase64Descriptor(text, file);
         if (!binary) {
             file.Clear();
-            if (Status parsed = parseProtoText(std::string(text), file); !parsed) {
-                return parsed;
-            }
+            RETURN_IF_ERROR(parseProtoText(std::string(text), file));
         }
         addFile(file, source.name, binary);
         return Done{};

@@ -178,12 +178,9 @@ public:
             const CompareInput& other = copy(otherOf(side)).input();
             const std::optional<Offset> end = result_.copy(side).logEnd;
             if (end && !missing_[numberOf(side)].empty()) {
-                Result<MissingRecords> explained =
-                    missing_[numberOf(side)].explain({other, copy(side).input()}, *end, inner_);
-                if (!explained) {
-                    return explained.error();
-                }
-                result_.missing[numberOf(side)] = explained.value();
+                ASSIGN_OR_RETURN(MissingRecords explained,
+                                 missing_[numberOf(side)].explain({other, copy(side).input()}, *end, inner_));
+                result_.missing[numberOf(side)] = explained;
             }
         }
         if (context_.stopRequested()) {

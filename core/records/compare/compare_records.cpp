@@ -186,9 +186,7 @@ Result<MissingRecords> MissingLedger::explain(const std::array<CompareInput, 2>&
         readAborts(copy);
     }
     for (const CompareInput& copy : copies) {
-        if (const Status done = dropSuperseded(copy, end, context); !done) {
-            return done.error();
-        }
+        RETURN_IF_ERROR(dropSuperseded(copy, end, context));
     }
     found_.unexplained = open_.size();
     if (!open_.empty()) {

@@ -28,9 +28,7 @@ Result<DiffSide> sideOfReplica(const PartitionDir& replica, const std::string& f
         return side;
     }
     Result<FileContent> content = openFile(replica, file);
-    if (!content) {
-        return content.error();
-    }
+    RETURN_IF_ERROR(content);
     side.files.push_back({file, firstOffsetByName(file), content.value().size(), [content] { return content; }});
     return side;
 }
@@ -80,11 +78,8 @@ Result<DiffInput> diffOfReplicas(const PartitionDir& left, const PartitionDir& r
         // A replica that rolls at other offsets has the same batches in segments of other names.
         const auto isNamesake = [&](const NamedFile& each) { return each.entry.name == files[side]; };
         const bool takesWholeLog = input.kind == FileKind::Log && std::ranges::none_of(replica.files, isNamesake);
-        Result<DiffSide> made = sideOfReplica(replica, takesWholeLog ? std::string() : files[side]);
-        if (!made) {
-            return made.error();
-        }
-        input.sides[side] = std::move(made).value();
+        ASSIGN_OR_RETURN(DiffSide made, sideOfReplica(replica, takesWholeLog ? std::string() : files[side]));
+        input.sides[side] = std::move(made);
     }
 
     auto& [own, other] = input.sides;

@@ -57,12 +57,9 @@ Status LogFollower::poll(const RunContext& context, const Sink& sink)
 
 Result<LogFollower::Logs> LogFollower::listLogs() const
 {
-    const auto entries = directory_->list(dir_);
-    if (!entries) {
-        return entries.error();
-    }
+    ASSIGN_OR_RETURN(const auto entries, directory_->list(dir_));
     Logs logs;
-    for (const DirEntry& entry : entries.value()) {
+    for (const DirEntry& entry : entries) {
         const FileName name = parseFileName(entry.name);
         if (entry.kind == EntryKind::File && name.kind == FileKind::Log && name.state == FileState::Live && name.base) {
             logs[*name.base] = joinPath(dir_, entry.name);
@@ -82,12 +79,9 @@ void LogFollower::reportDeleted(const Logs& current, const Sink& sink) const
 
 Status LogFollower::advance(const RunContext& context, const Sink& sink)
 {
-    auto listed = listLogs();
-    if (!listed) {
-        return listed.error();
-    }
-    reportDeleted(listed.value(), sink);
-    logs_ = std::move(listed).value();
+    ASSIGN_OR_RETURN(auto listed, listLogs());
+    reportDeleted(listed, sink);
+    logs_ = std::move(listed);
     // With no segment yet, all that appears later is new. So the poll that finds it must not skip to the end.
     if (logs_.empty()) {
         reportFrom_ = reportFrom_.value_or(next_);
@@ -95,9 +89,7 @@ Status LogFollower::advance(const RunContext& context, const Sink& sink)
     }
 
     if (!segment_) {
-        if (const auto found = seek(reportFrom_, context); !found) {
-            return found.error();
-        }
+        RETURN_IF_ERROR(seek(reportFrom_, context));
     }
     Status status = recoverIfLogChanged(context, sink);
 
@@ -125,11 +117,8 @@ Status LogFollower::advance(const RunContext& context, const Sink& sink)
 /// Moves to a little before `target`, so that `recent_` fills. Returns the target, limited to the log end offset.
 Result<Offset> LogFollower::seek(std::optional<Offset> target, const RunContext& context)
 {
-    const auto glanced = glancePartition(directory_, dir_, std::make_shared<const RootState>());
-    if (!glanced) {
-        return glanced.error();
-    }
-    const PartitionDir& partition = glanced.value();
+    ASSIGN_OR_RETURN(const auto glanced, glancePartition(directory_, dir_, std::make_shared<const RootState>()));
+    const PartitionDir& partition = glanced;
     if (partition.segments.empty()) {
         return Error{Errc::Io, "the partition has no log segments"};
     }
@@ -174,9 +163,7 @@ Result<std::size_t> LogFollower::countIntact() const
             opened = seen.segment;
             log = logs_.contains(seen.segment) ? directory_->open(logs_.at(seen.segment)) : FileContent();
         }
-        if (!log) {
-            return log.error();
-        }
+        RETURN_IF_ERROR(log);
         if (validBatchAt(log.value().bytes(), static_cast<std::uint64_t>(seen.batch.pos.value)) == seen.batch) {
             break;
         }
@@ -197,11 +184,8 @@ Status LogFollower::recoverIfLogChanged(const RunContext& context, const Sink& s
     if (startsAfterAllThatWasRead || (exists && pos_ == 0)) {
         return Done{};
     }
-    const auto intact = countIntact();
-    if (!intact) {
-        return intact.error();
-    }
-    if (exists && intact.value() == recent_.size()) {
+    ASSIGN_OR_RETURN(const auto intact, countIntact());
+    if (exists && intact == recent_.size()) {
         return Done{};
     }
 
@@ -212,15 +196,12 @@ Status LogFollower::recoverIfLogChanged(const RunContext& context, const Sink& s
     const Offset oldEnd = next_;
     Offset resume = next_;
     if (!hasRolledSinceRead && !recent_.empty()) {
-        resume = intact.value() > 0 ? recent_[intact.value() - 1].batch.nextOffset() : recent_.front().batch.baseOffset;
+        resume = intact > 0 ? recent_[intact - 1].batch.nextOffset() : recent_.front().batch.baseOffset;
     }
-    const auto found = seek(resume, context);
-    if (!found) {
-        return found.error();
-    }
+    ASSIGN_OR_RETURN(const auto found, seek(resume, context));
 
     // seek() has moved to before that offset. The batches in between are read again, but not reported again.
-    reportFrom_ = found.value();
+    reportFrom_ = found;
 
     // A rewrite names the segment that was being read, and a truncation the one in which the log now goes on.
     if (hasRolledSinceRead) {
@@ -232,8 +213,8 @@ Status LogFollower::recoverIfLogChanged(const RunContext& context, const Sink& s
     } else {
         sink({.kind = FollowEvent::Kind::Truncated,
               .segment = *segment_,
-              .message = sentence(intact.value() > 0 ? TR("The log was truncated from offset %1 to %2.")
-                                                     : TR("The log was truncated from offset %1 to %2 or lower."),
+              .message = sentence(intact > 0 ? TR("The log was truncated from offset %1 to %2.")
+                                             : TR("The log was truncated from offset %1 to %2 or lower."),
                                   {arg::offset(oldEnd.value), arg::offset(reportFrom_->value)}),
               .offset = reportFrom_});
     }
@@ -245,14 +226,11 @@ Status LogFollower::readSegment(bool active, const RunContext& context, const Si
     if (!logs_.contains(*segment_)) {
         return Done{};
     }
-    const auto log = directory_->open(logs_.at(*segment_));
-    if (!log) {
-        return log.error();
-    }
+    ASSIGN_OR_RETURN(const auto log, directory_->open(logs_.at(*segment_)));
 
-    PagesBehind pages(log.value(), pos_);
-    while (pos_ < log.value().size() && !context.stopRequested()) {
-        if (const auto batch = validBatchAt(log.value().bytes(), pos_)) {
+    PagesBehind pages(log, pos_);
+    while (pos_ < log.size() && !context.stopRequested()) {
+        if (const auto batch = validBatchAt(log.bytes(), pos_)) {
             pos_ = batch->end();
             next_ = batch->nextOffset();
             recent_.push_back({*segment_, *batch});
@@ -263,7 +241,7 @@ Status LogFollower::readSegment(bool active, const RunContext& context, const Si
                 sink({.segment = *segment_, .batch = *batch});
             }
             pages.reached(pos_);
-        } else if (!skipCorrupt(log.value(), active, context, sink)) {
+        } else if (!skipCorrupt(log, active, context, sink)) {
             break;
         }
     }

@@ -48,10 +48,7 @@ Result<std::optional<TailStart>> findLastRecords(PartitionDir partition, std::sp
     std::uint64_t missing = query.count;
     for (std::uint64_t rowsOfRound = missing; !edge.last; rowsOfRound *= 2) {
         rowsOfRound = std::min(rowsOfRound, kMostRowsPerRound);
-        const Result<ListEdge> earlier = list.findBack(rows, edge.place, rowsOfRound, context);
-        if (!earlier) {
-            return earlier.error();
-        }
+        ASSIGN_OR_RETURN(const ListEdge earlier, list.findBack(rows, edge.place, rowsOfRound, context));
 
         std::vector<TailStart> found;
         const auto take = [&](const ListEntry& entry) {
@@ -60,14 +57,12 @@ Result<std::optional<TailStart>> findLastRecords(PartitionDir partition, std::sp
             }
             return true;
         };
-        if (const Result<ListEdge> read = list.read(rows, earlier.value().place, edge.place, context, take); !read) {
-            return read.error();
-        }
+        RETURN_IF_ERROR(list.read(rows, earlier.place, edge.place, context, take));
         if (found.size() >= missing) {
             return std::optional(found[found.size() - missing]);
         }
         missing -= found.size();
-        edge = earlier.value();
+        edge = earlier;
     }
     return std::optional<TailStart>();
 }

@@ -438,15 +438,12 @@ Result<std::shared_ptr<const LatestRecords>> findLatestRecords(const RecordList&
     const auto latest = std::make_shared<LatestRecords>();
     LatestOptions left = options;
     for (RecordList::Shared& partition : partitions) {
-        Result<LatestOfPartition> found =
-            partition != nullptr ? findLatestRecords(*partition, left, inPartition) : LatestOfPartition();
-        if (!found) {
-            return found.error();
-        }
+        ASSIGN_OR_RETURN(LatestOfPartition found,
+                         partition != nullptr ? findLatestRecords(*partition, left, inPartition) : LatestOfPartition());
         before += partition != nullptr ? partition->dir.logBytes() : 0;
         partition.reset();
-        left.mostKeys -= found.value().records.size();
-        latest->partitions.push_back(std::move(found).value());
+        left.mostKeys -= found.records.size();
+        latest->partitions.push_back(std::move(found));
     }
     if (context.stopRequested()) {
         return Error{Errc::Cancelled, "the search for the latest records was cancelled"};

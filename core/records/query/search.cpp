@@ -119,9 +119,7 @@ Result<SearchGaps> searchRecords(const ListedPartition& partition, const BatchFi
     HitSorter sorter(filter, sink);
     const Result<OnePassEnd> end = readInOnePass(partition, query, passThrough(scope), context,
                                                  [&sorter](const ListEntry& entry) { return sorter.take(entry); });
-    if (!end) {
-        return end.error();
-    }
+    RETURN_IF_ERROR(end);
     sorter.gaps.notes = end.value().consumerNotes;
     sorter.gaps.unsearched = end.value().unsearched;
     return std::move(sorter.gaps);

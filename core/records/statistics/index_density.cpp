@@ -202,21 +202,13 @@ Result<IndexDensity> indexDensity(const PartitionDir& partition, const Segment& 
 {
     IndexDensity density;
     density.interval = settings.indexIntervalBytes;
-    const Result<FileContent> offsetIndex = openIndex(partition, segment.index);
-    if (!offsetIndex) {
-        return offsetIndex.error();
-    }
-    const Result<FileContent> timeIndex = openIndex(partition, segment.timeIndex);
-    if (!timeIndex) {
-        return timeIndex.error();
-    }
-    Status read = readOffsetIndex(offsetIndex.value(), segment, settings, columns, context, density);
+    ASSIGN_OR_RETURN(const FileContent offsetIndex, openIndex(partition, segment.index));
+    ASSIGN_OR_RETURN(const FileContent timeIndex, openIndex(partition, segment.timeIndex));
+    Status read = readOffsetIndex(offsetIndex, segment, settings, columns, context, density);
     if (read) {
-        read = readTimeIndex(timeIndex.value(), segment, settings, columns, context, density);
+        read = readTimeIndex(timeIndex, segment, settings, columns, context, density);
     }
-    if (!read) {
-        return read.error();
-    }
+    RETURN_IF_ERROR(read);
     return density;
 }
 

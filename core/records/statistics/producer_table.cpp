@@ -239,9 +239,7 @@ Result<ProducerTable> producerTable(const PartitionDir& partition, std::span<con
             collector.add(log.value().bytes(), block.batches);
             return true;
         });
-        if (!walked) {
-            return walked.error();
-        }
+        RETURN_IF_ERROR(walked);
         done += segment.log.size;
     }
     return collector.take();

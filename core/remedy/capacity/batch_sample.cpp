@@ -173,20 +173,17 @@ Status sampleBatches(const PartitionDir& partition, std::uint64_t budgetBytes, c
     std::uint64_t run = 0;
     for (const Segment& segment : partition.segments) {
         for (std::uint64_t pos = 0; run < kSampleRuns && total * run / kSampleRuns < start + segment.log.size; ++run) {
-            const Result<FileContent> log = openFile(partition, segment.log.name);
-            if (!log) {
-                return log.error();
-            }
+            ASSIGN_OR_RETURN(const FileContent log, openFile(partition, segment.log.name));
 
-            pos = std::min(log.value().size(), std::max(pos, total * run / kSampleRuns - start));
-            EntryChecksums checksums(log.value(), context);
+            pos = std::min(log.size(), std::max(pos, total * run / kSampleRuns - start));
+            EntryChecksums checksums(log, context);
             // `pos` can be in the middle of a batch. The limit bounds how far the search goes, how many bytes it
             // checksums in vain, and the size of the batch that it accepts.
-            const FoundBatch found = BatchFinder(log.value(), checksums, context)
-                                         .find(pos, std::min(log.value().size(), pos + kMaxSampledBatch),
-                                               {kMaxSampledBatch, kMaxSampledBatch});
+            const FoundBatch found =
+                BatchFinder(log, checksums, context)
+                    .find(pos, std::min(log.size(), pos + kMaxSampledBatch), {kMaxSampledBatch, kMaxSampledBatch});
             if (found.state == FoundBatch::State::Found) {
-                pos = RunSampler(sample).read(log.value().bytes(), static_cast<std::uint64_t>(found.header.pos.value),
+                pos = RunSampler(sample).read(log.bytes(), static_cast<std::uint64_t>(found.header.pos.value),
                                               budgetBytes / kSampleRuns, context);
             }
         }

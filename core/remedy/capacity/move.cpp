@@ -403,17 +403,14 @@ private:
 Result<MoveState> verifyArrived(const Storage& storage, const ReplicaDirs& dirs, const RunContext& context)
 {
     const PartitionStorage& moved = *dirs.live.front();
-    const Result<PartitionDir> partition = storage.open(moved);
-    if (!partition) {
-        return partition.error();
-    }
+    ASSIGN_OR_RETURN(const PartitionDir partition, storage.open(moved));
 
-    const bool running = partition.value().root->lock == LockState::Held;
+    const bool running = partition.root->lock == LockState::Held;
     bool corrupt = false;
     std::optional<Offset> end;
     std::optional<Error> unread;
     const Status walked = walkPartition(
-        partition.value(), partition.value().segments, context,
+        partition, partition.segments, context,
         [&](const Segment& segment, const WalkBlock& block) {
             for (const DamagedRange& range : block.damage) {
                 // The active segment can be preallocated, and a running broker can be in the middle of a write.
@@ -441,10 +438,10 @@ Result<MoveState> verifyArrived(const Storage& storage, const ReplicaDirs& dirs,
 
     // Until the broker has removed the source's "-delete" directory, its end shows how long the log must be. One with
     // another topic ID is from an earlier topic of the same name.
-    const bool shorter = !end || end < partition.value().highWatermark ||
-                         std::ranges::any_of(dirs.deleted, [&](const PartitionStorage* source) {
-                             return source->topicId == moved.topicId && source->end.nextOffset > end;
-                         });
+    const bool shorter =
+        !end || end < partition.highWatermark || std::ranges::any_of(dirs.deleted, [&](const PartitionStorage* source) {
+            return source->topicId == moved.topicId && source->end.nextOffset > end;
+        });
     return shorter ? MoveState::Incomplete : MoveState::Done;
 }
 
@@ -465,11 +462,7 @@ Result<ReplicaMove> verifyMove(const Storage& storage, ReplicaMove move, const R
         move.state = MoveState::NotStarted;
         return move;
     }
-    const Result<MoveState> state = verifyArrived(storage, dirs, context);
-    if (!state) {
-        return state.error();
-    }
-    move.state = state.value();
+    ASSIGN_OR_RETURN(move.state, verifyArrived(storage, dirs, context));
     return move;
 }
 
@@ -484,9 +477,7 @@ Result<MovePlan> planMoves(const Storage& storage, const MoveRequest& request)
 Result<MovePlan> verifyMoves(const Storage& storage, const Reassignment& planned, const Reassignment& current,
                              const RunContext& context)
 {
-    if (const Status usable = requireOneBroker(storage); !usable) {
-        return usable.error();
-    }
+    RETURN_IF_ERROR(requireOneBroker(storage));
 
     MovePlan plan = emptyMovePlan(storage);
     std::map<PartitionKey, ReplicaDirs> dirs = replicaDirsOf(storage);
@@ -504,16 +495,13 @@ Result<MovePlan> verifyMoves(const Storage& storage, const Reassignment& planned
                              {arg::path(assignment.logDirs[own])});
         }
 
-        Result<ReplicaMove> move = verifyMove(storage, {.key = key, .to = *to}, dirs[key], context);
-        if (!move) {
-            return move.error();
-        }
+        ASSIGN_OR_RETURN(ReplicaMove move, verifyMove(storage, {.key = key, .to = *to}, dirs[key], context));
         if (const auto replicas = currentReplicas(storage.logDirs[*to], key, current); replicas.empty()) {
             plan.notes = {sentence(TR("Some replica lists are unknown and were not compared with the plan."))};
         } else if (replicas != assignment.replicas) {
-            move.value().state = MoveState::ReplicasChanged;
+            move.state = MoveState::ReplicasChanged;
         }
-        recordMove(plan, move.value());
+        recordMove(plan, move);
     }
 
     if (plan.moves.empty()) {
@@ -541,9 +529,7 @@ Status saveReassignment(const MovePlan& plan, const std::string& file)
     if (statusOf(file)) {
         return makeError(Errc::Refused, TR("%1 already exists; choose a new file for the plan"), {arg::path(file)});
     }
-    if (Status outside = requireOutsideLogDir(file); !outside) {
-        return outside;
-    }
+    RETURN_IF_ERROR(requireOutsideLogDir(file));
     Status written = writeTextFile(file, reassignmentJson(plan.reassignment) + '\n');
     if (!written) {
         sys::unlink(file);

@@ -131,30 +131,22 @@ void addRetention(PartitionStorage& out, const RetentionForecast& forecast)
 Result<PartitionStorage> surveyPartition(const Storage& storage, PartitionStorage out, RemoteUploads& uploads,
                                          const RunContext& context)
 {
-    const Result<PartitionDir> opened = storage.open(out);
-    if (!opened) {
-        return opened.error();
-    }
-    const PartitionDir& partition = opened.value();
+    ASSIGN_OR_RETURN(const PartitionDir opened, storage.open(out));
+    const PartitionDir& partition = opened;
     const Settings settings = storage.settingsOf(out);
 
     ActiveSegment active;
     if (!partition.segments.empty()) {
-        const Result<FileContent> log = openFile(partition, partition.segments.back().log.name);
-        if (!log) {
-            return log.error();
-        }
-        active = readActiveSegment(partition, log.value().bytes(), settings);
+        ASSIGN_OR_RETURN(const FileContent log, openFile(partition, partition.segments.back().log.name));
+        active = readActiveSegment(partition, log.bytes(), settings);
     }
 
     // Partitions are surveyed in parallel, so each one gets a single thread.
     const TimestampMs now = storage.logDirs[out.logDir].broker.timeOf(partition);
-    const Result<RetentionForecast> forecast =
-        retentionForecast(partition, settings, now, {.stop = context.stop, .threads = 1}, &uploads, &active.end);
-    if (!forecast) {
-        return forecast.error();
-    }
-    addRetention(out, forecast.value());
+    ASSIGN_OR_RETURN(
+        const RetentionForecast forecast,
+        retentionForecast(partition, settings, now, {.stop = context.stop, .threads = 1}, &uploads, &active.end));
+    addRetention(out, forecast);
     forecastRoll(out, active, settings);
 
     // The size of a preallocated file would hide what is appended to it.

@@ -35,23 +35,20 @@ std::vector<HeaderPatch> correctionsOfFinding(const Finding& finding, Bytes log,
 Result<FileContent> correctedLogFile(const Directory& logDir, const std::string& path,
                                      const std::vector<const Finding*>& findings, const RunContext& context)
 {
-    const Result<FileContent> log = logDir.open(path);
-    if (!log) {
-        return log.error();
-    }
+    ASSIGN_OR_RETURN(const FileContent log, logDir.open(path));
     std::vector<HeaderPatch> patches;
     for (const Finding* const finding : findings) {
-        std::ranges::copy(correctionsOfFinding(*finding, log.value().bytes(), context), std::back_inserter(patches));
+        std::ranges::copy(correctionsOfFinding(*finding, log.bytes(), context), std::back_inserter(patches));
     }
 
     if (context.stopRequested()) {
         return Error{Errc::Cancelled, {}};
     }
-    if (!canPatch(log.value().bytes(), patches)) {
+    if (!canPatch(log.bytes(), patches)) {
         return makeError(Errc::Refused, TR("%1 changed while it was being read"), {arg::path(path)});
     }
     const std::optional<std::string> root = logDir.diskPath();
-    return patchedLog(log.value(), patches, root ? joinPath(*root, path) : std::string());
+    return patchedLog(log, patches, root ? joinPath(*root, path) : std::string());
 }
 
 } // namespace
@@ -95,9 +92,7 @@ Result<PartitionDir> correctedPartition(PartitionDir partition, std::span<const 
     const auto overlay = std::make_shared<Overlay>(partition.directory);
     for (const auto& [path, ofFile] : byLogFile) {
         const Result<FileContent> log = correctedLogFile(*partition.directory, path, ofFile, context);
-        if (const Status written = log ? overlay->write(path, log.value()) : log.error(); !written) {
-            return written.error();
-        }
+        RETURN_IF_ERROR(log ? overlay->write(path, log.value()) : log.error());
     }
     partition.directory = overlay;
     partition.frozen = nullptr; // it would open the stored files

@@ -50,9 +50,7 @@ Status handOver(const RepairStage& stage, const std::map<std::string, Offset>& c
         return marker ? points.error() : marker.error();
     }
     if (marker.value()) {
-        if (Status done = after.unlink(kCleanShutdownFile); !done) {
-            return done;
-        }
+        RETURN_IF_ERROR(after.unlink(kCleanShutdownFile));
         notes.push_back({kCleanShutdownFile, std::nullopt, {kDropMarker}, {kDropMarkerWhy}});
     }
     if (!points.value()) {

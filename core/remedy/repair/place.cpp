@@ -31,14 +31,11 @@ Result<PlacedDir> placeAt(const std::string& path)
     if (!real) {
         return makeError(Errc::Io, TR("cannot open %1"), {arg::path(path)});
     }
-    Result<Opened> opened = openPath(path);
-    if (!opened) {
-        return opened.error();
-    }
-    if (opened.value().what == What::File || opened.value().archive != nullptr) {
+    ASSIGN_OR_RETURN(Opened opened, openPath(path));
+    if (opened.what == What::File || opened.archive != nullptr) {
         return makeError(Errc::Refused, TR("%1 is not a directory"), {arg::path(path)});
     }
-    return PlacedDir{*real, std::move(opened).value()};
+    return PlacedDir{*real, std::move(opened)};
 }
 
 /// The original goes into the backup as a whole, so it must not take along a log dir that the copy does not replace.
@@ -46,11 +43,8 @@ Status checkNestedLogDirs(const PlacedDir& copy, const PlacedDir& original)
 {
     const auto from = diskDirectory(copy.path, false);
     const auto to = diskDirectory(original.path, false);
-    const Result<std::vector<DirEntry>> entries = to->list("");
-    if (!entries) {
-        return entries.error();
-    }
-    for (const DirEntry& entry : entries.value()) {
+    ASSIGN_OR_RETURN(const std::vector<DirEntry> entries, to->list(""));
+    for (const DirEntry& entry : entries) {
         if (entry.kind == EntryKind::Directory && isLogDirContainer(*to, entry.name) &&
             !isLogDirContainer(*from, entry.name)) {
             return requireNoNestedData(*to, entry.name);
@@ -87,12 +81,9 @@ Status mayTakePlace(const PlacedDir& copy, const PlacedDir& original)
 /// The first segment of the copy, and that nothing of an unfinished copy stands in it.
 Result<std::optional<Offset>> firstSegment(const std::string& dir)
 {
-    const Result<std::vector<DirEntry>> entries = diskDirectory(dir, false)->list("");
-    if (!entries) {
-        return entries.error();
-    }
+    ASSIGN_OR_RETURN(const std::vector<DirEntry> entries, diskDirectory(dir, false)->list(""));
     std::optional<Offset> first;
-    for (const DirEntry& entry : entries.value()) {
+    for (const DirEntry& entry : entries) {
         if (entry.name.ends_with(kTemporarySuffix)) {
             return makeError(Errc::Refused, TR("%1 is left over from an incomplete copy"),
                              {arg::path(joinPath(dir, entry.name))});
@@ -141,39 +132,30 @@ private:
                                           {arg::path(inCopy)}))
                        : Done{};
         }
-        const Result<FileAttributes> before = readAttributes(inCopy);
-        if (!before) {
-            return before.error();
-        }
+        ASSIGN_OR_RETURN(const FileAttributes before, readAttributes(inCopy));
         const Result<FileAttributes> replaced = readAttributes(joinPath(original_, path));
-        if (path == kLockFile && isLockFileOfChange(before.value().mode)) {
+        if (path == kLockFile && isLockFileOfChange(before.mode)) {
             return Done{}; // it is removed with the lock
         }
         FileAttributes after = replaced ? replaced.value() : model;
-        after.mtimeSeconds = before.value().mtimeSeconds;
-        after.mtimeNanoseconds = before.value().mtimeNanoseconds;
-        if (isUsable(before.value()) && !isUsable(after)) {
-            after = before.value(); // returning it to the broker's user was the repair
+        after.mtimeSeconds = before.mtimeSeconds;
+        after.mtimeNanoseconds = before.mtimeNanoseconds;
+        if (isUsable(before) && !isUsable(after)) {
+            after = before; // returning it to the broker's user was the repair
         }
-        if (after != before.value()) {
-            entries_.push_back({path, before.value(), after});
+        if (after != before) {
+            entries_.push_back({path, before, after});
         }
         return isOfKind(inCopy, PathKind::Directory) ? addEntries(path, after) : Done{};
     }
 
     Status addEntries(const std::string& dir, FileAttributes ofDir)
     {
-        const Result<std::vector<DirEntry>> entries = diskDirectory(copy_, false)->names(dir);
-        if (!entries) {
-            return entries.error();
-        }
+        ASSIGN_OR_RETURN(const std::vector<DirEntry> entries, diskDirectory(copy_, false)->names(dir));
         ofDir.extended = accessAttributesOf(ofDir.extended.value_or(ExtendedAttributes()));
         const FileAttributes ofFile = fileModelIn(dir, ofDir);
-        for (const DirEntry& entry : entries.value()) {
-            if (Status added = add(joinPath(dir, entry.name), entry.kind == EntryKind::Directory ? ofDir : ofFile);
-                !added) {
-                return added;
-            }
+        for (const DirEntry& entry : entries) {
+            RETURN_IF_ERROR(add(joinPath(dir, entry.name), entry.kind == EntryKind::Directory ? ofDir : ofFile));
         }
         return Done{};
     }
@@ -255,46 +237,29 @@ std::shared_ptr<const RepairMemory> memoryOfPlacing(const RepairPlan& plan, cons
 Result<RepairPlan> planPlace(const std::string& copy, const std::string& original, const std::string& command,
                              const RunContext& context)
 {
-    const Result<PlacedDir> from = placeAt(copy);
-    if (!from) {
-        return from.error();
-    }
+    ASSIGN_OR_RETURN(const PlacedDir from, placeAt(copy));
     if (isOfKind(copy.substr(0, copy.find_last_not_of('/') + 1), PathKind::Link)) {
         return makeError(Errc::Refused, TR("%1 is a link, not a copy, so place would remove the directory %2"),
-                         {arg::path(copy), arg::path(from.value().path)});
+                         {arg::path(copy), arg::path(from.path)});
     }
-    const Result<PlacedDir> to = placeAt(original);
-    if (!to) {
-        return to.error();
-    }
-    if (Status may = mayTakePlace(from.value(), to.value()); !may) {
-        return may.error();
-    }
-    const Result<std::optional<Offset>> first = firstSegment(from.value().path);
-    if (!first) {
-        return first.error();
-    }
+    ASSIGN_OR_RETURN(const PlacedDir to, placeAt(original));
+    RETURN_IF_ERROR(mayTakePlace(from, to));
+    ASSIGN_OR_RETURN(const std::optional<Offset> first, firstSegment(from.path));
     WatchedFiles compared;
-    compared.addTree(from.value().path);
-    compared.addTree(to.value().path);
-    Result<PlaceLoss> loss = checkCopy(from.value(), to.value(), context);
-    Result<std::vector<TakenOver>> takenOver = loss ? TakeOver(from.value(), to.value()).run() : loss.error();
-    if (!takenOver) {
-        return takenOver.error();
-    }
-    const std::string name = lastName(to.value().path);
-    const std::shared_ptr<const Directory>& logDir = to.value().opened.directory;
+    compared.addTree(from.path);
+    compared.addTree(to.path);
+    Result<PlaceLoss> loss = checkCopy(from, to, context);
+    ASSIGN_OR_RETURN(std::vector<TakenOver> takenOver, loss ? TakeOver(from, to).run() : loss.error());
+    const std::string name = lastName(to.path);
+    const std::shared_ptr<const Directory>& logDir = to.opened.directory;
     RepairPlan plan;
-    if (to.value().opened.what == What::PartitionDir) {
+    if (to.opened.what == What::PartitionDir) {
         // The target of a link is replaced where it lies, out of the reach of steps in the log dir.
-        const std::string parent = parentPath(to.value().path);
+        const std::string parent = parentPath(to.path);
         const bool inLogDir = logDir->hasRootFiles() && realPath(logDir->displayPath("")) == parent;
         RepairOutcome outcome{std::make_shared<Overlay>(inLogDir ? logDir : diskDirectory(parent, false, name))};
-        const std::map<std::string, Offset> changed = {{name, first.value().value_or(Offset{})}};
-        if (Status done = handOver(RepairStage::inPlace(outcome.after), changed, outcome.notes, outcome.omissions);
-            !done) {
-            return done.error();
-        }
+        const std::map<std::string, Offset> changed = {{name, first.value_or(Offset{})}};
+        RETURN_IF_ERROR(handOver(RepairStage::inPlace(outcome.after), changed, outcome.notes, outcome.omissions));
         Result<RepairPlan> handedOver = planChanges(outcome, "place", command, context);
         if (!handedOver) {
             return handedOver;
@@ -305,17 +270,17 @@ Result<RepairPlan> planPlace(const std::string& copy, const std::string& origina
     plan.watched.merge(compared);
     plan.verb = "place";
     plan.command = command;
-    plan.rootPath = parentPath(to.value().path);
-    plan.partitionPath = to.value().path;
+    plan.rootPath = parentPath(to.path);
+    plan.partitionPath = to.path;
     plan.steps.push_back(moveStep(StepKind::MoveOut, name, {}));
     plan.lost = std::move(loss.value().ranges);
     plan.givenUp = std::move(loss.value().givenUp);
-    plan.memory = memoryOfPlacing(plan, from.value());
+    plan.memory = memoryOfPlacing(plan, from);
     if (!plan.lost.empty()) {
         plan.steps.back().why = whyLost(loss.value().partitions);
     }
-    plan.steps.push_back(moveStep(StepKind::MoveIn, name, from.value().path));
-    plan.steps.back().takenOver = std::move(takenOver).value();
+    plan.steps.push_back(moveStep(StepKind::MoveIn, name, from.path));
+    plan.steps.back().takenOver = std::move(takenOver);
     return plan;
 }
 

@@ -82,47 +82,31 @@ public:
 
     Result<PlaceLoss> run()
     {
-        if (const Status read = readRootFiles(); !read) {
-            return read.error();
-        }
+        RETURN_IF_ERROR(readRootFiles());
         if (original_.source() == copy_.path) {
             return refusal(TR("you swapped COPY and ORIGINAL: %2 is the copy of %1. Name the copy first"));
         }
 
-        const Status isCopy = original_.opened.what == Opened::What::LogDir ? checkLogDir() : checkPartitionDir();
-        if (!isCopy) {
-            return isCopy.error();
-        }
+        RETURN_IF_ERROR(original_.opened.what == Opened::What::LogDir ? checkLogDir() : checkPartitionDir());
         return std::move(loss_);
     }
 
 private:
     Status readRootFiles()
     {
-        const auto ofCopy = readRoot(*copy_.opened.directory);
-        if (!ofCopy) {
-            return ofCopy.error();
-        }
-        const auto ofOriginal = readRoot(*original_.opened.directory);
-        if (!ofOriginal) {
-            return ofOriginal.error();
-        }
-        copyRoot_ = ofCopy.value();
-        originalRoot_ = ofOriginal.value();
+        ASSIGN_OR_RETURN(const auto ofCopy, readRoot(*copy_.opened.directory));
+        ASSIGN_OR_RETURN(const auto ofOriginal, readRoot(*original_.opened.directory));
+        copyRoot_ = ofCopy;
+        originalRoot_ = ofOriginal;
         return Done{};
     }
 
     Status checkLogDir()
     {
-        if (Status same = checkMetaProperties(); !same) {
-            return same;
-        }
+        RETURN_IF_ERROR(checkMetaProperties());
 
-        const Result<LogDirListing> listing = listLogDir(*original_.opened.directory);
-        if (!listing) {
-            return listing.error();
-        }
-        std::vector<std::string> dirs = listing.value().partitionDirs;
+        ASSIGN_OR_RETURN(const LogDirListing listing, listLogDir(*original_.opened.directory));
+        std::vector<std::string> dirs = listing.partitionDirs;
         std::erase_if(dirs, [](const std::string& dir) { return !isInService(dir); });
 
         // Before Kafka 3.7 there is no directory.id, so only their partitions tell the log dirs of one broker apart.
@@ -132,9 +116,7 @@ private:
         }
 
         for (const std::string& dir : dirs) {
-            if (Status isCopy = checkPartition(dir, dir); !isCopy) {
-                return isCopy;
-            }
+            RETURN_IF_ERROR(checkPartition(dir, dir));
         }
 
         // A scrubbed log dir has filler in place of its records, and may only replace another scrubbed one.
@@ -218,39 +200,25 @@ private:
     /// Checks one partition dir of the copy against the original's, and adds what it lacks to the loss.
     Status checkPartition(const std::string& copyDir, const std::string& originalDir)
     {
-        const Result<PartitionDir> original = glancePartition(original_.opened.directory, originalDir, originalRoot_);
-        if (!original) {
-            return original.error();
-        }
-        const auto copyEntry = copy_.opened.directory->find(copyDir);
-        if (!copyEntry) {
-            return copyEntry.error();
-        }
+        ASSIGN_OR_RETURN(const PartitionDir original,
+                         glancePartition(original_.opened.directory, originalDir, originalRoot_));
+        ASSIGN_OR_RETURN(const auto copyEntry, copy_.opened.directory->find(copyDir));
 
         // A partition that the copy of a log dir lacks is compared as an empty one, so all its records count as lost.
         PartitionDir copy;
         copy.root = copyRoot_;
-        if (copyEntry.value()) {
-            Result<PartitionDir> listed = glancePartition(copy_.opened.directory, copyDir, copyRoot_);
-            if (!listed) {
-                return listed.error();
-            }
-            copy = std::move(listed).value();
-            if (bringsFiller(copy, original.value())) {
+        if (copyEntry) {
+            ASSIGN_OR_RETURN(copy, glancePartition(copy_.opened.directory, copyDir, copyRoot_));
+            if (bringsFiller(copy, original)) {
                 return scrubbed();
             }
         }
 
-        if (Status same = checkTopicId(copy, original.value()); !same) {
-            return same;
-        }
+        RETURN_IF_ERROR(checkTopicId(copy, original));
 
-        const Result<Comparison> compared = compareBatches(copy, original.value());
-        if (!compared) {
-            return compared.error();
-        }
-        addPlaceLoss(loss_, original.value(), compared.value(), context_);
-        return checkRecords(compared.value(), originalDir);
+        ASSIGN_OR_RETURN(const Comparison compared, compareBatches(copy, original));
+        addPlaceLoss(loss_, original, compared, context_);
+        return checkRecords(compared, originalDir);
     }
 
     Result<Comparison> compareBatches(const PartitionDir& copy, const PartitionDir& original) const

@@ -15,15 +15,12 @@ Result<RepairPlan> planRebuild(const PartitionDir& partition, const RebuildReque
         return makeError(Errc::Unsupported, TR("%1 is not on disk and cannot be modified"), {arg::path(partition.dir)});
     }
     const std::string path = joinPath(*disk, partition.dir);
-    const Result<RepairOutcome> outcome = rebuildFiles(partitionView(partition), partition.dir, request, context);
-    if (!outcome) {
-        return outcome.error();
-    }
+    ASSIGN_OR_RETURN(const RepairOutcome outcome,
+                     rebuildFiles(partitionView(partition), partition.dir, request, context));
     RepairRequest whole;
     whole.rebuild = request;
     whole.start.settings = request.settings;
-    Result<RepairPlan> plan =
-        planChanges(outcome.value(), commandName(whole.verb), commandLineOf(whole, path), context);
+    Result<RepairPlan> plan = planChanges(outcome, commandName(whole.verb), commandLineOf(whole, path), context);
     if (plan) {
         plan.value().partitionPath = path;
     }

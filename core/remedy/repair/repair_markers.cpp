@@ -315,12 +315,9 @@ Result<std::vector<ChangedTransaction>> transactionsCutOff(const Overlay& after,
     // Log recovery is planned without a RepairWork, and this is its only statement about transactions. So every
     // transaction counts, also one whose marker was inside the log.
     const MarkerSearch search{.givenUp = lost, .beyondEnd = true, .before = partitionBefore(after, partition)};
-    const auto found = findLostMarkers(partition, search, context);
-    if (!found) {
-        return found.error();
-    }
+    ASSIGN_OR_RETURN(const auto found, findLostMarkers(partition, search, context));
     std::vector<ChangedTransaction> changed;
-    std::ranges::transform(found.value(), std::back_inserter(changed),
+    std::ranges::transform(found, std::back_inserter(changed),
                            [&](const LostMarker& each) { return changeOf(each, partition.dir); });
     return changed;
 }
@@ -386,12 +383,9 @@ Result<std::optional<Text>> whyRecoveryBlocksConsumers(const PartitionDir& parti
         return std::optional<Text>();
     }
 
-    const auto found = findLostMarkers(partition, {.beyondEnd = true}, context);
-    if (!found) {
-        return found.error();
-    }
-    const auto hanging = std::ranges::find_if(found.value(), &LostMarker::atEnd);
-    if (hanging == found.value().end()) {
+    ASSIGN_OR_RETURN(const auto found, findLostMarkers(partition, {.beyondEnd = true}, context));
+    const auto hanging = std::ranges::find_if(found, &LostMarker::atEnd);
+    if (hanging == found.end()) {
         return std::optional<Text>();
     }
     return std::optional(lostMarkerText(*hanging, partition.dir));

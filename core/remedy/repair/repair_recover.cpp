@@ -135,12 +135,10 @@ Result<RepairOutcome> outcomeOf(StartPrediction prediction, const RunContext& co
         if (mayLoseMarkers(*outcome.after, partition)) {
             root = root && root.value() == nullptr ? readRoot(*outcome.after) : root;
             const auto files = root ? glancePartition(outcome.after, partition.dir, root.value()) : root.error();
-            const auto changed =
-                files ? transactionsCutOff(*outcome.after, files.value(), partition.lost, context) : files.error();
-            if (!changed) {
-                return changed.error();
-            }
-            outcome.transactions.insert(outcome.transactions.end(), changed.value().begin(), changed.value().end());
+            ASSIGN_OR_RETURN(const auto changed,
+                             files ? transactionsCutOff(*outcome.after, files.value(), partition.lost, context)
+                                   : files.error());
+            outcome.transactions.insert(outcome.transactions.end(), changed.begin(), changed.end());
         }
     }
     return outcome;
@@ -151,9 +149,7 @@ Status checkNestedData(const Directory& logDir, const StartPrediction& predictio
 {
     for (const PartitionStart& partition : prediction.partitions) {
         if (partition.dirAfter != partition.dir || isLogDirContainer(logDir, partition.dir)) {
-            if (Status allowed = requireNoNestedData(logDir, partition.dir); !allowed) {
-                return allowed;
-            }
+            RETURN_IF_ERROR(requireNoNestedData(logDir, partition.dir));
         }
     }
     return Done{};
@@ -187,12 +183,8 @@ Result<RepairOutcome> recoverLogDir(const std::shared_ptr<const Directory>& logD
                                     const RunContext& context)
 {
     Result<StartPrediction> first = predictStart(logDir, request.options, context);
-    if (!first) {
-        return first.error();
-    }
-    if (const Status allowed = checkNestedData(*logDir, first.value()); !allowed) {
-        return allowed.error();
-    }
+    RETURN_IF_ERROR(first);
+    RETURN_IF_ERROR(checkNestedData(*logDir, first.value()));
     if (first.value().outcome == StartPrediction::Outcome::Started) {
         const bool clean = first.value().clean;
         Result<RepairOutcome> outcome = outcomeOf(std::move(first).value(), context);
@@ -207,15 +199,10 @@ Result<RepairOutcome> recoverLogDir(const std::shared_ptr<const Directory>& logD
         StartOptions unclean = request.options;
         unclean.kind = StartOptions::Kind::Unclean;
         first = StartPrediction();
-        Result<StartPrediction> second = predictStart(logDir, unclean, context);
-        if (!second) {
-            return second.error();
-        }
-        if (const Status allowed = checkNestedData(*logDir, second.value()); !allowed) {
-            return allowed.error();
-        }
-        if (second.value().outcome == StartPrediction::Outcome::Started) {
-            Result<RepairOutcome> outcome = outcomeOf(std::move(second).value(), context);
+        ASSIGN_OR_RETURN(StartPrediction second, predictStart(logDir, unclean, context));
+        RETURN_IF_ERROR(checkNestedData(*logDir, second));
+        if (second.outcome == StartPrediction::Outcome::Started) {
+            Result<RepairOutcome> outcome = outcomeOf(std::move(second), context);
             if (!outcome) {
                 return outcome;
             }

@@ -92,18 +92,15 @@ Result<SegmentIndexes> segmentIndexes(const PartitionDir& partition, const Segme
     if (log.value().size() > kMostLogBytes) {
         return SegmentIndexes{Text{kTooLarge, {arg::size(static_cast<std::int64_t>(log.value().size()))}}};
     }
-    Result<RebuiltIndexes> rebuilt = rebuildIndexesOnce(log.value(), partition, segment, settings, context);
-    if (!rebuilt) {
-        return rebuilt.error();
-    }
-    std::optional<Text> obstacle = obstacleIn(segment, log.value(), rebuilt.value(), settings, context);
+    ASSIGN_OR_RETURN(RebuiltIndexes rebuilt, rebuildIndexesOnce(log.value(), partition, segment, settings, context));
+    std::optional<Text> obstacle = obstacleIn(segment, log.value(), rebuilt, settings, context);
     if (context.stopRequested()) {
         return Error{Errc::Cancelled, "stopped"};
     }
     if (log.value().changedWhileReading()) {
         obstacle = Text{kChanged};
     }
-    return SegmentIndexes{std::move(obstacle), std::move(rebuilt).value()};
+    return SegmentIndexes{std::move(obstacle), std::move(rebuilt)};
 }
 
 std::optional<Text> indexDifference(const IndexKindInfo& info, Bytes now, Bytes wanted, bool emptySlotsAreNormal)

@@ -67,9 +67,7 @@ public:
             collect({member.directory, "", member.path}, 0);
         }
         for (const auto& [target, source] : dirs_) {
-            if (const Status copied = copyDir(source); !copied) {
-                return copied.error();
-            }
+            RETURN_IF_ERROR(copyDir(source));
         }
         return std::move(state_.result);
     }
@@ -214,9 +212,7 @@ private:
         } else if (Status done = scrubLog(content, file.name.base.value_or(Offset{}), state_, context_, sink); !done) {
             return done;
         }
-        if (Status written = out.finish(); !written) {
-            return written;
-        }
+        RETURN_IF_ERROR(out.finish());
 
         ++state_.result.files;
         context_.report(state_.result.bytes, totalBytes_);
@@ -236,13 +232,10 @@ private:
 
     static Status setModified(const std::string& path, std::int64_t ms)
     {
-        Result<FileAttributes> attributes = readAttributes(path);
-        if (!attributes) {
-            return attributes.error();
-        }
-        attributes.value().mtimeSeconds = ms / 1000;
-        attributes.value().mtimeNanoseconds = std::max<std::int64_t>(ms % 1000, 0) * 1'000'000;
-        return applyAttributes(path, attributes.value(), /*keepTime=*/true);
+        ASSIGN_OR_RETURN(FileAttributes attributes, readAttributes(path));
+        attributes.mtimeSeconds = ms / 1000;
+        attributes.mtimeNanoseconds = std::max<std::int64_t>(ms % 1000, 0) * 1'000'000;
+        return applyAttributes(path, attributes, /*keepTime=*/true);
     }
 
     const Opened& input_;
@@ -279,13 +272,10 @@ FindingKeys findingsOf(const std::shared_ptr<const Directory>& directory, const 
 Result<ScrubResult> withFindings(Result<ScrubResult> result, const Opened& input, const std::string& output,
                                  const RunContext& context)
 {
-    const Result<Opened> copy = result ? openInput(output, context) : result.error();
-    if (!copy) {
-        return copy.error();
-    }
+    ASSIGN_OR_RETURN(const Opened copy, result ? openInput(output, context) : result.error());
 
     const FindingKeys before = findingsOf(input.directory, input, context);
-    FindingKeys after = findingsOf(copy.value().directory, input, context);
+    FindingKeys after = findingsOf(copy.directory, input, context);
     for (const auto& [severity, id, file] : before) {
         if (const auto same = after.find({severity, id, file}); same != after.end()) {
             after.erase(same);
@@ -310,9 +300,7 @@ Status mayWriteTo(const Opened& input, const std::string& output)
             // Without root files, `root` is merely the folder around a lone partition, and the copy may go there.
             source = joinPath(*root, member.directory->hasRootFiles() ? "" : input.partitionDir);
         }
-        if (Status may = mayCopyTree(source, output); !may) {
-            return may;
-        }
+        RETURN_IF_ERROR(mayCopyTree(source, output));
     }
     return Done{};
 }
@@ -332,9 +320,7 @@ Result<ScrubResult> scrub(const Opened& input, const std::string& output, const 
     if (target.empty()) {
         return ioError("create", output, ENOENT);
     }
-    if (const Status may = mayWriteTo(input, output); !may) {
-        return may.error();
-    }
+    RETURN_IF_ERROR(mayWriteTo(input, output));
     const bool created = sys::makeDirectory(target, 0777);
     if (!created && errno != EEXIST) {
         return ioError("create", output, errno);

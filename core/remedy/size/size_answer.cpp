@@ -135,11 +135,8 @@ Result<SizeAnswer> answerSize(const PartitionDir& partition, const Settings& set
     const bool expires = policy.deletes && policy.retentionMs >= 0 && policy.retentionMs < date.value;
     const TimestampMs expiredBefore{expires ? date.value - policy.retentionMs : 0};
 
-    Result<SizeProfile> profile = readSizeProfile(partition, expiredBefore, context);
-    if (!profile) {
-        return profile.error();
-    }
-    SizeAnswer answer{.profile = std::move(profile).value()};
+    ASSIGN_OR_RETURN(SizeProfile profile, readSizeProfile(partition, expiredBefore, context));
+    SizeAnswer answer{.profile = std::move(profile)};
     answer.cause = answer.profile.records.sum().records > 0 ? causeClause(answer.profile) : Text{};
     answer.sizeRanges = sizeRangesOf(answer.profile);
 

@@ -268,14 +268,11 @@ Sheet lookupAnswer(const SheetQuery& query, const LookupResult& result)
 Result<LookupReplay> replayLookup(const SheetQuery& query, bool verify, const RunContext& context)
 {
     const LookupOptions options{.withTruth = verify, .rules = fetchRulesOf(query.settings.release)};
-    Result<LookupResult> found = query.time
-                                     ? findTimestamp(*query.partition, *query.time, context, options)
-                                     : findOffset(*query.partition, query.offset.value_or(Offset{}), context, options);
-    if (!found) {
-        return found.error();
-    }
+    ASSIGN_OR_RETURN(LookupResult found,
+                     query.time ? findTimestamp(*query.partition, *query.time, context, options)
+                                : findOffset(*query.partition, query.offset.value_or(Offset{}), context, options));
 
-    LookupReplay replay{std::move(found).value()};
+    LookupReplay replay{std::move(found)};
     const Sheet sheet = LookupSheet(query, replay.result).build(verify);
     replay.frames = framesOf(replay.result);
     replay.answer = sheet.answer;

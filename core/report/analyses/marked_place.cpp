@@ -75,24 +75,21 @@ public:
         if (of_.name.kind == FileKind::TimeIndex && place_.mark.length == 0 && place_.mark.pos > 0) {
             at_ = std::min(at_, place_.mark.pos - 1); // the last whole entry, also if a part of the next one follows
         }
-        const Result<Field> tree = fieldsAt(of_, at_, {}, context);
-        if (!tree) {
-            return tree.error();
-        }
+        ASSIGN_OR_RETURN(const Field tree, fieldsAt(of_, at_, {}, context));
 
         switch (of_.name.kind) {
         case FileKind::Log:
         case FileKind::KraftSnapshot:
-            readLog(tree.value());
+            readLog(tree);
             break;
         case FileKind::OffsetIndex:
         case FileKind::TimeIndex:
         case FileKind::TxnIndex:
         case FileKind::ProducerSnapshot:
-            readEntries(tree.value());
+            readEntries(tree);
             break;
         default:
-            readLines(tree.value());
+            readLines(tree);
         }
 
         // If the mark names a numeric field, its value in the file completes the mark.
@@ -403,11 +400,8 @@ const PlaceCell* MarkedPlace::markedCell() const
 Result<MarkedPlace> readMarkedPlace(const Directory& directory, const Finding& finding, std::size_t place,
                                     const RunContext& context)
 {
-    Result<FileContent> file = directory.open(joinPath(finding.dir, finding.file));
-    if (!file) {
-        return file.error();
-    }
-    FieldsOf of{std::move(file).value(), parseFileName(finding.file)};
+    ASSIGN_OR_RETURN(FileContent file, directory.open(joinPath(finding.dir, finding.file)));
+    FieldsOf of{std::move(file), parseFileName(finding.file)};
     const auto sibling = [&](const char* suffix) -> std::optional<FileContent> {
         const Result<FileContent> other =
             of.name.base ? directory.open(joinPath(finding.dir, segmentFileName(*of.name.base, suffix))) : Error{};

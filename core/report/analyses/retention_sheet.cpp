@@ -409,12 +409,10 @@ Result<Sheet> retentionSheet(const SheetQuery& query, const RunContext& context)
     if (query.partition->segments.empty()) {
         return Sheet{.answer = {sentence(TR("There is no segment."))}};
     }
-    const Result<RetentionForecast> forecast = retentionForecast(*query.partition, query.settings, query.now, context);
-    if (!forecast) {
-        return forecast.error();
-    }
+    ASSIGN_OR_RETURN(const RetentionForecast forecast,
+                     retentionForecast(*query.partition, query.settings, query.now, context));
     const std::vector<SegmentRoll> rolls = segmentRolls(*query.partition, query.settings);
-    return RetentionSheet(*query.partition, query.settings, forecast.value(), rolls).build(&query, context);
+    return RetentionSheet(*query.partition, query.settings, forecast, rolls).build(&query, context);
 }
 
 } // namespace core

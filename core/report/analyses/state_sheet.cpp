@@ -141,11 +141,8 @@ Result<Offset> replayLimit(const SheetQuery& query, const RunContext& context)
     if (!query.time) {
         return std::min(query.offset.value_or(last), last);
     }
-    const Result<LookupResult> later = findTimestamp(*query.partition, *query.time + 1, context);
-    if (!later) {
-        return later.error();
-    }
-    return later.value().truth ? later.value().truth->offset + -1 : last;
+    ASSIGN_OR_RETURN(const LookupResult later, findTimestamp(*query.partition, *query.time + 1, context));
+    return later.truth ? later.truth->offset + -1 : last;
 }
 
 } // namespace
@@ -197,13 +194,10 @@ std::optional<InternalTopic> replayedTopicOf(const PartitionDir& partition)
 
 Result<Sheet> stateSheet(const SheetQuery& query, const RunContext& context)
 {
-    const Result<Offset> limit = replayLimit(query, context);
-    if (!limit) {
-        return limit.error();
-    }
+    ASSIGN_OR_RETURN(const Offset limit, replayLimit(query, context));
 
     Sheet sheet{.replay = SheetReplay{query.partition->segments.front().base}};
-    const Text last = seekReplay(query, limit.value(), context, *sheet.replay);
+    const Text last = seekReplay(query, limit, context, *sheet.replay);
     StateReplay replay{
         query, context, sheet, sheet.replay->offset, {"events", TR("Events"), {TR("Offset"), TR("Time"), TR("Event")}}};
 

@@ -95,12 +95,9 @@ Result<Settings> readSettingsFiles(const std::vector<std::string>& paths)
     // readConfigFile() keeps the values that are already there, so the last file is read first.
     for (auto path = paths.rbegin(); path != paths.rend(); ++path) {
         const Result<FileContent> file = openSavedText(*path);
-        const Result<GivenSettingsFile> read =
-            file ? readGivenSettings(settings, *path, textOf(file.value().bytes())) : file.error();
-        if (!read) {
-            return read.error();
-        }
-        if (read.value().used == 0) {
+        ASSIGN_OR_RETURN(const GivenSettingsFile read,
+                         file ? readGivenSettings(settings, *path, textOf(file.value().bytes())) : file.error());
+        if (read.used == 0) {
             return makeError(Errc::Malformed, TR("%1 contains no log settings"), {arg::path(*path)});
         }
     }

@@ -27,11 +27,8 @@ public:
                                      [this](const Segment& segment, const BatchHeader& marker, const ReplayStep& step) {
                                          addEnded(segment, marker, step);
                                      });
-        const Result<ProducerTable> producers =
-            producerTable(partition_, partition_.segments, context_, [](const Error&) {});
-        if (!producers) {
-            return producers.error();
-        }
+        ASSIGN_OR_RETURN(const ProducerTable producers,
+                         producerTable(partition_, partition_.segments, context_, [](const Error&) {}));
 
         // Archives and version control lose file times, so the time of the newest record counts too, unless it is in
         // the future.
@@ -51,7 +48,7 @@ public:
             }
         }
 
-        Sheet writers = producersAnswer(producers.value(), now, SheetTable::kMaxRows,
+        Sheet writers = producersAnswer(producers, now, SheetTable::kMaxRows,
                                         [this](std::int64_t producerId) { return idOf(producerId); });
         sheet_.tables.push_back(std::move(writers.tables.front()));
         sheet_.facts = std::move(writers.facts);

@@ -37,14 +37,9 @@ public:
                 return rowsAfter_ < request_.rowsAfter;
             },
             request_.maxBytes);
-        if (!end) {
-            return end.error();
-        }
-        const Result<bool> hasStart = readBack(start);
-        if (!hasStart) {
-            return hasStart.error();
-        }
-        return ByteRows{withSegmentHeadings(), hasStart.value(), end.value().last};
+        RETURN_IF_ERROR(end);
+        ASSIGN_OR_RETURN(const bool hasStart, readBack(start));
+        return ByteRows{withSegmentHeadings(), hasStart, end.value().last};
     }
 
 private:
@@ -52,27 +47,22 @@ private:
     Result<bool> readBack(ListPlace to)
     {
         for (std::size_t count = kFirstUnitsBack; rowsBefore_ < request_.rowsBefore; count *= 2) {
-            const Result<ListEdge> from = list_.findBack(query_, to, count, context_, request_.maxBytes);
-            if (!from) {
-                return from.error();
-            }
+            ASSIGN_OR_RETURN(const ListEdge from, list_.findBack(query_, to, count, context_, request_.maxBytes));
             std::vector<LogUnit> units;
-            const auto read = list_.read(query_, from.value().place, to, context_, [&units](const ListEntry& entry) {
+            const auto read = list_.read(query_, from.place, to, context_, [&units](const ListEntry& entry) {
                 units.push_back(unitOf(entry));
                 return true;
             });
-            if (!read) {
-                return read.error();
-            }
+            RETURN_IF_ERROR(read);
 
             const bool hasGivenUp = units.size() < count;
             for (; !units.empty() && rowsBefore_ < request_.rowsBefore; units.pop_back()) {
                 take(units.back());
             }
-            if (from.value().last || hasGivenUp) {
-                return from.value().last && rowsBefore_ < request_.rowsBefore;
+            if (from.last || hasGivenUp) {
+                return from.last && rowsBefore_ < request_.rowsBefore;
             }
-            to = from.value().place;
+            to = from.place;
         }
         return false;
     }
@@ -169,12 +159,9 @@ Result<ByteRows> ByteRowReader::read(const ByteRowsRequest& request, const RunCo
     if (list_->names().size() != 1) {
         return ByteRows{.hasStart = true, .hasEnd = true};
     }
-    const Result<RecordList::Shared> partition = list_->open(0, context);
-    if (!partition) {
-        return partition.error();
-    }
+    ASSIGN_OR_RETURN(const RecordList::Shared partition, list_->open(0, context));
 
-    Result<ByteRows> rows = RowCollector(*list_, *partition.value(), request, *cache_, context).collect();
+    Result<ByteRows> rows = RowCollector(*list_, *partition, request, *cache_, context).collect();
     if (context.stopRequested()) {
         return Error{Errc::Cancelled, "reading bytes was cancelled"};
     }

@@ -110,15 +110,9 @@ Status dumpFile(const Directory& directory, const std::string& path, const std::
         sink.note("Ignoring unknown file " + escapeName(shownName));
         return Done{};
     }
-    Result<FileContent> content = directory.open(path);
-    if (!content) {
-        return content.error();
-    }
-    input.content = std::move(content).value();
+    ASSIGN_OR_RETURN(input.content, directory.open(path));
     if (!isExtensionOfBatches(extensionOf(input.name))) {
-        if (Status read = requireReadable(input.content, directory.displayPath(path)); !read) {
-            return read;
-        }
+        RETURN_IF_ERROR(requireReadable(input.content, directory.displayPath(path)));
     }
     return dumpContent(input, options, context, sink);
 }

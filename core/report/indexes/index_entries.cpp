@@ -391,14 +391,11 @@ Result<std::vector<IndexRow>> readIndexRows(const PartitionDir& partition, const
                                             IndexFile file, std::size_t first, std::size_t count,
                                             const RunContext& context)
 {
-    const Result<EntryReader> reader = openEntries(partition, health, file, context);
-    if (!reader) {
-        return reader.error();
-    }
+    ASSIGN_OR_RETURN(const EntryReader reader, openEntries(partition, health, file, context));
     std::vector<IndexRow> rows;
     rows.reserve(count);
-    for (std::size_t slot = first; slot < std::min(first + count, reader.value().entries()); ++slot) {
-        rows.push_back(reader.value().row(slot));
+    for (std::size_t slot = first; slot < std::min(first + count, reader.entries()); ++slot) {
+        rows.push_back(reader.row(slot));
     }
     if (context.stopRequested()) {
         return Error{Errc::Cancelled, "reading the index was cancelled"};
@@ -415,11 +412,8 @@ const IndexRow* IndexScene::focused() const
 Result<IndexScene> readIndexScene(const PartitionDir& partition, const SegmentIndexHealth& health,
                                   const IndexFocus& focus, const RunContext& context)
 {
-    const Result<EntryReader> opened = openEntries(partition, health, focus.file, context);
-    if (!opened) {
-        return opened.error();
-    }
-    const EntryReader& reader = opened.value();
+    ASSIGN_OR_RETURN(const EntryReader opened, openEntries(partition, health, focus.file, context));
+    const EntryReader& reader = opened;
 
     IndexScene scene{focus.file, focus.slot < reader.slots() ? focus.slot : std::nullopt};
     scene.logBytes = reader.locator().log().size();

@@ -28,12 +28,9 @@ public:
             if (segment.base >= wanted_.to || segment.nextBase.value_or(wanted_.to) <= wanted_.from) {
                 continue;
             }
-            const Result<ByteSpan> bytes = locate(segment);
-            if (!bytes) {
-                return bytes.error();
-            }
-            parts.emplace_back(&segment, bytes.value());
-            figures_.bytes += bytes.value().size();
+            ASSIGN_OR_RETURN(const ByteSpan bytes, locate(segment));
+            parts.emplace_back(&segment, bytes);
+            figures_.bytes += bytes.size();
         }
 
         if (figures_.bytes <= kMostCountedBytes) {
@@ -57,23 +54,20 @@ private:
         if (!hasStart && !hasEnd) {
             return bytes;
         }
-        const Result<FileContent> log = openFile(partition_, segment.log.name);
-        if (!log) {
-            return log.error();
-        }
+        ASSIGN_OR_RETURN(const FileContent log, openFile(partition_, segment.log.name));
 
         // A range that begins in corrupt bytes includes them, so it starts where the batch before it ends.
-        const BatchLocator locator(log.value(), context_);
+        const BatchLocator locator(log, context_);
         if (hasStart) {
             const std::optional<BatchHeader> first = locator.reaching(wanted_.from);
             const std::optional<BatchHeader> before = locator.reaching(wanted_.from + -1);
             bytes.from = first ? static_cast<std::uint64_t>(first->pos.value) : bytes.to;
             bytes.from = before && before->nextOffset() == wanted_.from ? before->end() : bytes.from;
-            widenTo(first, log.value());
+            widenTo(first, log);
         }
         if (const std::optional<BatchHeader> last = hasEnd ? locator.reaching(wanted_.to + -1) : std::nullopt) {
             bytes.to = last->baseOffset < wanted_.to ? last->end() : static_cast<std::uint64_t>(last->pos.value);
-            widenTo(last, log.value());
+            widenTo(last, log);
         }
         return ByteSpan{bytes.from, std::max(bytes.from, bytes.to)};
     }

@@ -135,9 +135,7 @@ Result<std::optional<BatchHeader>> batchAround(const FileContent& log, std::uint
         }
         return !found;
     });
-    if (!walked) {
-        return walked.error();
-    }
+    RETURN_IF_ERROR(walked);
     return found;
 }
 

@@ -47,12 +47,9 @@ Result<std::vector<EffectiveSetting>> lookUpSettings(const std::vector<std::stri
     std::vector<EffectiveSetting> all;
     for (const CaseLogDir& logDir : subject.logDirs()) {
         const auto dirs = logDir.onlyDirs();
-        const auto listing = dirs ? LogDirListing{*dirs, {}} : listLogDir(*logDir.directory);
-        if (!listing) {
-            return listing.error();
-        }
+        ASSIGN_OR_RETURN(const auto listing, dirs ? LogDirListing{*dirs, {}} : listLogDir(*logDir.directory));
         std::set<std::string> topics;
-        for (const std::string& dir : listing.value().partitionDirs) {
+        for (const std::string& dir : listing.partitionDirs) {
             if (const auto name = parsePartitionDirName(dir); dir != kClusterMetadataDir) { // it has no topic settings
                 topics.insert(name ? name->topic : dir);
             }

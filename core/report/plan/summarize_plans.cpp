@@ -642,13 +642,10 @@ Result<PlanSummary> checkAndSummarize(std::span<const RepairPlan> plans, const C
         withOwnCheck->accounts = before.accounts;
     }
 
-    const Result<PlanOutcome> after = planOutcome(plans, changedPartitions, options, context);
-    if (!after) {
-        return after.error();
-    }
-    PlanSummary summary = summarize(plans, subject, withOwnCheck ? *withOwnCheck : notes, &after.value(), context);
+    ASSIGN_OR_RETURN(const PlanOutcome after, planOutcome(plans, changedPartitions, options, context));
+    PlanSummary summary = summarize(plans, subject, withOwnCheck ? *withOwnCheck : notes, &after, context);
     if (predictsLoss && notes.checked) {
-        summary.lossAfterRepair = predictLossAfterPlans(plans, subject, notes, &after.value(), context);
+        summary.lossAfterRepair = predictLossAfterPlans(plans, subject, notes, &after, context);
     }
     return summary;
 }

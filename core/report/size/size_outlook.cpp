@@ -62,11 +62,9 @@ SizeOutlook sizeOutlook(const SizeQuery& query, std::shared_ptr<const SizeAnswer
 
 Result<SizeOutlook> readSizeOutlook(const SizeQuery& query, const RunContext& context)
 {
-    Result<SizeAnswer> answer = answerSize(*query.sheet.partition, query.sheet.settings, query.sheet.now, context);
-    if (!answer) {
-        return answer.error();
-    }
-    const auto content = std::make_shared<const SizeAnswer>(std::move(answer).value());
+    ASSIGN_OR_RETURN(SizeAnswer answer,
+                     answerSize(*query.sheet.partition, query.sheet.settings, query.sheet.now, context));
+    const auto content = std::make_shared<const SizeAnswer>(std::move(answer));
     return sizeOutlook(query, content, content->compaction, context.withoutProgress());
 }
 

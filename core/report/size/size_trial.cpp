@@ -69,12 +69,9 @@ TrialOutcome trySettings(const SizeOutlook& real, const SizeTrial& trial, const 
 Result<TrialOutcome> tryCleanerPass(TrialOutcome outcome, const RunContext& context)
 {
     SizeOutlook& tried = outcome.tried;
-    Result<CompactionForecast> pass =
-        compactionForecast(tried.partition(), tried.query.sheet.settings, {.now = tried.retention.now}, context);
-    if (!pass) {
-        return pass.error();
-    }
-    tried.compaction = std::make_shared<const CompactionForecast>(std::move(pass).value());
+    ASSIGN_OR_RETURN(CompactionForecast pass, compactionForecast(tried.partition(), tried.query.sheet.settings,
+                                                                 {.now = tried.retention.now}, context));
+    tried.compaction = std::make_shared<const CompactionForecast>(std::move(pass));
     tried.isPassKnown = true;
     return outcome;
 }

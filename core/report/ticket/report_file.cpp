@@ -34,9 +34,7 @@ Status writeUserFile(const std::string& file, std::string_view content)
 
 Status writeUserFile(const std::string& file, const StreamedContent& source)
 {
-    if (Status outside = requireOutsideLogDir(file); !outside) {
-        return outside;
-    }
+    RETURN_IF_ERROR(requireOutsideLogDir(file));
     FileAttributes attributes{.uid = sys::userId(), .gid = sys::groupId()};
     if (const std::optional<PathStatus> status = statusOf(file)) {
         if (status->kind != PathKind::File) { // a FIFO or a device would be replaced by a file

@@ -47,14 +47,10 @@ public:
         report_.showsPaths = options_.showsPaths;
         report_.localPaths = localPathsOf(case_, options_.backupRoot);
         report_.brokers = case_.brokers().size();
-        if (const Status done = readPartitions(); !done) {
-            return done.error();
-        }
+        RETURN_IF_ERROR(readPartitions());
         report_.isOfEmptyLogDir = report_.partitions.empty() &&
                                   std::ranges::count(case_.unread(), Unread::Kind::EmptyFolder, &Unread::kind) > 0;
-        if (const Status done = predict(); !done) {
-            return done.error();
-        }
+        RETURN_IF_ERROR(predict());
         addRepairHistory(report_, input_);
         if (options_.forPages) {
             report_.summary = readSummary(report_, input_);
@@ -352,22 +348,19 @@ private:
 
     Result<StartPrediction> combinedStart()
     {
-        Result<CombinedStart> combined = starts_->combined(context_);
-        if (!combined) {
-            return combined.error();
-        }
+        ASSIGN_OR_RETURN(CombinedStart combined, starts_->combined(context_));
         std::size_t loaded = 0;
         for (ReportPartition& partition : report_.partitions) {
-            if (!combined.value().loads(partition.dir)) {
+            if (!combined.loads(partition.dir)) {
                 forgetStart(partition);
             } else if (partition.prediction == nullptr) {
                 return unpredicted_.at(partition.dir);
             } else {
-                combined.value().add(*partition.prediction);
+                combined.add(*partition.prediction);
                 loaded += partition.prediction->partitions.size();
             }
         }
-        StartPrediction all = std::move(combined).value().take();
+        StartPrediction all = std::move(combined).take();
         const bool alone = all.next == nullptr || loaded < 2 || !input_.isWhole();
         return alone ? all : withSecondStartup(std::move(all), case_.startOptions(case_.indexOf()));
     }
@@ -380,11 +373,9 @@ private:
             std::ranges::for_each(report_.partitions, forgetStart);
         }
         options.keepsFiles = false;
-        Result<StartPrediction> predicted = predictStart(frozenIfRunning(opened_.directory), options, context_);
-        if (!predicted) {
-            return predicted.error();
-        }
-        const auto whole = std::make_shared<const StartPrediction>(std::move(predicted).value());
+        ASSIGN_OR_RETURN(StartPrediction predicted,
+                         predictStart(frozenIfRunning(opened_.directory), options, context_));
+        const auto whole = std::make_shared<const StartPrediction>(std::move(predicted));
         for (const PartitionStart& start : whole->partitions) {
             if (ReportPartition* const partition = partitionNamed(start.dir)) {
                 partition->start = &start;

@@ -14,12 +14,9 @@ Result<PartitionDir> glancePartition(const Report& report, const ReportPartition
 
 Result<std::shared_ptr<const ReportFiles>> readFiles(const Report& report, const ReportPartition& partition)
 {
-    Result<PartitionDir> glanced = glancePartition(report, partition);
-    if (!glanced) {
-        return glanced.error();
-    }
-    PartitionInfo info = lookAt(glanced.value());
-    ReportFiles files{std::move(glanced).value(), std::move(info.glances), info.logEnd};
+    ASSIGN_OR_RETURN(PartitionDir glanced, glancePartition(report, partition));
+    PartitionInfo info = lookAt(glanced);
+    ReportFiles files{std::move(glanced), std::move(info.glances), info.logEnd};
     // Findings name a partition as in the input, such as "broker-1/orders-0", so the files are named the same way.
     files.partition.dir = partition.dir;
     files.partition.directory = report.input;

@@ -191,11 +191,8 @@ private:
         StartOutlook sum;
         // Without the top-level files of the log directory, only the loading of its partitions can be predicted.
         if (logDir.root->known) {
-            const Result<StartPrediction> root = starts.ofRoot(input_.context);
-            if (!root) {
-                return root.error();
-            }
-            sum = startOutlook(root.value());
+            ASSIGN_OR_RETURN(const StartPrediction root, starts.ofRoot(input_.context));
+            sum = startOutlook(root);
         }
 
         for (const PartitionDir& partition : partitions) {
@@ -203,11 +200,8 @@ private:
                 (sum.failure && sum.failure->effect == StartFailure::Effect::AbortStart)) {
                 break;
             }
-            const Result<StartHandle> one = starts.ofPartition(partition, input_.context);
-            if (!one) {
-                return one.error();
-            }
-            StartOutlook outlook = startOutlook(*one.value(), partition.highWatermark);
+            ASSIGN_OR_RETURN(const StartHandle one, starts.ofPartition(partition, input_.context));
+            StartOutlook outlook = startOutlook(*one, partition.highWatermark);
             if (partition.dir == kClusterMetadataDir) {
                 // Its indexes are rebuilt at every startup, which would read as if a corrupt index were repaired.
                 outlook.rebuiltSegments = 0;

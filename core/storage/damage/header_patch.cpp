@@ -34,13 +34,9 @@ Result<FileContent> copyWithPatches(const FileContent& log, const std::vector<Fi
     GrowingContent copy;
     for (const auto& [pos, byte] : changed) {
         const Status before = copy.append(log, copy.size(), pos - copy.size());
-        if (const Status appended = before ? copy.append(Bytes(&byte, 1)) : before; !appended) {
-            return appended.error();
-        }
+        RETURN_IF_ERROR(before ? copy.append(Bytes(&byte, 1)) : before);
     }
-    if (const Status rest = copy.append(log, copy.size(), log.size() - copy.size()); !rest) {
-        return rest.error();
-    }
+    RETURN_IF_ERROR(copy.append(log, copy.size(), log.size() - copy.size()));
     return copy.finish();
 }
 

@@ -36,20 +36,15 @@ Result<UnpackedCopy> unpackCopy(const FileContent& packed, const std::string& na
         written = fits ? unpacked.append(textAsBytes(block)) : Status(refusalToUnpack());
         return static_cast<bool>(written);
     });
-    if (!written) {
-        return written.error();
-    }
+    RETURN_IF_ERROR(written);
 
     // Every batch has a checksum of its own, so those before the damage of a stream are of use.
     const bool hasUsableBeginning = !read && read.error().code == Errc::Io && !unpacked.empty();
     if (!read && !hasUsableBeginning) {
         return read.error();
     }
-    Result<FileContent> content = unpacked.finish();
-    if (!content) {
-        return content.error();
-    }
-    return UnpackedCopy{.content = std::move(content).value(), .isWhole = static_cast<bool>(read)};
+    ASSIGN_OR_RETURN(FileContent content, unpacked.finish());
+    return UnpackedCopy{.content = std::move(content), .isWhole = static_cast<bool>(read)};
 }
 
 } // namespace

@@ -108,17 +108,13 @@ public:
         Offset next = segment_.base;
         for (const Run& run : chain_) {
             const std::uint64_t place = run.first > next ? run.pos : 0;
-            if (Status added = appendAt(joined, place, copies_[run.copy].content, run.pos, run.end); !added) {
-                return added.error();
-            }
+            RETURN_IF_ERROR(appendAt(joined, place, copies_[run.copy].content, run.pos, run.end));
             next = run.next;
         }
 
         if (own_.pos < log_.size()) {
             const bool followsDirectly = own_.beginsWithBatch && own_.firstOffset == next;
-            if (Status added = appendAt(joined, followsDirectly ? 0 : own_.pos, log_, own_.pos, log_.size()); !added) {
-                return added.error();
-            }
+            RETURN_IF_ERROR(appendAt(joined, followsDirectly ? 0 : own_.pos, log_, own_.pos, log_.size()));
         }
         return joined.finish();
     }
@@ -278,9 +274,7 @@ private:
         static constexpr std::array<std::byte, 4096> kZeros = {};
         while (joined.size() < place) {
             const std::size_t count = std::min<std::uint64_t>(kZeros.size(), place - joined.size());
-            if (Status added = joined.append(Bytes(kZeros).first(count)); !added) {
-                return added;
-            }
+            RETURN_IF_ERROR(joined.append(Bytes(kZeros).first(count)));
         }
         return joined.append(source, from, to - from);
     }
@@ -346,11 +340,8 @@ Result<RejoinedSegment> SegmentRejoiner::rejoin(Offset base)
 
     Rejoining rejoining(partition_, *segment, isCompacted_);
     std::optional<RotatedSegment> parts = rejoining.plan(names_[base], opener_);
-    Result<FileContent> log = parts ? rejoining.join() : refusal;
-    if (!log) {
-        return log.error();
-    }
-    return RejoinedSegment{.parts = std::move(*parts), .log = std::move(log).value()};
+    ASSIGN_OR_RETURN(FileContent log, parts ? rejoining.join() : refusal);
+    return RejoinedSegment{.parts = std::move(*parts), .log = std::move(log)};
 }
 
 } // namespace core

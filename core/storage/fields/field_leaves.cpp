@@ -86,34 +86,25 @@ Result<std::vector<FieldLeaf>> fieldLeaves(const FieldsOf& of, std::uint64_t fro
         const std::uint64_t at = leaves.next();
         std::optional<BatchHeader> uncompressed;
         if (isLog) {
-            const auto piece = logPieceAt(of, at, context);
-            if (!piece) {
-                return piece.error();
-            }
-            const std::optional<BatchHeader>& batch = piece.value().batch;
+            ASSIGN_OR_RETURN(const auto piece, logPieceAt(of, at, context));
+            const std::optional<BatchHeader>& batch = piece.batch;
             if (batch && !batch->isLegacy() && batch->codec() == CodecId::None &&
                 checkedBatchRow(of.file.bytes(), *batch).crcValid) {
                 uncompressed = batch;
             }
         }
         if (!uncompressed) {
-            const auto tree = fieldsAt(of, at, {kRecordsAtOnce, kRecordsAtOnce}, context);
-            if (!tree) {
-                return tree.error();
-            }
-            leaves.add(tree.value());
+            ASSIGN_OR_RETURN(const auto tree, fieldsAt(of, at, {kRecordsAtOnce, kRecordsAtOnce}, context));
+            leaves.add(tree);
         } else {
-            const auto stream = RecordStream::read(of.file, *uncompressed, 0, context);
-            if (!stream) {
-                return stream.error();
-            }
+            ASSIGN_OR_RETURN(const auto stream, RecordStream::read(of.file, *uncompressed, 0, context));
             const Field header = batchFields(of.file.bytes(), static_cast<std::uint64_t>(uncompressed->pos.value), 0);
             for (const Field& child : header.children) {
                 if (child.spec != &specOf(kBatchV2, "records")) { // those come next, as many as are needed
                     leaves.add(child);
                 }
             }
-            addRecords(leaves, *stream.value(), std::min(end, uncompressed->end()));
+            addRecords(leaves, *stream, std::min(end, uncompressed->end()));
         }
         if (leaves.next() == at) { // cannot be: trees cover the byte that they are asked for
             break;

@@ -236,11 +236,8 @@ Result<Field> batchTree(const FieldsOf& of, const BatchHeader& header, std::uint
     if (group == nullptr) {
         return root;
     }
-    const auto stream = RecordStream::read(of.file, header, 0, context);
-    if (!stream) {
-        return stream.error();
-    }
-    *group = recordsAround(*stream.value(), pos - std::min(pos, stream.value()->filePos()), records);
+    ASSIGN_OR_RETURN(const auto stream, RecordStream::read(of.file, header, 0, context));
+    *group = recordsAround(*stream, pos - std::min(pos, stream->filePos()), records);
     return root;
 }
 
@@ -271,9 +268,7 @@ Result<LogPiece> walkedPiece(const FieldsOf& of, std::uint64_t from, std::uint64
         }
         return piece.length == 0;
     });
-    if (!walked) {
-        return walked.error();
-    }
+    RETURN_IF_ERROR(walked);
     return piece;
 }
 
@@ -338,15 +333,12 @@ std::optional<LogPiece> mappedPiece(const FieldsOf& of, std::uint64_t pos)
 
 Result<Field> logTree(const FieldsOf& of, std::uint64_t pos, const FieldLimits& limits, const RunContext& context)
 {
-    const auto piece = logPieceAt(of, pos, context);
-    if (!piece) {
-        return piece.error();
-    }
-    if (!piece.value().batch) {
-        return corruptRangeTree(of.file, *piece.value().damage, limits.records, context);
+    ASSIGN_OR_RETURN(const auto piece, logPieceAt(of, pos, context));
+    if (!piece.batch) {
+        return corruptRangeTree(of.file, *piece.damage, limits.records, context);
     }
 
-    const BatchHeader& header = *piece.value().batch;
+    const BatchHeader& header = *piece.batch;
     Result<Field> tree = batchTree(of, header, pos, limits.records, context);
     if (tree && failsCrc(tree.value())) {
         dropUnprovenMarks(tree.value(), of.file.bytes());

@@ -130,12 +130,9 @@ public:
         if (const auto known = frozen(dir)) {
             return known->entries();
         }
-        const auto taken = FrozenDir::take(*diskPath(), dir);
-        if (!taken) {
-            return taken.error();
-        }
+        ASSIGN_OR_RETURN(const auto taken, FrozenDir::take(*diskPath(), dir));
         const std::scoped_lock lock(mutex_);
-        return dirs_.emplace(dir, taken.value()).first->second->entries();
+        return dirs_.emplace(dir, taken).first->second->entries();
     }
 
     Result<FileContent> open(const std::string& path) const override
@@ -188,11 +185,8 @@ Result<std::shared_ptr<const FrozenDir>> FrozenDir::take(const std::string& logD
         const auto frozen = std::make_shared<FrozenDir>();
         frozen->path_ = joinPath(logDir, dir);
         frozen->isRoot_ = dir.empty();
-        const Result<Reading> reading = frozen->read();
-        if (!reading) {
-            return reading.error();
-        }
-        if (reading.value() == Reading::Incomplete) {
+        ASSIGN_OR_RETURN(const Reading reading, frozen->read());
+        if (reading == Reading::Incomplete) {
             lastSteady = now;
             appends.insert(frozen->appended_);
         }
@@ -200,7 +194,7 @@ Result<std::shared_ptr<const FrozenDir>> FrozenDir::take(const std::string& logD
         // An operation holds the partition's lock, so what stays incomplete over several appends is damage.
         const bool mayWait =
             isWithin(appends.size() > kMostAppendsOfOperation ? kOperationMs : kPauseMs, start.value, now);
-        if (reading.value() == Reading::Settled || (reading.value() == Reading::Incomplete && !mayWait)) {
+        if (reading == Reading::Settled || (reading == Reading::Incomplete && !mayWait)) {
             return std::shared_ptr<const FrozenDir>(frozen);
         }
 
@@ -225,11 +219,7 @@ Result<FrozenDir::Reading> FrozenDir::read()
         return Reading::Changed; // another change could get the same time
     }
 
-    Result<std::vector<DirEntry>> listed = diskDirectory(path_, /*hasRootFiles=*/false)->list("");
-    if (!listed) {
-        return listed.error();
-    }
-    entries_ = std::move(listed).value();
+    ASSIGN_OR_RETURN(entries_, diskDirectory(path_, /*hasRootFiles=*/false)->list(""));
     rememberFiles();
     if (isRoot_) { // the broker replaces each root file as a whole, so there is no operation to wait for
         return Reading::Settled;
@@ -511,9 +501,7 @@ Result<FileContent> FrozenDir::open(const std::string& file) const
     // The log is asked last: the broker deletes it first, so until then no other index can have this inode.
     const FileName name = parseFileName(file);
     if (name.kind == FileKind::OffsetIndex || name.kind == FileKind::TimeIndex || name.kind == FileKind::TxnIndex) {
-        if (const Status log = confirm(*name.base); !log) {
-            return log.error();
-        }
+        RETURN_IF_ERROR(confirm(*name.base));
     }
     return part;
 }

@@ -202,12 +202,9 @@ Result<std::vector<DirEntry>> RenamedFiles::list(const std::string& dir) const
         return shown;
     }
 
-    const auto entries = folder_->list("");
-    if (!entries) {
-        return entries.error();
-    }
+    ASSIGN_OR_RETURN(const auto entries, folder_->list(""));
     for (const auto& [path, saved] : savedNames_) {
-        if (const DirEntry* const entry = entryNamed(entries.value(), saved)) {
+        if (const DirEntry* const entry = entryNamed(entries, saved)) {
             shown.push_back(*entry);
             shown.back().name = path.substr(path.rfind('/') + 1);
         }

@@ -90,14 +90,11 @@ class SchemaFileReader {
 public:
     Status add(LooseSchema loose)
     {
-        const Result<FileContent> file = openSavedText(loose.path);
-        if (!file) {
-            return file.error();
-        }
+        ASSIGN_OR_RETURN(const FileContent file, openSavedText(loose.path));
 
         // The last alternative is a file descriptor in base64. JSON that begins with a slash begins with a comment.
         static const RE2 kProto(R"(\b(syntax|edition)\s*=|\b(message|enum)\s+\w+\s*\{|^[\w+/=\s]+$)", RE2::Latin1);
-        const std::string_view saved = textOf(file.value().bytes());
+        const std::string_view saved = textOf(file.bytes());
         const bool binary = isDescriptorSet(saved);
         loose.text = binary ? std::string(saved) : unwrappedSchemaText(saved);
         const char first = loose.text[std::min(loose.text.find_first_not_of(" \t\r\n"), loose.text.size())];
@@ -156,11 +153,8 @@ private:
         bool exported = false;
         for (std::size_t pos = 0; pos < loose.text.size();) {
             const bool first = pos == 0;
-            const Result<JsonDocument> document = readJsonDocument(loose.text, &pos);
-            if (!document) {
-                return document.error();
-            }
-            const JsonValue root = document.value().root();
+            ASSIGN_OR_RETURN(const JsonDocument document, readJsonDocument(loose.text, &pos));
+            const JsonValue root = document.root();
             exported = addEntries(root, loose) || exported;
 
             const bool isOnlyValue = first && pos == loose.text.size();
@@ -271,9 +265,7 @@ Result<std::shared_ptr<const SchemaFiles>> readSchemaFiles(const std::vector<std
 {
     SchemaFileReader reader;
     for (const std::string& argument : arguments) {
-        if (const Status added = reader.add(splitSchemaArgument(argument)); !added) {
-            return added.error();
-        }
+        RETURN_IF_ERROR(reader.add(splitSchemaArgument(argument)));
     }
     return reader.finish();
 }

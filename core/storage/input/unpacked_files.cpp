@@ -70,13 +70,10 @@ Result<std::shared_ptr<const Directory>> withFilesUnpacked(std::shared_ptr<const
             continue;
         }
         const Result<ArchiveTree> tree = readArchive(packed.value(), folder->displayPath(name), context, limits);
-        const Result<FileContent> content = tree ? onlyFileOfTree(tree.value()) : tree.error();
-        if (!content) {
-            return content.error();
-        }
-        unpacked.emplace(name, content.value());
+        ASSIGN_OR_RETURN(const FileContent content, tree ? onlyFileOfTree(tree.value()) : tree.error());
+        unpacked.emplace(name, content);
         // Each file may grow out of all proportion up to this size, so many small ones must share it.
-        limits.ratioFrom -= std::min(limits.ratioFrom, content.value().size());
+        limits.ratioFrom -= std::min(limits.ratioFrom, content.size());
     }
 
     if (!unpacked.empty()) {

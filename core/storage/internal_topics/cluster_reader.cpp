@@ -41,20 +41,13 @@ public:
 
     Result<std::optional<ClusterState>> read()
     {
-        const Result<bool> present = list();
+        ASSIGN_OR_RETURN(const bool present, list());
         if (!present) {
-            return present.error();
-        }
-        if (!present.value()) {
             return std::optional<ClusterState>();
         }
-        if (const Status done = readSnapshot(); !done) {
-            return done.error();
-        }
+        RETURN_IF_ERROR(readSnapshot());
         readHistoryOfPassedSegments();
-        if (const Status done = readSegments(); !done) {
-            return done.error();
-        }
+        RETURN_IF_ERROR(readSegments());
         state_.history = std::make_shared<const TopicHistory>(
             history_.finish(state_, [this](Offset offset) { return topicsInSnapshotBefore(offset); }));
         readNodeFiles();
@@ -67,20 +60,14 @@ public:
 private:
     Result<bool> list()
     {
-        const Result<std::vector<DirEntry>> root = logDir_.names("");
-        if (!root) {
-            return root.error();
-        }
-        if (std::ranges::none_of(root.value(), [](const DirEntry& entry) {
+        ASSIGN_OR_RETURN(const std::vector<DirEntry> root, logDir_.names(""));
+        if (std::ranges::none_of(root, [](const DirEntry& entry) {
                 return entry.name == kClusterMetadataDir && entry.kind == EntryKind::Directory;
             })) {
             return false;
         }
-        const Result<std::vector<DirEntry>> entries = logDir_.list(kClusterMetadataDir);
-        if (!entries) {
-            return entries.error();
-        }
-        for (const DirEntry& entry : entries.value()) {
+        ASSIGN_OR_RETURN(const std::vector<DirEntry> entries, logDir_.list(kClusterMetadataDir));
+        for (const DirEntry& entry : entries) {
             const FileName name = parseFileName(entry.name);
             if (entry.kind != EntryKind::File || name.state != FileState::Live || !name.base) {
                 continue;
@@ -311,27 +298,22 @@ private:
     template <class Sink>
     Status readFile(const std::string& name, ClusterChanges& changes, const Sink& sink)
     {
-        const Result<FileContent> content = open(name);
-        if (!content) {
-            return content.error();
-        }
-        const Result<WalkSummary> walked = walkLog(content.value(), {}, context_, [&](const WalkBlock& block) {
+        ASSIGN_OR_RETURN(const FileContent content, open(name));
+        const Result<WalkSummary> walked = walkLog(content, {}, context_, [&](const WalkBlock& block) {
             auto damage = block.damage.begin();
             for (const WalkedBatch& batch : block.batches) {
                 for (; damage != block.damage.end() && damage->from < batch.header.pos; ++damage) {
                     skipDamage(name, *damage, changes);
                 }
-                readBatch(name, content.value().bytes(), batch, changes, sink);
+                readBatch(name, content.bytes(), batch, changes, sink);
             }
             for (; damage != block.damage.end(); ++damage) {
                 skipDamage(name, *damage, changes);
             }
             return true;
         });
-        if (!walked) {
-            return walked.error();
-        }
-        corrupt_ = content.value().size() == 0 || walked.value().damagedBytes > 0 || walked.value().badCrc > 0;
+        RETURN_IF_ERROR(walked);
+        corrupt_ = content.size() == 0 || walked.value().damagedBytes > 0 || walked.value().badCrc > 0;
         return Done{};
     }
 

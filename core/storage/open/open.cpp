@@ -108,13 +108,10 @@ Opened openLogDir(const std::string& path, const std::vector<DirEntry>& entries)
 
 Result<Opened> openFileIn(const Location& dir, const std::string& file)
 {
-    const Result<std::vector<DirEntry>> entries = listDir(dir.path());
-    if (!entries) {
-        return entries.error();
-    }
-    const DirEvidence evidence = evidenceOf(entries.value());
+    ASSIGN_OR_RETURN(const std::vector<DirEntry> entries, listDir(dir.path()));
+    const DirEvidence evidence = evidenceOf(entries);
     const bool ofRoot = !evidence.segmentFiles && evidence.rootFiles && !isPartitionKind(parseFileName(file).kind);
-    Opened opened = ofRoot ? openLogDir(dir.path(), entries.value()) : openPartitionDir(dir);
+    Opened opened = ofRoot ? openLogDir(dir.path(), entries) : openPartitionDir(dir);
     opened.what = Opened::What::File;
     opened.file = file;
     return opened;
@@ -211,12 +208,8 @@ Result<Opened> openPath(const std::string& path, const RunContext& context)
     if (status->kind != PathKind::Directory) {
         return makeError(Errc::Io, TR("cannot open %1: neither a directory nor a regular file"), {arg::path(path)});
     }
-    const Result<std::vector<DirEntry>> entries = listDir(place->path());
-    if (!entries) {
-        return entries.error();
-    }
-    return isPartitionDir(*place, entries.value()) ? openPartitionDir(*place)
-                                                   : openLogDir(place->path(), entries.value());
+    ASSIGN_OR_RETURN(const std::vector<DirEntry> entries, listDir(place->path()));
+    return isPartitionDir(*place, entries) ? openPartitionDir(*place) : openLogDir(place->path(), entries);
 }
 
 Result<Opened> openStream(int fd, const std::string& name, const RunContext& context)

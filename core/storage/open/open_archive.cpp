@@ -275,11 +275,9 @@ Result<Opened> openTree(ArchiveTree tree, const RunContext& context)
             return makeError(Errc::Unsupported, TR("%1 contains archives nested deeper than %2"),
                              {arg::path(tree.name()), arg::count(static_cast<std::int64_t>(depth))});
         }
-        const Result<std::size_t> opened = level < depth ? openInnerArchives(tree, context) : Result<std::size_t>(0U);
-        if (!opened) {
-            return opened.error();
-        }
-        if (opened.value() == 0) {
+        ASSIGN_OR_RETURN(const std::size_t opened,
+                         level < depth ? openInnerArchives(tree, context) : Result<std::size_t>(0U));
+        if (opened == 0) {
             break;
         }
         found = searchTree(tree);

@@ -224,15 +224,12 @@ std::optional<Result<Opened>> openSavedFiles(const FolderAt& folderAt, const Fou
     dirs.insert(found.partitions.begin(), found.partitions.end());
     SavedFileOpener opener(folderAt, context);
     for (const std::string& dir : dirs) {
-        const Result<std::vector<DirEntry>> entries = folderAt(dir)->names("");
-        if (!entries) {
-            return entries.error();
-        }
-        if (kindOfFolder(entries.value(), /*isNamedLikePartition=*/false) == FolderKind::RenamedPartition) {
-            opener.addRenamedPartition(dir, entries.value());
+        ASSIGN_OR_RETURN(const std::vector<DirEntry> entries, folderAt(dir)->names(""));
+        if (kindOfFolder(entries, /*isNamedLikePartition=*/false) == FolderKind::RenamedPartition) {
+            opener.addRenamedPartition(dir, entries);
             continue;
         }
-        for (const std::vector<std::string>& files : savedSegmentsIn(entries.value())) {
+        for (const std::vector<std::string>& files : savedSegmentsIn(entries)) {
             opener.addSegment(dir, files);
         }
     }

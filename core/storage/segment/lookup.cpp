@@ -270,15 +270,12 @@ void Lookup::recordStep(const Segment& segment, const ScanOutcome& outcome)
 
 Result<bool> Lookup::readSegment(const Segment& segment, Offset indexKey)
 {
-    const Result<FileContent> log = openFile(partition_, segment.log.name);
-    if (!log) {
-        return log.error();
-    }
+    ASSIGN_OR_RETURN(const FileContent log, openFile(partition_, segment.log.name));
     const std::optional<std::uint64_t> from = lookUpPosition(segment, indexKey);
     if (!from) {
         return true;
     }
-    const ScanOutcome outcome = scan_.fromByte(segment, log.value(), *from);
+    const ScanOutcome outcome = scan_.fromByte(segment, log, *from);
     if (outcome.end == ScanOutcome::End::Stopped) {
         return kLookupStopped;
     }
@@ -318,11 +315,8 @@ Result<LookupResult> Lookup::offset()
         text(TR("Offset %1 belongs to segment %2."), {arg::offset(target.value), arg::offset(segment->base.value)});
     result_.steps.push_back(std::move(step));
     for (const Segment* const end = partition_.segments.data() + partition_.segments.size(); segment != end;) {
-        const Result<bool> done = readSegment(*segment, target);
-        if (!done) {
-            return done.error();
-        }
-        if (done.value() || ++segment == end) {
+        ASSIGN_OR_RETURN(const bool done, readSegment(*segment, target));
+        if (done || ++segment == end) {
             break;
         }
         LookupStep next;
@@ -461,9 +455,7 @@ Result<LookupResult> Lookup::timestamp()
     }
     const Offset key = std::max(lookUpTime(*segment).value_or(segment->base), wanted_.logStart);
     const Result<bool> done = readSegment(*segment, key);
-    if (!done) {
-        return done.error();
-    }
+    RETURN_IF_ERROR(done);
     return std::move(result_);
 }
 
@@ -503,21 +495,14 @@ bool isRightSegmentWithoutMatch(const PartitionDir& partition, const LookupResul
 Result<LookupResult> withTruth(LookupResult result, RecordScan& scan, std::size_t firstSegment,
                                const std::function<bool(const LookupResult&)>& isOutOfRange)
 {
-    const Result<std::optional<RecordPlace>> truth = scan.byWalking(firstSegment);
-    if (!truth) {
-        return truth.error();
-    }
-    result.truth = truth.value();
+    ASSIGN_OR_RETURN(result.truth, scan.byWalking(firstSegment));
     if (result.truth == result.broker) {
         return result;
     }
     const bool outOfRange = isOutOfRange(result);
     if (!outOfRange) {
-        const Result<std::optional<RecordPlace>> plain = scan.withoutIndexes(firstSegment);
-        if (!plain) {
-            return plain.error();
-        }
-        result.indexWrong = plain.value() != result.broker;
+        ASSIGN_OR_RETURN(const std::optional<RecordPlace> plain, scan.withoutIndexes(firstSegment));
+        result.indexWrong = plain != result.broker;
     }
     LookupStep step;
     step.kind = LookupStep::Kind::Truth;

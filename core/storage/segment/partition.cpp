@@ -164,11 +164,7 @@ Result<std::vector<DirEntry>> listOrFreeze(PartitionDir& partition)
     if (partition.root->lock != LockState::Held || !partition.directory->diskPath()) {
         return partition.directory->list(partition.dir);
     }
-    const auto frozen = FrozenDir::take(*partition.directory->diskPath(), partition.dir);
-    if (!frozen) {
-        return frozen.error();
-    }
-    partition.frozen = frozen.value();
+    ASSIGN_OR_RETURN(partition.frozen, FrozenDir::take(*partition.directory->diskPath(), partition.dir));
     return partition.frozen->entries();
 }
 
@@ -278,20 +274,14 @@ Result<std::shared_ptr<const RootState>> readRoot(const Directory& directory)
     if (!root->known) {
         return std::shared_ptr<const RootState>(root);
     }
-    const Result<std::vector<DirEntry>> entries = directory.names("");
-    if (!entries) {
-        return entries.error();
-    }
-    for (const DirEntry& entry : entries.value()) {
+    ASSIGN_OR_RETURN(const std::vector<DirEntry> entries, directory.names(""));
+    for (const DirEntry& entry : entries) {
         if (entry.kind != EntryKind::File) {
             continue;
         }
-        const Result<std::optional<DirEntry>> file = directory.find(entry.name);
-        if (!file) {
-            return file.error();
-        }
-        if (file.value()) {
-            root->files.push_back({*file.value(), parseFileName(entry.name)});
+        ASSIGN_OR_RETURN(const std::optional<DirEntry> file, directory.find(entry.name));
+        if (file) {
+            root->files.push_back({*file, parseFileName(entry.name)});
             readRootFile(directory, root->files.back(), *root);
         }
     }
@@ -308,13 +298,10 @@ Result<PartitionDir> glancePartition(std::shared_ptr<const Directory> directory,
     partition.directory = std::move(directory);
     partition.dir = dir;
     partition.root = root != nullptr ? std::move(root) : std::make_shared<const RootState>();
-    const Result<std::vector<DirEntry>> entries = listOrFreeze(partition);
-    if (!entries) {
-        return entries.error();
-    }
+    ASSIGN_OR_RETURN(const std::vector<DirEntry> entries, listOrFreeze(partition));
     partition.name = parsePartitionDirName(dir);
-    partition.files.reserve(entries.value().size());
-    for (const DirEntry& entry : entries.value()) {
+    partition.files.reserve(entries.size());
+    for (const DirEntry& entry : entries) {
         if (entry.kind != EntryKind::File) {
             partition.oddEntries.push_back(entry);
             continue;
@@ -432,11 +419,8 @@ Result<LogDirListing> listLogDir(const Directory& directory)
 
 Result<LogDirListing> listLogDir(const Directory& directory, const RunContext& context)
 {
-    Result<std::vector<DirEntry>> entries = directory.names("");
-    if (!entries) {
-        return entries.error();
-    }
-    std::vector<DirEntry>& dirs = entries.value();
+    ASSIGN_OR_RETURN(std::vector<DirEntry> entries, directory.names(""));
+    std::vector<DirEntry>& dirs = entries;
     std::erase_if(
         dirs, [](const DirEntry& entry) { return entry.kind != EntryKind::Directory || entry.name == kIndexCacheDir; });
 

@@ -160,11 +160,8 @@ Result<std::optional<RecordPlace>> RecordScan::withoutIndexes(std::size_t first)
 {
     for (std::size_t i = first; i < partition_.segments.size(); ++i) {
         const Segment& segment = partition_.segments[i];
-        const Result<FileContent> log = openFile(partition_, segment.log.name);
-        if (!log) {
-            return log.error();
-        }
-        const ScanOutcome outcome = fromByte(segment, log.value(), 0);
+        ASSIGN_OR_RETURN(const FileContent log, openFile(partition_, segment.log.name));
+        const ScanOutcome outcome = fromByte(segment, log, 0);
         if (outcome.end == ScanOutcome::End::Stopped) {
             return kLookupStopped;
         }
@@ -218,9 +215,7 @@ Result<std::optional<RecordPlace>> RecordScan::byWalking(std::size_t first)
     if (error) {
         return *error;
     }
-    if (!status) {
-        return status.error();
-    }
+    RETURN_IF_ERROR(status);
     return place;
 }
 

@@ -52,9 +52,7 @@ public:
             while (!replays && count < rest.size() && outlined(rest[count]).outline == nullptr) {
                 ++count;
             }
-            if (Status walked = replays ? replay(rest.front(), first) : read(rest.first(count)); !walked) {
-                return walked;
-            }
+            RETURN_IF_ERROR(replays ? replay(rest.front(), first) : read(rest.first(count)));
             rest = rest.subspan(count);
         }
         return Done{};
@@ -93,9 +91,7 @@ private:
     {
         const auto handOn = [&](const WalkBlock& block) { return goesOn_ = sink_(segment, block); };
         const Result<WalkSummary> summary = known.outline->replay(known.log, 0, context_, handOn, use_.needsBatches);
-        if (!summary) {
-            return summary.error();
-        }
+        RETURN_IF_ERROR(summary);
         doneBytes_ += segment.log.size;
         context_.report(doneBytes_, totalBytes_);
         goesOn_ = goesOn_ && segmentEnd_(segment, summary);

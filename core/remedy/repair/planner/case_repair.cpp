@@ -103,28 +103,18 @@ CaseRepair::CaseRepair(const Case& original, Assessment assessment, Scope scope,
 
 Status CaseRepair::apply(const RepairRequest& request)
 {
-    if (Status begun = beginRequest(request); !begun) {
-        return begun;
-    }
-    if (Status repaired = runRounds(); !repaired) {
-        return repaired;
-    }
-    if (Status safe = guardForcedRecoveries(); !safe) {
-        return safe;
-    }
+    RETURN_IF_ERROR(beginRequest(request));
+    RETURN_IF_ERROR(runRounds());
+    RETURN_IF_ERROR(guardForcedRecoveries());
     if (context_.stopRequested()) {
         return Error{Errc::Cancelled, "planning was cancelled"};
     }
 
     if (rules_.inPlace) { // tiered storage does not serve a copy that is made with --output
-        if (Status kept = refuseLossOfTieredOffsets(original_, current_, work_, context_); !kept) {
-            return kept;
-        }
+        RETURN_IF_ERROR(refuseLossOfTieredOffsets(original_, current_, work_, context_));
     }
 
-    if (Status proven = refuseUnprovenLosses(current_, work_); !proven) {
-        return proven;
-    }
+    RETURN_IF_ERROR(refuseUnprovenLosses(current_, work_));
 
     // Whoever asks for something specific is not told about every other problem.
     if (!rules_.namesFindingsOrCopies) {
@@ -196,16 +186,11 @@ CaseRepair::Rules CaseRepair::rulesOfRequest(bool withCopies) const
 Status CaseRepair::runRounds()
 {
     for (int round = 0; round < kMostRounds; ++round) {
-        const Result<DirSet> changed = runFirstPhaseThatChangesAnything();
-        if (!changed) {
-            return changed.error();
-        }
-        if (changed.value().empty()) {
+        ASSIGN_OR_RETURN(const DirSet changed, runFirstPhaseThatChangesAnything());
+        if (changed.empty()) {
             break;
         }
-        if (Status reviewed = reviewRound(changed.value()); !reviewed) {
-            return reviewed;
-        }
+        RETURN_IF_ERROR(reviewRound(changed));
     }
     return Done{};
 }

@@ -120,9 +120,7 @@ Result<CaseRepair::DirSet> CaseRepair::runRepairsOfFindings()
 
     DirSet changed;
     for (const std::size_t logDir : logDirsToRepair) {
-        if (const Status repaired = repairLogDir(logDir, selected[logDir], changed); !repaired) {
-            return repaired.error();
-        }
+        RETURN_IF_ERROR(repairLogDir(logDir, selected[logDir], changed));
     }
     return changed;
 }
@@ -239,9 +237,7 @@ bool CaseRepair::justifiesRepairOfLogDir(const Finding& finding) const
 Status CaseRepair::repairLogDir(std::size_t logDir, FindingsByDir& findingsByDir, DirSet& changed)
 {
     findingsByDir.try_emplace(""); // the root is visited even without a finding, for --downgrade
-    if (Status shared = shareRootFindingsWithPartitions(logDir, findingsByDir); !shared) {
-        return shared;
-    }
+    RETURN_IF_ERROR(shareRootFindingsWithPartitions(logDir, findingsByDir));
 
     for (auto& [name, findings] : findingsByDir) {
         // The findings of root files can have brought in partitions that the request does not cover.
@@ -257,9 +253,7 @@ Status CaseRepair::repairLogDir(std::size_t logDir, FindingsByDir& findingsByDir
         }
 
         holdBackHarmfulRepairs(dir, findings);
-        if (Status repaired = repairDir(dir, findings, changed); !repaired) {
-            return repaired;
-        }
+        RETURN_IF_ERROR(repairDir(dir, findings, changed));
     }
     return Done{};
 }
@@ -272,11 +266,8 @@ Status CaseRepair::shareRootFindingsWithPartitions(std::size_t logDir, FindingsB
         return Done{};
     }
 
-    const Result<LogDirListing> listing = listLogDir(*current_.logDirs()[logDir].directory);
-    if (!listing) {
-        return listing.error();
-    }
-    for (const std::string& partition : listing.value().partitionDirs) {
+    ASSIGN_OR_RETURN(const LogDirListing listing, listLogDir(*current_.logDirs()[logDir].directory));
+    for (const std::string& partition : listing.partitionDirs) {
         std::ranges::copy(shared, std::back_inserter(findingsByDir[partition]));
     }
     return Done{};

@@ -59,9 +59,7 @@ Status giveUpGapsOf(const std::string& dir, const std::vector<LostRange>& gaps, 
         std::ranges::for_each(gaps, [&repair](const LostRange& gap) { repair.lose(gap); });
         stateTransactionsOfGapsStep(repair);
     });
-    if (!outcome) {
-        return outcome.error();
-    }
+    RETURN_IF_ERROR(outcome);
 
     std::erase_if(outcome.value().transactions, [&work](const ChangedTransaction& each) {
         return std::ranges::any_of(work.made().transactions, [&each](const ChangedTransaction& named) {
@@ -112,9 +110,7 @@ Result<CaseRepair::DirSet> CaseRepair::salvageLogs()
                                      .witnesses = surveyed != nullptr ? witnessesOf(*surveyed) : MarkerWitnesses(),
                                      .decodedSegments = segmentsWithProblems(findings_, replica)};
         Result<RepairOutcome> outcome = salvageLog(workOf(replica.logDir).stage(), replica.name, request, context_);
-        if (const Status recorded = recordOutcome(replica, std::move(outcome), changed); !recorded) {
-            return recorded.error();
-        }
+        RETURN_IF_ERROR(recordOutcome(replica, std::move(outcome), changed));
     }
     return changed;
 }
@@ -140,9 +136,7 @@ Result<CaseRepair::DirSet> CaseRepair::giveUpGaps()
     if (!rules_.inPlace) { // a copy for --output has no journal
         return changed;
     }
-    if (const Status created = giveUpNamedPartitions(changed); !created) {
-        return created.error();
-    }
+    RETURN_IF_ERROR(giveUpNamedPartitions(changed));
 
     for (const Finding& finding : findings_) {
         const CaseDir replica = CaseDir::of(finding);
@@ -171,11 +165,7 @@ Result<CaseRepair::DirSet> CaseRepair::giveUpGaps()
         if (gaps.empty()) {
             continue;
         }
-        if (const Status listed =
-                giveUpGapsOf(replica.name, gaps, settingsOf(replica), workOf(replica.logDir), context_);
-            !listed) {
-            return listed.error();
-        }
+        RETURN_IF_ERROR(giveUpGapsOf(replica.name, gaps, settingsOf(replica), workOf(replica.logDir), context_));
         changed.insert(replica);
     }
     return changed;
@@ -194,9 +184,7 @@ Status CaseRepair::giveUpNamedPartitions(DirSet& changed)
         }
         Result<RepairOutcome> outcome =
             giveUpVanishedPartition(workOf(replica.logDir).stage(), finding, current_, context_);
-        if (Status recorded = recordOutcome(replica, std::move(outcome), changed); !recorded) {
-            return recorded;
-        }
+        RETURN_IF_ERROR(recordOutcome(replica, std::move(outcome), changed));
     }
     return Done{};
 }

@@ -94,12 +94,9 @@ Result<std::set<std::string>> uncheckedWithLostEnd(const std::shared_ptr<const D
                                                    const std::shared_ptr<const RootState>& root,
                                                    const std::set<std::string>& named)
 {
-    const Result<LogDirListing> listing = named.empty() ? LogDirListing() : listLogDir(*logDir);
-    if (!listing) {
-        return listing.error();
-    }
+    ASSIGN_OR_RETURN(const LogDirListing listing, named.empty() ? LogDirListing() : listLogDir(*logDir));
     std::set<std::string> dirs;
-    for (const std::string& dir : listing.value().partitionDirs) {
+    for (const std::string& dir : listing.partitionDirs) {
         if (isReadForPartitions(dir, named)) {
             continue;
         }
@@ -124,11 +121,9 @@ Result<std::vector<Text>> warningsAboutHangs(const Case& before, const Case& aft
         return warnings;
     }
 
-    auto unchecked = uncheckedWithLostEnd(after.logDirs()[logDir].directory, rootBefore.value(), named);
-    if (!unchecked) {
-        return unchecked.error();
-    }
-    std::set<std::string> withLostEnd = std::move(unchecked).value();
+    ASSIGN_OR_RETURN(auto unchecked,
+                     uncheckedWithLostEnd(after.logDirs()[logDir].directory, rootBefore.value(), named));
+    std::set<std::string> withLostEnd = std::move(unchecked);
     for (const Finding& finding : findings) {
         if (finding.logDir == logDir && isProblem(finding) && finding.has(Trait::BeyondLogEnd)) {
             withLostEnd.insert(finding.partition());
@@ -140,12 +135,9 @@ Result<std::vector<Text>> warningsAboutHangs(const Case& before, const Case& aft
         if (!partition) {
             continue;
         }
-        const Result<std::optional<Text>> hang = whyRecoveryBlocksConsumers(partition.value(), context);
-        if (!hang) {
-            return hang.error();
-        }
-        if (hang.value()) {
-            warnings.push_back(sentence(TR("This plan forces log recovery. %1"), {arg::text(*hang.value())}));
+        ASSIGN_OR_RETURN(const std::optional<Text> hang, whyRecoveryBlocksConsumers(partition.value(), context));
+        if (hang) {
+            warnings.push_back(sentence(TR("This plan forces log recovery. %1"), {arg::text(*hang)}));
         }
     }
     return warnings;
@@ -258,9 +250,7 @@ Status CaseRepair::guardRound(const DirSet& changed, CheckedRound& after, const 
     for (auto& [logDir, plan] : plans) {
         plan.announced = announced;
         if (allowedManualRepairs) {
-            if (Status visible = checkLossesStayVisible(beforeRound, afterRound, plan, context_); !visible) {
-                return visible;
-            }
+            RETURN_IF_ERROR(checkLossesStayVisible(beforeRound, afterRound, plan, context_));
         } else if (const auto safe = guardPlan(beforeRound, afterRound, plan, context_); !safe) {
             return safe.error(); // its warnings concern forced log recovery, which is tested only at the end
         }
@@ -307,20 +297,14 @@ Status CaseRepair::guardForcedRecoveries()
         // The guard compares the files before the first round (`original_`) with those after the last. Its warnings
         // reach the user as omissions of the plan, which name no directory or file.
         const GuardedPlan plan{.logDir = logDir, .recovery = recoveryRuleFor(work)};
-        const Result<std::vector<Text>> warnings =
-            guardPlan(GuardedFiles{original_}, GuardedFiles{current_}, plan, context_);
-        if (!warnings) {
-            return warnings.error();
-        }
-        const Result<std::vector<Text>> hangs =
-            warningsAboutHangs(original_, current_, logDir, findings_, request_.partitions, context_);
-        if (!hangs) {
-            return hangs.error();
-        }
-        for (const Text& warning : hangs.value()) {
+        ASSIGN_OR_RETURN(const std::vector<Text> warnings,
+                         guardPlan(GuardedFiles{original_}, GuardedFiles{current_}, plan, context_));
+        ASSIGN_OR_RETURN(const std::vector<Text> hangs,
+                         warningsAboutHangs(original_, current_, logDir, findings_, request_.partitions, context_));
+        for (const Text& warning : hangs) {
             work.omit(/*dir=*/{}, {.segment = {}, .file = {}, .why = warning});
         }
-        for (const Text& warning : warnings.value()) {
+        for (const Text& warning : warnings) {
             work.omit(/*dir=*/{}, {.segment = {}, .file = {}, .why = warning, .warnsOfLoss = true});
         }
     }

@@ -126,9 +126,7 @@ Result<CaseRepair::DirSet> CaseRepair::restoreReplicas()
         // that path need not take it back.
         const bool noOtherCopiesAsSurveyed = surveyed.partition.noOtherCopies;
         surveyed.partition.noOtherCopies = noOtherCopiesAsSurveyed || allowed == AllowedLoss::Any || isAlone;
-        if (const Status restored = restorePartition(surveyed, allowed, suspect, changed); !restored) {
-            return restored.error();
-        }
+        RETURN_IF_ERROR(restorePartition(surveyed, allowed, suspect, changed));
         surveyed.partition.noOtherCopies = noOtherCopiesAsSurveyed;
     }
     return changed;
@@ -180,11 +178,8 @@ Status CaseRepair::restorePartition(const SurveyedPartition& surveyed, AllowedLo
             }
         }
 
-        const Result<bool> restored = restoreOneReplica(std::move(request), changed);
+        ASSIGN_OR_RETURN(const bool restored, restoreOneReplica(std::move(request), changed));
         if (!restored) {
-            return restored.error();
-        }
-        if (!restored.value()) {
             continue;
         }
         changed.insert(dir);
@@ -229,9 +224,7 @@ Result<bool> CaseRepair::restoreOneReplica(RestoreRequest request, DirSet& chang
     // A refusal can come from whyNotRestore() or from the restore itself. Both end up in `outcome`, and are treated
     // alike: only this replica is left out. Any other error ends the whole request.
     const Result<std::optional<Error>> examined = whyNotRestore(request, spread);
-    if (!examined) { // a file could not be read, or the planning was cancelled
-        return examined.error();
-    }
+    RETURN_IF_ERROR(examined); // a file could not be read, or the planning was cancelled
     const std::optional<Error>& obstacle = examined.value();
     Result<RepairOutcome> outcome = obstacle ? *obstacle : restoreReplica(work.stage(), request, context_);
     if (!outcome) {
@@ -253,9 +246,7 @@ Result<bool> CaseRepair::restoreOneReplica(RestoreRequest request, DirSet& chang
     if (events_.restored) {
         events_.restored(surveyed, request.replica);
     }
-    if (const Status lowered = lowerLogStarts(adopters, spread, changed); !lowered) {
-        return lowered.error();
-    }
+    RETURN_IF_ERROR(lowerLogStarts(adopters, spread, changed));
 
     return work.add(dir.name, std::move(outcome).value());
 }
@@ -369,13 +360,10 @@ Status CaseRepair::lowerLogStarts(const std::vector<CaseDir>& adopters, const Sp
 {
     for (const CaseDir& adopter : adopters) {
         LogDirWork& work = workOf(adopter.logDir);
-        Result<RepairOutcome> lowered =
-            lowerLogStart(work.stage(), adopter.name, spread, settingsOf(adopter), context_);
-        if (!lowered) {
-            return lowered.error();
-        }
+        ASSIGN_OR_RETURN(RepairOutcome lowered,
+                         lowerLogStart(work.stage(), adopter.name, spread, settingsOf(adopter), context_));
         // Whether or not add() reports a changed file, the adopter is checked again after the round.
-        work.add(adopter.name, std::move(lowered).value());
+        work.add(adopter.name, std::move(lowered));
         changed.insert(adopter);
     }
     return Done{};

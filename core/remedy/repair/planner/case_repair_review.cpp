@@ -101,15 +101,11 @@ Status CaseRepair::reviewRound(const DirSet& changed)
     if (checked && keepHiddenLossesOpen(changed, checked.value())) {
         checked = checkAfterRound(changed, earlier); // the journal changes what a check finds
     }
-    if (!checked) {
-        return checked.error();
-    }
+    RETURN_IF_ERROR(checked);
     CheckedRound& after = checked.value();
 
     // The guard needs the state before the round, so the members are replaced only afterwards.
-    if (Status safe = guardRound(changed, after, earlier); !safe) {
-        return safe;
-    }
+    RETURN_IF_ERROR(guardRound(changed, after, earlier));
 
     if (scope_ == Scope::Rehearsal) {
         dropEpochFaultsThatRecoveryEnds(findings_, current_, after.files, context_.withoutProgress());
@@ -127,11 +123,8 @@ Status CaseRepair::reviewRound(const DirSet& changed)
 
 Result<CaseRepair::CheckedRound> CaseRepair::checkAfterRound(const DirSet& changed, const EarlierReading& earlier) const
 {
-    Result<Case> changedCase = caseWithAllChanges();
-    if (!changedCase) {
-        return changedCase.error();
-    }
-    CheckedRound after{.files = std::move(changedCase).value()};
+    ASSIGN_OR_RETURN(Case changedCase, caseWithAllChanges());
+    CheckedRound after{.files = std::move(changedCase)};
     after.recheck = chooseRecheck(changed, after.files);
 
     AssessOptions options = optionsOfRecheck(after.files);
@@ -148,10 +141,7 @@ Result<CaseRepair::CheckedRound> CaseRepair::checkAfterRound(const DirSet& chang
 
     // An assessment compares brokers, and knows nothing of the copies.
     if (rules_.withCopies) {
-        const Status surveyed = replaceWithSurveysOfCopies(after.files, after.recheck.partitions, assessed.replicas);
-        if (!surveyed) {
-            return surveyed.error();
-        }
+        RETURN_IF_ERROR(replaceWithSurveysOfCopies(after.files, after.recheck.partitions, assessed.replicas));
     }
     return after;
 }
@@ -237,18 +227,12 @@ Result<Case> CaseRepair::caseWithAllChanges() const
     std::map<std::size_t, std::shared_ptr<const Directory>> changedLogDirs;
     bool metadataChanged = false;
     for (const auto& [logDir, work] : work_) {
-        Result<RepairPlan> plan = work.plan("repair", /*command=*/{}, context_);
-        if (!plan) {
-            return plan.error();
-        }
-        const auto directory = directoryAfter(plan.value(), original_.logDirs()[logDir].directory);
-        if (!directory) {
-            return directory.error();
-        }
-        if (!plan.value().isEmpty()) {
-            changedLogDirs[logDir] = directory.value();
-            metadataChanged = metadataChanged || directory.value()->isChanged(kClusterMetadataDir);
-            plans.push_back(std::move(plan).value());
+        ASSIGN_OR_RETURN(RepairPlan plan, work.plan("repair", /*command=*/{}, context_));
+        ASSIGN_OR_RETURN(const auto directory, directoryAfter(plan, original_.logDirs()[logDir].directory));
+        if (!plan.isEmpty()) {
+            changedLogDirs[logDir] = directory;
+            metadataChanged = metadataChanged || directory->isChanged(kClusterMetadataDir);
+            plans.push_back(std::move(plan));
         }
     }
 

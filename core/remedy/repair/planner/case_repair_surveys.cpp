@@ -103,12 +103,9 @@ Status CaseRepair::replaceWithSurveysOfCopies(const Case& subject, const std::se
         if (!hasCopies) {
             continue;
         }
-        Result<SurveyedPartition> surveyed =
-            surveyCopies(subject, logDir, partition, request_, context_.withoutProgress());
-        if (!surveyed) {
-            return surveyed.error();
-        }
-        surveys.push_back(std::move(surveyed).value());
+        ASSIGN_OR_RETURN(SurveyedPartition surveyed,
+                         surveyCopies(subject, logDir, partition, request_, context_.withoutProgress()));
+        surveys.push_back(std::move(surveyed));
     }
     return Done{};
 }

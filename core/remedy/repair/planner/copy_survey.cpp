@@ -47,22 +47,13 @@ enum class CopyStart : std::uint8_t { Unknown, AtLogStart, Later };
 
 Result<ReplicaWithCopies> listReplicaWithCopies(const CaseLogDir& logDir, const std::string& dir)
 {
-    const auto root = readRoot(*logDir.directory);
-    if (!root) {
-        return root.error();
-    }
-    const auto entry = logDir.directory->find(dir);
-    if (!entry) {
-        return entry.error();
-    }
+    ASSIGN_OR_RETURN(const auto root, readRoot(*logDir.directory));
+    ASSIGN_OR_RETURN(const auto entry, logDir.directory->find(dir));
 
-    ReplicaWithCopies listed{.isAbsent = !entry.value()};
-    Result<PartitionDir> replica = listed.isAbsent ? absentPartition(logDir.directory, dir, root.value())
-                                                   : glancePartition(logDir.directory, dir, root.value());
-    if (!replica) {
-        return replica.error();
-    }
-    listed.files.push_back({std::move(replica).value(), logDir.directory->displayPath(dir)});
+    ReplicaWithCopies listed{.isAbsent = !entry};
+    ASSIGN_OR_RETURN(PartitionDir replica, listed.isAbsent ? absentPartition(logDir.directory, dir, root)
+                                                           : glancePartition(logDir.directory, dir, root));
+    listed.files.push_back({std::move(replica), logDir.directory->displayPath(dir)});
 
     for (const ReplicaCopy& copy : logDir.copies->at(dir)) {
         // `seglens scrub` replaces keys and values with filler, which must never be restored as real records.
@@ -232,11 +223,8 @@ bool hasHolesOrLostEnd(const ReplicaState& replica)
 Result<SurveyedPartition> surveyCopies(const Case& subject, std::size_t logDir, const std::string& dir,
                                        const RepairRequest& request, const RunContext& context)
 {
-    Result<ReplicaWithCopies> found = listReplicaWithCopies(subject.logDirs()[logDir], dir);
-    if (!found) {
-        return found.error();
-    }
-    ReplicaWithCopies& listed = found.value();
+    ASSIGN_OR_RETURN(ReplicaWithCopies found, listReplicaWithCopies(subject.logDirs()[logDir], dir));
+    ReplicaWithCopies& listed = found;
     listed.files[kOwnReplica].openGaps = openGapsIn(subject, logDir, listed.files[kOwnReplica].files);
 
     const Broker& broker = subject.brokerOf(logDir);
@@ -250,15 +238,12 @@ Result<SurveyedPartition> surveyCopies(const Case& subject, std::size_t logDir, 
         putLargestCopyFirst(listed.files);
     }
 
-    Result<std::vector<ReplicaState>> states = readReplicaAndCopies(listed, logDir, options, context);
-    if (!states) {
-        return states.error();
-    }
+    ASSIGN_OR_RETURN(std::vector<ReplicaState> states, readReplicaAndCopies(listed, logDir, options, context));
     SurveyedPartition surveyed;
     surveyed.files = std::move(listed.files);
     PartitionReplicas& partition = surveyed.partition;
     partition.name = surveyed.files[kOwnReplica].files.dir;
-    partition.replicas = std::move(states).value();
+    partition.replicas = std::move(states);
     if (!reopenAcceptedLosses(surveyed, givenUpIn(subject, logDir, dir), options, context)) {
         return whyNotSurveyed(surveyed.files[kOwnReplica], context);
     }
@@ -271,9 +256,7 @@ Result<SurveyedPartition> surveyCopies(const Case& subject, std::size_t logDir, 
     // Replacing a diverged end loses valid records, so it needs --accept-loss.
     partition.followsCopies = request.acceptLoss;
     partition.noOtherCopies = mayAssumeNoOtherCopies(partition.replicas, request);
-    if (const Status usable = judgeExtentOfCopies(surveyed, request); !usable) {
-        return usable.error();
-    }
+    RETURN_IF_ERROR(judgeExtentOfCopies(surveyed, request));
 
     compareContents(surveyed, options, context);
     explainHoles(surveyed, subject, *uploadsIn(subject, broker), settings, context);

@@ -42,17 +42,12 @@ Result<std::optional<Offset>> firstBatchWithFlippedBit(const PartitionDir& parti
             continue;
         }
 
-        const Result<FileContent> log = openFile(partition, segment.log.name);
-        if (!log) {
-            return log.error();
-        }
-        const Result<WalkSummary> walked = walkLogOnce(log.value(), context.withoutProgress(), searchBlock);
+        ASSIGN_OR_RETURN(const FileContent log, openFile(partition, segment.log.name));
+        const Result<WalkSummary> walked = walkLogOnce(log, context.withoutProgress(), searchBlock);
         if (found) { // then it does not matter how the walk ended
             break;
         }
-        if (!walked) {
-            return walked.error();
-        }
+        RETURN_IF_ERROR(walked);
     }
     return found;
 }
@@ -73,16 +68,14 @@ Result<std::optional<Error>> refusalForFlippedBit(const SurveyedPartition& surve
         }
 
         const ReplicaFiles& files = surveyed.files[searched];
-        const auto batch = firstBatchWithFlippedBit(files.files, OffsetSet(std::move(givenUp)), context);
-        if (!batch) {
-            return batch.error();
-        }
-        if (batch.value()) {
+        ASSIGN_OR_RETURN(const auto batch,
+                         firstBatchWithFlippedBit(files.files, OffsetSet(std::move(givenUp)), context));
+        if (batch) {
             return std::optional(
                 makeError(Errc::Refused,
                           TR("no replica has an intact copy of the batch at offset %1, but the copy in %2 has "
                              "only one flipped bit. Repair that replica with --restore-bits to recover the batch"),
-                          {arg::offset(batch.value()->value), arg::path(files.shown)}));
+                          {arg::offset(batch->value), arg::path(files.shown)}));
         }
     }
     return std::optional<Error>();

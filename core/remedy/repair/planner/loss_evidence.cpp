@@ -81,21 +81,15 @@ bool suggestsLoss(const PartitionDir& partition, const Broker& broker, const Run
 
 Result<PartitionDir> partitionAfter(const RepairPlan& plan, const PartitionDir& partition)
 {
-    const auto directory = directoryAfter(plan, partition.directory);
-    if (!directory) {
-        return directory.error();
-    }
-    return glancePartition(directory.value(), partition.dir, partition.root);
+    ASSIGN_OR_RETURN(const auto directory, directoryAfter(plan, partition.directory));
+    return glancePartition(directory, partition.dir, partition.root);
 }
 
 /// Returns the missing offsets that no file will show after the plan.
 Result<std::vector<OpenGap>> erasedLoss(const RepairPlan& plan, const PartitionDir& before, const GapCauses& gapCauses,
                                         ErasedLoss how, const RunContext& context)
 {
-    const Result<PartitionDir> after = partitionAfter(plan, before);
-    if (!after) {
-        return after.error();
-    }
+    ASSIGN_OR_RETURN(const PartitionDir after, partitionAfter(plan, before));
 
     // The plan changes no batch, so the log is read once, and its tally of batches serves both accounts.
     OffsetTally tally;
@@ -115,7 +109,7 @@ Result<std::vector<OpenGap>> erasedLoss(const RepairPlan& plan, const PartitionD
     }
 
     // A journal shows a lost end only from the log end on. So a gap is kept whole, even if other files show a part.
-    const OffsetSet missingAfter = offsetsWhere(accountOf(after.value(), tally, gapCauses, context), isMissing);
+    const OffsetSet missingAfter = offsetsWhere(accountOf(after, tally, gapCauses, context), isMissing);
     std::erase_if(missingBefore, [&](const OpenGap& gap) {
         return (OffsetSet({{gap.from, gap.to}}) - missingAfter).empty();
     });
@@ -144,16 +138,13 @@ Status announceErasedLoss(RepairPlan& plan, const PartitionDir& partition, const
 
     // Unlike gapCausesOf() in the quick test, gapCausesIn() asks the whole case, and may read __remote_log_metadata.
     const GapCauses gapCauses = gapCausesIn(subject, partition, quiet);
-    const Result<std::vector<OpenGap>> erased = erasedLoss(plan, partition, gapCauses, how, quiet);
-    if (!erased) {
-        return erased.error();
-    }
-    const OffsetSet lost = reportedOffsetsOf(erased.value());
+    ASSIGN_OR_RETURN(const std::vector<OpenGap> erased, erasedLoss(plan, partition, gapCauses, how, quiet));
+    const OffsetSet lost = reportedOffsetsOf(erased);
     if (lost.empty()) {
         return Done{};
     }
     if (how == ErasedLoss::StaysOpen) {
-        plan.openGaps.push_back(journalEntryOf(partition, openGapsWithout(gapCauses.openGaps, lost), erased.value()));
+        plan.openGaps.push_back(journalEntryOf(partition, openGapsWithout(gapCauses.openGaps, lost), erased));
         plan.omissions.push_back(noteOfOpenLoss(partition.dir, lost));
         return Done{};
     }

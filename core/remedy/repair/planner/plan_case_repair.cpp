@@ -194,9 +194,7 @@ Result<std::vector<RepairPlan>> planAmongBrokers(const Case& files, Assessment a
                                                  const RunContext& context, const RepairEvents& events)
 {
     CaseRepair repair(files, std::move(assessment), CaseRepair::Scope::Case, context, events);
-    if (const Status applied = repair.apply(request); !applied) {
-        return applied.error();
-    }
+    RETURN_IF_ERROR(repair.apply(request));
     if (events.applied) {
         events.applied(repair);
     }
@@ -204,13 +202,10 @@ Result<std::vector<RepairPlan>> planAmongBrokers(const Case& files, Assessment a
     std::vector<RepairPlan> plans;
     const std::string command = commandLineOf(request, files.paths()) + peerCopyWordsOfRepair(files);
     for (const auto& [logDir, work] : repair.work()) {
-        Result<RepairPlan> plan = work.plan("repair", command, context);
-        if (!plan) {
-            return plan.error();
-        }
+        ASSIGN_OR_RETURN(RepairPlan plan, work.plan("repair", command, context));
         // A plan without a change is kept if it says what was left out.
-        if (!plan.value().isEmpty() || !plan.value().omissions.empty()) {
-            plans.push_back(std::move(plan).value());
+        if (!plan.isEmpty() || !plan.omissions.empty()) {
+            plans.push_back(std::move(plan));
         }
     }
 
@@ -227,28 +222,25 @@ Result<std::vector<RepairPlan>> planCaseRepair(const Case& files, const RepairRe
                                                const RunContext& context, const RepairEvents& events,
                                                const Assessment* assessment)
 {
-    Result<Assessment> assessed =
-        assessment != nullptr ? Result<Assessment>(*assessment) : assessForRepair(files, request, context, events);
-    if (!assessed) {
-        return assessed.error();
-    }
+    ASSIGN_OR_RETURN(Assessment assessed, assessment != nullptr ? Result<Assessment>(*assessment)
+                                                                : assessForRepair(files, request, context, events));
     // A repair depends on all replicas, so it is refused if some could not be read. assessForRepair() refuses that
     // itself, but an assessment from the caller has not been through it.
-    if (std::optional<Error> refusal = unreadReplicas(files, assessed.value())) {
+    if (std::optional<Error> refusal = unreadReplicas(files, assessed)) {
         return std::move(*refusal);
     }
 
     // A mistyped name would otherwise select nothing, and look like a healthy partition.
     for (const std::string& dir : request.partitions) {
-        if (!caseHasPartition(files, assessed.value(), dir)) {
+        if (!caseHasPartition(files, assessed, dir)) {
             return makeError(Errc::Refused, TR("--partition: these paths have no partition %1"), {arg::path(dir)});
         }
     }
 
     if (!request.replicas.empty()) {
-        return planWithCopies(files, assessed.value(), request, context, events);
+        return planWithCopies(files, assessed, request, context, events);
     }
-    return planAmongBrokers(files, std::move(assessed).value(), request, context, events);
+    return planAmongBrokers(files, std::move(assessed), request, context, events);
 }
 
 } // namespace core

@@ -105,20 +105,10 @@ Status announceLossesThatCopyHides(RepairPlan& plan, const TargetedRequest& job)
         return Done{};
     }
 
-    const auto root = readRoot(*job.target.logDir);
-    if (!root) {
-        return root.error();
-    }
+    ASSIGN_OR_RETURN(const auto root, readRoot(*job.target.logDir));
     for (const std::string& dir : rebuiltDirs) {
-        const Result<PartitionDir> partition = glancePartition(job.target.logDir, dir, root.value());
-        if (!partition) {
-            return partition.error();
-        }
-        if (Status announced =
-                announceErasedLoss(plan, partition.value(), job.subject, ErasedLoss::IsListedAsLost, job.context);
-            !announced) {
-            return announced;
-        }
+        ASSIGN_OR_RETURN(const PartitionDir partition, glancePartition(job.target.logDir, dir, root));
+        RETURN_IF_ERROR(announceErasedLoss(plan, partition, job.subject, ErasedLoss::IsListedAsLost, job.context));
     }
     return Done{};
 }
@@ -127,20 +117,11 @@ Status announceLossesThatCopyHides(RepairPlan& plan, const TargetedRequest& job)
 
 Result<RequestedPlan> planFindingRepairs(TargetedRequest job)
 {
-    const Result<Case> inView = caseNarrowedToTarget(job);
-    if (!inView) {
-        return inView.error();
-    }
-    Result<Assessment> found = takeOrMakeAssessment(inView.value(), job);
-    if (!found) {
-        return found.error();
-    }
+    ASSIGN_OR_RETURN(const Case inView, caseNarrowedToTarget(job));
+    ASSIGN_OR_RETURN(Assessment found, takeOrMakeAssessment(inView, job));
 
-    CaseRepair repair(inView.value(), std::move(found).value(), CaseRepair::Scope::OneDirectory, job.context,
-                      job.events);
-    if (const Status applied = repair.apply(job.request); !applied) {
-        return applied.error();
-    }
+    CaseRepair repair(inView, std::move(found), CaseRepair::Scope::OneDirectory, job.context, job.events);
+    RETURN_IF_ERROR(repair.apply(job.request));
     if (job.events.applied) {
         job.events.applied(repair);
     }
@@ -155,16 +136,11 @@ Result<RequestedPlan> planFindingRepairs(TargetedRequest job)
         }
     }
 
-    Result<RepairPlan> plan = work.plan("repair", job.commandLine(), job.context);
-    if (!plan) {
-        return plan.error();
-    }
-    if (const Status announced = announceLossesThatCopyHides(plan.value(), job); !announced) {
-        return announced.error();
-    }
+    ASSIGN_OR_RETURN(RepairPlan plan, work.plan("repair", job.commandLine(), job.context));
+    RETURN_IF_ERROR(announceLossesThatCopyHides(plan, job));
 
     // `after` is the overlay, which shows the log dir as the plan will leave it.
-    return job.resultOf(std::move(plan).value(), work.made().after);
+    return job.resultOf(std::move(plan), work.made().after);
 }
 
 } // namespace core

@@ -213,9 +213,7 @@ Status checkSurveyLosesNoRecords(const SurveyedPartition& before, const Surveyed
     const bool hasMisplacedBatches =
         std::ranges::any_of(before.comparison.needs, &ReplicaNeeds::restoreWouldDropBatches);
     if (plan.mayKeepMisplacedBatches && hasMisplacedBatches) {
-        if (Status safe = checkKeepsNoMisplacedBatches(before, after); !safe) {
-            return safe;
-        }
+        RETURN_IF_ERROR(checkKeepsNoMisplacedBatches(before, after));
     }
 
     // outcomeOf() predicts what becomes of the partition's records when its brokers start. lossBetween() compares two
@@ -294,18 +292,12 @@ Status checkCorrectedLogKeepsCount(const GuardedFiles& before, const GuardedFile
 Status checkBrokerAndLogs(const GuardedFiles& before, const GuardedFiles& after, const GuardedPlan& plan,
                           const RunContext& context)
 {
-    if (Status safe = checkBrokerStillStarts(before, after, plan.logDir); !safe) {
-        return safe;
-    }
+    RETURN_IF_ERROR(checkBrokerStillStarts(before, after, plan.logDir));
     for (const std::string& dir : plan.comparedByOffset) {
-        if (Status safe = checkChangedLogKeepsRecords(before, after, plan, dir, context.withoutProgress()); !safe) {
-            return safe;
-        }
+        RETURN_IF_ERROR(checkChangedLogKeepsRecords(before, after, plan, dir, context.withoutProgress()));
     }
     for (const std::string& dir : plan.comparedByCount) {
-        if (Status safe = checkCorrectedLogKeepsCount(before, after, plan, dir); !safe) {
-            return safe;
-        }
+        RETURN_IF_ERROR(checkCorrectedLogKeepsCount(before, after, plan, dir));
     }
     return checkLossesStayVisible(before, after, plan, context);
 }
@@ -320,20 +312,14 @@ Result<DiscardedRecordsByDir> discardedAtStartup(const std::shared_ptr<const Dir
                                                  const Settings& settings, const RunContext& context)
 {
     // Only the truncations matter, so neither the files after this startup are kept, nor is a second startup predicted.
-    const Result<StartPrediction> prediction =
-        predictStart(logDir, {.settings = settings, .keepsFiles = false, .predictsNext = false}, context);
-    if (!prediction) {
-        return prediction.error();
-    }
+    ASSIGN_OR_RETURN(const StartPrediction prediction,
+                     predictStart(logDir, {.settings = settings, .keepsFiles = false, .predictsNext = false}, context));
 
     DiscardedRecordsByDir discarded;
-    for (const PartitionStart& partition : prediction.value().partitions) {
-        const Result<StartLoss> loss = startLoss(*logDir, partition, context);
-        if (!loss) {
-            return loss.error();
-        }
-        if (loss.value().intact() > 0) {
-            discarded[partition.dir] = loss.value().intact();
+    for (const PartitionStart& partition : prediction.partitions) {
+        ASSIGN_OR_RETURN(const StartLoss loss, startLoss(*logDir, partition, context));
+        if (loss.intact() > 0) {
+            discarded[partition.dir] = loss.intact();
         }
     }
     return discarded;
@@ -346,23 +332,17 @@ Result<std::vector<Text>> warningsAboutForcedRecovery(const Case& before, const 
     const Settings& settings = before.brokerOf(logDir).settings;
     std::vector<Text> warnings;
 
-    const Result<DiscardedRecordsByDir> withPlan =
-        discardedAtStartup(after.logDirs()[logDir].directory, settings, context);
-    if (!withPlan) {
-        return withPlan.error();
-    }
-    if (withPlan.value().empty()) {
+    ASSIGN_OR_RETURN(const DiscardedRecordsByDir withPlan,
+                     discardedAtStartup(after.logDirs()[logDir].directory, settings, context));
+    if (withPlan.empty()) {
         return warnings; // nothing can be worse, so the second simulation is saved
     }
 
-    Result<DiscardedRecordsByDir> withoutPlan =
-        discardedAtStartup(before.logDirs()[logDir].directory, settings, context);
-    if (!withoutPlan) {
-        return withoutPlan.error();
-    }
+    ASSIGN_OR_RETURN(DiscardedRecordsByDir withoutPlan,
+                     discardedAtStartup(before.logDirs()[logDir].directory, settings, context));
 
-    for (const auto& [dir, discarded] : withPlan.value()) {
-        const std::uint64_t discardedAnyway = withoutPlan.value()[dir];
+    for (const auto& [dir, discarded] : withPlan) {
+        const std::uint64_t discardedAnyway = withoutPlan[dir];
         if (discarded > discardedAnyway) {
             warnings.push_back(
                 sentence(TR("This plan forces log recovery, which truncates %1. The next startup would then "
@@ -385,9 +365,7 @@ Result<std::vector<Text>> guardPlan(const GuardedFiles& before, const GuardedFil
     if (context.stopRequested()) {
         return Error{Errc::Cancelled, "planning was cancelled"};
     }
-    if (!safe) {
-        return safe.error();
-    }
+    RETURN_IF_ERROR(safe);
     if (plan.recovery == GuardedPlan::Recovery::NotForced) {
         return std::vector<Text>();
     }

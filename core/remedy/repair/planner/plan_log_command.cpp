@@ -63,20 +63,14 @@ public:
         if (lastError_ && failsWholeRequest(*lastError_)) {
             return *lastError_;
         }
-        if (const Status allowed = checkGapInMetadataLog(); !allowed) {
-            return allowed.error();
-        }
+        RETURN_IF_ERROR(checkGapInMetadataLog());
 
         Result<RepairPlan> plan = work_.plan(commandName(verb()), job_.commandLine(), job_.context);
         if (plan && keepsLossesVisible()) {
             plan = withHiddenLossesKeptOpen(std::move(plan).value());
         }
-        if (!plan) {
-            return plan.error();
-        }
-        if (const Status safe = guard(plan.value()); !safe) {
-            return safe.error();
-        }
+        RETURN_IF_ERROR(plan);
+        RETURN_IF_ERROR(guard(plan.value()));
         if (const Text hint = verb() == Verb::Truncate ? hintAtCheaperRepair(job_, plan.value()) : Text();
             !hint.empty()) {
             plan.value().omissions.push_back({.segment = {}, .file = {}, .why = hint, .warnsOfLoss = true});
@@ -120,14 +114,11 @@ private:
         if (!job_.isForWholeLogDir()) {
             return job_.target.dirs;
         }
-        Result<LogDirListing> listing = listLogDir(*job_.target.logDir);
-        if (!listing) {
-            return listing.error();
-        }
-        if (listing.value().partitionDirs.empty()) {
+        ASSIGN_OR_RETURN(LogDirListing listing, listLogDir(*job_.target.logDir));
+        if (listing.partitionDirs.empty()) {
             return makeError(Errc::Io, TR("%1 contains no partition"), {arg::path(job_.rootPath)});
         }
-        return std::move(listing.value().partitionDirs);
+        return std::move(listing.partitionDirs);
     }
 
     void changeEachPartition()
@@ -252,11 +243,8 @@ private:
             return Done{};
         }
 
-        const Result<std::optional<ClusterState>> read = readClusterState(*work_.made().after, job_.context);
-        if (!read) {
-            return read.error();
-        }
-        const std::optional<ClusterState>& cluster = read.value(); // nothing if there is no metadata log
+        ASSIGN_OR_RETURN(const std::optional<ClusterState> read, readClusterState(*work_.made().after, job_.context));
+        const std::optional<ClusterState>& cluster = read; // nothing if there is no metadata log
         if (!cluster || !cluster->quorum.gap) {
             return Done{};
         }
@@ -288,26 +276,19 @@ private:
     /// Returns the case as the plan and its journal would leave it.
     Result<Case> caseAfter(const RepairPlan& plan) const
     {
-        const auto logDirAfter = directoryAfter(plan, job_.target.logDir);
-        if (!logDirAfter) {
-            return logDirAfter.error();
-        }
-        Case after =
-            job_.subject.afterChanges({{job_.logDir, logDirAfter.value()}}, /*metadataChanged=*/false, job_.context);
+        ASSIGN_OR_RETURN(const auto logDirAfter, directoryAfter(plan, job_.target.logDir));
+        Case after = job_.subject.afterChanges({{job_.logDir, logDirAfter}}, /*metadataChanged=*/false, job_.context);
         after.assumeChanges(job_.subject, {&plan, 1});
         return after;
     }
 
     Result<RepairPlan> withHiddenLossesKeptOpen(RepairPlan plan)
     {
-        const Result<Case> after = caseAfter(plan);
-        if (!after) {
-            return after.error();
-        }
+        ASSIGN_OR_RETURN(const Case after, caseAfter(plan));
         const GuardedPlan guarded{
             .logDir = job_.logDir, .announced = plan.lost, .comparedByLosses = changedDirsOf(plan)};
         std::vector<OpenGapsOfReplica> entries =
-            gapsToKeepOpen({.files = job_.subject}, {.files = after.value()}, guarded, job_.context);
+            gapsToKeepOpen({.files = job_.subject}, {.files = after}, guarded, job_.context);
         if (entries.empty()) {
             return plan;
         }
@@ -355,18 +336,12 @@ private:
             return Done{};
         }
 
-        const Result<Case> after = caseAfter(plan);
-        if (!after) {
-            return after.error();
-        }
+        ASSIGN_OR_RETURN(const Case after, caseAfter(plan));
         if (verb() == Verb::Truncate && !job_.request.isCopy()) {
-            if (Status kept = refuseLossOfTieredOffsets(job_.subject, after.value(), job_.logDir, work_, job_.context);
-                !kept) {
-                return kept;
-            }
+            RETURN_IF_ERROR(refuseLossOfTieredOffsets(job_.subject, after, job_.logDir, work_, job_.context));
         }
         const Result<std::vector<Text>> warnings =
-            guardPlan({.files = job_.subject}, {.files = after.value()}, guarded, job_.context);
+            guardPlan({.files = job_.subject}, {.files = after}, guarded, job_.context);
         if (!warnings) {
             // The files of a running broker change between the guard's readings, so its objection means nothing.
             const bool isLocked = job_.subject.brokerOf(job_.logDir).running && !job_.context.stopRequested();

@@ -75,13 +75,10 @@ Result<PlanOutcome> planOutcome(const RepairPlan& plan, const Case& subject, con
 {
     // Without an argument, indexOf() gives the first log dir in view.
     const CaseLogDir& logDirInView = subject.logDirs().at(subject.indexOf());
-    const auto logDirAfter = directoryAfter(plan, logDirInView.directory);
-    if (!logDirAfter) {
-        return logDirAfter.error();
-    }
+    ASSIGN_OR_RETURN(const auto logDirAfter, directoryAfter(plan, logDirInView.directory));
 
     // afterChange() replaces the one log dir in view, and always reads the metadata log again.
-    Case after = subject.afterChange(logDirAfter.value(), dirsAfterRenames(plan, dirs), context);
+    Case after = subject.afterChange(logDirAfter, dirsAfterRenames(plan, dirs), context);
     return checkFilesAfterPlans(subject, std::move(after), {&plan, 1}, options, context);
 }
 
@@ -97,11 +94,8 @@ Result<PlanOutcome> planOutcome(std::span<const RepairPlan> plans, const Case& s
         // A plan knows its log dir only by path, and indexOf() compares the paths of directories. The plans were made
         // from this case, so one matches.
         const std::size_t logDir = subject.indexOf(diskDirectory(plan.rootPath, /*hasRootFiles=*/false).get());
-        const auto logDirAfter = directoryAfter(plan, subject.logDirs()[logDir].directory);
-        if (!logDirAfter) {
-            return logDirAfter.error();
-        }
-        logDirsAfter[logDir] = logDirAfter.value();
+        ASSIGN_OR_RETURN(const auto logDirAfter, directoryAfter(plan, subject.logDirs()[logDir].directory));
+        logDirsAfter[logDir] = logDirAfter;
 
         const std::optional<std::vector<std::string>> dirs = subject.logDirs()[logDir].onlyDirs();
         if (dirs && std::ranges::count(plan.steps, StepKind::RenameDir, &PlanStep::kind) > 0) {

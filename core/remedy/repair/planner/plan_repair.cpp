@@ -110,35 +110,23 @@ bool verbFitsTarget(const TargetedRequest& job)
 
 Result<RequestedPlan> planIndexRebuild(const TargetedRequest& job)
 {
-    const Result<PartitionDir> partition = glancePartition(job.target.logDir, job.target.dirs.front());
-    if (!partition) {
-        return partition.error();
-    }
+    ASSIGN_OR_RETURN(const PartitionDir partition, glancePartition(job.target.logDir, job.target.dirs.front()));
 
     RebuildRequest rebuild = job.request.rebuild;
-    rebuild.settings = job.settingsOf(partition.value());
-    Result<RepairPlan> plan = planRebuild(partition.value(), rebuild, job.context);
-    if (!plan) {
-        return plan.error();
-    }
+    rebuild.settings = job.settingsOf(partition);
+    ASSIGN_OR_RETURN(RepairPlan plan, planRebuild(partition, rebuild, job.context));
 
     // The old indexes may be the only evidence that the log has lost records. The rebuild erases it.
     const ErasedLoss how = job.request.output.empty() ? ErasedLoss::StaysOpen : ErasedLoss::IsListedAsLost;
-    if (const Status announced = announceErasedLoss(plan.value(), partition.value(), job.subject, how, job.context);
-        !announced) {
-        return announced.error();
-    }
-    return job.resultOf(std::move(plan).value(), /*after=*/nullptr);
+    RETURN_IF_ERROR(announceErasedLoss(plan, partition, job.subject, how, job.context));
+    return job.resultOf(std::move(plan), /*after=*/nullptr);
 }
 
 Result<RequestedPlan> planPlacingOfCopy(const TargetedRequest& job)
 {
     // `output` is the repaired copy that an earlier command has written, and path() the original that it replaces.
-    Result<RepairPlan> plan = planPlace(job.request.output, job.path(), job.commandLine(), job.context);
-    if (!plan) {
-        return plan.error();
-    }
-    return job.resultOf(std::move(plan).value(), /*after=*/nullptr);
+    ASSIGN_OR_RETURN(RepairPlan plan, planPlace(job.request.output, job.path(), job.commandLine(), job.context));
+    return job.resultOf(std::move(plan), /*after=*/nullptr);
 }
 
 Result<RequestedPlan> planByVerb(TargetedRequest job)
@@ -182,12 +170,8 @@ Result<RequestedPlan> planRepair(const Case& subject, RepairTarget target, const
     if (!rootPath) {
         return makeError(Errc::Unsupported, TR("a repair needs one log directory or partition directory on disk"));
     }
-    if (const Status complete = refusePartlySentPartitions(subject, target, request.verb); !complete) {
-        return complete.error();
-    }
-    if (const Status real = refusePlaceholders(target, request.verb); !real) {
-        return real.error();
-    }
+    RETURN_IF_ERROR(refusePartlySentPartitions(subject, target, request.verb));
+    RETURN_IF_ERROR(refusePlaceholders(target, request.verb));
     normalizeSelection(target);
 
     const std::size_t logDir = subject.indexOf(target.logDir.get());

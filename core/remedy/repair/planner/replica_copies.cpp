@@ -36,26 +36,18 @@ void keepOnlySegmentIn(PartitionDir& copy, const std::string& fileName)
 Status addCopiesInLogDir(const Opened& input, const LogDirSet::Member& logDir, const std::string& path,
                          std::vector<ReplicaCopy>& copies)
 {
-    const auto root = readRoot(*logDir.directory);
-    if (!root) {
-        return root.error();
-    }
+    ASSIGN_OR_RETURN(const auto root, readRoot(*logDir.directory));
 
     // A path to a partition dir or a file is opened with the log dir around it, whose other partitions do not count.
     const bool isWholeLogDir = input.what == Opened::What::LogDir;
-    const Result<LogDirListing> listing =
-        isWholeLogDir ? listLogDir(*logDir.directory) : LogDirListing{{input.partitionDir}, {}};
-    if (!listing) {
-        return listing.error();
-    }
+    ASSIGN_OR_RETURN(const LogDirListing listing,
+                     isWholeLogDir ? listLogDir(*logDir.directory) : LogDirListing{{input.partitionDir}, {}});
 
-    for (const std::string& dir : listing.value().partitionDirs) {
-        Result<PartitionDir> files = glancePartition(logDir.directory, dir, root.value());
-        if (!files) {
-            return files.error();
-        }
+    for (const std::string& dir : listing.partitionDirs) {
+        Result<PartitionDir> files = glancePartition(logDir.directory, dir, root);
+        RETURN_IF_ERROR(files);
         if (input.file.empty()) {
-            const bool isRunning = root.value()->lock == LockState::Held;
+            const bool isRunning = root->lock == LockState::Held;
             files = comparableLogOf(std::move(files).value(), Settings(), isRunning);
         } else {
             keepOnlySegmentIn(files.value(), input.file);
@@ -103,20 +95,15 @@ Result<std::vector<ReplicaCopy>> copiesAt(const std::string& path, const RunCont
     if (std::optional<ReplicaCopy> backup = backupOfEmptiedSegment(path, context)) {
         return std::vector{std::move(*backup)};
     }
-    const Result<Opened> opened = openInput(path, context);
-    if (!opened) {
-        return opened.error();
-    }
-    const Opened& input = opened.value();
+    ASSIGN_OR_RETURN(const Opened opened, openInput(path, context));
+    const Opened& input = opened;
     if (input.archive != nullptr && input.archive->damage) { // files may be cut or missing in it
         return *input.archive->damage;
     }
 
     std::vector<ReplicaCopy> copies;
     for (const LogDirSet::Member& logDir : logDirsIn(input.directory)) {
-        if (const Status added = addCopiesInLogDir(input, logDir, path, copies); !added) {
-            return added.error();
-        }
+        RETURN_IF_ERROR(addCopiesInLogDir(input, logDir, path, copies));
     }
     if (copies.empty()) {
         return makeError(Errc::Io, TR("%1 contains no segment"), {arg::path(path)});
@@ -129,15 +116,12 @@ Result<ReplicaCopies> copiesByPartition(const RepairTarget& target, const Repair
 {
     ReplicaCopies copies;
     for (const std::string& path : request.replicas) {
-        Result<std::vector<ReplicaCopy>> found = copiesAt(path, context.withoutProgress());
-        if (!found) {
-            return found.error();
-        }
+        ASSIGN_OR_RETURN(std::vector<ReplicaCopy> found, copiesAt(path, context.withoutProgress()));
 
         // One copy for one partition dir may have any name, such as "backup". Otherwise the names must match.
         // A copy of the wrong partition is noticed later, by the restore or by wrongCopyAmong().
-        const bool isOneForOne = target.dirs.size() == 1 && found.value().size() == 1;
-        for (ReplicaCopy& copy : found.value()) {
+        const bool isOneForOne = target.dirs.size() == 1 && found.size() == 1;
+        for (ReplicaCopy& copy : found) {
             const std::string partition = isOneForOne ? target.dirs.front() : copy.files.dir;
             copies[partition].push_back(std::move(copy));
         }
@@ -206,28 +190,19 @@ Result<Case> caseWithCopies(const Case& original, const RepairTarget& target, co
                             const RunContext& context)
 {
     const std::size_t logDir = original.indexOf(target.logDir.get());
-    const auto root = readRoot(*target.logDir);
-    if (!root) {
-        return root.error();
-    }
-    const Result<LogDirListing> listing = listLogDir(*target.logDir);
-    if (!listing) {
-        return listing.error();
-    }
-    Result<ReplicaCopies> found = copiesByPartition(target, request, context);
-    if (!found) {
-        return found.error();
-    }
+    ASSIGN_OR_RETURN(const auto root, readRoot(*target.logDir));
+    ASSIGN_OR_RETURN(const LogDirListing listing, listLogDir(*target.logDir));
+    ASSIGN_OR_RETURN(ReplicaCopies found, copiesByPartition(target, request, context));
 
     std::set<std::string> dirsOfTarget(target.dirs.begin(), target.dirs.end());
     if (dirsOfTarget.empty()) { // the target is the whole log dir
-        dirsOfTarget = absentDirsToCreate(original, logDir, *root.value(), found.value(), request.partitions);
-        dirsOfTarget.insert(listing.value().partitionDirs.begin(), listing.value().partitionDirs.end());
+        dirsOfTarget = absentDirsToCreate(original, logDir, *root, found, request.partitions);
+        dirsOfTarget.insert(listing.partitionDirs.begin(), listing.partitionDirs.end());
     }
 
     ReplicaCopies copies;
     std::vector<std::string> dirsInView;
-    for (auto& [partition, copiesOfPartition] : found.value()) {
+    for (auto& [partition, copiesOfPartition] : found) {
         // `target.dirs` comes from the paths of the command, and `request.partitions` from --partition.
         const bool isRequested = request.partitions.empty() || request.partitions.contains(partition);
         if (dirsOfTarget.contains(partition) && isRequested) {

@@ -72,9 +72,7 @@ Status refuseLossOfTieredOffsets(const Case& before, const Case& after, const st
                                  const RunContext& context)
 {
     for (const auto& [logDir, ofLogDir] : work) {
-        if (Status kept = refuseLossOfTieredOffsets(before, after, logDir, ofLogDir, context); !kept) {
-            return kept;
-        }
+        RETURN_IF_ERROR(refuseLossOfTieredOffsets(before, after, logDir, ofLogDir, context));
     }
     return Done{};
 }

@@ -61,11 +61,8 @@ std::optional<Error> refusalOfMovedPartition(const Case& subject, const Broker& 
     }
 
     for (const std::shared_ptr<const Directory>& logDir : subject.directoriesOf(broker.logDirs)) {
-        const Result<std::vector<DirEntry>> entries = logDir->names("");
-        if (!entries) {
-            return entries.error();
-        }
-        for (const DirEntry& entry : entries.value()) {
+        ASSIGN_OR_RETURN(const std::vector<DirEntry> entries, logDir->names(""));
+        for (const DirEntry& entry : entries) {
             if (entry.name.starts_with(dir + '.') && entry.name.ends_with("-future")) {
                 return refusalOf(sentence(TR("%1 is left of a move between disks, and may have the "
                                              "records. Rename it to %2, and check again."),
