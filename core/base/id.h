@@ -8,9 +8,12 @@
 
 namespace core {
 
+struct TextArg;
+
 template <class Tag>
 struct Id {
     std::int64_t value = 0;
+    operator TextArg() const; // as an argument of a sentence (text.h)
     friend constexpr auto operator<=>(const Id&, const Id&) = default;
     friend constexpr Id operator+(Id left, std::int64_t right)
     {
@@ -26,6 +29,13 @@ struct Id {
 using Offset = Id<struct OffsetTag>;         // position of a record in its partition
 using FilePos = Id<struct FilePosTag>;       // byte in one file
 using TimestampMs = Id<struct TimestampTag>; // milliseconds since 1970 UTC; -1 none
+
+template <>
+Offset::operator TextArg() const;
+template <>
+FilePos::operator TextArg() const;
+template <>
+TimestampMs::operator TextArg() const;
 
 template <class Tag>
 constexpr std::optional<std::int64_t> valueOf(const std::optional<Id<Tag>>& id)

@@ -11,7 +11,7 @@ inline Text followedBy(const Text& first, const Text& second)
     if (first.empty() || second.empty()) {
         return first.empty() ? second : first;
     }
-    return sentence(TR("%1 %2"), {arg::text(first), arg::text(second)});
+    return sentence(TR("%1 %2"), {first, second});
 }
 
 } // namespace core

@@ -193,6 +193,29 @@ TextArg afterComma(Text value)
 }
 } // namespace arg
 
+template <>
+Offset::operator TextArg() const
+{
+    return arg::offset(value);
+}
+
+template <>
+FilePos::operator TextArg() const
+{
+    return arg::byte(value);
+}
+
+template <>
+TimestampMs::operator TextArg() const
+{
+    return arg::time(value);
+}
+
+Text::operator TextArg() const
+{
+    return arg::text(*this);
+}
+
 std::string englishTime(std::int64_t ms)
 {
     constexpr std::int64_t kYear1 = -62135596800000;

@@ -6,6 +6,7 @@
 // Sentences are marked where they are written, so that packaging/collect-sentences finds them:
 //     TR("The last batch is torn: %1 of %2 bytes were written.")
 //     Sentence{TR_N("%n records are lost."), "%n record is lost."}   // many, one
+// An argument is a TextArg from arg::, or an Offset, a FilePos, a TimestampMs or a Text, which convert by themselves.
 // %1..%9 are the arguments in order, {key} is the argument with that key, and %n is the count.
 
 #include <cstdint>
@@ -18,6 +19,7 @@
 #include <vector>
 
 #include "core/base/byte_cursor.h"
+#include "core/base/id.h"
 
 #define TR(sentence) sentence
 #define TR_N(sentence) sentence
@@ -113,6 +115,7 @@ struct Text {
     TextArgs args = {};
     TextCount count = {}; // fills %n and chooses the form
     bool empty() const { return sentence.many[0] == '\0'; }
+    operator TextArg() const; // as arg::text()
     friend bool operator==(const Text& a, const Text& b);
 };
 

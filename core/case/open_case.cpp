@@ -149,7 +149,7 @@ private:
             opened.archive == nullptr && isEmptyFolder(*diskDirectory(path, /*hasRootFiles=*/false), "");
         // Where no data was found, `takenAs` is the sentence that says so.
         return {path, isEmpty ? Role::EmptyFolder : Role::Unread,
-                makeError(Errc::Unsupported, TR("%1"), {arg::text(opened.takenAs)})};
+                makeError(Errc::Unsupported, TR("%1"), {opened.takenAs})};
     }
 
     /// For a folder without data or evidence. Kafka's scripts give ZooKeeper the same log files as a broker.

@@ -277,7 +277,7 @@ Status mayExecute(std::span<const RepairPlan> plans, const std::string& backupRo
         for (const PreflightLine& line :
              plan.isEmpty() ? std::vector<PreflightLine>() : preflight(plan, backupRoot)) {
             if (!line.ok) {
-                return makeError(Errc::Refused, "%1", {arg::text(line.text)});
+                return makeError(Errc::Refused, "%1", {line.text});
             }
         }
     }

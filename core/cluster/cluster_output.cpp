@@ -182,8 +182,7 @@ void writeClusterSummary(JsonWriter& json, const ClusterReport& report)
     const Problem& problem = assessment.verdict.problem;
     // The verdict has a severity if there is a problem, and the first incident is then the leading one. The verdict's
     // own title has no period.
-    const Text headline =
-        problem.severity ? assessment.incidents.front().title : sentence(TR("%1."), {arg::text(problem.title)});
+    const Text headline = problem.severity ? assessment.incidents.front().title : sentence(TR("%1."), {problem.title});
 
     json.beginObject();
     writeOptionalText(json, "severity", problem.severity ? severityName(*problem.severity) : "");
@@ -239,8 +238,7 @@ void writeClusterText(DocumentWriter& document, const ClusterReport& report, std
     for (const CaseIncident& incident : assessment.incidents) {
         if (incident.first.kind != Incident::Kind::Problem) {
             const std::size_t host = assessment.findings[incident.first.cause].input;
-            notes.push_back(
-                sentence(TR("NOTE  %1: %2"), {arg::name(report.hosts[host].name), arg::text(incident.title)}));
+            notes.push_back(sentence(TR("NOTE  %1: %2"), {arg::name(report.hosts[host].name), incident.title}));
         }
     }
     for (const Text& note : notes) {

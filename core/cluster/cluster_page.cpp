@@ -79,7 +79,7 @@ void addAnswer(FrontPage& page, const ClusterReport& report)
 
     const Verdict& verdict = report.assessment.verdict;
     page.headline =
-        page.incidents.empty() ? sentence(TR("%1."), {arg::text(verdict.problem.title)}) : page.incidents.front().title;
+        page.incidents.empty() ? sentence(TR("%1."), {verdict.problem.title}) : page.incidents.front().title;
     page.style = headlineStyle(verdict);
     page.outlook = permissionAfterHeadline(report.assessment);
     addPastRepairs(page, report.assessment);

@@ -40,9 +40,9 @@ void fillInMissingTexts(HostIncident& incident)
         incident.title = check == nullptr ? cause.id : check->title;
     }
     if (incident.consequence.empty()) {
-        const Text title = sentence(TR("%1."), {arg::text(storedSentence(incident.title))});
+        const Text title = sentence(TR("%1."), {storedSentence(incident.title)});
         const std::string dir = lastName(cause.partition());
-        incident.consequence = dir.empty() ? title : sentence(TR("%1: %2"), {arg::name(dir), arg::text(title)});
+        incident.consequence = dir.empty() ? title : sentence(TR("%1: %2"), {arg::name(dir), title});
     }
     if (incident.why.empty()) {
         incident.why = {cause.sentence};

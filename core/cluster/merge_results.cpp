@@ -112,11 +112,10 @@ std::vector<Text> limitsOf(std::span<const HostSummary> hosts)
     std::vector<Text> limits;
     for (const HostsBySentence* const group : {&reasons, &notes}) {
         for (const auto& [limit, hostNames] : *group) {
-            const Text stated =
-                sentence(TR("%1: %2"), {arg::text(hostsPhrase(hostNames)), arg::text(storedSentence(limit))});
+            const Text stated = sentence(TR("%1: %2"), {hostsPhrase(hostNames), storedSentence(limit)});
             // An error has no period, and would run into the next sentence.
             const bool lacksPeriod = group == &reasons && !limit.ends_with('.');
-            limits.push_back(lacksPeriod ? sentence(TR("%1."), {arg::text(stated)}) : stated);
+            limits.push_back(lacksPeriod ? sentence(TR("%1."), {stated}) : stated);
         }
     }
     return limits;
@@ -145,7 +144,7 @@ void addVerdict(ClusterReport& report)
                                    arg::count(static_cast<std::int64_t>(report.counts.partitions)),
                                    arg::count(static_cast<std::int64_t>(report.counts.replicas))});
     if (const Text gaps = unverifiedGapsClause(report.counts.compacted); !gaps.empty()) {
-        assessment.summary = sentence(TR("%1 %2"), {arg::text(assessment.summary), arg::text(gaps)});
+        assessment.summary = sentence(TR("%1 %2"), {assessment.summary, gaps});
     }
 }
 
@@ -161,7 +160,7 @@ QuestionedBrokers brokersOnHostsOf(const std::vector<const Finding*>& findings, 
         names.push_back(report.hosts[host].name);
     }
     const char* const pattern = names.size() == 1 ? TR("the broker on %1") : TR("the brokers on %1");
-    return {.names = sentence(pattern, {arg::text(hostsPhrase(names))}), .count = names.size(), .areHosts = true};
+    return {.names = sentence(pattern, {hostsPhrase(names)}), .count = names.size(), .areHosts = true};
 }
 
 /// Each host has worded its advice without knowing of the holds on the others.

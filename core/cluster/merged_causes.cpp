@@ -238,7 +238,7 @@ void MergedCauses::describeRepeats(MergedCause& cause) const
         for (const auto& [host, lastFinding] : cause.lastFindingOnHost) {
             hostNames.push_back(report_.hosts[host].name);
         }
-        incident.why.push_back(sentence(TR("Found on %1."), {arg::text(hostsPhrase(hostNames))}));
+        incident.why.push_back(sentence(TR("Found on %1."), {hostsPhrase(hostNames)}));
         return;
     }
 

@@ -96,8 +96,8 @@ void reportUnlistedReplicas(const HostedLogDirs& logDirs, const MergedGroups& gr
             draft.variant("on-no-host").phrase("broker", nodesPhrase({node})).plural(count);
             MergedCause& cause = causes.addAboutHost(std::move(draft).finish(), *disk);
             if (const std::set<std::string> known = groups.unlistedPartitionsOf(node); !known.empty()) {
-                cause.incident.why.push_back(sentence(TR("The commits of groups show that this includes %1."),
-                                                      {arg::text(partitionDirsPhrase(known))}));
+                cause.incident.why.push_back(
+                    sentence(TR("The commits of groups show that this includes %1."), {partitionDirsPhrase(known)}));
             }
         }
     }

@@ -26,11 +26,10 @@ void noteBatch(std::vector<Field>& children, const BatchHeader& header)
                    {{TR("Unknown magic value; the broker reads this batch as magic 2.")}});
     }
     noteAttributes(child(specOf(kBatchV2, "attributes")), header);
-    setNote(child(specOf(kBatchV2, "lastOffsetDelta")),
-            {{TR("last offset %1")}, {arg::offset(header.lastOffset.value)}});
-    setNote(child(specOf(kBatchV2, "baseTimestamp")),
-            header.hasDeleteHorizon() ? Text{{TR("delete horizon %1")}, {arg::time(header.baseTimestamp.value)}}
-                                      : timeNote(header.baseTimestamp.value));
+    setNote(child(specOf(kBatchV2, "lastOffsetDelta")), {{TR("last offset %1")}, {header.lastOffset}});
+    setNote(child(specOf(kBatchV2, "baseTimestamp")), header.hasDeleteHorizon()
+                                                          ? Text{{TR("delete horizon %1")}, {header.baseTimestamp}}
+                                                          : timeNote(header.baseTimestamp.value));
     setNote(child(specOf(kBatchV2, "maxTimestamp")), timeNote(header.maxTimestamp.value));
     if (header.baseSequence >= 0) {
         setNote(child(specOf(kBatchV2, "baseSequence")),
@@ -79,8 +78,7 @@ Field batchTree(Bytes entry, std::uint64_t pos, const Frame& frame, std::size_t 
     noteSize(childOf(root.children, specOf(kBatchV2, "batchLength")), frame, entry.size());
     if (header) {
         noteBatch(root.children, *header);
-        root.note = {{TR("offsets %1 to %2")},
-                     {arg::offset(header->baseOffset.value), arg::offset(header->lastOffset.value)}};
+        root.note = {{TR("offsets %1 to %2")}, {header->baseOffset, header->lastOffset}};
     }
     if (frame.state == Frame::State::Whole) {
         noteCrc(childOf(root.children, specOf(kBatchV2, "crc")), entry, 2);
@@ -94,7 +92,7 @@ Field messageTree(Bytes entry, std::uint64_t pos, const Frame& frame)
     Field root = messageField(entry, pos, header, frame.state == Frame::State::Whole);
     noteSize(childOf(root.children, specOf(kMessageV0, "size"), specOf(kMessageV1, "size")), frame, entry.size());
     if (header) {
-        root.note = {{TR("offset %1")}, {arg::offset(header->lastOffset.value)}};
+        root.note = {{TR("offset %1")}, {header->lastOffset}};
     }
     return root;
 }

@@ -77,7 +77,7 @@ Field indexFields(const IndexView<Entry>& view, const FieldSpec& spec, std::span
 
 Text offsetNote(Offset offset)
 {
-    return {{TR("offset %1")}, {arg::offset(offset.value)}};
+    return {{TR("offset %1")}, {offset}};
 }
 
 } // namespace

@@ -76,7 +76,7 @@ private:
         const Bytes bytes = bytesOf(pos, static_cast<std::size_t>(record.length));
         Field field = header_.isLegacy() ? innerMessage(bytes, pos) : v2Record(bytes, pos, bytes.size());
         field.label = fmt::format("{} {}", field.spec->name, number);
-        field.note = {{TR("offset %1")}, {arg::offset(record.offset.value)}};
+        field.note = {{TR("offset %1")}, {record.offset}};
         setNote(childOf(field.children, specOf(kRecord, "timestampDelta")), timeNote(record.timestamp.value));
         setNote(childOf(field.children, specOf(kRecord, "offsetDelta")), field.note);
         setNote(childOf(field.children, specOf(kMessageV1, "timestamp")), timeNote(record.timestamp.value));
@@ -185,7 +185,7 @@ Text attributesNote(const BatchHeader& header)
                                       std::pair(header.isControl(), TR("%1, control")),
                                       std::pair(header.hasDeleteHorizon(), TR("%1, delete horizon"))}) {
         if (is) {
-            note = sentence(pattern, {arg::text(note)});
+            note = sentence(pattern, {note});
         }
     }
     return note;

@@ -133,7 +133,7 @@ void doWait(LabCall& call)
             log.expireProducers(call.files.now());
         }
     }
-    call.say(TR("The broker's clock shows %1."), {arg::time(call.files.now().value)});
+    call.say(TR("The broker's clock shows %1."), {call.files.now()});
 }
 
 /// The options of `append` and `fill`, and the bytes that the records of a batch refer to.
@@ -265,7 +265,7 @@ void doFill(LabCall& call)
         }
     }
     if (!isOneBatch) {
-        call.say(TR("Appended offsets %1 to %2."), {arg::offset(first.value), arg::offset(log.end - Offset{1})});
+        call.say(TR("Appended offsets %1 to %2."), {first, arg::offset(log.end - Offset{1})});
     }
 }
 
@@ -390,8 +390,7 @@ void doCheckpoint(LabCall& call)
         if (kFlushes) {
             log->recoveryPoint = log->end;
         }
-        call.say(TR("The checkpointed recovery point of %1 is %2."),
-                 {arg::path(log->dir()), arg::offset(log->recoveryPoint.value)});
+        call.say(TR("The checkpointed recovery point of %1 is %2."), {arg::path(log->dir()), log->recoveryPoint});
     }
     call.broker.checkpoint();
 }
@@ -399,7 +398,7 @@ void doCheckpoint(LabCall& call)
 Text offsetsText(const LabLog& log)
 {
     return sentence(TR("%1 has log start offset %2 and log end offset %3."),
-                    {arg::path(log.dir()), arg::offset(log.start.value), arg::offset(log.end.value)});
+                    {arg::path(log.dir()), log.start, log.end});
 }
 
 void doDeleteRecords(LabCall& call)
@@ -443,8 +442,7 @@ Text startupStep(const StartAction& action)
 {
     const ActionText text = actionText(action);
     const Text what = cell::list({text.subject, text.change});
-    return what.empty() ? action.reason
-                        : sentence(TR("%1: %2. %3"), {arg::text(text.name), arg::text(what), arg::text(action.reason)});
+    return what.empty() ? action.reason : sentence(TR("%1: %2. %3"), {text.name, what, action.reason});
 }
 
 /// What the broker makes of the clean shutdown file. %1 is its version.
@@ -550,8 +548,7 @@ void doStart(LabCall& call)
     }
 
     if (startup.failure) {
-        throw LabRefusal{"startup",
-                         sentence(TR("The broker does not start. %1"), {arg::text(startup.failure->reason)})};
+        throw LabRefusal{"startup", sentence(TR("The broker does not start. %1"), {startup.failure->reason})};
     }
     for (const auto& [topic, log] : call.broker.logs) {
         call.lines.push_back(offsetsText(log));

@@ -176,7 +176,7 @@ void applyRepair(LabCall& call, const Result<RepairOutcome>& result)
         call.say("%1: %2", {arg::path(note.path), arg::text(note.what)});
     }
     for (const PlanOmission& omission : outcome.omissions) {
-        call.say(TR("Not repaired: %1"), {arg::text(omission.why)});
+        call.say(TR("Not repaired: %1"), {omission.why});
     }
 }
 

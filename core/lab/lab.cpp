@@ -199,10 +199,10 @@ Result<LabReply> Lab::run(const std::string& line, const RunContext& context)
     } catch (const Error& error) {
         return error;
     } catch (const BrokerFailure& failed) {
-        return makeError(Errc::Refused, "%1", {arg::text(failed.failure.reason)});
+        return makeError(Errc::Refused, "%1", {failed.failure.reason});
     } catch (const InvalidControlRecord& invalid) {
         return makeError(Errc::Refused, TR("the transaction marker at offset %1 is corrupt"),
-                         {arg::offset(invalid.batch.baseOffset.value)});
+                         {invalid.batch.baseOffset});
     }
 }
 
@@ -251,7 +251,7 @@ LabReply Lab::step(const std::string& line, const RunContext& context)
         requireEnd(words, command.usage);
         reply.outcome = call.unexpected ? LabReply::Outcome::Unexpected : LabReply::Outcome::Done;
     } catch (const LabRefusal& refusal) {
-        call.say(TR("Refused: %1"), {arg::text(refusal.message)});
+        call.say(TR("Refused: %1"), {refusal.message});
         state_.results["refused"] = refusal.exception;
         reply.outcome = LabReply::Outcome::Refused;
     }

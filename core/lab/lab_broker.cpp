@@ -351,7 +351,7 @@ void LabBroker::tearLastBatch(const LabWork& work, const std::string& bytes)
     log.committed = std::min(log.highWatermark(), last.baseOffset);
     checkpointHighWatermarks();
     work.say(TR("Only %1 of the %2 bytes of the batch at offset %3 reached the disk."),
-             {arg::count(kept), arg::count(static_cast<std::int64_t>(last.size)), arg::offset(last.baseOffset.value)});
+             {arg::count(kept), arg::count(static_cast<std::int64_t>(last.size)), last.baseOffset});
 }
 
 void LabBroker::overrideRollMs(std::optional<std::int64_t> ms)

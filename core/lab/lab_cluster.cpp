@@ -157,9 +157,9 @@ void truncateToLeader(LabCall& call, LabBroker& follower, LabLog& log, const Lab
         // highWatermark() is capped at the new end. Storing that keeps it from rising again with the next fetched
         // batch.
         log.committed = log.highWatermark();
-        call.say(TR("On the leader, epoch %1 ends at offset %2. Broker %3 truncates offsets %4 to %5."),
-                 {arg::number(common.epoch), arg::offset(common.end.value), arg::number(follower.node()),
-                  arg::offset(log.end.value), arg::offset(end.value - 1)});
+        call.say(
+            TR("On the leader, epoch %1 ends at offset %2. Broker %3 truncates offsets %4 to %5."),
+            {arg::number(common.epoch), common.end, arg::number(follower.node()), log.end, arg::offset(end.value - 1)});
     }
 }
 
@@ -243,7 +243,7 @@ void doFetch(LabCall& call)
             copy.committed = std::min(copy.end, log.highWatermark());
             follower->checkpointHighWatermarks();
         }
-        call.say(TR("The high watermark of %1 is %2."), {arg::path(log.dir()), arg::offset(log.highWatermark().value)});
+        call.say(TR("The high watermark of %1 is %2."), {arg::path(log.dir()), log.highWatermark()});
     }
 }
 

@@ -676,8 +676,7 @@ private:
             }
         }
         if (last != nullptr) {
-            last->flags.push_back(
-                {pos + bytesMissingBefore(last->log, offset), sentence(label, {arg::offset(offset.value)})});
+            last->flags.push_back({pos + bytesMissingBefore(last->log, offset), sentence(label, {offset})});
         }
     }
 

@@ -281,11 +281,10 @@ BatchHeader LabLog::append(const LabWork& work, BatchHeader header, std::vector<
 
     work.say(header.count > 1 ? TR("Appended offsets %1 to %5 to segment %2: %3 bytes at position %4.")
                               : TR("Appended offset %1 to segment %2: %3 bytes at position %4."),
-             {arg::offset(end.value), arg::offset(active_.base().value), arg::count(std::ssize(batch)),
-              arg::byte(static_cast<std::int64_t>(active_.size())), arg::offset(header.lastOffset.value)});
+             {end, active_.base(), arg::count(std::ssize(batch)), arg::byte(static_cast<std::int64_t>(active_.size())),
+              header.lastOffset});
     if (const std::optional<OffsetEntry> entry = active_.append(files, batch, header)) {
-        work.say(TR("New index entry: offset %1 is at position %2."),
-                 {arg::offset(entry->offset.value), arg::byte(entry->position)});
+        work.say(TR("New index entry: offset %1 is at position %2."), {entry->offset, arg::byte(entry->position)});
     }
     if (const std::optional<TxnEntry> aborted = producers_.take(batch, header)) {
         active_.addAborted(files, *aborted);
@@ -394,7 +393,7 @@ Text LabLog::retain(const LabWork& work)
     }
     for (const SegmentFate& fate : going) {
         deleteSegment(work.files, fate.segment, /*withSnapshot=*/true);
-        work.say(TR("Renamed the files of segment %1 to .deleted."), {arg::offset(fate.segment.value)});
+        work.say(TR("Renamed the files of segment %1 to .deleted."), {fate.segment});
     }
     return forecast.sentence;
 }

@@ -137,12 +137,12 @@ std::int64_t labConsume(LabCall& call, const LabLog& log, bool committed)
         call.say(log.replicated && limit == log.highWatermark()
                      ? TR("The consumer waits at the high watermark %1.")
                      : TR("The consumer waits at the last stable offset %1."),
-                 {arg::offset(limit.value)});
+                 {limit});
     } else if (end.reason != ConsumerEnd::Reason::LogEnd) {
         call.say(end.reason == ConsumerEnd::Reason::Exception
                      ? TR("The consumer stops with an error at offset %1.")
                      : TR("The consumer makes no progress at offset %1, and gets no error."),
-                 {arg::offset(end.position.value)});
+                 {end.position});
     }
     return records - end.withheldRecords;
 }

@@ -126,7 +126,7 @@ private:
             const auto i = static_cast<std::size_t>(replica - map_.replicas.data());
             ReplicaStatus status = status_[i];
             status.look = lookOf(finding.severity);
-            status.note = core::sentence(TR("So far: %1"), {core::arg::text(finding.sentence)});
+            status.note = core::sentence(TR("So far: %1"), {finding.sentence});
             const std::scoped_lock lock(work_.inbox->mutex);
             work_.inbox->replicas.emplace_back(i, std::move(status));
         }

@@ -24,8 +24,7 @@ QString withGivenUp(const QString& allClear, const VerdictWords& words)
         return allClear;
     }
     const core::Text ended = core::sentence(TR("%1."), {core::arg::words(allClear.toStdString())});
-    return localized(
-        core::sentence(TR("%1 %2"), {core::arg::text(ended), core::arg::words(words.givenUp.toStdString())}));
+    return localized(core::sentence(TR("%1 %2"), {ended, core::arg::words(words.givenUp.toStdString())}));
 }
 
 /// What stands beside an all-clear. As in the terminal, that is the note that may explain what the user saw, or what

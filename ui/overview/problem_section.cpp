@@ -122,7 +122,7 @@ QString otherPartitionsSentence(const std::vector<std::string>& others)
         names[i] = core::sentence("%1", {core::arg::path(others[i])});
     }
     const core::Text list = core::listPhrase(names, kMostNamedPartitions);
-    return localized(core::sentence(TR("Also in %1."), {core::arg::text(list)}));
+    return localized(core::sentence(TR("Also in %1."), {list}));
 }
 
 /// The replica of the finding, or else its absent partition, or else its broker.
@@ -193,8 +193,7 @@ SectionOffer offerToCompare(const CaseAnswer& answer, const core::CaseIncident& 
 void explainQuestion(Section& section, const core::SourceQuestion& question)
 {
     const auto outcome = [](const core::Text& reply, const core::Text& consequence) {
-        return SectionLine{.text = paragraphOf({localized(core::sentence(TR("%1."), {core::arg::text(reply)})),
-                                                localized(consequence)}),
+        return SectionLine{.text = paragraphOf({localized(core::sentence(TR("%1."), {reply})), localized(consequence)}),
                            .stressed = {localized(reply)}};
     };
     const auto copy = [message = localized(question.asMessage())] { copyText(message); };
@@ -206,8 +205,7 @@ void explainQuestion(Section& section, const core::SourceQuestion& question)
 
 void explainIncident(Section& section, const CaseAnswer& answer, const core::CaseIncident& incident)
 {
-    const core::Text likelyCause =
-        core::sentence(TR("Likely cause: %1"), {core::arg::text(answer.finding(incident.first.cause).cause)});
+    const core::Text likelyCause = core::sentence(TR("Likely cause: %1"), {answer.finding(incident.first.cause).cause});
     std::vector<core::Text> proof = incident.why;
     const bool namesCause = std::erase(proof, likelyCause) > 0;
 

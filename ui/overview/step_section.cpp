@@ -53,7 +53,7 @@ QString instructionOf(const core::ListedStep& listed)
     if (listed.places.size() > 1 || step.isShared() || text.contains(escapedName(partition))) {
         return text;
     }
-    return localized(core::sentence(TR("%1: %2"), {core::arg::path(partition), core::arg::text(step.text)}));
+    return localized(core::sentence(TR("%1: %2"), {core::arg::path(partition), step.text}));
 }
 
 class StepSectionWriter {

@@ -55,7 +55,7 @@ void ConsumerWarning::showDifferences()
 
         core::Text effect = core::consumersText(finding);
         if (document_.isLogDir()) {
-            effect = core::sentence(TR("%1: %2"), {core::arg::path(finding.dir), core::arg::text(effect)});
+            effect = core::sentence(TR("%1: %2"), {core::arg::path(finding.dir), effect});
         }
         show({.id = QString::number(told.size()), .text = localized(core::differenceWarning(effect))});
     }

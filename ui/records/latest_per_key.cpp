@@ -146,8 +146,7 @@ void LatestPerKey::showDoubts()
     QStringList sentences;
     for (std::size_t number = 0; number < std::min(names.size(), records_->partitions.size()); ++number) {
         for (const core::Text& note : records_->partitions[number].notes) {
-            const core::Text named =
-                core::sentence(TR("%1: %2"), {core::arg::path(names[number]), core::arg::text(note)});
+            const core::Text named = core::sentence(TR("%1: %2"), {core::arg::path(names[number]), note});
             sentences << localized(names.size() > 1 ? named : note);
         }
     }

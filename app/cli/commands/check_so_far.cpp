@@ -141,8 +141,7 @@ void CheckSoFar::printLine(const core::Text& text, core::Tone tone, const std::s
 /// The sentence states a fact. Its severity is left out, because that depends on what has not been read yet.
 void CheckSoFar::printProblem(const std::string& partition, const KnownProblem& problem)
 {
-    const core::Text placed =
-        core::sentence(TR("%1: %2"), {core::arg::path(partition), core::arg::text(problem.sentence)});
+    const core::Text placed = core::sentence(TR("%1: %2"), {core::arg::path(partition), problem.sentence});
     printLine(partition.empty() ? problem.sentence : placed, core::Tone::Warning,
               session_.say(TR("PRELIMINARY")) + "  ");
     if (size_.partitions.size() == 1 || options_.partitions.size() == 1) {
@@ -190,8 +189,7 @@ void CheckSoFar::printUnreadPartitions()
         bytes += each.logBytes;
     }
     if (!names.empty()) {
-        printLine(core::sentence(TR("Not fully read: %1 (%2)."),
-                                 {core::arg::text(core::listPhrase(names)), core::arg::fileSize(bytes)}),
+        printLine(core::sentence(TR("Not fully read: %1 (%2)."), {core::listPhrase(names), core::arg::fileSize(bytes)}),
                   core::Tone::Plain);
     }
 }

@@ -57,7 +57,7 @@ const char* reasonForEmptyPlan(const core::Finding& finding)
 
 core::Text titleWithId(const core::LeadingProblem& leading)
 {
-    return core::sentence(TR("%1 (%2)"), {core::arg::text(leading.title), core::arg::words(leading.fix.id)});
+    return core::sentence(TR("%1 (%2)"), {leading.title, core::arg::words(leading.fix.id)});
 }
 
 /// A plan that only removes leftovers, for example, must not be taken for the fix of a problem that no repair fixes.
@@ -91,7 +91,7 @@ void printNumberOfChanges(Session& session, std::span<const core::RepairPlan> pl
 
     const core::Text safety = makesBackup ? core::backupSentence(files)
                                           : core::sentence(TR("No data is overwritten, and the repair can be undone."));
-    session.print(TR("%1 %2"), {core::arg::text(core::fileChangesSentence(files)), core::arg::text(safety)});
+    session.print(TR("%1 %2"), {core::fileChangesSentence(files), safety});
 }
 
 const char* patternOfPrecondition(const core::PreflightLine& line)
@@ -538,8 +538,8 @@ void PlanRun::executeAll()
                                         ? core::Sentence{TR("The journal records the loss in %1. No file was changed.")}
                                         : core::Sentence{TR_N("Changed %n files in %1."), "Changed %n file in %1."};
         const core::Text changed{done, {core::arg::path(plan.partitionPath)}, std::ssize(change.files)};
-        document_.line(session_.say(core::sentence(plan.group.empty() ? TR("%1 To revert: %2") : "%1",
-                                                   {core::arg::text(changed), core::arg::name(undo)})));
+        document_.line(session_.say(
+            core::sentence(plan.group.empty() ? TR("%1 To revert: %2") : "%1", {changed, core::arg::name(undo)})));
         undoAll = plan.group.empty() ? "" : undo;
     };
     const core::Executed executed = core::executeAll(plans_, backupRoot_, session_.context(), show);

@@ -132,9 +132,8 @@ core::Text sumInPlanPhrase(const core::Account& account, const core::AffectedPar
         }
         if (total.count > 0) {
             const char* const figure = total.bound == core::CountBound::UpTo ? TR("up to %1") : "%1";
-            sum = core::sentence(TR("%1. %2: %3"),
-                                 {core::arg::text(sum), core::arg::text(core::sentence(core::namesOf(state).title)),
-                                  core::arg::text(core::sentence(figure, {core::arg::count(total.count)}))});
+            sum = core::sentence(TR("%1. %2: %3"), {sum, core::sentence(core::namesOf(state).title),
+                                                    core::sentence(figure, {core::arg::count(total.count)})});
         }
     }
     return sum.empty() ? core::sentence(TR("no offsets")) : sum;
@@ -149,10 +148,10 @@ void printAccountChange(Session& session, const core::PlanSummary::Replica& repl
         after = core::sentence(TR("the same"));
     }
     if (replica.partitionAfter != replica.partition()) {
-        after = core::sentence(TR("%1 (as %2)"), {core::arg::text(after), core::arg::path(replica.partitionAfter)});
+        after = core::sentence(TR("%1 (as %2)"), {after, core::arg::path(replica.partitionAfter)});
     }
-    printPlanLine(session, "  ", core::sentence(TR("Now:    %1"), {core::arg::text(now)}));
-    printPlanLine(session, "  ", core::sentence(TR("After:  %1"), {core::arg::text(after)}));
+    printPlanLine(session, "  ", core::sentence(TR("Now:    %1"), {now}));
+    printPlanLine(session, "  ", core::sentence(TR("After:  %1"), {after}));
 }
 
 /// Whether the account would contradict the number of records that the plan discards.
@@ -204,7 +203,7 @@ void printAccounts(Session& session, const core::PlanSummary& summary, std::span
 void printForcedRecoveryWarnings(Session& session, const core::PlanSummary& summary)
 {
     for (const core::Text& warning : summary.forcedRecoveryWarnings) {
-        printPlanLine(session, "", core::sentence(TR("Warning: %1"), {core::arg::text(warning)}), core::Tone::Bad);
+        printPlanLine(session, "", core::sentence(TR("Warning: %1"), {warning}), core::Tone::Bad);
     }
     if (!summary.forcedRecoveryWarnings.empty()) {
         session.document().line();

@@ -447,8 +447,7 @@ private:
         core::Sheet sheet = core::startupAnswer(preview.prediction);
         core::Text& outcome = sheet.answer.front();
         if (!preview.question.empty()) {
-            return {.answer = {core::sentence(TR("%1 If so, %2"),
-                                              {core::arg::text(preview.question), core::arg::afterComma(outcome)})},
+            return {.answer = {core::sentence(TR("%1 If so, %2"), {preview.question, core::arg::afterComma(outcome)})},
                     .tone = core::SheetTone::Info};
         }
         if (preview.partial && !preview.prediction.failure) {
@@ -463,7 +462,7 @@ private:
             outcome = core::followedBy(outcome, permissionOf(preview));
         }
         if (!shown.name.empty()) {
-            outcome = core::sentence(TR("%1: %2"), {core::arg::text(shown.name), core::arg::text(outcome)});
+            outcome = core::sentence(TR("%1: %2"), {shown.name, outcome});
         }
 
         if (!isVerbose() || onlyDeletesCleanShutdownFile(preview.prediction)) {
@@ -500,7 +499,7 @@ private:
     core::Sheet loggedFailureSheet() const
     {
         return {.answer = {core::sentence(TR("The server log shows a failure that can happen again: %1"),
-                                          {core::arg::text(loggedFailureIn(assessment_))})},
+                                          {loggedFailureIn(assessment_)})},
                 .explanation = {core::sentence(
                     TR("This preview covers only the loading of the files. Run seglens check for the steps to "
                        "take."))},
@@ -513,8 +512,7 @@ private:
         const char* const advice = hasReadLogs() || assessment_.startPermission.brokers.empty()
                                        ? adviceToCheck(assessment_.startPermission)
                                        : TR("Run seglens check with --partition for its steps.");
-        return {.answer = {core::sentence(TR("However, the check finds a problem: %1"),
-                                          {core::arg::text(worstProblemIn(assessment_))})},
+        return {.answer = {core::sentence(TR("However, the check finds a problem: %1"), {worstProblemIn(assessment_)})},
                 .explanation = {core::sentence(advice)},
                 .tone = core::SheetTone::Degraded};
     }
@@ -618,7 +616,7 @@ private:
             if (sentences.empty()) {
                 return;
             }
-            core::Text line = core::sentence(TR("%1: %2"), {subject, core::arg::text(sentences.front())});
+            core::Text line = core::sentence(TR("%1: %2"), {subject, sentences.front()});
             for (const core::Text& further : std::span(sentences).subspan(1)) {
                 line = core::followedBy(line, further);
             }

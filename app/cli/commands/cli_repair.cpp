@@ -177,7 +177,7 @@ void addRequestedPlan(Session& session, const core::Case& subject, const core::R
     }
     core::RepairPlan& plan = planned.value().plan;
     if (!request.ids.empty() && plan.steps.empty() && !plan.omissions.empty() && !session.failed()) {
-        session.fail(core::makeError(core::Errc::Refused, "%1", {core::arg::text(plan.omissions.front().why)}));
+        session.fail(core::makeError(core::Errc::Refused, "%1", {plan.omissions.front().why}));
     }
     if (staysWithinLossBounds(session, request, {&plan, 1})) {
         std::vector<core::RepairPlan> only; // an initializer list would copy all steps

@@ -79,7 +79,7 @@ bool showUnlessRefused(Session& session, const core::ChangeRecord& change, const
     if (!reason) {
         showChange(session, change, what);
     } else {
-        session.fail(core::makeError(core::Errc::Refused, "%1", {core::arg::text(*reason)}));
+        session.fail(core::makeError(core::Errc::Refused, "%1", {*reason}));
     }
     return !reason;
 }
@@ -185,7 +185,7 @@ void runUndo(Session& session)
     writeMember(session, "undone", undone.value());
     session.print(TR("The change was undone."));
     if (const auto earlier = core::lastChange(session.arguments().paths.front(), backupRoot)) {
-        session.print(TR("An earlier change is still in effect: %1"), {core::arg::text(core::changeLine(*earlier))});
+        session.print(TR("An earlier change is still in effect: %1"), {core::changeLine(*earlier)});
     }
 }
 

@@ -83,7 +83,7 @@ core::Text CheckedIndex::verdictOn(std::size_t slot)
             reason = rows.value().front().should;
         }
     }
-    return core::sentence(TR("wrong: %1"), {core::arg::text(reason)});
+    return core::sentence(TR("wrong: %1"), {reason});
 }
 
 core::Text CheckedIndex::densityText()
@@ -112,9 +112,8 @@ core::Text CheckedIndex::densityText()
     const core::Text verdict = health_->of(file_).hasProblem() ? core::Text() : verdicts.paragraphOf(file_);
     const core::TextArg median =
         gaps.value().bins.empty() ? core::arg::name("-") : core::arg::size(gaps.value().median);
-    return core::sentence(
-        TR("Density: %1 entries per MiB of log, expected %2; median gap %3. %4"),
-        {perMib(density.entries), perMib(*density.expectedEntries), median, core::arg::text(verdict)});
+    return core::sentence(TR("Density: %1 entries per MiB of log, expected %2; median gap %3. %4"),
+                          {perMib(density.entries), perMib(*density.expectedEntries), median, verdict});
 }
 
 void CheckedIndex::reportOnStandardError()
@@ -130,8 +129,7 @@ void CheckedIndex::reportOnStandardError()
     int named = 0;
     for (std::size_t slot = 0; slot < file.entries && named < kMostNamed; ++slot) {
         if (const core::IndexFault* const fault = file.faultOf(slot); fault != nullptr && fault->isWrong()) {
-            session_.note(TR("entry %1 is %2"),
-                          {core::arg::number(static_cast<std::int64_t>(slot)), core::arg::text(verdictOn(slot))});
+            session_.note(TR("entry %1 is %2"), {core::arg::number(static_cast<std::int64_t>(slot)), verdictOn(slot)});
             ++named;
         }
     }

@@ -66,8 +66,7 @@ public:
             return false;
         }
         const auto pos = static_cast<std::uint64_t>(range.from.value);
-        const std::string words =
-            session_.say(core::sentence(TR("no batch: %1"), {core::arg::text(core::damageWords(range))}));
+        const std::string words = session_.say(core::sentence(TR("no batch: %1"), {core::damageWords(range)}));
         std::string text;
         if (session_.document().isText()) {
             core::appendGapLine(text, format_, row_, pos, range.bytes, words);

@@ -228,8 +228,7 @@ private:
             unsearched_.push_back(
                 core::sentence(TR("Offsets %1 to %2 of %3 exist only in tiered storage, which the "
                                   "broker also searches. This result covers only the local segments."),
-                               {core::arg::offset(start.value), core::arg::offset(local.value - 1),
-                                core::arg::path(target.partition.dir)}));
+                               {start, core::arg::offset(local.value - 1), core::arg::path(target.partition.dir)}));
         }
     }
 
@@ -294,7 +293,7 @@ private:
         if (session_.arguments().includeDeleted && place.offset < core::provenLogStart(target.partition)) {
             unsearched_.push_back(
                 core::sentence(TR("The record at offset %1 of %2 is deleted: it lies below the log start offset."),
-                               {core::arg::offset(place.offset.value), core::arg::path(target.partition.dir)}));
+                               {place.offset, core::arg::path(target.partition.dir)}));
         }
         if (!document_.isText()) {
             write(row);

@@ -466,7 +466,7 @@ private:
             std::vector<core::Text> notes = goOn() ? consumer_->notes() : std::vector<core::Text>();
             std::ranges::copy(consumer_->differences(session_.context()), std::back_inserter(notes));
             for (const core::Text& note : notes) {
-                addNote(core::sentence(TR("%1: %2"), {core::arg::path(target.partition.dir), core::arg::text(note)}));
+                addNote(core::sentence(TR("%1: %2"), {core::arg::path(target.partition.dir), note}));
             }
         }
     }

@@ -461,8 +461,7 @@ private:
     void addNotesOf(std::size_t number, const std::vector<core::Text>& notes)
     {
         for (const core::Text& note : notes) {
-            listed_.notes.push_back(
-                core::sentence(TR("%1: %2"), {core::arg::name(list_->names()[number]), core::arg::text(note)}));
+            listed_.notes.push_back(core::sentence(TR("%1: %2"), {core::arg::name(list_->names()[number]), note}));
         }
     }
 

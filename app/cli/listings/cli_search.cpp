@@ -199,12 +199,11 @@ std::vector<core::Text> searchIn(Session& session, const Target& target, const c
     const auto gaps = core::searchRecords(listed, listed.adapted(filter), session.context(), sink, scope);
 
     for (const core::Text& note : gaps ? gaps.value().notes : std::vector<core::Text>()) {
-        notes.push_back(core::sentence(TR("%1: %2"), {core::arg::path(partition.dir), core::arg::text(note)}));
+        notes.push_back(core::sentence(TR("%1: %2"), {core::arg::path(partition.dir), note}));
     }
     if (gaps && gaps.value().unsearched > 0) {
-        notes.push_back(
-            core::sentence(TR("%1: %2"), {core::arg::path(partition.dir),
-                                          core::arg::text(core::unsearchedValuesNote(gaps.value().unsearched))}));
+        notes.push_back(core::sentence(
+            TR("%1: %2"), {core::arg::path(partition.dir), core::unsearchedValuesNote(gaps.value().unsearched)}));
     }
     if (!gaps || gaps.value().unreadable) {
         session.fail(gaps ? *gaps.value().unreadable : gaps.error());

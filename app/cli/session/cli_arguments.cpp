@@ -29,7 +29,7 @@ core::Text problem(const char* english, const std::string& name, const std::stri
 ParsedArguments usageFailure(const core::Text& what, const CommandSpec* command, const Wording& say)
 {
     const std::string help = command == nullptr ? "seglens --help" : fmt::format("seglens {} --help", command->name);
-    const core::Text text = core::sentence(TR("%1 (see %2)"), {core::arg::text(what), core::arg::name(help)});
+    const core::Text text = core::sentence(TR("%1 (see %2)"), {what, core::arg::name(help)});
     return {.exitCode = 2, .err = "seglens: " + core::escapeName(say(text)) + "\n"};
 }
 
@@ -165,8 +165,7 @@ ParsedArguments helpOn(const std::vector<std::string>& args, const Wording& say)
     if (const CommandSpec* const command = commandNamed(name)) {
         return {.out = commandHelp(*command, say)};
     }
-    const core::Text text =
-        core::sentence(TR("%1 (seglens explain looks up terms)"), {core::arg::text(unknownCommandText(name))});
+    const core::Text text = core::sentence(TR("%1 (seglens explain looks up terms)"), {unknownCommandText(name)});
     return {.exitCode = 2, .err = "seglens: " + core::escapeName(say(text)) + "\n"};
 }
 

@@ -290,7 +290,7 @@ core::Text unknownCommandText(const std::string& word)
         names = {"seglens check " + core::shellPath(word)};
     }
     const core::Text text = core::sentence(TR("unknown command %1"), {core::arg::name(word)});
-    return names.empty() ? text : core::sentence(kDidYouMean, {core::arg::text(text), eitherOf(names, "")});
+    return names.empty() ? text : core::sentence(kDidYouMean, {text, eitherOf(names, "")});
 }
 
 core::Text unknownOptionText(const CommandSpec& command, const std::string& word)
@@ -301,7 +301,7 @@ core::Text unknownOptionText(const CommandSpec& command, const std::string& word
     const core::Text text =
         core::sentence(TR("%1 has no option %2"), {core::arg::name(command.name), core::arg::name(typed)});
     if (const std::vector<std::string> names = likelyNames(name, command.options); !names.empty() && name.size() > 1) {
-        return core::sentence(kDidYouMean, {core::arg::text(text), eitherOf(names, "--")});
+        return core::sentence(kDidYouMean, {text, eitherOf(names, "--")});
     }
 
     // The option may belong to other commands. Naming them helps only if they are few. Whoever typed a command that
@@ -317,7 +317,7 @@ core::Text unknownOptionText(const CommandSpec& command, const std::string& word
     return owners.empty() || owners.size() > kMostOwners
                ? text
                : core::sentence(TR("%1; that option belongs to %2"),
-                                {core::arg::text(text), core::arg::name(fmt::format("{}", fmt::join(owners, ", ")))});
+                                {text, core::arg::name(fmt::format("{}", fmt::join(owners, ", ")))});
 }
 
 } // namespace app

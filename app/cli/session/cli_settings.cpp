@@ -130,7 +130,7 @@ std::optional<core::TimestampMs> readTimeOption(Session& session, const std::str
                           {core::arg::name(option)});
     } else if (form == Form::NoZone) {
         session.note(TR("%1: no time zone given, assuming %2; for local time, append an offset such as +08:00"),
-                     {core::arg::name(option), core::arg::time(time->value)});
+                     {core::arg::name(option), *time});
     }
     return time;
 }

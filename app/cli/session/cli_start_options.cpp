@@ -223,7 +223,7 @@ void noteUnreadMetadata(Session& session, const core::Case& subject)
                          "position %2 of %3: %4"),
                 {core::arg::name(std::to_string(broker.cluster->skippedCount)),
                  core::arg::name(std::to_string(first.pos.value)),
-                 core::arg::path(pathOfMetadataFile(subject, broker, first.file)), core::arg::text(first.why)});
+                 core::arg::path(pathOfMetadataFile(subject, broker, first.file)), first.why});
         }
     }
 }

@@ -353,7 +353,7 @@ std::optional<OpenedPath> openTarget(Session& session, const std::string& path, 
 {
     core::Result<Opened> opened = openOnce(session, path, use);
     if (!opened || opened.value().match == Opened::Match::Nothing) {
-        session.fail(opened ? core::makeError(core::Errc::Unsupported, "%1", {core::arg::text(opened.value().takenAs)})
+        session.fail(opened ? core::makeError(core::Errc::Unsupported, "%1", {opened.value().takenAs})
                             : opened.error());
         return std::nullopt;
     }

@@ -476,12 +476,12 @@ std::optional<SuggestedCommand> suggestedCommand(std::vector<std::string> args)
         if (!isUnderstood && command == "repair" && std::ranges::count(result.words, "--dry-run") == 0) {
             continue;
         }
-        result.problem = translation.lacksPath()
-                             ? core::sentence(TR("%1 Seglens reads files: LOG_DIR is one of the broker's log.dirs."),
-                                              {core::arg::text(problem)})
-                             : problem;
+        result.problem =
+            translation.lacksPath()
+                ? core::sentence(TR("%1 Seglens reads files: LOG_DIR is one of the broker's log.dirs."), {problem})
+                : problem;
         if (translation.remark() != nullptr) {
-            result.problem = core::sentence(translation.remark(), {core::arg::text(result.problem)});
+            result.problem = core::sentence(translation.remark(), {result.problem});
         }
         return result;
     }

@@ -118,20 +118,20 @@ Text cleanerStateText(const CompactionForecast& forecast)
         break;
     }
     return sentence(TR("The log cleaner is idle: there is no dirty data below the first uncleanable offset %1."),
-                    {arg::offset(forecast.range.firstUncleanable.value)});
+                    {forecast.range.firstUncleanable});
 }
 
 Text uncleanableText(const CompactionForecast& forecast)
 {
     const TextArg offset = arg::offset(forecast.range.firstUncleanable.value);
     if (forecast.range.reason == UncleanableReason::OpenTransaction && forecast.oldestOpen) {
-        return sentence(TR("Cleaning stops at offset %1: producer %2 has an open transaction from offset %3."),
-                        {offset, arg::number(forecast.oldestOpen->producerId),
-                         arg::offset(forecast.oldestOpen->currentTxnFirstOffset.value)});
+        return sentence(
+            TR("Cleaning stops at offset %1: producer %2 has an open transaction from offset %3."),
+            {offset, arg::number(forecast.oldestOpen->producerId), forecast.oldestOpen->currentTxnFirstOffset});
     }
     if (forecast.range.tooYoungUntil) {
         return sentence(TR("Cleaning stops at offset %1: min.compaction.lag.ms protects that segment until %2."),
-                        {offset, arg::time(forecast.range.tooYoungUntil->value)});
+                        {offset, *forecast.range.tooYoungUntil});
     }
     return sentence(TR("Cleaning stops at offset %1: the active segment is never compacted."), {offset});
 }
@@ -143,8 +143,7 @@ Text cleanerPassText(const CompactionForecast& forecast)
     }
     const SegmentCleaning& total = forecast.total;
     return sentence(TR("One pass up to offset %1 removes %2 of %3 records and changes the log size from %4 to %5."),
-                    {arg::offset(forecast.passEnd->value),
-                     arg::count(static_cast<std::int64_t>(total.removedRecords())),
+                    {*forecast.passEnd, arg::count(static_cast<std::int64_t>(total.removedRecords())),
                      arg::count(static_cast<std::int64_t>(total.records)), arg::fileSize(total.bytes),
                      arg::fileSize(total.bytesAfter)});
 }

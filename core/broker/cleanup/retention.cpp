@@ -71,7 +71,7 @@ private:
             SegmentFate& fate = out_.segments[i];
             fate.sentence = sentenceOf(fate);
             if (fate.rule == RetentionRule::Time && out_.isLimitAssumed) {
-                fate.sentence = sentence(TR("%1 %2"), {arg::text(fate.sentence), arg::text(assumedLimitSentence())});
+                fate.sentence = sentence(TR("%1 %2"), {fate.sentence, assumedLimitSentence()});
             }
         }
         sumUp();
@@ -292,8 +292,7 @@ private:
         const TextArg age = fate.age ? arg::time(fate.age->value) : arg::words("-");
         switch (fate.rule) {
         case RetentionRule::LogStart:
-            return {
-                {TR("To be deleted: it ends below the log start offset %1.")}, {arg::offset(out_.logStart->value)}, {}};
+            return {{TR("To be deleted: it ends below the log start offset %1.")}, {*out_.logStart}, {}};
         case RetentionRule::Size:
             return {{TR("To be deleted: the log is still at least %1 (retention.bytes) without this segment.")},
                     {arg::count(out_.limitBytes)},
@@ -317,7 +316,7 @@ private:
         case RetentionRule::HeldBack:
             return {
                 {TR("Retained: the earlier segment %1 is retained, and deletion stops at the first retained segment.")},
-                {arg::offset(out_.segments[gone_].segment.value)},
+                {out_.segments[gone_].segment},
                 {}};
         case RetentionRule::NotUploaded:
             return sentence(out_.tiered->uploadedOffset || !fate.nextBase
@@ -352,21 +351,21 @@ private:
     {
         if (fate.goesAt && out_.isLimitAssumed && !fate.isAheadOf(out_.now)) {
             return sentence(TR("Retained: it expires %1, counted from %2."),
-                            {arg::text(assumedExpiryText(*fate.goesAt - out_.now)), age});
+                            {assumedExpiryText(*fate.goesAt - out_.now), age});
         }
         if (fate.goesAt && fate.byFileTime) {
             return {{TR("Retained until %1: it has no timestamps, and its .log file was last modified at %2.")},
-                    {arg::time(fate.goesAt->value), age},
+                    {*fate.goesAt, age},
                     {}};
         }
         if (fate.goesAt && fate.isAheadOf(out_.now)) {
             return {{TR("Retained until %1: its largest timestamp, %2, is in the future and blocks the "
                         "deletion of all later segments.")},
-                    {arg::time(fate.goesAt->value), age},
+                    {*fate.goesAt, age},
                     {}};
         }
         if (fate.goesAt) {
-            return {{TR("Retained until %1: its largest timestamp is %2.")}, {arg::time(fate.goesAt->value), age}, {}};
+            return {{TR("Retained until %1: its largest timestamp is %2.")}, {*fate.goesAt, age}, {}};
         }
         if (out_.limitMs >= 0) {
             return {{TR("Retained for an unknown time: this segment or an earlier one has no timestamp.")}, {}, {}};
@@ -393,7 +392,7 @@ private:
         if (out_.going == 0) {
             out_.sentence = {{TR_N("As of %1, retention deletes nothing: all %n segments are retained."),
                               "As of %1, retention deletes nothing: the only segment is retained."},
-                             {arg::time(out_.now.value)},
+                             {out_.now},
                              segments};
             return;
         }
@@ -402,9 +401,8 @@ private:
                                                                                  100 / static_cast<double>(out_.bytes));
         out_.sentence = {{TR_N("As of %1, retention deletes %2 of %n segments, %3 of %4 bytes (%5 %)."),
                           "As of %1, retention deletes the only segment, %3 of %4 bytes (%5 %)."},
-                         {arg::time(out_.now.value), arg::count(signedAmount(out_.going)),
-                          arg::count(signedAmount(out_.goingBytes)), arg::count(signedAmount(out_.bytes)),
-                          arg::number(percent)},
+                         {out_.now, arg::count(signedAmount(out_.going)), arg::count(signedAmount(out_.goingBytes)),
+                          arg::count(signedAmount(out_.bytes)), arg::number(percent)},
                          segments};
     }
 

@@ -157,7 +157,7 @@ Text nextRollText(const PartitionDir& partition, const Settings& settings)
     if (first < 0 || isSegmentMsAssumed(settings) || limitMs > std::numeric_limits<std::int64_t>::max() - first) {
         return sentence(TR("The active segment rolls at the next write once it has grown by another %1, "
                            "segment.ms of %2 has elapsed, or an index is full."),
-                        {room, arg::text(segmentMsText(settings))});
+                        {room, segmentMsText(settings)});
     }
     return sentence(TR("The active segment rolls at the next write if it has grown by another %1, the "
                        "write has a timestamp after %2, or an index is full."),

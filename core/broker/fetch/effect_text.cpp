@@ -22,8 +22,8 @@ constexpr ArrivalTitle kFailingThenSkippingTitle{
 
 TextArg offsetsBelow(Offset from, Offset to)
 {
-    return arg::text(sentence(to - from == 1 ? TR("offset %1") : TR("offsets %1 to %2"),
-                              {arg::offset(from.value), arg::offset((to + -1).value)}));
+    return arg::text(
+        sentence(to - from == 1 ? TR("offset %1") : TR("offsets %1 to %2"), {from, arg::offset((to + -1).value)}));
 }
 
 TextArg fetchedOffsets(const FetchEffect& effect)
@@ -31,8 +31,7 @@ TextArg fetchedOffsets(const FetchEffect& effect)
     if (effect.isExact) {
         return offsetsBelow(effect.from, effect.to);
     }
-    return arg::text(sentence(TR("some offsets from %1 to %2"),
-                              {arg::offset(effect.from.value), arg::offset((effect.to + -1).value)}));
+    return arg::text(sentence(TR("some offsets from %1 to %2"), {effect.from, arg::offset((effect.to + -1).value)}));
 }
 
 Text titleOfTransactions(const ConsumerEffects& effects, const TextArg& partition)
@@ -73,7 +72,7 @@ Text effectSentence(const FetchEffect& effect)
     case FetchEffect::Kind::Skips:
         return sentence(effect.isExact ? TR("A fetch of %1 jumps to offset %2 without an error.")
                                        : TR("A fetch of %1 jumps as far as offset %2 without an error."),
-                        {offsets, arg::offset(effect.resumesAt.value)});
+                        {offsets, effect.resumesAt});
     case FetchEffect::Kind::Fails:
         return sentence(TR("A fetch of %1 fails."), {offsets});
     case FetchEffect::Kind::Stalls:
@@ -120,8 +119,8 @@ std::vector<Text> effectSentences(const ConsumerEffects& effects)
         sentences.push_back(sentence(TR("Only the intact parts of the segment were simulated.")));
     }
     if (effects.delayedFrom) {
-        sentences.push_back(sentence(TR("For now, an open transaction holds them at offset %1."),
-                                     {arg::offset(effects.delayedFrom->value)}));
+        sentences.push_back(
+            sentence(TR("For now, an open transaction holds them at offset %1."), {*effects.delayedFrom}));
     }
     return sentences;
 }
@@ -140,7 +139,7 @@ Text titleOfIndexEffects(const ConsumerEffects& effects, const TextArg& partitio
         return {canStop ? alsoStops : onlySkips, {partition, arg::offset(segment.value)}, skips->records};
     }
     if (Text title = titleOfTransactions(effects, partition); !title.empty()) {
-        return effects.delayedFrom ? sentence(TR("Once an open transaction ends, %1"), {arg::text(title)}) : title;
+        return effects.delayedFrom ? sentence(TR("Once an open transaction ends, %1"), {title}) : title;
     }
     if (const std::optional<FetchEffect> fails = effects.total(FetchEffect::Kind::Fails)) {
         return sentence(TR("Consumers of %1 can fail at %2."), {partition, fetchedOffsets(*fails)});
@@ -158,7 +157,7 @@ Text titleOfWrongOffsets(const ConsumerEffects& effects, const TextArg& partitio
     std::optional<FetchEffect> missed = effects.total(FetchEffect::Kind::Drops);
     if (!missed && derailed != nullptr) {
         return sentence(TR("Consumers of %1 can get stuck at offset %2, or skip records."),
-                        {partition, arg::offset(derailed->from.value)});
+                        {partition, derailed->from});
     }
     missed = missed ? missed : effects.total(FetchEffect::Kind::Skips);
     if (!missed) {
@@ -212,7 +211,7 @@ Text titleOfLogEffects(const ConsumerEffects& effects, const TextArg& partition,
 
 Text differenceWarning(const Text& effect)
 {
-    return sentence(TR("This list can differ from what consumers get. %1"), {arg::text(effect)});
+    return sentence(TR("This list can differ from what consumers get. %1"), {effect});
 }
 
 Text uncheckedCrcSentence()

@@ -36,7 +36,7 @@ EndMarker readEndMarker(BatchDecoder& decoder, Bytes log, const BatchHeader& hea
     if (*type != static_cast<std::int16_t>(ControlType::Abort) &&
         *type != static_cast<std::int16_t>(ControlType::Commit)) {
         abortStart({{TR("The control record at offset %1 should be a transaction marker, but has type %2.")},
-                    {arg::offset(header.baseOffset.value), arg::number(*type)}},
+                    {header.baseOffset, arg::number(*type)}},
                    "4");
     }
     if (!marker) {
@@ -60,7 +60,7 @@ void rejectFenced(const ProducerState::Followed& followed, const BatchHeader& he
     if (followed.fenced) {
         abortStart({{TR("The transaction marker at offset %1 has an old producer or coordinator epoch, "
                         "which Kafka 2.4.0 and older reject.")},
-                    {arg::offset(header.baseOffset.value)}},
+                    {header.baseOffset}},
                    "4");
     }
 }
@@ -190,7 +190,7 @@ std::optional<ProducerState::Completed> ProducerState::append(Step& step, Bytes 
     if (open && !header.isTransactional()) {
         abortStart({{TR("The batch at offset %1 is not transactional, but its producer %2 has an open "
                         "transaction.")},
-                    {arg::offset(header.baseOffset.value), arg::number(header.producerId)}},
+                    {header.baseOffset, arg::number(header.producerId)}},
                    "4");
     }
     if (!open && header.isTransactional()) {

@@ -136,9 +136,9 @@ std::optional<StartFailure> identityFailure(const StartIdentity& own, const std:
         }
         if (!each.nodeId || !each.hasClusterId) {
             const TextArg key = arg::name(each.nodeId ? "cluster.id" : "node.id");
-            return stops(each.encoding ? sentence(TR("The broker finds no %1 in meta.properties. %2"),
-                                                  {key, arg::text(*each.encoding)})
-                                       : sentence(TR("meta.properties has no %1."), {key}));
+            return stops(each.encoding
+                             ? sentence(TR("The broker finds no %1 in meta.properties. %2"), {key, *each.encoding})
+                             : sentence(TR("meta.properties has no %1."), {key}));
         }
         if (!clusterId.empty() && each.clusterId != clusterId) {
             return stops({{TR("meta.properties has cluster.id %1, not %2.")},

@@ -142,7 +142,7 @@ void PartitionLoad::readLeaderEpochs()
     for (const EpochEntry& entry : checkpoint.entries) {
         if (entry.epoch < 0 || entry.startOffset < Offset{0}) {
             abortStart({{TR("leader-epoch-checkpoint has a negative entry: epoch %1 from offset %2.")},
-                        {arg::number(entry.epoch), arg::offset(entry.startOffset.value)}},
+                        {arg::number(entry.epoch), entry.startOffset}},
                        "3.0", kLeaderEpochFile);
         }
         epochs_.assign(entry.epoch, entry.startOffset);
@@ -186,7 +186,7 @@ void PartitionLoad::recoverUnflushed()
             cut = recoverSegment(segment, why, Epochs::Learn);
         } catch (const InvalidOffset&) {
             cut = emptySegment(segment, {{TR("Offsets in segment %1 are out of order, so the segment is emptied.")},
-                                         {arg::offset(segment.base().value)}});
+                                         {segment.base()}});
         } catch (const BrokerIo& io) {
             if (!rules_.ioIsInvalidOffset) {
                 throw;
@@ -196,7 +196,7 @@ void PartitionLoad::recoverUnflushed()
                                                   "this as an invalid offset and empties the segment.")
                                              : TR("A write is denied during recovery of segment %1. The broker treats "
                                                   "this as an invalid offset and empties the segment.")},
-                                {arg::offset(segment.base().value)}});
+                                {segment.base()}});
         }
         if (cut > 0) {
             deleteSegments(std::next(at), {{{kLaterSegmentsReason}, {arg::offset(segment.base().value)}},
@@ -232,7 +232,7 @@ void PartitionLoad::dropAllBelowLogStart()
         return;
     }
     const Note note{{{TR("Log end offset %1 is below log start offset %2 in log-start-offset-checkpoint.")},
-                     {arg::offset(end.value), arg::offset(logStartCheckpoint_.value)}},
+                     {end, logStartCheckpoint_}},
                     "3.5"};
     for (const auto& [base, segment] : segments_) {
         model_.noteLost(base, base, model_.size(segment.logFile()));
@@ -256,8 +256,7 @@ void PartitionLoad::dropAllBelowLogStart()
 
 void PartitionLoad::makeEmptySegment(Offset base)
 {
-    const Note note{{{TR("No segment is left, so an empty one is created at offset %1.")}, {arg::offset(base.value)}},
-                    "3.5"};
+    const Note note{{{TR("No segment is left, so an empty one is created at offset %1.")}, {base}}, "3.5"};
     StartSegment segment(model_, base);
     if (!model_.exists(segment.logFile())) {
         model_.create(segment.logFile(), 0, note);
@@ -331,7 +330,7 @@ void PartitionLoad::cutLeaderEpochs()
     if (cut && (rules_.epochsRewrittenUnchanged || epochs_.entries() != before)) {
         writeEpochs({{{TR("Leader epochs are truncated to the range between the log start offset and "
                           "the log end offset (%1).")},
-                      {arg::offset(nextOffset_.value)}},
+                      {nextOffset_}},
                      "3.7"});
     }
 }

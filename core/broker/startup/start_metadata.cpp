@@ -15,9 +15,9 @@ void cleanUpMetadataSnapshots(StartModel& model, Offset logStart)
         return liveBase(parseFileName(entry.name), FileKind::KraftSnapshot) >= logStart;
     };
     if (logStart > Offset{0} && std::ranges::none_of(model.files(), covers)) {
-        abortStart({{TR("The metadata log starts at offset %1, and no snapshot covers the earlier records.")},
-                    {arg::offset(logStart.value)}},
-                   kMetadataSection);
+        abortStart(
+            {{TR("The metadata log starts at offset %1, and no snapshot covers the earlier records.")}, {logStart}},
+            kMetadataSection);
     }
 
     for (const DirEntry& entry : model.files()) {
@@ -31,8 +31,7 @@ void cleanUpMetadataSnapshots(StartModel& model, Offset logStart)
             model.unlink(entry.name, {{{TR("The file was already marked for deletion.")}}, kMetadataSection});
         } else if (name.state == FileState::Live && *name.base < logStart) {
             model.unlink(entry.name,
-                         {{{TR("The snapshot ends before log start offset %1.")}, {arg::offset(logStart.value)}},
-                          kMetadataSection});
+                         {{{TR("The snapshot ends before log start offset %1.")}, {logStart}}, kMetadataSection});
         }
     }
 }

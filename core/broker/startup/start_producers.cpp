@@ -199,8 +199,7 @@ void PartitionLoad::replaySegment(ProducerStates& states, StartSegment& segment,
         throw;
     } catch (const InvalidControlRecord& invalid) {
         abortStart({{TR("The control record at position %1 of %2 (offset %3) cannot be decoded.")},
-                    {arg::byte(invalid.batch.pos.value), arg::name(segment.logFile()),
-                     arg::offset(invalid.batch.baseOffset.value)}},
+                    {invalid.batch.pos, arg::name(segment.logFile()), invalid.batch.baseOffset}},
                    "4", segment.logFile());
     }
     replay.finish();

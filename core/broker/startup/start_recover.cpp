@@ -58,7 +58,7 @@ void PartitionLoad::learnEpochs(const std::vector<EpochEntry>& found, Epochs epo
     }
     if (learnt) { // the broker writes each new epoch at once; the last write is the one that stays
         writeEpochs({{{TR("The batch at offset %1 starts the new leader epoch %2.")},
-                      {arg::offset(found.back().startOffset.value), arg::number(found.back().epoch)}},
+                      {found.back().startOffset, arg::number(found.back().epoch)}},
                      kRecoverSection});
     }
 }
@@ -159,8 +159,7 @@ std::uint64_t PartitionLoad::recoverSegment(StartSegment& segment, const std::op
         throw InvalidOffset{};
     case Stop::IndexFull:
         leaveRecoveryByException(segment, built, txnEntries);
-        abortStart({{TR("An index of segment %1 is full: segment.index.bytes is too small for it.")},
-                    {arg::offset(base.value)}},
+        abortStart({{TR("An index of segment %1 is full: segment.index.bytes is too small for it.")}, {base}},
                    kRecoverSection, base);
     default:
         break;
@@ -169,8 +168,7 @@ std::uint64_t PartitionLoad::recoverSegment(StartSegment& segment, const std::op
         model_.resize(segment.logFile(), validBytes, whyCut(segment.logFile(), validBytes, batches.lastFrame));
         model_.noteLost(base, batches.end, size - validBytes);
     }
-    const Note note{{{TR("Log recovery rebuilds the indexes of segment %1.")}, {arg::offset(base.value)}},
-                    kRecoverSection};
+    const Note note{{{TR("Log recovery rebuilds the indexes of segment %1.")}, {base}}, kRecoverSection};
     segment.holdOffsetEntries(built.offsetIndex.size() / kOffsetEntryBytes);
     model_.noteRebuilt(base, built.offsetIndex.size() / kOffsetEntryBytes);
     model_.write(segment.indexFile(), built.offsetIndex, note);
@@ -195,8 +193,7 @@ void PartitionLoad::writeTxnIndex(const StartSegment& segment, const std::vector
 void PartitionLoad::leaveRecoveryByException(StartSegment& segment, const RebuiltIndexes& built,
                                              const std::vector<std::byte>& txnEntries)
 {
-    const Note note{{{TR("Recovery of segment %1 fails and leaves its indexes partly rebuilt.")},
-                     {arg::offset(segment.base().value)}},
+    const Note note{{{TR("Recovery of segment %1 fails and leaves its indexes partly rebuilt.")}, {segment.base()}},
                     kRecoverSection};
     const auto leave = [&](const std::string& file, const std::vector<std::byte>& entries, std::uint64_t maxBytes) {
         const FileContent old = model_.exists(file) ? model_.open(file) : FileContent();

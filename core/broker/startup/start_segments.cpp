@@ -97,8 +97,7 @@ void PartitionLoad::recoverWhileOpening(StartSegment& segment, const Note& why)
         overflowed_ = segment;
         throw;
     } catch (const InvalidOffset&) {
-        abortStart({{TR("Offsets in segment %1 are out of order, so its index cannot be rebuilt.")},
-                    {arg::offset(segment.base().value)}},
+        abortStart({{TR("Offsets in segment %1 are out of order, so its index cannot be rebuilt.")}, {segment.base()}},
                    kSegmentsSection, segment.base());
     }
 }
@@ -121,8 +120,7 @@ void PartitionLoad::checkIndexes(StartSegment& segment, bool timeIndexIsNew)
         }
     }
     if (timeIndexIsNew) {
-        const Note note{{{TR("The time index of segment %1 is missing; an empty one is created.")},
-                         {arg::offset(segment.base().value)}},
+        const Note note{{{TR("The time index of segment %1 is missing; an empty one is created.")}, {segment.base()}},
                         kSegmentsSection};
         if (!model_.exists(segment.timeIndexFile())) {
             model_.create(segment.timeIndexFile(), 0, note);

@@ -98,7 +98,7 @@ void PartitionLoad::splitSegment(Offset base)
         abortStart(sentence(start < base ? TR("The segment file is named %1, but its records start at offset %2.")
                                          : TR("Segment %1 has offsets that do not fit its file name, and the "
                                               "broker cannot fix that by splitting it."),
-                            {arg::offset(base.value), arg::offset(start.value)}),
+                            {base, start}),
                    kSplitSection, base);
     }
     std::vector<NewSegment> parts;
@@ -118,14 +118,13 @@ void PartitionLoad::splitSegment(Offset base)
         }
         if (pos == started || parts.back().full) {
             abortStart({{TR("Splitting segment %1 fails at position %2, where there is no valid batch.")},
-                        {arg::offset(base.value), arg::byte(static_cast<std::int64_t>(pos))}},
+                        {base, arg::byte(static_cast<std::int64_t>(pos))}},
                        kSplitSection, base);
         }
         parts.back().from = started;
     }
 
-    const Note note{{{TR("Segment %1 is split because its relative offsets overflow.")}, {arg::offset(base.value)}},
-                    kSplitSection};
+    const Note note{{{TR("Segment %1 is split because its relative offsets overflow.")}, {base}}, kSplitSection};
     model_.noteSplit(base, note);
     model_.renameToDeleted(base, note);
     segments_.erase(base);

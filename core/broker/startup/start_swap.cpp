@@ -103,8 +103,7 @@ void PartitionLoad::finishSwaps(const std::set<std::string>& swaps)
         const auto number = parseJavaInteger<std::int64_t>(entry.name.substr(0, entry.name.find('.')));
         if (!entry.name.ends_with(kSwap) && entry.name.find('.') != std::string::npos && number &&
             Offset{*number} >= low && Offset{*number} < high) {
-            model_.unlink(entry.name, {{{TR("The swapped-in segments replace offsets %1 to %2.")},
-                                        {arg::offset(low.value), arg::offset(high.value)}},
+            model_.unlink(entry.name, {{{TR("The swapped-in segments replace offsets %1 to %2.")}, {low, high}},
                                        "3.2",
                                        StartCause::Other,
                                        StartPhase::InterruptedSwap});

@@ -22,7 +22,7 @@ Text endOfLostLog(const LogValues& values)
         return {};
     }
     return sentence(TR("%1 had reached offset %2 before it was recreated as an empty partition."),
-                    {arg::path(values.place.dir), arg::offset(values.lostLog->endOffset.value)});
+                    {arg::path(values.place.dir), values.lostLog->endOffset});
 }
 
 constexpr const char* kFixLostLogDir =

@@ -25,12 +25,12 @@ Result<GivenSettingsFile> readGivenSettings(Settings& settings, const std::strin
         if (!file.invalid.empty()) {
             const auto& [name, invalid] = *file.invalid.begin();
             return makeError(Errc::Malformed, TR("%1 must be %2, not %3"),
-                             {arg::name(name), arg::text(invalid.expected), arg::name(invalid.value)});
+                             {arg::name(name), invalid.expected, arg::name(invalid.value)});
         }
         ASSIGN_OR_RETURN(const std::size_t used, readConfigFile(settings, file.text));
         given.used += used;
         for (const auto& [name, byNode] : file.valuesByNode) {
-            given.unread.push_back(makeError(Errc::Unsupported, "%1", {arg::text(differingSettingNote(file, name))}));
+            given.unread.push_back(makeError(Errc::Unsupported, "%1", {differingSettingNote(file, name)}));
         }
     }
     return given;

@@ -116,9 +116,8 @@ std::vector<EndlessWork> repeatedCleaningsOf(const StoryDraft& draft, const Brok
                 found.push_back({.line = {.source = log->source,
                                           .at = last,
                                           .values = {.place = {.dir = dir, .offset = range.from}}},
-                                 .conclusion = sentence(
-                                     TR("The last %1 passes over %2 all began at offset %3."),
-                                     {arg::count(range.passes.count), arg::path(dir), arg::offset(range.from.value)})});
+                                 .conclusion = sentence(TR("The last %1 passes over %2 all began at offset %3."),
+                                                        {arg::count(range.passes.count), arg::path(dir), range.from})});
             }
         }
     }

@@ -120,7 +120,7 @@ Text sentencesAsOneText(const std::vector<Text>& sentences)
     Text all;
     for (const Text& each : sentences) {
         if (!each.empty()) {
-            all = all.empty() ? each : sentence(TR("%1 %2"), {arg::text(all), arg::text(each)});
+            all = all.empty() ? each : sentence(TR("%1 %2"), {all, each});
         }
     }
     return all;

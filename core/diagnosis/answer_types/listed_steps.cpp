@@ -112,12 +112,12 @@ Text hostsOfListedStep(const ListedStep& listed)
 
 Text onHostsHeading(const Text& hosts)
 {
-    return hosts.empty() ? sentence(TR("For the cluster")) : sentence(TR("On %1"), {arg::text(hosts)});
+    return hosts.empty() ? sentence(TR("For the cluster")) : sentence(TR("On %1"), {hosts});
 }
 
 Text withCondition(const Text& title, const Text& condition)
 {
-    return condition.empty() ? title : sentence(TR("%1, while %2"), {arg::text(title), arg::text(condition)});
+    return condition.empty() ? title : sentence(TR("%1, while %2"), {title, condition});
 }
 
 void numberSteps(std::vector<ListedStep>& steps)
@@ -152,14 +152,13 @@ std::vector<std::string> ListedStep::replays() const
 
 Text StepListing::title() const
 {
-    return withCondition(
-        host.empty() ? sentence(TR("What to do")) : sentence(TR("What to do on %1"), {arg::text(host)}), condition);
+    return withCondition(host.empty() ? sentence(TR("What to do")) : sentence(TR("What to do on %1"), {host}),
+                         condition);
 }
 
 Text StepListing::titled(const Text& beginning) const
 {
-    return withCondition(host.empty() ? beginning : sentence(TR("%1 (on %2)"), {arg::text(beginning), arg::text(host)}),
-                         condition);
+    return withCondition(host.empty() ? beginning : sentence(TR("%1 (on %2)"), {beginning, host}), condition);
 }
 
 StepListing listingOf(std::span<const Step> steps)

@@ -110,8 +110,7 @@ Text sentenceAboutFigure(const char* pattern, const FigureSum& sum)
     if (sum.count == 0) {
         return {};
     }
-    return sentence(pattern,
-                    {arg::text(recordCountPhrase(sum.count, sum.isUpperBound())), arg::text(lossPlacePhrase(sum))});
+    return sentence(pattern, {recordCountPhrase(sum.count, sum.isUpperBound()), lossPlacePhrase(sum)});
 }
 
 Text placesOfDiscardPhrase(const FigureSum& discarded)
@@ -154,7 +153,7 @@ Text destroyedSentence(const AffectedRecords& list)
     return sentence(sumOfFigure(list, LossFigure::GoneOrCorrupt).count > 0
                         ? TR("Above the high watermark, the crash has also destroyed %1 of %2.")
                         : TR("The crash has destroyed %1 of %2."),
-                    {arg::text(amount), arg::text(lossPlacePhrase(destroyed))});
+                    {amount, lossPlacePhrase(destroyed)});
 }
 
 Text givenUpSentence(const AffectedRecords& list)
@@ -178,7 +177,7 @@ Text lostForGoodSentence(const FigureSum& lost, LostWording wording)
     Text place = lossPlacePhrase(lost);
     const OffsetSet offsets = recordsInFigure(*lost.partitions.front(), LossFigure::GoneOrCorrupt).offsets;
     if (wording == LostWording::BesidesDiscard && lost.partitions.size() == 1 && offsets.spans().size() == 1) {
-        place = sentence(TR("%1 (%2)"), {arg::text(place), arg::text(offsetsPhrase(offsets))});
+        place = sentence(TR("%1 (%2)"), {place, offsetsPhrase(offsets)});
     }
     return {lostForGoodPattern(wording, /*isExact=*/!lost.isUpperBound()), {arg::text(place)}, lost.count};
 }

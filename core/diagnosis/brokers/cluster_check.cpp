@@ -221,9 +221,9 @@ private:
             .fact("partitions", example.count)
             .plural(example.count)
             .fact("needed", listedIds(needed, ", "))
-            .phrase("source", metadata_ == nullptr ? sentence(TR("%1"), {arg::name("kafka-topics")})
-                                                   : sentence(TR("The cluster metadata of %1"),
-                                                              {arg::time(metadata_->lastTime->value)}));
+            .phrase("source", metadata_ == nullptr
+                                  ? sentence(TR("%1"), {arg::name("kafka-topics")})
+                                  : sentence(TR("The cluster metadata of %1"), {*metadata_->lastTime}));
         return finding;
     }
 

@@ -148,7 +148,7 @@ Text nodeIdsPhrase(const std::vector<std::int32_t>& nodes)
     for (const std::int32_t node : nodes) {
         ids.push_back(sentence("%1", {arg::number(node)}));
     }
-    return sentence(ids.size() == 1 ? TR("node %1") : TR("nodes %1"), {arg::text(listPhrase(ids, ids.size()))});
+    return sentence(ids.size() == 1 ? TR("node %1") : TR("nodes %1"), {listPhrase(ids, ids.size())});
 }
 
 Command commandToEditClusterId(const std::string& rightId, const std::string& file)

@@ -58,7 +58,7 @@ Text fixWithStoredClusterId(std::string_view line)
     }
     return sentence(TR("Set this volume's cluster ID %1 in %2. Do not edit or delete meta.properties: a broker "
                        "can delete partitions that are unknown to its cluster."),
-                    {arg::name(std::string(stored)), arg::text(placeOfClusterId(line))});
+                    {arg::name(std::string(stored)), placeOfClusterId(line)});
 }
 
 /// The words differ by Kafka version.
@@ -90,7 +90,7 @@ Text fixWithStoredNodeId(std::string_view line, const Broker* broker)
     const bool kraft = knowsMode ? broker->kraft : hasNewWords && *node <= kHighestConfigurableBrokerId;
     return sentence(TR("Set %1, or mount this broker's own volume. Do not delete meta.properties: under "
                        "a new ID the broker does not serve these partitions."),
-                    {arg::text(nodeIdSettings(*node, kraft))});
+                    {nodeIdSettings(*node, kraft)});
 }
 
 } // namespace

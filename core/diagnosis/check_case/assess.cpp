@@ -112,7 +112,7 @@ Text summaryOf(const Case& subject, const Assessment& assessment)
     }
     Text version = versions.empty() ? versionPhrase({}) : versions.front();
     for (std::size_t i = 1; i < versions.size(); ++i) {
-        version = sentence(TR("%1 and %2"), {arg::text(version), arg::text(versions[i])});
+        version = sentence(TR("%1 and %2"), {version, versions[i]});
     }
 
     const auto count = static_cast<std::int64_t>(assessment.coverage.partitions);
@@ -121,9 +121,9 @@ Text summaryOf(const Case& subject, const Assessment& assessment)
                                 : Text{{TR_N("%n partitions"), "%n partition"}, {}, count};
 
     const bool hasReadAll = assessment.coverage.isComplete() && std::ranges::none_of(assessment.findings, saysNotSent);
-    return sentence(summaryPattern(hasReadAll, assessment.scanned.bytes),
-                    {arg::text(brokersPhrase(subject, assessment.sources)), arg::text(version), arg::text(partitions),
-                     arg::fileSize(assessment.scanned.bytes)});
+    return sentence(
+        summaryPattern(hasReadAll, assessment.scanned.bytes),
+        {brokersPhrase(subject, assessment.sources), version, partitions, arg::fileSize(assessment.scanned.bytes)});
 }
 
 class Assessor {
@@ -680,11 +680,10 @@ private:
     {
         result_.summary = summaryOf(case_, result_);
         if (const Text gaps = unverifiedGapsClause(result_); !gaps.empty()) {
-            result_.summary = sentence(TR("%1 %2"), {arg::text(result_.summary), arg::text(gaps)});
+            result_.summary = sentence(TR("%1 %2"), {result_.summary, gaps});
         }
         if (const Text evidence = evidenceSummary(case_); !evidence.empty()) {
-            result_.summary =
-                case_.hasData() ? sentence(TR("%1 %2"), {arg::text(result_.summary), arg::text(evidence)}) : evidence;
+            result_.summary = case_.hasData() ? sentence(TR("%1 %2"), {result_.summary, evidence}) : evidence;
         }
     }
 

@@ -29,8 +29,7 @@ Text lookupAfterStart(const Case& subject, const PartitionDir& partition, const 
     }
 
     if (const std::optional<RecordPlace>& found = later.value().broker) {
-        return sentence(TR("The next startup changes these files. The broker then finds offset %1."),
-                        {arg::offset(found->offset.value)});
+        return sentence(TR("The next startup changes these files. The broker then finds offset %1."), {found->offset});
     }
     return sentence(TR("The next startup changes these files. The broker then finds no such record."));
 }

@@ -61,7 +61,7 @@ Text sentenceNaming(const LogDirPreview& preview, const char* pattern,
     const Text list =
         sentence(count > kNamed ? TR("%1 and %2 more") : "%1",
                  {arg::name(names), arg::count(static_cast<std::int64_t>(count - std::min(count, kNamed)))});
-    return sentence(pattern, {arg::text(list)});
+    return sentence(pattern, {list});
 }
 
 /// Without its segments, a partition would be predicted as empty.
@@ -257,7 +257,7 @@ private:
         options.otherLogDirs.clear();
         const auto alone = predictStart(case_.logDirs()[preview.index].directory, options, context_);
         if (alone && !alone.value().failure) {
-            preview.question = sentence(TR("Are %1 in the same broker's log.dirs?"), {arg::text(names)});
+            preview.question = sentence(TR("Are %1 in the same broker's log.dirs?"), {names});
         }
     }
 

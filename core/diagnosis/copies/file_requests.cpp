@@ -124,7 +124,7 @@ Text requestSentence(const std::vector<Text>& hosts, const WantedFiles& wanted)
     return sentence(wanted.metadataLog
                         ? TR("Ask for %2 and the metadata log from %1. The metadata log can contain credentials.")
                         : TR("Ask for %2 from %1."),
-                    {host, arg::text(files)});
+                    {host, files});
 }
 
 class FileRequests {
@@ -234,7 +234,7 @@ private:
 
         TextArg size = arg::fileSize(bytes);
         size.key = kRequestedSize;
-        return bytes == 0 ? text : sentence(TR("%1 The segments have {size}."), {arg::text(text), size});
+        return bytes == 0 ? text : sentence(TR("%1 The segments have {size}."), {text, size});
     }
 
     std::vector<SharedRequest> sharedRequests() const

@@ -162,7 +162,7 @@ Text correctionSentence(const std::optional<CorrectedIndexEntry>& entry)
         return {};
     }
     return sentence(TR("The entry for offset %1 now points to position %2, not %3."),
-                    {arg::offset(entry->offset.value), arg::byte(entry->position), arg::byte(entry->wrongPosition)});
+                    {entry->offset, arg::byte(entry->position), arg::byte(entry->wrongPosition)});
 }
 
 Text whatChangeDid(const KnownChange& change)
@@ -191,17 +191,17 @@ PastRepair pastRepairOf(const KnownChange& change, std::span<const JournaledRepl
                 saved.add(entry);
             }
             if (entry.state == RecordState::Misindexed && entry.after == StateAfter::Saved && !entry.offsets.empty()) {
-                failing.push_back(sentence(TR("%1 of %2"),
-                                           {arg::text(offsetsPhrase(entry.offsets)), arg::path(replica.records.name)}));
+                failing.push_back(
+                    sentence(TR("%1 of %2"), {offsetsPhrase(entry.offsets), arg::path(replica.records.name)}));
             }
         }
     }
     return {.time = {change.startedMs},
             .problems = change.memory != nullptr ? change.memory->problems : std::vector<std::string>(),
             .done = whatChangeDid(change),
-            .outage = failing.empty() ? Text()
-                                      : sentence(TR("Until the repair, fetches could fail or stall at %1."),
-                                                 {arg::text(listPhrase(failing))}),
+            .outage = failing.empty()
+                          ? Text()
+                          : sentence(TR("Until the repair, fetches could fail or stall at %1."), {listPhrase(failing)}),
             .savedRecords = saved.count};
 }
 

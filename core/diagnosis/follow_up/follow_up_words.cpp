@@ -82,7 +82,7 @@ struct AftermathSum {
         for (const OffsetSpan& span : offsets.spans()) {
             ranges.push_back(offsetsPhrase(OffsetSet({span})));
         }
-        return sentence(TR("%1 (%2)"), {arg::path(name), arg::text(listPhrase(ranges, mostRanges))});
+        return sentence(TR("%1 (%2)"), {arg::path(name), listPhrase(ranges, mostRanges)});
     }
 };
 
@@ -123,7 +123,7 @@ Text wholeLogsSentence(std::span<const FollowUp> followUps)
     }
     return partitions.empty() ? Text()
                               : sentence(TR("Lost: all earlier records of %1. Their number is unknown."),
-                                         {arg::text(partitionDirsPhrase(partitions))});
+                                         {partitionDirsPhrase(partitions)});
 }
 
 Text openEndsSentence(std::span<const FollowUp> followUps)
@@ -143,7 +143,7 @@ Text openEndsSentence(std::span<const FollowUp> followUps)
         return openEndSentence(*partitions.begin(), lowest);
     }
     return sentence(TR("Possibly lost: an unknown number of records at the end of %1."),
-                    {arg::text(partitionDirsPhrase(partitions))});
+                    {partitionDirsPhrase(partitions)});
 }
 
 Text recordsOfFollowUps(std::span<const FollowUp> followUps, std::size_t mostRanges)
@@ -151,7 +151,7 @@ Text recordsOfFollowUps(std::span<const FollowUp> followUps, std::size_t mostRan
     Text text;
     for (const AftermathWords& words : kAftermathWords) {
         if (const AftermathSum sum(followUps, words.aftermath); sum.total.count > 0) {
-            text = followedBy(text, sentence(words.withPlace, {sum.records(), arg::text(sum.place(mostRanges))}));
+            text = followedBy(text, sentence(words.withPlace, {sum.records(), sum.place(mostRanges)}));
         }
     }
     text = followedBy(text, exportedRecords(followUps, mostRanges));
@@ -251,7 +251,7 @@ Text exportedRecords(std::span<const FollowUp> followUps, std::size_t mostRanges
     const AftermathSum sum(exported, Aftermath::Lost);
     return sum.total.count == 0 ? Text()
                                 : sentence(TR("Exported first, if the steps were followed: %1 of %2."),
-                                           {sum.records(), arg::text(sum.place(mostRanges))});
+                                           {sum.records(), sum.place(mostRanges)});
 }
 
 FollowUpAdvice followUpAdvice(const FollowUp& followUp)

@@ -30,10 +30,9 @@ Text destroyedEndSentence(const AffectedPartition& partition)
     }
 
     const TextArg name = arg::path(partition.name);
-    Text destroyed =
-        sentence(TR("The crash has destroyed offsets %2 to at least %3 in this replica of "
-                    "%1. They may have been acknowledged."),
-                 {name, arg::offset(offsets.first().value), arg::offset(offsets.spans().back().to.value - 1)});
+    Text destroyed = sentence(TR("The crash has destroyed offsets %2 to at least %3 in this replica of "
+                                 "%1. They may have been acknowledged."),
+                              {name, offsets.first(), arg::offset(offsets.spans().back().to.value - 1)});
     if (partition.assumesCrash) {
         destroyed = assumingCrash(destroyed);
     }

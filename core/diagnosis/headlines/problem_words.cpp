@@ -292,7 +292,7 @@ void wordProblem(CaseIncident& incident, const Assessment& assessment, const Aff
                          hasWholeName(english(incident.why.front()), partition.text) || own.partitions.size() < 2 ||
                          incident.repeats.empty();
     if (!isNamed) {
-        incident.why.front() = sentence(TR("%1: %2"), {partition, arg::text(incident.why.front())});
+        incident.why.front() = sentence(TR("%1: %2"), {partition, incident.why.front()});
     }
 
     words.figures.push_back(incident.index == 0 ? misindexedTotalSentence(assessment, incident.first) : Text());
@@ -359,7 +359,7 @@ Text asQuestionIfAssumed(const Text& title, const Finding& cause)
 {
     const AssumptionRow* const assumed = questionAbout(cause.assumes);
     const std::optional<Text> question = assumed != nullptr ? boundText({assumed->question}, cause) : std::nullopt;
-    return question ? sentence(TR("%1 If so, %2"), {arg::text(*question), arg::afterComma(title)}) : title;
+    return question ? sentence(TR("%1 If so, %2"), {*question, arg::afterComma(title)}) : title;
 }
 
 void describeIncidents(Assessment& assessment)

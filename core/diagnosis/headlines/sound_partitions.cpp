@@ -58,8 +58,8 @@ void nameSoundPartitions(Assessment& assessment)
 
     constexpr std::size_t kMostNamed = 3;
     Verdict& verdict = assessment.verdict;
-    verdict.problem.title = sentence(TR("No problems found in the partitions that were read (%1)"),
-                                     {arg::text(namesPhrase(names, kMostNamed))});
+    verdict.problem.title =
+        sentence(TR("No problems found in the partitions that were read (%1)"), {namesPhrase(names, kMostNamed)});
 
     // The scope, such as other replicas and tiered storage, is otherwise told only after a complete check.
     std::ranges::copy(verdict.scope, std::back_inserter(verdict.notChecked));

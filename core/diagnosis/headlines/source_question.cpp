@@ -55,10 +55,10 @@ Text brokersBySourcePhrase(std::int64_t brokers, const std::map<BrokerSource, st
     for (const SourceWords& words : kSourceWords) {
         if (words.some != nullptr && bySource.contains(words.source)) {
             const Text some = sentence(words.some, {arg::count(bySource.at(words.source))});
-            list = list.empty() ? some : sentence(TR("%1, %2"), {arg::text(list), arg::text(some)});
+            list = list.empty() ? some : sentence(TR("%1, %2"), {list, some});
         }
     }
-    return sentence(TR("%1 brokers (%2)"), {arg::count(brokers), arg::text(list)});
+    return sentence(TR("%1 brokers (%2)"), {arg::count(brokers), list});
 }
 
 bool isOnlyAfterCrash(const CaseIncident& incident, std::span<const Finding> findings)
@@ -140,7 +140,7 @@ bool answerChangesWhatToDo(const CaseIncident& incident)
 
 Text twoSentences(const Text& first, const Text& second)
 {
-    return sentence(TR("%1 %2"), {arg::text(first), arg::text(second)});
+    return sentence(TR("%1 %2"), {first, second});
 }
 
 /// Words the question about one incident.
@@ -233,8 +233,7 @@ private:
         const char* const pattern = incident_.first.severity == Severity::Loss && partitions_.size() == 1
                                         ? TR("%1 lacks records on %2.")
                                         : TR("The files of %1 are inconsistent on %2.");
-        return twoSentences(sentence(pattern, {arg::text(partitionDirsPhrase(partitions_)), arg::text(brokers_.names)}),
-                            alike);
+        return twoSentences(sentence(pattern, {partitionDirsPhrase(partitions_), brokers_.names}), alike);
     }
 
     /// The all-clear goes only as far as the other problems and the coverage allow.
@@ -309,13 +308,13 @@ Text brokersPhrase(const Case& subject, std::span<const BrokerSource> sources)
     if (controllers == 0) {
         return ofBrokers;
     }
-    return sentence(TR("%1 and %2"), {arg::text(ofBrokers), arg::text(ofControllers)});
+    return sentence(TR("%1 and %2"), {ofBrokers, ofControllers});
 }
 
 Text SourceQuestion::asMessage() const
 {
     return sentence(TR("%1 If so, %2 If not, or if you are not sure, %3 %4"),
-                    {arg::text(question), arg::afterComma(ifYes), arg::afterComma(ifNo), arg::text(meanwhile)});
+                    {question, arg::afterComma(ifYes), arg::afterComma(ifNo), meanwhile});
 }
 
 BrokerNamer brokerNamerOf(const Case& subject)
@@ -358,7 +357,7 @@ void askForSource(Assessment& assessment, const BrokerNamer& nameBrokers)
     // Programs that list the incidents by their titles must not state a loss either.
     assessment.question = std::make_shared<SourceQuestion>(QuestionWriter(assessment, incident, nameBrokers).write());
     incident.title =
-        sentence(TR("%1 If not, %2"), {arg::text(assessment.question->question), arg::afterComma(incident.ifCrashed)});
+        sentence(TR("%1 If not, %2"), {assessment.question->question, arg::afterComma(incident.ifCrashed)});
 }
 
 std::vector<Text> answerSentences(const SourceQuestion& question, CrashSteps steps)

@@ -106,12 +106,12 @@ void nameUnverifiedParts(Assessment& checked, const Case& subject)
     std::vector<Text> parts;
     if (const std::vector<std::string> names = compactedPartitionsOfInterest(checked, subject); !names.empty()) {
         parts.push_back(
-            sentence(TR("In %1, lost records can look like the gaps of compaction."), {arg::text(namesPhrase(names))}));
+            sentence(TR("In %1, lost records can look like the gaps of compaction."), {namesPhrase(names)}));
     }
     if (const std::vector<std::string> names = unknownFilesOf(subject); !names.empty()) {
         parts.push_back(sentence(names.size() == 1 ? TR("The unknown file %1 was not checked.")
                                                    : TR("The unknown files %1 were not checked."),
-                                 {arg::text(namesPhrase(names))}));
+                                 {namesPhrase(names)}));
     }
 
     // The scope is only told beside an all-clear.

@@ -63,14 +63,14 @@ VerifiedItem verifiedOffsets(const Account& account)
     if (readable > 0 && readable == account.end() - account.logStart() && account.possiblyDeleted.empty()) {
         const char* const whole = TR("from %1 to %2, without gaps.");
         return {sentence(subject), readable,
-                sentence(whole, {arg::offset(account.logStart().value), arg::offset(account.end().value - 1)})};
+                sentence(whole, {account.logStart(), arg::offset(account.end().value - 1)})};
     }
     if (account.end() == Offset{}) {
         return {sentence(subject), 0, sentence(TR("The log is empty."))};
     }
     return {.subject = sentence(subject),
             .count = account.end().value,
-            .result = sentence(TR("in total: %1."), {arg::text(sumPhrase(account))}),
+            .result = sentence(TR("in total: %1."), {sumPhrase(account)}),
             .hasNote = std::ranges::any_of(account.ranges, [](const AccountRange& range) {
                 return isLostOrNotSent(range.state) || range.isUnexplained();
             })};

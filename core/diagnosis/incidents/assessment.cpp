@@ -49,7 +49,7 @@ Text versionPhrase(const Broker& broker)
         Broker byFiles = broker;
         byFiles.settings = {.release = broker.writer->release, .releaseSource = SettingSource::ClusterMetadata};
         return sentence(TR("Kafka %1 (given; the files are from %2)"),
-                        {arg::name(releaseText(release)), arg::text(versionPhrase(byFiles))});
+                        {arg::name(releaseText(release)), versionPhrase(byFiles)});
     }
     if (broker.settings.releaseSource == SettingSource::BrokerFile) { // its log has printed it
         return sentence(TR("Kafka %1"), {arg::name(releaseText(release))});

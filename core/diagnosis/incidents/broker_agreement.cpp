@@ -176,9 +176,9 @@ std::optional<PartitionActions::Deed> PartitionActions::onLog(const Finding& fin
                              {arg::count(from), arg::count(to)})};
     }
     if (const StartAction* const split = onSegment(StartOp::Split, finding.segment)) {
-        return Deed{BrokerEffect::Repairs, sentence(TR("Startup splits segment %1 into %2 segments."),
-                                                    {arg::offset(split->segment->value),
-                                                     arg::count(static_cast<std::int64_t>(split->segments.size()))})};
+        return Deed{BrokerEffect::Repairs,
+                    sentence(TR("Startup splits segment %1 into %2 segments."),
+                             {*split->segment, arg::count(static_cast<std::int64_t>(split->segments.size()))})};
     }
     return std::nullopt;
 }
@@ -194,10 +194,10 @@ std::optional<PartitionActions::Deed> PartitionActions::onIndex(const Finding& f
         return Deed{BrokerEffect::MakesWorse,
                     sentence(TR("Startup recovers segment %1 and truncates it at the first corrupt "
                                 "batch. Intact records lost: %2."),
-                             {arg::offset(finding.segment->value), arg::count(intact())})};
+                             {*finding.segment, arg::count(intact())})};
     }
-    return Deed{BrokerEffect::Repairs, sentence(TR("Startup recovers segment %1 and rebuilds its indexes."),
-                                                {arg::offset(finding.segment->value)})};
+    return Deed{BrokerEffect::Repairs,
+                sentence(TR("Startup recovers segment %1 and rebuilds its indexes."), {*finding.segment})};
 }
 
 /// Most startups drop an epoch without records from the end of the file, which corrects no entry before it.
@@ -246,7 +246,7 @@ std::optional<PartitionActions::Deed> PartitionActions::onAny(const Finding& fin
     }
     if (onSegment(StartOp::RenameToDeleted, finding.segment) != nullptr) {
         return Deed{loss(), sentence(TR("Startup deletes segment %1. Intact records lost in the partition: %2."),
-                                     {arg::offset(finding.segment->value), arg::count(intact())})};
+                                     {*finding.segment, arg::count(intact())})};
     }
     return std::nullopt;
 }

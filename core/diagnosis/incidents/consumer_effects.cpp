@@ -499,7 +499,7 @@ Text groupsToReadAgain(const std::vector<std::string>& groups)
                            [](const std::string& id) { return sentence("%1", {arg::name(id)}); });
     return sentence(names.size() == 1 ? TR("Group %1 may have to read these records again.")
                                       : TR("Groups %1 may have to read these records again."),
-                    {arg::text(listPhrase(names, kMostGroupsNamed))});
+                    {listPhrase(names, kMostGroupsNamed)});
 }
 
 } // namespace

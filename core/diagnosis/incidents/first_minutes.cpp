@@ -138,13 +138,13 @@ FirstMinutes predictFirstMinutes(const Case& subject, std::size_t index, const s
     if (!emptied.empty()) {
         const Text whole =
             sentence(TR("That includes all records of %1. If you still need them, export them before the start."),
-                     {arg::text(partitionDirsPhrase(emptied))});
+                     {partitionDirsPhrase(emptied)});
         notes.front() = followedBy(notes.front(), whole);
     }
     if (!unknown.empty()) {
         notes.push_back(sentence(TR("Retention may delete records of %1 soon after startup. That could "
                                     "not be predicted, because a file cannot be read."),
-                                 {arg::text(partitionDirsPhrase(unknown))}));
+                                 {partitionDirsPhrase(unknown)}));
     }
 
     // The broker reads these two checkpoints only after it has loaded the logs, so the prediction does not meet them.

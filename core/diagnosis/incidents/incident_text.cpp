@@ -111,7 +111,7 @@ std::optional<Text> catalogueTitleWithEffects(const FindingAt& at, const Inciden
         return titleOfLogEffects(*finding.consumers, partition);
     }
     const Text effect = variant == "only-text" ? titleOfLogEffects(*finding.consumers, partition) : Text();
-    return effect.empty() ? general : sentence(TR("%1 %2"), {arg::text(*general), arg::text(effect)});
+    return effect.empty() ? general : sentence(TR("%1 %2"), {*general, effect});
 }
 
 Text failureTitle(const Finding& cause)
@@ -151,7 +151,7 @@ Text corruptionTitle(const Finding& cause)
     } else if (name.starts_with(kOffsetsTopic)) {
         title = TR("Groups can lose their committed offsets, because %1 is corrupt at offset %2.");
     }
-    return sentence(title, {arg::path(name), arg::offset(offset->value)});
+    return sentence(title, {arg::path(name), *offset});
 }
 
 /// For a wrong index whose effects were simulated.
@@ -226,7 +226,7 @@ std::optional<Text> familyTitle(const Finding& cause)
     // An index that can lose records later may stop consumers already.
     const std::optional<Text> effect = misleadsFetches(cause) ? simulatedIndexTitle(cause) : std::nullopt;
     if (general && effect) {
-        return sentence(TR("%1 %2"), {arg::text(*effect), arg::text(*general)});
+        return sentence(TR("%1 %2"), {*effect, *general});
     }
     return general;
 }
@@ -236,9 +236,9 @@ std::optional<Text> consequenceOf(const FindingAt& at, const Incident& incident)
     const Finding& cause = at(incident.cause);
     const TextArg partition = arg::path(std::string(partitionNameOf(cause)));
     if (const std::optional<Offset> corrupt = corruptOffsetAheadOf(at(incident.fix))) {
-        return followedBy(sentence(TR("Followers of %1 cannot get past the corrupt batch at offset %2."),
-                                   {partition, arg::offset(corrupt->value)}),
-                          catalogueTitle(at(incident.fix)).value_or(Text()));
+        return followedBy(
+            sentence(TR("Followers of %1 cannot get past the corrupt batch at offset %2."), {partition, *corrupt}),
+            catalogueTitle(at(incident.fix)).value_or(Text()));
     }
 
     std::optional<Text> own = catalogueTitleWithEffects(at, incident, cause);
@@ -279,7 +279,7 @@ Text titleOfSeveralTails(const FindingAt& at, const Repeats& repeats)
     }
     return {{TR_N("The next startup discards %n records of %1 that may have been acknowledged."),
              "The next startup discards %n record of %1 that may have been acknowledged."},
-            {arg::text(partitionDirsPhrase(partitions))},
+            {partitionDirsPhrase(partitions)},
             total};
 }
 
@@ -384,7 +384,7 @@ Text incidentTitle(const FindingAt& at, const Repeats& repeats)
     if (!title) {
         Problem problem = problemAt(cause, {});
         problem.dir = partitionNameOf(cause);
-        title = sentence(TR("%1."), {arg::text(headlineOf(problem, nullptr))});
+        title = sentence(TR("%1."), {headlineOf(problem, nullptr)});
     }
 
     // A broker that does not start affects all partitions anyway, so they are not counted then.
@@ -392,14 +392,14 @@ Text incidentTitle(const FindingAt& at, const Repeats& repeats)
         title->args.find("segment") || (cause.consumers != nullptr && cause.has(Trait::OffsetIndex | Trait::TxnIndex));
     if (others.empty() && segments.size() > 1 && isOfOneSegment) {
         return {{TR_N("%1 %n more segments are affected."), "%1 %n more segment is affected."},
-                {arg::text(*title)},
+                {*title},
                 std::ssize(segments) - 1};
     }
     if (others.empty() || stopsStartup(cause.effect)) {
         return *title;
     }
     return {{TR_N("%1 %n more partitions are affected."), "%1 %n more partition is affected."},
-            {arg::text(*title)},
+            {*title},
             std::ssize(others)};
 }
 
@@ -471,7 +471,7 @@ std::vector<Text> incidentReasons(const FindingAt& at, const Incident& incident,
     } else if (!cause.cause.empty()) {
         // The proof that a replica lacks its oldest records is long, but steps such as "correct the clock" make no
         // sense without the cause.
-        add(sentence(TR("Likely cause: %1"), {arg::text(cause.cause)}),
+        add(sentence(TR("Likely cause: %1"), {cause.cause}),
             /*essential=*/cause.has(Trait::Replicas) && isAtLeast(cause.severity, Severity::Loss));
     }
     return reasons;

@@ -102,7 +102,7 @@ void addOpenQuestions(std::span<const Finding> findings, const Coverage& coverag
         const Finding& first = *all.front();
         Text text = first.sentence;
         if (coverage.partitions > 1 && !first.dir.empty() && !text.args.find("dir")) {
-            text = sentence(TR("%1: %2"), {arg::path(first.dir), arg::text(text)});
+            text = sentence(TR("%1: %2"), {arg::path(first.dir), text});
         }
         // A sentence that names its partition covers the other replicas that have the same sentence.
         const auto isFurtherPlace = [&first](const Finding* each) {
@@ -111,7 +111,7 @@ void addOpenQuestions(std::span<const Finding> findings, const Coverage& coverag
         };
         if (const auto more = std::ranges::count_if(all, isFurtherPlace); more > 0) {
             text = {{TR_N("%1 The same applies in %n more places."), "%1 The same applies in %n more place."},
-                    {arg::text(text)},
+                    {text},
                     more};
         }
         questions.push_back(std::move(text));
@@ -284,7 +284,7 @@ Text headlineOf(const Problem& problem, const Translate& translate)
         text = sentence(TR("%1 (%2)"), {soFar(), arg::path(problem.dir.empty() ? log : problem.dir + '/' + log)});
     } else if (problem.segment) {
         text = sentence(problem.dir.empty() ? TR("%1 in segment %2") : TR("%1 in segment %2 of %3"),
-                        {soFar(), arg::offset(problem.segment->value), arg::path(problem.dir)});
+                        {soFar(), *problem.segment, arg::path(problem.dir)});
     } else if (!problem.dir.empty() || !problem.rootFile.empty()) {
         text = sentence(TR("%1 (%2)"), {soFar(), arg::path(problem.dir.empty() ? problem.rootFile : problem.dir)});
     }

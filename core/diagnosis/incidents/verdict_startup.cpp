@@ -124,7 +124,7 @@ private:
     Text willLoad(const char* pattern = "%1") const
     {
         const Text start = sentence(coverage_.partitions == 1 ? TR("This log will load") : TR("These logs will load"));
-        return sentence(pattern, {arg::text(start)});
+        return sentence(pattern, {start});
     }
 
     void describeFailure()
@@ -179,8 +179,7 @@ private:
     bool describeLoss()
     {
         if (const std::int64_t records = signedCount(outlook_.lostRecords); records > 0) {
-            set(Rating::Loss,
-                sentence(TR("%1, but startup will discard %2"), {arg::text(willLoad()), discarded(records)}),
+            set(Rating::Loss, sentence(TR("%1, but startup will discard %2"), {willLoad(), discarded(records)}),
                 sentence(TR("loses %1"), {briefCount(records)}), {truncationSentence(), out_.lossSentence});
         } else if (!outlook_.stray.empty()) {
             set(Rating::Loss, willLoad(TR("%1, but a partition is treated as stray")), sentence(TR("marked stray")),
@@ -293,7 +292,7 @@ private:
         }
         return sentence(outlook_.clean ? TR("%1 It skips log recovery because the last shutdown was clean.")
                                        : TR("%1 It runs log recovery because the last shutdown was unclean."),
-                        {arg::text(sentence(starts))});
+                        {sentence(starts)});
     }
 
     Text truncationSentence() const
@@ -307,7 +306,7 @@ private:
         }
         return sentence(part.deleted ? TR("Segments are deleted, starting with segment %1.")
                                      : TR("Segment %1 is truncated at position %2."),
-                        {arg::offset(part.segment.value), arg::byte(signedCount(part.from))});
+                        {part.segment, arg::byte(signedCount(part.from))});
     }
 
     Text lossSentence() const

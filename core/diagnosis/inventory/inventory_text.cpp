@@ -90,8 +90,7 @@ Text topicHeadline(const TopicTotal& topic)
     if (figures.codecs.size() == 0) {
         return retentionSentence(topic.retention);
     }
-    return sentence(TR("%1 %2"),
-                    {arg::text(retentionSentence(topic.retention)), arg::text(compressionSentence(figures.codecs))});
+    return sentence(TR("%1 %2"), {retentionSentence(topic.retention), compressionSentence(figures.codecs)});
 }
 
 Text whereSetSentence(const Retention& retention)

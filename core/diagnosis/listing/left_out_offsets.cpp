@@ -97,7 +97,7 @@ Text DeletedOffsets::leftOutNote() const
         {{TR_N("The deleted records of %1 are left out: %n offsets (%2 to %3) lie below its log start "
                "offset."),
           "The deleted record of %1 is left out: %n offset (%2 to %3) lies below its log start offset."},
-         {arg::name(proven_.firstName), arg::offset(offsets.from.value), arg::offset(offsets.to.value - 1)},
+         {arg::name(proven_.firstName), offsets.from, arg::offset(offsets.to.value - 1)},
          offsets.size()});
 }
 
@@ -107,7 +107,7 @@ Text DeletedOffsets::doubtNote() const
     return possible_.withOthers(
         sentence(TR("Offsets %2 to %3 of %1 are possibly deleted, because its first leader epoch starts "
                     "after them. Their records are not left out."),
-                 {arg::name(possible_.firstName), arg::offset(offsets.from.value), arg::offset(offsets.to.value - 1)}));
+                 {arg::name(possible_.firstName), offsets.from, arg::offset(offsets.to.value - 1)}));
 }
 
 MissingOffsets::MissingOffsets(const PartitionDir& partition, CaseSource caseSource, const RunContext& context)
@@ -248,9 +248,9 @@ Text missingOffsetsNote(const std::string& name, const std::vector<MissingRange>
         return {};
     }
     const MissingRange& first = ranges.front();
-    std::vector sentences{sentence(TR("%1 has no records at offsets %2 to %3: %4."),
-                                   {arg::name(name), arg::offset(first.offsets.from.value),
-                                    arg::offset(first.offsets.to.value - 1), arg::text(first.why)})};
+    std::vector sentences{
+        sentence(TR("%1 has no records at offsets %2 to %3: %4."),
+                 {arg::name(name), first.offsets.from, arg::offset(first.offsets.to.value - 1), first.why})};
 
     std::int64_t further = 0;
     for (const MissingRange& range : std::span(ranges).subspan(1)) {

@@ -254,11 +254,11 @@ private:
         }
 
         // Compaction may have removed the records of some offsets.
-        const Text count{{TR_N("%1 has up to %n records that are left out (offsets %2 to %3)."),
-                          "%1 has up to %n record that is left out (offsets %2 to %3)."},
-                         {arg::name(offered_[other].name), arg::offset(unlisted.first().value),
-                          arg::offset(unlisted.spans().back().to.value - 1)},
-                         unlisted.size()};
+        const Text count{
+            {TR_N("%1 has up to %n records that are left out (offsets %2 to %3)."),
+             "%1 has up to %n record that is left out (offsets %2 to %3)."},
+            {arg::name(offered_[other].name), unlisted.first(), arg::offset(unlisted.spans().back().to.value - 1)},
+            unlisted.size()};
         return sentencesAsOneText({count, sentence(why, {arg::name(offered_[chosen].name)})});
     }
 

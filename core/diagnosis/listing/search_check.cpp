@@ -243,7 +243,7 @@ Text missingSchemaNote(const PartitionDir& partition, const SchemaDecoder& schem
     }
 
     if (!why.empty()) {
-        return sentence(TR("Some fields in %1 could not be searched. %2"), {arg::path(partition.dir), arg::text(why)});
+        return sentence(TR("Some fields in %1 could not be searched. %2"), {arg::path(partition.dir), why});
     }
     if (anyRecord && !anyFields) {
         return sentence(TR("The first and last records of %1 have no fields, because they are not "

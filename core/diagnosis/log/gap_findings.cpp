@@ -21,7 +21,7 @@ void addGapRange(FindingDraft& finding, OffsetSpan offsets)
 {
     addMissing(finding, offsets);
     finding.phrase("range", sentence(offsets.size() == 1 ? TR("at offset %1") : TR("from %1 to %2"),
-                                     {arg::offset(offsets.from.value), arg::offset((offsets.to + -1).value)}));
+                                     {offsets.from, arg::offset((offsets.to + -1).value)}));
 }
 
 /// Sets the severity and the words by what speaks against compaction.
@@ -206,7 +206,7 @@ Finding expectedAfterRepair(Finding finding)
     draft.advise(kAnnounced).severity = Severity::Info;
     Finding note = std::move(draft).finish();
     note.titleFrom = nullptr;
-    note.sentence = sentence(TR("Expected after the repair. %1"), {arg::text(note.sentence)});
+    note.sentence = sentence(TR("Expected after the repair. %1"), {note.sentence});
     return note;
 }
 

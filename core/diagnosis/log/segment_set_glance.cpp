@@ -104,7 +104,7 @@ void reportEmptied(CheckContext& context, std::span<const Segment> emptied)
     finding.plural(to - from).phrase("files",
                                      {{TR_N("The .log files of %n segments, starting with segment %1, are empty"),
                                        "The .log file of segment %1 is empty"},
-                                      {arg::offset(first.base.value)},
+                                      {first.base},
                                       static_cast<std::int64_t>(finding.count)});
     if (context.compacted() == Tri::Yes) {
         finding.variant("emptied-compacted");

@@ -239,7 +239,7 @@ Text originOfAnswer(const LogAnswer& answer, const Text& author)
 
     Text origin;
     for (const Text& part : parts) {
-        origin = origin.empty() ? part : sentence(TR("%1; %2"), {arg::text(origin), arg::text(part)});
+        origin = origin.empty() ? part : sentence(TR("%1; %2"), {origin, part});
     }
     return origin;
 }
@@ -679,9 +679,9 @@ Text headingOf(const LogAnswer& answer)
 {
     if (answer.line.empty()) {
         const TextArg title = arg::text(sentence(logMessage(answer.message).title));
-        return sentence(TR("In your log: %1 (%2)"), {title, arg::text(answer.origin)});
+        return sentence(TR("In your log: %1 (%2)"), {title, answer.origin});
     }
-    return sentence(TR("In your log: \"%1\" (%2)"), {loggedWords(wordsForHeading(answer)), arg::text(answer.origin)});
+    return sentence(TR("In your log: \"%1\" (%2)"), {loggedWords(wordsForHeading(answer)), answer.origin});
 }
 
 } // namespace core

@@ -86,8 +86,8 @@ std::optional<LineOutcome> outcomeOfPurgedOffset(const LoggedLine& line, const C
 
     const Text skipped = sentence(TR("The consumer asked for offset %1 of %2, which now starts at offset %3. It reset "
                                      "its position, and skipped the deleted records."),
-                                  {arg::offset(place.offset->value), arg::path(place.dir), arg::offset(start->value)});
-    const Text cause = sentence(TR("%1: %2"), {arg::name(purge->timeText()), arg::text(purge->text)});
+                                  {*place.offset, arg::path(place.dir), *start});
+    const Text cause = sentence(TR("%1: %2"), {arg::name(purge->timeText()), purge->text});
     return LineOutcome{.state = LineOutcome::State::OverWithLoss, .reasons = {skipped, cause}};
 }
 
@@ -114,7 +114,7 @@ Text rescueOfEarlyDeletion(const LoggedLine& line, const Case& subject)
                        "their records after file.delete.delay.ms (60 seconds) or at startup. Then "
                        "correct the producer's timestamps, or set "
                        "message.timestamp.type=LogAppendTime."),
-                    {arg::text(partitionDirsPhrase(dirs))});
+                    {partitionDirsPhrase(dirs)});
 }
 
 Text removedByRepairSentence(const LoggedLine& line, const Case& subject)
@@ -133,8 +133,7 @@ Text removedByRepairSentence(const LoggedLine& line, const Case& subject)
     if (removed.empty()) {
         return {};
     }
-    return sentence(TR("The repair removed %1 of %2."),
-                    {arg::text(offsetsPhrase(OffsetSet(std::move(removed)))), arg::path(dir)});
+    return sentence(TR("The repair removed %1 of %2."), {offsetsPhrase(OffsetSet(std::move(removed))), arg::path(dir)});
 }
 
 } // namespace core

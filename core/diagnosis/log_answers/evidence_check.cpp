@@ -616,9 +616,9 @@ private:
             last.text.clear();
             const Text where = partitionsPhrase(std::move(dirs), match.morePlaces);
             FindingDraft finding = draftOf("logged-deletion", {Severity::Info}, story, match, last);
-            finding.phrase("proof", sentencesAsOneText(
-                                        {where.empty() ? where : sentence(TR("It affected %1."), {arg::text(where)}),
-                                         detailOf(match, last), sentenceOf(last)}));
+            finding.phrase("proof",
+                           sentencesAsOneText({where.empty() ? where : sentence(TR("It affected %1."), {where}),
+                                               detailOf(match, last), sentenceOf(last)}));
             report(std::move(finding), logDirOf(broker));
         }
     }
@@ -926,12 +926,12 @@ Text evidenceSummary(const Case& subject)
     const TextArg size = arg::fileSize(evidence.bytes);
     const Text files = evidenceFilesPhrase(names);
     if (subject.hasData()) {
-        return sentence(TR("Also read %1 (%2)."), {arg::text(files), size});
+        return sentence(TR("Also read %1 (%2)."), {files, size});
     }
     const Settings& settings = subject.brokers().front().settings;
     return sentence(settings.releaseSource == SettingSource::BrokerFile ? TR("Read %1 (%2) from Kafka %3.")
                                                                         : TR("Read %1 (%2)."),
-                    {arg::text(files), size, arg::name(releaseText(settings.release))});
+                    {files, size, arg::name(releaseText(settings.release))});
 }
 
 Step collectionStep(const Case& subject)

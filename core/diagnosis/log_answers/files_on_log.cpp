@@ -122,7 +122,7 @@ void blameTransmission(LogMatch& match, const Case& subject)
         match.message = &kChangedOnTheWay;
         match.conclusion = sentence(TR("On disk, the batch with offset %1 is valid, and its CRC matches "
                                        "the stored CRC in this server log line."),
-                                    {arg::offset(values.place.offset->value)});
+                                    {*values.place.offset});
     }
 }
 

@@ -220,7 +220,7 @@ Text overIfOwnSentence(const LoggedLine& line, const Case& subject)
     }
     return sentence(TR("The line names no broker. It is over if it is from %1, where a later startup "
                        "succeeded."),
-                    {arg::text(nodesPhrase(nodes))});
+                    {nodesPhrase(nodes)});
 }
 
 /// Whether the log shows that records were discarded from a partition that the line names.
@@ -250,7 +250,7 @@ std::set<std::string> partitionsOfLine(const LogMatch& match)
 
 Text pastErrorSentence(const LogMessage& message)
 {
-    return sentence(TR("The error at that time: %1."), {arg::text(sentence(message.title))});
+    return sentence(TR("The error at that time: %1."), {sentence(message.title)});
 }
 
 LogMoment lastMomentOf(const LogMatch& match)
@@ -548,7 +548,7 @@ LineOutcome LineJudge::unlessFilesAreMissing(const LoggedLine& line, LineState s
         std::set<std::string> dirs;
         std::ranges::transform(unsent, std::inserter(dirs, dirs.end()), &UnsentPlace::dir);
         const Text missing = sentence(TR("The segments of %1 that this is about are not among these files."),
-                                      {arg::text(partitionDirsPhrase(dirs))});
+                                      {partitionDirsPhrase(dirs)});
         return {.state = LineState::NotSent, .reasons = {missing}, .unsent = std::move(unsent)};
     }
 
@@ -562,7 +562,7 @@ LineOutcome LineJudge::unlessFilesAreMissing(const LoggedLine& line, LineState s
         if (!isAboutOwnFiles(line) && !absent.empty()) {
             const Text missing =
                 sentence(TR("The files of %1 on %2 are missing. Any replica can have served these records."),
-                         {arg::path(dir), arg::text(nodesPhrase(absent))});
+                         {arg::path(dir), nodesPhrase(absent)});
             return {.state = LineState::NotSent, .reasons = {missing}};
         }
         // If the author's own files lack the partition, it has been deleted or moved since.

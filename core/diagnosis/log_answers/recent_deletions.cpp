@@ -301,7 +301,7 @@ RecentDeletion lineOfDeletions(const DeletionGroup& group, const DeletionGroup& 
                         .text = whatWasDeleted(group)};
     for (const Text& more : {whatWasUndone(group), earlier.empty() ? Text() : whatCameBefore(earlier)}) {
         if (!more.empty()) {
-            line.text = sentence(TR("%1 %2"), {arg::text(line.text), arg::text(more)});
+            line.text = sentence(TR("%1 %2"), {line.text, more});
         }
     }
 

@@ -96,7 +96,7 @@ Text withBoundOfCount(const Text& phrase, CountBound bound)
     if (bound == CountBound::Exact) {
         return phrase;
     }
-    return sentence(bound == CountBound::UpTo ? TR("up to %1") : TR("at least %1"), {arg::text(phrase)});
+    return sentence(bound == CountBound::UpTo ? TR("up to %1") : TR("at least %1"), {phrase});
 }
 
 } // namespace
@@ -165,7 +165,7 @@ Text partPhrase(const Account& account, const SumPart& part)
     // "Tiered" and "compacted" tell the user that a gap is harmless, and no finding follows. So the summary itself must
     // say if that is only inferred. Missing offsets can be inferred too, but their finding says how sure it is.
     const bool excuses = part.state == OffsetState::Tiered || part.state == OffsetState::Compacted;
-    return part.inferred && excuses ? sentence(TR("%1 (inferred)"), {arg::text(phrase)}) : phrase;
+    return part.inferred && excuses ? sentence(TR("%1 (inferred)"), {phrase}) : phrase;
 }
 
 Text partInPlanPhrase(const Account& account, const SumPart& part)
@@ -181,7 +181,7 @@ Text sumPhrase(const Account& account)
     Text sum;
     for (const SumPart& part : sumParts(account)) {
         const Text words = partPhrase(account, part);
-        sum = sum.empty() ? words : sentence(TR("%1, %2"), {arg::text(sum), arg::text(words)});
+        sum = sum.empty() ? words : sentence(TR("%1, %2"), {sum, words});
     }
     if (account.possiblyDeleted.empty()) {
         return sum;
@@ -189,7 +189,7 @@ Text sumPhrase(const Account& account)
     const OffsetSpan doubted = account.possiblyDeleted;
     return sentence(doubted.size() == 1 ? TR("%1; offset %2 is possibly deleted")
                                         : TR("%1; offsets %2 to %3 are possibly deleted"),
-                    {arg::text(sum), arg::offset(doubted.from.value), arg::offset((doubted.to + -1).value)});
+                    {sum, doubted.from, arg::offset((doubted.to + -1).value)});
 }
 
 Text sumSentence(const Account& account)
@@ -198,8 +198,7 @@ Text sumSentence(const Account& account)
         return sentence(TR("Nothing shows that a record was ever written."));
     }
     // end() is exclusive, and users are shown the last offset.
-    return sentence(TR("Offsets 0 to %1: %2."),
-                    {arg::offset((account.end() + -1).value), arg::text(sumPhrase(account))});
+    return sentence(TR("Offsets 0 to %1: %2."), {arg::offset((account.end() + -1).value), sumPhrase(account)});
 }
 
 Text fateSentence(const Account& account, Offset offset)
@@ -207,14 +206,14 @@ Text fateSentence(const Account& account, Offset offset)
     const AccountRange* const range = account.at(offset);
     if (range == nullptr) {
         return sentence(TR("Nothing shows that offset %1 was ever written: the next offset is %2."),
-                        {arg::offset(offset.value), arg::offset(account.end().value)});
+                        {offset, account.end()});
     }
 
     // The caller has found no record at this offset. So in a range with holes, it is one of them.
     const OffsetState state = range->holes > 0 ? range->holeState : range->state;
     const char* const words = fateWordsOf(account, *range, state);
-    std::vector<Text> fate = {sentence(words, {arg::offset(offset.value), arg::offset(range->offsets.from.value),
-                                               arg::offset((range->offsets.to + -1).value)})};
+    std::vector<Text> fate = {
+        sentence(words, {offset, range->offsets.from, arg::offset((range->offsets.to + -1).value)})};
 
     const bool isWordedAsLikely = state == OffsetState::Compacted || range->inConfluentTier;
     if (range->inferred && !isWordedAsLikely) {
@@ -224,8 +223,8 @@ Text fateSentence(const Account& account, Offset offset)
         fate.push_back(sentence(TR("Tiered storage has them.")));
     }
     if (range->writtenAfter && range->writtenBefore && isLostOrNotSent(state)) {
-        fate.push_back(sentence(TR("They were written between %1 and %2."),
-                                {arg::time(range->writtenAfter->value), arg::time(range->writtenBefore->value)}));
+        fate.push_back(
+            sentence(TR("They were written between %1 and %2."), {*range->writtenAfter, *range->writtenBefore}));
     }
     return sentencesAsOneText(fate);
 }

@@ -77,8 +77,7 @@ Text boundedRecordsPhrase(std::int64_t count, CountBound bound)
 
 Text openEndSentence(const std::string& partition, Offset from)
 {
-    return sentence(TR("Possibly lost: any records that %1 had from offset %2 on."),
-                    {arg::path(partition), arg::offset(from.value)});
+    return sentence(TR("Possibly lost: any records that %1 had from offset %2 on."), {arg::path(partition), from});
 }
 
 } // namespace core

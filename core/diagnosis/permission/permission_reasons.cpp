@@ -36,7 +36,7 @@ Text reasonOfDoubt(const Finding& finding)
         return sentence(TR("Startup fails if log.dirs lists these directories together."));
     }
     if (finding.has(Trait::LimitsCoverage)) { // it is no problem, and has no steps
-        return sentence(TR("The check is incomplete (%1)."), {arg::text(findingTitle(finding))});
+        return sentence(TR("The check is incomplete (%1)."), {findingTitle(finding)});
     }
     if (finding.effect == BrokerEffect::MakesWorse && !finding.partition().empty()) {
         return followedBy(sentence(TR("A start can make the problem in %1 worse, so repair it first."),
@@ -44,7 +44,7 @@ Text reasonOfDoubt(const Finding& finding)
                           finding.broker);
     }
     return sentence(TR("A problem can cost records (%1). Follow the steps of the check first."),
-                    {arg::text(findingTitle(finding))});
+                    {findingTitle(finding)});
 }
 
 Text reasonOfAbsence(const ReplicaAtStart& replica)
@@ -63,7 +63,7 @@ Text reasonOfPutBackSigns(const ReplicaAtStart& replica)
 {
     return sentence(TR("The segments of %1 below offset %2 may have been put back by hand, and a "
                        "follower can delete those. Export them first, or check all nodes together."),
-                    {arg::path(replica.partition), arg::offset(replica.mayBePutBackBelow->value)});
+                    {arg::path(replica.partition), *replica.mayBePutBackBelow});
 }
 
 Text reasonOfLostTombstones(const ReplicaAtStart& replica)
@@ -97,7 +97,7 @@ Text reasonOfOwnTails(const BrokerAtStart& broker)
     const Text name = node ? nodesPhrase({*node}) : sentence(TR("the broker"));
     return {{TR_N("Starting %1 discards %n records of %2 that may have been acknowledged."),
              "Starting %1 discards %n record of %2 that may have been acknowledged."},
-            {arg::text(name), arg::text(partitionDirsPhrase(partitions))},
+            {name, partitionDirsPhrase(partitions)},
             records};
 }
 
@@ -157,12 +157,10 @@ Text evidenceNotGiven(const StartFacts& facts)
     }
 
     if (!settings.empty() && !logs.empty()) {
-        return sentence(TR("The %1 and the %2 were not given, and could forbid a start."),
-                        {arg::text(settings), arg::text(logs)});
+        return sentence(TR("The %1 and the %2 were not given, and could forbid a start."), {settings, logs});
     }
     const Text& lacking = settings.empty() ? logs : settings;
-    return lacking.empty() ? Text()
-                           : sentence(TR("The %1 were not given, and could forbid a start."), {arg::text(lacking)});
+    return lacking.empty() ? Text() : sentence(TR("The %1 were not given, and could forbid a start."), {lacking});
 }
 
 Text assumptionOfSafeStart(const BrokerAtStart& broker)

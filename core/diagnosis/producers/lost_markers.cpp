@@ -350,7 +350,7 @@ Text lostMarkerText(const LostMarker& lost, const std::string& dir)
 {
     const Text whatIsLost = sentence(patternOfLostMarker(lost), {arg::path(dir), arg::number(lost.producerId)});
     const auto inSequence = [](const Text& first, const Text& second) {
-        return sentence(TR("%1 %2"), {arg::text(first), arg::text(second)});
+        return sentence(TR("%1 %2"), {first, second});
     };
     return inSequence(inSequence(whatIsLost, placeOfLostMarker(lost)),
                       inSequence(recordsOfLostTransaction(lost), sentence(withoutMarker(lost))));

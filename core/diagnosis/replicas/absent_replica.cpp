@@ -48,7 +48,7 @@ Text whereAbsentRecordsAre(const ComparedPartition& compared, std::size_t replic
     }
     return sentence(TR("%1 No other replica was in sync, so later records and transaction markers may "
                        "already be lost with the directory."),
-                    {arg::text(intact)});
+                    {intact});
 }
 
 /// The replica can be elected while it is empty, and the others would then truncate to `cut`.

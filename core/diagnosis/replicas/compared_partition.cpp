@@ -143,12 +143,10 @@ Text ComparedPartition::keysPhrase(const ExtraKeys& keys) const
 {
     const auto count = static_cast<std::int64_t>(keys.count);
     if (!details_.showsKeys || keys.firstKey.empty()) {
-        return {{TR_N("%n keys (the first at offset %1)"), "%n key (at offset %1)"},
-                {arg::offset(keys.firstOffset.value)},
-                count};
+        return {{TR_N("%n keys (the first at offset %1)"), "%n key (at offset %1)"}, {keys.firstOffset}, count};
     }
     return {{TR_N("%n keys (the first is \"%2\" at offset %1)"), "%n key (\"%2\" at offset %1)"},
-            {arg::offset(keys.firstOffset.value), arg::words(escapeName(keys.firstKey))},
+            {keys.firstOffset, arg::words(escapeName(keys.firstKey))},
             count};
 }
 
@@ -202,8 +200,7 @@ Text ComparedPartition::whatOthersHave(const std::vector<std::size_t>& targets) 
     const OffsetSet exceptions =
         (asksWholePartition ? outcome_.lost() : recordsIntactNowhere) | onlyInTieredStorage(targets);
     if (!exceptions.empty()) {
-        return sentence(TR("Other replicas have intact copies, except for %1."),
-                        {arg::text(offsetsPhrase(exceptions))});
+        return sentence(TR("Other replicas have intact copies, except for %1."), {offsetsPhrase(exceptions)});
     }
 
     const std::vector<std::size_t> sources = completeSourcesFor(targets);
@@ -214,20 +211,19 @@ Text ComparedPartition::whatOthersHave(const std::vector<std::size_t>& targets) 
     std::vector<std::size_t> checked = sources;
     std::erase_if(checked, [this](std::size_t source) { return details_.partlyChecked.contains(source); });
     if (checked.empty()) {
-        return sentence(TR("They should be on %1, whose files were not fully checked."),
-                        {arg::text(brokersPhrase(sources))});
+        return sentence(TR("They should be on %1, whose files were not fully checked."), {brokersPhrase(sources)});
     }
-    return sentence(TR("They are intact on %1."), {arg::text(brokersPhrase(checked))});
+    return sentence(TR("They are intact on %1."), {brokersPhrase(checked)});
 }
 
 Text ComparedPartition::whereIntact(const std::vector<std::size_t>& targets) const
 {
     Text text = whatOthersHave(targets);
     if (const OffsetSet tiered = onlyInTieredStorage(targets); !tiered.empty()) {
-        text = sentence(TR("%1 Tiered storage has %2."), {arg::text(text), arg::text(offsetsPhrase(tiered))});
+        text = sentence(TR("%1 Tiered storage has %2."), {text, offsetsPhrase(tiered)});
     }
     if (!correctable_.empty()) {
-        text = sentence(TR("%1 A repair can correct %2."), {arg::text(text), arg::text(offsetsPhrase(correctable_))});
+        text = sentence(TR("%1 A repair can correct %2."), {text, offsetsPhrase(correctable_)});
     }
     return text;
 }

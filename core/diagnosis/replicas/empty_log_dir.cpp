@@ -60,7 +60,7 @@ Text erasedTopicsPhrase(const std::vector<Text>& topics)
         return listPhrase(topics);
     }
     return sentence(TR("%1 topics (including %2 and %3)"),
-                    {arg::count(std::ssize(topics)), arg::text(topics.at(0)), arg::text(topics.at(1))});
+                    {arg::count(std::ssize(topics)), topics.at(0), topics.at(1)});
 }
 
 /// Adds which topics a start of the empty node erases, if it erases any.

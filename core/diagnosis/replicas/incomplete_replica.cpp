@@ -142,7 +142,7 @@ Text damageSentence(const ComparedPartition& compared)
     }
 
     const DamageWords words = damageWordsFor(compared);
-    return sentence(isOnePlace ? words.atOnePlace : words.atSeveralPlaces, {arg::text(listPhrase(phrases))});
+    return sentence(isOnePlace ? words.atOnePlace : words.atSeveralPlaces, {listPhrase(phrases)});
 }
 
 class IncompleteReplicaDraft {
@@ -180,15 +180,14 @@ private:
     {
         Text intact = compared_.whereIntact(compared_.damagedReplicas());
         if (countsCompactedRecords()) {
-            intact = sentence(TR("%1 The topic is compacted, so not every offset has a record."), {arg::text(intact)});
+            intact = sentence(TR("%1 The topic is compacted, so not every offset has a record."), {intact});
         }
 
         // A damaged replica gets no finding of its own about its keys, so this message names them.
         if (state_.holdsKeysOthersDeleted()) {
             intact = sentence(
                 TR("%1 The replica on %2 also missed the tombstones of %3, so it still serves deleted values."),
-                {arg::text(intact), arg::text(compared_.brokersPhrase({replica_})),
-                 arg::text(compared_.keysPhrase(*state_.extraKeys))});
+                {intact, compared_.brokersPhrase({replica_}), compared_.keysPhrase(*state_.extraKeys)});
         }
 
         draft_.phrase("damage", damageSentence(compared_));

@@ -30,11 +30,10 @@ Text announcementOfOutdatedLog(const SurveyedPartition& surveyed, std::size_t re
     if (offsets.empty()) {
         return {};
     }
-    return sentence(
-        TR("The repair removes offsets %2 to %3 from %1, because the other replicas have deleted them. "
-           "The files do not show that these records have expired, so export them first if you need "
-           "them."),
-        {arg::path(surveyed.files[replica].shown), arg::offset(offsets.from.value), arg::offset(offsets.to.value - 1)});
+    return sentence(TR("The repair removes offsets %2 to %3 from %1, because the other replicas have deleted them. "
+                       "The files do not show that these records have expired, so export them first if you need "
+                       "them."),
+                    {arg::path(surveyed.files[replica].shown), offsets.from, arg::offset(offsets.to.value - 1)});
 }
 
 } // namespace core

@@ -9,10 +9,10 @@ namespace {
 Text spanPhrase(OffsetSpan span)
 {
     if (span.size() == 1) {
-        return sentence(TR("offset %1"), {arg::offset(span.from.value)});
+        return sentence(TR("offset %1"), {span.from});
     }
     const Offset last = span.to + -1;
-    return sentence(TR("offsets %1 to %2"), {arg::offset(span.from.value), arg::offset(last.value)});
+    return sentence(TR("offsets %1 to %2"), {span.from, last});
 }
 
 /// Tells whether a topic or partition is named like Kafka's internal ones, such as __consumer_offsets.
@@ -32,14 +32,14 @@ Text listPhrase(const std::vector<Text>& items, std::size_t most)
     Text text = items.front();
     for (std::size_t i = 1; i < named; ++i) {
         const bool isLast = i + 1 == items.size();
-        text = sentence(isLast ? TR("%1 and %2") : TR("%1, %2"), {arg::text(text), arg::text(items[i])});
+        text = sentence(isLast ? TR("%1 and %2") : TR("%1, %2"), {text, items[i]});
     }
     if (!isShortened) {
         return text;
     }
 
     const auto unnamed = static_cast<std::int64_t>(items.size() - named);
-    return sentence(TR("%1 and %2 more"), {arg::text(text), arg::count(unnamed)});
+    return sentence(TR("%1 and %2 more"), {text, arg::count(unnamed)});
 }
 
 Text offsetsPhrase(const OffsetSet& offsets)
@@ -57,7 +57,7 @@ Text nodesPhrase(const std::vector<std::int32_t>& nodes)
     for (const std::int32_t node : std::set(nodes.begin(), nodes.end())) {
         ids.push_back(sentence("%1", {arg::number(node)}));
     }
-    return sentence(ids.size() == 1 ? TR("broker %1") : TR("brokers %1"), {arg::text(listPhrase(ids))});
+    return sentence(ids.size() == 1 ? TR("broker %1") : TR("brokers %1"), {listPhrase(ids)});
 }
 
 Text namesPhrase(const std::vector<std::string>& names, std::size_t most)

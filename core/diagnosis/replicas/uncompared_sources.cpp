@@ -274,19 +274,19 @@ Text UncomparedSources::whyLossIsUnproven(const std::string& partition) const
     if (!brokersWithUnsentSegments.empty()) {
         return sentence(TR("The records of %1 may be intact on %2, whose segments were not sent. Ask "
                            "for those segments first: sh seglens-collect SETTINGS LOGS %1"),
-                        {arg::path(partition), arg::text(nodesPhrase(brokersWithUnsentSegments))});
+                        {arg::path(partition), nodesPhrase(brokersWithUnsentSegments)});
     }
     if (file && file->kind == UncomparedFile::Kind::Unread) {
         return sentence(TR("%1 may have the records from offset %2 on, and cannot be read. Make it "
                            "readable or unpack it before you accept a loss. If it is of no use, move it "
                            "out of the log directory."),
-                        {arg::path(file->path), arg::offset(file->firstOffset.value)});
+                        {arg::path(file->path), file->firstOffset});
     }
     if (file) {
         return sentence(TR("%1 has a valid batch at offset %2, and was not compared with the log. Pass "
                            "that file with --replica before you accept a loss. If it is of no use, move "
                            "it out of the log directory."),
-                        {arg::path(file->path), arg::offset(file->firstOffset.value)});
+                        {arg::path(file->path), file->firstOffset});
     }
     return {};
 }

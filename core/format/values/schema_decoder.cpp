@@ -66,18 +66,18 @@ Text wordFault(const ValueWriter& writer)
     }
     Text place = sentence(TR("position %1"), {arg::byte(static_cast<std::int64_t>(fault.pos))});
     if (const std::string path = pathOfFault(writer); !path.empty()) {
-        place = sentence(TR("%1 (field %2)"), {arg::text(place), arg::name(path)});
+        place = sentence(TR("%1 (field %2)"), {place, arg::name(path)});
     }
     return sentence(fault.state == DecodingState::Unknown ? TR("Decoding stopped at %1. %2")
                                                           : TR("Schema mismatch at %1. %2"),
-                    {arg::text(place), arg::text(fault.what)});
+                    {place, fault.what});
 }
 
 /// A value by a schema that may be the wrong one is not `Decoded`.
 void addDoubt(Decoding& result, Text doubt)
 {
     result.state = result.state == DecodingState::Decoded ? DecodingState::Tolerated : result.state;
-    result.why = result.why.empty() ? std::move(doubt) : sentence("%1 %2", {arg::text(doubt), arg::text(result.why)});
+    result.why = result.why.empty() ? std::move(doubt) : sentence("%1 %2", {doubt, result.why});
 }
 
 /// `otherTopic` is empty unless the schema is registered for other topics only.

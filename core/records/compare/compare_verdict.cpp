@@ -101,7 +101,7 @@ private:
         if (of_.commonGap) {
             say({TR("Both lack offsets %1 to %2. Unless the topic was ever compacted, those records are "
                     "lost, and neither copy can restore them.")},
-                {arg::offset(of_.commonGap->first.value), arg::offset(of_.commonGap->second.value)});
+                {of_.commonGap->first, of_.commonGap->second});
         } else {
             say({TR("Either can be kept.")}, {});
         }
@@ -172,8 +172,8 @@ private:
         if (lost[0].unexplained > 0 && lost[1].unexplained > 0) {
             of_.sentence = {{TR("Both are missing records that compaction would not remove: A is missing %1 (the "
                                 "first at offset %2), and B is missing %3 (the first at offset %4).")},
-                            {arg::count(signedOf(lost[0].unexplained)), arg::offset(lost[0].firstUnexplained->value),
-                             arg::count(signedOf(lost[1].unexplained)), arg::offset(lost[1].firstUnexplained->value)},
+                            {arg::count(signedOf(lost[0].unexplained)), *lost[0].firstUnexplained,
+                             arg::count(signedOf(lost[1].unexplained)), *lost[1].firstUnexplained},
                             {}};
             say({TR("The files do not show which one to keep: neither has all records.")}, {});
             return;
@@ -184,7 +184,7 @@ private:
             {TR_N("%1 is missing %n records in the middle of its log, starting at offset %2. Compaction "
                   "would not remove these records."),
              "%1 is missing a record in the middle of its log, at offset %2. Compaction would not remove this record."},
-            {nameOf(poorer), arg::offset(missing.firstUnexplained->value)},
+            {nameOf(poorer), *missing.firstUnexplained},
             signedOf(missing.unexplained)};
         if (goesFurther(poorer)) {
             say({TR("Do not discard either copy: only %1 has these records, and only %2 has the records "
@@ -208,14 +208,13 @@ private:
         if (a == b && (hasReadErrors(CopySide::A) || hasReadErrors(CopySide::B))) {
             of_.sentence = sentence(TR("A and B match where both can be read. Each has batches that "
                                        "cannot be read, first at offset %1."),
-                                    {arg::offset(of_.first->offset.value)});
+                                    {of_.first->offset});
             say({TR("Keep both, and run seglens check on them.")}, {});
             return;
         }
         if (a == b) {
-            of_.sentence = {{TR("A and B match except for corrupt data in both, first at offset %1.")},
-                            {arg::offset(of_.first->offset.value)},
-                            {}};
+            of_.sentence = {
+                {TR("A and B match except for corrupt data in both, first at offset %1.")}, {of_.first->offset}, {}};
             if (a) {
                 say({TR("Keep both: each has records that the other has lost. seglens repair with "
                         "--replica copies them from one to the other.")},
@@ -228,8 +227,7 @@ private:
         judgeDamageOf(a ? CopySide::A : CopySide::B);
         if (const auto both = std::ranges::find(of_.ranges, RangeState::DamagedInBoth, &ComparedRange::state);
             both != of_.ranges.end()) {
-            say({TR("Neither has offsets %1 to %2 intact.")},
-                {arg::offset(both->from.value), arg::offset(both->to.value)});
+            say({TR("Neither has offsets %1 to %2 intact.")}, {both->from, both->to});
         }
     }
 
@@ -243,16 +241,16 @@ private:
         if (hasReadErrors(bad)) {
             of_.sentence = sentence(TR("A and B match where both can be read. %2 has batches that "
                                        "cannot be read, first at offset %1."),
-                                    {arg::offset(from.value), nameOf(bad)});
+                                    {from, nameOf(bad)});
         } else if (!behindEnd) {
             of_.sentence = {
                 {TR("A and B match except for corrupt data: %2 is corrupt starting at offset %1, where %3 is intact.")},
-                {arg::offset(from.value), nameOf(bad), nameOf(good)},
+                {from, nameOf(bad), nameOf(good)},
                 {}};
         } else if (goesOn) {
             of_.sentence = {{TR("A and B match where they overlap. %1 ends before offset %2. %3 "
                                 "continues to offset %4, but has corrupt data starting at offset %5.")},
-                            {nameOf(good), endOf(good), nameOf(bad), lastOffset(bad), arg::offset(from.value)},
+                            {nameOf(good), endOf(good), nameOf(bad), lastOffset(bad), from},
                             {}};
         } else {
             of_.sentence = {{TR("A and B contain the same valid batches until %1 ends, before offset "
@@ -286,7 +284,7 @@ private:
     {
         of_.outcome = Outcome::Altered;
         of_.sentence = {{TR("A and B differ at offset %1 and match again from offset %2.")},
-                        {arg::offset(of_.divergence->offset.value), arg::offset(of_.equalAgain->value)},
+                        {of_.divergence->offset, *of_.equalAgain},
                         {}};
         say({TR("The files do not show which one to keep: diverged replicas do not converge again by "
                 "themselves, so one of the two was modified afterwards.")},
@@ -315,7 +313,7 @@ private:
         if (!a || !b) {
             of_.sentence = {
                 {TR("A and B diverge at offset %1: they contain different records from that offset onwards.")},
-                {arg::offset(from.value)},
+                {from},
                 {}};
             say({TR("The files do not show which one to keep: the batches carry no leader epoch.")}, {});
             return;
@@ -325,12 +323,12 @@ private:
             const CopySide longer = of_.divergence->state == RangeState::OnlyInA ? CopySide::A : CopySide::B;
             of_.sentence = {{TR("A and B diverge at offset %1. %2 continues in leader epoch %3, but %4 "
                                 "ends at that offset, where its leader epoch %5 begins.")},
-                            {arg::offset(from.value), nameOf(longer), arg::number(longer == CopySide::A ? *a : *b),
+                            {from, nameOf(longer), arg::number(longer == CopySide::A ? *a : *b),
                              nameOf(otherOf(longer)), arg::number(longer == CopySide::A ? *b : *a)},
                             {}};
         } else {
             of_.sentence = {{TR("A and B diverge at offset %1: A continues in leader epoch %2, B in epoch %3.")},
-                            {arg::offset(from.value), arg::number(*a), arg::number(*b)},
+                            {from, arg::number(*a), arg::number(*b)},
                             {}};
         }
         if (*a == *b) {
@@ -351,7 +349,7 @@ private:
         of_.keep = newer;
         const Offset cut = cutOf(newer, std::max(*a, *b), from);
         say({TR("Keep %1: its leader epoch is newer. If %2 became its follower, %2 would be truncated to offset %3.")},
-            {nameOf(newer), nameOf(otherOf(newer)), arg::offset(cut.value)});
+            {nameOf(newer), nameOf(otherOf(newer)), cut});
         sayWhatIsCommitted(otherOf(newer), cut);
     }
 
@@ -372,11 +370,11 @@ private:
         if (*mark <= from) {
             say({TR("The high watermark of %1 is %2, so none of the truncated records were committed on "
                     "that replica.")},
-                {nameOf(loser), arg::offset(mark->value)});
+                {nameOf(loser), *mark});
         } else {
             say({TR("The high watermark of %1 is %2: offsets %3 to %4 were committed on that replica "
                     "but would be truncated, as after an unclean leader election.")},
-                {nameOf(loser), arg::offset(mark->value), arg::offset(from.value), arg::offset(mark->value - 1)});
+                {nameOf(loser), *mark, from, arg::offset(mark->value - 1)});
         }
     }
 

@@ -87,7 +87,7 @@ bool CommittedReader::delivers(const WalkedBatch& batch, TxnOutcome outcome)
     } else if (outcome == TxnOutcome::Unknown && !header.isControl()) {
         end_ = sentence(TR("Stopped at offset %1: the marker of its transaction (producer %2) cannot be "
                            "read, so the outcome is unknown."),
-                        {arg::offset(header.baseOffset.value), arg::number(header.producerId)});
+                        {header.baseOffset, arg::number(header.producerId)});
     }
 
     if (!ended()) {
@@ -114,8 +114,7 @@ void CommittedReader::pass(const Segment& segment, const DamagedRange& range)
     }
     const Offset offset = range.expected.value_or(segment.base);
     if (range.kind == DamageKind::Unreadable) {
-        end_ = sentence(TR("Stopped at offset %1 by a read error. Run seglens check for details."),
-                        {arg::offset(offset.value)});
+        end_ = sentence(TR("Stopped at offset %1 by a read error. Run seglens check for details."), {offset});
     } else {
         endAtCorrupt(offset);
     }
@@ -131,8 +130,7 @@ void CommittedReader::endAtOpen(std::int64_t producerId, Offset first)
 
 void CommittedReader::endAtCorrupt(Offset offset)
 {
-    end_ = sentence(TR("Stopped at offset %1: the log is corrupt there. Run seglens check for details."),
-                    {arg::offset(offset.value)});
+    end_ = sentence(TR("Stopped at offset %1: the log is corrupt there. Run seglens check for details."), {offset});
 }
 
 std::vector<Text> CommittedReader::notes() const
@@ -145,7 +143,7 @@ std::vector<Text> CommittedReader::notes() const
     if (partition_.highWatermark && last_ >= *partition_.highWatermark) {
         notes.push_back(sentence(TR("The checkpointed high watermark is %1. Consumers receive records at or after "
                                     "that offset only once those records have been replicated."),
-                                 {arg::offset(partition_.highWatermark->value)}));
+                                 {*partition_.highWatermark}));
     }
     return notes;
 }
@@ -166,7 +164,7 @@ std::vector<Text> CommittedReader::differences(const RunContext& context) const
     if (const std::int64_t missed = passedBatches_ - read->fetchedBatches; missed > 0) {
         all.push_back({{TR_N("A consumer that starts at offset %1 misses %n batches."),
                         "A consumer that starts at offset %1 misses %n batch."},
-                       {arg::offset(start_.value)},
+                       {start_},
                        missed});
     }
     for (Text& each : all) {

@@ -62,7 +62,7 @@ void FilterReading::addTime(const TimeCondition& time, bool negated)
         return;
     }
     const char* const wording = time.everyDay ? TR("the time %1, on every day") : TR("the time %1");
-    phrases_.push_back(sentence(wording, {arg::text(time.words())}));
+    phrases_.push_back(sentence(wording, {time.words()}));
     if (negated) {
         negate();
     }
@@ -74,8 +74,8 @@ void FilterReading::combine(std::size_t count, const char* wording)
         return;
     }
     const std::size_t first = phrases_.size() - count;
-    phrases_[first] = count == 1 ? sentence(wording, {arg::text(phrases_[first])})
-                                 : sentence(wording, {arg::text(phrases_[first]), arg::text(phrases_.back())});
+    phrases_[first] =
+        count == 1 ? sentence(wording, {phrases_[first]}) : sentence(wording, {phrases_[first], phrases_.back()});
     phrases_.resize(first + 1);
 }
 
@@ -104,7 +104,7 @@ Text FilterReading::asSentence() const
     if (isTooLong()) {
         return sentence(TR("Understood as a filter with many conditions."));
     }
-    return phrases_.empty() ? Text() : sentence(TR("Understood as %1."), {arg::text(phrases_.back())});
+    return phrases_.empty() ? Text() : sentence(TR("Understood as %1."), {phrases_.back()});
 }
 
 } // namespace core

@@ -22,7 +22,7 @@ constexpr int kMaxFailedPolls = 3;
 
 FollowEvent segmentEvent(FollowEvent::Kind kind, Offset segment, const char* message)
 {
-    return {kind, segment, sentence(message, {arg::offset(segment.value)})};
+    return {kind, segment, sentence(message, {segment})};
 }
 
 } // namespace
@@ -207,15 +207,14 @@ Status LogFollower::recoverIfLogChanged(const RunContext& context, const Sink& s
     if (hasRolledSinceRead) {
         sink({.kind = FollowEvent::Kind::Rewritten,
               .segment = formerSegment,
-              .message = sentence(TR("Segment %1 was rewritten by compaction or truncation."),
-                                  {arg::offset(formerSegment.value)}),
+              .message = sentence(TR("Segment %1 was rewritten by compaction or truncation."), {formerSegment}),
               .offset = reportFrom_});
     } else {
         sink({.kind = FollowEvent::Kind::Truncated,
               .segment = *segment_,
               .message = sentence(intact > 0 ? TR("The log was truncated from offset %1 to %2.")
                                              : TR("The log was truncated from offset %1 to %2 or lower."),
-                                  {arg::offset(oldEnd.value), arg::offset(reportFrom_->value)}),
+                                  {oldEnd, *reportFrom_}),
               .offset = reportFrom_});
     }
     return Done{};
@@ -277,8 +276,7 @@ bool LogFollower::skipCorrupt(const FileContent& log, bool active, const RunCont
             {FollowEvent::Kind::Corrupt, *segment_,
              sentence(log.hasUnreadable({pos_, next}) ? TR("Skipped %1 with a read error at position %2 of segment %3.")
                                                       : TR("Skipped %1 of corrupt data at position %2 of segment %3."),
-                      {arg::fileSize(next - pos_), arg::byte(static_cast<std::int64_t>(pos_)),
-                       arg::offset(segment_->value)})});
+                      {arg::fileSize(next - pos_), arg::byte(static_cast<std::int64_t>(pos_)), *segment_})});
     }
     pos_ = next;
     return true;

@@ -293,16 +293,15 @@ private:
         if (hidden_) {
             const auto firstCertain =
                 std::ranges::lower_bound(found_.records, hidden_->place, {}, &LatestRecord::place);
-            notes.push_back(
-                sentence(TR("Corrupt or missing data hides records at offset %1, so keys may be missing. The "
-                            "latest value is unknown for the keys that are listed with a lower offset (%2 of "
-                            "%3). Run seglens check for details."),
-                         {arg::offset(hidden_->offset.value), arg::count(firstCertain - found_.records.begin()),
-                          arg::count(found_.keys)}));
+            notes.push_back(sentence(
+                TR("Corrupt or missing data hides records at offset %1, so keys may be missing. The "
+                   "latest value is unknown for the keys that are listed with a lower offset (%2 of "
+                   "%3). Run seglens check for details."),
+                {hidden_->offset, arg::count(firstCertain - found_.records.begin()), arg::count(found_.keys)}));
         }
         if (options_.until && untimed_ > 0) {
             notes.push_back(sentence(TR("Records without a timestamp (%1) count as written before %2."),
-                                     {arg::count(untimed_), arg::time(options_.until->value)}));
+                                     {arg::count(untimed_), *options_.until}));
         }
 
         std::ranges::copy(doubts_.takeWarnings(), std::back_inserter(notes));
@@ -321,7 +320,7 @@ private:
         if (isPastState && consumer_.start() > Offset{0}) {
             notes.push_back(
                 sentence(TR("The records below the log start offset %1 have been deleted, so keys may be missing."),
-                         {arg::offset(consumer_.start().value)}));
+                         {consumer_.start()}));
         }
 
         // Without the cleaner checkpoint, gaps show compaction, unless they come from corrupt data.

@@ -138,19 +138,19 @@ Text damageSentence(const DamagedRange& range)
     }
     if (range.kind == DamageKind::Unreadable) {
         return sentence(TR("Read error: %1 of batches at position %2 are unreadable."),
-                        {arg::fileSize(range.bytes), arg::byte(range.from.value)});
+                        {arg::fileSize(range.bytes), range.from});
     }
     if (range.kind == DamageKind::TornTail && !range.isText) {
-        return sentence(TR("Incomplete batch at position %1."), {arg::byte(range.from.value)});
+        return sentence(TR("Incomplete batch at position %1."), {range.from});
     }
     return sentence(TR("Corrupt data: %1 at position %2 (%3)."),
-                    {arg::fileSize(range.bytes), arg::byte(range.from.value), arg::text(damageTitle(range))});
+                    {arg::fileSize(range.bytes), range.from, damageTitle(range)});
 }
 
 Text batchSentence(const BatchRow& batch)
 {
     if (!batch.crcValid) {
-        return sentence(TR("Corrupt batch: CRC mismatch at position %1."), {arg::byte(batch.header.pos.value)});
+        return sentence(TR("Corrupt batch: CRC mismatch at position %1."), {batch.header.pos});
     }
     return {};
 }

@@ -38,7 +38,7 @@ Text topicSizeText(const PartitionDir& partition, const Settings& settings, std:
     return sentence(TR("The largest topic is %1, with %2 (%3% of the data). %4"),
                     {arg::path(partition.name ? partition.name->topic : partition.dir), arg::fileSize(topicBytes),
                      arg::number(std::lround(share * 100)),
-                     arg::text(sizeLimitText(cleanupPolicyOf(partition, settings), settings))});
+                     sizeLimitText(cleanupPolicyOf(partition, settings), settings)});
 }
 
 } // namespace core

@@ -258,7 +258,7 @@ private:
 
         SkippedPartitions& skipped = known->second;
         skipped.names.push_back(sentence("%1", {arg::name(key.shown())}));
-        plan_.notes[skipped.note] = sentence(reason, {arg::text(listPhrase(skipped.names))});
+        plan_.notes[skipped.note] = sentence(reason, {listPhrase(skipped.names)});
     }
 
     void add(const BySize::value_type& replica, std::size_t from, std::size_t to)

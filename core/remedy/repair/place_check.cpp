@@ -295,7 +295,7 @@ private:
     Error notACopy(Text why) const
     {
         return makeError(Errc::Refused, TR("%1 is not a copy of %2: %3"),
-                         {arg::path(copy_.path), arg::path(original_.path), arg::text(std::move(why))});
+                         {arg::path(copy_.path), arg::path(original_.path), why});
     }
 
     Error otherId(const char* key, const std::string& ofCopy, const std::string& expected) const

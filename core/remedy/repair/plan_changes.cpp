@@ -447,7 +447,7 @@ private:
             if (note.path.ends_with(".log") && first->what != note.what && !note.why.empty() &&
                 !joined.contains(note.path)) {
                 RepairNote& both = joined[note.path] = *first;
-                both.why = sentence(TR("%1 %2. %3"), {arg::text(both.why), arg::text(note.what), arg::text(note.why)});
+                both.why = sentence(TR("%1 %2. %3"), {both.why, note.what, note.why});
                 both.copiedFrom.clear();
                 first = &both;
             }

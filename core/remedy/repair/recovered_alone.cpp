@@ -71,7 +71,7 @@ void findObstacle(const RepairWork& work, RecoveredAlone& recovered)
         recovered.obstacle = segment.base;
         if (isSplit(recovered, segment.base)) {
             recovered.obstacleWhy = {{TR("Segment %1 has an offset overflow and must be split first.")},
-                                     {arg::offset(segment.base.value)}};
+                                     {segment.base}};
             return;
         }
         const std::uint64_t cut = now ? now->size : 0;
@@ -82,7 +82,7 @@ void findObstacle(const RepairWork& work, RecoveredAlone& recovered)
         }
         recovered.obstacleWhy = {
             {TR("Segment %1 is corrupt at position %2. Producer state cannot be rebuilt past that point.")},
-            {arg::offset(segment.base.value), arg::byte(static_cast<std::int64_t>(cut))}};
+            {segment.base, arg::byte(static_cast<std::int64_t>(cut))}};
         return;
     }
 }

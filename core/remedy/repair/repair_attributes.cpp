@@ -91,12 +91,12 @@ void modifiedTimesStep(RepairWork& work)
         if (summary.batches > 0 && newest < 0) {
             work.omit(segment.base, segment.log.name,
                       {{TR("No record in segment %1 has a timestamp to derive the modification time from.")},
-                       {arg::offset(segment.base.value)}});
+                       {segment.base}});
         } else if (legacy && newest > work.run().clock().value) { // nor can every file system hold it
             work.omit(segment.base, segment.log.name,
                       {{TR("The largest timestamp of segment %1, %2, is in the future and cannot be "
                            "used as the modification time.")},
-                       {arg::offset(segment.base.value), arg::time(newest)}});
+                       {segment.base, arg::time(newest)}});
         } else if (legacy && newest > 0 && newest != segment.log.mtimeMs) {
             work.setTime(
                 work.in(segment.log.name), newest, {{TR("Set the modification time to %1")}, {arg::time(newest)}},

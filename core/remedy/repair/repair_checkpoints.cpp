@@ -27,7 +27,7 @@ bool rootIsKnown(const RepairWork& work)
 
 Text newLogEndReason(Offset logEnd)
 {
-    return sentence(TR("The log end offset is now %1."), {arg::offset(logEnd.value)});
+    return sentence(TR("The log end offset is now %1."), {logEnd});
 }
 
 /// A line without a line end may be cut within its offset, and zeros can join the halves of two lines.
@@ -89,7 +89,7 @@ void setCheckpointLine(RepairWork& work, const std::string& file, std::optional<
     }
     const TextArg partition = arg::name(escapeName(work.dir()));
     work.note(file,
-              offset ? Text{{TR("Set the entry for %1 to %2")}, {partition, arg::offset(offset->value)}}
+              offset ? Text{{TR("Set the entry for %1 to %2")}, {partition, *offset}}
                      : Text{{TR("Remove the entry for %1")}, {partition}},
               why);
 }

@@ -42,7 +42,7 @@ std::optional<LeaderEpochs> fromBatches(RepairWork& work, const PartitionDir& pa
         work.omit({}, kLeaderEpochFile,
                   sentence(TR("The leader epoch decreases at offset %1, so the error may be in the "
                               "batches rather than in the checkpoint."),
-                           {arg::offset(decrease->value)}));
+                           {*decrease}));
         return std::nullopt;
     }
     return epochs;

@@ -524,7 +524,7 @@ private:
         }
         if (handOver_ && request_.ids.empty()) {
             if (const std::optional<Text> hang = orThrow(whyRecoveryBlocksConsumers(partition, work_.run()))) {
-                work_.omit({}, {}, sentence(TR("Log recovery is not forced. %1"), {arg::text(*hang)}));
+                work_.omit({}, {}, sentence(TR("Log recovery is not forced. %1"), {*hang}));
                 handOver_.reset();
             }
         }
@@ -636,9 +636,9 @@ Text problemWithReason(const Finding& finding, const Text& reason)
 {
     // The id is there to be passed to --finding, which repairs nothing that was only logged.
     if (finding.has(Trait::Logged)) {
-        return sentence(TR("%1. %2"), {arg::text(findingTitle(finding)), arg::text(reason)});
+        return sentence(TR("%1. %2"), {findingTitle(finding), reason});
     }
-    return sentence(TR("%1 (%2). %3"), {arg::text(findingTitle(finding)), arg::words(finding.id), arg::text(reason)});
+    return sentence(TR("%1 (%2). %3"), {findingTitle(finding), arg::words(finding.id), reason});
 }
 
 Text corruptDataStaysSentence()

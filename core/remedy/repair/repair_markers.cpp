@@ -61,7 +61,7 @@ ChangedTransaction changeOf(const LostMarker& lost, const std::string& dir)
     Text text = lostMarkerText(lost, dir);
     if (lost.atEnd) {
         // Replication only appends, so it can bring back a marker after the log end, but none inside the log.
-        text = sentence(TR("%1 A follower fetches the marker again if its leader has it."), {arg::text(text)});
+        text = sentence(TR("%1 A follower fetches the marker again if its leader has it."), {text});
     }
     return {.dir = dir,
             .producerId = lost.producerId,
@@ -150,7 +150,7 @@ void warnOfTieredTransactions(RepairWork& work, OffsetSpan remote)
                  .consequence = sentence(TR("%1 may be missing transaction markers at or after offset %2. If a "
                                             "transaction was open at that point, read_committed consumers can get "
                                             "the wrong outcome for that transaction's records in tiered storage."),
-                                         {arg::path(work.dir()), arg::offset(remote.to.value)})});
+                                         {arg::path(work.dir()), remote.to})});
 }
 
 /// Warns if the lost offsets follow records in tiered storage. Say that offsets 0 to 99 are uploaded, 100 to 149 are
@@ -187,10 +187,9 @@ void regainMarkers(RepairWork& work, const std::vector<LostMarker>& markers)
 
 Text describeMarker(const LostMarker& lost)
 {
-    return sentence(
-        lost.marker->abort ? TR("The ABORT marker of producer %1 is written again at offset %2. %3")
-                           : TR("The COMMIT marker of producer %1 is written again at offset %2. %3"),
-        {arg::number(lost.producerId), arg::offset(lost.marker->offset.value), arg::text(markerProofText(lost.proof))});
+    return sentence(lost.marker->abort ? TR("The ABORT marker of producer %1 is written again at offset %2. %3")
+                                       : TR("The COMMIT marker of producer %1 is written again at offset %2. %3"),
+                    {arg::number(lost.producerId), lost.marker->offset, markerProofText(lost.proof)});
 }
 
 /// The content of a .log file with the `markers`, which are in offset order, between its batches.
@@ -407,7 +406,7 @@ std::optional<Text> whyProducerFilesStay(RepairWork& work, bool changesTxnIndexe
     if (inside != found.end()) {
         return sentence(TR("%1 The transaction indexes and producer snapshots are the evidence of this, "
                            "so they are not rebuilt. Restore or salvage the log first."),
-                        {arg::text(lostMarkerText(*inside, work.dir()))});
+                        {lostMarkerText(*inside, work.dir())});
     }
 
     // All the ended transactions that are left had their markers after the log end.

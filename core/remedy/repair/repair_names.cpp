@@ -87,7 +87,7 @@ void requireFreeRange(const RepairWork& work, Offset segment, const StoredOffset
     }
     if (!fits || (previous != nullptr && storedOffsets(work, previous->log.name).end > own.first)) {
         refuse(sentence(TR("Offsets %1 to %2 do not fit between the other segments."),
-                        {arg::offset(own.first.value), arg::offset((own.end + -1).value)}));
+                        {own.first, arg::offset((own.end + -1).value)}));
     }
     if (previous == nullptr && segment > own.first && segment <= own.firstBatchLast) {
         refuse(sentence(
@@ -118,7 +118,7 @@ void renameSegmentStep(RepairWork& work, Offset segment)
     const StoredOffsets own = storedOffsets(work, segmentFileName(segment, ".log"));
     requireFreeRange(work, segment, own);
     makeRoom(work, own.first);
-    const Text why = sentence(TR("The segment starts at offset %1."), {arg::offset(own.first.value)});
+    const Text why = sentence(TR("The segment starts at offset %1."), {own.first});
     for (const std::string_view suffix : {".log", ".index", ".timeindex", ".txnindex", ".snapshot"}) {
         const std::string from = work.in(segmentFileName(segment, suffix));
         const std::string name = segmentFileName(own.first, suffix);
@@ -142,7 +142,7 @@ void renameBackStep(RepairWork& work, const std::string& file, Offset base)
     makeRoom(work, base); // refuses a second file of this segment
     const std::string name = segmentFileName(base, ".log");
     work.rename(work.in(file), work.in(name), sentence(TR("Rename it to %1"), {arg::name(name)}),
-                sentence(TR("The segment starts at offset %1."), {arg::offset(base.value)}));
+                sentence(TR("The segment starts at offset %1."), {base}));
 }
 
 void fileNameStep(RepairWork& work, const std::string& file)

@@ -283,7 +283,7 @@ private:
     {
         if (snapshot.base && partition_.segment(*snapshot.base) == nullptr) {
             return sentence(TR("Log recovery keeps no snapshot at offset %1 either, because no segment starts there."),
-                            {arg::offset(snapshot.base->value)});
+                            {*snapshot.base});
         }
         return sentence(TR("Log recovery does not keep a snapshot at this offset."));
     }

@@ -172,7 +172,7 @@ void tellOfTheNextStart(RepairOutcome& outcome, const RecoverRequest& request, c
                  {},
                  {{TR("This startup follows a clean shutdown and skips log recovery for %1. It deletes the clean "
                       "shutdown file, so the subsequent startup recovers the log and truncates it at offset %2.")},
-                  {arg::name(escapeName(partition.dir)), arg::offset(lost.from.value)}}});
+                  {arg::name(escapeName(partition.dir)), lost.from}}});
         }
     }
 }
@@ -209,14 +209,13 @@ Result<RepairOutcome> recoverLogDir(const std::shared_ptr<const Directory>& logD
             outcome.value().omissions.push_back(
                 {{},
                  {},
-                 {{TR("Startup after a clean shutdown would fail: %1 Startup with log recovery succeeds.")},
-                  {arg::text(why)}}});
+                 {{TR("Startup after a clean shutdown would fail: %1 Startup with log recovery succeeds.")}, {why}}});
             return outcome;
         }
     }
     return refusalOf({offline ? Sentence{TR("Startup would take the log directory offline: %1")}
                               : Sentence{TR("Startup would fail: %1")},
-                      {arg::text(why)}});
+                      {why}});
 }
 
 } // namespace core

@@ -20,7 +20,7 @@ void RotatedRepair::rejoin(Offset base)
     const std::string log = segmentFileName(base, ".log");
     work_.write(work_.in(log), rejoined.log, sentence(TR("Restore the batches from the rotated copies")),
                 sentence(TR("Log rotation took offsets %1 to %2 out of this file."),
-                         {arg::offset(parts.from.value), arg::offset(parts.to.value - 1)}));
+                         {parts.from, arg::offset(parts.to.value - 1)}));
 
     // Once retention has deleted the segment, a copy that stayed would pass for one that is missing from the log.
     for (const std::string& copy : parts.spent) {

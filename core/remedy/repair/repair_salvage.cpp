@@ -225,14 +225,13 @@ private:
         if (ahead) {
             work_.omit(segment_->base, segment_->log.name,
                        {{TR("The batch at position %1 has offset %2, but lower offsets follow it.")},
-                        {arg::byte(header.pos.value), arg::offset(header.baseOffset.value)}});
+                        {header.pos, header.baseOffset}});
         }
         if (backwards || ahead || inverted || stopsReplay(decoder_, log_->bytes(), header)) {
             if (backwards && !std::exchange(anyBackwards_, true)) {
                 work_.omit(segment_->base, segment_->log.name,
                            {{TR("The batch at position %1 has offset %2, but an offset of at least %3 is expected.")},
-                            {arg::byte(header.pos.value), arg::offset(header.baseOffset.value),
-                             arg::offset((anyBatch_ ? kept_ : segment_->base).value)}});
+                            {header.pos, header.baseOffset, arg::offset((anyBatch_ ? kept_ : segment_->base).value)}});
             }
             leaveOut(header.size, Offset{0});
             if (backwards && !header.isControl()) {
@@ -445,7 +444,7 @@ private:
         firstChanged_ = std::min(firstChanged_.value_or(segment.base), segment.base);
         for (const char* suffix : {".log", ".index", ".timeindex", ".txnindex"}) {
             work_.unlinkIfThere(work_.in(segmentFileName(segment.base, suffix)), {{TR("Remove the file")}},
-                                {{TR("No batches remain in segment %1.")}, {arg::offset(segment.base.value)}});
+                                {{TR("No batches remain in segment %1.")}, {segment.base}});
         }
     }
 
@@ -458,7 +457,7 @@ private:
             why = sentence(TR("The corrupt data has probably overwritten the base offset of the batch at "
                               "position %1 too, and no file shows the right one. Its records get offsets "
                               "from 0 on, and an unknown number of earlier records are lost."),
-                           {arg::byte(zeroedBaseAt_->value)});
+                           {*zeroedBaseAt_});
         }
         if (anyBackwards_) {
             why = sentence(TR("Where offsets are repeated, the first batch is kept and the later ones are left out."));

@@ -51,10 +51,10 @@ void refuseUnfitParts(const PartitionDir& partition, const Segment& segment, con
         }
         if (part.base != segment.base && segment.nextBase && part.base >= *segment.nextBase) {
             refuse({{TR("A new segment would have base offset %1, but the next segment has base offset %2.")},
-                    {arg::offset(part.base.value), arg::offset(segment.nextBase->value)}});
+                    {part.base, *segment.nextBase}});
         }
         if (part.base != segment.base && partition.segment(part.base) != nullptr) {
-            refuse({{TR("Segment %1 already exists.")}, {arg::offset(part.base.value)}});
+            refuse({{TR("Segment %1 already exists.")}, {part.base}});
         }
     }
 }
@@ -84,15 +84,14 @@ void splitBySizeStep(RepairWork& work, Offset segment)
     const FileContent log = work.open(path);
     const std::vector<LogPart> parts = partsOf(work, log, segment);
     refuseUnfitParts(partition, source, parts);
-    const Text why{
-        {TR("The size of segment %1 is %2, but the broker cannot open segments larger than %3.")},
-        {arg::offset(segment.value), arg::size(static_cast<std::int64_t>(log.size())), arg::size(kLargestDistance)}};
+    const Text why{{TR("The size of segment %1 is %2, but the broker cannot open segments larger than %3.")},
+                   {segment, arg::size(static_cast<std::int64_t>(log.size())), arg::size(kLargestDistance)}};
     std::set<Offset> bases;
     for (const LogPart& part : parts) {
         bases.insert(part.base);
         if (part.base != segment) {
             work.write(work.in(segmentFileName(part.base, ".log")), partOf(log, part.from, part.to - part.from),
-                       {{TR("Write the segment that starts at offset %1")}, {arg::offset(part.base.value)}}, why);
+                       {{TR("Write the segment that starts at offset %1")}, {part.base}}, why);
         }
     }
     work.resize(path, parts.front().to,
@@ -107,14 +106,13 @@ void splitStep(RepairWork& work, Offset segment)
     const Segment& source = requireSegment(partition, segment);
     const RecoveredAlone recovered = recoverAlone(work, segment);
     if (recovered.failure) {
-        refuse({{TR("The broker would fail to load the partition: %1")}, {arg::text(*recovered.failure)}});
+        refuse({{TR("The broker would fail to load the partition: %1")}, {*recovered.failure}});
     }
     const auto& actions = recovered.start.actions;
     const auto split = std::ranges::find_if(
         actions, [&](const StartAction& action) { return action.op == StartOp::Split && action.segment == segment; });
     if (split == actions.end()) {
-        refuse(
-            {{TR("Segment %1 has no offset overflow, so there is nothing to split.")}, {arg::offset(segment.value)}});
+        refuse({{TR("Segment %1 has no offset overflow, so there is nothing to split.")}, {segment}});
     }
     std::uint64_t bytes = 0;
     std::vector<Offset> parts;
@@ -127,10 +125,9 @@ void splitStep(RepairWork& work, Offset segment)
     }
     if (bytes != source.log.size) {
         refuse({{TR("Segment %1 is corrupt, so a split would lose %2 of it.")},
-                {arg::offset(segment.value),
-                 arg::size(static_cast<std::int64_t>(source.log.size) - static_cast<std::int64_t>(bytes))}});
+                {segment, arg::size(static_cast<std::int64_t>(source.log.size) - static_cast<std::int64_t>(bytes))}});
     }
-    const Text why{{TR("Segment %1 has an offset overflow and is split.")}, {arg::offset(segment.value)}};
+    const Text why{{TR("Segment %1 has an offset overflow and is split.")}, {segment}};
     for (const char* suffix : {".log", ".index", ".timeindex", ".txnindex", ".snapshot"}) {
         const std::string file = segmentFileName(segment, suffix);
         if (!std::ranges::count(parts, segment)) {
@@ -140,7 +137,7 @@ void splitStep(RepairWork& work, Offset segment)
     for (const Offset part : parts) {
         const std::string log = segmentFileName(part, ".log");
         work.write(work.in(log), orThrow(recovered.after->open(recovered.in(log))),
-                   {{TR("Write the segment that starts at offset %1")}, {arg::offset(part.value)}}, why);
+                   {{TR("Write the segment that starts at offset %1")}, {part}}, why);
     }
     rebuildParts(work, {parts.begin(), parts.end()}, std::min(segment, parts.empty() ? segment : parts.front()));
 }

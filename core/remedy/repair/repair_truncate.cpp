@@ -51,7 +51,7 @@ Cut findCut(const RepairWork& work, const Segment& segment, Offset to)
 void dropLaterSegments(RepairWork& work, const PartitionDir& partition, Offset to)
 {
     const Text what = sentence(TR("Remove the file"));
-    const Text why{{TR("All data at or after offset %1 is removed.")}, {arg::offset(to.value)}};
+    const Text why{{TR("All data at or after offset %1 is removed.")}, {to}};
     for (const Segment& segment : partition.segments) {
         if (segment.base <= to) {
             continue;
@@ -80,8 +80,7 @@ void cutTxnIndex(RepairWork& work, Offset segment, Offset to)
         ++kept;
     }
     work.resize(path, kept * kTxnEntryBytes, {{TR("Truncate the transaction index")}},
-                {{TR("Entries at or after offset %1 belong to transactions that end in the truncated range.")},
-                 {arg::offset(to.value)}});
+                {{TR("Entries at or after offset %1 belong to transactions that end in the truncated range.")}, {to}});
 }
 
 void cutEpochs(RepairWork& work, Offset end)
@@ -102,9 +101,8 @@ void cutEpochs(RepairWork& work, Offset end)
         epochs.assign(entry.epoch, entry.startOffset);
     }
     if (epochs.cutEnd(end)) {
-        work.write(
-            path, writeLeaderEpochCheckpoint(epochs.entries()), {{TR("Remove leader epochs")}},
-            {{TR("The log end offset is now %1, and these epochs start at or after it.")}, {arg::offset(end.value)}});
+        work.write(path, writeLeaderEpochCheckpoint(epochs.entries()), {{TR("Remove leader epochs")}},
+                   {{TR("The log end offset is now %1, and these epochs start at or after it.")}, {end}});
     }
 }
 
@@ -174,14 +172,12 @@ void truncateStep(RepairWork& work, Offset to)
         return;
     }
     if (to < *start) {
-        refuse({{TR("The log start offset is %1, so the log cannot be truncated to %2.")},
-                {arg::offset(start->value), arg::offset(to.value)}});
+        refuse({{TR("The log start offset is %1, so the log cannot be truncated to %2.")}, {*start, to}});
     }
     const Segment& segment = *partition.segmentOf(to);
     const std::optional<Offset> endBefore = glanceLogEnd(partition);
     if (endBefore && to >= *endBefore) {
-        refuse({{TR("The log end offset is %1, so truncating to %2 has no effect.")},
-                {arg::offset(endBefore->value), arg::offset(to.value)}});
+        refuse({{TR("The log end offset is %1, so truncating to %2 has no effect.")}, {*endBefore, to}});
     }
     const Cut cut = findCut(work, segment, to);
     std::uint64_t bytes = segment.log.size - cut.pos;
@@ -189,11 +185,11 @@ void truncateStep(RepairWork& work, Offset to)
         bytes += later.base > to ? later.log.size : 0;
     }
     dropLaterSegments(work, partition, to);
-    Text why{{TR("All records at or after offset %1 are removed.")}, {arg::offset(to.value)}};
+    Text why{{TR("All records at or after offset %1 are removed.")}, {to}};
     if (cut.end < to && cut.pos < segment.log.size) {
         why = {{TR("All records at or after offset %1 are removed, along with the whole batch that "
                    "contains this offset. The log end offset becomes %2.")},
-               {arg::offset(to.value), arg::offset(cut.end.value)}};
+               {to, cut.end}};
     }
     work.resize(work.in(segment.log.name), cut.pos,
                 {{TR("Truncate the log to %1")}, {arg::size(static_cast<std::int64_t>(cut.pos))}}, std::move(why));

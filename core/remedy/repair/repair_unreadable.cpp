@@ -41,7 +41,7 @@ void announceUnreadable(RepairWork& work, const DamagedRange& range, const Parti
         work.omit(segment.base, segment.log.name,
                   sentence(TR("The disk fails to read the end of the log, so the copy lacks any records "
                               "from offset %1 on. They may have been acknowledged."),
-                           {arg::offset(offsets.from.value)}));
+                           {offsets.from}));
     }
 }
 

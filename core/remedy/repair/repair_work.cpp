@@ -172,7 +172,7 @@ void RepairWork::addReason(const std::string& path, const Text& more)
 {
     const auto first = std::ranges::find(outcome_.notes, path, &RepairNote::path);
     if (first != outcome_.notes.end()) {
-        first->why = first->why.empty() ? more : sentence(TR("%1 %2"), {arg::text(first->why), arg::text(more)});
+        first->why = first->why.empty() ? more : sentence(TR("%1 %2"), {first->why, more});
         first->copiedFrom.clear();
     }
 }
@@ -214,7 +214,7 @@ const Segment& requireSegment(const PartitionDir& partition, Offset base)
 {
     const Segment* const segment = partition.segment(base);
     if (segment == nullptr) {
-        refuse(sentence(TR("There is no segment %1."), {arg::offset(base.value)}));
+        refuse(sentence(TR("There is no segment %1."), {base}));
     }
     return *segment;
 }

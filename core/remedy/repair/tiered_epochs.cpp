@@ -160,14 +160,14 @@ EpochEntries earliestCandidate(const RepairWork& work, const PartitionDir& parti
 {
     refuse(sentence(TR("The files do not show that the broker can read the offsets up to %1 from "
                        "tiered storage."),
-                    {arg::offset(last.value)}));
+                    {last}));
 }
 
 Text whyLocalLogBeginsAt(Offset localStart)
 {
     return sentence(TR("The offsets below %1 are in tiered storage. The broker reads from tiered "
                        "storage only for offsets before its first local segment."),
-                    {arg::offset(localStart.value)});
+                    {localStart});
 }
 
 } // namespace
@@ -198,11 +198,11 @@ std::vector<EpochEntry> withTieredEpochs(const RepairWork& work, const Partition
     if (candidates.logStart() >= partition.segments.front().base) {
         return local;
     }
-    refuse(sentence(TR("Offsets %1 to %2 of %3 are in tiered storage, and no file here has their leader "
-                       "epochs. Without the epochs, the broker deletes the remote segments. Also pass a "
-                       "log directory that contains another replica or __remote_log_metadata."),
-                    {arg::offset(candidates.logStart().value), arg::offset(partition.segments.front().base.value - 1),
-                     arg::path(partition.dir)}));
+    refuse(sentence(
+        TR("Offsets %1 to %2 of %3 are in tiered storage, and no file here has their leader "
+           "epochs. Without the epochs, the broker deletes the remote segments. Also pass a "
+           "log directory that contains another replica or __remote_log_metadata."),
+        {candidates.logStart(), arg::offset(partition.segments.front().base.value - 1), arg::path(partition.dir)}));
 }
 
 void dropUploadedStep(RepairWork& work, Offset last)
@@ -232,7 +232,7 @@ void relyOnTieredStorageStep(RepairWork& work, Offset localStart)
     }
     work.omit(
         /*segment=*/{}, /*file=*/{},
-        sentence(TR("%1 %2"), {arg::text(whyLocalLogBeginsAt(localStart)), arg::text(remoteSegmentsWereNotRead())}));
+        sentence(TR("%1 %2"), {whyLocalLogBeginsAt(localStart), remoteSegmentsWereNotRead()}));
 }
 
 Text remoteSegmentsWereNotRead()
@@ -246,7 +246,7 @@ Text whyTieredOffsetsStay(const std::string& dir, const OffsetSet& offsets)
     return sentence(
         TR("Tiered storage has %2 of %1, so the repair does not accept their loss. The files provided are not "
            "enough for a repair. Pass another replica or the downloaded remote segment with --replica."),
-        {arg::path(dir), arg::text(offsetsPhrase(offsets))});
+        {arg::path(dir), offsetsPhrase(offsets)});
 }
 
 } // namespace core

@@ -44,7 +44,7 @@ Text adviceBehind(AdviceGate gate, const Action& advice)
     }
     if (gate == AdviceGate::Conditional && advice.startsBroker) {
         return sentence(TR("A stopped broker must stay down until Seglens says that it can be started. %1"),
-                        {arg::text(advice.advice)});
+                        {advice.advice});
     }
     return advice.advice;
 }

@@ -35,8 +35,8 @@ public:
         sheet.tables = {partitions(), brokers(), configs(), features()};
         sheet.answer = {
             sentence(TR("Cluster metadata as of offset %1. Brokers: %2, topics: %3, partitions without a leader: %4."),
-                     {cell::offset(replay_.until), cell::count(state_.quorum.brokers.size()),
-                      cell::count(state_.topics.size()), cell::count(leaderless_)})};
+                     {replay_.until, cell::count(state_.quorum.brokers.size()), cell::count(state_.topics.size()),
+                      cell::count(leaderless_)})};
         // `skipped` has the records that the replay could not apply. The reason of the first one stands for all.
         if (state_.skippedCount > 0) {
             sheet.markIncomplete();

@@ -86,8 +86,7 @@ void addCompactionTables(Sheet& sheet, const PartitionDir& partition, const Comp
     const CleanableRange& range = forecast.range;
     const Text source = range.firstDirty == partition.cleanerPoint ? sentence(TR("From the cleaner checkpoint"))
                                                                    : sentence(TR("No valid cleaner checkpoint"));
-    sheet.facts.push_back(cell::fact(TR("First dirty offset"),
-                                     sentence(TR("%1 (%2)"), {cell::offset(range.firstDirty), arg::text(source)})));
+    sheet.facts.push_back(cell::fact(TR("First dirty offset"), sentence(TR("%1 (%2)"), {range.firstDirty, source})));
     sheet.facts.push_back(cell::fact(TR("First uncleanable offset"), uncleanableText(forecast)));
     if (const Text pass = cleanerPassText(forecast); !pass.empty()) {
         sheet.facts.push_back(cell::fact(TR("Next pass"), pass));

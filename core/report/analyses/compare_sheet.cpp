@@ -71,16 +71,15 @@ void addComparedRanges(Sheet& sheet, const Comparison& comparison)
 
 Text spotText(const LogSpot& spot)
 {
-    std::vector<Text> parts = {sentence(TR("segment %1"), {cell::offset(spot.segment)}),
+    std::vector<Text> parts = {sentence(TR("segment %1"), {spot.segment}),
                                sentence(TR("position %1"), {cell::position(spot.pos)})};
     if (!spot.batch) {
         parts.push_back(sentence(TR("end of the log")));
         return cell::list(parts);
     }
-    parts.push_back(
-        sentence(spot.sound ? TR("batch %1 to %2, %3 bytes, CRC %4") : TR("corrupt batch %1 to %2, %3 bytes, CRC %4"),
-                 {cell::offset(spot.batch->baseOffset), cell::offset(spot.batch->lastOffset),
-                  cell::count(spot.batch->size), arg::hex32(spot.batch->crc)}));
+    parts.push_back(sentence(
+        spot.sound ? TR("batch %1 to %2, %3 bytes, CRC %4") : TR("corrupt batch %1 to %2, %3 bytes, CRC %4"),
+        {spot.batch->baseOffset, spot.batch->lastOffset, cell::count(spot.batch->size), arg::hex32(spot.batch->crc)}));
     if (!spot.batch->isLegacy()) {
         parts.push_back(sentence(TR("leader epoch %1"), {arg::number(spot.batch->partitionLeaderEpoch)}));
     }
@@ -90,7 +89,7 @@ Text spotText(const LogSpot& spot)
 void addDifferenceFacts(Sheet& sheet, const Comparison& comparison, const char* title,
                         const CompareDifference& difference)
 {
-    sheet.facts.push_back(cell::fact(title, cell::list({sentence(TR("offset %1"), {cell::offset(difference.offset)}),
+    sheet.facts.push_back(cell::fact(title, cell::list({sentence(TR("offset %1"), {difference.offset}),
                                                         sentence(comparedRangeWords(difference.state, comparison))})));
     for (const std::size_t side : {0U, 1U}) {
         if (difference.at[side]) {
@@ -120,7 +119,7 @@ Text comparedEpochList(const std::vector<EpochEntry>& all, const Comparison& com
         parts.push_back(sentence("…"));
     }
     for (const EpochEntry& each : near) {
-        parts.push_back(sentence(TR("%1 from %2"), {arg::number(each.epoch), cell::offset(each.startOffset)}));
+        parts.push_back(sentence(TR("%1 from %2"), {arg::number(each.epoch), each.startOffset}));
     }
     if (near.back() != all.back()) {
         parts.push_back(sentence("…"));

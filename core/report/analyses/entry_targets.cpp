@@ -36,11 +36,10 @@ public:
     {
         const std::optional<BatchHeader> batch = locator_.reaching(offset);
         if (!batch || offset < batch->baseOffset) {
-            return {.where = sentence(TR("to offset %1, which is in no batch of this segment."),
-                                      {arg::offset(offset.value)})};
+            return {.where = sentence(TR("to offset %1, which is in no batch of this segment."), {offset})};
         }
         LogExcerpt excerpt = bytesAround(batch->pos.value);
-        excerpt.where = sentence(TR("to offset %1, in %2."), {arg::offset(offset.value), nameOfBatch(*batch)});
+        excerpt.where = sentence(TR("to offset %1, in %2."), {offset, nameOfBatch(*batch)});
         return excerpt;
     }
 
@@ -51,7 +50,7 @@ private:
         if (batch.baseOffset == batch.lastOffset) {
             return arg::text(sentence(TR("batch %1"), {last}));
         }
-        return arg::text(sentence(TR("batch %1 to %2"), {arg::offset(batch.baseOffset.value), last}));
+        return arg::text(sentence(TR("batch %1 to %2"), {batch.baseOffset, last}));
     }
 
     /// For a position outside the file, these are its first or its last bytes.

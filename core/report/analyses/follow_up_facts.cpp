@@ -40,7 +40,7 @@ Text recordKindsSentence(const RecordKinds& kinds)
     add(kinds.aborted, {TR_N("%n aborted"), "%n aborted"});
     add(kinds.undecided, {TR_N("%n in undecided transactions"), "%n in an undecided transaction"});
     add(kinds.markers, {TR_N("%n transaction markers"), "%n transaction marker"});
-    return parts.empty() ? Text() : sentence(TR("Intact in the log: %1."), {arg::text(listPhrase(parts))});
+    return parts.empty() ? Text() : sentence(TR("Intact in the log: %1."), {listPhrase(parts)});
 }
 
 /// Those of a follow-up's entries that are still in the log, or those that are not.
@@ -101,7 +101,7 @@ Text positionOfGroups(const FollowUp& followUp, bool isKept, std::vector<std::st
                                                                          : entry.committed.below(spans.back().to));
         }
     }
-    return committed.empty() ? Text() : sentence(TR("They had committed %1."), {arg::text(offsetsPhrase(committed))});
+    return committed.empty() ? Text() : sentence(TR("They had committed %1."), {offsetsPhrase(committed)});
 }
 
 } // namespace
@@ -163,8 +163,7 @@ std::vector<FollowUpFact> followUpFacts(const FollowUp& followUp, const std::opt
                   TR("They were past these offsets, and may have received the records."));
     }
     if (const std::optional<Offset> end = followUp.records.openEnd; end && !followUp.records.entries.empty()) {
-        facts.push_back({sentence(TR("Possibly lost")),
-                         sentence(TR("any records from offset %1 on"), {arg::offset(end->value)}),
+        facts.push_back({sentence(TR("Possibly lost")), sentence(TR("any records from offset %1 on"), {*end}),
                          sentence(TR("No file shows how far the log had reached."))});
     }
     if (const FollowUpPart intact(followUp, /*isKept=*/true); !intact.offsets.empty()) {

@@ -148,22 +148,21 @@ SheetRow offsetRow(const GroupRow& item, bool shares)
     if (item.outOfRange() == true) {
         row.tone = SheetTone::Info;
         row.details = {sentence(TR("The committed offset is outside the local replica's range, %1 to %2."),
-                                {cell::offset(item.logStart.value_or(Offset{})), cell::offset(*item.logEnd)})};
+                                {item.logStart.value_or(Offset{}), *item.logEnd})};
     }
     if (item.skipped) {
         row.tone = SheetTone::Info;
-        row.details.push_back(sentence(
-            TR("The group probably skipped from offset %1 to %2 at %3, because its offset had been "
-               "deleted. %4 of those records can still be read, from offset %5 on."),
-            {cell::offset(item.skipped->from), cell::offset(item.skipped->to), arg::time(item.skipped->time.value),
-             arg::count(item.skipped->to - *item.logStart), cell::offset(*item.logStart)}));
+        row.details.push_back(
+            sentence(TR("The group probably skipped from offset %1 to %2 at %3, because its offset had been "
+                        "deleted. %4 of those records can still be read, from offset %5 on."),
+                     {item.skipped->from, item.skipped->to, item.skipped->time,
+                      arg::count(item.skipped->to - *item.logStart), *item.logStart}));
     }
     if (at.expiry && !shares) {
         row.details.push_back(
             sentence(TR("Offset %1, committed at %2, was removed at %3, probably because of offsets.retention.minutes. "
                         "Without a committed offset, auto.offset.reset decides where the consumers start."),
-                     {cell::offset(at.expiry->offset), arg::time(at.expiry->committed.value),
-                      arg::time(at.expiry->removed.value)}));
+                     {at.expiry->offset, at.expiry->committed, at.expiry->removed}));
     }
     return row;
 }

@@ -166,8 +166,7 @@ private:
         if (at.writtenAt.value >= 0) {
             row.place = SheetPlace{at.writtenAt};
             row.marked = at.writtenAt == replay_.until;
-            row.details.insert(row.details.begin(),
-                               sentence(TR("Set by the record at offset %1."), {cell::offset(at.writtenAt)}));
+            row.details.insert(row.details.begin(), sentence(TR("Set by the record at offset %1."), {at.writtenAt}));
         }
         return row;
     }
@@ -186,9 +185,8 @@ private:
         for (const auto& [key, at] : group.offsets) {
             for (auto [each, end] = rewinds_.equal_range(&at); each != end; ++each) {
                 const Rewind& rewind = each->second;
-                const Text what = sentence(
-                    TR("Group %1 moved back from offset %2 to %3 on %4."),
-                    {cell::text(group.id), cell::offset(rewind.from), cell::offset(rewind.to), arg::name(key.shown())});
+                const Text what = sentence(TR("Group %1 moved back from offset %2 to %3 on %4."),
+                                           {cell::text(group.id), rewind.from, rewind.to, arg::name(key.shown())});
                 replay_.addEvent(rewind.writtenAt, rewind.time, what, group.id);
                 if (rewind.writtenAt == replay_.until) {
                     replay_.sheet.answer = {what};

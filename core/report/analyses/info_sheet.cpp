@@ -131,7 +131,7 @@ Text sourceText(SettingSource source)
 
 Text withSource(const Text& value, SettingSource source)
 {
-    return sentence(TR("%1 (%2)"), {arg::text(value), arg::text(sourceText(source))});
+    return sentence(TR("%1 (%2)"), {value, sourceText(source)});
 }
 
 std::vector<SheetFact> partitionFacts(const PartitionInfo& info)
@@ -164,10 +164,10 @@ std::vector<SheetFact> partitionFacts(const PartitionInfo& info)
     }
     if (partition.leaderEpochs && !partition.leaderEpochs->entries.empty()) {
         const std::vector<EpochEntry>& epochs = partition.leaderEpochs->entries;
-        facts.push_back(
-            cell::fact(TR("Leader epochs"), sentence(TR("%1; the last is epoch %2, from offset %3"),
-                                                     {cell::count(epochs.size()), arg::number(epochs.back().epoch),
-                                                      cell::offset(epochs.back().startOffset)})));
+        facts.push_back(cell::fact(
+            TR("Leader epochs"),
+            sentence(TR("%1; the last is epoch %2, from offset %3"),
+                     {cell::count(epochs.size()), arg::number(epochs.back().epoch), epochs.back().startOffset})));
     }
     return facts;
 }
@@ -224,7 +224,7 @@ Sheet logDirSheet(const std::string& path, const RootState& root, const LogDirLi
 Sheet fileSheet(const std::string& path, const DirEntry& entry, const ContentVerdict& content)
 {
     const FileName name = parseFileName(entry.name);
-    Sheet sheet{.answer = {sentence(TR("%1: %2"), {arg::name(path), arg::text(sentence(kindMeaning(name.kind)))})},
+    Sheet sheet{.answer = {sentence(TR("%1: %2"), {arg::name(path), sentence(kindMeaning(name.kind))})},
                 .tone = content.fits ? SheetTone::Info : SheetTone::Wrong,
                 .facts = {cell::fact(TR("Kind"), literalArg(kindName(name.kind))),
                           cell::fact(TR("State"), literalArg(fileStateName(name.state))),
@@ -235,7 +235,7 @@ Sheet fileSheet(const std::string& path, const DirEntry& entry, const ContentVer
         sheet.answer.push_back(
             sentence(content.fits ? TR("The content matches the file name.")
                                   : TR("The content does not match the file name. Found: %1. Expected name: %2"),
-                     {arg::text(sentence(kindMeaning(*content.kind))), arg::name(content.rightName)}));
+                     {sentence(kindMeaning(*content.kind)), arg::name(content.rightName)}));
     }
     return sheet;
 }

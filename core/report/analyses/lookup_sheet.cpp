@@ -70,9 +70,8 @@ private:
         // A fetch of a compacted offset or of a marker has a step that explains it, which then is the answer.
         if (found && found->isRecord &&
             (differs || query_.time || (found->offset == query_.offset && !found->control))) {
-            sheet_.answer = {sentence(
-                TR("The broker finds offset %1 in segment %2, in the batch at position %3."),
-                {cell::offset(found->offset), cell::offset(found->segment), arg::byte(found->batch.pos.value)})};
+            sheet_.answer = {sentence(TR("The broker finds offset %1 in segment %2, in the batch at position %3."),
+                                      {found->offset, found->segment, found->batch.pos})};
         } else {
             sheet_.answer = {result_.steps[result_.steps.size() - (differs ? 2 : 1)].text};
         }
@@ -109,7 +108,7 @@ private:
                             ? TR("The record is dated %1, ahead of later records. A lookup stops at the "
                                  "first record that reaches the time, so it lands early.")
                             : TR("The record is dated %1."),
-                        {arg::time(place.timestamp.value)});
+                        {place.timestamp});
     }
 
     /// Whether a batch soon after the record lies wholly before the time that was asked for.

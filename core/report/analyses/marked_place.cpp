@@ -295,7 +295,7 @@ std::optional<MarkedPlace> readBlamedRecord(const FileContent& log, const Findin
     }
 
     const char* const title = stream.isCompressed() ? TR("Record %1, decompressed") : TR("Record %1");
-    MarkedPlace place{.title = sentence(title, {arg::offset(where.offset->value)}),
+    MarkedPlace place{.title = sentence(title, {*where.offset}),
                       .pos = stream.isCompressed() ? where.filePos : record->pos,
                       .mark = {where.filePos, where.length},
                       .isDecompressed = stream.isCompressed()};

@@ -31,11 +31,11 @@ Text withOrigin(const Text& limit, LimitOrigin origin)
 {
     switch (origin) {
     case LimitOrigin::Topic:
-        return sentence(TR("%1 (topic)"), {arg::text(limit)});
+        return sentence(TR("%1 (topic)"), {limit});
     case LimitOrigin::Broker:
-        return sentence(TR("%1 (broker)"), {arg::text(limit)});
+        return sentence(TR("%1 (broker)"), {limit});
     case LimitOrigin::Assumed:
-        return sentence(TR("%1 (assumed)"), {arg::text(limit)});
+        return sentence(TR("%1 (assumed)"), {limit});
     case LimitOrigin::None:
         break;
     }

@@ -41,7 +41,7 @@ Text rollTitle(RollReason reason)
 Text rollTitle(const SegmentRoll& roll)
 {
     return roll.reason == RollReason::Unknown && roll.likely != RollReason::Unknown
-               ? sentence(TR("%1 (inferred)"), {arg::text(rollTitle(roll.likely))})
+               ? sentence(TR("%1 (inferred)"), {rollTitle(roll.likely)})
                : rollTitle(roll.reason);
 }
 
@@ -52,7 +52,7 @@ SheetCell largestTimestampCell(const SegmentFate& fate)
         return cell::knownTime(fate.age);
     }
     if (fate.age && fate.bytes > 0) {
-        return sentence(TR("none; modified %1"), {arg::time(fate.age->value)});
+        return sentence(TR("none; modified %1"), {*fate.age});
     }
     return {};
 }
@@ -116,12 +116,10 @@ private:
         } else if (firstKept_ != nullptr && firstKept_->goesAt && forecast_.isLimitAssumed) {
             sheet_.answer.push_back(
                 sentence(TR("Segment %1 expires next, %2, if the broker has the default retention.ms."),
-                         {cell::offset(firstKept_->segment),
-                          arg::text(assumedExpiryText(*firstKept_->goesAt - forecast_.now))}));
+                         {firstKept_->segment, assumedExpiryText(*firstKept_->goesAt - forecast_.now)}));
         } else if (firstKept_ != nullptr && firstKept_->goesAt) {
             sheet_.answer.push_back(
-                sentence(TR("Segment %1 expires next, at %2."),
-                         {cell::offset(firstKept_->segment), arg::time(firstKept_->goesAt->value)}));
+                sentence(TR("Segment %1 expires next, at %2."), {firstKept_->segment, *firstKept_->goesAt}));
         } else if (firstKept_ != nullptr) {
             sheet_.answer.push_back(firstKept_->sentence);
         }
@@ -144,10 +142,10 @@ private:
         sheet_.answer.push_back(
             sentence(TR("Segment %1 still has expired records from %2, because a segment is deleted "
                         "only when its newest record has expired."),
-                     {cell::offset(firstKept_->segment), arg::time(oldest->value)}));
+                     {firstKept_->segment, *oldest}));
         sheet_.answer.push_back(
             sentence(TR("A segment can span segment.ms, here %1. Lower that to delete records sooner."),
-                     {arg::text(segmentMsText(settings_))}));
+                     {segmentMsText(settings_)}));
     }
 
     void addFacts()
@@ -216,16 +214,16 @@ private:
 
         if (offset < forecast_.logStart) {
             sheet_.answer = {sentence(TR("Offset %1 is below the log start offset %2, so consumers cannot read it."),
-                                      {cell::offset(offset), cell::offset(*forecast_.logStart)}),
+                                      {offset, *forecast_.logStart}),
                              segment != nullptr ? sentence(TR("Its segment is still on disk. A DeleteRecords request "
                                                               "or the leader moved the log start offset."))
                                                 : sentence(TR("Its segment is gone. The files do not record which "
                                                               "rule deleted it; the broker's server.log does."))};
         } else if (segment == nullptr || offset >= forecast_.logEnd.value_or(partition_.segments.back().base)) {
-            sheet_.answer = {sentence(TR("Offset %1 is outside the local log."), {cell::offset(offset)})};
+            sheet_.answer = {sentence(TR("Offset %1 is outside the local log."), {offset})};
         } else {
             sheet_.answer = {
-                sentence(TR("Offset %1 belongs to segment %2."), {cell::offset(offset), cell::offset(segment->base)}),
+                sentence(TR("Offset %1 belongs to segment %2."), {offset, segment->base}),
                 forecast_.segments[static_cast<std::size_t>(segment - partition_.segments.data())].sentence};
             sheet_.place = SheetPlace{offset};
         }
@@ -356,15 +354,14 @@ private:
 
         const RecordPlace& record = *found.value().broker;
         sheet_.place = SheetPlace{record.offset};
-        sheet_.answer.push_back(sentence(TR("Its record at offset %1 is dated %2."),
-                                         {cell::offset(record.offset), arg::time(record.timestamp.value)}));
+        sheet_.answer.push_back(
+            sentence(TR("Its record at offset %1 is dated %2."), {record.offset, record.timestamp}));
 
         if (const std::optional<PartitionKey> key = liveKeyOf(partition_.name); key && deletion) {
-            const Text fix =
-                sentence(TR("To free %1 on each replica, move the log start offset to %2 with the following "
-                            "command. That permanently deletes up to %3 records that may not have expired."),
-                         {arg::text(freedBytesText(*deletion, forecast_)), cell::offset(deletion->logStart),
-                          arg::count(deletion->unexpiredRecords)});
+            const Text fix = sentence(
+                TR("To free %1 on each replica, move the log start offset to %2 with the following "
+                   "command. That permanently deletes up to %3 records that may not have expired."),
+                {freedBytesText(*deletion, forecast_), deletion->logStart, arg::count(deletion->unexpiredRecords)});
             sheet_.notes.push_back(
                 {TR("Fix"), {fix}, render(deleteRecordsCommand(key->topic, key->partition, deletion->logStart))});
         }
@@ -387,14 +384,14 @@ void addRollFacts(Sheet& sheet, const std::vector<SegmentRoll>& rolls, const Set
     for (const RollReason reason :
          {RollReason::Size, RollReason::Time, RollReason::IndexFull, RollReason::Offsets, RollReason::Unknown}) {
         if (const auto count = std::ranges::count(rolls, reason, &SegmentRoll::reason); count > 0) {
-            counts.push_back(sentence(TR("%1 (%2)"), {arg::text(rollTitle(reason)), arg::count(count)}));
+            counts.push_back(sentence(TR("%1 (%2)"), {rollTitle(reason), arg::count(count)}));
         }
     }
     if (!counts.empty()) {
         sheet.facts.push_back(cell::fact(TR("Rolled by"), cell::list(counts)));
     }
     if (const auto odd = std::ranges::find(rolls, RollReason::Unknown, &SegmentRoll::reason); odd != rolls.end()) {
-        sheet.facts.push_back({sentence(TR("Segment %1"), {cell::offset(odd->segment)}), rollText(*odd, settings)});
+        sheet.facts.push_back({sentence(TR("Segment %1"), {odd->segment}), rollText(*odd, settings)});
     }
 }
 

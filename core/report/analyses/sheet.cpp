@@ -122,7 +122,7 @@ Text list(const std::vector<Text>& items)
     Text all;
     for (const Text& item : items) {
         if (!item.empty()) {
-            all = all.empty() ? item : sentence(TR("%1, %2"), {arg::text(all), arg::text(item)});
+            all = all.empty() ? item : sentence(TR("%1, %2"), {all, item});
         }
     }
     return all;
@@ -141,7 +141,7 @@ Text record(const InternalRecord& decoded)
     if (decoded.kind == nullptr) {
         return summary;
     }
-    return sentence(english(summary).empty() ? "%1" : "%1 (%2)", {arg::name(decoded.kind->name), arg::text(summary)});
+    return sentence(english(summary).empty() ? "%1" : "%1 (%2)", {arg::name(decoded.kind->name), summary});
 }
 
 Text counted(Sentence forms, std::uint64_t number, TextArgs args)

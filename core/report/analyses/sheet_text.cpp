@@ -260,9 +260,7 @@ private:
         const std::string title = say_(sentence(table.title));
         // "Segments" above the heading SEGMENT would say nothing.
         if (!table.caption.empty() || (titled && !title.starts_with(columns.front().title))) {
-            paragraph(table.caption.empty()
-                          ? title
-                          : say_(sentence(TR("%1. %2"), {arg::words(title), arg::text(table.caption)})));
+            paragraph(table.caption.empty() ? title : say_(sentence(TR("%1. %2"), {arg::words(title), table.caption})));
         }
 
         const auto inLine = std::span(columns).first(columnsInLine(columns));
@@ -286,7 +284,7 @@ private:
 
         if (table.omitted > 0) {
             line(say_(sentence(more_.empty() ? TR("and %1 more") : TR("and %1 more; %2"),
-                               {cell::count(table.omitted), arg::text(more_)})));
+                               {cell::count(table.omitted), more_})));
         }
     }
 

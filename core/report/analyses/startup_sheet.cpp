@@ -72,7 +72,7 @@ Text subjectOf(const StartAction& action)
     // An empty log is started at `offset`, which thus names the new segment. changeOf() does not repeat it.
     const std::optional<Offset> segment =
         action.op == StartOp::StartEmpty && action.offset ? action.offset : action.segment;
-    return segment ? sentence(TR("segment %1"), {cell::offset(*segment)}) : Text{};
+    return segment ? sentence(TR("segment %1"), {*segment}) : Text{};
 }
 
 /// The sizes, offsets and epochs that an action changes, as a list. A long list ends in "and N more".
@@ -86,16 +86,16 @@ Text changeOf(const StartAction& action)
         parts.push_back(cell::asText(arg::fileSize(*action.toBytes)));
     }
     if (action.offset && action.op != StartOp::StartEmpty) {
-        parts.push_back(sentence(TR("offset %1"), {cell::offset(*action.offset)}));
+        parts.push_back(sentence(TR("offset %1"), {*action.offset}));
     }
     if (action.entries) {
         parts.push_back({{TR_N("%n entries"), "%n entry"}, {}, *action.entries});
     }
     for (const Offset segment : action.segments) {
-        parts.push_back(sentence(TR("new segment %1"), {cell::offset(segment)}));
+        parts.push_back(sentence(TR("new segment %1"), {segment}));
     }
     for (const EpochEntry& entry : action.epochs) {
-        parts.push_back(sentence(TR("epoch %1 from %2"), {arg::number(entry.epoch), cell::offset(entry.startOffset)}));
+        parts.push_back(sentence(TR("epoch %1 from %2"), {arg::number(entry.epoch), entry.startOffset}));
     }
 
     if (parts.size() > kMaxParts + 1) {
@@ -171,8 +171,8 @@ const char* secondStartupPattern(StartPrediction::Outcome outcome)
 
 Text outcomeText(const char* pattern, const StartPrediction& prediction)
 {
-    return sentence(pattern, {arg::name(releaseText(prediction.release)), arg::text(shutdownPhrase(prediction)),
-                              arg::text(prediction.failure ? prediction.failure->reason : Text{})});
+    return sentence(pattern, {arg::name(releaseText(prediction.release)), shutdownPhrase(prediction),
+                              prediction.failure ? prediction.failure->reason : Text{}});
 }
 
 Text secondStartupSentence(const StartPrediction& first, const StartPrediction& second)
@@ -230,7 +230,7 @@ SheetTable actionTable(std::span<const StartAction> actions)
             continue;
         }
         const Text rest = sentence(TR("%1 more segments, up to segment %2"),
-                                   {cell::count(rebuilds - 1), cell::offset(*actions[rebuilds - 1].segment)});
+                                   {cell::count(rebuilds - 1), *actions[rebuilds - 1].segment});
         table.rows.push_back({.cells = {text.name, rest, Text{}, Text{}}});
         actions = actions.subspan(rebuilds);
     }
@@ -263,15 +263,14 @@ Sheet startupAnswer(const PartitionStart& partition)
     Sheet sheet{.tone = SheetTone::Degraded};
     sheet.tables.push_back(actionTable(partition.actions)); // a list in braces would copy its rows
     if (partition.failure) {
-        sheet.answer = {sentence(TR("Not loaded: %1"), {arg::text(partition.failure->reason)})};
+        sheet.answer = {sentence(TR("Not loaded: %1"), {partition.failure->reason})};
         sheet.tone = SheetTone::Loss;
     }
 
     for (const LostRange& lost : joined(partition.lost)) {
         const TextArg bytes = arg::fileSize(lost.bytes);
         sheet.answer.push_back(lost.to > lost.from
-                                   ? sentence(TR("Lost: offsets %1 to %2, %3."),
-                                              {cell::offset(lost.from), cell::offset(lost.to + -1), bytes})
+                                   ? sentence(TR("Lost: offsets %1 to %2, %3."), {lost.from, lost.to + -1, bytes})
                                    : sentence(TR("Truncated: %1 that held no complete batch."), {bytes}));
         sheet.tone = lost.to > lost.from ? SheetTone::Loss : sheet.tone;
     }

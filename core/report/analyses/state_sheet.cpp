@@ -211,10 +211,9 @@ Result<Sheet> stateSheet(const SheetQuery& query, const RunContext& context)
     }
 
     if (!last.empty()) {
-        sheet.explanation = {
-            sheet.replay->time.value < 0
-                ? last
-                : sentence(TR("Last record, written %1: %2"), {arg::time(sheet.replay->time.value), arg::text(last)})};
+        sheet.explanation = {sheet.replay->time.value < 0
+                                 ? last
+                                 : sentence(TR("Last record, written %1: %2"), {sheet.replay->time, last})};
         sheet.place = SheetPlace{replay.until};
     } else if (topic != InternalTopic::ClusterMetadata) {
         // The metadata log keeps its answer, because a snapshot can supply its state without any record.

@@ -77,11 +77,10 @@ std::vector<SheetFact> statisticsFacts(const PartitionDir& partition, const Part
         add(TR("Unreadable batches"), "%1", {arg::fileSize(stats.unreadableBytes)});
     }
     if (stats.firstOffset) {
-        add(TR("Offsets"), TR("%1 to %2"), {cell::offset(*stats.firstOffset), cell::offset(*stats.nextOffset + -1)});
+        add(TR("Offsets"), TR("%1 to %2"), {*stats.firstOffset, *stats.nextOffset + -1});
     }
     if (stats.smallestTimestamp) {
-        add(TR("Timestamps"), TR("%1 to %2"),
-            {arg::time(stats.smallestTimestamp->value), arg::time(stats.largestTimestamp->value)});
+        add(TR("Timestamps"), TR("%1 to %2"), {*stats.smallestTimestamp, *stats.largestTimestamp});
     }
     if (const std::optional<double> seconds = secondsOf(stats)) {
         const auto rate = [&](std::uint64_t amount) {

@@ -37,7 +37,7 @@ Text codecsInUse(std::span<const CodecStats> byCodec)
     for (const std::size_t id : used) {
         const TextArg name = cell::text(codecName(static_cast<CodecId>(id)));
         const Text share = cell::asText(cell::share(byCodec[id].records, records));
-        items.push_back(used.size() == 1 ? cell::asText(name) : sentence(TR("%1 (%2)"), {name, arg::text(share)}));
+        items.push_back(used.size() == 1 ? cell::asText(name) : sentence(TR("%1 (%2)"), {name, share}));
     }
     return cell::list(items);
 }

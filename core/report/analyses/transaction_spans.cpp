@@ -107,8 +107,7 @@ Text spanText(const TransactionSpan& span)
 {
     const bool merged = span.count > 1;
     const TextArg countOrProducer = merged ? cell::count(span.count) : arg::number(span.producerId);
-    return sentence(transactionSpanPattern(span.state, merged),
-                    {cell::offset(span.first), cell::offset(span.last), countOrProducer});
+    return sentence(transactionSpanPattern(span.state, merged), {span.first, span.last, countOrProducer});
 }
 
 } // namespace core

@@ -138,7 +138,7 @@ private:
         }
 
         if (commits_ + aborts_ + open_.list.size() > 0) {
-            sheet_.cards = {{TR("Last stable offset"), {}, sentence("%1", {cell::offset(lastStable())})},
+            sheet_.cards = {{TR("Last stable offset"), {}, sentence("%1", {lastStable()})},
                             {TR("Blocked offsets"),
                              {},
                              sentence("%1", {arg::count(std::max<std::int64_t>(0, open_.end - lastStable()))})},
@@ -189,10 +189,10 @@ private:
 
         sheet_.answer.front() =
             readable ? sentence(TR("A read_committed consumer that starts at offset %1 can read up to offset %2."),
-                                {cell::offset(from), cell::offset(lastStable() + -1)})
+                                {from, lastStable() + -1})
                      : sentence(TR("A read_committed consumer gets no local records at offset %1: the log "
                                    "starts at %2, and the last stable offset is %3."),
-                                {cell::offset(from), cell::offset(logStart()), cell::offset(lastStable())});
+                                {from, logStart(), lastStable()});
         sheet_.place = readable ? std::optional(SheetPlace{from}) : std::nullopt;
         sheet_.tables.insert(sheet_.tables.begin(), std::move(table));
     }

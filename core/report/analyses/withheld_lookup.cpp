@@ -43,8 +43,7 @@ std::optional<WithheldLookup> withheldLookup(const PartitionDir& partition, cons
                                       "passes offset %1.")
                                  : TR("The broker answers that there is no such record, unless its high watermark has "
                                       "passed offset %1. At the last checkpoint it was %2.");
-    return WithheldLookup{
-        isCertain, sentence(note, {arg::offset(found->offset.value), arg::offset(partition.highWatermark->value)})};
+    return WithheldLookup{isCertain, sentence(note, {found->offset, *partition.highWatermark})};
 }
 
 } // namespace core

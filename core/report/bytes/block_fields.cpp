@@ -274,10 +274,9 @@ std::vector<ByteField> foldedRecordFields(const DecodableRecord& of)
         if (internal) {
             // One sentence says what the key and the value mean. A tombstone has only its key to carry it.
             leaf.isInSummary = partOfField(child) == RecordPart::Value || !of.record.value;
-            leaf.summary =
-                internal->kind == nullptr
-                    ? recordSentence(*internal)
-                    : sentence("%1 %2", {arg::name(internal->kind->name), arg::text(recordSentence(*internal))});
+            leaf.summary = internal->kind == nullptr
+                               ? recordSentence(*internal)
+                               : sentence("%1 %2", {arg::name(internal->kind->name), recordSentence(*internal)});
         } else if (of.isControl) {
             // The last field of a control record's key is its type.
             leaf.summary = child.note.empty() && !child.children.empty() ? child.children.back().note : child.note;

@@ -17,7 +17,7 @@ namespace {
 
 Text recordTitle(const std::optional<Offset>& offset)
 {
-    return offset ? sentence(TR("Record %1"), {arg::offset(offset->value)}) : sentence(TR("Record"));
+    return offset ? sentence(TR("Record %1"), {*offset}) : sentence(TR("Record"));
 }
 
 Text batchSummaryText(const BatchRow& row)
@@ -88,13 +88,12 @@ Text zerosHeadline(ByteSpan span)
 
 Text batchTitleText(Offset base)
 {
-    return sentence(TR("Batch %1"), {arg::offset(base.value)});
+    return sentence(TR("Batch %1"), {base});
 }
 
 Text offsetRangeText(Offset first, Offset last)
 {
-    return first == last ? sentence(TR("offset %1"), {arg::offset(first.value)})
-                         : sentence(TR("offsets %1 to %2"), {arg::offset(first.value), arg::offset(last.value)});
+    return first == last ? sentence(TR("offset %1"), {first}) : sentence(TR("offsets %1 to %2"), {first, last});
 }
 
 BytePlace BlockMaker::placeOf(const RecordSource& source, std::uint64_t pos) const
@@ -357,7 +356,7 @@ ByteBlock BlockMaker::recordEnd(const CorruptPart& part, const CorruptPart& next
     if (!next.batch) {
         block.note = {{TR_N("%1 The batch header is gone, so the next %n records have no timestamp."),
                        "%1 The batch header is gone, so the next record has no timestamp."},
-                      {arg::text(block.note)},
+                      {block.note},
                       next.run.count};
     }
     return finish(std::move(block), log.bytes());
@@ -396,7 +395,7 @@ ByteBlock BlockMaker::unreadable(ByteSpan span) const
     block.canOpen = false;
     block.isOpen = false;
     block.title = sentence(TR("Read error"));
-    block.headline = sentence(TR("The disk fails to read %1."), {arg::text(block.lengthText())});
+    block.headline = sentence(TR("The disk fails to read %1."), {block.lengthText()});
     return finish(std::move(block), log.bytes());
 }
 

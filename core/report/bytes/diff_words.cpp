@@ -33,7 +33,7 @@ Text countedUnits(const Sentence& forms, std::uint64_t count)
 
 Text joinedByDot(const Text& first, const TextArg& second)
 {
-    return first.empty() ? sentence("%1", {second}) : sentence("%1 · %2", {arg::text(first), second});
+    return first.empty() ? sentence("%1", {second}) : sentence("%1 · %2", {first, second});
 }
 
 TextArg sideInSentence(const DiffInput& input, std::size_t side)
@@ -75,8 +75,7 @@ void addReplicaFacts(std::vector<Text>& remarks, const PartitionDir& left, const
         if (a && a == b) {
             equal.push_back(sentence(name));
         } else if (a && b) {
-            remarks.push_back(sentence(TR("The %1 differs: %2 and %3."),
-                                       {arg::text(sentence(name)), arg::offset(a->value), arg::offset(b->value)}));
+            remarks.push_back(sentence(TR("The %1 differs: %2 and %3."), {sentence(name), *a, *b}));
         }
     };
     compare(TR("log start"), left.logStart(), right.logStart());
@@ -96,8 +95,8 @@ void addReplicaFacts(std::vector<Text>& remarks, const PartitionDir& left, const
         }
     }
     if (!equal.empty()) {
-        remarks.push_back(sentence(equal.size() == 1 ? TR("The %1 is equal.") : TR("The %1 are equal."),
-                                   {arg::text(listPhrase(equal))}));
+        remarks.push_back(
+            sentence(equal.size() == 1 ? TR("The %1 is equal.") : TR("The %1 are equal."), {listPhrase(equal)}));
     }
 }
 
@@ -107,7 +106,7 @@ Text diffHeadline(const Difference& difference)
 {
     const DiffTotals& totals = difference.totals();
     if (totals.divergence) {
-        return sentence(TR("The logs diverge at offset %1."), {arg::offset(totals.divergence->value)});
+        return sentence(TR("The logs diverge at offset %1."), {*totals.divergence});
     }
 
     std::vector<Text> parts;
@@ -121,7 +120,7 @@ Text diffHeadline(const Difference& difference)
     add({TR_N("%n ranges"), "%n range"}, totals.ranges);
     if (!parts.empty()) {
         const bool isOne = totals.bytes + totals.units + totals.ranges == 1;
-        return sentence(isOne ? TR("%1 differs.") : TR("%1 differ."), {arg::text(listPhrase(parts))});
+        return sentence(isOne ? TR("%1 differs.") : TR("%1 differ."), {listPhrase(parts)});
     }
 
     if (totals.failure) {
@@ -148,13 +147,13 @@ std::vector<Text> diffRemarks(const Difference& difference)
         remarks.push_back(sentence(TR("Both have the same corrupt bytes.")));
     }
     if (const std::optional<DiffOffsets>& gap = totals.commonGap; gap && !totals.failure) {
-        remarks.push_back(sentence(TR("Both lack %1."), {arg::text(offsetRangeText(gap->first, gap->last))}));
+        remarks.push_back(sentence(TR("Both lack %1."), {offsetRangeText(gap->first, gap->last)}));
     }
     if (totals.hasCompaction) {
         remarks.push_back(sentence(TR("Lost records would look like compacted ones here.")));
     }
     if (totals.laggingSide && !totals.divergence) {
-        remarks.push_back(sentence(TR("%1 lags behind."), {arg::text(input.sides[*totals.laggingSide].name)}));
+        remarks.push_back(sentence(TR("%1 lags behind."), {input.sides[*totals.laggingSide].name}));
     }
     if (const auto& [left, right] = input.sides; left.partition != nullptr && right.partition != nullptr) {
         addReplicaFacts(remarks, *left.partition, *right.partition, totals);
@@ -185,7 +184,7 @@ DonorWords diffDonorWords(const Difference& difference, std::size_t donor)
 
     DonorWords words{.headline =
                          sentence(isIntact ? TR("%1 is intact.") : TR("%1 has these records, but has problems too."),
-                                  {arg::text(input.sides[donor].name)})};
+                                  {input.sides[donor].name})};
     if (isIntact && input.sides[donor].partition == nullptr) {
         words.headline = sentence(TR("This file is intact on %1."), {sideInSentence(input, donor)});
     }
@@ -198,7 +197,7 @@ DonorWords diffDonorWords(const Difference& difference, std::size_t donor)
     }
     const Text voter = totals.confirmedBy ? brokerNameOfReplica(input.voters[*totals.confirmedBy]) : Text();
     if (!voter.empty()) {
-        words.reasons.push_back(sentence(TR("%1 has the same bytes there."), {arg::text(voter)}));
+        words.reasons.push_back(sentence(TR("%1 has the same bytes there."), {voter}));
     }
     return words;
 }

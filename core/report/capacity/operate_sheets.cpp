@@ -272,7 +272,7 @@ Sheet adviceSheet(const Storage& storage, const std::vector<TopicAdvice>& topics
             continue;
         }
         for (const Text& note : topic.notes) {
-            notes.paragraphs.push_back(sentence(TR("%1: %2"), {arg::path(topic.topic), arg::text(note)}));
+            notes.paragraphs.push_back(sentence(TR("%1: %2"), {arg::path(topic.topic), note}));
         }
         codecs.rows.push_back(codecSizesRow(topic));
     }

@@ -325,8 +325,8 @@ private:
         std::string summary = say(sumSentence(only.account));
         if (const std::string name = lastName(only.name); !problems_.empty() && !name.empty()) {
             const OffsetSet offsets(std::vector<OffsetSpan>{{Offset{0}, only.account.end()}});
-            summary = say(TR("Summary of %1 (%2): %3."),
-                          {arg::path(name), arg::text(offsetsPhrase(offsets)), arg::text(sumPhrase(only.account))});
+            summary =
+                say(TR("Summary of %1 (%2): %3."), {arg::path(name), offsetsPhrase(offsets), sumPhrase(only.account)});
         }
         out.push_back({.text = std::move(summary), .spare = wanted ? ifWanted : Spare::Aside});
     }
@@ -416,7 +416,7 @@ private:
         }
         const RecentDeletions& deletions = *assessment_.deletions;
         out.push_back({});
-        out.push_back({say(TR("Recent deletions, %1:"), {arg::text(deletions.sources())}), Tone::Strong});
+        out.push_back({say(TR("Recent deletions, %1:"), {deletions.sources()}), Tone::Strong});
         for (const RecentDeletion& line : deletions.lines) {
             out.push_back({.text = say(line.text), .lead = "  " + line.timeText() + "  ", .indent = 4});
         }
@@ -524,7 +524,7 @@ private:
 
     std::string scopedTitle() const
     {
-        std::string title = say(TR("%1."), {arg::text(verdict_.problem.title)});
+        std::string title = say(TR("%1."), {verdict_.problem.title});
         if (const Text givenUp = givenUpWithoutFollowUp(); !givenUp.empty()) {
             title = spacedAfter(title, say(givenUp));
         }
@@ -950,8 +950,7 @@ private:
     {
         const Finding& finding = causeOf(incident);
         const bool isMeaningOfQuote = finding.has(Trait::Logged);
-        const Text cause =
-            isMeaningOfQuote ? finding.cause : sentence(TR("Likely cause: %1"), {arg::text(finding.cause)});
+        const Text cause = isMeaningOfQuote ? finding.cause : sentence(TR("Likely cause: %1"), {finding.cause});
 
         std::vector<Text> proof = incident.why;
         const bool isAmongReasons =
@@ -990,8 +989,7 @@ private:
             out.push_back({say(givenUp)});
         }
         if (!outlook.failure && !outlook.possibleFailure.empty()) {
-            out.push_back(
-                {say(TR("Startup can fail after an unclean shutdown. %1"), {arg::text(outlook.possibleFailure)})});
+            out.push_back({say(TR("Startup can fail after an unclean shutdown. %1"), {outlook.possibleFailure})});
         }
         // The first detail is the reason for the failure. The second, if there is one, is about the next attempt.
         if (outlook.failure && outlook.retry == StartPrediction::Outcome::Started && startup.details.size() > 1) {

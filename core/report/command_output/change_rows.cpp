@@ -123,7 +123,7 @@ Text changeLine(const ChangeRecord& change)
     constexpr std::array kStates{TR("started"), TR("done"), TR("undoing"), TR("undone")};
     return {{TR_N("%1  %2  %3  %n files  backup %4  %5"), "%1  %2  %3  %n file  backup %4  %5"},
             {arg::time(change.startedMs), arg::path(change.verb),
-             arg::text(sentence(kStates.at(static_cast<std::size_t>(change.state)))), arg::fileSize(change.backupBytes),
+             sentence(kStates.at(static_cast<std::size_t>(change.state))), arg::fileSize(change.backupBytes),
              arg::path(change.journal)},
             std::ssize(change.files)};
 }

@@ -42,7 +42,7 @@ TonedLine findingHeading(const FindingOrigin& origin, const Finding& finding, co
         const FindingPlace& place = finding.places.front();
         text += ' ' + say(sentence(TR("position %1"), {arg::byte(static_cast<std::int64_t>(place.filePos))}));
         if (place.offset) {
-            text += ' ' + say(sentence(TR("offset %1"), {arg::offset(place.offset->value)}));
+            text += ' ' + say(sentence(TR("offset %1"), {*place.offset}));
         }
     }
     if (finding.count > 1) {
@@ -72,7 +72,7 @@ std::vector<TonedLine> findingLines(const FindingOrigin& origin, const Finding& 
     std::vector<TonedLine> lines{findingHeading(origin, finding, say)};
     const auto add = [&](const char* label, const Text& text, Tone tone) {
         if (!readable(text).empty()) {
-            lines.push_back({"          " + say(sentence(label, {arg::text(text)})), tone});
+            lines.push_back({"          " + say(sentence(label, {text})), tone});
         }
     };
     add("%1", finding.sentence, Tone::Plain);

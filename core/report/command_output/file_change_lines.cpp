@@ -205,7 +205,7 @@ TextArg contentSizeArg(const std::string& file, std::uint64_t bytes, std::option
     const Text held{{TR_N("%n entries"), "%n entry"}, {}, static_cast<std::int64_t>(*entries)};
     const char* const pattern =
         preallocatedBytes(file, bytes, *entries) > 0 ? TR("%1 (%2, and the rest is preallocated)") : TR("%1 (%2)");
-    return arg::text(sentence(pattern, {arg::text(exactBytesPhrase(bytes)), arg::text(held)}));
+    return arg::text(sentence(pattern, {exactBytesPhrase(bytes), held}));
 }
 
 /// Empty for a step that does not change the content of a file.
@@ -246,11 +246,10 @@ Text removedBytesSentenceOf(const PlanSteps& steps)
         return {};
     }
     if (deletesLog(*steps.front())) {
-        return sentence(TR("This removes %1 in total."), {arg::text(exactBytesPhrase(bytes))});
+        return sentence(TR("This removes %1 in total."), {exactBytesPhrase(bytes)});
     }
-    return {{TR_N("%n segments shrink by %1 in total."), "%n segment shrinks by %1."},
-            {arg::text(exactBytesPhrase(bytes))},
-            segments};
+    return {
+        {TR_N("%n segments shrink by %1 in total."), "%n segment shrinks by %1."}, {exactBytesPhrase(bytes)}, segments};
 }
 
 // Lines
@@ -258,7 +257,7 @@ Text removedBytesSentenceOf(const PlanSteps& steps)
 /// Returns "FILES: What is done. Why."
 Text stepSentenceFor(const Text& files, const PlanStep& step)
 {
-    return sentence(TR("%1: %2. %3"), {arg::text(files), arg::text(step.what), arg::text(step.why)});
+    return sentence(TR("%1: %2. %3"), {files, step.what, step.why});
 }
 
 /// Names the replica if the steps copy from only one, and otherwise the directory that holds their sources.
@@ -363,7 +362,7 @@ private:
     {
         // The default reason, that the directory does not exist, adds nothing.
         if (step.kind == StepKind::MakeDir && step.why == defaultWhy(step)) {
-            return {.change = sentence(TR("Create the directory %1."), {arg::text(nameOf(step))})};
+            return {.change = sentence(TR("Create the directory %1."), {nameOf(step)})};
         }
         const bool showsSize = style_.showsAllSizes || removesLogData(step);
         return {.change = stepSentenceFor(nameOf(step), step), .size = showsSize ? sizeSentenceOf(step) : Text{}};
@@ -375,7 +374,7 @@ private:
         const PlanStep& first = *steps.front();
         switch (group.action) {
         case GroupAction::CreateDirectories:
-            return sentence(TR("Create the directories %1."), {arg::text(namesOf(steps, /*most=*/5))});
+            return sentence(TR("Create the directories %1."), {namesOf(steps, /*most=*/5)});
         case GroupAction::CopyBatches:
             return describeCopiedBatches(steps);
         case GroupAction::CopyFiles:
@@ -383,18 +382,18 @@ private:
                     {sourceArgOf(steps), arg::path(first.file)},
                     std::ssize(steps)};
         case GroupAction::DeleteReplacedSegments:
-            return followedBy(sentence(TR("Delete %1."), {arg::text(deletedLogsPhrase(steps))}), first.why);
+            return followedBy(sentence(TR("Delete %1."), {deletedLogsPhrase(steps)}), first.why);
         case GroupAction::DeleteDerivedFiles:
-            return followedBy(sentence(TR("Delete %1."), {arg::text(derivedFilesPhrase(steps))}), first.why);
+            return followedBy(sentence(TR("Delete %1."), {derivedFilesPhrase(steps)}), first.why);
         case GroupAction::Rebuild:
-            return followedBy(sentence(TR("Rebuild %1 from the log."), {arg::text(derivedFilesPhrase(steps))}),
+            return followedBy(sentence(TR("Rebuild %1 from the log."), {derivedFilesPhrase(steps)}),
                               whyAllAreRebuilt(steps));
         case GroupAction::RemoveLogData: // never shares a line
         case GroupAction::AsEachStepSays:
             break;
         }
         // The action and the reason of a step are worded for one file.
-        return stepSentenceFor(sentence(TR("For each of %1"), {arg::text(namesOf(steps, /*most=*/1))}), first);
+        return stepSentenceFor(sentence(TR("For each of %1"), {namesOf(steps, /*most=*/1)}), first);
     }
 
     /// The reason of such a step is the proof that its source is the same log, which differs between partitions.
@@ -422,8 +421,7 @@ private:
     {
         std::vector<Text> logs;
         for (const PlanStep* const step : steps) {
-            logs.push_back(
-                sentence(TR("%1 (%2)"), {arg::text(nameOf(*step)), arg::text(exactBytesPhrase(step->before.size))}));
+            logs.push_back(sentence(TR("%1 (%2)"), {nameOf(*step), exactBytesPhrase(step->before.size)}));
         }
         return listPhrase(logs, kMostLinesThatRemoveData);
     }

@@ -123,7 +123,7 @@ std::vector<Text> OmissionList::sentences(bool verbose) const
         const auto addSentenceAbout = [&](const Text& places) {
             const char* const pattern =
                 entry.kind == Kind::Skipped ? TR("This plan skips %1: %2") : TR("Note on %1: %2");
-            all.push_back(sentence(pattern, {arg::text(places), arg::text(entry.reason)}));
+            all.push_back(sentence(pattern, {places, entry.reason}));
         };
         std::vector<Text> places;
         for (const std::string& place : entry.places) {
@@ -131,7 +131,7 @@ std::vector<Text> OmissionList::sentences(bool verbose) const
         }
 
         if (places.empty()) {
-            all.push_back(sentence(TR("Note: %1"), {arg::text(entry.reason)}));
+            all.push_back(sentence(TR("Note: %1"), {entry.reason}));
         } else if (verbose && places.size() > kMostNamedPlaces) {
             std::ranges::for_each(places, addSentenceAbout); // one sentence could have thousands of names
         } else {

@@ -109,9 +109,9 @@ Text bytesAsText(const ByteLine& line)
 {
     Text all = line.skipped;
     for (const ByteCell& each : line.cells) {
-        const Text plain = each.isMask ? sentence("(%1)", {arg::text(each.shown)}) : each.shown;
-        const Text marked = each.isWrong ? sentence("«%1»", {arg::text(plain)}) : plain;
-        all = all.empty() ? marked : sentence("%1 %2", {arg::text(all), arg::text(marked)});
+        const Text plain = each.isMask ? sentence("(%1)", {each.shown}) : each.shown;
+        const Text marked = each.isWrong ? sentence("«%1»", {plain}) : plain;
+        all = all.empty() ? marked : sentence("%1 %2", {all, marked});
     }
     return all;
 }

@@ -60,7 +60,7 @@ std::optional<Illustration> ofIndexEntry(const Finding& finding, const NearbySeg
     const SegmentIndexHealth& health = segments.indexes.segments[segments.indexes.rowOf(segments.subject)];
     std::optional<Illustration> entry = illustrateIndexEntry(*files.partition, health, finding, payload, context);
     if (entry && !entry->remark.empty() && entry->remark != finding.sentence && hasIntactLog(segments, files)) {
-        entry->remark = sentence(TR("%1 The segment's log is intact."), {arg::text(entry->remark)});
+        entry->remark = sentence(TR("%1 The segment's log is intact."), {entry->remark});
     }
     return entry;
 }

@@ -31,9 +31,8 @@ Text batchLabel(const BatchHeader& batch)
         return cell::asText(cell::offset(batch.lastOffset));
     }
     // An entry has the last offset of its batch, so that one is kept.
-    return batch.lastOffset < kTooLongForTwo
-               ? sentence("%1–%2", {cell::offset(batch.baseOffset), cell::offset(batch.lastOffset)})
-               : sentence("…%1", {cell::offset(batch.lastOffset)});
+    return batch.lastOffset < kTooLongForTwo ? sentence("%1–%2", {batch.baseOffset, batch.lastOffset})
+                                             : sentence("…%1", {batch.lastOffset});
 }
 
 class IndexArrows {
@@ -193,7 +192,7 @@ private:
     void drawEntry(const IndexRow& row, double centre)
     {
         const Figure::Area area{centre - kEntryWidth / 2, kEntriesTop, kEntryWidth, kLaneHeight};
-        const Text label = sentence("#%1 · %2", {cell::position(row.slot), cell::offset(row.offset)});
+        const Text label = sentence("#%1 · %2", {cell::position(row.slot), row.offset});
         if (&row != &wrong_) {
             const bool isWrongToo = !row.should.empty();
             addBox({area, fillOf(FieldKind::IndexEntry)}, label);

@@ -91,8 +91,8 @@ ByteLine skippedLine(const ByteBlock& first, const ByteBlock& last)
 
     // The offset of a folded run is that of its first record.
     const bool hasOffsets = first.offset && last.offset && last.id.kind == BlockKind::Record;
-    line.title = hasOffsets ? sentence(TR("Records %1–%2"), {cell::offset(*first.offset), cell::offset(*last.offset)})
-                            : sentence(TR("Further records"));
+    line.title =
+        hasOffsets ? sentence(TR("Records %1–%2"), {*first.offset, *last.offset}) : sentence(TR("Further records"));
     return line;
 }
 
@@ -102,7 +102,7 @@ Text titleWithLastOffset(const ByteBlock& block)
     for (const ByteField& each : block.fields) {
         const auto* const delta = std::get_if<std::int64_t>(&each.field.value);
         if (each.field.spec == &specOf(kBatchV2, "lastOffsetDelta") && block.offset && delta != nullptr && *delta > 0) {
-            return sentence("%1–%2", {arg::text(block.title), cell::offset(*block.offset + *delta)});
+            return sentence("%1–%2", {block.title, *block.offset + *delta});
         }
     }
     return block.title;

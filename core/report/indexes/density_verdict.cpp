@@ -174,7 +174,7 @@ StallNote noteOfStall(const ProfiledStall& profiled, TimestampMs earlierTime)
     StallNote note{
         .from = stall.peak.lastOffset, .to = stall.end, .bytes = stall.bytes, .length = sentence("%1", {bytes})};
     if (stall.dropMs() < kLeastDropMs) {
-        note.cause = sentence(TR("Timestamps stop rising at offset %1."), {arg::offset(note.from.value)});
+        note.cause = sentence(TR("Timestamps stop rising at offset %1."), {note.from});
         note.effect = sentence(TR("A lookup by time can scan %1 there."), {bytes});
         return note;
     }
@@ -186,13 +186,12 @@ StallNote noteOfStall(const ProfiledStall& profiled, TimestampMs earlierTime)
     if (profiled.record && before.value >= 0 && aheadMs >= stall.dropMs() / 2 && stall.largestInside > before) {
         note.from = *profiled.record;
         note.length = sentence("%1", {roughDuration(stall.largestInside - stall.firstInside)});
-        note.cause =
-            sentence(TR("Record %1 is dated %2 ahead."), {arg::offset(note.from.value), roughDuration(aheadMs)});
+        note.cause = sentence(TR("Record %1 is dated %2 ahead."), {note.from, roughDuration(aheadMs)});
         note.effect = sentence(TR("Lookups of %1 to %2 all return this record."),
-                               {arg::time((before + 1).value), arg::time(profiled.recordTime.value)});
+                               {arg::time((before + 1).value), profiled.recordTime});
     } else {
-        note.cause = sentence(TR("Timestamps go back by %1 after offset %2."),
-                              {roughDuration(stall.dropMs()), arg::offset(note.from.value)});
+        note.cause =
+            sentence(TR("Timestamps go back by %1 after offset %2."), {roughDuration(stall.dropMs()), note.from});
         note.effect = sentence(TR("Lookups of those times return an earlier offset."));
     }
     return note;

@@ -24,8 +24,7 @@ constexpr std::size_t kSceneNeighbours = 4; // entries on each side of the focus
 
 TextArg offsetsOf(Offset first, Offset last)
 {
-    return first == last ? arg::offset(first.value)
-                         : arg::text(sentence(TR("%1 to %2"), {arg::offset(first.value), arg::offset(last.value)}));
+    return first == last ? arg::offset(first.value) : arg::text(sentence(TR("%1 to %2"), {first, last}));
 }
 
 TextArg offsetsOf(const BatchHeader& batch)
@@ -90,8 +89,7 @@ public:
             row.effect = sentence(TR("This index has too many wrong entries to list them all."));
         }
         if (wrong != nullptr && row.effect.empty()) {
-            row.effect =
-                isFirstEntryOf(*wrong, slot) ? wrong->sentence : sentence("%1.", {arg::text(findingTitle(*wrong))});
+            row.effect = isFirstEntryOf(*wrong, slot) ? wrong->sentence : sentence("%1.", {findingTitle(*wrong)});
         }
         return row;
     }
@@ -109,10 +107,9 @@ public:
         const TimestampMs time = at<TimeEntry>(row.slot).timestamp;
         BatchDecoder().decode(locator_.log().bytes(), *row.batch, [&](const Record& record) {
             if (record.timestamp == time && record.offset != row.offset) {
-                row.effect =
-                    sentence(TR("Record %1 has the timestamp %2. The entry holds the last "
-                                "offset of its batch, %3, and a lookup scans that whole batch."),
-                             {arg::offset(record.offset.value), arg::time(time.value), arg::offset(row.offset.value)});
+                row.effect = sentence(TR("Record %1 has the timestamp %2. The entry holds the last "
+                                         "offset of its batch, %3, and a lookup scans that whole batch."),
+                                      {record.offset, time, row.offset});
             }
             return record.timestamp != time;
         });
@@ -186,7 +183,7 @@ private:
         const std::optional<BatchHeader> right = wrong ? batchWith(row.offset) : std::nullopt;
         if (right && right->pos.value != position) {
             row.right = right;
-            row.should = sentence(TR("should be position %1"), {arg::byte(right->pos.value)});
+            row.should = sentence(TR("should be position %1"), {right->pos});
         }
         if (!row.effect.empty()) {
             return;
@@ -194,9 +191,8 @@ private:
 
         // The entry points to the start of a batch. A broker scans only forward, so a batch too late skips records.
         if (row.right && row.right->pos.value < position && row.batch->baseOffset > row.offset) {
-            row.effect =
-                sentence(TR("A fetch of offsets %1 can skip to offset %2 without an error."),
-                         {offsetsOf(row.offset, row.batch->baseOffset + -1), arg::offset(row.batch->baseOffset.value)});
+            row.effect = sentence(TR("A fetch of offsets %1 can skip to offset %2 without an error."),
+                                  {offsetsOf(row.offset, row.batch->baseOffset + -1), row.batch->baseOffset});
         } else if (!wrong) {
             row.effect =
                 gap > 0 ? sentence(TR("A fetch of offsets %1 starts at position %2 and scans up to %3."),
@@ -239,12 +235,12 @@ private:
 
         if (!wrong) {
             row.effect = sentence(TR("A lookup by timestamp for %1 or later starts at offset %2."),
-                                  {arg::time(time), arg::offset(row.offset.value)});
+                                  {arg::time(time), row.offset});
         } else if (time >= 0 && time < logged) {
             // The entry's timestamp is too low, so a lookup for a time between the two can start past its record.
             row.effect = sentence(TR("A lookup for a timestamp that is up to %1 later than %2 starts at "
                                      "offset %3 and can skip records."),
-                                  {arg::duration(logged - time), arg::time(time), arg::offset(row.offset.value)});
+                                  {arg::duration(logged - time), arg::time(time), row.offset});
         }
     }
 

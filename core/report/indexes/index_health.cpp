@@ -342,7 +342,7 @@ void nameCopiedIndexes(IndexHealth& health, const PartitionDir& partition)
             const Result<FileContent> own = openFile(partition, segment->index->name);
             const Result<FileContent> theirs = openFile(partition, other.index->name);
             if (own && theirs && std::ranges::equal(own.value().bytes(), theirs.value().bytes())) {
-                file.detail = sentence(TR("belongs to segment %1"), {arg::offset(other.base.value)});
+                file.detail = sentence(TR("belongs to segment %1"), {other.base});
                 break;
             }
         }

@@ -55,7 +55,7 @@ Text retentionWithPlace(const Retention* retention)
         return {};
     }
     const Text limit = retention->deletes ? retentionLimitText(*retention) : cleanupText(*retention);
-    return limit.empty() ? limit : sentence(TR("%1 (%2)"), {arg::text(limit), arg::text(setOnText(retention->setOn))});
+    return limit.empty() ? limit : sentence(TR("%1 (%2)"), {limit, setOnText(retention->setOn)});
 }
 
 /// A quantity, so that the terminal aligns it to the right.
@@ -164,7 +164,7 @@ std::vector<Text> inventoryInBrief(const DiskUse& disk, std::span<const TopicTot
     std::vector<Text> sentences{diskLine(disk)};
     if (!largest.empty()) {
         sentences.push_back(sentence(namedTopic.empty() ? TR("Largest topics: %1.") : TR("Next largest topics: %1."),
-                                     {arg::text(cell::list(largest))}));
+                                     {cell::list(largest)}));
     }
     return sentences;
 }

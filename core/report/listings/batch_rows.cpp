@@ -69,7 +69,7 @@ std::string notesOf(const Row& row, const BatchHeader& header, TxnOutcome outcom
         add(row.say(TR("append time")));
     }
     if (header.hasDeleteHorizon()) {
-        add(row.say(sentence(TR("delete horizon %1"), {arg::time(header.baseTimestamp.value)})));
+        add(row.say(sentence(TR("delete horizon %1"), {header.baseTimestamp})));
     }
     return notes;
 }
@@ -183,7 +183,7 @@ void fillDamageRow(Row& row, const RowOrigin& origin, const DamagedRange& range)
     while (row.cells().size() > row.filled() + 1) {
         row.absent();
     }
-    row.text(row.say(sentence(TR("no batch: %1"), {arg::text(damageWords(range))}))).tone(Tone::Bad);
+    row.text(row.say(sentence(TR("no batch: %1"), {damageWords(range)}))).tone(Tone::Bad);
 }
 
 void fitBatchRows(RowFormat& format, std::uint64_t logBytes, std::int64_t logEnd)

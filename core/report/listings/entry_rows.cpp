@@ -152,9 +152,9 @@ void addFault(std::vector<FileFact>& facts, const std::optional<TextFileFault>& 
     json.member("pos", fault->pos);
     json.member("sentence", english(fault->what));
     json.endObject();
-    fact.shown = sentence(TR("line %1, position %2: %3"),
-                          {arg::number(static_cast<std::int64_t>(fault->line)),
-                           arg::byte(static_cast<std::int64_t>(fault->pos)), arg::text(fault->what)});
+    fact.shown =
+        sentence(TR("line %1, position %2: %3"), {arg::number(static_cast<std::int64_t>(fault->line)),
+                                                  arg::byte(static_cast<std::int64_t>(fault->pos)), fault->what});
     facts.push_back(std::move(fact));
 }
 

@@ -232,8 +232,7 @@ void fillMissingOffsetsRow(Row& row, const RowOrigin& origin, Offset from, Offse
     row.null().number(0).text("missing").absent().number(from.value).number(to.value);
     fillRest(row, kBeforeKey);
     if (row.forPeople()) {
-        const Text words =
-            sentence(TR("offsets %1 to %2: %3"), {arg::offset(from.value), arg::offset(to.value - 1), arg::text(why)});
+        const Text words = sentence(TR("offsets %1 to %2: %3"), {from, arg::offset(to.value - 1), why});
         row.text(row.say(TR("no batch"))).tone(Tone::Bad);
         row.text(row.say(words)).tone(Tone::Bad);
     }

@@ -70,7 +70,7 @@ Text sentenceOf(const EffectiveSetting& setting)
                         {arg::path(setting.topic)});
     }
     return sentence(TR("%1: %2=%3 (%4)"), {arg::path(setting.topic), arg::name(setting.name), arg::path(*setting.value),
-                                           arg::text(sourceText(setting.source))});
+                                           sourceText(setting.source)});
 }
 
 } // namespace core

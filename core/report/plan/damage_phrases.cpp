@@ -96,7 +96,7 @@ Text atMostUnlessExact(Text phrase, RecordCount count)
     if (count.onlyRecords) {
         return phrase;
     }
-    return sentence(TR("at most %1"), {arg::text(std::move(phrase))});
+    return sentence(TR("at most %1"), {phrase});
 }
 
 Text recordsByStatePhrase(std::span<const DamagedRecords> ranges)
@@ -129,13 +129,13 @@ Text acceptedLossSentence(std::span<const DamagedRecords> lost)
     const std::vector<DamagedRecords> discarded = exceptMissing(lost);
     const std::vector<DamagedRecords> missing = onlyMissing(lost);
     if (missing.empty()) {
-        return sentence(TR("The repair discarded %1."), {arg::text(recordsByStatePhrase(discarded))});
+        return sentence(TR("The repair discarded %1."), {recordsByStatePhrase(discarded)});
     }
     if (discarded.empty()) {
-        return sentence(TR("The repair accepted the loss of %1."), {arg::text(recordsByStatePhrase(missing))});
+        return sentence(TR("The repair accepted the loss of %1."), {recordsByStatePhrase(missing)});
     }
     return sentence(TR("The repair discarded %1, and accepted the loss of %2."),
-                    {arg::text(recordsByStatePhrase(discarded)), arg::text(recordsByStatePhrase(missing))});
+                    {recordsByStatePhrase(discarded), recordsByStatePhrase(missing)});
 }
 
 Text timeSpanPhrase(const DamagedRecords& range)
@@ -164,7 +164,7 @@ Text writtenPhrase(const DamagedRecords& range)
         return {};
     }
 
-    return sentence(onlyDateOf(range) ? TR("written on %1") : TR("written %1"), {arg::text(times)});
+    return sentence(onlyDateOf(range) ? TR("written on %1") : TR("written %1"), {times});
 }
 
 Text furtherTimeSpanPhrase(const DamagedRecords& range, const DamagedRecords& previous)

@@ -91,7 +91,7 @@ Text describeAllFixes(std::span<const PlanStep* const> steps)
 
     // The root of the log dir has the empty name, and contains the other dirs.
     const Text place = dirs.contains("") ? sentence(TR("the log directory")) : partitionDirsPhrase(dirs);
-    return sentence(TR("Repair %1 of %2."), {arg::text(kindsOfFilesPhrase(steps)), arg::text(place)});
+    return sentence(TR("Repair %1 of %2."), {kindsOfFilesPhrase(steps), place});
 }
 
 std::set<std::string> partitionsLeftToTieredStorage(const PlanSummary& summary)

@@ -93,7 +93,7 @@ Text lossOfRecordsSentence(const PlanSummary& summary)
     const Text discarded = discardedPhrase(summary);
     const RecordCount missing = countOf(onlyMissing(summary.lost));
     if (missing.offsets == 0) {
-        return discarded.empty() ? Text() : sentence(TR("Discard %1."), {arg::text(discarded)});
+        return discarded.empty() ? Text() : sentence(TR("Discard %1."), {discarded});
     }
 
     const TextArg alreadyMissing = arg::text(atMostUnlessExact(
@@ -102,7 +102,7 @@ Text lossOfRecordsSentence(const PlanSummary& summary)
     if (discarded.empty()) {
         return sentence(TR("Accept the loss of %1."), {alreadyMissing});
     }
-    return sentence(TR("Discard %1, and accept the loss of %2."), {arg::text(discarded), alreadyMissing});
+    return sentence(TR("Discard %1, and accept the loss of %2."), {discarded, alreadyMissing});
 }
 
 class ActionWriter {
@@ -139,8 +139,8 @@ private:
         std::vector<DamagedRecords> corrected;
         std::ranges::transform(summary_.corrections, std::back_inserter(corrected), &PlanSummary::Correction::range);
 
-        PlanAction action{.text = sentence(TR("Restore %1 by correcting the files."),
-                                           {arg::text(correctedRecordsPhrase(corrected))})};
+        PlanAction action{.text =
+                              sentence(TR("Restore %1 by correcting the files."), {correctedRecordsPhrase(corrected)})};
         for (const PlanSummary::Correction& correction : listedRows(summary_.corrections, action)) {
             action.lines.push_back(lines_.correctionLine(correction));
         }
@@ -157,7 +157,7 @@ private:
         if (summary_.copied.empty()) {
             action.text = copyActionWithoutRecovery(summary_);
         } else {
-            action.text = sentence(TR("Restore %1 from another replica."), {arg::text(copiedRecordsPhrase(summary_))});
+            action.text = sentence(TR("Restore %1 from another replica."), {copiedRecordsPhrase(summary_)});
         }
 
         for (const CopiedBatches& batches : listedRows(summary_.copies, action)) {
@@ -172,7 +172,7 @@ private:
         for (const PlanSummary::Replica& replica : summary_.replicas) {
             if (const OffsetSet offsets = replica.leftToTieredStorage(); !offsets.empty()) {
                 lines.push_back(sentence(TR("The broker then reads %1 of %2 from tiered storage."),
-                                         {arg::text(offsetsPhrase(offsets)), arg::path(replica.before.name)}));
+                                         {offsetsPhrase(offsets), arg::path(replica.before.name)}));
             }
         }
         if (lines.empty()) {

@@ -92,7 +92,7 @@ private:
     void addRanges(const char* format, const std::vector<DamagedRecords>& ranges, bool isWarning = false)
     {
         if (!ranges.empty()) {
-            advice_.push_back({.text = sentence(format, {arg::text(recordsOrOffsetsPhrase(countOf(ranges)))}),
+            advice_.push_back({.text = sentence(format, {recordsOrOffsetsPhrase(countOf(ranges))}),
                                .isWarning = isWarning,
                                .ranges = remainder_.tableOf(ranges, options_.mostRows)});
         }
@@ -174,7 +174,7 @@ private:
             sentence(options_.hasCopies ? TR("The plan does not restore these records of %1 from the "
                                              "replicas that you passed. Another replica may have them.")
                                         : TR("Another replica may have these records of %1."),
-                     {arg::text(fromReplica_.phrase())});
+                     {fromReplica_.phrase()});
 
         const std::string& first = *fromReplica_.names.begin();
         const bool isOne = fromReplica_.names.size() == 1;
@@ -184,7 +184,7 @@ private:
             sentence(fromReplica_.planAcceptsLoss
                          ? TR("Before you run this plan, copy %1 from %2, and try the copy with --replica.")
                          : TR("Copy %1 from %2, and pass the copy with --replica."),
-                     {arg::text(what), arg::text(source)});
+                     {what, source});
 
         std::vector<std::string> commands;
         if (std::string fetch = remainder_.fetchCommand(first); !fetch.empty()) {
@@ -199,7 +199,7 @@ private:
             return;
         }
         const Text situation =
-            sentence(TR("No broker has these records of %1, but a backup may."), {arg::text(fromBackup_.phrase())});
+            sentence(TR("No broker has these records of %1, but a backup may."), {fromBackup_.phrase()});
         const Text action = sentence(fromBackup_.planAcceptsLoss
                                          ? TR("Before you run this plan, look for one, and try it with --replica.")
                                          : TR("If you have one, pass it with --replica."));
@@ -235,7 +235,7 @@ private:
                                                    : TR("accept the loss with --accept-loss"));
         const Text alternative = sentence(fromReplica_.names.empty() ? TR("If there is no backup, %1.")
                                                                      : TR("If no replica or backup helps, %1."),
-                                          {arg::text(action)});
+                                          {action});
 
         PlanAdvice& last = advice_.back();
         if (last.commands.empty()) {

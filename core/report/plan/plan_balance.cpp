@@ -301,7 +301,7 @@ private:
                                  balance_.otherLosses.empty();
             total.add({.count = records});
             phrases.push_back(sentence(isWhole ? TR("all %2 in %1") : TR("%2 in %1"),
-                                       {arg::path(partition), arg::text(recordsPhrase({.offsets = records}))}));
+                                       {arg::path(partition), recordsPhrase({.offsets = records})}));
         }
         balance_.kept.records = total;
         if (phrases.size() > 1) {
@@ -323,7 +323,7 @@ private:
         }
         return sentence(isProven ? TR("After this plan, a replica still lacks %1.")
                                  : TR("After this plan, a replica still seems to lack %1."),
-                        {arg::text(recordsPhrase(countOf(ranges)))});
+                        {recordsPhrase(countOf(ranges))});
     }
 
     /// An index is not rebuilt while its segment has corrupt bytes, for instance.
@@ -340,8 +340,7 @@ private:
         if (total.count == 0) {
             return {};
         }
-        return sentence(TR("A wrong index still puts %1 at risk."),
-                        {arg::text(boundedRecordsPhrase(total.count, total.bound))});
+        return sentence(TR("A wrong index still puts %1 at risk."), {boundedRecordsPhrase(total.count, total.bound)});
     }
 
     void addRemaining()
@@ -355,7 +354,7 @@ private:
                                    ? Text()
                                    : sentence(TR("Another replica or tiered storage has %1, but this "
                                                  "plan does not copy them."),
-                                              {arg::text(recordsPhrase(countOf(remainder_.elsewhere)))});
+                                              {recordsPhrase(countOf(remainder_.elsewhere))});
         balance_.doubt = remainder_.unprovenSentence();
         balance_.remaining.text =
             sentencesAsOneText({lackSentence(), balance_.doubt, elsewhere, stillMisindexedSentence()});

@@ -61,7 +61,7 @@ Text amountOfCopy(const CopiedBatches& copy, const PlanSummary::Replica* target)
     if (target == nullptr || !hasRecordAtEachOffset(target->after, copy.offsets)) {
         return sentence("%1", {size});
     }
-    return sentence(TR("%1, %2"), {arg::text(recordsPhrase({.offsets = copy.offsets.size()})), size});
+    return sentence(TR("%1, %2"), {recordsPhrase({.offsets = copy.offsets.size()}), size});
 }
 
 Sentence damagedShareFormat(std::int64_t corrupt, std::int64_t missing)
@@ -173,7 +173,7 @@ Text PlanLines::offsetsOf(const std::string& partition, OffsetSpan offsets) cons
         return offsetsPhrase(OffsetSet({offsets}));
     }
     return sentence(offsets.size() == 1 ? TR("offset %1 of %3") : TR("offsets %1 to %2 of %3"),
-                    {arg::offset(offsets.from.value), arg::offset(offsets.to.value - 1), arg::path(partition)});
+                    {offsets.from, arg::offset(offsets.to.value - 1), arg::path(partition)});
 }
 
 /// Returns "Offsets 5 to 9 of orders-0", for the beginning of a sentence.
@@ -181,7 +181,7 @@ Text PlanLines::subjectOf(const DamagedRecords& range) const
 {
     // Only `scattered` of the range's offsets are meant, in too many places to list.
     if (range.scattered > 0) {
-        return sentence(TR("Some of %1"), {arg::text(offsetsOf(range.partition, range.offsets))});
+        return sentence(TR("Some of %1"), {offsetsOf(range.partition, range.offsets)});
     }
 
     const TextArgs args{arg::offset(range.offsets.from.value), arg::offset(range.offsets.to.value - 1),
@@ -198,18 +198,18 @@ Text PlanLines::damageLine(const DamagedRecords& range) const
     const bool isLost = range.prospect == DamagedRecords::Prospect::GivenUp;
     Text records = isLost ? recordsByStatePhrase({&range, 1}) : recordsPhrase(countOf({&range, 1}));
     if (const Text written = writtenPhrase(range); !written.empty()) {
-        records = sentence(TR("%1, %2"), {arg::text(records), arg::text(written)});
+        records = sentence(TR("%1, %2"), {records, written});
     }
-    return sentence(damageFormatOf(range), {arg::text(subjectOf(range)), arg::text(records)});
+    return sentence(damageFormatOf(range), {subjectOf(range), records});
 }
 
 Text PlanLines::correctionLine(const PlanSummary::Correction& correction) const
 {
     if (!correction.how.empty()) {
-        return sentence(TR("%1: %2"), {arg::text(subjectOf(correction.range)), arg::text(correction.how)});
+        return sentence(TR("%1: %2"), {subjectOf(correction.range), correction.how});
     }
     return sentence(correction.range.offsets.size() == 1 ? TR("%1 becomes readable.") : TR("%1 become readable."),
-                    {arg::text(subjectOf(correction.range))});
+                    {subjectOf(correction.range)});
 }
 
 Text PlanLines::copyLine(const CopiedBatches& copy, bool namesTarget) const
@@ -217,9 +217,8 @@ Text PlanLines::copyLine(const CopiedBatches& copy, bool namesTarget) const
     const PlanSummary::Replica* const target = summary_.targetOf(copy);
     const Text action =
         sentence(namesTarget ? TR("Copy %1 from %3 to %4 (%2).") : TR("Copy %1 from %3 (%2)."),
-                 {arg::text(offsetsOf(copy.partition, copy.offsets)), arg::text(amountOfCopy(copy, target)),
-                  arg::text(brokerInSentence(copy.sourceNode, copy.source)),
-                  arg::text(brokerInSentence(copy.targetNode, copy.target))});
+                 {offsetsOf(copy.partition, copy.offsets), amountOfCopy(copy, target),
+                  brokerInSentence(copy.sourceNode, copy.source), brokerInSentence(copy.targetNode, copy.target)});
     return followedBy(action, damagedShareOfCopy(copy, target));
 }
 
@@ -238,9 +237,8 @@ std::vector<Text> PlanLines::otherLossLines() const
 
         // The last repeating batch can reach beyond the earlier offsets. Later checks show that gap, and not the rest.
         if (kindOfLoss(lost) == KindOfLoss::RepeatingBatches && lost.from < lost.to) {
-            lines.push_back(
-                sentence(TR("These batches also hold %1 of %2, so the log will have a gap there."),
-                         {arg::text(offsetsPhrase(OffsetSet({{lost.from, lost.to}}))), arg::path(lost.dir)}));
+            lines.push_back(sentence(TR("These batches also hold %1 of %2, so the log will have a gap there."),
+                                     {offsetsPhrase(OffsetSet({{lost.from, lost.to}})), arg::path(lost.dir)}));
         }
     }
     lines.insert(lines.end(), summary_.transactions.begin(), summary_.transactions.end());

@@ -97,7 +97,7 @@ Text PlanRemainder::stillCorruptSentence() const
     }
     const char* const format = lines_.namesPartitions() ? TR("After this plan, %2 is still corrupt at offset %1.")
                                                         : TR("After this plan, the log is still corrupt at offset %1.");
-    return sentence(format, {arg::offset(corrupt->offsets.from.value), arg::path(corrupt->partition)});
+    return sentence(format, {corrupt->offsets.from, arg::path(corrupt->partition)});
 }
 
 Text PlanRemainder::unprovenSentence() const
@@ -106,8 +106,7 @@ Text PlanRemainder::unprovenSentence() const
     if (unproven.empty()) {
         return {};
     }
-    return sentence(TR("The files suggest the loss of %1, but do not prove it."),
-                    {arg::text(recordsPhrase(countOf(unproven)))});
+    return sentence(TR("The files suggest the loss of %1, but do not prove it."), {recordsPhrase(countOf(unproven))});
 }
 
 } // namespace core

@@ -79,7 +79,7 @@ std::vector<Text> forcedRecoveryWarningsOf(std::span<const RepairPlan> plans)
                 continue;
             }
             // The warning names only the partition, of which each log dir can have a replica.
-            const Text withLogDir = sentence(TR("%1: %2"), {arg::path(plan.rootPath), arg::text(omission.why)});
+            const Text withLogDir = sentence(TR("%1: %2"), {arg::path(plan.rootPath), omission.why});
             warnings.push_back(plans.size() > 1 ? withLogDir : omission.why);
         }
     }
@@ -114,7 +114,7 @@ Text remainingRiskSentence(const PlanSummary& summary)
     }
     return total.count == 0 ? Text()
                             : sentence(TR("After this plan, a wrong index still puts %1 at risk."),
-                                       {arg::text(boundedRecordsPhrase(total.count, total.bound))});
+                                       {boundedRecordsPhrase(total.count, total.bound)});
 }
 
 Text startupLossSentence(const PlanSummary& summary)

@@ -40,7 +40,7 @@ SizeLines dirtyRatioLines(const SizeOutlook& outlook)
 
     return {{.text = sentence(exceeds ? TR("The dirty ratio is %1, which exceeds %2.")
                                       : TR("The dirty ratio is %1. It must exceed %2."),
-                              {ratio, arg::text(minimum)}),
+                              {ratio, minimum}),
              .stressed = {ratio}},
             {.style = SizeLine::Style::Remark,
              .text = sentence(TR("%1 of %2"),
@@ -63,7 +63,7 @@ SizeLine cleanerPassLine(const SizeOutlook& outlook)
     const TextArg freed = arg::fileSize(bytesFreedByPass(outlook));
     return {.text = sentence(forecast.isDue() ? TR("The next pass removes %1 and frees %2.")
                                               : TR("If it ran now, it would remove %1 and free %2."),
-                             {arg::text(removed), freed}),
+                             {removed, freed}),
             .stressed = {freed}};
 }
 

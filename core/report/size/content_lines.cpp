@@ -88,7 +88,7 @@ SizeLines contentLines(const SizeAnswer& content)
         } else if (measure.kind != SizeMeasure::Kind::Compaction) {
             lines.push_back({.style = Style::Advice,
                              .text = sentence(TR("%1 to save about %2 % on new records."),
-                                              {arg::text(measure.title), savedPercentOf(measure)}),
+                                              {measure.title, savedPercentOf(measure)}),
                              .hint = hintOfMeasure(measure)});
         }
     }

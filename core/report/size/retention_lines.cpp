@@ -58,7 +58,7 @@ Text limitsAside(const SizeOutlook& outlook)
         const bool isOfTopic = outlook.origin == LimitOrigin::Topic && source != SettingSource::BrokerFile;
         origin = isOfTopic ? TR("%1 · topic setting") : TR("%1 · broker setting");
     }
-    return sentence(origin, {arg::text(limits)});
+    return sentence(origin, {limits});
 }
 
 SizeLine nextCheckLine(const RetentionForecast& forecast)
@@ -184,7 +184,7 @@ SizeLines firstKeptLines(const SizeOutlook& outlook, const MomentWords& moment)
         lines.push_back({.text = sentence(TR("Nothing is deleted by time or size, because "
                                              "cleanup.policy does not include delete."))});
     } else if (lines.empty()) {
-        lines.push_back({.text = sentence(TR("Segment %1: %2"), {name, arg::text(kept->sentence)})});
+        lines.push_back({.text = sentence(TR("Segment %1: %2"), {name, kept->sentence})});
     }
 
     // Later segments that wait behind an upload are normal in a tiered topic.
@@ -212,8 +212,7 @@ SizeLine rollLine(const SizeOutlook& outlook, const MomentWords& moment)
         const Text bytes =
             withOrigin(cell::asText(arg::size(settings.segmentBytes)),
                        isSettingAssumed(outlook, "segment.bytes") ? LimitOrigin::Assumed : LimitOrigin::None);
-        line.text = sentence(TR("The active segment rolls at %1, or after %2."),
-                             {arg::text(bytes), arg::text(segmentMsText(settings))});
+        line.text = sentence(TR("The active segment rolls at %1, or after %2."), {bytes, segmentMsText(settings)});
     } else if (*first + limitMs < outlook.retention.now) {
         line.text = sentence(TR("The active segment rolls at the next write (segment.ms)."));
     } else {
@@ -245,7 +244,7 @@ SizeLines retentionLines(const SizeOutlook& outlook, const MomentWords& moment)
     if (const Text expired = nextExpiryOf(outlook) ? expiredRecordsText(outlook) : Text{}; !expired.empty()) {
         remark({{TR_N("%1 They stay, because a segment is deleted only when its newest record has expired."),
                  "%1 It stays, because a segment is deleted only when its newest record has expired."},
-                {arg::text(expired)},
+                {expired},
                 expired.count.value().value_or(0)});
     }
 

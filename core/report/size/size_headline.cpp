@@ -72,8 +72,7 @@ Text whyBigClause(const SizeOutlook& outlook)
     }
     const SizeProfile* const profile = outlook.content != nullptr ? &outlook.content->profile : nullptr;
     const bool isUncompressed = profile != nullptr && profile->dataBatches > 0 && !profile->isCompressed();
-    return sentence(isUncompressed ? TR("it keeps %1 of uncompressed records") : TR("it keeps %1 of records"),
-                    {arg::text(span)});
+    return sentence(isUncompressed ? TR("it keeps %1 of uncompressed records") : TR("it keeps %1 of records"), {span});
 }
 
 Text expiryClause(const SizeOutlook& outlook, const NextExpiry& next, const MomentWords& moment)
@@ -143,9 +142,8 @@ Text sizeHeadline(const SizeOutlook& outlook, const MomentWords& moment)
     }
 
     const Text why = whyBigClause(outlook);
-    return sentence(
-        why.empty() ? TR("%1 takes %2, and %4.") : TR("%1 takes %2 because %3, and %4."),
-        {name, arg::fileSize(partition.logBytes()), arg::text(why), arg::text(whenSmallerClause(outlook, moment))});
+    return sentence(why.empty() ? TR("%1 takes %2, and %4.") : TR("%1 takes %2 because %3, and %4."),
+                    {name, arg::fileSize(partition.logBytes()), why, whenSmallerClause(outlook, moment)});
 }
 
 } // namespace core

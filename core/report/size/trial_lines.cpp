@@ -68,7 +68,7 @@ SizeLines trialLossLines(const TrialOutcome& outcome)
                               "%1 Of the %2 records there, %n is older than %3."},
                              loss.expired, {arg::text(held), cell::count(loss.records), arg::text(limit)});
     }
-    lines.push_back({.text = sentence(TR("%1 Kafka cannot bring deleted records back."), {arg::text(held)})});
+    lines.push_back({.text = sentence(TR("%1 Kafka cannot bring deleted records back."), {held})});
     return lines;
 }
 
@@ -119,7 +119,7 @@ Text triedSettingsText(const TrialOutcome& outcome)
     std::vector<Text> changes;
     for (const TopicSetting& setting : outcome.tried.settings) {
         if (outcome.trial.settings.contains(setting.name)) {
-            changes.push_back(sentence("%1 = %2", {arg::name(setting.name), arg::text(shownSettingValue(setting))}));
+            changes.push_back(sentence("%1 = %2", {arg::name(setting.name), shownSettingValue(setting)}));
         }
     }
     return cell::list(changes);
@@ -130,10 +130,10 @@ Text labelOfTrial(const TrialOutcome& outcome, const Text& effect)
 {
     const SizeTrial& trial = outcome.trial;
     if (trial.settings.empty()) {
-        return sentence(TR("At the date of the trial, %1"), {arg::text(effect)});
+        return sentence(TR("At the date of the trial, %1"), {effect});
     }
     return sentence(trial.now ? TR("At the date of the trial and with %1, %2") : TR("With %1, %2"),
-                    {arg::text(triedSettingsText(outcome)), arg::text(effect)});
+                    {triedSettingsText(outcome), effect});
 }
 
 } // namespace
@@ -192,8 +192,7 @@ std::vector<SheetSpan> trialSpans(const TrialOutcome& outcome)
     const SegmentFate* const kept = outcome.tried.firstKept();
     std::vector<SheetSpan> spans = {{start, kept != nullptr ? kept->segment : end, label, SheetTone::Degraded}};
     if (kept != nullptr && !tried.tiered && tried.logStartAfter) {
-        spans.push_back({kept->segment, end,
-                         sentence(TR("the log would start at offset %1"), {cell::offset(*tried.logStartAfter)})});
+        spans.push_back({kept->segment, end, sentence(TR("the log would start at offset %1"), {*tried.logStartAfter})});
     }
     return spans;
 }

@@ -37,10 +37,9 @@ const StartAction* recoveryThatReads(const ReportPartition& replica, Offset segm
 Text failureLink(const Finding& cause, Offset segment)
 {
     if (const std::optional<TextArg> zeros = cause.evidence.find("zeroBytes"); zeros && cause.count == 1) {
-        return sentence(TR("It fails at %1 bytes of zeros in segment %2."),
-                        {arg::count(zeros->number), arg::offset(segment.value)});
+        return sentence(TR("It fails at %1 bytes of zeros in segment %2."), {arg::count(zeros->number), segment});
     }
-    return sentence(TR("It fails at the corrupt bytes in segment %1."), {arg::offset(segment.value)});
+    return sentence(TR("It fails at the corrupt bytes in segment %1."), {segment});
 }
 
 std::optional<std::size_t> incidentOfIndex(const Assessment& assessment, const std::string& dir, Offset segment)
@@ -71,7 +70,7 @@ CauseChain causeChainOf(const Assessment& assessment, const CaseIncident& incide
 
     // `why` is limited to a few lines of a terminal, and drops the likely cause if the proof is long.
     if (!cause.cause.empty() && !isSaidAmong(incident.why, cause.cause)) {
-        chain.remarks.push_back(sentence(TR("Likely cause: %1"), {arg::text(cause.cause)}));
+        chain.remarks.push_back(sentence(TR("Likely cause: %1"), {cause.cause}));
     }
     if (incident.inferred && !incident.first.isQuestion) {
         chain.remarks.push_back(sentence(TR("This is inferred; the files do not prove it.")));
@@ -101,7 +100,7 @@ CauseChain causeChainOf(const Report& report, const CaseIncident& incident, bool
     const Offset recovered = recovery->segment.value_or(Offset{});
     const Text first = sentence(recovery->cause == StartCause::MissingIndex ? TR("Segment %1 has no offset index.")
                                                                             : TR("Segment %1 has a corrupt index."),
-                                {arg::offset(recovered.value)});
+                                {recovered});
     const Text second =
         sentence(recovered == cause.segment ? TR("So startup recovers that segment.")
                                             : TR("So startup recovers the log, and rereads the later segments."));

@@ -55,7 +55,7 @@ Text timesOfFollowUp(const FollowUp& followUp)
         all.writtenBefore = std::ranges::max(spans, {}, &DatedSpan::last).last;
     }
     const Text written = writtenPhrase(all);
-    return written.empty() ? Text() : sentence(TR("They were %1."), {arg::text(written)});
+    return written.empty() ? Text() : sentence(TR("They were %1."), {written});
 }
 
 /// Of lost records, the groups that will never get them. Of intact ones, those that will not come back for them.
@@ -76,8 +76,7 @@ Text groupsOfFollowUp(const FollowUp& followUp)
         std::vector<Text> names(groups.size());
         std::ranges::transform(groups, names.begin(),
                                [](const auto& each) { return sentence("%1", {arg::name(each)}); });
-        return names.empty() ? Text()
-                             : sentence(names.size() == 1 ? ofOne : ofMany, {arg::text(listPhrase(names, kMostNamed))});
+        return names.empty() ? Text() : sentence(names.size() == 1 ? ofOne : ofMany, {listPhrase(names, kMostNamed)});
     };
     return followedBy(told(before, TR("Group %1 had not read all of them."), TR("Groups %1 had not read all of them.")),
                       told(past, TR("Group %1 had passed them, and will not read them again by itself."),
@@ -109,7 +108,7 @@ Text destroyedEndsSentence(std::span<const FollowUp> followUps)
     }
     return sentence(
         TR("A crash destroyed records of %1 above the checkpointed high watermark. They may have been acknowledged."),
-        {arg::text(partitionDirsPhrase(partitions))});
+        {partitionDirsPhrase(partitions)});
 }
 
 /// The story of a repair has a table for the losses that were accepted.
@@ -214,7 +213,7 @@ void addPastRepairs(FrontPage& page, const Assessment& assessment)
     }
     if (page.story.empty() && page.incidents.empty()) {
         for (const Text& title : std::span(problems).first(std::min(problems.size(), kMostRepairs))) {
-            page.story = followedBy(page.story, sentence(TR("%1."), {arg::text(title)}));
+            page.story = followedBy(page.story, sentence(TR("%1."), {title}));
         }
     }
 
@@ -228,9 +227,8 @@ void addPastRepairs(FrontPage& page, const Assessment& assessment)
     }
     for (const PastRepair& repair : std::span(repairs).first(std::min(repairs.size(), kMostRepairs))) {
         const Text saved = sentence(repair.savedRecords > 0 ? TR("This restored %1.") : "",
-                                    {arg::text(recordsOrOffsetsPhrase({repair.savedRecords, /*onlyRecords=*/false}))});
-        page.done.push_back({OffsetState::Readable,
-                             sentence(TR("%1: %2"), {arg::name(repair.host), arg::text(repair.done)}),
+                                    {recordsOrOffsetsPhrase({repair.savedRecords, /*onlyRecords=*/false})});
+        page.done.push_back({OffsetState::Readable, sentence(TR("%1: %2"), {arg::name(repair.host), repair.done}),
                              followedBy(saved, followUpEvent({.time = repair.time}))});
     }
     if (repairs.size() > kMostRepairs) {

@@ -23,7 +23,7 @@ constexpr std::array<const char*, 3> kBoundedCounts{"%1", TR("up to %1"), TR("at
 
 Text spanCell(OffsetSpan span)
 {
-    return sentence(span.size() == 1 ? "%1" : "%1–%2", {arg::offset(span.from.value), arg::offset(span.to.value - 1)});
+    return sentence(span.size() == 1 ? "%1" : "%1–%2", {span.from, arg::offset(span.to.value - 1)});
 }
 
 /// Whether a wrong index may concern more records than those whose offsets were simulated.
@@ -43,9 +43,9 @@ Text offsetsCell(const AffectedEntry& records)
         return sentence(TR("unknown"));
     }
     if (spans.size() > kMostListedRanges) {
-        list = sentence(TR("%1 and other ranges"), {arg::text(list)});
+        list = sentence(TR("%1 and other ranges"), {list});
     }
-    return hasUnsimulatedOffsets(records) ? sentence(TR("%1; the rest is unknown"), {arg::text(list)}) : list;
+    return hasUnsimulatedOffsets(records) ? sentence(TR("%1; the rest is unknown"), {list}) : list;
 }
 
 /// The records of all partitions that have the same states now and afterwards.
@@ -82,8 +82,8 @@ ReportBlock affectedTable(std::span<const PartitionRecords> partitions, bool nam
             RowTotal& total = totals[{each.state, each.after}];
             total.sum.add(each);
             const Text offsets = offsetsCell(each);
-            total.places.push_back(
-                namesPartitions ? sentence(TR("%1: %2"), {arg::path(partition.name), arg::text(offsets)}) : offsets);
+            total.places.push_back(namesPartitions ? sentence(TR("%1: %2"), {arg::path(partition.name), offsets})
+                                                   : offsets);
         }
     }
 
@@ -124,12 +124,12 @@ Text sumOfRows(const PartitionRecords& partition)
 
     std::vector<Text> sentences;
     if (states.size() > 1) {
-        sentences.push_back(sentence(TR("Together, %1 are gone or unverified."),
-                                     {arg::text(boundedRecordsPhrase(sum.count, sum.bound))}));
+        sentences.push_back(
+            sentence(TR("Together, %1 are gone or unverified."), {boundedRecordsPhrase(sum.count, sum.bound)}));
     }
     if (partition.openEnd && destroyedEndSentence(partition).empty()) {
-        sentences.push_back(sentence(TR("After a crash, records from offset %1 on may be lost too."),
-                                     {arg::offset(partition.openEnd->value)}));
+        sentences.push_back(
+            sentence(TR("After a crash, records from offset %1 on may be lost too."), {*partition.openEnd}));
     }
     if (const std::int64_t intact = partition.intact.value_or(0); intact > 0) {
         sentences.push_back({{TR_N("The other %n records are intact."), "The other record is intact."}, {}, intact});
@@ -169,8 +169,7 @@ Text writeTimesSentence(const PartitionRecords& partition)
         pattern = partition.worstOffsets().size() == 1 ? TR("The record at offset %2 was %1.")
                                                        : TR("The records at offsets %2 were %1.");
     }
-    return sentence(pattern,
-                    {arg::text(listPhrase(times)), arg::text(offsetsCell({.offsets = partition.worstOffsets()}))});
+    return sentence(pattern, {listPhrase(times), offsetsCell({.offsets = partition.worstOffsets()})});
 }
 
 Text waitingGroupsSentence(const PartitionRecords& partition)
@@ -190,7 +189,7 @@ Text waitingGroupsSentence(const PartitionRecords& partition)
     }
     return sentence(names.size() == 1 ? TR("Group %1 has not read past them.")
                                       : TR("Groups %1 have not read past them."),
-                    {arg::text(listPhrase(names, kMostNamed))});
+                    {listPhrase(names, kMostNamed)});
 }
 
 Text timeCell(std::span<const DamagedRecords> dated, const std::string& partition, OffsetSpan span)
@@ -227,7 +226,7 @@ std::vector<ReportBlock> recordsBlocks(std::span<const PartitionRecords> partiti
          partitions.first(partitions.size() > kMostDrawnPartitions ? 1 : partitions.size())) {
         if (const Text times = writeTimesSentence(partition); !times.empty()) {
             const Text note = sentencesAsOneText({times, waitingGroupsSentence(partition)});
-            const Text named = sentence(TR("%1: %2"), {arg::path(partition.name), arg::text(note)});
+            const Text named = sentence(TR("%1: %2"), {arg::path(partition.name), note});
             blocks.push_back({ReportBlock::Kind::Aside, language.text(areSeveral ? named : note)});
         }
     }

@@ -131,7 +131,7 @@ std::vector<Text> sentencesAbout(const Finding& finding, const Illustration* pic
     if (finding.has(Trait::Logged)) {
         add(finding.cause); // what the quoted message means
     } else if (!finding.cause.empty()) {
-        add(sentence(TR("Likely cause: %1"), {arg::text(finding.cause)}));
+        add(sentence(TR("Likely cause: %1"), {finding.cause}));
     }
     // The reason for which startup fails mostly repeats the finding in the broker's words.
     const bool fails = finding.effect == BrokerEffect::WillNotStart || finding.effect == BrokerEffect::DirOffline;

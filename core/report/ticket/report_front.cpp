@@ -246,8 +246,7 @@ private:
             lines.push_back(cell::counted(kRest, page_.openQuestions.size() - mostQuestions));
         }
         if (!page_.notChecked.empty()) {
-            lines.push_back(
-                sentence(TR("Not checked: %1."), {arg::text(listPhrase(page_.notChecked, page_.notChecked.size()))}));
+            lines.push_back(sentence(TR("Not checked: %1."), {listPhrase(page_.notChecked, page_.notChecked.size())}));
         }
 
         if (hasProblem || !page_.done.empty() || !page_.followUps.empty()) {

@@ -56,7 +56,7 @@ std::string gapBarsSvg(const GapHistogram& histogram, Extent plot, const ReportL
 
 std::string gapHistogramSvg(const GapHistogram& histogram, IndexFile file, Extent plot, const ReportLanguage& language)
 {
-    const Text heading = sentence(TR("%1: median %2"), {arg::text(nameOfIndex(file)), arg::size(histogram.median)});
+    const Text heading = sentence(TR("%1: median %2"), {nameOfIndex(file), arg::size(histogram.median)});
     std::string shapes = svgText(plot.left, kGapBarsTop - 8, language.text(heading), kInk.light);
     shapes += gapBarsSvg(histogram, plot, language);
 

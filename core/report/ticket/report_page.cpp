@@ -434,7 +434,7 @@ private:
             picture(indexChartSvg(*partition.indexes, language_));
             for (const IndexFile file : kSparseIndexes) {
                 if (const Text verdict = partition.indexes->verdicts.paragraphOf(file); !verdict.empty()) {
-                    add(Kind::Paragraph, sentence(TR("%1: %2"), {arg::text(nameOfIndex(file)), arg::text(verdict)}));
+                    add(Kind::Paragraph, sentence(TR("%1: %2"), {nameOfIndex(file), verdict}));
                 }
             }
             picture(gapChartSvg(partition.indexes->gaps, language_));

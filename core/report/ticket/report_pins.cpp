@@ -12,14 +12,12 @@ namespace {
 Text placeOfUndrawnPin(const ReportPin& pin)
 {
     Text place = cell::asText(arg::path(pin.file.empty() ? pin.dir : joinPath(pin.dir, pin.file)));
-    const auto append = [&place](const Text& part) {
-        place = sentence("%1 · %2", {arg::text(place), arg::text(part)});
-    };
+    const auto append = [&place](const Text& part) { place = sentence("%1 · %2", {place, part}); };
     if (pin.pos) {
-        append(sentence(TR("position %1"), {arg::byte(pin.pos->value)}));
+        append(sentence(TR("position %1"), {*pin.pos}));
     }
     if (pin.offset) {
-        append(sentence(TR("offset %1"), {arg::offset(pin.offset->value)}));
+        append(sentence(TR("offset %1"), {*pin.offset}));
     }
     return place;
 }
@@ -28,7 +26,7 @@ Text placeOfUndrawnPin(const ReportPin& pin)
 Text originOfPin(const ReportPin& pin, const PinFigure& figure, std::span<const Journal> repairs)
 {
     if (figure.svg.empty() || !pin.pinnedMs) {
-        return sentence(TR("%1. Its picture was not stored."), {arg::text(placeOfUndrawnPin(pin))});
+        return sentence(TR("%1. Its picture was not stored."), {placeOfUndrawnPin(pin)});
     }
 
     const Text dir = pin.dir.empty() ? Text() : cell::asText(arg::path(pin.dir));

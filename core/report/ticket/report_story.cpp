@@ -271,7 +271,7 @@ private:
         // The figure of the headline belongs to the problem, while there is one.
         if (needsFurtherWork()) {
             page_.outlook.push_back(sentence(TR("In addition, an earlier repair recorded the loss of %1."),
-                                             {arg::text(boundedRecordsPhrase(total.count, total.bound))}));
+                                             {boundedRecordsPhrase(total.count, total.bound)}));
         } else {
             page_.loss = permanentLossSentence(total);
             page_.style = "loss";
@@ -306,9 +306,8 @@ private:
         page_.outlook.insert(page_.outlook.begin(), page_.headline);
         page_.headline = sentence(TR("A repair was made."));
         if (const std::set<std::string> names = partitions(); !names.empty()) {
-            page_.headline =
-                sentence(TR("A repair was made in %1."),
-                         {arg::text(ownTopicsFirstPhrase({names.begin(), names.end()}, kMostDrawnPartitions))});
+            page_.headline = sentence(TR("A repair was made in %1."),
+                                      {ownTopicsFirstPhrase({names.begin(), names.end()}, kMostDrawnPartitions)});
         }
     }
 
@@ -391,14 +390,13 @@ private:
 
         if (places > 0) {
             page_.story = {{TR_N("The logs of %1 had damage in %n places."), "The log of %1 had damage in %n place."},
-                           {arg::text(brokersWhere(wasDamaged))},
+                           {brokersWhere(wasDamaged)},
                            static_cast<std::int64_t>(places)};
             if (places > kMostEvents) {
-                page_.story = sentence(TR("%1 The first ones are listed here."), {arg::text(page_.story)});
+                page_.story = sentence(TR("%1 The first ones are listed here."), {page_.story});
             }
         } else if (report_.beforeRepair && report_.beforeRepair->severity) {
-            page_.story =
-                sentence(TR("Before the last repair: %1"), {arg::text(sentenceOf(*report_.beforeRepair, translate))});
+            page_.story = sentence(TR("Before the last repair: %1"), {sentenceOf(*report_.beforeRepair, translate)});
         }
     }
 
@@ -412,12 +410,11 @@ private:
 
         Text place = offsetsPhrase(OffsetSet({range.offsets}));
         if (replicas_.size() > 1) {
-            place = sentence(TR("%1 of %2"), {arg::text(place), arg::path(replica.now->name)});
+            place = sentence(TR("%1 of %2"), {place, arg::path(replica.now->name)});
         }
-        return {range.state, sentence(TR("%1."), {arg::text(title)}),
+        return {range.state, sentence(TR("%1."), {title}),
                 sentence(missing ? TR("The log was missing %1 at %2.") : TR("This made %1 unreadable at %2."),
-                         {arg::text(recordsPhrase({range.offsets.size(), replica.now->account.onlyRecords})),
-                          arg::text(place)})};
+                         {recordsPhrase({range.offsets.size(), replica.now->account.onlyRecords}), place})};
     }
 
     /// Each offset of a partition counts once, however many replicas got it back.
@@ -438,7 +435,7 @@ private:
     {
         const auto add = [this](OffsetState mark, const char* lead, RecordCount count, const char* rest) {
             if (count.offsets > 0) {
-                page_.done.push_back({mark, sentence(lead, {arg::text(recordsPhrase(count))}), sentence(rest)});
+                page_.done.push_back({mark, sentence(lead, {recordsPhrase(count)}), sentence(rest)});
             }
         };
         add(OffsetState::Readable, TR("The repair restored %1 by correcting the corrupt data."),
@@ -516,7 +513,7 @@ private:
         const StartPermission& permission = report_.assessment->startPermission;
         if (permission.state() == StartState::Safe && permission.brokers.size() == report_.brokers) {
             const Text start = report_.brokers > 1 ? sentence(TR("Start the brokers."))
-                                                   : sentence(TR("Start %1."), {arg::text(brokersWhere(isStopped))});
+                                                   : sentence(TR("Start %1."), {brokersWhere(isStopped)});
             // Consumers skip only a gap that has records after it. A lost end of the log is no such gap.
             const bool hasGaps = std::ranges::any_of(replicas_, [](const auto& each) {
                 const Account& account = each.second.now->account;
@@ -524,8 +521,7 @@ private:
                 return !gaps.empty() && gaps.spans().front().to < account.end();
             });
             addStep(!hasGaps ? start
-                             : sentence(TR("%1 Consumers will skip the lost offsets without an error."),
-                                        {arg::text(start)}));
+                             : sentence(TR("%1 Consumers will skip the lost offsets without an error."), {start}));
         }
     }
 
@@ -555,7 +551,7 @@ private:
         } else if (corrupt) {
             advice = TR("Have the disks of %1 checked.");
         }
-        addStep(sentence(advice, {arg::text(brokersWhere(wasDamaged))}));
+        addStep(sentence(advice, {brokersWhere(wasDamaged)}));
     }
 
     FrontPage& page_;

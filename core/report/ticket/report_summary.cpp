@@ -131,7 +131,7 @@ void namePartitionInChain(FrontPage& page, const Finding& cause)
     const TextArg partition = arg::path(lastName(cause.partition()));
     Text& first = page.causes.links.front();
     if (!hasWholeName(english(page.headline) + ' ' + english(first), partition.text)) {
-        first = sentence(TR("%1: %2"), {partition, arg::text(first)});
+        first = sentence(TR("%1: %2"), {partition, first});
     }
 }
 
@@ -188,7 +188,7 @@ void addOutlook(FrontPage& page, const NextStartup& startup, const Assessment& a
     // `possibleFailure` is for a log dir without its top-level files, whose last shutdown is unknown.
     if (!outlook.failure && !outlook.possibleFailure.empty()) {
         page.outlook.push_back(
-            sentence(TR("Startup can fail after an unclean shutdown. %1"), {arg::text(outlook.possibleFailure)}));
+            sentence(TR("Startup can fail after an unclean shutdown. %1"), {outlook.possibleFailure}));
     }
 
     // That a broker starts is no comfort if it then loses records.

@@ -46,11 +46,10 @@ std::uint64_t recoveredBytes(const ReportPartition& partition, const PartitionDi
 ReportVersion outcomeWith(const Release& release, const StartOutlook& outlook)
 {
     if (outlook.failure && outlook.failure->effect != StartFailure::Effect::AbortStart) {
-        return {release, "dir-offline",
-                sentence(TR("Takes the log directory offline. %1"), {arg::text(outlook.failure->reason)})};
+        return {release, "dir-offline", sentence(TR("Takes the log directory offline. %1"), {outlook.failure->reason})};
     }
     if (outlook.failure) {
-        return {release, "start-aborted", sentence(TR("Fails to start. %1"), {arg::text(outlook.failure->reason)})};
+        return {release, "start-aborted", sentence(TR("Fails to start. %1"), {outlook.failure->reason})};
     }
 
     // The broker starts. The sentence names the worst that it does on the way.
@@ -58,10 +57,10 @@ ReportVersion outcomeWith(const Release& release, const StartOutlook& outlook)
                                                      : TR("Starts and discards no records."));
     if (outlook.lostRecords > 0) {
         const Text records = recordCountPhrase(static_cast<std::int64_t>(outlook.lostRecords), outlook.isUpperBound());
-        text = sentence(TR("Starts and discards %1."), {arg::text(records)});
+        text = sentence(TR("Starts and discards %1."), {records});
     } else if (!outlook.stray.empty()) {
         // `stray` is the reason why the broker sets a partition directory aside instead of serving it.
-        text = sentence(TR("Starts without a stray partition. %1"), {arg::text(outlook.stray)});
+        text = sentence(TR("Starts without a stray partition. %1"), {outlook.stray});
     } else if (outlook.lostBytes > 0) {
         text = sentence(TR("Starts and truncates %1 that held no complete batch."), {arg::fileSize(outlook.lostBytes)});
     }
@@ -75,11 +74,10 @@ Text versionScopeOf(const ReportLogDir& logDir, bool clean, std::size_t compared
                                                      : TR("Covers only whether the partitions load (%1 of %2), not "
                                                           "whether the Kafka version is compatible with the cluster."),
                                   {cell::count(compared), cell::count(all)});
-    Text scope =
-        sentence(clean ? TR("After a clean shutdown. %1") : TR("After an unclean shutdown. %1"), {arg::text(covered)});
+    Text scope = sentence(clean ? TR("After a clean shutdown. %1") : TR("After an unclean shutdown. %1"), {covered});
     if (logDir.broker.kraft && logDir.broker.cluster == nullptr) {
         return sentence(TR("%1 The metadata log was not read; its metadata.version may rule out older Kafka versions."),
-                        {arg::text(scope)});
+                        {scope});
     }
     return scope;
 }

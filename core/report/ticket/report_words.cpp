@@ -51,13 +51,13 @@ std::vector<Text> placeOf(const Finding& finding)
     if (!finding.file.empty()) {
         parts.push_back(cell::asText(arg::path(finding.file)));
     } else if (finding.segment) {
-        parts.push_back(sentence(TR("segment %1"), {arg::offset(finding.segment->value)}));
+        parts.push_back(sentence(TR("segment %1"), {*finding.segment}));
     }
     if (!finding.places.empty()) {
         const FindingPlace& place = finding.places.front();
         parts.push_back(sentence(TR("position %1"), {arg::byte(static_cast<std::int64_t>(place.filePos))}));
         if (place.offset) {
-            parts.push_back(sentence(TR("offset %1"), {arg::offset(place.offset->value)}));
+            parts.push_back(sentence(TR("offset %1"), {*place.offset}));
         }
     }
     if (finding.count > 1) {

@@ -21,8 +21,7 @@ void OffsetDoubts::take(const PartitionDir& partition, const Segment& segment, c
             warnings_.push_back(
                 sentence(TR("Offsets in segment %1 of %2 may be wrong: the batch at position %3 has base offset "
                             "%4, %5. No CRC covers that field. Run seglens check."),
-                         {arg::offset(segment.base.value), arg::path(partition.dir), arg::byte(header.pos.value),
-                          arg::offset(header.baseOffset.value), arg::text(doubt)}));
+                         {segment.base, arg::path(partition.dir), header.pos, header.baseOffset, doubt}));
             hasWarned_ = true;
         }
     }
@@ -33,7 +32,7 @@ Text OffsetDoubts::doubtAbout(const PartitionDir& partition, const Segment& segm
 {
     if (previous_ && header.baseOffset <= previous_->lastOffset) {
         return sentence(TR("but the batch at position %1 already reaches offset %2"),
-                        {arg::byte(previous_->pos.value), arg::offset(previous_->lastOffset.value)});
+                        {previous_->pos, previous_->lastOffset});
     }
 
     // Offsets in a segment are relative, with 32 bits.
@@ -47,7 +46,7 @@ Text OffsetDoubts::doubtAbout(const PartitionDir& partition, const Segment& segm
     const bool isAdjacent = previous_ && std::cmp_equal(previous_->end(), header.pos.value);
     const bool endsLog = segment.isActive() && header.end() == segment.log.size && !header.isLegacy();
     if (isAdjacent && endsLog && previous_->nextOffset() + header.lastOffsetDelta + 1 == partition.highWatermark) {
-        return sentence(TR("but the high watermark suggests %1"), {arg::offset(previous_->nextOffset().value)});
+        return sentence(TR("but the high watermark suggests %1"), {previous_->nextOffset()});
     }
     return {};
 }

@@ -331,8 +331,7 @@ SegmentRejoiner::SegmentRejoiner(const PartitionDir& partition, bool isCompacted
 
 Result<RejoinedSegment> SegmentRejoiner::rejoin(Offset base)
 {
-    const Error refusal = makeError(Errc::Refused, TR("no rotated copy has the batches that segment %1 lacks"),
-                                    {arg::offset(base.value)});
+    const Error refusal = makeError(Errc::Refused, TR("no rotated copy has the batches that segment %1 lacks"), {base});
     const Segment* const segment = partition_.segment(base);
     if (segment == nullptr) {
         return refusal;

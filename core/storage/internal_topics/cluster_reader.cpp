@@ -247,7 +247,7 @@ private:
                 noteJumpTo(file.base);
                 changes.skip(file.name, {},
                              {{TR("The records from offset %1 to %2 are missing.")},
-                              {arg::offset(state_.asOf.value), arg::offset(file.base.value - 1)}});
+                              {state_.asOf, arg::offset(file.base.value - 1)}});
                 state_.asOf = file.base;
             }
             const Status done =

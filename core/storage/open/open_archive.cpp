@@ -196,7 +196,7 @@ private:
         if (!mayBeBundle && (found_.layout == ForeignLayout::None || found_.layout == ForeignLayout::Archive)) {
             if (tree_->leftOut() > 0) { // the data may be among those
                 return makeError(Errc::Unsupported, TR("%1. %2"),
-                                 {arg::error(noKafkaFilesIn(tree_->name())), arg::text(noteOfSkippedEntries())});
+                                 {arg::error(noKafkaFilesIn(tree_->name())), noteOfSkippedEntries()});
             }
             return noKafkaFilesIn(tree_->name());
         }

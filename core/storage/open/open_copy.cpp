@@ -132,8 +132,7 @@ private:
                                  TR("%1 holds the files of two different logs: segments %2 and %3 have different "
                                     "records at offset %3. Files with the same name have overwritten each other. Do "
                                     "not repair it. Copy each partition again, into a folder of its own"),
-                                 {arg::path(logDir_.displayPath(dir_)), arg::offset(bases_[i].value),
-                                  arg::offset(bases_[i + 1].value)});
+                                 {arg::path(logDir_.displayPath(dir_)), bases_[i], arg::offset(bases_[i + 1].value)});
             }
         }
         return std::nullopt;

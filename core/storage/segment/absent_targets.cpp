@@ -47,7 +47,7 @@ Text targetOfLinkPhrase(const Directory& logDir, const std::string& path)
 Error recordAbsentTarget(const Directory& logDir, const std::string& path)
 {
     const Error error = makeError(Errc::Io, TR("%1 is a link to %2, which cannot be reached"),
-                                  {arg::path(path), arg::text(targetOfLinkPhrase(logDir, path))});
+                                  {arg::path(path), targetOfLinkPhrase(logDir, path)});
     return ReadFailures::record(logDir.displayPath(path), error);
 }
 

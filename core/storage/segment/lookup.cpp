@@ -138,7 +138,7 @@ std::optional<std::uint64_t> Lookup::lookUpPosition(const Segment& segment, Offs
         step.text = text(TR("%1 has no entries, so reading starts at position 0."), {arg::name(step.file)});
     } else if (!step.taken) {
         step.text = text(TR("The first entry of %1 is already above offset %2, so reading starts at position 0."),
-                         {arg::name(step.file), arg::offset(key.value)});
+                         {arg::name(step.file), key});
     } else {
         const OffsetEntry entry = index.at(*step.taken);
         position = entry.position;
@@ -146,8 +146,8 @@ std::optional<std::uint64_t> Lookup::lookUpPosition(const Segment& segment, Offs
                            "position %5. The search took %n comparisons."),
                       "The nearest entry at or below offset %3 is entry %1 of %2: offset %4 at position %5. The search "
                       "took %n comparison."},
-                     {arg::number(static_cast<std::int64_t>(*step.taken)), arg::name(step.file), arg::offset(key.value),
-                      arg::offset(entry.offset.value), arg::byte(position)},
+                     {arg::number(static_cast<std::int64_t>(*step.taken)), arg::name(step.file), key, entry.offset,
+                      arg::byte(position)},
                      static_cast<std::int64_t>(compared.size())};
     }
     if (position >= 0) {
@@ -229,8 +229,7 @@ void Lookup::emptiedBatchSteps(const Segment& segment, ScanOutcome outcome, std:
     Text& told = result_.steps.back().text;
     told = text(TR("%1 It sends that batch, whose header covers offsets %2 to %3, although it has no "
                    "record from offset %4 on. The consumer has to move past it."),
-                {arg::text(told), arg::offset(batch.baseOffset.value), arg::offset(batch.lastOffset.value),
-                 arg::offset(wanted_.offset->value)});
+                {told, batch.baseOffset, batch.lastOffset, *wanted_.offset});
     hasSentEmptiedBatch_ = true;
 }
 
@@ -247,23 +246,20 @@ void Lookup::recordStep(const Segment& segment, const ScanOutcome& outcome)
         step.text =
             text(TR("The batch at position %1 should contain the target, but its records cannot be read."), {batch});
     } else if (wanted_.timestamp) {
-        step.text = text(
-            TR("Its first record at or after %1 has offset %2 and timestamp %3."),
-            {arg::time(wanted_.timestamp->value), arg::offset(place.offset.value), arg::time(place.timestamp.value)});
+        step.text = text(TR("Its first record at or after %1 has offset %2 and timestamp %3."),
+                         {*wanted_.timestamp, place.offset, place.timestamp});
     } else if (place.offset == *wanted_.offset && place.control) {
         step.text = controlText(place);
     } else if (place.offset == *wanted_.offset) {
-        step.text = text(TR("The record with offset %1 is in the batch at position %2."),
-                         {arg::offset(place.offset.value), batch});
+        step.text = text(TR("The record with offset %1 is in the batch at position %2."), {place.offset, batch});
     } else if (hasSentEmptiedBatch_) {
-        step.text = text(
-            TR("A fetch of offset %1 gets a batch whose last records were compacted away. "
-               "The next record is offset %2, in segment %3."),
-            {arg::offset(wanted_.offset->value), arg::offset(place.offset.value), arg::offset(segment.base.value)});
+        step.text = text(TR("A fetch of offset %1 gets a batch whose last records were compacted away. "
+                            "The next record is offset %2, in segment %3."),
+                         {*wanted_.offset, place.offset, segment.base});
     } else {
         step.text = text(
             TR("The broker finds no record with offset %1. The next one is offset %2, in the batch at position %3."),
-            {arg::offset(wanted_.offset->value), arg::offset(place.offset.value), batch});
+            {*wanted_.offset, place.offset, batch});
     }
     result_.steps.push_back(std::move(step));
 }
@@ -304,15 +300,14 @@ Result<LookupResult> Lookup::offset()
     if (segment == nullptr || target < *logStart) {
         step.text =
             logStart ? text(TR("Offset %1 is below the log start offset %2, so the broker reports it as out of range."),
-                            {arg::offset(target.value), arg::offset(logStart->value)})
+                            {target, *logStart})
                      : text(TR("There is no segment."));
         result_.steps.push_back(std::move(step));
         return std::move(result_);
     }
     step.segment = segment->base;
     step.file = segment->log.name;
-    step.text =
-        text(TR("Offset %1 belongs to segment %2."), {arg::offset(target.value), arg::offset(segment->base.value)});
+    step.text = text(TR("Offset %1 belongs to segment %2."), {target, segment->base});
     result_.steps.push_back(std::move(step));
     for (const Segment* const end = partition_.segments.data() + partition_.segments.size(); segment != end;) {
         ASSIGN_OR_RETURN(const bool done, readSegment(*segment, target));
@@ -327,7 +322,7 @@ Result<LookupResult> Lookup::offset()
             text(hasSentEmptiedBatch_
                      ? TR("That segment has no record from offset %1 on, so the next fetch reads segment %2.")
                      : TR("The broker has not found offset %1 in that segment, so it continues with segment %2."),
-                 {arg::offset(target.value), arg::offset(segment->base.value)});
+                 {target, segment->base});
         result_.steps.push_back(std::move(next));
     }
     return std::move(result_);
@@ -437,7 +432,7 @@ std::optional<Offset> Lookup::lookUpTime(const Segment& segment)
                       "The nearest entry at or before %3 is entry %1 of %2: timestamp %4, offset %5. The search took "
                       "%n comparison."},
                      {arg::number(static_cast<std::int64_t>(*step.taken)), arg::name(step.file), arg::time(target),
-                      arg::time(entry.timestamp.value), arg::offset(entry.offset.value)},
+                      entry.timestamp, entry.offset},
                      static_cast<std::int64_t>(compared.size())};
     }
     result_.steps.push_back(std::move(step));

@@ -221,7 +221,7 @@ Result<std::vector<RepairPlan>> planAdoption(const Case& newCluster, std::vector
     if (const std::optional<Text> obstacle =
             checkAdoption(newCluster, *adoption, /*workingDir=*/"", context).obstacle) {
         return makeError(Errc::Refused, TR("nothing was changed. %1 For the steps, run: %2"),
-                         {arg::text(*obstacle), arg::name(render(paths.checkCommand(adoption->oldInputs)))});
+                         {*obstacle, arg::name(render(paths.checkCommand(adoption->oldInputs)))});
     }
 
     try {

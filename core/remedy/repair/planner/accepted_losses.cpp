@@ -192,7 +192,7 @@ Error refusalWithExport(const SurveyedPartition& surveyed, const FoundAgain& los
     return makeError(Errc::Refused,
                      TR("the loss of %1 was accepted earlier, and this copy cannot restore them. %2 To "
                         "keep the old records, export them from the copy: %3"),
-                     {arg::text(offsetsPhrase(OffsetSet({loss.offsets}))), arg::text(reason), arg::name(command)});
+                     {offsetsPhrase(OffsetSet({loss.offsets})), reason, arg::name(command)});
 }
 
 /// Whether the replica has other records than the copy at these offsets.
@@ -334,9 +334,9 @@ std::optional<Error> offerToExportAcceptedLoss(const SurveyedPartition& surveyed
             return refusalWithExport(surveyed, loss, reusedOffsetsSentence());
         }
         if (loss.offsets.to <= firstUndeletedOffsetOf(surveyed)) {
-            return refusalWithExport(surveyed, loss,
-                                     sentence(TR("The log start offset has since moved to %1."),
-                                              {arg::offset(firstUndeletedOffsetOf(surveyed).value)}));
+            return refusalWithExport(
+                surveyed, loss,
+                sentence(TR("The log start offset has since moved to %1."), {firstUndeletedOffsetOf(surveyed)}));
         }
 
         // The refusal has its own reason, which may also say how to get a restore after all.

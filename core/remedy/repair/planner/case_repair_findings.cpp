@@ -345,7 +345,7 @@ Status CaseRepair::repairDir(const CaseDir& dir, std::vector<Finding>& findings,
     const bool mustKeepAll = wanted.lossless && !request_.acceptLoss;
     if (outcome && mustKeepAll && !outcome.value().transactions.empty()) {
         return makeError(Errc::Refused, TR("%1 Nothing was changed"),
-                         {arg::text(outcome.value().transactions.front().consequence)});
+                         {outcome.value().transactions.front().consequence});
     }
 
     // A segment that gets its name back changes the log, although its old name is not that of a .log file.

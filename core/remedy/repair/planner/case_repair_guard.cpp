@@ -137,7 +137,7 @@ Result<std::vector<Text>> warningsAboutHangs(const Case& before, const Case& aft
         }
         ASSIGN_OR_RETURN(const std::optional<Text> hang, whyRecoveryBlocksConsumers(partition.value(), context));
         if (hang) {
-            warnings.push_back(sentence(TR("This plan forces log recovery. %1"), {arg::text(*hang)}));
+            warnings.push_back(sentence(TR("This plan forces log recovery. %1"), {*hang}));
         }
     }
     return warnings;

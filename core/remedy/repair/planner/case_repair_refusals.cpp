@@ -104,7 +104,7 @@ void CaseRepair::reportUnmetIds() const
     const FindingRepairRequest wanted = findingRequest();
     for (const std::string& id : request_.ids) {
         if (const std::optional<Text> why = whyNoneIsRepaired(id, findings_, wanted, request_.acceptLoss)) {
-            events_.unmet(makeError(Errc::Refused, TR("%1: %2"), {arg::name(id), arg::text(*why)}));
+            events_.unmet(makeError(Errc::Refused, TR("%1: %2"), {arg::name(id), *why}));
         }
     }
 
@@ -136,7 +136,7 @@ void CaseRepair::explainWhatStays()
         if (!otherBrokers.empty()) {
             const Text advice = sentence(TR("The missing records may be intact on %1. Add that log directory to the "
                                             "paths, or pass a copy of the partition with --replica."),
-                                         {arg::text(nodesPhrase(otherBrokers))});
+                                         {nodesPhrase(otherBrokers)});
             workOf(dir.logDir).omit(dir.name, {.segment = {}, .file = dir.name, .why = advice});
             explained.insert(dir);
             continue;

@@ -100,7 +100,7 @@ Error nothingToRestore(const SurveyedPartition& surveyed)
         return makeError(Errc::Refused,
                          TR("%1 has a different leader epoch starting at offset %2, so its records at "
                             "those offsets are not the missing ones"),
-                         {lastCopyPath, arg::offset(conflict->value)});
+                         {lastCopyPath, *conflict});
     }
 
     const std::vector<OffsetSpan>& lostEverywhere = needs.front().lost;
@@ -110,7 +110,7 @@ Error nothingToRestore(const SurveyedPartition& surveyed)
                          TR("starting at offset %2, %1 has keys that this replica lacks. They were either deleted or "
                             "lost; run seglens check on all replicas together to find out. If an earlier repair left "
                             "records missing, run this command as the same user and with the same --backup option"),
-                         {lastCopyPath, arg::offset(lastCopy.extraKeys->firstOffset.value)});
+                         {lastCopyPath, lastCopy.extraKeys->firstOffset});
     }
     if (lostEverywhere.empty()) {
         // After a repair has replaced the files that showed a loss, only its journal shows it (hidden_losses.h).
@@ -124,7 +124,7 @@ Error nothingToRestore(const SurveyedPartition& surveyed)
     return makeError(Errc::Refused,
                      TR("%1 does not have offsets %2 to %3 intact either. If no other replica has them, "
                         "add --accept-loss"),
-                     {lastCopyPath, arg::offset(firstLost.from.value), arg::offset(firstLost.to.value - 1)});
+                     {lastCopyPath, firstLost.from, arg::offset(firstLost.to.value - 1)});
 }
 
 } // namespace core

@@ -201,7 +201,7 @@ Status judgeExtentOfCopies(SurveyedPartition& surveyed, const RepairRequest& req
         return makeError(Errc::Refused,
                          TR("an empty replica needs a copy of the whole partition, but the copy provided lacks the "
                             "offsets before %1. If no replica has them, add --accept-loss"),
-                         {arg::offset(copy.start.value)});
+                         {copy.start});
     }
 
     // The copies count as whole replicas only where that is both proven and needed. If this replica ends at offset 100

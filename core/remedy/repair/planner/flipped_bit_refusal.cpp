@@ -75,7 +75,7 @@ Result<std::optional<Error>> refusalForFlippedBit(const SurveyedPartition& surve
                 makeError(Errc::Refused,
                           TR("no replica has an intact copy of the batch at offset %1, but the copy in %2 has "
                              "only one flipped bit. Repair that replica with --restore-bits to recover the batch"),
-                          {arg::offset(batch->value), arg::path(files.shown)}));
+                          {*batch, arg::path(files.shown)}));
         }
     }
     return std::optional<Error>();

@@ -465,7 +465,7 @@ Status checkLossesStayVisible(const GuardedFiles& before, const GuardedFiles& af
             return makeError(Errc::Refused,
                              TR("this plan would accept the loss of the records at %2 of %1, which "
                                 "--lossless does not allow"),
-                             {arg::path(dir), arg::text(offsetsPhrase(forbidden))});
+                             {arg::path(dir), offsetsPhrase(forbidden)});
         }
 
         const OffsetSet hidden = reportedOffsetsOf(comparison.hiddenLosses(StillShown::EvenIfInferred));
@@ -474,7 +474,7 @@ Status checkLossesStayVisible(const GuardedFiles& before, const GuardedFiles& af
                              TR("after this plan, no check could show that the records at %2 of %1 are "
                                 "missing. Restore them with repair --replica, or accept their loss with "
                                 "repair --accept-loss"),
-                             {arg::path(dir), arg::text(offsetsPhrase(hidden))});
+                             {arg::path(dir), offsetsPhrase(hidden)});
         }
     }
     return Done{};

@@ -196,7 +196,7 @@ void LogDirWork::addOpenGapsTo(RepairPlan& plan) const
             const Text why =
                 sentence(TR("An old index of %1 points into the gap at %2, so records may be missing there, "
                             "unless compaction removed them. Only a check of all replicas together can tell."),
-                         {arg::path(dir), arg::text(offsetsPhrase(doubted))});
+                         {arg::path(dir), offsetsPhrase(doubted)});
             plan.omissions.push_back({.segment = {}, .file = {}, .why = why});
         }
         if (!missing.empty()) {

@@ -124,7 +124,7 @@ PlanOmission noteOfOpenLoss(const std::string& dir, const OffsetSet& missing)
     const Text why = sentence(TR("The records at %2 of %1 stay missing. This plan replaces the evidence "
                                  "of this with its journal. Run later checks and repairs as the same "
                                  "user and with the same --backup option, or they will not see the loss."),
-                              {arg::path(dir), arg::text(offsetsPhrase(missing))});
+                              {arg::path(dir), offsetsPhrase(missing)});
     return {.segment = {}, .file = {}, .why = why};
 }
 
@@ -158,7 +158,7 @@ Status announceErasedLoss(RepairPlan& plan, const PartitionDir& partition, const
          .file = {},
          .why = sentence(
              TR("The records at %2 of %1 are already missing. This plan replaces the only files that show this loss."),
-             {arg::path(partition.dir), arg::text(offsetsPhrase(lost))})});
+             {arg::path(partition.dir), offsetsPhrase(lost)})});
     return Done{};
 }
 

@@ -102,7 +102,7 @@ Status checkKeepsNoMisplacedBatches(const SurveyedPartition& before, const Surve
         return makeError(Errc::Refused,
                          TR("this repair would keep batches in %1 that lie beyond its former log end "
                             "offset %2. They probably belong to another log"),
-                         {dir, arg::offset(formerEnd.value)});
+                         {dir, formerEnd});
     }
 
     // Announcing this loss does not excuse it, as it does in checkSurveyLosesNoRecords(). The plan is meant to give up
@@ -112,7 +112,7 @@ Status checkKeepsNoMisplacedBatches(const SurveyedPartition& before, const Surve
         return makeError(
             Errc::Refused,
             TR("this repair would keep batches with wrong offsets in %1, and lose the intact records at %2"),
-            {dir, arg::text(offsetsPhrase(displaced))});
+            {dir, offsetsPhrase(displaced)});
     }
     return Done{};
 }
@@ -229,7 +229,7 @@ Status checkSurveyLosesNoRecords(const SurveyedPartition& before, const Surveyed
     return makeError(
         Errc::Refused,
         TR("in a simulation, the repair lost the records at %2 of %1, although the plan does not list them"),
-        {dir, arg::text(offsetsPhrase(unannounced))});
+        {dir, offsetsPhrase(unannounced)});
 }
 
 Status checkChangedLogKeepsRecords(const GuardedFiles& before, const GuardedFiles& after, const GuardedPlan& plan,
@@ -373,7 +373,7 @@ Result<std::vector<Text>> guardPlan(const GuardedFiles& before, const GuardedFil
     Result<std::vector<Text>> warnings = warningsAboutForcedRecovery(before.files, after.files, plan.logDir, context);
     const bool discardsMore = warnings && !warnings.value().empty();
     if (discardsMore && plan.recovery == GuardedPlan::Recovery::MustKeepAll) {
-        return makeError(Errc::Refused, TR("%1 Nothing was changed"), {arg::text(warnings.value().front())});
+        return makeError(Errc::Refused, TR("%1 Nothing was changed"), {warnings.value().front()});
     }
     return warnings;
 }

@@ -116,8 +116,7 @@ std::vector<Text> remainingAfter(const PlanOutcome& outcome, const Translate& tr
     if (hasProblem) {
         const TextArg problem = arg::words(translate(headlineOf(outcome.verdict.problem, translate)));
         if (outcome.offset) {
-            lines.push_back(
-                sentence(TR("Remaining problem at offset %2: %1"), {problem, arg::offset(outcome.offset->value)}));
+            lines.push_back(sentence(TR("Remaining problem at offset %2: %1"), {problem, *outcome.offset}));
         } else {
             lines.push_back(sentence(TR("Remaining problem: %1"), {problem}));
         }
@@ -126,7 +125,7 @@ std::vector<Text> remainingAfter(const PlanOutcome& outcome, const Translate& tr
     const NextStartup& startup = outcome.verdict.startup;
     // Blocked means that the startup fails or can fail, or that the log dir goes offline.
     if (startup.rating == Rating::Blocked || startup.lostRecords > 0) {
-        lines.push_back(sentence(TR("%1."), {arg::text(startup.headline)}));
+        lines.push_back(sentence(TR("%1."), {startup.headline}));
     }
     return lines;
 }

@@ -156,7 +156,7 @@ Status checkDowngrade(const StartOptions& start)
     if (start.cluster != nullptr) {
         for (const NodeFault& fault : nodeFaults(*start.cluster, start.settings, {})) {
             if (fault.check == kLevelCheck) {
-                return makeError(Errc::Refused, "%1", {arg::text(fault.reason)});
+                return makeError(Errc::Refused, "%1", {fault.reason});
             }
         }
     }

@@ -92,8 +92,7 @@ Status refuseLossOfTieredOffsets(const Case& before, const Case& after, std::siz
         // A wrong leader-epoch-checkpoint hides the uploads before the plan, and a shortened one after it.
         const OffsetSet stored = tieredBefore.of(dir, *uploads, context) | tieredAfter.of(dir, *uploads, context);
         if (const OffsetSet tiered = commonOffsets(gaps, stored); !tiered.empty()) {
-            return makeError(Errc::Refused, TR("%1 Nothing was changed"),
-                             {arg::text(whyTieredOffsetsStay(dir, tiered))});
+            return makeError(Errc::Refused, TR("%1 Nothing was changed"), {whyTieredOffsetsStay(dir, tiered)});
         }
     }
     return Done{};

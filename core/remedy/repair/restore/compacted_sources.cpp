@@ -395,10 +395,9 @@ void CompactedSources::requireUndisputedKeys(const std::vector<ReplicaFill>& fil
             return fill.source != target_.index && (fill.source == replica || fill.source == keys->replicaWithout);
         };
         if (std::ranges::any_of(fills, takesSides)) {
-            refuse(sentence(
-                TR("Starting at offset %3, %1 has keys that %2 lacks, and nothing shows whether those "
-                   "keys were deleted or lost."),
-                {target_.nameOf(replica), target_.nameOf(keys->replicaWithout), arg::offset(keys->firstOffset.value)}));
+            refuse(sentence(TR("Starting at offset %3, %1 has keys that %2 lacks, and nothing shows whether those "
+                               "keys were deleted or lost."),
+                            {target_.nameOf(replica), target_.nameOf(keys->replicaWithout), keys->firstOffset}));
         }
     }
 }

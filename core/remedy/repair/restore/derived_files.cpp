@@ -163,7 +163,7 @@ void raiseCheckpointsToNewStart(RepairWork& work, const PartitionDir& source)
 {
     const PartitionDir restored = work.partition();
     const Offset start = restored.segments.front().base;
-    const Text why = sentence(TR("The restored log starts at offset %1."), {arg::offset(start.value)});
+    const Text why = sentence(TR("The restored log starts at offset %1."), {start});
     if (restored.highWatermark && *restored.highWatermark < start) {
         setCheckpointLine(work, kHighWatermarkFile, start, why);
     }
@@ -200,8 +200,7 @@ void updateCheckpoints(RepairWork& work, const RestoreTarget& target, const Part
     // No broker takes a recovery point from a malformed file, and its repair keeps none. The records need not wait.
     const bool isReadable = !restored.root->recoveryPoints.fault;
     if (isReadable && ((isBeyondEnd && mayLower) || lagsAfterCleanShutdown)) {
-        setCheckpointLine(work, kRecoveryPointFile, logEnd,
-                          sentence(TR("The log end offset is now %1."), {arg::offset(logEnd.value)}));
+        setCheckpointLine(work, kRecoveryPointFile, logEnd, sentence(TR("The log end offset is now %1."), {logEnd}));
     }
 
     // A log dir from before the topic was created has no entries for it. A recovery point without a high watermark

@@ -58,7 +58,7 @@ void copySnapshotAt(RepairWork& work, const RestoreTarget& target, Offset start)
     if (std::ranges::any_of(target.surveyed.partition.replicas, &ReplicaState::transactional)) {
         refuse(sentence(TR("The local log must start at offset %1, because some earlier records exist only in "
                            "tiered storage. However, no replica has an intact producer snapshot at that offset."),
-                        {arg::offset(start.value)}));
+                        {start}));
     }
 }
 

@@ -125,7 +125,7 @@ std::uint64_t PieceLocator::positionOf(const RestorePiece& piece, Offset offset)
     const BatchHeader header = batchFrom(piece, offset);
     if (header.baseOffset < offset) {
         refuse(sentence(TR("Offset %1 is in the middle of a batch in %2, so that copy is not the same log."),
-                        {arg::offset(offset.value), arg::path(surveyed_.files[piece.replica].shown)}));
+                        {offset, arg::path(surveyed_.files[piece.replica].shown)}));
     }
     return static_cast<std::uint64_t>(header.pos.value);
 }

@@ -44,7 +44,7 @@ bool mayOtherCopiesHaveMore(const PartitionReplicas& partition)
 {
     refuse(sentence(TR("None of these copies has offsets %1 to %2 intact. Add a replica that "
                        "has them. If there is none, add --accept-loss."),
-                    {arg::offset(lacking.from.value), arg::offset(lacking.to.value - 1)}));
+                    {lacking.from, arg::offset(lacking.to.value - 1)}));
 }
 
 /// Only the records that the restore itself drops are counted (recordDroppedRecords()). Any other loss is of offsets
@@ -202,7 +202,7 @@ void requireLossAllowed(const std::vector<OffsetSpan>& lost, AllowedLoss allowed
 {
     if (allowed == AllowedLoss::None && !lost.empty()) {
         refuse(sentence(TR("No replica has offsets %1 to %2 intact, so the partition cannot be restored without loss."),
-                        {arg::offset(lost.front().from.value), arg::offset(lost.front().to.value - 1)}));
+                        {lost.front().from, arg::offset(lost.front().to.value - 1)}));
     }
 }
 
@@ -232,12 +232,12 @@ void requireConsentToDropRecords(const RestoreTarget& target, const RestoredLog&
     if (target.needs().mustReplaceDivergedEnd) {
         refuse(sentence(
             TR("The records at or after offset %1 exist only on this replica. Export them, then add --accept-loss."),
-            {arg::offset(target.needs().divergedAt->value)}));
+            {*target.needs().divergedAt}));
     }
     if (log.unproven) {
         refuse(sentence(TR("The whole replica must be replaced, but %1 may lack some keys at or after "
                            "offset %2. Add a third replica. If there is none, add --accept-loss."),
-                        {target.nameOf(log.unproven->replicaWithout), arg::offset(log.unproven->firstOffset.value)}));
+                        {target.nameOf(log.unproven->replicaWithout), log.unproven->firstOffset}));
     }
 }
 
@@ -246,8 +246,7 @@ void requireOutcomeAllowed(const RepairWork& work, AllowedLoss allowed)
 {
     const std::vector<ChangedTransaction>& changed = work.outcome().transactions;
     if (allowed != AllowedLoss::Any && !changed.empty()) {
-        refuse(sentence(TR("%1 If no backup has the marker, add --accept-loss."),
-                        {arg::text(changed.front().consequence)}));
+        refuse(sentence(TR("%1 If no backup has the marker, add --accept-loss."), {changed.front().consequence}));
     }
     requireLossAllowed(offsetsGivenUpBy(work).spans(), allowed);
 }

@@ -156,7 +156,7 @@ private:
             refuse(sentence(TR("%1 and another replica have different records at offset %2, and there "
                                "is no third replica to break the tie. Run seglens compare on the two "
                                "replicas, then run the repair again without the incorrect one."),
-                            {target_.nameOf(fill.source), arg::offset(disputed.first().value)}));
+                            {target_.nameOf(fill.source), disputed.first()}));
         }
     }
 

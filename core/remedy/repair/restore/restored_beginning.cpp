@@ -62,9 +62,8 @@ void startAtRestoredRecords(RepairWork& work, const EarlyDeletion& deletion, con
     const bool needsEntry = deletion.offsets.from > work.partition().segments.front().base;
     const std::optional<Offset> entry = needsEntry ? std::optional(deletion.offsets.from) : std::nullopt;
     if (entry != before.logStartCheckpoint) {
-        setCheckpointLine(
-            work, kLogStartFile, entry,
-            sentence(TR("The restored log starts at offset %1."), {arg::offset(deletion.offsets.from.value)}));
+        setCheckpointLine(work, kLogStartFile, entry,
+                          sentence(TR("The restored log starts at offset %1."), {deletion.offsets.from}));
     }
 }
 
@@ -86,7 +85,7 @@ void warnOfUnknownLogStart(RepairWork& work, const RestoreTarget& target, const 
             /*segment=*/std::nullopt, kLogStartFile,
             sentence(TR("The copy does not include the log directory's top-level files, so its log start offset "
                         "is unknown. Records before offset %1 may have been deleted and can reappear."),
-                     {arg::offset(epochs.front().startOffset.value)}));
+                     {epochs.front().startOffset}));
     }
 }
 

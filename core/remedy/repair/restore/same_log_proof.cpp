@@ -88,7 +88,7 @@ std::optional<Text> proofByCommonBatch(const RestoreTarget& target, std::size_t 
                      "batch at offset %2 (leader epoch %1, CRC %3).")
                 : TR("The source matches this replica: both have the same batch at offset %2 (leader epoch %1, "
                      "CRC %3)."),
-            {arg::number(batch.partitionLeaderEpoch), arg::offset(batch.lastOffset.value), arg::hex32(batch.crc)});
+            {arg::number(batch.partitionLeaderEpoch), batch.lastOffset, arg::hex32(batch.crc)});
     }
 
     // The log cleaner rewrites batches, so a difference only counts where it has not been on either replica.
@@ -96,7 +96,7 @@ std::optional<Text> proofByCommonBatch(const RestoreTarget& target, std::size_t 
         std::max(target.state().facts.cleanedBelow(), target.stateOf(source).facts.cleanedBelow());
     if (batch.lastOffset >= cleanedBelow) {
         refuse(sentence(TR("%1 has different records at offset %2, so it is not the same log."),
-                        {target.nameOf(source), arg::offset(batch.lastOffset.value)}));
+                        {target.nameOf(source), batch.lastOffset}));
     }
     return std::nullopt;
 }
@@ -158,7 +158,7 @@ std::optional<Text> proofByNameAndTopicId(const RestoreTarget& target, std::size
         if (agreeOnEpochAt(target.state(), target.stateOf(source), last)) {
             return sentence(
                 TR("The source is the same partition, with the topic ID %1 and the same leader epoch at offset %2."),
-                {arg::name(topicId), arg::offset(last.value)});
+                {arg::name(topicId), last});
         }
     }
 

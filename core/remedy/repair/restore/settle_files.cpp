@@ -34,7 +34,7 @@ std::set<Offset> settleFilesAsSurveyed(RepairWork& work, const PartitionDir& sur
     for (const Segment* const segment : toRename) {
         const std::string name = segmentFileName(segment->base, ".log");
         work.rename(work.in(segment->log.name), work.in(name), sentence(TR("Rename it to %1"), {arg::name(name)}),
-                    sentence(TR("The segment starts at offset %1."), {arg::offset(segment->base.value)}));
+                    sentence(TR("The segment starts at offset %1."), {segment->base}));
         stale.insert(segment->base);
     }
     return stale;

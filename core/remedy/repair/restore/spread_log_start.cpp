@@ -132,7 +132,7 @@ Result<RepairOutcome> lowerLogStart(const RepairStage& logDir, const std::string
         const PartitionDir partition = work.partition();
         const Text why =
             sentence(TR("With the adopted log start offset %1, retention would delete the restored records again."),
-                     {arg::offset(spread.adopted.value)});
+                     {spread.adopted});
 
         // Without an entry in the checkpoint, a log starts at its first segment.
         const bool needsEntry = spread.former > partition.segments.front().base;
@@ -158,7 +158,7 @@ Text howToLower(const SpreadLogStart& spread, const std::string& dir)
                        "the restored records again. Before any broker starts, change the line \"%2\" in "
                        "this file to \"%3\" on every broker that has it, or repair all their log "
                        "directories together."),
-                    {arg::offset(spread.adopted.value), lineWith(spread.adopted), lineWith(spread.former)});
+                    {spread.adopted, lineWith(spread.adopted), lineWith(spread.former)});
 }
 
 } // namespace core

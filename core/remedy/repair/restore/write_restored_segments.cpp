@@ -193,22 +193,22 @@ private:
             }
 
             const Text range = describeRange({pieces[first].run.offsets.from, pieces[last].run.offsets.to}, source);
-            ranges = ranges ? sentence(TR("%1, %2"), {arg::text(*ranges), arg::text(range)}) : range;
+            ranges = ranges ? sentence(TR("%1, %2"), {*ranges, range}) : range;
             sources.insert(source);
 
             // This keeps the sentence short. The limit counts pieces and not ranges, so it is only approximate.
             if (last > kMostDescribedPieces) {
-                ranges = sentence(TR("%1, and more"), {arg::text(*ranges)});
+                ranges = sentence(TR("%1, and more"), {*ranges});
                 break;
             }
         }
 
         const bool hasOneSource = sources.size() == 1 && next == pieces.size();
-        Text what = sentence(TR("Restore %1"), {arg::text(*ranges)});
+        Text what = sentence(TR("Restore %1"), {*ranges});
         // The target's own batches are written again if their segment does not stay, which restores nothing.
         if (hasOneSource && sources.contains(target_.index)) {
             const OffsetSpan kept{pieces.front().run.offsets.from, pieces.back().run.offsets.to};
-            what = sentence(TR("Keep %1 in this file"), {arg::text(offsetsPhrase(OffsetSet({kept})))});
+            what = sentence(TR("Keep %1 in this file"), {offsetsPhrase(OffsetSet({kept}))});
         }
         return {.what = std::move(what),
                 .why = proofsOf(sources),
@@ -232,9 +232,9 @@ private:
         for (const std::size_t source : sources) {
             Text proof = log_.proofs.at(source);
             if (sources.size() > 1) {
-                proof = sentence(TR("%1: %2"), {target_.nameOf(source), arg::text(proof)});
+                proof = sentence(TR("%1: %2"), {target_.nameOf(source), proof});
             }
-            all = all.empty() ? proof : sentence(TR("%1 %2"), {arg::text(all), arg::text(proof)});
+            all = all.empty() ? proof : sentence(TR("%1 %2"), {all, proof});
         }
         return all;
     }
@@ -251,9 +251,9 @@ void deleteDroppedLog(RepairWork& work, const Segment& segment, const RestoredLa
     if (next != layout.begin()) {
         const auto& [base, pieces] = *std::prev(next);
         if (!pieces.empty() && pieces.back().run.offsets.to > segment.base) {
-            work.unlink(work.in(segment.log.name), sentence(TR("Delete the file")),
-                        sentence(TR("The restored log has other segment boundaries, and uses segment %1 instead."),
-                                 {arg::offset(base.value)}));
+            work.unlink(
+                work.in(segment.log.name), sentence(TR("Delete the file")),
+                sentence(TR("The restored log has other segment boundaries, and uses segment %1 instead."), {base}));
             return;
         }
     }

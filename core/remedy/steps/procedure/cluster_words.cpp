@@ -56,16 +56,16 @@ Text act::wordsOf(const CheckForAdvice& check, const Wording& wording)
     if (wording.action.kind == StepSpec::Hold) {
         return sentence(TR("Do not start a broker yet. Run this check, and follow its advice on %1. "
                            "Take no repair from it, because it does not see the other hosts."),
-                        {arg::text(problem)});
+                        {problem});
     }
     if (wording.action.startsBroker) {
         return sentence(TR("Run this check, and follow its advice on %1. That includes a start. Take no "
                            "repair from it, because it does not see the other hosts."),
-                        {arg::text(problem)});
+                        {problem});
     }
     return sentence(TR("Run this check, and follow its advice on %1. Take no repair and no start from "
                        "it, because it does not see the other hosts."),
-                    {arg::text(problem)});
+                    {problem});
 }
 
 } // namespace core

@@ -35,7 +35,7 @@ const char* useOfFoundCopy(const LookForCopy& look, const Wording& wording)
 
 Text wordsOf(const LookForCopy& look, const Wording& wording)
 {
-    const Text where = sentence(whereToLookForCopy(look.replicas), {arg::text(partitionDirsPhrase(look.partitions))});
+    const Text where = sentence(whereToLookForCopy(look.replicas), {partitionDirsPhrase(look.partitions)});
     if (look.logDir.empty()) {
         return followedBy(where, sentence(useOfFoundCopy(look, wording)));
     }

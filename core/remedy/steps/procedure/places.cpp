@@ -19,8 +19,7 @@ Text namesOfBrokers(const BrokerIndexes& named, std::span<const StepBroker> brok
         for (const std::size_t broker : named) {
             hosts.push_back(sentence("%1", {arg::name(brokers[broker].host)}));
         }
-        return sentence(isOne ? TR("the broker on %1") : TR("the brokers on %1"),
-                        {arg::text(listPhrase(hosts, hosts.size()))});
+        return sentence(isOne ? TR("the broker on %1") : TR("the brokers on %1"), {listPhrase(hosts, hosts.size())});
     }
 
     std::vector<std::int32_t> nodes;

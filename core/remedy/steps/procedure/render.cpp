@@ -190,8 +190,8 @@ private:
         if (!hasSeveralHosts_ || hosts == hostsOfProgram_.end()) {
             return bringProgramText(place);
         }
-        return sentence(TR("On %1: %2"), {arg::path(fmt::format("{}", fmt::join(hosts->second, ", "))),
-                                          arg::text(bringProgramText(place))});
+        return sentence(TR("On %1: %2"),
+                        {arg::path(fmt::format("{}", fmt::join(hosts->second, ", "))), bringProgramText(place)});
     }
 
     const Procedure& procedure_;

@@ -109,12 +109,11 @@ Text act::wordsOf(const RunRepair& repair, const Wording& wording)
     if (std::ranges::all_of(repair.parts, isLikeFirst)) {
         const char* const own = wordsOfRepairPart(first).alone;
         const Text words = own != nullptr ? sentence(own) : wording.action.advice;
-        return repair.namesPartitions ? sentence(TR("%1: %2"), {places, arg::text(words)}) : words;
+        return repair.namesPartitions ? sentence(TR("%1: %2"), {places, words}) : words;
     }
 
     const Text methods = repairMethodsPhrase(repair.parts);
-    return methods.empty() ? sentence(TR("Repair %1."), {places})
-                           : sentence(TR("Repair %1 by %2."), {places, arg::text(methods)});
+    return methods.empty() ? sentence(TR("Repair %1."), {places}) : sentence(TR("Repair %1 by %2."), {places, methods});
 }
 
 Text caveat::wordsOf(const RemovesOutdatedLogs& caveat, const Wording& wording)
@@ -127,8 +126,7 @@ Text caveat::wordsOf(const RemovesOutdatedLogs& caveat, const Wording& wording)
     std::vector<Text> phrases;
     for (const auto& [partition, offsets] : caveat.byPartition) {
         if (coversAll || action.repair->partitions.contains(partition)) {
-            phrases.push_back(
-                sentence(TR("%1 of partition %2"), {arg::text(offsetsPhrase(offsets)), arg::path(partition)}));
+            phrases.push_back(sentence(TR("%1 of partition %2"), {offsetsPhrase(offsets), arg::path(partition)}));
         }
     }
     if (phrases.empty()) {
@@ -136,7 +134,7 @@ Text caveat::wordsOf(const RemovesOutdatedLogs& caveat, const Wording& wording)
     }
     return followedBy(
         sentence(TR("%1. The other replicas have deleted them, but the files do not show that they have expired."),
-                 {arg::text(listPhrase(phrases, kMostPartitions))}),
+                 {listPhrase(phrases, kMostPartitions)}),
         action.loses.empty() ? Text() : lossSentence(action.loses));
 }
 

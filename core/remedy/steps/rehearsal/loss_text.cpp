@@ -70,13 +70,13 @@ struct LossOfRepair {
 void appendLossPhrases(std::vector<Text>& phrases, const std::string& partition, const LossOfRepair& loss)
 {
     if (!loss.offsets.empty()) {
-        phrases.push_back(sentence(TR("the records at %2 of %1"),
-                                   {arg::path(partition), arg::text(offsetsPhrase(OffsetSet(loss.offsets)))}));
+        phrases.push_back(
+            sentence(TR("the records at %2 of %1"), {arg::path(partition), offsetsPhrase(OffsetSet(loss.offsets))}));
     }
     for (const auto& [firstOffset, records] : loss.replacedRecords) {
         phrases.push_back(
             {{TR_N("%n intact records of %1 starting at offset %2"), "%n intact record of %1 at offset %2"},
-             {arg::path(partition), arg::offset(firstOffset.value)},
+             {arg::path(partition), firstOffset},
              static_cast<std::int64_t>(records)});
     }
     if (loss.misplacedRecords > 0) {
@@ -132,8 +132,8 @@ Text totalLossText(const std::map<std::string, LossOfRepair>& byPartition)
         totals.push_back(sentence(TR("%1 without a complete batch"), {arg::fileSize(bytes)}));
     }
     return sentence(TR("%1 in %2 partitions: %3."),
-                    {arg::text(listPhrase(totals)), arg::count(static_cast<std::int64_t>(partitions.size())),
-                     arg::text(partitionDirsPhrase(partitions))});
+                    {listPhrase(totals), arg::count(static_cast<std::int64_t>(partitions.size())),
+                     partitionDirsPhrase(partitions)});
 }
 
 Text lostRecordsText(std::span<const LostRange> lost)
@@ -150,11 +150,11 @@ Text lostRecordsText(std::span<const LostRange> lost)
 
     std::vector<Text> phrases;
     if (!uncounted.empty()) {
-        phrases.push_back(sentence(TR("all records of %1"), {arg::text(partitionDirsPhrase(uncounted))}));
+        phrases.push_back(sentence(TR("all records of %1"), {partitionDirsPhrase(uncounted)}));
     }
     if (byPartition.size() > kMostPartitionsWithOffsets) {
         const Text total = totalLossText(byPartition);
-        return phrases.empty() ? total : sentence(TR("%1, and %2"), {arg::text(phrases.front()), arg::text(total)});
+        return phrases.empty() ? total : sentence(TR("%1, and %2"), {phrases.front(), total});
     }
     for (const auto& [partition, loss] : byPartition) {
         appendLossPhrases(phrases, partition, loss);
@@ -162,7 +162,7 @@ Text lostRecordsText(std::span<const LostRange> lost)
     if (phrases.empty()) {
         return {};
     }
-    return sentence(TR("%1."), {arg::text(listPhrase(phrases, kMostNamedLosses))});
+    return sentence(TR("%1."), {listPhrase(phrases, kMostNamedLosses)});
 }
 
 /// Each replica reports the same transaction, so equal sentences are returned once.

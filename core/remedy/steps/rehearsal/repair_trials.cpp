@@ -48,7 +48,7 @@ Text lossOfRequest(const RepairRequest& request, const CaseRepair& before, const
     // A step's loss completes a sentence, so it must begin with a thing that is lost.
     Text loss = lossText(lost, transactions);
     if (!transactions.empty() && lossText(lost, {}).empty()) {
-        return sentence(TR("the outcome of at least one transaction. %1"), {arg::text(loss)});
+        return sentence(TR("the outcome of at least one transaction. %1"), {loss});
     }
     return loss;
 }

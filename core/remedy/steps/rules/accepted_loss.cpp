@@ -250,7 +250,7 @@ std::vector<Meaning> hintsAtUploadedRecords(const CaseFacts& ofCase, const std::
         hints.emplace_back(
             caveat::Quoted{sentence(TR("Tiered storage has %2 of %1. Without a backup, download those remote segments "
                                        "and the one before them, and use them as the copy."),
-                                    {arg::path(partition), arg::text(offsetsPhrase(offsets))})});
+                                    {arg::path(partition), offsetsPhrase(offsets)})});
     }
     return hints;
 }

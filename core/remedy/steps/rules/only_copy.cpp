@@ -122,7 +122,7 @@ Text warningAboutRemoval(const std::vector<Action::Removal>& removed, const Case
     }
 
     const auto about = [](const std::set<std::string>& dirs, const char* words) {
-        return dirs.empty() ? Text() : sentence(words, {arg::text(partitionDirsPhrase(dirs))});
+        return dirs.empty() ? Text() : sentence(words, {partitionDirsPhrase(dirs)});
     };
     std::erase_if(uncompared, [&partitions](const std::string& dir) { return partitions.contains(dir); });
     const char* const loss =

@@ -140,7 +140,7 @@ private:
         if (commands.empty()) {
             return std::nullopt;
         }
-        const Text text = sentence(TR("If you cannot enlarge the volume, delete %1."), {arg::text(listPhrase(parts))});
+        const Text text = sentence(TR("If you cannot enlarge the volume, delete %1."), {listPhrase(parts)});
         const Text keep =
             sentence(TR("The broker does not need them. Copy what you want to keep to another disk first."));
         return withCommand({.advice = text, .caveats = {caveat::Quoted{keep}}}, commands);
@@ -164,7 +164,7 @@ private:
     {
         const Text text = sentence(TR("If you cannot enlarge the volume, remove this broker's whole copy of %1 "
                                       "(%2). Do not start the broker before the next check."),
-                                   {arg::text(namesPhrase(replicas.words)), arg::fileSize(replicas.bytes)});
+                                   {namesPhrase(replicas.words), arg::fileSize(replicas.bytes)});
         const Text reason = sentence(TR("It cannot become leader, and the in-sync replicas have all its records."));
         Action step{.advice = text, .caveats = {caveat::Quoted{reason}}, .kind = StepSpec::Hold};
         for (const std::string& dir : replicas.words) {
@@ -183,7 +183,7 @@ private:
         const Text text =
             sentence(TR("If you cannot enlarge the volume, move %1 (%2) to another disk and leave a symlink. Do not "
                         "delete segments."),
-                     {arg::text(namesPhrase(replicas.words)), arg::fileSize(replicas.bytes)});
+                     {namesPhrase(replicas.words), arg::fileSize(replicas.bytes)});
         const Text place = sentence(TR("OTHER_DISK is the absolute path of a folder there, outside log.dirs."));
         return withCommand({.advice = text, .caveats = {caveat::Quoted{place}}}, move);
     }
@@ -244,7 +244,7 @@ private:
             .advice = sentence(
                 TR("If you cannot enlarge the volume, first reassign %1 away from broker %2. For that, start the "
                    "other brokers that are stopped."),
-                {arg::text(namesPhrase(dirs)), node}),
+                {namesPhrase(dirs), node}),
             .caveats = {caveat::Quoted{later}},
             .kind = StepSpec::Start};
         setCommand(reassign, Command("echo %1 > reassign.json && kafka-reassign-partitions.sh --bootstrap-server "
@@ -366,7 +366,7 @@ Actions stepsForLoggedFullDisk(const IncidentFacts& incident)
         work.push_back(
             {.advice = sentence(TR("Enlarge the volume on %1, unless space has been freed since the error was "
                                    "logged. On a full disk, log recovery in Kafka 4.x can empty a segment."),
-                                {arg::text(whereDiskWasFull(incident))})});
+                                {whereDiskWasFull(incident)})});
         const std::size_t logDir = incident.cause().logDir;
         const bool isPathKnown = ofCase.commands().isForOrigin() &&
                                  loggedFullDisk(ofCase.subject(), ofCase.subject().brokerOf(logDir)) != nullptr;

@@ -93,10 +93,10 @@ std::optional<Action> moveToSpareDisk(const CaseFacts& ofCase, std::size_t fullL
         return std::nullopt;
     }
 
-    const Text text = sentence(
-        TR("Kafka does not balance its disks. Move %1 (%2) with the checkpoint lines to the emptier log "
-           "directory %3."),
-        {arg::text(partitionDirsPhrase(dirs)), arg::fileSize(moved), arg::path(subject.logDirs()[spare].use.path)});
+    const Text text =
+        sentence(TR("Kafka does not balance its disks. Move %1 (%2) with the checkpoint lines to the emptier log "
+                    "directory %3."),
+                 {partitionDirsPhrase(dirs), arg::fileSize(moved), arg::path(subject.logDirs()[spare].use.path)});
     Action move{.advice = text, .changesLogDir = true};
     if (!fileSystemOf(subject, spare)) {
         move.caveats = {caveat::Quoted{sentence(TR("If df shows no room there, enlarge the full volume instead."))}};

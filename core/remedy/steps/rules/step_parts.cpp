@@ -91,7 +91,7 @@ Action fetchCopyStep(const CaseFacts& ofCase, const Finding& fix)
 
     const Text text = sentence(TR("Copy %1 from another replica (%2) to a folder outside the log "
                                   "directory, and pass that folder as COPY."),
-                               {arg::path(lastName(fix.partition())), arg::text(nodesPhrase(facts.unseenReplicas()))});
+                               {arg::path(lastName(fix.partition())), nodesPhrase(facts.unseenReplicas())});
     Action fetch{.advice = text, .kind = StepSpec::Fetch, .takesCopy = true};
     if (facts.givesUpRecords() || facts.lacksRecordsWithoutRepair()) {
         noteWayToGiveUp(fetch, ofCase, fix);
@@ -186,7 +186,7 @@ Action holdAfterRefusal(const TextArg& refusal, const std::string& partition)
     const Text reason = sentence(isWholeSentence(refusal) ? TR("%1.") : TR("That is because %1."), {refusal});
     const Text text = sentence(TR("Do not start any broker until you have backed up the files and "
                                   "decided what to keep. Seglens has no safe repair for %1."),
-                               {arg::text(problem)});
+                               {problem});
     return {.advice = text, .caveats = {caveat::Quoted{reason}}, .kind = StepSpec::Hold};
 }
 
@@ -384,14 +384,14 @@ Actions give::grantAccess(const IncidentFacts& /*incident*/)
 Actions give::fixFirstProblem(const IncidentFacts& incident)
 {
     const Text text = sentence(TR("Fix the problem \"%1\" first, and check again to get the other repairs."),
-                               {arg::text(findingTitle(*incident.ofCase().problemThatComesFirst()))});
+                               {findingTitle(*incident.ofCase().problemThatComesFirst())});
     return {Action{.advice = text, .role = StepRole::AsksForCheck}};
 }
 
 Actions give::startAfterChange(const IncidentFacts& /*incident*/)
 {
     // start_words.cpp words a plain start. Without any advice, this would be the mark for a start despite a loss.
-    const Text text = sentence(TR("Start %1."), {arg::text(sentence(TR("the broker")))});
+    const Text text = sentence(TR("Start %1."), {sentence(TR("the broker"))});
     return {Action{.advice = text, .kind = StepSpec::Start, .role = StepRole::PlainStart}};
 }
 

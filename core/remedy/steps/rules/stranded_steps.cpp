@@ -78,7 +78,7 @@ private:
             return {.advice = keep};
         }
         const Text doubt = sentence(TR("The files do not show whether it also has the only copy of records of %1."),
-                                    {arg::text(partitionDirsPhrase(stranding_.uncompared))});
+                                    {partitionDirsPhrase(stranding_.uncompared)});
         return {.advice = keep, .caveats = {caveat::Quoted{doubt}}};
     }
 
@@ -116,7 +116,7 @@ private:
         Action step = exportOf(logDir_, partitions);
         if (!stranding_.uncompared.empty()) {
             const Text onlyLacking = sentence(TR("Of %1, produce only those again that consumers lack."),
-                                              {arg::text(partitionDirsPhrase(stranding_.uncompared))});
+                                              {partitionDirsPhrase(stranding_.uncompared)});
             step.caveats = {caveat::Quoted{onlyLacking}};
         }
         return step;

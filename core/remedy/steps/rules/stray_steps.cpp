@@ -50,7 +50,7 @@ public:
         if (!exported_.empty()) {
             const Text text = sentence(TR("The old and the new records of %1 have the same offsets. "
                                           "Export those that will not be served."),
-                                       {arg::text(partitionDirsPhrase(exported_))});
+                                       {partitionDirsPhrase(exported_)});
             steps.push_back(withCommand({.advice = text, .kind = StepSpec::Export}, exports_));
         }
         if (!topicIds_.empty()) {
@@ -64,7 +64,7 @@ public:
         if (!putBack_.empty()) {
             const Text text = sentence(TR("Put the records of %1 back, by giving the -stray directory "
                                           "its old name. Nothing is deleted."),
-                                       {arg::text(partitionDirsPhrase(putBack_))});
+                                       {partitionDirsPhrase(putBack_)});
             steps.push_back(withCommand({.advice = text, .changesLogDir = true}, renames_));
         }
         return steps;

@@ -29,7 +29,7 @@ Actions give::adoptNewTopicId(const IncidentFacts& incident)
 
     const Text ask = sentence(TR("Skip this step unless %1 was deleted on purpose. In that case, only stop the "
                                  "broker and move these partition directories out of the log directory."),
-                              {arg::text(partitionDirsPhrase(topics))});
+                              {partitionDirsPhrase(topics)});
     const Text adopt = followedBy(
         sentence(TR("Move partition.metadata aside. The broker then takes the new ID and keeps all records.")),
         sentence(mayHavePeers

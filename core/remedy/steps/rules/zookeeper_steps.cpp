@@ -39,7 +39,7 @@ Actions give::rebuildZooKeeperData(const IncidentFacts& incident)
     const Text write =
         sentence(TR("Otherwise write the topics, cluster ID and used producer IDs of %1 into a file. If the cluster "
                     "has other brokers, check again with all of them instead."),
-                 {arg::text(nodesPhrase(rebuild->nodes))});
+                 {nodesPhrase(rebuild->nodes)});
     const Text load = sentence(
         TR("Load that file into ZooKeeper. ZOOKEEPER_CONNECT is the value of zookeeper.connect. If ZooKeeper has "
            "any broker or topic, the command fails and changes nothing; then see seglens explain adoption."));

@@ -56,12 +56,10 @@ Text outageOfPartitions(const ClusterState& cluster, const PlannedStop& stop, co
     }
 
     if (!offline.empty()) {
-        return sentence(TR("Stopping this broker takes %1 offline until the broker is back."),
-                        {arg::text(listPhrase(offline))});
+        return sentence(TR("Stopping this broker takes %1 offline until the broker is back."), {listPhrase(offline)});
     }
     if (!readOnly.empty()) {
-        return sentence(TR("While this broker is stopped, writes with acks=all fail for %1."),
-                        {arg::text(listPhrase(readOnly))});
+        return sentence(TR("While this broker is stopped, writes with acks=all fail for %1."), {listPhrase(readOnly)});
     }
     return {};
 }
@@ -96,7 +94,7 @@ Text stopWarning(const ClusterState& cluster, std::int32_t node, const std::set<
     // The outage may be due to the nodes that are down already. With those back, the stop may cause none at all.
     return sentence(
         TR("%1 The cluster is already running without %2, so this stop is safer after that outage has ended."),
-        {arg::text(outage), arg::text(nodesPhrase(othersDown))});
+        {outage, nodesPhrase(othersDown)});
 }
 
 } // namespace core
