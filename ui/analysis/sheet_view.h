@@ -25,14 +25,14 @@ class SheetPane;
 class SheetView : public View {
     Q_OBJECT
 public:
+    using Work = std::function<core::Result<core::Sheet>(const core::RunContext&)>;
+
     SheetView(const ViewContext& context, QWidget* parent);
 
     bool isLoaded() const override { return !stale_ && !loading_; }
     const core::Sheet& sheet() const { return *sheet_; }
 
 protected:
-    using Work = std::function<core::Result<core::Sheet>(const core::RunContext&)>;
-
     /// `query` has the document's part, and the offset or time of the query field.
     virtual Work work(const core::SheetQuery& query) = 0;
     /// Sets the texts and states of the page's own controls, after a new sheet, language or font.

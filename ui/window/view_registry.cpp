@@ -2,12 +2,12 @@
 #include <vector>
 
 #include "core/report/analyses/sheets.h"
-#include "ui/analysis/sheet_pages.h"
 #include "ui/bytes/bytes_panel.h"
 #include "ui/bytes/fields_panel.h"
 #include "ui/details/details_panel.h"
 #include "ui/document/document.h"
 #include "ui/document/view.h"
+#include "ui/groups/groups_view.h"
 #include "ui/health/health_view.h"
 #include "ui/indexes/indexes_view.h"
 #include "ui/moves/move_view.h"
@@ -20,6 +20,7 @@
 #include "ui/state/state_view.h"
 #include "ui/timeline/timeline_actions.h"
 #include "ui/timeline/timeline_view.h"
+#include "ui/transactions/transactions_view.h"
 
 namespace ui {
 

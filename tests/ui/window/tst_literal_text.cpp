@@ -14,7 +14,7 @@
 #include "tests/support/partition_builder.h"
 #include "tests/ui/window/painted_text.h"
 #include "tests/ui/window_bench.h"
-#include "ui/analysis/sheet_pages.h"
+#include "ui/analysis/sheet_view.h"
 #include "ui/replicas/compare_view.h"
 #include "ui/widgets/item_menu.h"
 

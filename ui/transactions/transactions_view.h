@@ -1,5 +1,5 @@
 #pragma once
-// The pages Groups and Transactions.
+// The page Transactions: those of the open partition, or the open ones of all partitions in scope.
 
 #include "ui/analysis/sheet_view.h"
 
@@ -9,16 +9,6 @@ class TransactionsView : public SheetView {
     Q_OBJECT
 public:
     TransactionsView(const ViewContext& context, QWidget* parent);
-
-private:
-    Work work(const core::SheetQuery& query) override;
-    void updateControls() override;
-};
-
-class GroupsView : public SheetView {
-    Q_OBJECT
-public:
-    using SheetView::SheetView;
 
 private:
     Work work(const core::SheetQuery& query) override;
