@@ -1,5 +1,5 @@
 #pragma once
-// Start here. The engine is the library seglens_engine, which reads and writes the files of a Kafka broker. It knows
+// Start here. The engine is the modules from base to change. It reads and writes the files of a Kafka broker. It knows
 // nothing of checks, advice, reports or Qt. tests/example/list_batches_main.cpp is a whole program that uses it.
 //
 // This header has all that it takes to read a partition:
@@ -24,7 +24,7 @@
 //   core/broker/startup/start.h         what a broker does to the files at startup
 //   core/change/executor.h     changing files, with a backup and a journal
 //
-// Seglens itself includes the single headers. resources/docs/development/architecture.md has the layers above.
+// Seglens itself includes the single headers. resources/docs/development/architecture.md has the modules above.
 
 #include "core/base/result.h"
 #include "core/base/run_context.h"

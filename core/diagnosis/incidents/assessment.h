@@ -1,6 +1,6 @@
 #pragma once
-// The finished answer about a case, which assess/assess.h makes. Both programs, the reports, repair, explain and scrub
-// only read it.
+// The finished answer about a case, which check_case/assess.h makes. Both programs, the reports, repair, explain and
+// scrub only read it.
 
 #include "core/case/case.h"
 #include "core/diagnosis/answer_types/start_permission.h"

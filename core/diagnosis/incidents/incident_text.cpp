@@ -1,5 +1,5 @@
 // Words the top of each problem in an answer: incidentTitle() gives the headline, and incidentReasons() the sentences
-// below it. consequenceOf() has the order in which the possible headlines are tried. verdict/problem_words.h adds the
+// below it. consequenceOf() has the order in which the possible headlines are tried. headlines/problem_words.h adds the
 // records that the problem costs.
 //
 // An incident is the findings that have one cause. Its `cause`, `fix` and `related` are indexes of findings, and
