@@ -5,7 +5,7 @@ find_package(fmt REQUIRED)
 add_library(seglens_cli STATIC ${SEGLENS_CLI_SOURCES})
 seglens_units(cli <fmt/format.h>)
 # CLI11 is slow to compile, and the one file that includes it rarely changes.
-set_source_files_properties(cli/frame/cli_arguments.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+set_source_files_properties(cli/session/cli_arguments.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 target_link_libraries(seglens_cli PUBLIC seglens_core PRIVATE CLI11::CLI11 fmt::fmt)
 add_executable(seglens cli/cli_main.cpp)
 target_link_libraries(seglens PRIVATE seglens_cli)

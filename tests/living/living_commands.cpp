@@ -132,7 +132,11 @@ bool isAccepted(const std::string& command, const std::string& answer)
 std::string runPrintedCommands(const std::string& release, const std::string& home)
 {
     std::vector<std::string> commands = commandsFromCode();
-    const std::string header = contentOf(sourceDir() + "/core/commands/kafka_commands.h");
+    const std::string header = contentOf(sourceDir() + "/core/case/commands/kafka_commands.h");
+    if (header.empty()) {
+        return "kafka_commands.h cannot be read";
+    }
+
     const std::regex function(R"(\w+Command\()");
     const std::string covered = contentOf(sourceDir() + "/tests/living/living_commands.cpp");
     for (std::sregex_iterator each(header.begin(), header.end(), function); each != std::sregex_iterator(); ++each) {
