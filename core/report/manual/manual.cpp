@@ -4,7 +4,7 @@
 // find() returns the first of these that gives anything:
 //   1. sections with that name, or else table rows with it in their first cell, in the reader's language;
 //   2. the same in the other language;
-//   3. for a link with an unknown anchor, a section of that name on another page, or else the link's page.
+//   3. for a link with an unknown anchor, the link's page.
 //
 // explain() asks the glossary before that, because someone who types a word wants its meaning and not a whole page.
 
@@ -298,15 +298,8 @@ std::vector<ManualEntry> Manual::find(std::string_view what) const
         }
     }
 
-    // The anchor of a link may be a heading of another page. If not, the link's page is shown.
     const std::size_t anchor = what.find(".md#");
-    if (anchor == std::string_view::npos) {
-        return {};
-    }
-    const bool asksInChinese = chinese_ || hasChinese(what) || what.find(".zh_CN") != std::string_view::npos;
-    const std::string heading = lookupKey(what.substr(anchor + 4));
-    const std::vector<ManualEntry> moved = findIn(heading, asksInChinese);
-    return moved.size() == 1 ? moved : find(what.substr(0, anchor + 3));
+    return anchor != std::string_view::npos ? find(what.substr(0, anchor + 3)) : std::vector<ManualEntry>();
 }
 
 std::vector<ManualEntry> Manual::findIn(std::string_view what, bool chinese) const
