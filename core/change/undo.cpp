@@ -97,9 +97,8 @@ Result<ChangeRecord> resume(const std::string& pathOrJournal, const std::string&
     if (const std::optional<Text> objection = objectionToResumeAll(members)) {
         return refusalOf(*objection);
     }
-    ASSIGN_OR_RETURN(auto verified,
+    ASSIGN_OR_RETURN(std::vector<OpenChange> changes,
                      verifiedChanges(std::move(members), State::Done, objectionToResume, locks, context));
-    std::vector<OpenChange>& changes = verified;
     const Status marked = markAllAsUnfinished(changes, State::Done);
     RETURN_IF_ERROR(marked ? takeStepsOfAll(changes, context) : marked);
     return recordOf(path.value(), std::ranges::find(changes, path.value(), &OpenChange::path)->journal);

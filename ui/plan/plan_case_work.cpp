@@ -105,10 +105,8 @@ core::Result<PlannedRepair> makeCasePlan(const PlanSource& source, core::RepairR
         notes.take(*found, request.partitions);
         events.assessed = {}; // the notes have it
     }
-    ASSIGN_OR_RETURN(std::vector<core::RepairPlan> made,
+    ASSIGN_OR_RETURN(std::vector<core::RepairPlan> plans,
                      core::planCaseRepair(subject, request, context, events, found));
-
-    std::vector<core::RepairPlan>& plans = made;
     PlannedRepair planned;
     planned.plan = std::make_shared<const core::RepairPlan>(joinedPlan(plans, subject));
     std::erase_if(plans, [](const core::RepairPlan& plan) { return plan.isEmpty(); });

@@ -117,8 +117,8 @@ Status LogFollower::advance(const RunContext& context, const Sink& sink)
 /// Moves to a little before `target`, so that `recent_` fills. Returns the target, limited to the log end offset.
 Result<Offset> LogFollower::seek(std::optional<Offset> target, const RunContext& context)
 {
-    ASSIGN_OR_RETURN(const auto glanced, glancePartition(directory_, dir_, std::make_shared<const RootState>()));
-    const PartitionDir& partition = glanced;
+    ASSIGN_OR_RETURN(const PartitionDir partition,
+                     glancePartition(directory_, dir_, std::make_shared<const RootState>()));
     if (partition.segments.empty()) {
         return Error{Errc::Io, "the partition has no log segments"};
     }

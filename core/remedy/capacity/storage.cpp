@@ -131,8 +131,7 @@ void addRetention(PartitionStorage& out, const RetentionForecast& forecast)
 Result<PartitionStorage> surveyPartition(const Storage& storage, PartitionStorage out, RemoteUploads& uploads,
                                          const RunContext& context)
 {
-    ASSIGN_OR_RETURN(const PartitionDir opened, storage.open(out));
-    const PartitionDir& partition = opened;
+    ASSIGN_OR_RETURN(const PartitionDir partition, storage.open(out));
     const Settings settings = storage.settingsOf(out);
 
     ActiveSegment active;

@@ -408,8 +408,7 @@ const IndexRow* IndexScene::focused() const
 Result<IndexScene> readIndexScene(const PartitionDir& partition, const SegmentIndexHealth& health,
                                   const IndexFocus& focus, const RunContext& context)
 {
-    ASSIGN_OR_RETURN(const EntryReader opened, openEntries(partition, health, focus.file, context));
-    const EntryReader& reader = opened;
+    ASSIGN_OR_RETURN(const EntryReader reader, openEntries(partition, health, focus.file, context));
 
     IndexScene scene{focus.file, focus.slot < reader.slots() ? focus.slot : std::nullopt};
     scene.logBytes = reader.locator().log().size();

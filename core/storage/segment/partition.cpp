@@ -419,8 +419,7 @@ Result<LogDirListing> listLogDir(const Directory& directory)
 
 Result<LogDirListing> listLogDir(const Directory& directory, const RunContext& context)
 {
-    ASSIGN_OR_RETURN(std::vector<DirEntry> entries, directory.names(""));
-    std::vector<DirEntry>& dirs = entries;
+    ASSIGN_OR_RETURN(std::vector<DirEntry> dirs, directory.names(""));
     std::erase_if(
         dirs, [](const DirEntry& entry) { return entry.kind != EntryKind::Directory || entry.name == kIndexCacheDir; });
 

@@ -223,8 +223,7 @@ bool hasHolesOrLostEnd(const ReplicaState& replica)
 Result<SurveyedPartition> surveyCopies(const Case& subject, std::size_t logDir, const std::string& dir,
                                        const RepairRequest& request, const RunContext& context)
 {
-    ASSIGN_OR_RETURN(ReplicaWithCopies found, listReplicaWithCopies(subject.logDirs()[logDir], dir));
-    ReplicaWithCopies& listed = found;
+    ASSIGN_OR_RETURN(ReplicaWithCopies listed, listReplicaWithCopies(subject.logDirs()[logDir], dir));
     listed.files[kOwnReplica].openGaps = openGapsIn(subject, logDir, listed.files[kOwnReplica].files);
 
     const Broker& broker = subject.brokerOf(logDir);

@@ -243,8 +243,8 @@ private:
             return Done{};
         }
 
-        ASSIGN_OR_RETURN(const std::optional<ClusterState> read, readClusterState(*work_.made().after, job_.context));
-        const std::optional<ClusterState>& cluster = read; // nothing if there is no metadata log
+        ASSIGN_OR_RETURN(const std::optional<ClusterState> cluster,
+                         readClusterState(*work_.made().after, job_.context)); // nothing if there is no metadata log
         if (!cluster || !cluster->quorum.gap) {
             return Done{};
         }

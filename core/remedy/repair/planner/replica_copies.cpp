@@ -95,8 +95,7 @@ Result<std::vector<ReplicaCopy>> copiesAt(const std::string& path, const RunCont
     if (std::optional<ReplicaCopy> backup = backupOfEmptiedSegment(path, context)) {
         return std::vector{std::move(*backup)};
     }
-    ASSIGN_OR_RETURN(const Opened opened, openInput(path, context));
-    const Opened& input = opened;
+    ASSIGN_OR_RETURN(const Opened input, openInput(path, context));
     if (input.archive != nullptr && input.archive->damage) { // files may be cut or missing in it
         return *input.archive->damage;
     }
