@@ -7,9 +7,11 @@ string(FIND "${text}" "</context>" length)
 string(SUBSTRING "${text}" 0 ${length} text)
 
 # Each message becomes a row of two raw strings. Chinese has one form for all counts.
-string(REGEX REPLACE "<name>core</name>|\n *(</?message[^>]*>|<extracomment>[^<]*</extracomment>)" "" text "${text}")
+string(REGEX REPLACE "<name>core</name>|\n *(</?message[^>]*>|<[a-z]*comment>[^<]*</[a-z]*comment>)" ""
+  text "${text}")
 string(REGEX REPLACE "\n *<numerusform>([^<]*)</numerusform>\n *" "\\1" text "${text}")
-string(REGEX REPLACE "<source>([^<]*)</source>\n *<translation[^>]*>([^<]*)</translation>"
+string(REGEX REPLACE "<translation type=\"unfinished\">[^<]*" "<translation>" text "${text}")
+string(REGEX REPLACE "<source>([^<]*)</source>\n *<translation>([^<]*)</translation>"
   "{R\"ts(\\1)ts\", R\"ts(\\2)ts\"}," rows "${text}")
 
 string(REPLACE "&lt;" "<" rows "${rows}")
