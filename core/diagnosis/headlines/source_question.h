@@ -61,7 +61,8 @@ std::vector<Text> answerSentences(const SourceQuestion& question, CrashSteps ste
 /// Without a question, these are all steps.
 std::vector<Step> stepsBeforeAnswer(const Assessment& assessment);
 
-/// The steps of one of the incidents that may be offered while the question is open.
+/// The steps that may be offered for one of the incidents. While the question is open, none starts a broker or accepts
+/// a loss.
 std::vector<Step> stepsToOffer(const Assessment& assessment, const CaseIncident& incident);
 
 /// Whether the finding is a problem only if the brokers crashed, and the user has not said yet whether they did.
