@@ -69,10 +69,9 @@ Result<ChangeRecord> undo(const std::string& pathOrJournal, const std::string& b
 {
     const Result<std::string> path = journalFor(pathOrJournal, backupRoot, false);
     ChangeLocks locks;
-    ASSIGN_OR_RETURN(std::vector<GroupMember> members,
+    ASSIGN_OR_RETURN(std::vector<GroupMember> all,
                      path ? lockedMembers(path.value(), State::Undone, locks) : path.error());
     // The one that was named goes last, so that the same command continues after an interruption.
-    std::vector<GroupMember>& all = members;
     std::ranges::reverse(all);
     std::stable_partition(all.begin(), all.end(), [&](const GroupMember& each) { return each.path != path.value(); });
     ASSIGN_OR_RETURN(auto changes, verifiedChanges(all, State::Undone, objectionToUndo, locks, context));
