@@ -7,6 +7,7 @@
 #include "core/diagnosis/headlines/sound_partitions.h"
 #include "core/diagnosis/headlines/source_question.h"
 #include "core/diagnosis/offsets/affected_records.h"
+#include "core/diagnosis/replica_survey/surveyed_partition.h"
 #include "core/io/path.h"
 
 namespace core {

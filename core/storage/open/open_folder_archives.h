@@ -1,6 +1,7 @@
 #pragma once
 // The archives that lie in a folder, beside its data or in place of it.
 
+#include "core/storage/open/open.h"
 #include "core/storage/segment/nested_data.h"
 
 namespace core {

@@ -3,6 +3,7 @@
 // same answer whether it is named, lies in a folder or comes in an archive.
 
 #include "core/storage/input/log_dir_set.h"
+#include "core/storage/open/open.h"
 #include "core/storage/segment/nested_data.h"
 
 namespace core {
