@@ -13,13 +13,13 @@ endif()
 set(fmt_DIR ${CMAKE_CURRENT_LIST_DIR})
 
 function(seglens_link_statically)
-  foreach(name nettle lzma bz2 zstd lz4 z) # for libarchive; the lowest module is linked last
+  foreach(name nettle lzma bz2 zstd lz4 z) # for libarchive
     find_library(STATIC_${name} ${name} REQUIRED)
-    target_link_libraries(seglens_base PRIVATE ${STATIC_${name}})
+    target_link_libraries(seglens_io PRIVATE ${STATIC_${name}})
   endforeach()
   find_library(STATIC_xxhash xxhash) # for the lz4 of Debian 13
   if(STATIC_xxhash)
-    target_link_libraries(seglens_base PRIVATE ${STATIC_xxhash})
+    target_link_libraries(seglens_io PRIVATE ${STATIC_xxhash})
   endif()
   target_sources(seglens PRIVATE ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/self_contained.cpp)
   target_link_options(seglens PRIVATE $<TARGET_OBJECTS:fmt>) # before our unoptimized copies of its templates
