@@ -159,6 +159,7 @@ MainWindow::MainWindow(Preferences& preferences, Recent& recent, QWidget* parent
 
 MainWindow::~MainWindow()
 {
+    hide(); // ~QWidget would do it too late: a dock that is hidden makes the commands ask this window for its state
     delete std::exchange(help_, nullptr);
     releaseWorkspace();
 }
@@ -171,7 +172,7 @@ void MainWindow::releaseWorkspace()
     go_->setNavigator(nullptr);
     status_->setDocument(nullptr, nullptr);
     delete std::exchange(barActions_, nullptr);
-    delete workspace_;
+    delete std::exchange(workspace_, nullptr);
 }
 
 QToolBar* MainWindow::addBar(QWidget* content, const QString& name)

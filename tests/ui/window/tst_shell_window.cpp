@@ -53,6 +53,7 @@ private Q_SLOTS:
     void themeSwitchesLive();
     void textGrows();
     void closingLeadsToTheStartPage();
+    void endsWhileJobsAreShown();
     void missingPathIsAState();
     void rootFileIsAState();
 
@@ -479,6 +480,24 @@ void TestShellWindow::closingLeadsToTheStartPage()
     QVERIFY(!dockShown("files"));
     QVERIFY(!window().verdictBar()->isVisible());
     QTRY_VERIFY(!window().actions().action(u"file.close"_s)->isEnabled());
+}
+
+void TestShellWindow::endsWhileJobsAreShown()
+{
+    // Jobs is the only dock that is shown without a path too, so it is still on the screen when the workspace has gone.
+    bench_->open({});
+    MainWindow* const ending = &window();
+    ending->layoutOfDocks().setShown(u"jobs"_s, true);
+    ending->open(bench_->orders());
+    bench_->settle();
+    ending->layoutOfDocks().setShown(u"jobs"_s, true);
+    QVERIFY(dockShown("jobs"));
+
+    bool offersWorkspaceAsItGoes = true;
+    connect(ending->workspace(), &QObject::destroyed, this,
+            [&] { offersWorkspaceAsItGoes = ending->workspace() != nullptr; });
+    delete ending;
+    QVERIFY(!offersWorkspaceAsItGoes);
 }
 
 void TestShellWindow::missingPathIsAState()
