@@ -10,7 +10,6 @@
 #include "core/base/escape.h"
 #include "core/base/unicode.h"
 #include "core/format/codec/codec.h"
-#include "core/format/java_text.h"
 #include "core/format/values/binary_json.h"
 #include "core/format/values/connect_json.h"
 #include "core/format/values/json_value.h"
