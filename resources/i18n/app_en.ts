@@ -250,6 +250,23 @@
     </message>
 </context>
 <context>
+    <name>ui::MatchStepper</name>
+    <message numerus="yes">
+        <source>%Ln match(es)</source>
+        <translation>
+            <numerusform>%Ln match</numerusform>
+            <numerusform>%Ln matches</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 in the bytes of %Ln segment(s)</source>
+        <translation>
+            <numerusform>%1 in the bytes of %Ln segment</numerusform>
+            <numerusform>%1 in the bytes of %Ln segments</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ui::PlacePicture</name>
     <message numerus="yes">
         <source>%Ln entry(s) missing here</source>

@@ -16904,22 +16904,6 @@
         </translation>
     </message>
     <message>
-        <source>Batches from another log</source>
-        <translation>来自其他日志的批次</translation>
-    </message>
-    <message>
-        <source>Segment with the same batches</source>
-        <translation>含有相同批次的日志段</translation>
-    </message>
-    <message>
-        <source>The valid batches at position {position} of segment {segment} are an exact copy of batches in {original}.</source>
-        <translation>日志段 {segment} 物理位置 {position} 处的有效批次与 {original} 中的批次完全相同。</translation>
-    </message>
-    <message>
-        <source>The disk wrote a page to the wrong file.</source>
-        <translation>磁盘把某一页写进了错误的文件。</translation>
-    </message>
-    <message>
         <source>Copy the partition from an intact replica. If there is none, remove these batches and the corrupt bytes.</source>
         <translation>从完好的副本复制该分区。如果没有完好的副本，请删除这些批次和损坏的字节。</translation>
     </message>
@@ -16928,16 +16912,8 @@
         <translation>被写错位置的页覆盖的消息，会留下偏移量空缺。</translation>
     </message>
     <message>
-        <source>A disk page from another log has overwritten records in {dir}.</source>
-        <translation>来自其他日志的磁盘页覆盖了 {dir} 的消息。</translation>
-    </message>
-    <message>
         <source>The valid batches at position {position} of segment {segment} are also in {original}. They may belong to both logs, so look at their records before you accept the loss.</source>
         <translation>日志段 {segment} 物理位置 {position} 处的有效批次也存在于 {original} 中。它们可能同时属于两份日志，请在接受丢失之前先查看其中的消息。</translation>
-    </message>
-    <message>
-        <source>A disk page from another log may have overwritten records in {dir}.</source>
-        <translation>来自其他日志的磁盘页可能覆盖了 {dir} 的消息。</translation>
     </message>
     <message>
         <source>Move the old topic&apos;s directory into the backup, so that the replica can be repopulated.</source>
@@ -24976,16 +24952,6 @@
         </translation>
     </message>
     <message>
-        <source>%1 bytes of zeros.</source>
-        <translation>%1 字节全为零。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 bytes of zeros: exactly %n pages.</source>
-        <translation>
-            <numerusform>%1 字节全为零：恰好 %n 页。</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>%1 at position %2 should be %3.</source>
         <translation>物理位置 %2 处的 %1 应为 %3。</translation>
     </message>
@@ -25554,10 +25520,6 @@
         <translation>本应是批次的位置出现了文本</translation>
     </message>
     <message>
-        <source>These %1 bytes are not a batch.</source>
-        <translation>这 %1 字节不是批次。</translation>
-    </message>
-    <message>
         <source>The error at that time: %1.</source>
         <translation>当时的错误：%1。</translation>
     </message>
@@ -25866,10 +25828,6 @@
     <message>
         <source>incomplete</source>
         <translation>不完整</translation>
-    </message>
-    <message>
-        <source>%1 bytes of zeros</source>
-        <translation>%1 字节的零</translation>
     </message>
     <message>
         <source>%1 gone</source>
@@ -26650,10 +26608,6 @@
         <translation>无法确定哪些字节有误。</translation>
     </message>
     <message>
-        <source>Segment {segment} has {bytes} of unreadable data from position {from}, with {zeros}.</source>
-        <translation>日志段 {segment} 从物理位置 {from} 起有 {bytes} 无法读取的数据，其中有 {zeros}。</translation>
-    </message>
-    <message>
         <source>Position of the invalid length</source>
         <translation>无效长度字段的物理位置</translation>
     </message>
@@ -26661,16 +26615,6 @@
         <source>Segment {segment} has unreadable data in %n places, the first from position {from} to {end}.</source>
         <translation>
             <numerusform>日志段 {segment} 有 %n 处无法读取的数据，第一处从物理位置 {from} 到 {end}。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Segment {segment} has {zeros}. The records there are lost.</source>
-        <translation>日志段 {segment} 中有 {zeros}。该处的消息已丢失。</translation>
-    </message>
-    <message numerus="yes">
-        <source>CRC mismatch in %n batches of segment {segment}, the first at position {position}. They contain {zeros}.</source>
-        <translation>
-            <numerusform>日志段 {segment} 中有 %n 个批次的 CRC 不匹配，第一个位于物理位置 {position}。其中有 {zeros}。</numerusform>
         </translation>
     </message>
     <message>
@@ -26692,10 +26636,6 @@
     <message>
         <source>Remove the repeated batches, and keep the originals.</source>
         <translation>删除重复的批次，保留原始批次。</translation>
-    </message>
-    <message>
-        <source>%1 bytes of zeros in %2 places, the first at position %3</source>
-        <translation>%1 个零字节（共 %2 处，第一处位于物理位置 %3）</translation>
     </message>
     <message>
         <source>%1 bytes of zeros at position %2</source>
@@ -27066,16 +27006,6 @@
         </translation>
     </message>
     <message>
-        <source>Unreadable data at position {from} of segment {segment}. The next valid batch is at position {end}. Which bytes are wrong is unknown.</source>
-        <translation>日志段 {segment} 的物理位置 {from} 处有无法读取的数据。下一个有效批次位于物理位置 {end}。无法确定哪些字节有误。</translation>
-    </message>
-    <message numerus="yes">
-        <source>CRC mismatch in %n batches of segment {segment}, the first at position {position}: stored {storedCrc}, computed {computedCrc}. Which of its bytes are wrong is unknown.</source>
-        <translation>
-            <numerusform>日志段 {segment} 中有 %n 个批次的 CRC 不匹配，第一个位于物理位置 {position}：存储值 {storedCrc}，计算值 {computedCrc}。无法确定其中哪些字节有误。</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Saved by the repair, but groups may have skipped some</source>
         <translation>修复后可保住，但消费者组可能已跳过其中一部分</translation>
     </message>
@@ -27126,18 +27056,6 @@
     <message>
         <source>The offset index of segment {segment} of {dir} is corrupt.</source>
         <translation>{dir} 的日志段 {segment} 的偏移量索引已损坏。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Segment {segment} has {zeros}. %n records are affected.</source>
-        <translation>
-            <numerusform>日志段 {segment} 中有 {zeros}。%n 条消息受影响。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Segment {segment} has {zeros}. Up to %n records are affected.</source>
-        <translation>
-            <numerusform>日志段 {segment} 中有 {zeros}。最多 %n 条消息受影响。</numerusform>
-        </translation>
     </message>
     <message>
         <source>Together, %1 are gone or unverified.</source>
@@ -32720,10 +32638,6 @@
         <translation>纯文本的字节数</translation>
     </message>
     <message>
-        <source>Some valid batches next to corrupt bytes are misplaced. Either they are exact copies of batches from another segment in the log directory, or their offsets are inconsistent with the rest of their own segment. Log recovery can keep these batches, and consumers then read them.</source>
-        <translation>损坏字节旁的一些有效批次位置不对。它们或是日志目录中另一个日志段的批次的完整拷贝，或是偏移量与所在日志段的其余部分不一致。日志恢复可能保留这些批次，消费者随后就会读到它们。</translation>
-    </message>
-    <message>
         <source>The valid batches at position {position} of segment {segment} do not belong there. The batches after them have lower offsets, and continue the log.</source>
         <translation>日志段 {segment} 物理位置 {position} 处的有效批次不属于那里。其后的批次偏移量更小，并且与日志相接。</translation>
     </message>
@@ -33076,6 +32990,204 @@
     <message>
         <source>Check the files of all replicas together, to restore the records from an intact one. Do not remove the partition to let Kafka copy it again. Never salvage the metadata log.</source>
         <translation>把所有副本的文件放在一起检查，以便从完好的副本恢复消息。不要删除分区来让 Kafka 重新复制。切勿对元数据日志执行 salvage。</translation>
+    </message>
+    <message>
+        <source>Position of the foreign bytes</source>
+        <translation>外来字节的物理位置</translation>
+    </message>
+    <message>
+        <source>Foreign bytes</source>
+        <translation>外来字节数</translation>
+    </message>
+    <message>
+        <source>Kind of the foreign bytes</source>
+        <translation>外来字节的种类</translation>
+    </message>
+    <message>
+        <source>File with the same bytes</source>
+        <translation>含有相同字节的文件</translation>
+    </message>
+    <message>
+        <source>Position in that file</source>
+        <translation>在该文件中的物理位置</translation>
+    </message>
+    <message>
+        <source>Segment {segment} has {bytes} of unreadable data from position {from}, with {wrongBytes}.</source>
+        <translation>日志段 {segment} 从物理位置 {from} 起有 {bytes} 无法读取的数据，其中有 {wrongBytes}。</translation>
+    </message>
+    <message>
+        <source>The disk, its controller or the file system wrote data to the wrong place.</source>
+        <translation>磁盘、其控制器或文件系统把数据写到了错误的位置。</translation>
+    </message>
+    <message>
+        <source>Segment {segment} has {wrongBytes}. The records there are lost.</source>
+        <translation>日志段 {segment} 中有 {wrongBytes}。该处的消息已丢失。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Segment {segment} has {wrongBytes}. %n records are affected.</source>
+        <translation>
+            <numerusform>日志段 {segment} 中有 {wrongBytes}。%n 条消息受到影响。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Segment {segment} has {wrongBytes}. Up to %n records are affected.</source>
+        <translation>
+            <numerusform>日志段 {segment} 中有 {wrongBytes}。最多 %n 条消息受到影响。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>CRC mismatch in %n batches of segment {segment}, the first at position {position}: stored {storedCrc}, computed {computedCrc}. The check cannot tell which of its bytes are wrong.</source>
+        <translation>
+            <numerusform>日志段 {segment} 中有 %n 个批次的 CRC 不匹配，从物理位置 {position} 开始：存储值为 {storedCrc}，计算值为 {computedCrc}。检查无法确定其中哪些字节有误。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>CRC mismatch in %n batches of segment {segment}, the first at position {position}. They contain {wrongBytes}.</source>
+        <translation>
+            <numerusform>日志段 {segment} 中有 %n 个批次的 CRC 不匹配，从物理位置 {position} 开始。其中有 {wrongBytes}。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Unreadable data at position {from} of segment {segment}. The next valid batch is at position {end}. The check cannot tell which bytes are wrong.</source>
+        <translation>日志段 {segment} 的物理位置 {from} 处有无法读取的数据。下一个有效批次位于物理位置 {end}。检查无法确定哪些字节有误。</translation>
+    </message>
+    <message>
+        <source>Misplaced batches</source>
+        <translation>错位的批次</translation>
+    </message>
+    <message>
+        <source>Some valid batches next to corrupt bytes are misplaced. Either they are exact copies of batches from another place in the log directory, or their offsets are inconsistent with the rest of their own segment. Log recovery can keep these batches, and consumers then read them.</source>
+        <translation>损坏字节旁的一些有效批次位置不对。它们或是日志目录中别处批次的完整拷贝，或是偏移量与所在日志段的其余部分不一致。日志恢复可能保留这些批次，消费者随后就会读到它们。</translation>
+    </message>
+    <message>
+        <source>The valid batches at position {position} of segment {segment} are an exact copy of batches in {original}, at position {originalPosition}.</source>
+        <translation>日志段 {segment} 物理位置 {position} 处的有效批次与 {original} 物理位置 {originalPosition} 处的批次完全相同。</translation>
+    </message>
+    <message>
+        <source>A misplaced disk page has overwritten records in {dir}.</source>
+        <translation>一个错位的磁盘页覆盖了 {dir} 的消息。</translation>
+    </message>
+    <message>
+        <source>Segment {segment} has {wrongBytes}. The valid batches at position {position} are a part of that copy.</source>
+        <translation>日志段 {segment} 中有 {wrongBytes}。物理位置 {position} 处的有效批次是该拷贝的一部分。</translation>
+    </message>
+    <message>
+        <source>A misplaced disk page may have overwritten records in {dir}.</source>
+        <translation>一个错位的磁盘页可能覆盖了 {dir} 的消息。</translation>
+    </message>
+    <message>
+        <source>%1 bytes of %2 at position %3</source>
+        <translation>%1 字节的%2（位于物理位置 %3）</translation>
+    </message>
+    <message>
+        <source>%1 bytes of %2 in %3 places, the first at position %4</source>
+        <translation>%1 字节的%2（共 %3 处，第一处位于物理位置 %4）</translation>
+    </message>
+    <message>
+        <source>%1, a copy of %2</source>
+        <translation>%1，拷贝自：%2</translation>
+    </message>
+    <message>
+        <source>Foreign text</source>
+        <translation>外来文本</translation>
+    </message>
+    <message>
+        <source>Misplaced data</source>
+        <translation>错位的数据</translation>
+    </message>
+    <message>
+        <source>One repeated byte</source>
+        <translation>同一字节的重复</translation>
+    </message>
+    <message>
+        <source>A copy of %1.</source>
+        <translation>拷贝自：%1。</translation>
+    </message>
+    <message>
+        <source>of batch %1</source>
+        <translation>批次 %1</translation>
+    </message>
+    <message>
+        <source>at position %1</source>
+        <translation>物理位置 %1 起</translation>
+    </message>
+    <message>
+        <source>a copy of %1</source>
+        <translation>一份拷贝（来自：%1）</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n pages %1 hold %2.</source>
+        <translation>
+            <numerusform>%1 有 %n 页是%2。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n sectors %1 hold %2.</source>
+        <translation>
+            <numerusform>%1 有 %n 个扇区是%2。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n bytes %1 hold %2.</source>
+        <translation>
+            <numerusform>%1 有 %n 字节是%2。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 bytes in %2 places hold %3.</source>
+        <translation>%2 处共 %1 字节是%3。</translation>
+    </message>
+    <message>
+        <source>No record is readable here.</source>
+        <translation>此处没有可读的消息。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 bytes: exactly %n pages.</source>
+        <translation>
+            <numerusform>%1 字节：正好 %n 页。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 bytes: exactly %n sectors.</source>
+        <translation>
+            <numerusform>%1 字节：正好 %n 个扇区。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 bytes.</source>
+        <translation>%1 字节。</translation>
+    </message>
+    <message>
+        <source>misplaced</source>
+        <translation>错位</translation>
+    </message>
+    <message>
+        <source>%1 bytes of %2</source>
+        <translation>%1 字节的%2</translation>
+    </message>
+    <message>
+        <source>position %1 of the same file</source>
+        <translation>同一文件的物理位置 %1</translation>
+    </message>
+    <message>
+        <source>position %1 of %2</source>
+        <translation>%2 的物理位置 %1</translation>
+    </message>
+    <message>
+        <source>a flipped bit</source>
+        <translation>一个翻转的位</translation>
+    </message>
+    <message>
+        <source>repeated 0x%1</source>
+        <translation>重复值 0x%1</translation>
+    </message>
+    <message>
+        <source>foreign text</source>
+        <translation>外来文本</translation>
+    </message>
+    <message>
+        <source>misplaced data</source>
+        <translation>错位数据</translation>
     </message>
 </context>
 <context>
@@ -34127,6 +34239,14 @@
         <source>+%1 rows</source>
         <translation>+%1 行</translation>
     </message>
+    <message>
+        <source>misplaced</source>
+        <translation>错位</translation>
+    </message>
+    <message>
+        <source>%1 more bytes of text</source>
+        <translation>还有 %1 字节文本</translation>
+    </message>
 </context>
 <context>
     <name>ui::ByteRowsPage</name>
@@ -34864,6 +34984,13 @@
     </message>
 </context>
 <context>
+    <name>ui::FaultBanner</name>
+    <message>
+        <source>What is wrong with these bytes</source>
+        <translation>这些字节有什么问题</translation>
+    </message>
+</context>
+<context>
     <name>ui::FieldName</name>
     <message>
         <source>batch</source>
@@ -35183,6 +35310,10 @@
     <message>
         <source>Show bytes</source>
         <translation>显示字节</translation>
+    </message>
+    <message>
+        <source>record with an unknown offset</source>
+        <translation>偏移量未知的消息</translation>
     </message>
 </context>
 <context>
@@ -37177,6 +37308,14 @@
         <source>Correct or clear the filter to see records.</source>
         <translation>请更正或清除筛选条件以查看消息。</translation>
     </message>
+    <message>
+        <source>Search the bytes for text or x:00ff, or filter: key = A-17…</source>
+        <translation>在字节中搜索文本或 x:00ff，或筛选：key = A-17…</translation>
+    </message>
+    <message>
+        <source>This log is compressed, and Bytes searches it as it is stored. To search inside the records, choose Records.</source>
+        <translation>此日志已压缩，“字节”按存储的原样搜索。要在消息内容中搜索，请选择“消息”。</translation>
+    </message>
 </context>
 <context>
     <name>ui::MainWindow</name>
@@ -37450,6 +37589,50 @@ Uses Qt %1.</source>
     <message>
         <source>Matches</source>
         <translation>匹配项</translation>
+    </message>
+</context>
+<context>
+    <name>ui::MatchStepper</name>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 / %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln match(es)</source>
+        <translation>
+            <numerusform>%Ln 个匹配项</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Searching…</source>
+        <translation>正在搜索…</translation>
+    </message>
+    <message>
+        <source>%1 so far</source>
+        <translation>%1（仍在搜索）</translation>
+    </message>
+    <message>
+        <source>%1, then stopped</source>
+        <translation>%1，随后停止</translation>
+    </message>
+    <message>
+        <source>%1; some files could not be read</source>
+        <translation>%1；部分文件无法读取</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 in the bytes of %Ln segment(s)</source>
+        <extracomment>%1 is &quot;1 of 6&quot; or &quot;6 matches&quot;</extracomment>
+        <translation>
+            <numerusform>%1（在 %Ln 个日志段的字节中）</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Previous match (Shift+F3)</source>
+        <translation>上一个匹配项 (Shift+F3)</translation>
+    </message>
+    <message>
+        <source>Next match (F3)</source>
+        <translation>下一个匹配项 (F3)</translation>
     </message>
 </context>
 <context>
@@ -38847,6 +39030,22 @@ Uses Qt %1.</source>
         <source>Only occurrence 1 has further facts.</source>
         <translation>只有第 1 处有更多信息。</translation>
     </message>
+    <message>
+        <source>A wider search shows that %1 bytes at position %2 are a copy of %3.</source>
+        <translation>扩大搜索后发现，物理位置 %2 起的 %1 字节拷贝自：%3。</translation>
+    </message>
+    <message>
+        <source>%1 of foreign text in segment %2</source>
+        <translation>日志段 %2 中有 %1 外来文本</translation>
+    </message>
+    <message>
+        <source>%1 of misplaced data in segment %2</source>
+        <translation>日志段 %2 中有 %1 错位数据</translation>
+    </message>
+    <message>
+        <source>%1 of one repeated byte in segment %2</source>
+        <translation>日志段 %2 中有 %1 是同一字节的重复</translation>
+    </message>
 </context>
 <context>
     <name>ui::QuickRebuild</name>
@@ -39593,6 +39792,51 @@ Uses Qt %1.</source>
     </message>
 </context>
 <context>
+    <name>ui::SectorLane</name>
+    <message>
+        <source>Sectors</source>
+        <translation>扇区</translation>
+    </message>
+    <message>
+        <source>CRC valid</source>
+        <translation>CRC 有效</translation>
+    </message>
+    <message>
+        <source>Unverified</source>
+        <translation>未经校验</translation>
+    </message>
+    <message>
+        <source>Zeros</source>
+        <translation>全零</translation>
+    </message>
+    <message>
+        <source>Filled</source>
+        <extracomment>sectors that are filled with one repeated byte</extracomment>
+        <translation>填充</translation>
+    </message>
+    <message>
+        <source>Text</source>
+        <translation>文本</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <extracomment>a noun: sectors that are a copy of others</extracomment>
+        <translation>拷贝</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>%1: positions %2 to %3</source>
+        <translation>%1：物理位置 %2 至 %3</translation>
+    </message>
+    <message>
+        <source>%1 each</source>
+        <translation>每格 %1</translation>
+    </message>
+</context>
+<context>
     <name>ui::SegmentStrip</name>
     <message>
         <source>%1 · active</source>
@@ -39878,6 +40122,13 @@ Uses Qt %1.</source>
     <message>
         <source>Offsets %1: %2</source>
         <translation>偏移量 %1：%2</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ShownCopies</name>
+    <message>
+        <source>Looking for the corrupt bytes in other files</source>
+        <translation>正在其他文件中查找损坏的字节</translation>
     </message>
 </context>
 <context>

@@ -1,15 +1,19 @@
 // Filters on JSON records, against a loop that only decodes the batches and looks a field up with simdjson. Regular
-// expressions also run against ripgrep, which searches the same file without knowing its records.
+// expressions also run against ripgrep, which searches the same file without knowing its records. So does the
+// search of stored bytes. The same records, partly overwritten, time the explaining of corrupt bytes.
 
 #include <array>
 #include <fmt/format.h>
+#include <random>
 #include <simdjson.h>
 
 #include "core/format/java_text.h"
 #include "core/format/values/schema_set.h"
+#include "core/records/query/byte_search.h"
 #include "core/records/query/find_query.h"
 #include "core/records/query/match_count.h"
 #include "core/records/query/search.h"
+#include "core/storage/damage/corrupt_parts.h"
 #include "tests/bench/baselines.h"
 #include "tests/bench/measure.h"
 #include "tests/bench/reading.h"
@@ -22,6 +26,8 @@ namespace {
 constexpr double kFilterGoal = 1.5;
 constexpr double kSecondThreadGoal = 0.6;
 constexpr double kRipgrepGoal = 3;
+constexpr double kStoredBytesGoal = 1.3;
+constexpr double kExplainingGoalSeconds = 0.05;
 
 constexpr std::array kRegexes = {
     R"(customer16\d+@)",        // a rare literal
@@ -134,6 +140,74 @@ void measureAgainstRipgrep(const Options& options, const Workload& workload, con
     }
 }
 
+void measureStoredBytes(const Options& options, const Workload& workload, const core::PartitionDir& orders)
+{
+    if (runChild({"rg", "--version"}).exitCode != 0) {
+        return;
+    }
+
+    // Each is absent, so that both sides read all of the file. ripgrep searches one file on one thread.
+    printHeading("A search of stored bytes, over ripgrep on the same file");
+    for (const auto& [typed, regex] :
+         {std::pair("EXT4-fs", "(?i)EXT4-fs"), std::pair("x:deadbeef", R"((?-u)\xde\xad\xbe\xef)"),
+          std::pair("customer:", "(?i)customer:")}) {
+        const core::Pattern sought = core::parseByteSearch(typed).value();
+        const std::string filter = "stored-bytes contains " + core::filterLiteral(sought.text());
+        const std::vector<std::string> ripgrep = {"rg",      "--no-config", "--text",
+                                                  "--count", regex,         workload.logs.front()};
+        const auto theirs = [&] { expect(runChild(ripgrep).exitCode <= 1, "ripgrep has failed"); };
+        compare({.name = std::string("the Bytes mode, one thread: ") + typed,
+                 .goal = kStoredBytesGoal,
+                 .bytes = workload.bytes,
+                 .ours = [&] { value(core::countStoredMatches(orders, sought, {}, {.threads = 1})); },
+                 .theirs = theirs},
+                options.repeats);
+        compare({.name = std::string("the filter, with its CRCs, two threads: ") + typed,
+                 .goal = kStoredBytesGoal,
+                 .bytes = workload.bytes,
+                 .ours = [&] { countOnThreads(orders, filter.c_str(), 2); },
+                 .theirs = theirs},
+                options.repeats);
+    }
+}
+
+/// Of the orders' own bytes, some or all sectors are replaced.
+void measureExplaining(const Options& options, const core::PartitionDir& orders,
+                       const std::vector<core::BatchHeader>& headers)
+{
+    constexpr std::size_t kRangeBytes = std::size_t{1} << 20;
+    const auto after = [&headers](std::uint64_t pos) {
+        return *std::ranges::upper_bound(headers, pos, {}, &core::BatchHeader::end);
+    };
+    const core::FileContent intact = core::openFileOrEmpty(orders, orders.segments.front().log);
+    if (intact.size() < 4 * kRangeBytes) {
+        return;
+    }
+    const core::BatchHeader first = after(kRangeBytes);
+    const core::CorruptRange range{.bytes = {static_cast<std::uint64_t>(first.pos.value), after(2 * kRangeBytes).end()},
+                                   .firstOffset = first.baseOffset};
+
+    printHeading("Explaining a corrupt range of 1 MiB, without the search for copies");
+    std::mt19937_64 random(1);
+    const std::string line = "Jan  4 03:12:44 kafka1 kernel: I/O error\n";
+    for (const auto& [name, stride, isText] : {std::tuple("random bytes", 1U, false), std::tuple("text", 1U, true),
+                                               std::tuple("text in every fourth sector", 4U, true)}) {
+        const core::Bytes own = intact.bytes(0, 4 * kRangeBytes);
+        std::vector<std::byte> bytes(own.begin(), own.end());
+        for (std::uint64_t pos = range.bytes.from + core::kDiskSectorBytes;
+             pos < range.bytes.to - core::kDiskSectorBytes; ++pos) {
+            if (pos / core::kDiskSectorBytes % stride == 0) {
+                bytes[pos] =
+                    isText ? static_cast<std::byte>(line[pos % line.size()]) : static_cast<std::byte>(random());
+            }
+        }
+        const core::FileContent log = core::FileContent::ofMemory(std::move(bytes));
+        printTime(name, kExplainingGoalSeconds, options.repeats, [&] {
+            expect(!core::divideCorruptRange(log, range, {}, {}, {}).parts.empty(), "the range has no parts");
+        });
+    }
+}
+
 } // namespace
 
 void measureFilter(const Options& options, const std::string& root)
@@ -177,6 +251,8 @@ void measureFilter(const Options& options, const std::string& root)
                 options.repeats);
     }
     measureAgainstRipgrep(options, workload, orders);
+    measureStoredBytes(options, workload, orders);
+    measureExplaining(options, orders, headers);
 
     printHeading("Counting the matches of a filter on two threads, over one thread");
     const auto countWith = [&](unsigned threads) {

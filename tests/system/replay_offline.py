@@ -34,7 +34,7 @@ def lines(*rows: dict[str, Any]) -> str:
     return "".join(json.dumps(row) + "\n" for row in rows)
 
 
-def row(offset: int, **members: Any) -> dict[str, Any]:
+def row(offset: int | None, **members: Any) -> dict[str, Any]:
     return {"segment": 0, "offset": offset, "timestamp": 1000, "keySize": 1, "valueSize": 1, "headers": [],
             "transaction": None, "control": None, "key": "k", "value": "v", **members}
 
@@ -133,6 +133,13 @@ class Choice(WithFiles):
         text = export(partition, "--filter", "corrupt")
         self.assertIn("To send them, add --include-unverified", self.refusal(text))
         self.assertTrue(self.replay(text, "--include-unverified").startswith(f"""{text.count('"offset":')} records"""))
+
+    def test_records_without_an_offset_keep_their_place(self) -> None:
+        unproven = row(None, timestamp=None, crcValid=False, transaction="unknown")
+        shown = self.replay(lines(unproven, row(7), unproven, unproven, row(12)), "--include-unverified")
+        self.assertIn("gets 5 from the export, offsets 7 to 12 and 3 whose offset is unknown", shown)
+        backwards = lines(row(12), unproven, row(7))
+        self.assertIn("has offset 7 after offset 12", self.refusal(backwards, "--include-unverified"))
 
     def test_early_versions_do_not_tell(self) -> None:
         first_line = {"seglens": {"version": "0.1.0", "schema": 1, "command": "records"}}

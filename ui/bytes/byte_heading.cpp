@@ -72,8 +72,8 @@ int widthOfHeadingSteps(const std::vector<ByteHeading::Step>& steps)
 ByteHeading headingOfBlock(const core::ByteBlock& block, const core::ByteField* field, std::size_t bytesPerRow)
 {
     ByteHeading heading;
-    if (block.isInFault) {
-        heading.fault = lookOf(block.isInReadError ? core::Harm::Unreadable : core::Harm::Corrupt);
+    if (block.isInFault()) {
+        heading.fault = lookOfFault(*block.fault);
     }
     if (!block.batch.title.empty()) {
         heading.steps.push_back(stepOfBatch(block.batch));

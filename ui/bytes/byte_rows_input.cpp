@@ -164,8 +164,8 @@ void ByteRowsView::explainCurrent()
     if (block == nullptr) {
         return;
     }
-    if (block->exportable > 0) {
-        emit exportWanted(block->id.place);
+    if (block->overwritten && block->overwritten->kind == core::WrongBytes::Kind::Copy) {
+        emit sourceWanted(*block->overwritten);
         return;
     }
     if (lines_[static_cast<std::size_t>(lineOf(current_))].bytes().kind == core::RowKind::Fold) {
@@ -281,8 +281,8 @@ void ByteRowsView::mousePressEvent(QMouseEvent* event)
         setOpen(block, !block.isOpen, Arrival::UnderPointer);
     } else if (hit.part == LineHit::Part::HiddenCount) {
         showHiddenBytes(line);
-    } else if (hit.part == LineHit::Part::ExportButton) {
-        emit exportWanted(block.id.place);
+    } else if (hit.part == LineHit::Part::Link) {
+        emit sourceWanted(*block.overwritten);
     } else if (hit.field && painter_->isOnBytes(line, point.x())) {
         dragStart_ = painter_->positionNear(line, point.x());
     }

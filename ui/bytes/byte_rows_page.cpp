@@ -3,9 +3,16 @@
 #include <QMenu>
 
 #include "ui/bytes/byte_rows_view.h"
+#include "ui/bytes/bytes_panel.h"
+#include "ui/bytes/fault_banner.h"
+#include "ui/bytes/match_stepper.h"
+#include "ui/bytes/sector_lane.h"
 #include "ui/document/names.h"
 #include "ui/document/preferences.h"
 #include "ui/document/scope_records.h"
+#include "ui/document/shown_copies.h"
+#include "ui/document/shown_matches.h"
+#include "ui/widgets/fonts.h"
 #include "ui/widgets/help_topic.h"
 #include "ui/widgets/item_menu.h"
 #include "ui/widgets/widgets.h"
@@ -41,10 +48,14 @@ ByteTarget targetOfUnit(const Unit& unit, const Selection& asked, core::Offset s
 ByteRowsPage::ByteRowsPage(const ViewContext& context, QWidget* parent)
     : View(context, parent)
     , unit_(SelectedUnit::of(context.document, context.selection))
+    , copies_(ShownCopies::of(context.document))
+    , banner_(new FaultBanner(this))
+    , sectors_(new SectorLane(this))
     , rows_(new ByteRowsView(this))
 {
     setObjectName(QStringLiteral("byteRows"));
-    layColumn(this, {{rows_, 1}});
+    layColumn(this, {banner_, sectors_, {rows_, 1}});
+    sectors_->hide();
     setFocusProxy(rows_);
     setHelpTopic(this, QStringLiteral("bytes mode"));
     rows_->setContextMenuPolicy(Qt::CustomContextMenu);
@@ -52,12 +63,28 @@ ByteRowsPage::ByteRowsPage(const ViewContext& context, QWidget* parent)
     connect(rows_, &ByteRowsView::rowsWanted, this, &ByteRowsPage::read);
     connect(rows_, &ByteRowsView::currentChanged, this, &ByteRowsPage::selectCurrent);
     connect(rows_, &QWidget::customContextMenuRequested, this, &ByteRowsPage::showMenu);
-    connect(rows_, &ByteRowsView::exportWanted, this,
-            [this](const core::BytePlace& unit) { emit exportWanted({.segment = unit.segment, .pos = unit.pos}); });
+    connect(rows_, &ByteRowsView::moved, this, &ByteRowsPage::showFaultInView, Qt::QueuedConnection);
+    connect(rows_, &ByteRowsView::sourceWanted, this, [this](const core::WrongBytes& copy) {
+        // Another partition deletes the rows, which are still handling the click.
+        QTimer::singleShot(0, this, [this, copy] { goToSource(copy); });
+    });
+    connect(sectors_, &SectorLane::positionChosen, this, &ByteRowsPage::goToSector);
+    connect(banner_, &FaultBanner::exportWanted, this,
+            [this] { emit exportWanted({.segment = banner_->fault()->segment, .pos = banner_->fault()->pos}); });
+    connect(&ShownMatches::of(context.document), &ShownMatches::changed, this, &ByteRowsPage::takeMatches);
+    connect(&copies_, &ShownCopies::changed, this, [this] {
+        if (std::exchange(shownCopies_, copies_.copies()) != copies_.copies()) {
+            selectionMoved_ = selectionMoved_ || fault_; // a fault has other rows now, which must fit again
+            readAgain();
+        }
+        emit loadedChanged();
+    });
+    onEvent(this, {QEvent::Resize}, [this] { showFaultInView(); });
 
     connect(&context.selection, &SelectionModel::changed, this, [this](const Selection&, QObject* origin) {
         if (!fault_) {
             selectionMoved_ = origin != this;
+            isAtMatch_ = qobject_cast<MatchStepper*>(origin) != nullptr;
         }
     });
     // Queued, because the unit may change before the slot above has heard who moved the selection.
@@ -95,11 +122,16 @@ bool ByteRowsPage::canShow(const Selection& selection, const Document& document)
 
 bool ByteRowsPage::isLoaded() const
 {
-    return !isVisible() || (!isStale_ && !selectionMoved_ && !rows_->isWaiting());
+    const bool isShowing = rows_->isHidden() ? otherFile_->isLoaded() : !rows_->isWaiting();
+    return !isVisible() || (!isStale_ && !selectionMoved_ && isShowing && !copies_.isSearching());
 }
 
-void ByteRowsPage::setFilter(core::BatchFilter filter)
+void ByteRowsPage::setFilter(core::BatchFilter filter, bool searchesBytes)
 {
+    searchesBytes_ = searchesBytes;
+    if (!searchesBytes) {
+        showOtherFile(false);
+    }
     if (!filter.empty() || !filter_.empty()) {
         filter_ = std::move(filter);
         // Going to a record that the filter hides removes the filter, perhaps only after the rows have missed it.
@@ -112,6 +144,7 @@ void ByteRowsPage::setFault(const ShownFault& fault)
 {
     if (std::exchange(fault_, fault) != fault) {
         selectionMoved_ = true;
+        rows_->setHasHeading(false); // the banner says where this is
         later_.start();
     }
 }
@@ -123,10 +156,12 @@ void ByteRowsPage::restart()
     const auto dir = partition != nullptr ? std::optional(partition->dir) : std::nullopt;
     if (std::exchange(partition_, dir) != dir) {
         rows_->clear();
+        showFaultInView();
         selectionMoved_ = true;
     }
     reader_.reset();
     marks_ = exactMarks();
+    shownCopies_ = copies_.copies();
     const auto logEnd = partition != nullptr ? context_.document.glance().logEnd : std::nullopt;
     rows_->setPartition(context_.document.sharedPartition(), logEnd.value_or(core::Offset{}));
     readAgain();
@@ -142,8 +177,20 @@ std::multimap<core::Offset, core::Mark> ByteRowsPage::exactMarks() const
 {
     std::multimap<core::Offset, core::Mark> marks;
     const core::PartitionDir* const partition = context_.document.partition();
-    for (const core::Finding& finding : context_.document.findings()) {
-        const bool isHere = partition != nullptr && finding.dir == partition->dir && core::isProblem(finding);
+    const std::vector<core::Finding>& findings = context_.document.findings();
+    std::set<std::string> withMisplacedBatches;
+    for (const core::Finding& finding : findings) {
+        if (partition != nullptr && finding.dir == partition->dir && finding.has(core::Trait::Misdirected)) {
+            withMisplacedBatches.insert(finding.file);
+        }
+    }
+
+    for (const core::Finding& finding : findings) {
+        // After misplaced batches, the log's own offsets seem to go backwards.
+        const bool mayBlameIntactBytes = withMisplacedBatches.contains(finding.file) &&
+                                         finding.repair.patches.empty() && !finding.has(core::Trait::WrongCrc);
+        const bool isHere =
+            partition != nullptr && finding.dir == partition->dir && core::isProblem(finding) && !mayBlameIntactBytes;
         const core::Segment* const segment = isHere ? segmentOfLogFile(*partition, finding.file) : nullptr;
         for (std::size_t place = 0; segment != nullptr && place < finding.places.size(); ++place) {
             if (const core::Mark mark = core::markOf(finding, place); mark.isExact()) {
@@ -163,9 +210,11 @@ void ByteRowsPage::read()
     }
     core::ByteRowsRequest request = rows_->request();
     request.filter = filter_;
+    request.showsAllBatches = searchesBytes_;
     request.marks = marks_;
+    request.copies = shownCopies_;
     request.consumersStop = fault_ && fault_->stopsConsumers ? std::optional(fault_->place) : std::nullopt;
-    rows_->setPlaceholder(filter_.empty() ? QString() : tr("Filtering…"));
+    rows_->setPlaceholder(request.hidesBatches() ? tr("Filtering…") : QString());
 
     context_.document.run<Rows>(
         this, QStringLiteral("rows"), QString(),
@@ -175,13 +224,15 @@ void ByteRowsPage::read()
         },
         [this](const core::Result<Rows>& rows) {
             if (rows) {
-                rows_->setPlaceholder(filter_.empty() ? tr("The log is empty.") : tr("No record matches the filter."));
+                rows_->setPlaceholder(filter_.empty() || searchesBytes_ ? tr("The log is empty.")
+                                                                        : tr("No record matches the filter."));
                 rows_->setRows(rows.value());
             } else {
                 rows_->setPlaceholder(tr("Can't read these bytes: %1.").arg(localized(rows.error().message())));
                 rows_->setRows(
                     std::make_shared<const core::ByteRows>(core::ByteRows{.hasStart = true, .hasEnd = true}));
             }
+            showFaultInView();
             emit loadedChanged();
         });
 }
@@ -194,11 +245,19 @@ void ByteRowsPage::followSelection()
     const Unit& unit = unit_.unit();
     const bool isInLog = unit.file != nullptr && unit.file->segment;
     const bool hasMoved = std::exchange(selectionMoved_, false);
+    if (hasMoved) {
+        showOtherFile(isAtMatch_ && searchesBytes_ && !canShow(context_.selection.current(), context_.document));
+    }
     if (hasMoved && fault_) {
         isStale_ = false;
         rows_->showFault(fault_->place);
-    } else if (hasMoved && isInLog) {
+    } else if (hasMoved && isInLog && !rows_->isHidden()) {
         ByteTarget target = targetOfUnit(unit, context_.selection.current(), *unit.file->segment);
+        if (isAtMatch_) {
+            target.place = {*unit.file->segment, context_.selection.current().pos};
+            target.length = context_.selection.current().length;
+            target.isMatch = true;
+        }
         target.isTaught = std::exchange(teaches_, false);
         rows_->reveal(target);
     }
@@ -222,7 +281,7 @@ void ByteRowsPage::selectCurrent()
                      .file = decodedName(segment->log.name),
                      .segment = segment->base,
                      .decompressed = block->isDecompressed(),
-                     .finding = fault_ && block->isInFault && !block->isDecompressed() ? fault_->finding : QString()};
+                     .finding = fault_ && block->isInFault() && !block->isDecompressed() ? fault_->finding : QString()};
     const core::ByteField* const field = rows_->currentField();
     const core::ByteSpan whole{block->pos, block->pos + block->length};
     const core::ByteSpan bytes = rows_->selectedBytes().value_or(
@@ -234,7 +293,7 @@ void ByteRowsPage::selectCurrent()
     const bool beginsInBlock = bytes.from >= block->pos;
     if (block->isDecompressed()) {
         chosen.batch = block->id.place.pos;
-    } else if (beginsInBlock && !block->isInFault) {
+    } else if (beginsInBlock && !block->isInFault()) {
         chosen.batch = block->unit;
     }
     if (beginsInBlock) {
@@ -243,6 +302,61 @@ void ByteRowsPage::selectCurrent()
         chosen.time = block->time;
     }
     context_.selection.select(chosen, this);
+}
+
+void ByteRowsPage::showFaultInView()
+{
+    constexpr int kHeightForSectors = 300; // below it, the rows need their room
+    const auto fault = rows_->isHidden() ? nullptr : rows_->faultInView(banner_->fault().get());
+    if (fault != banner_->fault()) {
+        banner_->setFault(fault);
+        sectors_->setStrip(fault != nullptr ? fault->sectors : core::SectorStrip());
+    }
+    sectors_->setVisible(!sectors_->strip().cells.empty() && height() >= scaled(kHeightForSectors));
+    rows_->setHasHeading(!fault_ && sectors_->isHidden());
+}
+
+void ByteRowsPage::showOtherFile(bool shows)
+{
+    if (shows && otherFile_ == nullptr) {
+        otherFile_ = new BytesPanel(context_, this);
+        static_cast<QBoxLayout*>(layout())->addWidget(otherFile_, 1);
+        connect(otherFile_, &View::loadedChanged, this, &View::loadedChanged);
+    }
+    if (otherFile_ != nullptr) {
+        otherFile_->setVisible(shows);
+        rows_->setVisible(!shows);
+        showFaultInView();
+    }
+}
+
+void ByteRowsPage::takeMatches()
+{
+    const ShownMatches& matches = ShownMatches::of(context_.document);
+    const core::Pattern* const sought = searchesBytes_ ? matches.soughtBytes() : nullptr;
+    rows_->setMatches(sought != nullptr ? matches.count().positions : HitPositions(),
+                      sought != nullptr ? sought->text().size() : 0);
+}
+
+void ByteRowsPage::goToSector(std::uint64_t pos)
+{
+    const core::BytePlace place{banner_->fault()->segment, pos};
+    rows_->reveal({.place = place, .anchor = place});
+    rows_->setFocus();
+}
+
+void ByteRowsPage::goToSource(const core::WrongBytes& copy)
+{
+    const Selection source{.dir = decodedName(copy.source.dir),
+                           .file = decodedName(copy.source.file),
+                           .segment = core::parseFileName(copy.source.file).base,
+                           .pos = copy.source.pos};
+    if (copy.source.dir != partition_) {
+        context_.selection.visit(source.dir, source, QStringLiteral("bytes"));
+        return;
+    }
+    context_.selection.select(source);
+    context_.pages.show(QStringLiteral("bytes"));
 }
 
 void ByteRowsPage::registerActions()

@@ -12,6 +12,10 @@
 namespace ui {
 
 class ByteRowsView;
+class BytesPanel;
+class FaultBanner;
+class SectorLane;
+class ShownCopies;
 
 /// One corrupt place of a finding.
 struct ShownFault {
@@ -31,7 +35,9 @@ public:
 
     bool isLoaded() const override;
     ByteRowsView* rows() const { return rows_; }
-    void setFilter(core::BatchFilter filter);
+    FaultBanner* banner() const { return banner_; }
+    /// It hides the batches without a match. While the bytes are searched, it only marks records.
+    void setFilter(core::BatchFilter filter, bool searchesBytes);
     /// For a lesson: what is selected at first is also unfolded and explained.
     void teachSelection() { teaches_ = true; }
     /// For Health. The page then stays at this fault, and no longer follows the selection.
@@ -47,20 +53,32 @@ private:
     void read();
     void followSelection();
     void selectCurrent();
+    void showFaultInView();
+    void showOtherFile(bool shows);
+    void takeMatches();
+    void goToSector(std::uint64_t pos);
+    void goToSource(const core::WrongBytes& copy);
     std::multimap<core::Offset, core::Mark> exactMarks() const;
     void registerActions();
     void showMenu(const QPoint& position);
     void copy(CopyForm form);
 
     SelectedUnit& unit_;
+    ShownCopies& copies_;
+    FaultBanner* banner_;
+    SectorLane* sectors_;
     ByteRowsView* rows_;
+    BytesPanel* otherFile_ = nullptr; // in place of the rows, for a match outside the logs
     QTimer later_;
     std::shared_ptr<const core::ByteRowReader> reader_;
     core::BatchFilter filter_;
+    bool searchesBytes_ = false;
+    core::CopiesBySegment shownCopies_;
     std::multimap<core::Offset, core::Mark> marks_;
     std::optional<std::string> partition_; // the directory whose rows are shown
     bool isStale_ = true;                  // nothing is read while the page is hidden
     bool selectionMoved_ = true;           // by someone else, and the rows have not followed yet
+    bool isAtMatch_ = false;               // the selection is one of a search of the bytes
     bool teaches_ = false;
     std::optional<ShownFault> fault_;
 };

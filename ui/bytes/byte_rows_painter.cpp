@@ -20,8 +20,8 @@ using core::BlockKind;
 using core::BlockState;
 
 constexpr int kByteRowHeight = 22;
-constexpr int kFaultHeadingHeight = 37;
-constexpr int kZerosHeight = 48; // two lines of text
+constexpr int kSegmentHeadingHeight = 37;
+constexpr int kOverwrittenHeight = 48; // two lines of text
 constexpr int kFaultBarWidth = 4;
 constexpr int kFoldMarkWidth = 29;
 constexpr int kFullTitleWidth = 186;
@@ -66,27 +66,43 @@ void drawPrepared(QPainter& painter, double left, const QRect& row, const QStati
     painter.drawStaticText(QPointF(std::round(left), std::round(top)), text);
 }
 
-QString withCapital(QString text)
-{
-    return text.replace(0, 1, text.left(1).toUpper());
-}
-
 Look lookOfCorruption()
 {
     return lookOf(core::Harm::Corrupt);
 }
 
-Look lookOfFault(const core::ByteBlock& block)
+Look lookOfBlock(const core::ByteBlock& block)
 {
-    return block.isInReadError ? lookOf(core::Harm::Unreadable) : lookOfCorruption();
+    return block.isInFault() ? lookOfFault(*block.fault) : lookOfCorruption();
 }
 
 bool isHeading(const core::ByteBlock& block)
 {
-    return block.id.kind == BlockKind::Fault || block.id.kind == BlockKind::Segment;
+    return block.id.kind == BlockKind::Notice || block.id.kind == BlockKind::Segment;
+}
+
+/// Its first row has words in place of decoded fields.
+bool isOpaqueOverwritten(const core::ByteBlock& block)
+{
+    return block.overwritten && !(block.isForeignText() && block.isOpen);
+}
+
+bool isCopy(const core::ByteBlock& block)
+{
+    return block.overwritten && block.overwritten->kind == core::WrongBytes::Kind::Copy;
 }
 
 } // namespace
+
+Look lookOfFault(const core::FaultSummary& fault)
+{
+    return fault.isReadError ? lookOf(core::Harm::Unreadable) : lookOfCorruption();
+}
+
+bool overlapsAny(std::span<const core::ByteSpan> spans, core::ByteSpan bytes)
+{
+    return std::ranges::any_of(spans, [bytes](const core::ByteSpan& each) { return each.overlaps(bytes); });
+}
 
 QRect drawWords(QPainter& painter, QRect area, const QString& text, const QFont& font, const QColor& ink)
 {
@@ -170,10 +186,10 @@ int ByteRowsPainter::heightOf(const ByteLine& line) const
 {
     const core::ByteBlock& block = *line.block;
     if (isHeading(block)) {
-        return scaled(kFaultHeadingHeight);
+        return scaled(kSegmentHeadingHeight);
     }
-    if (block.id.kind == BlockKind::Zeros && line.isFirst() && !block.loss.empty()) {
-        return scaled(kZerosHeight);
+    if (isOpaqueOverwritten(block) && line.isFirst() && !block.loss.empty()) {
+        return scaled(kOverwrittenHeight);
     }
     return rowHeight_ + (line.hasRuleAbove ? scaled(3) : 0);
 }
@@ -191,6 +207,8 @@ QString ByteRowsPainter::stateText(BlockState state)
         return tr("unverified");
     case BlockState::Incomplete:
         return tr("incomplete");
+    case BlockState::Misplaced:
+        return tr("misplaced");
     case BlockState::None:
         break;
     }
@@ -218,18 +236,9 @@ QRect ByteRowsPainter::cellsRect(std::size_t first, std::size_t count, const QRe
     return {left, row.top() + scaled(2), width, row.height() - 2 * scaled(2)};
 }
 
-QRect ByteRowsPainter::exportButtonRect(const ByteLine& line, const QRect& row) const
-{
-    if (line.block->exportable == 0) {
-        return {decodedRight_, row.top(), 0, 0};
-    }
-    const int width = QFontMetrics(bodyFont()).horizontalAdvance(localized(line.block->exportText())) + scaled(46);
-    return {decodedRight_ - width, row.top() + scaled(6), width, row.height() - scaled(11)};
-}
-
 const std::vector<RowChip>& ByteRowsPainter::chipsOf(const ByteLine& line) const
 {
-    if (line.bytes().kind != core::RowKind::Fields) {
+    if (line.bytes().kind != core::RowKind::Fields || line.block->overwritten) {
         line.chips.emplace();
     } else if (!line.chips) {
         // What is wrong with a block matters more than the end of its content.
@@ -268,7 +277,7 @@ void ByteRowsPainter::paint(QPainter& painter, const ByteLine& line, int top, co
         paintHeading(painter, line, row);
         return;
     }
-    if (line.hasRuleAbove && block.id.kind != BlockKind::Zeros) {
+    if (line.hasRuleAbove && !isOpaqueOverwritten(block)) {
         row.setTop(row.bottom() + 1 - rowHeight_);
     }
 
@@ -309,8 +318,13 @@ void ByteRowsPainter::paintGround(QPainter& painter, const ByteLine& line, const
                                   const LineMarks& marks) const
 {
     const core::ByteBlock& block = *line.block;
-    if (block.id.kind == BlockKind::Fault) {
-        painter.fillRect(row, tints_.background(lookOfFault(block)));
+    if (block.id.kind == BlockKind::Notice) {
+        painter.fillRect(row, tints_.background(lookOfBlock(block)));
+    } else if (block.overwritten) {
+        QColor hatch = tints_.foreground(block.isInFault() ? lookOfCorruption() : Look::Info);
+        hatch.setAlphaF(0.14F);
+        painter.fillRect(row, block.isInFault() ? tints_.background(lookOfCorruption()) : tints_.color(Tint::Window));
+        painter.fillRect(row, QBrush(hatch, Qt::BDiagPattern));
     } else if (marks.isCurrent) {
         painter.fillRect(row, tints_.color(line.longField() != nullptr ? Tint::Selected : Tint::Hover));
     } else if (block.id.kind == BlockKind::Batch || block.id.kind == BlockKind::Segment) {
@@ -320,8 +334,8 @@ void ByteRowsPainter::paintGround(QPainter& painter, const ByteLine& line, const
         painter.fillRect(QRect(0, row.top(), width_, 1), tints_.color(Tint::Line));
     }
 
-    if (marks.isCurrent || block.isInFault) {
-        const QColor bar = marks.isCurrent ? tints_.color(Tint::Accent) : tints_.foreground(lookOfFault(block));
+    if (marks.isCurrent || block.isInFault()) {
+        const QColor bar = marks.isCurrent ? tints_.color(Tint::Accent) : tints_.foreground(lookOfBlock(block));
         painter.fillRect(QRect(0, row.top(), scaled(kFaultBarWidth), row.height()), bar);
     }
 }
@@ -329,26 +343,8 @@ void ByteRowsPainter::paintGround(QPainter& painter, const ByteLine& line, const
 void ByteRowsPainter::paintHeading(QPainter& painter, const ByteLine& line, const QRect& row) const
 {
     const core::ByteBlock& block = *line.block;
-    const QRect button = exportButtonRect(line, row);
-    QRect words(scaled(16), row.top(), button.left() - scaled(16 + kRowMargin), row.height());
-    if (block.id.kind == BlockKind::Fault) {
-        const int size = scaled(16);
-        painter.drawPixmap(words.left(), row.center().y() - size / 2 + 1,
-                           glyph(lookOfFault(block), size, painter.device()->devicePixelRatioF()));
-        words.setLeft(words.left() + size + scaled(10));
-    }
-    words = drawWords(painter, words, localized(block.title) + localized(block.headline), bold(bodyFont()),
-                      tints_.color(Tint::Text));
-    drawWords(painter, words, withCapital(localized(block.note)), bodyFont(), tints_.color(Tint::Text2));
-
-    if (!button.isEmpty()) {
-        drawPanel(&painter, button, tints_.color(Tint::Raised), tints_.color(Tint::LineStrong), kCornerRadius);
-        icon(QStringLiteral("export"))
-            .paint(&painter,
-                   QRect(button.left() + scaled(12), button.center().y() - scaled(7), scaled(16), scaled(16)));
-        drawElided(&painter, button.adjusted(scaled(33), 0, 0, 0), localized(block.exportText()), bodyFont(),
-                   tints_.color(Tint::Text));
-    }
+    drawWords(painter, row.adjusted(scaled(16), 0, -scaled(kRowMargin), 0),
+              localized(block.title) + localized(block.headline), bold(bodyFont()), tints_.color(Tint::Text));
 }
 
 void ByteRowsPainter::paintFoldedRun(QPainter& painter, const ByteLine& line, const QRect& row) const
@@ -362,17 +358,10 @@ void ByteRowsPainter::paintBytes(QPainter& painter, const ByteLine& line, const 
 {
     const core::ByteBlock& block = *line.block;
     const core::ByteRow& bytes = line.bytes();
-    const bool isZeros = block.id.kind == BlockKind::Zeros;
     const std::size_t countCells = shape_.bytes - std::min(shape_.bytes, bytes.bytes.size() + bytes.tail.size());
     const QRect countBox = cellsRect(bytes.bytes.size(), countCells, row);
 
-    if (isZeros) {
-        const QRect all = cellsRect(0, bytes.hidden > 0 ? shape_.bytes : bytes.bytes.size(), row);
-        QColor hatch = tints_.foreground(block.isInFault ? lookOfCorruption() : Look::Info);
-        hatch.setAlphaF(0.22F);
-        painter.fillRect(all, block.isInFault ? tints_.background(lookOfCorruption()) : tints_.color(Tint::Window));
-        painter.fillRect(all, QBrush(hatch, Qt::BDiagPattern));
-    } else if (const auto cut = block.fieldAt(bytes.pos + bytes.bytes.size()); cut && bytes.hidden > 0) {
+    if (const auto cut = block.fieldAt(bytes.pos + bytes.bytes.size()); cut && bytes.hidden > 0 && !block.overwritten) {
         // The count continues the tint of the field that it interrupts.
         const core::ByteField& field = block.fields[*cut];
         const bool isTinted = block.isOpen || field.isInSummary || block.fields.size() == 1;
@@ -408,7 +397,6 @@ void ByteRowsPainter::paintFieldBytes(QPainter& painter, const ByteLine& line, c
                                       const LineMarks& marks) const
 {
     const core::ByteBlock& block = *line.block;
-    const bool isZeros = block.id.kind == BlockKind::Zeros;
     const std::uint64_t end = run.pos + run.bytes.size();
     const int digitsHeight = painter.fontMetrics().height();
 
@@ -419,22 +407,25 @@ void ByteRowsPainter::paintFieldBytes(QPainter& painter, const ByteLine& line, c
         }
         const core::ByteField& field = block.fields[*number];
         const std::uint64_t to = std::min(field.field.end(), end);
-        const bool isTinted = !isZeros && (block.isOpen || field.isInSummary || block.fields.size() == 1);
+        const bool isTinted = !block.overwritten && (block.isOpen || field.isInSummary || block.fields.size() == 1);
         paintFieldBox(painter, cellsRect(run.cell + (pos - run.pos), to - pos, row), line, *number, marks, isTinted);
 
         QColor ink = tints_.color(isTinted ? Tint::Text : Tint::Disabled);
         if (marks.selected == number) {
             ink = tints_.color(Tint::OnAccent);
-        } else if (isZeros && block.isInFault) {
+        } else if (block.overwritten && block.isInFault()) {
             ink = tints_.foreground(lookOfCorruption());
         }
         painter.setPen(ink);
         for (; pos < to; ++pos) {
             const QRect cell = cellsRect(run.cell + (pos - run.pos), 1, row);
             const bool isDragged = pos >= marks.dragged.from && pos < marks.dragged.to;
-            const bool isWrong = std::ranges::any_of(
-                block.wrong, [pos](const core::ByteSpan& span) { return pos >= span.from && pos < span.to; });
-            if (isWrong) {
+            const bool isWrong = overlapsAny(block.wrong, {pos, pos + 1});
+            const bool isMatch = overlapsAny(marks.matches, {pos, pos + 1});
+            if (isMatch) {
+                painter.fillRect(cell.adjusted(0, 0, 1, 0), tints_.color(Tint::Match));
+                painter.setPen(tints_.color(Tint::Text));
+            } else if (isWrong) {
                 fillBlunted(painter, cell, marks.wrongInk.value_or(tints_.foreground(lookOfCorruption())));
                 painter.setPen(tints_.color(Tint::Base));
             } else if (isDragged) {
@@ -443,7 +434,7 @@ void ByteRowsPainter::paintFieldBytes(QPainter& painter, const ByteLine& line, c
             }
             drawPrepared(painter, cell.left() + (cell.width() - digitsWidth_) / 2, row,
                          digits_[std::to_integer<std::size_t>(run.bytes[pos - run.pos])], digitsHeight);
-            if (isWrong || isDragged) {
+            if (isMatch || isWrong || isDragged) {
                 painter.setPen(ink);
             }
         }
@@ -476,8 +467,8 @@ void ByteRowsPainter::paintTitle(QPainter& painter, const ByteLine& line, const 
         return;
     }
     const QRect area(titleLeft_, row.top(), decodedLeft_ - titleLeft_ - scaled(8), row.height());
-    const bool isStrong = block.id.kind == BlockKind::Batch || block.id.kind == BlockKind::Zeros ||
-                          (block.isOpen && block.id.kind == BlockKind::Record && !block.isInFault);
+    const bool isStrong = block.id.kind == BlockKind::Batch || block.overwritten ||
+                          (block.isOpen && block.id.kind == BlockKind::Record && !block.isInFault());
     const QFont titleFont = isStrong ? bold(textFont_) : textFont_;
     const QString title = localized(block.title);
     const int titleWidth = QFontMetrics(titleFont).horizontalAdvance(title);
@@ -492,7 +483,9 @@ void ByteRowsPainter::paintTitle(QPainter& painter, const ByteLine& line, const 
         const auto isWrongCrc = [](const core::ByteField& each) {
             return each.field.damaged && each.field.spec->kind == core::FieldKind::Crc;
         };
-        if (!hasRoomForState) {
+        if (block.isForeignText()) { // the text has taken the place of these words
+            drawWords(painter, area, localized(block.headline), smallFont_, inkOfState(block.state));
+        } else if (!hasRoomForState) {
             drawWords(painter, area, state, stateFont, inkOfState(block.state));
         } else if (block.id.kind == BlockKind::Batch && std::ranges::any_of(block.fields, isWrongCrc)) {
             drawWords(painter, area, tr("CRC does not match"), textFont_, tints_.color(Tint::Text2));
@@ -512,7 +505,7 @@ void ByteRowsPainter::paintTitle(QPainter& painter, const ByteLine& line, const 
 
     // Without room for the state, the title carries its colour.
     QColor ink = tints_.color(block.id.kind == BlockKind::Run ? Tint::Text2 : Tint::Text);
-    if (block.isInFault && (block.id.kind == BlockKind::Zeros || !hasRoomForState)) {
+    if (block.isInFault() && (block.overwritten || !hasRoomForState)) {
         ink = inkOfState(block.state);
     }
     drawElided(&painter, area, title, titleFont, ink);
@@ -527,26 +520,36 @@ void ByteRowsPainter::paintDecoded(QPainter& painter, const ByteLine& line, cons
     const core::ByteBlock& block = *line.block;
     const auto padding = static_cast<int>(chipLayout_.padding());
     QRect rest(decodedLeft_ + padding, row.top(), decodedRight_ - decodedLeft_ - padding, row.height());
-    const QColor corrupt = tints_.foreground(block.isInFault ? lookOfCorruption() : Look::Info);
-
-    if (block.id.kind == BlockKind::Zeros) {
-        if (line.isFirst()) {
-            const int shift = block.loss.empty() ? 0 : scaled(9);
-            drawWords(painter, rest.translated(0, -shift), localized(block.headline), bold(textFont_), corrupt);
-            drawWords(painter, rest.translated(0, shift), localized(block.loss), bold(textFont_),
-                      tints_.foreground(Look::Loss));
-        }
+    if (isOpaqueOverwritten(block)) {
+        paintOverwrittenWords(painter, line, rest);
         return;
     }
 
     const bool isText = line.bytes().kind == core::RowKind::Text;
     rest = isText ? paintText(painter, line, row, marks) : paintChips(painter, line, row, marks);
     if (line.isLast()) {
-        rest =
-            drawWords(painter, rest, localized(block.headline), bold(textFont_), tints_.foreground(lookOfFault(block)));
+        const QString headline = block.isForeignText() && !line.isFirst() ? QString() : localized(block.headline);
+        rest = drawWords(painter, rest, headline, bold(textFont_), tints_.foreground(lookOfBlock(block)));
         rest = drawWords(painter, rest, localized(block.loss), textFont_, tints_.foreground(Look::Loss));
         drawWords(painter, rest, localized(block.note), textFont_, tints_.color(Tint::Text2));
     }
+}
+
+void ByteRowsPainter::paintOverwrittenWords(QPainter& painter, const ByteLine& line, const QRect& room) const
+{
+    const core::ByteBlock& block = *line.block;
+    if (!line.isFirst()) {
+        return;
+    }
+
+    QFont font = bold(textFont_);
+    font.setUnderline(isCopy(block));
+    const QColor ink = isCopy(block) ? tints_.color(Tint::Accent)
+                                     : tints_.foreground(block.isInFault() ? lookOfCorruption() : Look::Info);
+    const int shift = block.loss.empty() ? 0 : scaled(9);
+    drawWords(painter, room.translated(0, -shift), localized(block.headline), font, ink);
+    drawWords(painter, room.translated(0, shift), localized(block.loss), bold(textFont_),
+              tints_.foreground(Look::Loss));
 }
 
 /// Returns the room that is left after them.
@@ -610,8 +613,10 @@ LineHit ByteRowsPainter::hitAt(const ByteLine& line, int x) const
     using Part = LineHit::Part;
     const core::ByteBlock& block = *line.block;
     if (isHeading(block)) {
-        const QRect button = exportButtonRect(line, QRect(0, 0, width_, heightOf(line)));
-        return {!button.isEmpty() && x >= button.left() ? Part::ExportButton : Part::Row};
+        return {};
+    }
+    if (isCopy(block) && line.isFirst() && x >= decodedLeft_) {
+        return {Part::Link};
     }
     if (x >= bytesRight_ && x < titleLeft_) {
         return {line.isFirst() ? Part::FoldMark : Part::Row};

@@ -37,12 +37,13 @@ struct LineMarks {
     std::optional<std::size_t> selected = {};
     std::optional<std::size_t> hovered = {};
     std::vector<core::ByteSpan> changed = {}; // by a step of a lesson
+    std::vector<core::ByteSpan> matches = {}; // of a search of the bytes
     core::ByteSpan dragged = {};
     std::optional<QColor> wrongInk = {}; // of ByteBlock::wrong; by default that of corruption
 };
 
 struct LineHit {
-    enum class Part : std::uint8_t { Row, Field, FoldMark, HiddenCount, ExportButton };
+    enum class Part : std::uint8_t { Row, Field, FoldMark, HiddenCount, Link };
     Part part = Part::Row;
     std::optional<std::size_t> field = {};
 };
@@ -52,6 +53,9 @@ struct LargestNumbers {
     std::uint64_t position = 0;
     std::int64_t offset = 0;
 };
+
+Look lookOfFault(const core::FaultSummary& fault);
+bool overlapsAny(std::span<const core::ByteSpan> spans, core::ByteSpan bytes);
 
 /// Returns the room that is left of `area`.
 QRect drawWords(QPainter& painter, QRect area, const QString& text, const QFont& font, const QColor& ink);
@@ -102,7 +106,6 @@ private:
     void fitColumns(int mostBytes, const LargestNumbers& largest);
     std::array<ByteRun, 2> runsOf(const core::ByteRow& row) const;
     QRect cellsRect(std::size_t first, std::size_t count, const QRect& row) const;
-    QRect exportButtonRect(const ByteLine& line, const QRect& row) const;
     const std::vector<RowChip>& chipsOf(const ByteLine& line) const;
     QColor inkOfState(core::BlockState state) const;
 
@@ -114,6 +117,7 @@ private:
                          const LineMarks& marks) const;
     void paintTitle(QPainter& painter, const ByteLine& line, const QRect& row) const;
     void paintDecoded(QPainter& painter, const ByteLine& line, const QRect& row, const LineMarks& marks) const;
+    void paintOverwrittenWords(QPainter& painter, const ByteLine& line, const QRect& room) const;
     void paintPosition(QPainter& painter, const ByteLine& line, const QRect& row) const;
     QRect paintChips(QPainter& painter, const ByteLine& line, const QRect& row, const LineMarks& marks) const;
     void markChip(QPainter& painter, const ByteLine& line, const RowChip& chip, const QRect& box,

@@ -45,7 +45,7 @@ QString foldedBytesText(const core::ByteBlock& block, std::uint64_t count)
         return ByteRowsPainter::tr("%1 bytes without a fault").arg(formatCount(count));
     }
     const QString words =
-        block.isInFault ? ByteRowsPainter::tr("%1 bytes, unverified") : ByteRowsPainter::tr("%1 bytes");
+        block.isInFault() ? ByteRowsPainter::tr("%1 bytes, unverified") : ByteRowsPainter::tr("%1 bytes");
     return words.arg(formatCount(count));
 }
 
@@ -89,7 +89,7 @@ QRect ByteRowsPainter::paintText(QPainter& painter, const ByteLine& line, const 
     const std::size_t field = block.fieldAt(shown.pos).value_or(0);
     const QRect all =
         charactersRect(line, 0, shown.bytes.size(), row).adjusted(-scaled(kTextPadding), 0, scaled(kTextPadding), 0);
-    paintFieldBox(painter, all, line, field, marks, /*isTinted=*/true);
+    paintFieldBox(painter, all, line, field, marks, /*isTinted=*/!block.overwritten);
 
     painter.setFont(hexFont_);
     const int top = row.top() + (row.height() - painter.fontMetrics().height() + 1) / 2;
@@ -101,7 +101,10 @@ QRect ByteRowsPainter::paintText(QPainter& painter, const ByteLine& line, const 
         const QRect cell = charactersRect(line, index, length, row);
 
         Tint ink = marks.selected == field ? Tint::OnAccent : Tint::Text;
-        if (std::ranges::any_of(block.wrong, [span](const core::ByteSpan& wrong) { return wrong.overlaps(span); })) {
+        if (overlapsAny(marks.matches, span)) {
+            painter.fillRect(cell, tints_.color(Tint::Match));
+            ink = Tint::Text;
+        } else if (overlapsAny(block.wrong, span)) {
             painter.fillRect(cell, tints_.foreground(lookOf(core::Harm::Corrupt)));
             ink = Tint::Base;
         } else if (marks.dragged.overlaps(span)) {
@@ -119,7 +122,7 @@ QRect ByteRowsPainter::paintText(QPainter& painter, const ByteLine& line, const 
     }
 
     const QRect rest(QPoint(all.right() + scaled(14), row.top()), QPoint(decodedRight_ - scaled(6), row.bottom()));
-    return line.longField() != nullptr ? paintTextNotes(painter, line, rest) : rest;
+    return line.longField() != nullptr && !block.overwritten ? paintTextNotes(painter, line, rest) : rest;
 }
 
 /// Where the long field begins and ends, and where its flipped bit is.
@@ -152,6 +155,14 @@ void ByteRowsPainter::paintFold(QPainter& painter, const ByteLine& line, const Q
         return;
     }
 
+    const QRect words(QPoint(contentLeft(line) + scaled(kTextPadding), row.top()), QPoint(decodedRight_, row.bottom()));
+    if (line.block->isForeignText()) {
+        drawFoldLine(painter, cells, tr("%1 more bytes of text").arg(formatCount(line.bytes().hidden)), tints_);
+        drawWords(painter, words, line.isLast() ? localized(line.block->loss) : QString(), bold(textFont_),
+                  tints_.foreground(Look::Loss));
+        return;
+    }
+
     const QString label = tr("+%1 rows").arg(formatCount(line.bytes().hidden / shape_.bytes));
     QRect pill(0, 0, QFontMetrics(bold(textFont_)).horizontalAdvance(label) + scaled(20), row.height() - 2);
     pill.moveCenter(cells.center());
@@ -159,8 +170,6 @@ void ByteRowsPainter::paintFold(QPainter& painter, const ByteLine& line, const Q
     drawFoldLine(painter, QRect(QPoint(pill.right() + scaled(8), cells.top()), cells.bottomRight()), {}, tints_);
     drawRounded(&painter, pill, Qt::NoPen, tints_.color(Tint::AccentBackground), pill.height() / 2.0);
     drawElided(&painter, pill, label, bold(textFont_), tints_.color(Tint::Accent), Qt::AlignHCenter);
-
-    const QRect words(QPoint(contentLeft(line) + scaled(kTextPadding), row.top()), QPoint(decodedRight_, row.bottom()));
     drawWords(painter, words, foldedBytesText(*line.block, line.bytes().hidden), textFont_, tints_.color(Tint::Text2));
 }
 

@@ -35,7 +35,7 @@ constexpr std::uint64_t kSearchGrowth = 4;
 
 bool isOpenIntactRecord(const core::ByteBlock& block)
 {
-    return block.id.kind == core::BlockKind::Record && block.isOpen && !block.isInFault;
+    return block.id.kind == core::BlockKind::Record && block.isOpen && !block.isInFault();
 }
 
 std::vector<ByteLine> linesOfRows(const core::ByteRows& rows)
@@ -144,6 +144,20 @@ void ByteRowsView::setPlaceholder(const QString& text)
 {
     placeholder_ = text;
     viewport()->update();
+}
+
+void ByteRowsView::setMatches(HitPositions positions, std::uint64_t length)
+{
+    matches_ = std::move(positions);
+    matchLength_ = length;
+    viewport()->update();
+}
+
+void ByteRowsView::setHasHeading(bool has)
+{
+    if (std::exchange(hasHeading_, has) != has) {
+        viewport()->update();
+    }
 }
 
 void ByteRowsView::restyle()
@@ -260,6 +274,7 @@ void ByteRowsView::setRows(std::shared_ptr<const core::ByteRows> rows)
     if (arrival == Arrival::UnderPointer) {
         updateScrollBar();
         viewport()->update();
+        emit moved();
         return;
     }
     arrive(arrival);
@@ -336,13 +351,14 @@ bool ByteRowsView::showTarget()
     const bool hasManyFields = block.fields.size() > 1;
     const bool isField = !isWholeBlock && hasManyFields && target_.length <= block.pos + block.length - pos;
 
-    if (isWholeBlock && !target_.isTaught && showFlipInPlaceOf(block)) {
+    if (isWholeBlock && !target_.isTaught && !target_.isMatch && showFlipInPlaceOf(block)) {
         return true;
     }
 
     const bool isInFold = block.id.kind == core::BlockKind::Run && target_.length != block.length;
     const bool isTaughtBlock = target_.isTaught && hasManyFields && target_.length == block.length;
-    if (!block.isOpen && (isField || isInFold || isTaughtBlock) && !folding_.isOpen[block.id]) {
+    const bool hidesMatch = target_.isMatch && !holder->bytes().shows(pos + target_.length - 1);
+    if (!block.isOpen && (isField || isInFold || isTaughtBlock || hidesMatch) && !folding_.isOpen[block.id]) {
         folding_.isOpen[block.id] = true;
         ask(target_.anchor, Arrival::Target, target_.place);
         return true;
@@ -358,7 +374,8 @@ bool ByteRowsView::showTarget()
     // The colour of a selected field would hide a wrong byte in it.
     const bool isWrongByte = std::ranges::count(block.wrong, pos, &core::ByteSpan::from) > 0 && !target_.isTaught;
     const bool isByte = longField != nullptr && target_.length < longField->field.length;
-    current_ = Spot{block.id, isField || isByte ? pos : block.pos, isField && !isWrongByte && !isByte};
+    current_ = Spot{block.id, isField || isByte || target_.isMatch ? pos : block.pos,
+                    isField && !isWrongByte && !isByte && !target_.isMatch};
     explains_ = isField && (explains_ || target_.isTaught);
     updateExplanation();
     placeTarget(lineOf(current_));
@@ -385,21 +402,21 @@ bool ByteRowsView::showFlipInPlaceOf(const core::ByteBlock& block)
     return true;
 }
 
-/// A fault is shown from its heading on, and anything else with a few rows above it. What is in view does not move.
+/// A fault is shown from its beginning on, and anything else with a few rows above it. What is in view does not move.
 void ByteRowsView::placeTarget(int line)
 {
     const auto lineAtIndex = [this](int index) -> const ByteLine& { return lines_[static_cast<std::size_t>(index)]; };
     const core::ByteBlock& block = *lineAtIndex(line).block;
     int first = line - static_cast<int>(lineAtIndex(line).row);
-    while (block.isInFault && first > 0 && lineAtIndex(first - 1).block->unit == block.unit) {
+    while (block.isInFault() && first > 0 && lineAtIndex(first - 1).block->unit == block.unit) {
         --first;
     }
 
-    const bool isFaultItself = block.isInFault && (block.pos == block.unit || !block.wrong.empty());
+    const bool isFaultItself = block.isInFault() && (block.pos == block.unit || !block.wrong.empty());
     const bool hasJumped = anchor_ == target_.anchor;
     if (hasJumped || isFaultItself || line < top_ || topThatShows(line) > top_) {
         const bool isLow = rowsInView() < 4 * kRowsAboveFault;
-        const int wanted = first - (isLow ? 0 : kRowsAboveFault);
+        const int wanted = first - (isLow || block.isInFault() ? 0 : kRowsAboveFault);
         const bool isFarIntoFault = topThatShows(line) > wanted;
         top_ = std::max(isFarIntoFault ? line - rowsInView() / 3 : wanted, 0);
     }
@@ -409,7 +426,6 @@ void ByteRowsView::placeTarget(int line)
 void ByteRowsView::showFault(const core::BytePlace& place)
 {
     clear();
-    hasHeading_ = false; // the fault has its own, which stays in view
     fault_ = place;
     fitFault();
 }
@@ -420,7 +436,7 @@ void ByteRowsView::fitFault()
     ask(*fault_, Arrival::Fault);
 }
 
-/// The fault reaches from its heading to the first row after it. If that is too high, it is read again with less
+/// The fault reaches from its first row to the first row after it. If that is too high, it is read again with less
 /// detail.
 void ByteRowsView::placeFault()
 {
@@ -431,9 +447,9 @@ void ByteRowsView::placeFault()
     const auto isOfFault = [&inFault](const ByteLine& line) {
         return line.block->unit == inFault.unit && line.block->id.place.segment == inFault.id.place.segment;
     };
-    const auto heading = std::ranges::find_if(lines_, isOfFault);
-    const auto after = std::find_if_not(heading, std::prev(lines_.end()), isOfFault);
-    const auto first = static_cast<int>(heading - lines_.begin());
+    const auto beginning = std::ranges::find_if(lines_, isOfFault);
+    const auto after = std::find_if_not(beginning, std::prev(lines_.end()), isOfFault);
+    const auto first = static_cast<int>(beginning - lines_.begin());
     const int neededTop = topThatShows(static_cast<int>(after - lines_.begin()));
     top_ = neededTop < first ? first - 1 : first;
 
@@ -592,6 +608,7 @@ void ByteRowsView::scrollTo(int line)
     updateScrollBar();
     viewport()->update();
     askIfNearEdge();
+    emit moved();
 }
 
 void ByteRowsView::updateScrollBar()
@@ -687,6 +704,48 @@ ByteHeading ByteRowsView::heading() const
         heading.selected = selectedByteText(*selected.longField(), selected.bytes(), current_->pos);
     }
     return heading;
+}
+
+std::shared_ptr<const core::FaultSummary> ByteRowsView::faultInView(const core::FaultSummary* kept) const
+{
+    const auto faultOfLine = [this](int line) {
+        return rectOfLine(line).isNull() ? nullptr : lines_[static_cast<std::size_t>(line)].block->fault;
+    };
+    const int chosen = fault_ ? nearestLine({.block = {*fault_, core::BlockKind::Segment}}) : lineOf(current_);
+    std::shared_ptr<const core::FaultSummary> fault = faultOfLine(chosen);
+    for (int line = top_; line <= top_ + rowsInView() && fault == nullptr; ++line) {
+        fault = faultOfLine(line);
+    }
+
+    // The banner takes room from the rows, and would otherwise push its own fault out of view and vanish again.
+    const auto isKept = [kept](const core::FaultSummary* each) {
+        return each != nullptr && kept != nullptr && each->segment == kept->segment && each->pos == kept->pos;
+    };
+    for (auto line = lines_.begin(); line != lines_.end() && fault == nullptr; ++line) {
+        fault = isKept(line->block->fault.get()) ? line->block->fault : nullptr;
+    }
+    return fault;
+}
+
+std::vector<core::ByteSpan> ByteRowsView::matchesIn(const ByteLine& line) const
+{
+    const auto ofSegment = matches_.find(line.block->id.place.segment.value);
+    if (ofSegment == matches_.end() || line.block->isDecompressed()) {
+        return {};
+    }
+
+    // A row shows the beginning of its bytes, and perhaps their end.
+    const core::ByteRow& row = line.bytes();
+    const std::uint64_t tail = row.pos + row.bytes.size() + row.hidden;
+    std::vector<core::ByteSpan> spans;
+    for (const core::ByteSpan shown :
+         {core::ByteSpan{row.pos, row.pos + row.bytes.size()}, core::ByteSpan{tail, tail + row.tail.size()}}) {
+        auto match = std::ranges::lower_bound(ofSegment->second, shown.from - std::min(shown.from, matchLength_ - 1));
+        for (; match != ofSegment->second.end() && *match < shown.to; ++match) {
+            spans.push_back({*match, *match + matchLength_});
+        }
+    }
+    return spans;
 }
 
 const core::ByteField* ByteRowsView::hoveredField() const
@@ -798,6 +857,7 @@ void ByteRowsView::paintEvent(QPaintEvent* /*event*/)
                               .selected = fieldOf(current_),
                               .hovered = fieldOf(hovered_),
                               .changed = changedBytesOf(*line.block),
+                              .matches = matchesIn(line),
                               .dragged = countsLikeCurrent(*line.block) ? selected : core::ByteSpan()};
         painter_->paint(painter, line, y, marks);
 

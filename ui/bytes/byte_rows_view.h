@@ -12,6 +12,7 @@
 #include "ui/bytes/byte_rows_painter.h"
 #include "ui/bytes/explanation_box.h"
 #include "ui/bytes/flip_box.h"
+#include "ui/document/view.h"
 
 namespace ui {
 
@@ -20,6 +21,7 @@ struct ByteTarget {
     core::BytePlace place = {};
     std::uint64_t length = 0;
     core::BytePlace anchor = {}; // around which their rows are: for compressed bytes, the start of the batch
+    bool isMatch = false;        // of a search, so nothing may hide these very bytes
     bool isTaught = false;       // a header or a record is unfolded, and a field is explained
 };
 
@@ -36,6 +38,11 @@ public:
     void setMostBytesPerRow(int bytes);
     /// Shown while there are no rows.
     void setPlaceholder(const QString& text);
+
+    /// The positions are in file order. No length: there is no search.
+    void setMatches(HitPositions positions, std::uint64_t length);
+    /// The line above the rows that names their batch and record.
+    void setHasHeading(bool has);
 
     /// Without a filter and marks.
     core::ByteRowsRequest request() const;
@@ -62,10 +69,13 @@ public:
     const core::ByteField* hoveredField() const;
     /// For the current line, or for the top one while the current one is out of view.
     ByteHeading heading() const;
+    /// That of the current line, or else the first in view. Without one in view, it is `kept` while that is near.
+    std::shared_ptr<const core::FaultSummary> faultInView(const core::FaultSummary* kept) const;
     /// Empty unless a field is explained, or the current line has a flipped bit.
     QString explanationText() const;
     /// In a lesson, what the last step has changed in the block's file.
     std::vector<core::ByteSpan> changedBytesOf(const core::ByteBlock& block) const;
+    std::vector<core::ByteSpan> matchesIn(const ByteLine& line) const;
     const std::vector<ByteLine>& lines() const { return lines_; }
     int topLine() const { return top_; }
     const ByteRowsPainter& painter() const { return *painter_; }
@@ -76,7 +86,9 @@ signals:
     void rowsWanted();
     /// The user has chosen another block or field.
     void currentChanged();
-    void exportWanted(const core::BytePlace& unit);
+    /// Other lines are in view, or another one is current.
+    void moved();
+    void sourceWanted(core::WrongBytes copy);
 
 protected:
     bool event(QEvent* event) override;
@@ -164,6 +176,8 @@ private:
     std::unique_ptr<ByteRowsPainter> painter_;
     int mostBytesPerRow_ = 0;
     QString placeholder_;
+    HitPositions matches_;
+    std::uint64_t matchLength_ = 0;
 
     core::ByteFolding folding_;
     core::BytePlace anchor_;

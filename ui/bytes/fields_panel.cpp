@@ -198,8 +198,9 @@ void FieldsPanel::showTitle()
         const std::string name = encodedName(unit.place.dir.section(u'/', -1));
         parts << tr("partition %1").arg(partitionLabel(name, topicInView(context_.document)));
     }
-    if (unit.content != nullptr && unit.place.offset) {
-        parts << tr("record %1").arg(formatOffset(unit.place.offset->value))
+    if (unit.content != nullptr && (unit.place.offset || unit.place.record)) {
+        parts << (unit.place.offset ? tr("record %1").arg(formatOffset(unit.place.offset->value))
+                                    : tr("record with an unknown offset"))
               << tr("%Ln byte(s)", nullptr, pluralCount(unit.content->record.length));
         if (unit.damage || hasCrcMismatch(unit)) {
             parts << tr("unverified");

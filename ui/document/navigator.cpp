@@ -7,6 +7,7 @@
 #include "core/diagnosis/offsets/account_text.h"
 #include "core/records/query/search.h"
 #include "core/records/statistics/segment_times.h"
+#include "core/storage/damage/unverified_records.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
 #include "ui/document/selection.h"
@@ -103,7 +104,7 @@ Selection selectionOf(const core::RecordPlace& place, const core::PartitionDir& 
             .length = place.isRecord ? place.recordLength : place.batch.size,
             .decompressed = place.isRecord && place.batch.codec() != core::CodecId::None,
             .batch = batch,
-            .offset = place.offset,
+            .offset = core::lacksOffset(place.batch) ? std::nullopt : std::optional(place.offset),
             .time = place.timestamp.value >= 0 ? std::optional(place.timestamp) : std::nullopt};
 }
 

@@ -7,6 +7,7 @@
 #include "ui/document/problem_words.h"
 
 #include <QCoreApplication>
+#include <QMap>
 
 #include <algorithm>
 #include <string_view>
@@ -89,6 +90,12 @@ QString whatIsWrong(const ProblemFacts& facts)
     if (isWrongPosition && facts.place < finding.places.size() && finding.places[facts.place].offset) {
         return ProblemText::tr("The entry for offset %1 points to the wrong position in the log.")
             .arg(formatOffset(finding.places[facts.place].offset->value));
+    }
+    if (facts.copy != nullptr && !finding.evidence.find("original")) {
+        const QString found = ProblemText::tr("A wider search shows that %1 bytes at position %2 are a copy of %3.")
+                                  .arg(formatCount(facts.copy->bytes.size()), formatCount(facts.copy->bytes.from),
+                                       localized(facts.copy->source.phrase()));
+        return paragraphOf({localized(finding.sentence), found});
     }
     const QString story = lengthStory(facts.marked);
     return story.isEmpty() ? localized(finding.sentence) : story;
@@ -279,6 +286,13 @@ QString causeTitle(const core::Finding& finding, const core::Mark& mark, const c
     if (const auto zeros = finding.evidence.find("zeroBytes"); zeros && finding.count == 1) {
         return ProblemText::tr("%1 of zeros in segment %2")
             .arg(formatBytes(static_cast<std::uint64_t>(zeros->number)), segment);
+    }
+    if (const auto foreign = finding.evidence.find("foreignBytes"); foreign && finding.count == 1) {
+        const QMap<std::string, QString> titles = {{"text", ProblemText::tr("%1 of foreign text in segment %2")},
+                                                   {"copy", ProblemText::tr("%1 of misplaced data in segment %2")}};
+        const std::string content = finding.evidence.find("foreignContent").value_or(core::TextArg()).text;
+        return titles.value(content, ProblemText::tr("%1 of one repeated byte in segment %2"))
+            .arg(formatBytes(static_cast<std::uint64_t>(foreign->number)), segment);
     }
     // The traces are index or snapshot files that are left of a segment without its .log file.
     if (range != nullptr && finding.evidence.find("traces") && finding.segment) {

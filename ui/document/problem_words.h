@@ -8,6 +8,7 @@
 #include "core/diagnosis/incidents/assessment.h"
 #include "core/remedy/steps/case_fixes.h"
 #include "core/report/analyses/marked_place.h"
+#include "core/storage/damage/wrong_bytes.h"
 #include "ui/widgets/fact_list.h"
 
 namespace ui {
@@ -24,7 +25,8 @@ struct ProblemFacts {
     const core::Assessment* checked = nullptr; // null while the check runs
     std::optional<core::Offset> nextSegment = {};
     bool isOnlyReplica = false;
-    QString obstacle = {}; // why these files can't be repaired
+    QString obstacle = {};                  // why these files can't be repaired
+    const core::WrongBytes* copy = nullptr; // that a search has found at this place
 
     /// The corrupt or absent offsets at this place; null if the finding is about something else.
     const core::AccountRange* range() const;

@@ -8,6 +8,7 @@
 
 #include <mutex>
 
+#include "core/records/query/byte_search.h"
 #include "ui/document/document.h"
 #include "ui/document/scope_records.h"
 
@@ -17,6 +18,7 @@ namespace {
 
 constexpr std::uint64_t kAlwaysCountedBytes = std::uint64_t{64} << 20;
 constexpr int kCountProgressMs = 100;
+constexpr int kFirstMatchMs = 10; // the Bytes mode goes to it at once
 
 } // namespace
 
@@ -36,27 +38,37 @@ ShownMatches::ShownMatches(Document& document)
     : QObject(&document)
     , document_(document)
 {
-    progress_.setInterval(kCountProgressMs);
     connect(&progress_, &QTimer::timeout, this, &ShownMatches::takeProgress);
 }
 
 void ShownMatches::countRows(const core::ListQuery& query)
 {
     query_ = query;
+    sought_.reset();
+    count_ = {};
+    start(/*showsProgress=*/true);
+}
+
+void ShownMatches::countBytes(core::Pattern sought)
+{
+    query_ = {};
+    sought_ = std::make_shared<const core::Pattern>(std::move(sought));
     count_ = {};
     start(/*showsProgress=*/true);
 }
 
 void ShownMatches::countAgain()
 {
-    start(/*showsProgress=*/false);
+    if (sought_ == nullptr) { // bytes are searched once, and not again for each new batch
+        start(/*showsProgress=*/false);
+    }
 }
 
 void ShownMatches::start(bool showsProgress)
 {
     const core::PartitionDir* const partition = document_.partition();
     const bool isSmall = partition != nullptr && partition->logBytes() <= kAlwaysCountedBytes;
-    const bool isWanted = isSmall || (isFiltered() && !document_.isFollowing());
+    const bool isWanted = isSmall || (isFiltered() && !document_.isFollowing()) || sought_ != nullptr;
 
     inbox_ = std::make_shared<Inbox>();
     core::CountOptions options{.withPlaces = isFiltered() && partition != nullptr, .withTimes = isFiltered()};
@@ -67,7 +79,7 @@ void ShownMatches::start(bool showsProgress)
         }
     };
     if (showsProgress && isWanted) {
-        progress_.start();
+        progress_.start(sought_ != nullptr ? kFirstMatchMs : kCountProgressMs);
     } else {
         progress_.stop();
     }
@@ -76,8 +88,11 @@ void ShownMatches::start(bool showsProgress)
     state_ = State::Counting;
     document_.run<core::MatchCount>(
         this, QStringLiteral("count"), isWanted && !isSmall ? tr("Counting matches") : QString(),
-        [list = ScopeRecords::of(document_).shownList(), query = query_, options,
-         isWanted](const core::RunContext& context) -> core::Result<core::MatchCount> {
+        [list = ScopeRecords::of(document_).shownList(), query = query_, files = document_.sharedPartition(),
+         sought = sought_, options, isWanted](const core::RunContext& context) -> core::Result<core::MatchCount> {
+            if (sought != nullptr && files != nullptr) {
+                return core::countStoredMatches(*files, *sought, options.advanced, context);
+            }
             return isWanted ? core::countMatches(*list, query, options, context) : core::MatchCount();
         },
         [this, isWanted](const core::Result<core::MatchCount>& result) {
@@ -99,7 +114,7 @@ std::optional<ScanReach> ShownMatches::reach() const
     const core::PartitionDir* const partition = document_.partition();
     const bool isStopped = state_ == State::Stopped;
     const bool isUnfinished = (isStopped || progress_.isActive()) && count_.unread.partition == 0;
-    if (!isFiltered() || !isUnfinished || partition == nullptr || partition->segments.empty()) {
+    if (query_.filter.empty() || !isUnfinished || partition == nullptr || partition->segments.empty()) {
         return std::nullopt;
     }
     if (!count_.unreadOffset) {
@@ -117,6 +132,7 @@ void ShownMatches::takeProgress()
     if (soFar) {
         count_ = std::move(*soFar);
         count_.spread.sort();
+        progress_.setInterval(kCountProgressMs);
         emit changed();
     }
 }

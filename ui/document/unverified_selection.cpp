@@ -40,7 +40,7 @@ void takeRecord(Unit& unit, const Selection& asked, const core::UnverifiedRecord
 
     Selection& place = unit.place;
     place.record = found.index;
-    place.offset = found.record.offset;
+    place.offset = core::lacksOffset(found.batch) ? std::nullopt : std::optional(found.record.offset);
     place.time = found.record.timestamp.value >= 0 ? std::optional(found.record.timestamp) : std::nullopt;
     place.decompressed = asked.length > 0 ? asked.decompressed : isCompressedRecord(found);
     place.pos = asked.length > 0 ? asked.pos : found.record.pos;
@@ -88,12 +88,23 @@ void selectUnverifiedRecord(Unit& unit, const Selection& asked, const core::List
     core::BatchDecoder decoder;
     if (unit.damage) {
         records.read(*unit.damage, takeIfAskedFor);
-    } else if (failsCrc(unit) && records.hasLostBytes(*unit.batch, decoder)) {
+        return;
+    }
+    if (!failsCrc(unit)) {
+        return;
+    }
+
+    const core::BatchHeader batch = *unit.batch;
+    const std::optional<core::DamagedRange> range = records.rangeInPlaceOf(batch, decoder);
+    if (range || records.hasLostBytes(batch, decoder)) {
         // Decoding the batch as it stands may have given a record that reaches into the lost bytes.
         unit.content = nullptr;
         unit.place.record.reset();
-        const core::BatchHeader batch = *unit.batch;
-        records.read(batch, decoder, takeIfAskedFor);
+        if (range) {
+            records.read(*range, takeIfAskedFor);
+        } else {
+            records.read(batch, decoder, takeIfAskedFor);
+        }
     }
 }
 

@@ -26,6 +26,7 @@
 #include "ui/document/navigator.h"
 #include "ui/document/selection.h"
 #include "ui/document/shown_account.h"
+#include "ui/document/shown_copies.h"
 #include "ui/health/entry_targets_pane.h"
 #include "ui/health/place_picture.h"
 #include "ui/health/problem_pane.h"
@@ -98,6 +99,7 @@ FindingDetail::FindingDetail(const ViewContext& context, RecordActions& exports,
     targetsPane_->hide();
 
     connect(&ShownAccount::of(context.document), &ShownAccount::changed, this, &FindingDetail::refresh);
+    connect(&ShownCopies::of(context.document), &ShownCopies::changed, this, &FindingDetail::refresh);
     connect(&context.document, &Document::assessed, this, &FindingDetail::refresh);
     connect(&context.document, &Document::stageChanged, this, &FindingDetail::refresh);
     connect(picture_, &PlacePicture::bytesChosen, this, &FindingDetail::showInBytes);
@@ -219,7 +221,8 @@ ProblemFacts FindingDetail::facts(const core::Assessment* checked, const core::A
             .checked = checked,
             .nextSegment = segment != nullptr ? segment->nextBase : std::nullopt,
             .isOnlyReplica = core::hasSingleReplica(document.cluster().get(), document.partition()),
-            .obstacle = obstacleToRepair(document)};
+            .obstacle = obstacleToRepair(document),
+            .copy = ShownCopies::of(context_.document).copyAt(*choice_.finding, choice_.place)};
 }
 
 void FindingDetail::refresh()

@@ -16,6 +16,7 @@
 #include "core/format/values/connect_json.h"
 #include "core/format/values/known_headers.h"
 #include "core/records/query/serde_guess.h"
+#include "core/storage/damage/unverified_records.h"
 #include "core/storage/internal_topics/record_sentence.h"
 #include "core/storage/segment/record_scan.h"
 
@@ -221,7 +222,7 @@ Selection selectionOfEntry(const core::ListEntry& entry)
         place.pos = record.recordPos;
         place.length = record.recordLength;
         place.record = entry.place.index;
-        place.offset = record.offset;
+        place.offset = core::lacksOffset(batch) ? std::nullopt : std::optional(record.offset);
         place.time = record.timestamp;
     }
 

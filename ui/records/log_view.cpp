@@ -9,11 +9,13 @@
 #include <QScrollBar>
 
 #include "core/diagnosis/listing/search_check.h"
+#include "core/records/query/byte_search.h"
 #include "core/records/query/find_query.h"
 #include "core/records/query/unsearched_values.h"
 #include "core/records/statistics/segment_times.h"
 #include "core/storage/segment/record_scan.h"
 #include "ui/bytes/byte_rows_page.h"
+#include "ui/bytes/match_stepper.h"
 #include "ui/document/log_steps.h"
 #include "ui/document/names.h"
 #include "ui/document/navigator.h"
@@ -114,13 +116,13 @@ LogView::LogView(const ViewContext& context, QWidget* parent)
     , filterBar_(new QWidget(this))
     , bar_(new QWidget(this))
     , filter_(new FilterField(filterBar_))
+    , stepper_(new MatchStepper(context, filter_))
     , count_(new ElidedLabel(bar_))
     , readingLabel_(new ElidedLabel(bar_))
     , advice_(new QWidget(this))
     , adviceLabel_(new ElidedLabel(advice_))
     , otherReadingButton_(
-          newButton(advice_, "log.otherReading",
-                    [this] { useSearch(QString::fromStdString(offeredSearch())); }))
+          newButton(advice_, "log.otherReading", [this] { useSearch(QString::fromStdString(offeredSearch())); }))
     , timeLinks_(new TimeLinks(bar_))
     , rows_(new ChoiceButtons(kBytesMode + 1, filterBar_))
     , latest_(new LatestPerKey(context, bar_))
@@ -152,9 +154,15 @@ LogView::LogView(const ViewContext& context, QWidget* parent)
     connect(&typing_, &QTimer::timeout, this, [this] { applyListing(filter_->text().isEmpty()); });
     connect(filter_, &QLineEdit::textChanged, &typing_, qOverload<>(&QTimer::start));
     connect(filter_, &QLineEdit::returnPressed, this, [this] {
+        if (stepper_->canStep() && filter_->text().toStdString() == search_) {
+            stepper_->step(1);
+            return;
+        }
         checked_.reset(); // the log may have grown
         applyListing(filter_->text().isEmpty());
-        setFocus();
+        if (matches_.soughtBytes() == nullptr) {
+            setFocus();
+        }
     });
     connect(&context.pages, &Pages::filterRequested, this, [this](const QString& text) {
         searchOfPage_ = text.toStdString();
@@ -315,6 +323,8 @@ bool LogView::isDeletedSelected() const
 void LogView::showSwitches()
 {
     const bool isFollowing = context_.document.isFollowing();
+    filter_->setPlaceholderText(showsBytes_ ? tr("Search the bytes for text or x:00ff, or filter: key = A-17…")
+                                            : tr("Search or filter: refund, key = A-17, 14:32…"));
     followButton_->setChecked(isFollowing);
     followButton_->setVisible(isFollowing || (context_.document.canFollow() && !showsBytes_));
     committedButton_->setChecked(chosenRows() == ListRows::ReadCommitted);
@@ -537,7 +547,9 @@ void LogView::registerActions()
         actions.handle(
             QString::fromLatin1(id), this, [this, by = direction, whole = batches] { step(by, whole); }, hasRows);
     }
-    const auto hasMatches = [this] { return model_->rowCount() > 0 && !model_->listing().query.filter.empty(); };
+    const auto hasMatches = [this] {
+        return stepper_->canStep() || (model_->rowCount() > 0 && !model_->listing().query.filter.empty());
+    };
     actions.handle(
         QStringLiteral("edit.findNext"), this, [this] { stepMatch(1); }, hasMatches);
     actions.handle(
@@ -619,6 +631,10 @@ void LogView::hideEvent(QHideEvent* /*event*/)
 
 void LogView::stepMatch(int direction)
 {
+    if (stepper_->canStep()) {
+        stepper_->step(direction);
+        return;
+    }
     const int row = table_->currentIndex().row();
     const bool atEnd =
         direction > 0 ? model_->hasEnd() && row == model_->rowCount() - 1 : model_->hasStart() && row == 0;
@@ -727,7 +743,13 @@ void LogView::applyListing(bool keepSelection)
     if (isNewSearch) {
         checked_.reset();
     }
-    const core::ParsedBatchFilter parsed = checked_ ? *checked_ : core::parseSearchOfLog(search_, zone_);
+
+    // While the bytes are searched, the list behind them has all records.
+    std::optional<core::Pattern> sought = rows_->chosen() == kBytesMode ? core::parseByteSearch(search_) : std::nullopt;
+    if (sought) {
+        checked_.reset();
+    }
+    const core::ParsedBatchFilter parsed = checked_ ? *checked_ : core::parseSearchOfLog(sought ? "" : search_, zone_);
     checkSearch(parsed);
     const QString askedTime = timeAskedFor(parsed.expression, parsed.filter);
     if (isNewSearch) {
@@ -744,7 +766,7 @@ void LogView::applyListing(bool keepSelection)
     context_.pages.setAppliedFilter(checked_ || parsed.fault ? parsed.expression : search_);
 
     applyCorrection();
-    bytes_->setFilter(parsed.filter);
+    bytes_->setFilter(sought ? core::parseSearchOfLog(search_, zone_).filter : parsed.filter, sought.has_value());
     showMode();
     showSwitches();
     latest_->setWanted(latestButton_->isChecked(), committedButton_->isChecked());
@@ -764,7 +786,17 @@ void LogView::applyListing(bool keepSelection)
     selectionMoved_ = keepSelection;
     mustShow_ = choosesFirst_ = false;
     choosesMatch_ = !parsed.filter.empty() || latestButton_->isChecked();
-    matches_.countRows(listsNothing() ? core::ListQuery() : model_->listing().query);
+    if (sought) {
+        // Who comes from a list with matches has chosen one of those.
+        const bool hadNoMatch =
+            matches_.soughtBytes() == nullptr && (!matches_.isFiltered() || matches_.count().rows == 0);
+        matches_.countBytes(std::move(*sought));
+        if (isNewSearch || hadNoMatch) {
+            stepper_->goToFirstMatch();
+        }
+    } else {
+        matches_.countRows(listsNothing() ? core::ListQuery() : model_->listing().query);
+    }
     later_.start(); // after a move, the workspace has yet to set the selection
 }
 
@@ -912,6 +944,17 @@ const core::TimeCondition* LogView::countedTime() const
     return isWholeCount && listsAllRecords ? model_->listing().query.filter.onlyTime() : nullptr;
 }
 
+QString LogView::byteSearchNote() const
+{
+    const auto isCompressed = [](const core::SegmentGlance& segment) {
+        return segment.firstBatch && segment.firstBatch->codec() != core::CodecId::None;
+    };
+    return std::ranges::any_of(context_.document.glance().segments, isCompressed)
+               ? tr("This log is compressed, and Bytes searches it as it is stored. To search inside the records, "
+                    "choose Records.")
+               : QString();
+}
+
 void LogView::showReading()
 {
     setInk(readingLabel_, Tints::current().color(Tint::Text2));
@@ -934,7 +977,7 @@ void LogView::showReading()
     } else if (model_->isMerged() && search_.empty() && !latestButton_->isChecked()) {
         sentences << tr("All partitions, merged by time. Click a lane, or type a time into the Go field, to go there.");
     }
-    readingLabel_->setText(paragraphOf(sentences));
+    readingLabel_->setText(matches_.soughtBytes() != nullptr ? byteSearchNote() : paragraphOf(sentences));
     timeLinks_->setSearch(search_, model_->listing().markedTime, model_->listing().query.filter, count.times);
 
     const QString offered = QString::fromStdString(offeredSearch());
@@ -959,7 +1002,7 @@ QString LogView::countSentence() const
     if (!fault_.empty()) {
         return localized(fault_);
     }
-    if (!latest_->obstacle().isEmpty()) {
+    if (!latest_->obstacle().isEmpty() || matches_.soughtBytes() != nullptr) {
         return {};
     }
     if (matches_.state() == State::Stopped && number > 0 && matches_.isFiltered()) {
@@ -1043,8 +1086,11 @@ void LogView::showState()
     const int room = bar_->width() - countRow_->contentsMargins().left() - countRow_->contentsMargins().right();
     const bool isLong = count_->fontMetrics().horizontalAdvance(count_->text()) > room; // as a fault can be
     count_->setWrapping(isLong ? kMostReadingLines : 1);
-    for (QWidget* const label : {count_, readingLabel_}) { // Bytes needs the line only for a filter
-        label->setVisible(!showsBytes_ || !search_.empty());
+    // Bytes needs the line only for a filter, or for a note on its search.
+    const bool hasLine =
+        !showsBytes_ || (matches_.soughtBytes() != nullptr ? !readingLabel_->text().isEmpty() : !search_.empty());
+    for (QWidget* const label : {count_, readingLabel_}) {
+        label->setVisible(hasLine);
     }
     count_->setMinimumWidth(readingLabel_->text().isEmpty() ? 0 : std::min(count_->sizeHint().width(), width() / 3));
     if (count_->text().isEmpty()) { // it then only gives the line its height
@@ -1052,7 +1098,7 @@ void LogView::showState()
     } else {
         count_->setMaximumWidth(QWIDGETSIZE_MAX);
     }
-    bar_->setVisible(!showsBytes_ || !search_.empty() || bar_->isAncestorOf(rows_));
+    bar_->setVisible(hasLine || bar_->isAncestorOf(rows_));
     consumerWarning_->setApplies(chosenRows() == ListRows::ReadCommitted && !latestButton_->isChecked());
     table_->setPlaceholder(placeholderText());
     context_.actions.refresh();
@@ -1333,7 +1379,6 @@ void LogView::goToEnd(int direction)
 
 void LogView::retranslate()
 {
-    filter_->setPlaceholderText(tr("Search or filter: refund, key = A-17, 14:32…"));
     filter_->setAccessibleName(tr("Filter records"));
     rows_->setTexts({tr("Records"), tr("Batches"), tr("Bytes")},
                     {tr("Everything in the log"), tr("One row for each batch"),

@@ -28,6 +28,7 @@ class FollowBar;
 class LatestPerKey;
 class LeftOutRecords;
 class LogSteps;
+class MatchStepper;
 class MergeFooter;
 class RecordActions;
 class RecordTable;
@@ -107,6 +108,7 @@ private:
     void noteDaysInView();
     void changeReplicas();
     void applyListing(bool keepSelection);
+    QString byteSearchNote() const;
     void sortByTimeIfAsked(bool isAsked);
     void useSearch(const QString& search);
     void find(const QString& query);
@@ -170,6 +172,7 @@ private:
     QBoxLayout* filterRow_ = nullptr;
     QBoxLayout* countRow_ = nullptr;
     FilterField* filter_;
+    MatchStepper* stepper_;
     ElidedLabel* count_;
     ElidedLabel* readingLabel_;
     QWidget* advice_; // below the list, because it arrives late

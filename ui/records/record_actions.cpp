@@ -22,6 +22,7 @@
 #include "core/remedy/repair/record_choice.h"
 #include "core/report/listings/listed_export.h"
 #include "core/report/ticket/report_file.h"
+#include "core/storage/damage/unverified_records.h"
 #include "core/storage/input/schema_files.h"
 #include "ui/document/document.h"
 #include "ui/document/scope_records.h"
@@ -296,8 +297,7 @@ core::Result<Exported> writeRecords(const Glance& glance, const std::shared_ptr<
     }
 
     const bool csv = path.endsWith(u".csv", Qt::CaseInsensitive);
-    const auto json = scope.exactlyFrom != nullptr ? core::ExportFormat::ExactJsonLines : core::ExportFormat::JsonLines;
-    const auto format = csv ? core::ExportFormat::Csv : json;
+    const auto format = csv ? core::ExportFormat::Csv : core::ExportFormat::JsonLines;
     const bool named = glance.partition == nullptr; // each record names its partition
     const bool marksDeleted = scope.deleted == DeletedRecords::KeepInColumn;
     QSaveFile file(path);
@@ -358,8 +358,9 @@ void RecordActions::fillMenu(QMenu& menu, const RecordAddress& record)
         return payloadText(hit.record->value.value_or(core::Bytes()), PayloadForm::Hex);
     });
     addCopy(tr("Copy Key"), [](const core::SearchHit& hit, const auto&) { return wholeText(hit.record->key); });
-    addCopy(tr("Copy Offset"),
-            [](const core::SearchHit& hit, const auto&) { return QString::number(hit.place.offset.value); });
+    addCopy(tr("Copy Offset"), [](const core::SearchHit& hit, const auto&) {
+        return core::lacksOffset(hit.place.batch) ? QString() : QString::number(hit.place.offset.value);
+    });
     addCopy(tr("Copy Record as JSON"), exportedAs(core::ExportFormat::JsonLines, context_.document));
     addCopy(tr("Copy Record as CSV"), exportedAs(core::ExportFormat::Csv, context_.document));
 

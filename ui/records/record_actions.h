@@ -38,7 +38,7 @@ struct ExportScope {
     bool readCommitted = false;
     std::shared_ptr<const std::set<core::ListPlace>> places = {}; // only these records or whole batches
     std::optional<core::RecordChoice> choice = {};                // only these, whatever the Records page shows
-    std::shared_ptr<const core::RecordList> exactlyFrom = {};     // byte for byte from here, instead of what is shown
+    std::shared_ptr<const core::RecordList> exactlyFrom = {};     // from here, instead of what is shown
     bool isMerged = false;                                        // in time order; not for chosen records
     std::shared_ptr<const core::LatestRecords> latest = {};       // only these
     DeletedRecords deleted = DeletedRecords::Keep;

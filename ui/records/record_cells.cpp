@@ -333,7 +333,7 @@ QString RecordListModel::offsetText(const ListRow& row) const
 {
     const std::optional<core::Offset> offset = row.selection.offset;
     if (!offset) {
-        return {};
+        return core::lacksOffset(row.batch.header) ? tr("unknown") : QString();
     }
 
     // No batch follows corrupt bytes at the end of the log, so only the account knows how far they reach.

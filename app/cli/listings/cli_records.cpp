@@ -401,7 +401,7 @@ private:
                 if (printsTable()) {
                     writer->append(out, *hit.damage, left_);
                 }
-            } else if (hit.record != nullptr && range_.holds(place.offset.value) && isOfProducer(place.batch)) {
+            } else if (hit.record != nullptr && range_.holds(place.batch, place.offset) && isOfProducer(place.batch)) {
                 appendMatch(*writer, out, target, hit);
                 marked_ = marked_ || !hit.crcValid;
                 if (const core::Segment* const own = target.partition.segment(place.segment); own && hit.crcValid) {
@@ -521,7 +521,8 @@ private:
             [&](const core::WalkedBatch& batch) {
                 const core::BatchHeader& header = batch.header;
                 const bool past = range_.to && header.count >= 0 && header.baseOffset.value > *range_.to;
-                if (past || (!consumer_ && range_.from && header.lastOffset.value < *range_.from)) {
+                const bool before = batch.crcValid() && range_.from && header.lastOffset.value < *range_.from;
+                if (past || (before && !consumer_)) {
                     return true;
                 }
                 const core::TxnOutcome outcome = listed_->outcomes.of(segment.base, header, context);
@@ -637,6 +638,19 @@ private:
         return !session_.mustEnd();
     }
 
+    std::optional<core::DamagedRange> corruptRangeOf(const Found& found,
+                                                     const core::UnverifiedRecords& unverified) const
+    {
+        if (found.batch == nullptr) {
+            return *found.damage;
+        }
+        if (found.batch->crcValid() || consumer_) {
+            return std::nullopt;
+        }
+        core::BatchDecoder decoder;
+        return unverified.rangeInPlaceOf(found.batch->header, decoder);
+    }
+
     void append(core::RecordRowWriter& writer, core::TextOut& out, std::span<const Found> all, const core::UnverifiedRecords& unverified, std::uint64_t& left,
                 const core::RunContext& context)
     {
@@ -650,9 +664,9 @@ private:
             }
 
             bool hasUnverified = false;
-            if (found.batch == nullptr) {
-                writer.append(out, *found.damage, left);
-                hasUnverified = writer.appendUnverified(out, *found.damage, listed_->outcomes, unverified,
+            if (const std::optional<core::DamagedRange> range = corruptRangeOf(found, unverified)) {
+                writer.append(out, *range, left);
+                hasUnverified = writer.appendUnverified(out, *range, listed_->outcomes, unverified,
                                                         session_.arguments().producer, left);
             } else if (found.batch->crcValid()) {
                 hasUnverified = writer.append(out, found.batch->header, found.transaction, left);

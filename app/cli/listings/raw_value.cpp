@@ -6,6 +6,7 @@
 #include "app/cli/listings/record_selection.h"
 #include "core/base/terminal_text.h"
 #include "core/records/query/pattern.h"
+#include "core/storage/damage/unverified_records.h"
 
 namespace app {
 
@@ -18,6 +19,7 @@ struct RawRowHead {
     bool isNull = false;
     bool crcValid = true;
     bool isUncommitted = false;
+    bool hasOffset = true;
     friend bool operator==(const RawRowHead&, const RawRowHead&) = default;
 };
 
@@ -58,7 +60,8 @@ std::string RawValue::rowOf(const core::SearchHit& hit)
                           .isNull = !hit.record->value,
                           .crcValid = hit.crcValid,
                           .isUncommitted = hit.place.transaction == core::TxnOutcome::Aborted ||
-                                           hit.place.transaction == core::TxnOutcome::Open};
+                                           hit.place.transaction == core::TxnOutcome::Open,
+                          .hasOffset = !core::lacksOffset(hit.place.batch)};
     std::string row(sizeof head, '\0');
     std::memcpy(row.data(), &head, sizeof head);
     return row.append(core::textOf(hit.record->value.value_or(core::Bytes())));
@@ -144,7 +147,7 @@ void RawValue::write()
     }
 
     const RawRowHead head = headOfRawRow(row_);
-    const core::TextArgs offset = {core::arg::offset(head.offset)};
+    const core::TextArgs offset = {head.hasOffset ? core::arg::offset(head.offset) : core::arg::words("?")};
     if (!head.crcValid) {
         session_.note(TR("The record at offset %1 is in corrupt data, so its value may be wrong. Run "
                          "seglens check for details."),

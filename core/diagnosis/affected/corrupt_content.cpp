@@ -20,14 +20,14 @@ DamagedRange rangeOfPlace(const FindingPlace& place)
     return range;
 }
 
-/// The offsets of the records that can be read in one corrupt place, as `records` lists them.
+/// The offsets of the records that can be read in one corrupt place, as far as they are proven.
 std::vector<OffsetSpan> readableInPlace(const UnverifiedRecords& reader, const FileContent& log, const Finding& finding,
                                         const FindingPlace& place)
 {
     std::vector<OffsetSpan> spans;
     const auto note = [&spans](const UnverifiedRecord& found) {
         const Offset offset = found.record.offset;
-        if (found.batch.isControl()) {
+        if (found.batch.isControl() || lacksOffset(found.batch)) {
             return true;
         }
         if (!spans.empty() && spans.back().to == offset) {
@@ -40,8 +40,8 @@ std::vector<OffsetSpan> readableInPlace(const UnverifiedRecords& reader, const F
 
     const std::optional<BatchHeader> batch =
         finding.has(Trait::WrongCrc) ? batchAt(log.bytes(), place.filePos) : std::nullopt;
-    if (batch && batch->size == place.length) {
-        BatchDecoder decoder;
+    BatchDecoder decoder;
+    if (batch && batch->size == place.length && !reader.rangeInPlaceOf(*batch, decoder)) {
         reader.read(*batch, decoder, note);
     } else {
         reader.read(rangeOfPlace(place), note);
@@ -145,7 +145,7 @@ bool CorruptContentReader::examinePlaces(Content& content, const PartitionDir& f
         std::ranges::copy(readableInPlace(reader, log.value(), finding, place), std::back_inserter(content.readable));
 
         const CorruptParts parts =
-            divideCorruptRange(log.value(), reader.corruptRangeOf(rangeOfPlace(place)), {}, context_);
+            divideCorruptRange(log.value(), reader.corruptRangeOf(rangeOfPlace(place)), {}, {}, context_);
         areOthersGone = areOthersGone && !parts.mayHideRecords && parts.withOffset == parts.readable;
     }
     return areOthersGone && !log.value().changedWhileReading() && !context_.stopRequested();

@@ -71,14 +71,23 @@ constexpr FindingText kDamageNothingMissing{
     .fix = {RepairVerb::Salvage, false, TR("Remove only the incomplete batch and keep the batches after it."),
             TR("Only the incomplete batch, whose write had failed. No offset is missing.")}};
 
-// Zeros that are proven to be damage. `zeroFrom` and `zeroBytes` are of the first run, and {zeros} sums up all.
+// What the corrupt bytes are proven to hold. The numbers are of the first run of zeros and of the first other one, and
+// {wrongBytes} sums up all.
 constexpr FactSpec kDamageZeroFrom{"zeroFrom", FactKind::Byte, TR("Position of the zeros")};
 constexpr FactSpec kDamageZeroBytes{"zeroBytes", FactKind::Count, TR("Zero bytes")};
-constexpr FactSpec kDamageZeros{"zeros", FactKind::Words};
-constexpr FindingText kDamageHasZeros{
-    .variant = "has-zeros",
-    .message = {TR("Segment {segment} has {bytes} of unreadable data from position {from}, with {zeros}.")},
+constexpr FactSpec kDamageForeignFrom{"foreignFrom", FactKind::Byte, TR("Position of the foreign bytes")};
+constexpr FactSpec kDamageForeignBytes{"foreignBytes", FactKind::Count, TR("Foreign bytes")};
+constexpr FactSpec kDamageForeignContent{"foreignContent", FactKind::Name, TR("Kind of the foreign bytes")};
+constexpr FactSpec kDamageOriginal{"original", FactKind::Name, TR("File with the same bytes")};
+constexpr FactSpec kDamageOriginalPosition{"originalPosition", FactKind::Byte, TR("Position in that file")};
+constexpr FactSpec kDamageWrongBytes{"wrongBytes", FactKind::Words};
+constexpr FindingText kDamageHasWrongBytes{
+    .variant = "has-wrong-bytes",
+    .message = {TR("Segment {segment} has {bytes} of unreadable data from position {from}, with {wrongBytes}.")},
     .cause = ""};
+constexpr FindingText kDamageMisplacedWrite{
+    .variant = "misplaced-write",
+    .cause = TR("The disk, its controller or the file system wrote data to the wrong place.")};
 
 constexpr FactSpec kDamageInvalidLength{"invalidLengthAt", FactKind::Byte, TR("Position of the invalid length")};
 constexpr FindingText kDamageInSeveralPlaces{
@@ -150,7 +159,8 @@ CORE_TABLE CheckRow kLogRows[] = {
      .explains = {kEffectsOfCorruption},
      .lesson = 11,
      .facts = {kDamageFrom, kDamageBytes, kDamageExpected, kDamageNextPosition, kDamageNextOffset, kDamageLost,
-               kDamageWatermark, kDamageZeroFrom, kDamageZeroBytes, kDamageZeros},
+               kDamageWatermark, kDamageZeroFrom, kDamageZeroBytes, kDamageForeignFrom, kDamageForeignBytes,
+               kDamageForeignContent, kDamageOriginal, kDamageOriginalPosition, kDamageWrongBytes},
      .text = {.message = {TR("Segment {segment} ends in {bytes} of zeros, starting at position {from}.")},
               .fix = kDamageTruncate},
      .variants = {kDamageNotRecovered,
@@ -160,7 +170,8 @@ CORE_TABLE CheckRow kLogRows[] = {
                   kDamageTailMaybeRecovered,
                   kLogStopsStartup,
                   kDamageGapFollows,
-                  kDamageHasZeros,
+                  kDamageHasWrongBytes,
+                  kDamageMisplacedWrite,
                   {.variant = "preallocated",
                    .message = {TR("Normal with log.preallocate=true: the active segment of {dir} ends "
                                   "in {bytes} of unused space.")},
@@ -173,19 +184,21 @@ CORE_TABLE CheckRow kLogRows[] = {
      .explains = {kEffectsOfCorruption},
      .lesson = 11,
      .facts = {kDamageFrom, kDamageBytes, kDamageExpected, kDamageNextPosition, kDamageNextOffset, kDamageLost,
-               kDamageWatermark, kDamageZeroFrom, kDamageZeroBytes, kDamageZeros},
-     .text = {.message = {TR("Segment {segment} has {zeros}. The records there are lost.")}, .fix = kDamageSalvage},
+               kDamageWatermark, kDamageZeroFrom, kDamageZeroBytes, kDamageForeignFrom, kDamageForeignBytes,
+               kDamageForeignContent, kDamageOriginal, kDamageOriginalPosition, kDamageWrongBytes},
+     .text = {.message = {TR("Segment {segment} has {wrongBytes}. The records there are lost.")},
+              .fix = kDamageSalvage},
      .variants = {kDamageNotRecovered,
                   kDamageRecovered,
                   kDamageTailRecovered,
                   kDamageMaybeRecovered,
                   kDamageTailMaybeRecovered,
                   {.variant = "counted",
-                   .message = {TR_N("Segment {segment} has {zeros}. %n records are affected."),
-                               "Segment {segment} has {zeros}. %n record is affected."}},
+                   .message = {TR_N("Segment {segment} has {wrongBytes}. %n records are affected."),
+                               "Segment {segment} has {wrongBytes}. %n record is affected."}},
                   {.variant = "at-most",
-                   .message = {TR_N("Segment {segment} has {zeros}. Up to %n records are affected."),
-                               "Segment {segment} has {zeros}. Up to %n record is affected."}}}},
+                   .message = {TR_N("Segment {segment} has {wrongBytes}. Up to %n records are affected."),
+                               "Segment {segment} has {wrongBytes}. Up to %n record is affected."}}}},
     {.info = {"batch-crc-mismatch", Depth::Walk, TR("CRC mismatch"),
               TR("The content of a batch does not match its CRC. The broker serves it unchecked, and "
                  "consumers fail on it. Log recovery truncates the log at this batch."),
@@ -204,7 +217,12 @@ CORE_TABLE CheckRow kLogRows[] = {
                {"flippedBit", FactKind::Number, TR("Number of the flipped bit")},
                kDamageZeroFrom,
                kDamageZeroBytes,
-               kDamageZeros},
+               kDamageForeignFrom,
+               kDamageForeignBytes,
+               kDamageForeignContent,
+               kDamageOriginal,
+               kDamageOriginalPosition,
+               kDamageWrongBytes},
      .text = {.message = {TR_N("CRC mismatch in %n batches of segment {segment}, the first at position "
                                "{position}: stored {storedCrc}, computed {computedCrc}."),
                           "CRC mismatch in the batch at position {position} of segment {segment}: stored {storedCrc}, "
@@ -225,14 +243,15 @@ CORE_TABLE CheckRow kLogRows[] = {
           {.variant = "place-unknown",
            .message =
                {TR_N("CRC mismatch in %n batches of segment {segment}, the first at position {position}: stored "
-                     "{storedCrc}, computed {computedCrc}. Which of its bytes are wrong is unknown."),
+                     "{storedCrc}, computed {computedCrc}. The check cannot tell which of its bytes are wrong."),
                 "CRC mismatch in the batch at position {position} of segment {segment}: stored {storedCrc}, "
-                "computed {computedCrc}. Which of its bytes are wrong is unknown."}},
-          {.variant = "has-zeros",
+                "computed {computedCrc}. The check cannot tell which of its bytes are wrong."}},
+          kDamageMisplacedWrite,
+          {.variant = "has-wrong-bytes",
            .message =
                {TR_N("CRC mismatch in %n batches of segment {segment}, the first at position "
-                     "{position}. They contain {zeros}."),
-                "CRC mismatch in the batch at position {position} of segment {segment}. It contains {zeros}."}}}},
+                     "{position}. They contain {wrongBytes}."),
+                "CRC mismatch in the batch at position {position} of segment {segment}. It contains {wrongBytes}."}}}},
     {.info = {"batch-length-invalid", Depth::Walk, TR("Corrupt batch header"),
               TR("The length field of a batch locates the next batch. If it is wrong, the broker cannot "
                  "find the valid batches that follow, and log recovery truncates them."),
@@ -255,7 +274,12 @@ CORE_TABLE CheckRow kLogRows[] = {
                kDamageInvalidLength,
                kDamageZeroFrom,
                kDamageZeroBytes,
-               kDamageZeros,
+               kDamageForeignFrom,
+               kDamageForeignBytes,
+               kDamageForeignContent,
+               kDamageOriginal,
+               kDamageOriginalPosition,
+               kDamageWrongBytes,
                {"end", FactKind::Byte}},
      .text = {.message = {TR("Invalid batch length {lengthField} at position {from} of segment {segment}: too "
                              "small for a batch. The next valid batch is at position {end}.")},
@@ -272,10 +296,11 @@ CORE_TABLE CheckRow kLogRows[] = {
                   {.variant = "unreadable",
                    .title = TR("Unreadable data inside a segment"),
                    .message = {TR("Unreadable data at position {from} of segment {segment}. The next "
-                                  "valid batch is at position {end}. Which bytes are wrong is unknown.")},
+                                  "valid batch is at position {end}. The check cannot tell which bytes are wrong.")},
                    .cause = ""},
                   kDamageInSeveralPlaces,
-                  kDamageHasZeros}},
+                  kDamageHasWrongBytes,
+                  kDamageMisplacedWrite}},
     {.info = {"batch-length-huge", Depth::Walk, TR("Batch length too large"),
               TR("A length that points past the end of the file looks like an incomplete last batch to the "
                  "broker. Log recovery truncates the log there, including any valid batches that follow."),
@@ -299,7 +324,12 @@ CORE_TABLE CheckRow kLogRows[] = {
                kDamageInvalidLength,
                kDamageZeroFrom,
                kDamageZeroBytes,
-               kDamageZeros,
+               kDamageForeignFrom,
+               kDamageForeignBytes,
+               kDamageForeignContent,
+               kDamageOriginal,
+               kDamageOriginalPosition,
+               kDamageWrongBytes,
                {"end", FactKind::Byte}},
      .text = {.message = {TR("Invalid batch length {lengthField} at position {from} of segment {segment}: past "
                              "the end of the file. The next valid batch is at position {end}.")},
@@ -320,7 +350,8 @@ CORE_TABLE CheckRow kLogRows[] = {
                   kDamageNothingMissing,
                   kDamageLengthOnly,
                   kDamageInSeveralPlaces,
-                  kDamageHasZeros}},
+                  kDamageHasWrongBytes,
+                  kDamageMisplacedWrite}},
     {.info = {"batch-magic-invalid", Depth::Walk, TR("Invalid magic byte"),
               TR("The magic byte identifies the message format of a batch, and the CRC does not cover "
                  "it. Clients reject a batch with a wrong magic byte."),
@@ -376,7 +407,8 @@ CORE_TABLE CheckRow kLogRows[] = {
      .traits = Trait::CorruptLog | Trait::OwnBytes,
      .explains = {kEffectsOfCorruption},
      .facts = {kDamageFrom, kDamageBytes, kDamageExpected, kDamageNextPosition, kDamageNextOffset, kDamageLost,
-               kDamageWatermark, kDamageLength, kDamageText, kDamageZeroFrom, kDamageZeroBytes, kDamageZeros},
+               kDamageWatermark, kDamageLength, kDamageText, kDamageZeroFrom, kDamageZeroBytes, kDamageForeignFrom,
+               kDamageForeignBytes, kDamageForeignContent, kDamageOriginal, kDamageOriginalPosition, kDamageWrongBytes},
      .text = {.message = {TR("Segment {segment} ends in {bytes} of unreadable data, starting at position {from}.")},
               .fix = orIfAlone({RepairVerb::Truncate, false,
                                 TR("Copy the partition from a replica that has these offsets and all later "
@@ -399,10 +431,11 @@ CORE_TABLE CheckRow kLogRows[] = {
                            TR("Only the text.")},
                    .traits = Trait::CorruptTail,
                    .consequence = {TR("{dir} contains text that is no batch.")}},
-                  kDamageHasZeros}},
-    {.info = {"batch-misdirected", Depth::Walk, TR("Batches from another log"),
+                  kDamageHasWrongBytes,
+                  kDamageMisplacedWrite}},
+    {.info = {"batch-misdirected", Depth::Walk, TR("Misplaced batches"),
               TR("Some valid batches next to corrupt bytes are misplaced. Either they are exact copies of "
-                 "batches from another segment in the log directory, or their offsets are inconsistent with the "
+                 "batches from another place in the log directory, or their offsets are inconsistent with the "
                  "rest of their own segment. Log recovery can keep these batches, and consumers then read them."),
               "health checks 4"},
      .traits = Trait::CorruptLog | Trait::Misdirected,
@@ -412,22 +445,26 @@ CORE_TABLE CheckRow kLogRows[] = {
                     "batch-offset-backwards batch-offset-below-base batch-overlaps-next-segment group-may-be-blocked"}},
                   {Explains::SamePartition,
                    {Trait::LeaderEpochs | Trait::Snapshot | Trait::BeyondLogEnd | Trait::LostMarker}}},
-     .facts = {kLogPosition, kLogEndOffset, {"original", FactKind::Name, TR("Segment with the same batches")}},
+     .facts = {kLogPosition, kLogEndOffset, kDamageForeignFrom, kDamageForeignBytes, kDamageForeignContent,
+               kDamageOriginal, kDamageOriginalPosition, kDamageWrongBytes},
      .text = {.message = {TR("The valid batches at position {position} of segment {segment} are an "
-                             "exact copy of batches in {original}.")},
-              .cause = TR("The disk wrote a page to the wrong file."),
+                             "exact copy of batches in {original}, at position {originalPosition}.")},
+              .cause = kDamageMisplacedWrite.cause,
               .effect = BrokerEffect::DoesNotNotice,
               .fix = orIfAlone({RepairVerb::Salvage, false,
                                 TR("Copy the partition from an intact replica. If there is none, remove these "
                                    "batches and the corrupt bytes."),
                                 TR("The records that the misplaced page overwrote. They leave an offset gap.")},
                                TR("Remove these batches and the corrupt bytes.")),
-              .consequence = {TR("A disk page from another log has overwritten records in {dir}.")}},
-     .variants = {{.variant = "may-be-own",
+              .consequence = {TR("A misplaced disk page has overwritten records in {dir}.")}},
+     .variants = {{.variant = "copied-sectors",
+                   .message = {TR("Segment {segment} has {wrongBytes}. The valid batches at position {position} are a "
+                                  "part of that copy.")}},
+                  {.variant = "may-be-own",
                    .message = {TR("The valid batches at position {position} of segment {segment} are "
                                   "also in {original}. They may belong to both logs, so look at their "
                                   "records before you accept the loss.")},
-                   .consequence = {TR("A disk page from another log may have overwritten records in {dir}.")}},
+                   .consequence = {TR("A misplaced disk page may have overwritten records in {dir}.")}},
                   {.variant = "beyond-end",
                    .message = {TR(
                        "The valid batches at position {position} of segment {segment} are not from this log. They "

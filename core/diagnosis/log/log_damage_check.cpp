@@ -4,18 +4,18 @@
 #include <array>
 #include <utility>
 
-#include "core/base/escape.h"
 #include "core/base/pieces.h"
 #include "core/diagnosis/log/log_checks.h"
 #include "core/diagnosis/log/log_damage.h"
+#include "core/diagnosis/log/wrong_bytes_total.h"
 #include "core/diagnosis/offsets/witnesses.h"
 #include "core/format/batch_layout.h"
 #include "core/format/inner_message.h"
 #include "core/storage/damage/bit_flip.h"
+#include "core/storage/damage/copied_sectors.h"
 #include "core/storage/damage/misdirected.h"
-#include "core/storage/damage/proven_zeros.h"
 #include "core/storage/damage/valid_sample.h"
-#include "core/storage/segment/damage_parts.h"
+#include "core/storage/segment/ranged_walk.h"
 #include "core/storage/settings/setting_value.h"
 
 namespace core {
@@ -24,46 +24,15 @@ namespace {
 
 constexpr std::size_t kDamageKindCount = 6;
 constexpr std::size_t kLengthAt = at(kBatchV2, "batchLength");
+constexpr std::size_t kMostRangesSearchedForCopies = 8; // of a segment
 constexpr std::size_t kSmallTail = 17; // bytes that the framing rules take for the end of the data
-
-/// The runs of zeros in the places of one finding.
-struct ZeroTotal {
-    ByteSpan first = {};
-    std::int64_t runs = 0;
-    std::uint64_t bytes = 0;
-
-    void add(const std::vector<ByteSpan>& zeros)
-    {
-        for (const ByteSpan& run : zeros) {
-            first = runs++ == 0 ? run : first;
-            bytes += run.size();
-        }
-    }
-
-    void addFactsTo(FindingDraft& finding) const
-    {
-        const Text inSeveralPlaces = sentence(TR("%1 bytes of zeros in %2 places, the first at position %3"),
-                                              {arg::count(static_cast<std::int64_t>(bytes)), arg::count(runs),
-                                               arg::byte(static_cast<std::int64_t>(first.from))});
-        finding.fact("zeroFrom", first.from).fact("zeroBytes", first.size());
-        finding.phrase("zeros", runs == 1 ? zerosPhrase(first.from, bytes) : inSeveralPlaces);
-    }
-
-    /// For a finding that can have other causes.
-    void blameIn(FindingDraft& finding) const
-    {
-        if (runs > 0) {
-            addFactsTo(finding.variant("has-zeros"));
-        }
-    }
-};
 
 struct RangeFault {
     PlaceList places;
     DamagedRange first;
     std::optional<WholeButLength> whole; // of the first
     std::uint64_t bytes = 0;
-    ZeroTotal zeros;
+    WrongBytesTotal wrong;
     std::int64_t offsetsInside = 0; // between the valid batches around each place
     void add(const DamagedRange& range)
     {
@@ -78,7 +47,7 @@ struct RangeFault {
 struct BatchFault {
     PlaceList places;
     WalkedBatch first;
-    ZeroTotal zeros;
+    WrongBytesTotal wrong;
     std::optional<Offset> next; // base offset of the good batch behind the first one
     void add(const WalkedBatch& batch, std::uint64_t from, std::uint64_t length, Offset firstOffset)
     {
@@ -97,6 +66,35 @@ std::optional<std::int64_t> countBetween(const std::optional<Offset>& from, cons
     }
     const std::int64_t count = *to - *from;
     return count > 0 ? std::optional(count) : std::nullopt;
+}
+
+void addProofOfMisdirection(FindingDraft& finding, const MisdirectedBatches& batches,
+                            std::span<const WrongBytes> copies, Offset logEnd)
+{
+    const auto copy = std::ranges::find_if(copies, [&batches](const WrongBytes& each) {
+        return each.bytes.overlaps({batches.pos, batches.end});
+    });
+    if (copy != copies.end() && !batches.mayBeOwn) {
+        WrongBytesTotal total;
+        total.add({*copy});
+        total.addFactsTo(finding.variant("copied-sectors"));
+        return;
+    }
+
+    switch (batches.proof) {
+    case MisdirectedBatches::Proof::Original:
+        addSourceFacts(finding, batches.original);
+        if (batches.mayBeOwn) {
+            finding.variant("may-be-own");
+        }
+        break;
+    case MisdirectedBatches::Proof::BeyondClosedLog:
+        finding.variant("beyond-end").fact("logEnd", logEnd);
+        break;
+    case MisdirectedBatches::Proof::LowerOffsetsFollow:
+        finding.variant("too-high");
+        break;
+    }
 }
 
 class LogDamageCheck : public BatchCheck<LogDamageCheck> {
@@ -138,6 +136,7 @@ private:
         BatchFault badMagic;
         std::vector<HeaderPatch> magicPatches;
         std::vector<HeaderPatch> lengthPatches;
+        std::vector<ByteSpan> mayBeCopies;
         std::uint64_t lastGood = 0; // where the last batch with a valid checksum ends
         Offset nextOffset = {};     // after that batch, or the base offset of the segment
     };
@@ -157,7 +156,9 @@ private:
     void reportText(const char* id, RangeFault& fault);
     bool displacesOffsets(const RangeFault& fault) const;
     Bytes bytesOf(const DamagedRange& range);
-    void reportMisdirected();
+    void noteForCopySearch(ByteSpan corrupt);
+    std::vector<WrongBytes> findCopies();
+    void reportMisdirected(std::span<const WrongBytes> copies);
     void reportBadCrc();
     void reportBadMagic();
     bool losesWithNext(const RangeFault& fault) const;
@@ -178,7 +179,10 @@ private:
 const FileContent& LogDamageCheck::file()
 {
     if (!at_.log) {
-        at_.log = context_.open(at_.segment->log.name).value_or(FileContent{});
+        const FileContent* const walked = context_.walkedSegment().log;
+        at_.log = walked != nullptr && walked->size() > 0
+                      ? *walked
+                      : context_.open(at_.segment->log.name).value_or(FileContent{});
     }
     return *at_.log;
 }
@@ -215,10 +219,15 @@ void LogDamageCheck::batch(const WalkedBatch& batch, bool)
     // A compressed message of format 0 or 1 only names its last offset. It begins where the batch before it ends.
     const bool beginsAtNextOffset = isWrapper(header) && pos == at_.lastGood && at_.nextOffset < header.baseOffset;
     at_.badCrc.add(batch, pos, header.size, beginsAtNextOffset ? at_.nextOffset : header.baseOffset);
-    // The search for a flipped bit is slow, and among many batches with zeros it would find nothing.
-    const bool mayBeOneBit = at_.badCrc.zeros.runs == 0;
-    at_.badCrc.zeros.add(mayBeOneBit ? provenZerosOf(file(), header, kMostZeroRuns, run_)
-                                     : provenZerosIn(file(), {pos, header.end()}, kMostZeroRuns, run_));
+
+    // The search for a flipped bit is slow. It is only needed to clear the first bytes that look overwritten.
+    const ByteSpan bytes{pos, header.end()};
+    std::vector<WrongBytes> wrong = findOverwrittenBytes(file(), bytes, run_);
+    if (!wrong.empty() && at_.badCrc.wrong.empty()) {
+        wrong = findWrongBytes(file(), bytes, run_);
+    }
+    at_.badCrc.wrong.add(wrong);
+    noteForCopySearch(bytes);
 }
 
 void LogDamageCheck::damage(const DamagedRange& range)
@@ -236,11 +245,12 @@ void LogDamageCheck::damage(const DamagedRange& range)
     // Preallocated space can be huge, and the walk has seen that it is all zeros.
     const ByteSpan bytes{static_cast<std::uint64_t>(range.from.value), range.end()};
     const bool isOnlyZeros = range.zeroBytes == range.bytes;
-    const std::vector<ByteSpan> zeros =
-        isOnlyZeros ? std::vector{bytes} : provenZerosIn(file(), bytes, kMostZeroRuns, run_);
+    const std::vector<WrongBytes> wrong = isOnlyZeros ? std::vector{WrongBytes{WrongBytes::Kind::Zeros, bytes}}
+                                                      : findOverwrittenBytes(file(), bytes, run_);
+    const bool hasZeros = std::ranges::count(wrong, WrongBytes::Kind::Zeros, &WrongBytes::kind) > 0;
 
     // A wrong length can also lead the walk into the zeros of a padded value.
-    const bool isExplainedByZeros = range.zeroBytes > 0 && !zeros.empty();
+    const bool isExplainedByZeros = range.zeroBytes > 0 && hasZeros;
     if (!isExplainedByZeros && range.bytes > kSmallTail) {
         if (const std::optional<WholeButLength> whole = wholeButLength(log(), range)) {
             if (at_.lengthOnly.places.empty()) {
@@ -255,9 +265,37 @@ void LogDamageCheck::damage(const DamagedRange& range)
         }
     }
 
-    RangeFault& fault = faultFor(range, !zeros.empty());
-    fault.zeros.add(zeros);
+    RangeFault& fault = faultFor(range, hasZeros);
+    fault.wrong.add(wrong);
     addRange(fault, range);
+    if (!hasZeros) {
+        noteForCopySearch(bytes);
+    }
+}
+
+void LogDamageCheck::noteForCopySearch(ByteSpan corrupt)
+{
+    if (at_.mayBeCopies.size() < kMostRangesSearchedForCopies) {
+        at_.mayBeCopies.push_back(corrupt);
+    }
+}
+
+/// A check reads each file once, so it searches only a segment that is still in memory after its walk. The window and
+/// the report search further.
+std::vector<WrongBytes> LogDamageCheck::findCopies()
+{
+    if (at_.mayBeCopies.empty()) {
+        return {};
+    }
+    CopySearch search(context_.partition());
+    for (const ByteSpan corrupt : at_.mayBeCopies) {
+        search.addRange(*at_.segment, file(), corrupt, run_);
+    }
+    search.followHeaders(run_.withoutProgress());
+    if (file().size() <= kGiveBackWalkedBytes) {
+        search.searchOwnFiles(run_);
+    }
+    return search.copies().empty() ? std::vector<WrongBytes>() : search.copies().begin()->second;
 }
 
 RangeFault& LogDamageCheck::faultFor(const DamagedRange& range, bool hasZeros)
@@ -289,7 +327,14 @@ bool LogDamageCheck::offsetsCountRecords(const RangeFault& fault)
 
 void LogDamageCheck::endSegment(const WalkSummary&)
 {
-    reportMisdirected();
+    const std::vector<WrongBytes> copies = findCopies();
+    at_.badCrc.wrong.addCopies(copies, at_.badCrc.places.first);
+    at_.garbageAtEnd.wrong.addCopies(copies, at_.garbageAtEnd.places.first);
+    for (RangeFault& fault : at_.ranges) {
+        fault.wrong.addCopies(copies, fault.places.first);
+    }
+
+    reportMisdirected(copies);
     reportBadCrc();
     reportBadMagic();
     if (!at_.lengthOnly.places.empty()) {
@@ -401,7 +446,7 @@ void LogDamageCheck::reportZeroTail(RangeFault& fault)
     FindingDraft finding = rangeFinding("log-zero-tail", abortsStart ? Severity::Fatal : Severity::Loss, fault);
     addLost(fault, finding);
     if (fault.first.zeroBytes < fault.first.bytes) { // they begin inside a batch
-        fault.zeros.blameIn(finding);
+        fault.wrong.blameIn(finding);
     }
     if (abortsStart) {
         finding.variant("stops-startup");
@@ -421,7 +466,7 @@ void LogDamageCheck::reportZeroHole(RangeFault& fault)
     if (fault.offsetsInside > 0) {
         finding.variant(offsetsCountRecords(fault) ? "counted" : "at-most").plural(fault.offsetsInside);
     }
-    fault.zeros.addFactsTo(finding);
+    fault.wrong.addFactsTo(finding);
     addLost(fault, finding);
     context_.report(std::move(finding));
 }
@@ -455,7 +500,7 @@ void LogDamageCheck::reportHeader(const char* id, RangeFault& fault, bool length
             if (fault.places.count > 1) {
                 finding.variant("several");
             }
-            fault.zeros.blameIn(finding);
+            fault.wrong.blameIn(finding);
         }
         addLost(fault, finding);
     }
@@ -469,7 +514,7 @@ void LogDamageCheck::reportGarbage(RangeFault& fault)
     }
     FindingDraft finding = rangeFinding("log-garbage-after-good", Severity::Loss, fault);
     finding.fact("lengthField", fault.first.sizeField);
-    fault.zeros.blameIn(finding);
+    fault.wrong.blameIn(finding);
     addLost(fault, finding);
     const bool walkedByClean = at_.segment->isActive() && context_.wasClosed() && fault.first.sizeField < kMinSizeField;
     if (walkedByClean) {
@@ -518,7 +563,7 @@ void LogDamageCheck::reportText(const char* id, RangeFault& fault)
     context_.report(std::move(finding));
 }
 
-void LogDamageCheck::reportMisdirected()
+void LogDamageCheck::reportMisdirected(std::span<const WrongBytes> copies)
 {
     const std::vector<MisdirectedBatches> all = misdirected_.endSegment(*at_.segment);
     if (all.empty()) {
@@ -530,20 +575,7 @@ void LogDamageCheck::reportMisdirected()
     }
     FindingDraft finding = draft("batch-misdirected", Severity::Loss);
     finding.fact("position", FilePos{static_cast<std::int64_t>(all.front().pos)});
-    switch (all.front().proof) {
-    case MisdirectedBatches::Proof::Original:
-        finding.fact("original", escapeName(all.front().original));
-        if (all.front().mayBeOwn) {
-            finding.variant("may-be-own");
-        }
-        break;
-    case MisdirectedBatches::Proof::BeyondClosedLog:
-        finding.variant("beyond-end").fact("logEnd", checkpointedEnd(context_.partition()));
-        break;
-    case MisdirectedBatches::Proof::LowerOffsetsFollow:
-        finding.variant("too-high");
-        break;
-    }
+    addProofOfMisdirection(finding, all.front(), copies, checkpointedEnd(context_.partition()));
     addPlaces(finding, std::move(places));
     context_.report(std::move(finding));
 }
@@ -571,7 +603,7 @@ void LogDamageCheck::reportBadCrc()
     } else if (header.size <= kLargestBitFlipSearch) {
         finding.variant("place-unknown");
     }
-    fault.zeros.blameIn(finding);
+    fault.wrong.blameIn(finding);
     finding.variant(recoveryAt(header.pos)).fact("position", header.pos);
     addPlaces(finding, std::move(fault.places));
     context_.report(std::move(finding));

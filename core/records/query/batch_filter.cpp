@@ -194,6 +194,11 @@ BatchFilter::Outcome BatchFilter::decide(const Step& step, const Facts& facts) c
         if (!isKnown) {
             return Outcome::No;
         }
+
+        // Without a proven offset, it may lie in a span of offsets, but is never taken for one particular record.
+        if (step.field == Field::LogOffset && lacksOffset(*facts.header)) {
+            return step.low < step.high && test(step, facts) ? Outcome::Yes : Outcome::No;
+        }
     }
 
     if (step.field == Field::StoredBytes && facts.header != nullptr) {

@@ -59,6 +59,8 @@ struct MatchCount {
     MatchSpread spread = {};
     /// File positions of the first matches, by the base offset of their segment.
     std::map<std::int64_t, std::vector<std::uint64_t>> positions = {};
+    /// Only a search of bytes has matches in other files. They count among the first ones.
+    std::map<std::string, std::vector<std::uint64_t>> positionsOutsideLogs = {};
     MatchTimes times = {};
     ListPlace unread = {};                   // where a count that is under way goes on
     std::optional<Offset> unreadOffset = {}; // the first one there; only with CountOptions::withPlaces

@@ -546,6 +546,13 @@ private:
 
     bool scanBatch(const WalkedBatch& walked)
     {
+        // A consumer meets it as a batch all the same.
+        if (!walked.crcValid() && !isAsConsumer()) {
+            if (const std::optional<DamagedRange> range = unverified_->rangeInPlaceOf(walked.header, decoder_)) {
+                return scanDamage(*range);
+            }
+        }
+
         enter(batchRow(entry_.log, walked.header, walked.crcValid()));
         previous_ = entry_.place.pos;
         if (gaps_.isFirstGapBefore(*entry_.segment, walked)) {

@@ -84,7 +84,7 @@ public:
         const bool isOpened = hasOpenFoldIn(block_, {field.pos, field.end()}, request_.folding);
         if (endsInDamage && field.length > shape_.bytes && !isOpened) {
             addBothEnds(field);
-        } else if (field.length > kLongestShortField) {
+        } else if (field.length > kLongestShortField || block_.isForeignText()) {
             addRowsOfLongField(block_, block_.fields[number], bytes_, request_);
         } else {
             addWrapped(field);

@@ -72,70 +72,54 @@ std::optional<TimestampMs> timeByDelta(const std::vector<ByteField>& fields, con
     return batch.timestampType() == TimestampType::LogAppendTime ? batch.maxTimestamp : batch.baseTimestamp + *delta;
 }
 
-Text zerosHeadline(ByteSpan span)
+Text overwrittenTitle(const WrongBytes& content)
 {
-    constexpr std::uint64_t kPageBytes = 4096;
-    const std::uint64_t length = span.to - span.from;
-    if (span.from % kPageBytes != 0 || length % kPageBytes != 0) {
-        return sentence(TR("%1 bytes of zeros."), {arg::count(static_cast<std::int64_t>(length))});
+    switch (content.kind) {
+    case WrongBytes::Kind::Zeros:
+        return sentence(TR("Zeros"));
+    case WrongBytes::Kind::Text:
+        return sentence(TR("Foreign text"));
+    case WrongBytes::Kind::Copy:
+        return sentence(TR("Misplaced data"));
+    case WrongBytes::Kind::RepeatedByte:
+    case WrongBytes::Kind::FlippedBit:
+        break;
     }
-    return {{TR_N("%1 bytes of zeros: exactly %n pages."), "%1 bytes of zeros: exactly %n page."},
-            {arg::count(static_cast<std::int64_t>(length))},
-            static_cast<std::int64_t>(length / kPageBytes)};
+    return sentence(TR("One repeated byte"));
+}
+
+Text lossOfOverwritten(const CorruptPart& part)
+{
+    if (part.lostEnd <= part.lostFrom) {
+        return {};
+    }
+    const TextArg offsets = arg::text(offsetRangeText(part.lostFrom, part.lostEnd + -1));
+    if (part.losesAtMost) {
+        return sentence(TR("No record is readable at %1."), {offsets});
+    }
+    return {{TR_N("%n records are gone: %1."), "%n record is gone: %1."}, {offsets}, part.lostEnd - part.lostFrom};
+}
+
+bool liesWithin(ByteSpan inner, ByteSpan outer)
+{
+    return inner.from >= outer.from && inner.to <= outer.to;
 }
 
 } // namespace
 
-Text batchTitleText(Offset base)
-{
-    return sentence(TR("Batch %1"), {base});
-}
-
-Text offsetRangeText(Offset first, Offset last)
-{
-    return first == last ? sentence(TR("offset %1"), {first}) : sentence(TR("offsets %1 to %2"), {first, last});
-}
-
-BytePlace BlockMaker::placeOf(const RecordSource& source, std::uint64_t pos) const
-{
-    const auto batch = static_cast<std::uint64_t>(source.batch.header.pos.value);
-    return source.isDecompressed() ? BytePlace{segment, batch, pos} : BytePlace{segment, pos};
-}
-
-bool BlockMaker::isRunOpen(const BytePlace& first) const
-{
-    return begin(BlockKind::Run, first, {}, false).isOpen;
-}
-
-Text BlockMaker::wrongFieldOf(const BatchHeader& header) const
-{
-    const auto [first, last] = request.marks.equal_range(segment);
-    for (auto each = first; each != last; ++each) {
-        const Mark& mark = each->second;
-        const bool isInBatch = std::cmp_greater_equal(mark.pos, header.pos.value) && mark.pos < header.end();
-        if (isInBatch && mark.field != nullptr && mark.right) {
-            const TextArg right =
-                mark.field->kind == FieldKind::Time ? arg::time(*mark.right) : arg::count(*mark.right);
-            return sentence(TR("%1 at position %2 should be %3."),
-                            {arg::name(mark.field->name), arg::byte(static_cast<std::int64_t>(mark.pos)), right});
-        }
-    }
-    return {};
-}
-
-std::vector<ByteSpan> BlockMaker::wrongBytesIn(ByteSpan span) const
+std::vector<ByteSpan> provenBytesIn(const ShownUnit& unit, ByteSpan span)
 {
     std::vector<ByteSpan> wrong;
     const auto add = [&](ByteSpan bytes) {
-        if (bytes.from >= span.from && bytes.from < bytes.to && bytes.to <= span.to) {
+        if (bytes.from < bytes.to && liesWithin(bytes, span)) {
             wrong.push_back(bytes);
         }
     };
 
-    if (flip && !flip->isInCrc) {
-        add({flip->pos, flip->pos + 1});
+    if (unit.flip && !unit.flip->isInCrc) {
+        add({unit.flip->pos, unit.flip->pos + 1});
     }
-    const auto [first, last] = request.marks.equal_range(segment);
+    const auto [first, last] = unit.request.marks.equal_range(unit.segment);
     for (auto each = first; each != last; ++each) {
         if (const Mark& mark = each->second; mark.isExact()) {
             add({mark.wrongBytes().pos, mark.wrongBytes().end()});
@@ -144,26 +128,51 @@ std::vector<ByteSpan> BlockMaker::wrongBytesIn(ByteSpan span) const
     return wrong;
 }
 
+BlockMaker::BlockMaker(ShownUnit unit, const InternalDecoder& decoder, const BatchFilter& filter)
+    : unit_(std::move(unit))
+    , decoder_(decoder)
+    , filter_(filter)
+{
+}
+
+ByteBlock BlockMaker::blockOf(const UnitPart& part) const
+{
+    ByteBlock block = std::visit([this](const auto& what) { return make(what); }, part.what);
+    block.batch = part.batch;
+
+    // One flipped bit of a compressed stream can change any of the bytes that come out of it.
+    const bool hasOnlyFlip = unit_.flip && (unit_.flip->isInCrc || !block.isDecompressed());
+    block.batch.isOtherwiseIntact = part.batch.state == BlockState::CrcValid || hasOnlyFlip;
+
+    // Batches and records that a copy has brought along look as good as the log's own.
+    const auto holdsBlock = [&block](const WrongBytes& copy) {
+        return !block.isDecompressed() && liesWithin({block.pos, block.pos + block.length}, copy.bytes);
+    };
+    if (block.state != BlockState::None && std::ranges::any_of(unit_.request.copiesIn(unit_.segment), holdsBlock)) {
+        block.state = BlockState::Misplaced;
+    }
+    return block;
+}
+
 ByteBlock BlockMaker::begin(BlockKind kind, const BytePlace& place, ByteSpan span, bool isFault) const
 {
     ByteBlock block{.id = {place, kind},
-                    .unit = unit,
+                    .unit = unit_.pos,
                     .pos = span.from,
-                    .length = span.to - span.from,
-                    .isInFault = isInFault,
-                    .isInReadError = isInReadError,
+                    .length = span.size(),
+                    .fault = unit_.fault,
                     .canOpen = true};
     if (!place.inner && kind != BlockKind::Run) {
-        block.wrong = wrongBytesIn(span);
+        block.wrong = provenBytesIn(unit_, span);
+    }
+    for (const WrongBytes& copy : unit_.request.copiesIn(unit_.segment)) {
+        if (kind == BlockKind::Record && !place.inner && copy.bytes.overlaps(span) && !liesWithin(span, copy.bytes)) {
+            block.wrong.push_back({std::max(copy.bytes.from, span.from), std::min(copy.bytes.to, span.to)});
+        }
     }
 
-    const ByteFolding& folding = request.folding;
-    if (const auto chosen = folding.isOpen.find(block.id); chosen != folding.isOpen.end()) {
-        block.isOpen = chosen->second;
-    } else {
-        const bool showsFault = folding.faults == FaultDetail::Fields && (isFault || !block.wrong.empty());
-        block.isOpen = showsFault || folding.openUnits.contains({segment, unit});
-    }
+    const bool showsFault = (isFault && !unit_.isOverwritten) || !block.wrong.empty();
+    block.isOpen = unit_.isOpen(block.id, showsFault && unit_.request.folding.faults == FaultDetail::Fields);
     return block;
 }
 
@@ -174,30 +183,30 @@ ByteBlock BlockMaker::finish(ByteBlock block, Bytes bytes) const
             block.fields[*number].field.damaged = true;
         }
     }
-    if (const auto number = flip && !block.isDecompressed() ? block.fieldAt(flip->pos) : std::nullopt) {
-        block.flip = withReadings(*flip, block.fields[*number].field, bytes);
+    if (const auto number = unit_.flip && !block.isDecompressed() ? block.fieldAt(unit_.flip->pos) : std::nullopt) {
+        block.flip = withReadings(*unit_.flip, block.fields[*number].field, bytes);
     }
-    layOutRows(block, bytes, request);
+    layOutRows(block, bytes, unit_.request);
     return block;
 }
 
-ByteBlock BlockMaker::heading(Text headline, Text note) const
+ByteBlock BlockMaker::make(const part::Notice& notice) const
 {
-    return {.id = {{segment, unit}, BlockKind::Fault},
-            .unit = unit,
-            .pos = unit,
-            .isInFault = true,
-            .isInReadError = isInReadError,
-            .headline = std::move(headline),
-            .note = std::move(note),
-            .rows = {{.pos = unit}}};
+    return {.id = {unit_.placeInFile(unit_.pos), BlockKind::Notice},
+            .unit = unit_.pos,
+            .pos = unit_.pos,
+            .headline = notice.sentence,
+            .rows = {{.pos = unit_.pos}}};
 }
 
-ByteBlock BlockMaker::header(ByteSpan span, const std::optional<BatchRow>& batch, BlockState state) const
+ByteBlock BlockMaker::make(const part::Header& header) const
 {
-    ByteBlock block = begin(BlockKind::Batch, {segment, span.from}, span, state != BlockState::CrcValid);
+    const ByteSpan span = header.bytes;
+    const std::optional<BatchRow>& batch = header.batch;
+    const BlockState state = header.state;
+    ByteBlock block = begin(BlockKind::Batch, unit_.placeInFile(span.from), span, state != BlockState::CrcValid);
     block.state = state;
-    block.fields = entryFields(log.bytes(), span, state);
+    block.fields = entryFields(unit_.log.bytes(), span, state);
     block.title = sentence(TR("Batch"));
     if (batch) {
         block.offset = batch->header.baseOffset;
@@ -209,39 +218,43 @@ ByteBlock BlockMaker::header(ByteSpan span, const std::optional<BatchRow>& batch
     for (ByteField& each : block.fields) {
         each.isInSummary = each.field.pos == span.from || each.field.spec->kind == FieldKind::Crc;
         // Only an unverified length says that a later header of a corrupt range begins here.
-        each.field.damaged = each.field.damaged && (span.from == unit || each.field.spec->kind == FieldKind::Crc);
+        each.field.damaged = each.field.damaged && (span.from == unit_.pos || each.field.spec->kind == FieldKind::Crc);
         if (each.field.damaged && each.field.spec->kind == FieldKind::Crc && !block.isOpen) {
             block.headline = sentence(TR("CRC does not match."));
             block.note = {};
         }
     }
-    if (request.consumersStop == block.id.place) {
+    if (unit_.request.consumersStop == block.id.place) {
         block.loss = sentence(TR("Consumers stop here."));
     }
-    return finish(std::move(block), log.bytes());
+    return finish(std::move(block), unit_.log.bytes());
 }
 
-ByteBlock BlockMaker::compressed(ByteSpan span, const BatchHeader& batch, Text note) const
+ByteBlock BlockMaker::make(const part::Compressed& compressed) const
 {
-    const BytePlace place{segment, static_cast<std::uint64_t>(batch.pos.value)};
+    const ByteSpan span = compressed.bytes;
+    const BatchHeader& batch = compressed.batch;
+    const BytePlace place{unit_.segment, static_cast<std::uint64_t>(batch.pos.value)};
     ByteBlock block = begin(BlockKind::Compressed, place, span, false);
     // Noise is worth rows only if the user asks for just this block, or if it has a wrong byte.
-    block.isOpen = block.isOpen && (request.folding.isOpen.contains(block.id) || !block.wrong.empty());
+    block.isOpen = block.isOpen && (unit_.request.folding.isOpen.contains(block.id) || !block.wrong.empty());
     block.title = sentence(TR("Compressed"));
     block.offset = batch.baseOffset;
-    block.note = std::move(note);
+    block.note = compressed.note;
 
-    ByteField stored = opaqueBytesField(specOf(kBatchV2, "records"), log.bytes(), span);
+    ByteField stored = opaqueBytesField(specOf(kBatchV2, "records"), unit_.log.bytes(), span);
     stored.isInSummary = true;
     stored.summary = compressedNote(static_cast<std::size_t>(block.length), batch.codec());
     block.fields.push_back(std::move(stored));
-    return finish(std::move(block), log.bytes());
+    return finish(std::move(block), unit_.log.bytes());
 }
 
-ByteBlock BlockMaker::record(const RecordSource& source, const LocatedRecord& located) const
+ByteBlock BlockMaker::make(const part::OneRecord& one) const
 {
+    const RecordSource& source = *one.source;
+    const LocatedRecord& located = one.record;
     const ByteSpan span{located.pos, located.pos + located.length};
-    ByteBlock block = begin(BlockKind::Record, placeOf(source, located.pos), span, false);
+    ByteBlock block = begin(BlockKind::Record, unit_.placeOf(source, located.pos), span, false);
     block.state = block.wrong.empty() ? source.state : BlockState::Corrupt;
     block.record = located.number;
     block.offset = source.hasOffsets ? std::optional(located.offset) : std::nullopt;
@@ -254,7 +267,7 @@ ByteBlock BlockMaker::record(const RecordSource& source, const LocatedRecord& lo
     RecordReader reader(bytes, alone);
     const Record* const read = reader.next();
     if (read == nullptr || tree.children.empty()) { // the file has changed since the record was found
-        return undecodable(source, span, {});
+        return make(part::Undecodable{one.source, span});
     }
     Record record = *read;
     record.offset = located.offset;
@@ -271,9 +284,9 @@ ByteBlock BlockMaker::record(const RecordSource& source, const LocatedRecord& lo
         block.time = record.timestamp;
     }
     const BatchRow batch = source.hasHeader ? source.batch : BatchRow{standInFor(record, {}), /*crcValid=*/false};
-    block.isMatch = !filter.empty() && source.hasOffsets && filter.matches(batch, record, log.bytes());
+    block.isMatch = !filter_.empty() && source.hasOffsets && filter_.matches(batch, record, unit_.log.bytes());
 
-    const DecodableRecord decodable{tree.children.front(), record, source.bytes, decoder, alone.isControl()};
+    const DecodableRecord decodable{tree.children.front(), record, source.bytes, decoder_, alone.isControl()};
     block.fields = block.isOpen ? openRecordFields(decodable) : foldedRecordFields(decodable);
     if (!record.value && !block.isOpen) {
         block.note = sentence(record.key ? TR("null (tombstone)") : TR("null value"));
@@ -281,13 +294,16 @@ ByteBlock BlockMaker::record(const RecordSource& source, const LocatedRecord& lo
     return finish(std::move(block), source.bytes);
 }
 
-ByteBlock BlockMaker::run(const RecordSource& source, const LocatedRecord& first, const LocatedRecord& last,
-                          std::int64_t count, bool followsRecords) const
+ByteBlock BlockMaker::make(const part::FoldedRecords& folded) const
 {
-    ByteBlock block = begin(BlockKind::Run, placeOf(source, first.pos), {first.pos, last.pos + last.length}, false);
+    const RecordSource& source = *folded.source;
+    const LocatedRecord& first = folded.first;
+    const LocatedRecord& last = folded.last;
+    ByteBlock block =
+        begin(BlockKind::Run, unit_.placeOf(source, first.pos), {first.pos, last.pos + last.length}, false);
     block.state = source.state;
-    block.title = followsRecords ? Text{{TR_N("%n more records"), "%n more record"}, {}, count}
-                                 : Text{{TR_N("%n records"), "%n record"}, {}, count};
+    block.title = folded.followsRecords ? Text{{TR_N("%n more records"), "%n more record"}, {}, folded.count}
+                                        : Text{{TR_N("%n records"), "%n record"}, {}, folded.count};
     if (block.isOpen) {
         block.length = 0; // the records follow as blocks of their own
     } else if (source.hasOffsets) {
@@ -297,33 +313,36 @@ ByteBlock BlockMaker::run(const RecordSource& source, const LocatedRecord& first
     return finish(std::move(block), source.bytes);
 }
 
-ByteBlock BlockMaker::foldedParts(ByteSpan span, std::int64_t readable) const
+ByteBlock BlockMaker::make(const part::FoldedParts& folded) const
 {
-    ByteBlock block = begin(BlockKind::Run, {segment, span.from}, span, false);
+    ByteBlock block = begin(BlockKind::Run, unit_.placeInFile(folded.bytes.from), folded.bytes, false);
     block.title = sentence(TR("More bytes"));
-    if (readable > 0) {
-        block.note = {{TR_N("with %n readable records"), "with %n readable record"}, {}, readable};
+    if (folded.readable > 0) {
+        block.note = {{TR_N("with %n readable records"), "with %n readable record"}, {}, folded.readable};
     }
-    return finish(std::move(block), log.bytes());
+    return finish(std::move(block), unit_.log.bytes());
 }
 
-ByteBlock BlockMaker::undecodable(const RecordSource& source, ByteSpan span, Text why) const
+ByteBlock BlockMaker::make(const part::Undecodable& rest) const
 {
-    ByteBlock block = begin(BlockKind::Invalid, placeOf(source, span.from), span, false);
+    const RecordSource& source = *rest.source;
+    const ByteSpan span = rest.bytes;
+    ByteBlock block = begin(BlockKind::Invalid, unit_.placeOf(source, span.from), span, false);
     block.title = sentence(TR("Undecodable"));
-    block.headline = std::move(why);
+    block.headline = rest.why;
     block.fields.push_back(opaqueBytesField(kUnparsedSpec, source.bytes, span));
     block.fields.back().isInSummary = true;
     return finish(std::move(block), source.bytes);
 }
 
-ByteBlock BlockMaker::brokenRecord(const CorruptPart& part) const
+ByteBlock BlockMaker::make(const part::BrokenRecord& broken) const
 {
-    ByteBlock block = begin(BlockKind::Record, {segment, part.bytes.from}, part.bytes, true);
+    const CorruptPart& part = broken.corrupt;
+    ByteBlock block = begin(BlockKind::Record, unit_.placeInFile(part.bytes.from), part.bytes, true);
     block.offset = part.offset;
     block.title = recordTitle(part.offset);
 
-    const RecordOpening opening = recordOpeningAt({log.bytes(), part.bytes.to}, part.bytes.from);
+    const RecordOpening opening = recordOpeningAt({unit_.log.bytes(), part.bytes.to}, part.bytes.from);
     const bool isWhole = opening.state == RecordOpening::State::Valid && opening.end == part.bytes.to;
     block.state = BlockState::Incomplete;
     if (isWhole) {
@@ -331,7 +350,7 @@ ByteBlock BlockMaker::brokenRecord(const CorruptPart& part) const
     }
 
     std::uint64_t missing = 0;
-    block.fields = brokenRecordFields(log.bytes(), part.bytes, missing);
+    block.fields = brokenRecordFields(unit_.log.bytes(), part.bytes, missing);
     if (part.batch && part.offset) { // the offset delta is as expected, so the bytes before it are believed too
         block.time = timeByDelta(block.fields, *part.batch);
     }
@@ -341,67 +360,78 @@ ByteBlock BlockMaker::brokenRecord(const CorruptPart& part) const
             sentence(TR("ends after %1 of %2 bytes"), {arg::count(static_cast<std::int64_t>(present)),
                                                        arg::count(static_cast<std::int64_t>(present + missing))});
     }
-    return finish(std::move(block), log.bytes());
+    return finish(std::move(block), unit_.log.bytes());
 }
 
-ByteBlock BlockMaker::recordEnd(const CorruptPart& part, const CorruptPart& next) const
+ByteBlock BlockMaker::make(const part::RecordEnd& end) const
 {
-    ByteBlock block = begin(BlockKind::Invalid, {segment, part.bytes.from}, part.bytes, false);
+    const CorruptPart& part = end.corrupt;
+    ByteBlock block = begin(BlockKind::Invalid, unit_.placeInFile(part.bytes.from), part.bytes, false);
     block.state = BlockState::Incomplete;
     block.offset = part.offset;
     block.title = recordTitle(part.offset);
-    block.fields.push_back(opaqueBytesField(kUnparsedSpec, log.bytes(), part.bytes));
+    block.fields.push_back(opaqueBytesField(kUnparsedSpec, unit_.log.bytes(), part.bytes));
 
     block.note = {{TR_N("Its last %n bytes."), "Its last %n byte."}, {}, static_cast<std::int64_t>(block.length)};
-    if (!next.batch) {
+    if (end.recordsWithoutHeader > 0) {
         block.note = {{TR_N("%1 The batch header is gone, so the next %n records have no timestamp."),
                        "%1 The batch header is gone, so the next record has no timestamp."},
                       {block.note},
-                      next.run.count};
+                      end.recordsWithoutHeader};
     }
-    return finish(std::move(block), log.bytes());
+    return finish(std::move(block), unit_.log.bytes());
 }
 
-ByteBlock BlockMaker::zeros(const CorruptPart& part) const
+ByteBlock BlockMaker::make(const part::Overwritten& overwritten) const
 {
-    ByteBlock block = begin(BlockKind::Zeros, {segment, part.bytes.from}, part.bytes, false);
-    block.title = sentence(TR("Zeros"));
-    block.headline = zerosHeadline(part.bytes);
-    block.fields.push_back(
-        {.field = {.spec = &partSpec(DamagePart::Kind::Zeros), .pos = block.pos, .length = block.length}});
+    const CorruptPart& part = overwritten.corrupt;
+    ByteBlock block = begin(BlockKind::Overwritten, unit_.placeInFile(part.bytes.from), part.bytes, false);
+    block.overwritten = part.content;
+    block.title = overwrittenTitle(part.content);
+    block.headline = lengthInSectorsText(part.bytes);
+    block.loss = lossOfOverwritten(part);
 
-    if (part.lostEnd > part.lostFrom) {
-        const TextArg offsets = arg::text(offsetRangeText(part.lostFrom, part.lostEnd + -1));
-        block.loss = part.losesAtMost ? sentence(TR("No record is readable at %1."), {offsets})
-                                      : Text{{TR_N("%n records are gone: %1."), "%n record is gone: %1."},
-                                             {offsets},
-                                             part.lostEnd - part.lostFrom};
+    if (part.content.kind == WrongBytes::Kind::Zeros) {
+        block.fields.push_back(
+            {.field = {.spec = &partSpec(DamagePart::Kind::Zeros), .pos = block.pos, .length = block.length}});
+    } else {
+        block.fields.push_back(opaqueBytesField(kUnparsedSpec, unit_.log.bytes(), part.bytes));
     }
-    return finish(std::move(block), log.bytes());
+
+    if (part.content.kind == WrongBytes::Kind::Copy) { // a part can be only the end of it
+        block.overwritten->source.pos += part.bytes.from - part.content.bytes.from;
+        block.overwritten->bytes = part.bytes;
+        block.headline = sentence(TR("A copy of %1."), {block.overwritten->source.phrase()});
+    } else if (part.content.kind == WrongBytes::Kind::Text) { // it tells who wrote it
+        block.isOpen = unit_.isOpen(block.id, unit_.request.folding.faults <= FaultDetail::Blocks);
+        block.fields.back().isInSummary = true;
+    }
+    return finish(std::move(block), unit_.log.bytes());
 }
 
-ByteBlock BlockMaker::invalid(ByteSpan span) const
+ByteBlock BlockMaker::make(const part::Invalid& invalid) const
 {
-    ByteBlock block = begin(BlockKind::Invalid, {segment, span.from}, span, false);
+    const ByteSpan span = invalid.bytes;
+    ByteBlock block = begin(BlockKind::Invalid, unit_.placeInFile(span.from), span, false);
     block.title = sentence(TR("Unreadable bytes"));
-    block.fields.push_back(opaqueBytesField(kUnparsedSpec, log.bytes(), span));
+    block.fields.push_back(opaqueBytesField(kUnparsedSpec, unit_.log.bytes(), span));
     block.fields.back().isInSummary = true;
-    return finish(std::move(block), log.bytes());
+    return finish(std::move(block), unit_.log.bytes());
 }
 
-ByteBlock BlockMaker::unreadable(ByteSpan span) const
+ByteBlock BlockMaker::make(const part::ReadError& unreadable) const
 {
-    ByteBlock block = begin(BlockKind::Unreadable, {segment, span.from}, span, false);
+    ByteBlock block = begin(BlockKind::Unreadable, unit_.placeInFile(unreadable.bytes.from), unreadable.bytes, false);
     block.canOpen = false;
     block.isOpen = false;
     block.title = sentence(TR("Read error"));
     block.headline = sentence(TR("The disk fails to read %1."), {block.lengthText()});
-    return finish(std::move(block), log.bytes());
+    return finish(std::move(block), unit_.log.bytes());
 }
 
-ByteBlock BlockMaker::besideUnreadable(ByteSpan span) const
+ByteBlock BlockMaker::make(const part::BesideReadError& beside) const
 {
-    ByteBlock block = invalid(span);
+    ByteBlock block = make(part::Invalid{beside.bytes});
     block.title = sentence(TR("Part of a batch"));
     block.state = BlockState::Unverified;
     return block;

@@ -7,7 +7,6 @@
 #include <deque>
 
 #include "core/report/bytes/unit_blocks.h"
-#include "core/storage/damage/corrupt_parts.h"
 
 namespace core {
 
@@ -20,10 +19,10 @@ public:
     RowCollector(const RecordList& list, const ListedPartition& partition, const ByteRowsRequest& request,
                  CorruptPartsCache& cache, const RunContext& context)
         : list_(list)
-        , query_{.filter = request.filter, .rows = ListQuery::Rows::Batches}
+        , query_{.filter = request.hidesBatches() ? request.filter : BatchFilter(), .rows = ListQuery::Rows::Batches}
         , request_(request)
         , context_(context)
-        , maker_(partition, request, cache, context)
+        , units_(partition, request, cache, context)
     {
     }
 
@@ -69,14 +68,14 @@ private:
 
     void take(const LogUnit& unit)
     {
-        UnitOutline outline = maker_.outline(unit);
-        for (; !outline.before.empty() && rowsBefore_ < request_.rowsBefore; outline.before.pop_back()) {
-            blocks_.push_front(outline.before.back()());
+        auto [parts, maker] = units_.outline(unit);
+        for (; !parts.before.empty() && rowsBefore_ < request_.rowsBefore; parts.before.pop_back()) {
+            blocks_.push_front(maker.blockOf(parts.before.back()));
             // The block that holds the anchor may have any number of rows, and none of them counts as being before it.
             rowsBefore_ += blocks_.front().holds(request_.anchor) ? 1 : blocks_.front().rows.size();
         }
-        for (; !outline.after.empty() && rowsAfter_ < request_.rowsAfter; outline.after.pop_front()) {
-            blocks_.push_back(outline.after.front()());
+        for (; !parts.after.empty() && rowsAfter_ < request_.rowsAfter; parts.after.pop_front()) {
+            blocks_.push_back(maker.blockOf(parts.after.front()));
             rowsAfter_ += blocks_.back().id.place == request_.anchor ? 1 : blocks_.back().rows.size();
         }
     }
@@ -102,7 +101,7 @@ private:
     const ListQuery query_;
     const ByteRowsRequest& request_;
     const RunContext& context_;
-    UnitBlocks maker_;
+    UnitBlocks units_;
     std::deque<ByteBlock> blocks_;
     std::size_t rowsBefore_ = 0;
     std::size_t rowsAfter_ = 0;
@@ -143,9 +142,10 @@ Text ByteBlock::lengthText() const
     return {{TR_N("%n bytes"), "%n byte"}, {}, static_cast<std::int64_t>(length)};
 }
 
-Text ByteBlock::exportText() const
+std::span<const WrongBytes> ByteRowsRequest::copiesIn(Offset segment) const
 {
-    return {{TR_N("Export %n records…"), "Export %n record…"}, {}, exportable};
+    const auto found = copies.find(segment);
+    return found != copies.end() ? std::span(found->second) : std::span<const WrongBytes>();
 }
 
 ByteRowReader::ByteRowReader(std::shared_ptr<const RecordList> list)

@@ -13,7 +13,8 @@
 
 #include "core/diagnosis/catalogue/marks.h"
 #include "core/records/query/record_list.h"
-#include "core/storage/damage/known_damage.h"
+#include "core/report/bytes/fault_summary.h"
+#include "core/storage/damage/copied_sectors.h"
 
 namespace core {
 
@@ -32,12 +33,12 @@ struct BytePlace {
 
 enum class BlockKind : std::uint8_t {
     Segment,    // the heading of the next file
-    Fault,      // the heading of a corrupt range
+    Notice,     // in place of a file that cannot be read
     Batch,      // a batch header
     Compressed, // the stored bytes of compressed records
     Record,
     Run, // records next to a fault, folded into one row
-    Zeros,
+    Overwritten,
     Unreadable, // the disk fails to read these bytes, so its row has none
     Invalid
 };
@@ -55,8 +56,9 @@ struct BlockId {
 };
 
 /// What vouches for the bytes of a block. The records of a valid batch have no state of their own. A record is
-/// Doubtful if the damage may lie in it, so that it is neither blamed nor exported.
-enum class BlockState : std::uint8_t { None, CrcValid, Corrupt, Unverified, Incomplete, Doubtful };
+/// Doubtful if the damage may lie in it, so that it is neither blamed nor exported. Misplaced bytes are a copy of
+/// others.
+enum class BlockState : std::uint8_t { None, CrcValid, Corrupt, Unverified, Incomplete, Doubtful, Misplaced };
 
 struct ByteField {
     Field field = {};         // a leaf
@@ -124,8 +126,7 @@ struct ByteBlock {
     std::uint64_t pos = 0;  // in the file, or in the decompressed records
     std::uint64_t length = 0;
     BlockState state = BlockState::None;
-    bool isInFault = false;
-    bool isInReadError = false; // that fault is no corruption
+    std::shared_ptr<const FaultSummary> fault = {}; // that its unit has
     bool canOpen = false;
     bool isOpen = false;
     bool isMatch = false; // a record that the filter matches
@@ -134,18 +135,20 @@ struct ByteBlock {
     std::optional<std::int64_t> record = {}; // its number in an intact batch
     std::optional<TimestampMs> time = {};    // of a record, if it is known
 
-    Text title = {};             // "Record 14,235"
-    Text headline = {};          // what is wrong
-    Text loss = {};              // which records that costs
-    Text note = {};              // follows the fields
-    std::int64_t exportable = 0; // Fault: the readable records that have an offset
+    Text title = {};    // "Record 14,235"
+    Text headline = {}; // what is wrong
+    Text loss = {};     // which records that costs
+    Text note = {};     // follows the fields
 
     std::vector<ByteField> fields = {}; // in order, without gaps
     std::vector<ByteSpan> wrong = {};   // the very bytes that are known to be wrong
     std::vector<ByteRow> rows = {};     // at least one
     BatchOfBlock batch = {};
     std::optional<FlippedBit> flip = {}; // if it lies in this block
+    std::optional<WrongBytes> overwritten = {};
 
+    bool isInFault() const { return fault != nullptr; }
+    bool isForeignText() const { return overwritten && overwritten->kind == WrongBytes::Kind::Text; }
     bool isDecompressed() const { return id.place.inner.has_value(); }
     /// Of a position that counts as `pos` does.
     BytePlace placeOf(std::uint64_t position) const;
@@ -154,7 +157,6 @@ struct ByteBlock {
     std::optional<std::size_t> fieldAt(std::uint64_t position) const;
 
     Text lengthText() const; // "1,779 bytes"
-    Text exportText() const; // "Export 22 records…"
 };
 
 /// How much of a fault is shown unless the user opens more. Each takes fewer rows than the one before.
@@ -162,7 +164,7 @@ enum class FaultDetail : std::uint8_t {
     Fields, // of corrupt headers and records
     Blocks, // one row for each of those, and for the first readable record of a run
     Runs,   // one row for a whole run
-    Edges   // one row for all that lies between the first part, the first zeros and the end
+    Edges   // one row for all that lies between the first part, the first overwritten one and the end
 };
 
 /// What the user has opened and folded. Otherwise faults are open, and everything else is folded.
@@ -186,11 +188,16 @@ struct ByteRowsRequest {
     std::size_t rowsAfter = 0;
     ByteRowShape shape = {};
     ByteFolding folding = {};
-    BatchFilter filter = {};                     // hides the batches without a match
+    BatchFilter filter = {};                     // marks its records
+    bool showsAllBatches = false;                // also those without a match
     std::uint64_t maxBytes = UINT64_MAX;         // searched for matches in each direction
     std::multimap<Offset, Mark> marks = {};      // of the findings, by segment
     std::optional<BytePlace> consumersStop = {}; // at this corrupt batch
     BytePlace focus = {};                        // an open fold has rows only around it
+    CopiesBySegment copies = {};
+
+    bool hidesBatches() const { return !filter.empty() && !showsAllBatches; }
+    std::span<const WrongBytes> copiesIn(Offset segment) const;
 };
 
 struct ByteRows {
@@ -198,8 +205,6 @@ struct ByteRows {
     bool hasStart = false; // no block comes before these
     bool hasEnd = false;
 };
-
-class CorruptPartsCache;
 
 /// Thread-safe. It remembers what it has found in large corrupt ranges, so use one reader for one state of the files.
 class ByteRowReader {

@@ -232,24 +232,24 @@ private:
             request.folding.openUnits.insert({segment, unit.span.from});
         }
         // The end of the unit bounds what a wrong length makes the field tree read.
-        const BlockMaker maker{request, decoder_,      request.filter, parts_.file(side).prefix(unit.span.to),
-                               segment, unit.span.from};
-        const RecordSource source{.bytes = originOf(part, side),
-                                  .batch = {.header = parts_.header(side).value_or(BatchHeader())}};
+        const BlockMaker maker({request, parts_.file(side).prefix(unit.span.to), segment, unit.span.from}, decoder_,
+                               request.filter);
+        const auto source = std::make_shared<const RecordSource>(RecordSource{
+            .bytes = originOf(part, side), .batch = {.header = parts_.header(side).value_or(BatchHeader())}});
 
         switch (part.kind) {
         case DiffPart::Kind::Header:
-            return maker.header(span, source.batch, stateOf(unit));
+            return maker.blockOf({.what = part::Header{span, source->batch, stateOf(unit)}});
         case DiffPart::Kind::Compressed:
-            return maker.compressed(span, source.batch.header, {});
+            return maker.blockOf({.what = part::Compressed{span, source->batch.header}});
         case DiffPart::Kind::Record:
-            return maker.record(source, {span.from, span.size(), *part.offset});
+            return maker.blockOf({.what = part::OneRecord{source, {span.from, span.size(), *part.offset}}});
         case DiffPart::Kind::Entry:
-            return entryBlock(unit, source.bytes);
+            return entryBlock(unit, source->bytes);
         case DiffPart::Kind::Opaque:
             break;
         }
-        return maker.undecodable(source, span, {});
+        return maker.blockOf({.what = part::Undecodable{source, span}});
     }
 
     ByteBlock entryBlock(const DiffUnit& unit, Bytes file) const

@@ -56,6 +56,7 @@ public:
             addText({std::max(next, kept.from), kept.to});
             next = std::max(next, kept.to);
         }
+        addGap({next, count_});
         return std::move(rows_);
     }
 
@@ -72,6 +73,9 @@ private:
     {
         const std::uint64_t atEnd = std::min(kKeptRows, count_);
         std::vector<RowRange> kept = {{0, atEnd}, {count_ - atEnd, count_}};
+        if (block_.isForeignText()) {
+            kept = {{0, std::min(2 * kKeptRows, count_)}}; // it is read from its beginning
+        }
         const auto keepAround = [&](std::uint64_t pos) {
             if (pos >= field_.from && pos < field_.to) {
                 const std::uint64_t row = rowOf(pos);
@@ -100,9 +104,8 @@ private:
 
     bool isFaulty(ByteSpan span) const
     {
-        const bool isWhollyFaulty =
-            block_.isInFault && (block_.id.kind == BlockKind::Zeros || block_.id.kind == BlockKind::Invalid);
-        return isWhollyFaulty ||
+        const bool isOpaque = (block_.overwritten && !block_.isForeignText()) || block_.id.kind == BlockKind::Invalid;
+        return (block_.isInFault() && isOpaque) ||
                std::ranges::any_of(block_.wrong, [span](const ByteSpan& wrong) { return wrong.overlaps(span); });
     }
 

@@ -1,10 +1,7 @@
 #pragma once
 // The blocks of one unit of a log: a batch, or a range of bytes that holds none.
 
-#include <deque>
-#include <functional>
-
-#include "core/report/bytes/byte_rows.h"
+#include "core/report/bytes/block_maker.h"
 
 namespace core {
 
@@ -19,11 +16,10 @@ struct LogUnit {
 };
 LogUnit unitOf(const ListEntry& entry);
 
-/// The blocks of a unit that are nearest to the anchor, in order. A block is decoded only when its maker is called.
+/// A list of parts, and what makes a block for each.
 struct UnitOutline {
-    using Maker = std::function<ByteBlock()>;
-    std::deque<Maker> before;
-    std::deque<Maker> after; // from the anchor on
+    PartsNearAnchor parts;
+    BlockMaker maker;
 };
 
 /// What it is given must outlive it, and it must outlive its outlines.
@@ -35,6 +31,12 @@ public:
     UnitOutline outline(const LogUnit& unit);
 
 private:
+    // Each also notes in `shown` what is wrong with the unit.
+    PartsNearAnchor listParts(const LogUnit& unit, ShownUnit& shown);
+    PartsNearAnchor listReadError(const LogUnit& unit, ShownUnit& shown) const;
+    PartsNearAnchor listValidBatch(const LogUnit& unit, ShownUnit& shown) const;
+    PartsNearAnchor listCorruptUnit(const LogUnit& unit, ShownUnit& shown) const;
+
     const ListedPartition& partition_;
     const ByteRowsRequest& request_;
     CorruptPartsCache& cache_;

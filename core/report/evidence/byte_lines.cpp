@@ -42,14 +42,14 @@ bool isPrintableAscii(Bytes bytes)
 
 void drawByteCells(Figure& figure, const ByteLine& line, double top, double height)
 {
-    const bool isZeros = line.kind == ByteLine::Kind::Zeros;
+    const bool isOverwritten = line.kind == ByteLine::Kind::Overwritten;
     double left = kBytesLeft;
     for (const ByteCell& each : line.cells) {
         const Figure::Area area{left, top + 4, kByteWidth * static_cast<double>(each.width), height - 8};
         left = area.right();
 
         ThemedColour ink = each.fill && !each.isMask ? kInk : kQuietInk;
-        if (isZeros) {
+        if (isOverwritten) {
             ink = kWrongBytes.foreground;
             figure.boxes.push_back({area, kWrongBytes.background, ink, Figure::Box::Pattern::Hatched});
         } else if (each.isWrong) {
@@ -79,9 +79,9 @@ void drawSkippedBytes(Figure& figure, const Text& words, double top, double heig
 
 void drawByteLine(Figure& figure, const ByteLine& line)
 {
-    const bool isZeros = line.kind == ByteLine::Kind::Zeros;
+    const bool isOverwritten = line.kind == ByteLine::Kind::Overwritten;
     const double top = figure.height;
-    const double height = isZeros ? 50 : 30;
+    const double height = isOverwritten ? 50 : 30;
     figure.height += height;
 
     if (line.kind == ByteLine::Kind::BatchHeader) {
@@ -93,7 +93,7 @@ void drawByteLine(Figure& figure, const ByteLine& line)
     }
 
     const bool standsOut = line.kind != ByteLine::Kind::Plain;
-    const bool hasWrongBytes = isZeros || std::ranges::any_of(line.cells, &ByteCell::isWrong);
+    const bool hasWrongBytes = isOverwritten || std::ranges::any_of(line.cells, &ByteCell::isWrong);
     figure.labels.push_back(
         {.area = {3, top, kBytesLeft - 6, height}, .text = line.position, .colour = kQuietInk, .isMonospaced = true});
     figure.labels.push_back(

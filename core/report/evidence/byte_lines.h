@@ -18,7 +18,7 @@ struct ByteCell {
 };
 
 struct ByteLine {
-    enum class Kind : std::uint8_t { Plain, BatchHeader, Zeros };
+    enum class Kind : std::uint8_t { Plain, BatchHeader, Overwritten };
     Kind kind = Kind::Plain;
     Text position = {};
     std::vector<ByteCell> cells = {};

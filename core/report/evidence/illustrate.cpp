@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/diagnosis/log/corrupt_places.h"
 #include "core/io/path.h"
 #include "core/report/evidence/field_figure.h"
 #include "core/report/evidence/index_figure.h"
@@ -114,6 +115,40 @@ std::optional<Illustration> Illustrator::illustrate(const Finding& finding, cons
     return ofSegmentFiles(finding, segments, *files.partition);
 }
 
+/// The check has read nothing twice, and so has found only some of them.
+CopiesBySegment Illustrator::copiesIn(const Finding& finding, const PartitionDir& partition, const Segment& segment)
+{
+    CopySearch search(partition);
+    addCorruptPlaces(search, partition, finding, context_);
+    search.followHeaders(context_);
+    if (!search.isDone() && segment.log.size <= bytesToSearch_) {
+        bytesToSearch_ -= segment.log.size;
+        search.searchOwnFiles(context_);
+    }
+
+    const auto searchIfSmall = [&](const PartitionDir& source) {
+        if (!search.isDone() && source.logBytes() <= bytesToSearch_) {
+            bytesToSearch_ -= source.logBytes();
+            search.searchPartition(source, context_);
+        }
+    };
+    searchIfSmall(partition);
+
+    const std::string logDir = parentPath(partition.dir);
+    for (const DirEntry& entry :
+         search.isDone() ? std::vector<DirEntry>() : namesOrNone(*partition.directory, logDir)) {
+        const std::string dir = joinPath(logDir, entry.name);
+        const bool isWorthReading =
+            !search.isDone() && bytesToSearch_ > 0 && dir != partition.dir && parsePartitionDirName(entry.name);
+        if (const auto other = isWorthReading ? glancePartition(partition.directory, dir, partition.root) : Error{}) {
+            // Opening a directory takes about as long as searching so many bytes.
+            bytesToSearch_ -= std::min(bytesToSearch_, std::uint64_t{256} << 10);
+            searchIfSmall(other.value());
+        }
+    }
+    return search.copies();
+}
+
 std::optional<Illustration> Illustrator::ofLogBytes(const Finding& finding, const PartitionDir& partition)
 {
     // The grid shows both sides of a gap between two segments.
@@ -128,7 +163,8 @@ std::optional<Illustration> Illustrator::ofLogBytes(const Finding& finding, cons
     }
 
     bytesLeft_ -= finding.places.front().length;
-    const std::optional<LogScene> scene = readLogScene(partition, *segment, finding, context_);
+    const std::optional<LogScene> scene =
+        readLogScene(partition, *segment, finding, copiesIn(finding, partition, *segment), context_);
     // A running broker can have replaced the corrupt batch since the check.
     if (!scene || (scene->isValidBatch && finding.has(Trait::WrongCrc))) {
         return std::nullopt;

@@ -4,7 +4,7 @@
 
 #include "core/report/evidence/figure.h"
 #include "core/report/text/payload_text.h"
-#include "core/storage/segment/partition.h"
+#include "core/storage/damage/copied_sectors.h"
 
 namespace core {
 
@@ -25,9 +25,11 @@ public:
 
 private:
     std::optional<Illustration> ofLogBytes(const Finding& finding, const PartitionDir& partition);
+    CopiesBySegment copiesIn(const Finding& finding, const PartitionDir& partition, const Segment& segment);
 
     PayloadForm payload_;
     std::uint64_t bytesLeft_;
+    std::uint64_t bytesToSearch_ = std::uint64_t{2} << 30; // for the sources of copies, in the whole report
     const RunContext& context_;
 };
 

@@ -19,6 +19,7 @@ namespace {
 
 constexpr std::size_t kMostLogLines = 14;
 constexpr std::size_t kLinesOfPayload = 3;
+constexpr std::size_t kLinesOfForeignText = 5;
 
 Text byteCountText(std::uint64_t bytes)
 {
@@ -55,6 +56,9 @@ ByteLine emptyLineOf(const ByteBlock& block, std::uint64_t pos)
     case BlockState::Doubtful:
         line.state = sentence(TR("doubtful"));
         break;
+    case BlockState::Misplaced:
+        line.state = sentence(TR("misplaced"));
+        break;
     case BlockState::Incomplete:
         line.state = sentence(TR("incomplete"));
         line.stateColour = coloursOf(Severity::Loss).foreground;
@@ -65,15 +69,18 @@ ByteLine emptyLineOf(const ByteBlock& block, std::uint64_t pos)
     return line;
 }
 
-ByteLine zerosLine(const ByteBlock& block)
+ByteLine overwrittenLine(const ByteBlock& block, PayloadForm payload)
 {
-    const std::vector<std::byte> zeros(std::min<std::uint64_t>(block.length, kBytesPerLine));
     ByteLine line = emptyLineOf(block, block.pos);
-    line.kind = ByteLine::Kind::Zeros;
-    line.cells = {{.shown = spacedHex(zeros), .width = zeros.size()}};
-    line.title = sentence(TR("%1 bytes of zeros"), {cell::count(block.length)});
+    line.kind = ByteLine::Kind::Overwritten;
+    line.title = sentence(TR("%1 bytes of %2"), {cell::count(block.length), block.overwritten->contentPhrase()});
 
-    // The loss has no count unless the zeros have hit a record at each of its offsets.
+    // One repeated byte gives nothing away.
+    const bool isRepeated = block.overwritten->kind == WrongBytes::Kind::RepeatedByte;
+    line.cells = {
+        unexplainedCell(bytesInRows(block, block.pos, kBytesPerLine), isRepeated ? PayloadForm::Hex : payload)};
+
+    // The loss has no count unless a record was hit at each of its offsets.
     if (const std::optional<std::int64_t> gone = block.loss.count.value()) {
         line.state = sentence(TR("%1 gone"), {arg::count(*gone)});
         line.stateColour = coloursOf(Severity::Loss).foreground;
@@ -199,11 +206,14 @@ private:
 
     void addBlock(const ByteBlock& block)
     {
-        if (block.id.kind == BlockKind::Zeros) {
-            lines_.push_back(zerosLine(block));
+        const bool hidesPayload = payload_ == PayloadForm::Hidden;
+        if (block.overwritten) {
+            lines_.push_back(overwrittenLine(block, payload_));
+            for (std::size_t line = 1; line < kLinesOfForeignText && block.isForeignText() && !hidesPayload; ++line) {
+                addLine(block, block.pos + line * kBytesPerLine);
+            }
             return;
         }
-        const bool hidesPayload = payload_ == PayloadForm::Hidden;
         const bool isOpaque = block.id.kind == BlockKind::Invalid || block.id.kind == BlockKind::Compressed;
 
         std::uint64_t shownEnd = block.pos;
@@ -289,11 +299,11 @@ private:
             return !scene_.damage || hasExpectedOffset(block, *scene_.damage);
         }
 
-        // A record that zeros or the end of the file cut short is sound up to there.
+        // A record that overwritten bytes or the end of the file cut short is sound up to there.
         const std::uint64_t end = block.pos + block.length;
-        const bool meetsZeros = std::ranges::any_of(
-            blocks_, [end](const ByteBlock& each) { return each.id.kind == BlockKind::Zeros && each.pos == end; });
-        const bool isCutShort = meetsZeros || (scene_.endsFile && end == scene_.end);
+        const bool meetsOverwritten =
+            std::ranges::any_of(blocks_, [end](const ByteBlock& each) { return each.overwritten && each.pos == end; });
+        const bool isCutShort = meetsOverwritten || (scene_.endsFile && end == scene_.end);
         return block.id.kind == BlockKind::Record && block.state == BlockState::Incomplete && block.offset &&
                isCutShort;
     }
@@ -318,18 +328,28 @@ private:
 /// Empty unless the finding is about one run of whole pages of zeros, and the figure says what they cost.
 Text zeroPagesHeading(const LogScene& scene, const Finding& finding)
 {
-    constexpr std::uint64_t kPageBytes = 4096;
-    const auto isZeros = [](const ByteBlock& block) { return block.id.kind == BlockKind::Zeros; };
-    if (finding.count > 1 || scene.endsFile || std::ranges::count_if(scene.blocks, isZeros) != 1) {
+    const auto isOverwritten = [](const ByteBlock& block) { return block.overwritten.has_value(); };
+    if (finding.count > 1 || scene.endsFile || std::ranges::count_if(scene.blocks, isOverwritten) != 1) {
         return {};
     }
 
-    const ByteBlock& zeros = *std::ranges::find_if(scene.blocks, isZeros);
-    if (zeros.pos % kPageBytes != 0 || zeros.length % kPageBytes != 0 || !zeros.loss.count.value()) {
+    const ByteBlock& zeros = *std::ranges::find_if(scene.blocks, isOverwritten);
+    const bool isWholePages = zeros.pos % kDiskPageBytes == 0 && zeros.length % kDiskPageBytes == 0;
+    if (zeros.overwritten->kind != WrongBytes::Kind::Zeros || !isWholePages || !zeros.loss.count.value()) {
         return {};
     }
     return cell::counted({TR_N("Segment %1 has %n pages of zeros"), "Segment %1 has one page of zeros"},
-                         zeros.length / kPageBytes, {arg::number(zeros.id.place.segment.value)});
+                         zeros.length / kDiskPageBytes, {arg::number(zeros.id.place.segment.value)});
+}
+
+/// What the finding does not say: how many records are left, and a copy that only a wider search has found.
+Text remarkOnFault(const FaultSummary& fault, const Finding& finding)
+{
+    const bool showsCopy = std::ranges::count(fault.sectors.cells, SectorState::Copy) > 0;
+    if (showsCopy && !finding.evidence.find("original")) {
+        return sentence(TR("%1 %2"), {fault.headline, fault.note});
+    }
+    return fault.readableSentence;
 }
 
 } // namespace
@@ -345,7 +365,8 @@ Illustration illustrateLog(const LogScene& scene, const Finding& finding, Payloa
     } else if (!mark.flippedBit && finding.has(Trait::CorruptLog | Trait::WrongCrc)) {
         // No correction can make the checksum valid again, so it matters which records can still be read.
         result.heading = zeroPagesHeading(scene, finding);
-        result.remark = scene.readable;
+        const std::shared_ptr<const FaultSummary>& fault = scene.blocks.front().fault;
+        result.remark = fault != nullptr ? remarkOnFault(*fault, finding) : Text();
     }
     return result;
 }

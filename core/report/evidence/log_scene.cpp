@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "core/report/bytes/unit_blocks.h"
-#include "core/storage/damage/corrupt_parts.h"
 
 namespace core {
 
@@ -16,11 +15,13 @@ constexpr ByteRowShape kSceneShape{.bytes = 72}; // a folded block has only one 
 class LogSceneReader {
 public:
     // The empty topic name keeps keys and values undecoded, so that each is one field under one mask.
-    LogSceneReader(const PartitionDir& partition, const Segment& segment, const RunContext& context)
+    LogSceneReader(const PartitionDir& partition, const Segment& segment, const CopiesBySegment& copies,
+                   const RunContext& context)
         : partition_(std::make_shared<const ListedPartition>(partition.dir, partition, InternalDecoder("")))
         , list_({partition.dir},
                 [this](std::size_t, const RunContext&) { return Result<RecordList::Shared>(partition_); })
         , segment_(segment)
+        , copies_(copies)
         , context_(context)
     {
     }
@@ -33,14 +34,8 @@ public:
         }
 
         LogScene scene{.end = unit->batch.header.end(), .isValidBatch = isValidBatch(*unit), .damage = unit->damage};
-        for (ByteBlock& block : firstBlocksOf(*unit, kSceneBlocks, markOf(finding, 0))) {
-            if (block.id.kind != BlockKind::Fault) {
-                scene.blocks.push_back(std::move(block));
-            } else if (block.exportable > 0) {
-                scene.readable = block.headline;
-            }
-        }
-        if (scene.blocks.empty()) {
+        scene.blocks = firstBlocksOf(*unit, kSceneBlocks, markOf(finding, 0));
+        if (scene.blocks.empty() || scene.blocks.front().id.kind == BlockKind::Notice) {
             return std::nullopt;
         }
 
@@ -71,7 +66,8 @@ private:
 
     std::vector<ByteBlock> firstBlocksOf(const LogUnit& unit, std::size_t count, const Mark& mark) const
     {
-        ByteRowsRequest request{.anchor = {segment_.base, unit.place.pos}, .rowsAfter = count, .shape = kSceneShape};
+        ByteRowsRequest request{
+            .anchor = {segment_.base, unit.place.pos}, .rowsAfter = count, .shape = kSceneShape, .copies = copies_};
         if (mark.isExact()) {
             request.marks.emplace(segment_.base, mark);
         }
@@ -79,8 +75,9 @@ private:
         CorruptPartsCache cache;
         UnitBlocks units(*partition_, request, cache, context_);
         const UnitOutline outline = units.outline(unit);
-        std::vector<ByteBlock> blocks(outline.after.size());
-        std::ranges::transform(outline.after, blocks.begin(), [](const UnitOutline::Maker& make) { return make(); });
+        std::vector<ByteBlock> blocks(outline.parts.after.size());
+        std::ranges::transform(outline.parts.after, blocks.begin(),
+                               [&outline](const UnitPart& part) { return outline.maker.blockOf(part); });
         return blocks;
     }
 
@@ -97,15 +94,16 @@ private:
     RecordList::Shared partition_;
     RecordList list_;
     const Segment& segment_;
+    const CopiesBySegment& copies_;
     const RunContext& context_;
 };
 
 } // namespace
 
 std::optional<LogScene> readLogScene(const PartitionDir& partition, const Segment& segment, const Finding& finding,
-                                     const RunContext& context)
+                                     const CopiesBySegment& copies, const RunContext& context)
 {
-    return LogSceneReader(partition, segment, context).read(finding);
+    return LogSceneReader(partition, segment, copies, context).read(finding);
 }
 
 std::vector<std::byte> bytesInRows(const ByteBlock& block, std::uint64_t pos, std::size_t count)

@@ -11,7 +11,6 @@ struct LogScene {
     std::uint64_t end = 0;              // of the batch or range, in the file
     bool isValidBatch = false;
     std::optional<DamagedRange> damage = {}; // set if the bytes are not framed as one batch
-    Text readable = {};                      // a sentence, if some of the corrupt records can be read
 
     // The first blocks of the neighbours in the same segment, if those are valid batches.
     std::optional<ByteBlock> previous = {};
@@ -21,7 +20,7 @@ struct LogScene {
 
 /// At the finding's first place. Nothing if the log has no bytes there, or cannot be read.
 std::optional<LogScene> readLogScene(const PartitionDir& partition, const Segment& segment, const Finding& finding,
-                                     const RunContext& context);
+                                     const CopiesBySegment& copies, const RunContext& context);
 
 /// Up to `count` bytes from `pos` on, as far as the block's rows have them without a gap.
 std::vector<std::byte> bytesInRows(const ByteBlock& block, std::uint64_t pos, std::size_t count);

@@ -4,6 +4,7 @@
 
 #include "core/base/text.h"
 #include "core/report/text/append.h"
+#include "core/storage/damage/unverified_records.h"
 #include "core/storage/segment/txn_outcomes.h"
 
 namespace core {
@@ -241,6 +242,13 @@ Text damageWords(const DamagedRange& range)
         break;
     }
     return sentence(TR("garbage"));
+}
+
+bool OffsetRange::holds(const BatchHeader& batch, Offset record) const
+{
+    const bool isOneOffset = from && from == to;
+    return lacksOffset(batch) ? !isOneOffset && meets(batch.baseOffset.value, batch.lastOffset.value)
+                              : holds(record.value);
 }
 
 bool OffsetRange::meets(const Segment& segment) const

@@ -41,6 +41,8 @@ struct OffsetRange {
     std::optional<std::int64_t> to = {};
 
     bool holds(std::int64_t offset) const { return (!from || offset >= *from) && (!to || offset <= *to); }
+    /// A record without a proven offset is held if it may lie in the range, unless that is one particular offset.
+    bool holds(const BatchHeader& batch, Offset record) const;
     bool meets(std::int64_t first, std::int64_t last) const
     {
         return (!from || last >= *from) && (!to || first <= *to);

@@ -107,7 +107,7 @@ void writePlace(JsonWriter& json, const RecordPlace& place)
     json.member("segment", place.segment.value);
     json.member("pos", place.batch.pos.value);
     json.key("batch").raw(batchObject(place.batch));
-    json.member("offset", place.offset.value);
+    json.member("offset", lacksOffset(place.batch) ? std::nullopt : std::optional(place.offset.value));
     json.member("timestamp", timestampOf(place));
     json.member("isRecord", place.isRecord);
     json.member("recordPos", place.isRecord ? std::optional(place.recordPos) : std::nullopt);
@@ -139,7 +139,7 @@ void fillPlaceRow(Row& row, const RowOrigin& origin, const RecordPlace& place, c
     } else {
         row.value() = batchObject(place.batch);
     }
-    row.number(place.offset.value);
+    lacksOffset(place.batch) ? row.null() : row.number(place.offset.value);
     const std::optional<std::int64_t> timestamp = timestampOf(place);
     timestamp ? row.time(*timestamp) : row.null();
     row.boolean(place.isRecord);

@@ -15,6 +15,7 @@
 #include "core/report/listings/listed_export.h"
 #include "core/report/listings/record_json.h"
 #include "core/report/text/csv.h"
+#include "core/storage/damage/unverified_records.h"
 #include "core/storage/segment/txn_outcomes.h"
 
 namespace core {
@@ -120,6 +121,7 @@ std::string csvRecordLine(const SearchHit& hit, const InternalDecoder& decoder, 
     const RecordPlace& place = hit.place;
     const Record& record = *hit.record;
     const std::string dirCell = dir.empty() ? "" : csvText(escapeName(dir)) + ',';
+    const std::string offset = lacksOffset(place.batch) ? "" : std::to_string(record.offset.value);
     const std::string time = record.timestamp.value < 0 ? "" : englishTime(record.timestamp.value);
     const std::string_view control = place.control ? controlTypeName(*place.control) : "";
     // A control record has no application data to decode, so its cells for that stay empty.
@@ -131,19 +133,18 @@ std::string csvRecordLine(const SearchHit& hit, const InternalDecoder& decoder, 
         decoded += ',';
         decoded += place.batch.isControl() ? "" : csvField(field, record, decoder.schemas());
     }
-    return dirCell + fmt::format("{},{},{},{},{},{},{},{},{},{},{},{},{}\r\n", record.offset.value,
-                                 record.timestamp.value, time, csvPayload(record.key), csvPayload(record.value),
-                                 csvHeaders(record), place.batch.producerId, control, place.segment.value,
-                                 place.batch.pos.value, hit.crcValid, outcomeName(place.transaction), decoded);
+    return dirCell + fmt::format("{},{},{},{},{},{},{},{},{},{},{},{},{}\r\n", offset, record.timestamp.value, time,
+                                 csvPayload(record.key), csvPayload(record.value), csvHeaders(record),
+                                 place.batch.producerId, control, place.segment.value, place.batch.pos.value,
+                                 hit.crcValid, outcomeName(place.transaction), decoded);
 }
 
-std::string jsonRecordLine(ExportFormat format, const SearchHit& hit, const InternalDecoder& decoder,
-                           const std::string& dir, std::optional<Offset> logStart)
+std::string jsonRecordLine(const SearchHit& hit, const InternalDecoder& decoder, const std::string& dir,
+                           std::optional<Offset> logStart)
 {
     const RecordPlace& place = hit.place;
     const Record& record = *hit.record;
-    RecordJson json({.dir = escapeName(dir), .segment = place.segment.value}, decoder,
-                    format == ExportFormat::ExactJsonLines ? PayloadForm::Base64 : PayloadForm::Decoded);
+    RecordJson json({.dir = escapeName(dir), .segment = place.segment.value}, decoder, PayloadForm::Decoded);
     json.beginBatch(place.batch, place.transaction);
 
     const std::string_view mark = logStart && record.offset < *logStart ? kBelowLogStartMember : "";
@@ -175,7 +176,7 @@ std::string exportListedRecord(ExportFormat format, const SearchHit& hit, const 
 {
     if (format != ExportFormat::Csv) {
         const std::string& named = dir.empty() && partition.dir.name ? partition.dir.dir : dir; // for seglens-replay
-        return jsonRecordLine(format, hit, partition.decoder, named, partition.logStart);
+        return jsonRecordLine(hit, partition.decoder, named, partition.logStart);
     }
     const bool isDeleted = hit.record->offset < partition.logStart;
     return csvRecordLine(hit, partition.decoder, dir, fields, marksDeleted ? std::optional(isDeleted) : std::nullopt);

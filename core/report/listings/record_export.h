@@ -1,5 +1,6 @@
 #pragma once
 // Whole records as CSV or JSON lines. The JSON is that of `seglens records --jsonl --payload decoded`, plus "crcValid".
+// It has every byte of a record, as text where that is text, so seglens-replay can produce the record again.
 
 #include <cstdint>
 #include <span>
@@ -11,11 +12,7 @@
 
 namespace core {
 
-enum class ExportFormat : std::uint8_t {
-    Csv,
-    JsonLines,
-    ExactJsonLines // as with --payload base64, so that the records can be produced again
-};
+enum class ExportFormat : std::uint8_t { Csv, JsonLines };
 
 /// CSV ends with a column for each of `fields`. JSON has the whole record anyway. With `marksDeleted`, CSV has a column
 /// for what JSON always tells: that a record lies below the log start offset.

@@ -18,6 +18,7 @@
 #include "core/report/text/json_escape.h"
 #include "core/report/text/json_writer.h"
 #include "core/report/text/schema_text.h"
+#include "core/storage/damage/unverified_records.h"
 #include "core/storage/segment/txn_outcomes.h"
 
 namespace core {
@@ -118,7 +119,7 @@ public:
             out_ += json_.start_;
         }
 
-        at = writeRunning(at, record.offset.value, json_.offset_);
+        at = json_.hasOffset_ ? writeRunning(at, record.offset.value, json_.offset_) : writePiece(at, "null");
         at = writePiece(at, R"(,"timestamp":)");
         // Messages of magic 0 have no timestamp.
         at = json_.batch_.magic != 0 ? writeRunning(at, record.timestamp.value, json_.timestamp_)
@@ -276,6 +277,7 @@ void RecordJson::beginBatch(const BatchHeader& batch, TxnOutcome outcome, bool c
     batch_ = batch;
     outcome_ = outcome;
     crcValid_ = crcValid;
+    hasOffset_ = !lacksOffset(batch);
     if (hasSameStart) {
         return;
     }

@@ -51,6 +51,7 @@ private:
     BatchHeader batch_;
     TxnOutcome outcome_ = TxnOutcome::None;
     bool crcValid_ = true;
+    bool hasOffset_ = true;
     std::string start_;                    // the members that all records of the batch share
     std::size_t originBytes_;              // of start_
     std::array<char, 96> shortStart_ = {}; // start_, if it fits here: a copy of a fixed size is no call

@@ -147,7 +147,7 @@ void fillRecordRow(Row& row, const RowOrigin& origin, const BatchHeader& batch, 
     const PayloadForm payload = look.payload;
     fillPlace(row, origin, batch.pos.value);
     row.absent().absent().absent().absent().absent();
-    row.number(record.offset.value);
+    lacksOffset(batch) ? row.null() : row.number(record.offset.value);
     if (batch.magic == 0) {
         row.null();
     } else {
@@ -354,7 +354,7 @@ bool RecordRowWriter::appendUnverified(TextOut& out, const DamagedRange& range, 
 bool RecordRowWriter::appendIfInRange(TextOut& out, const UnverifiedRecord& found, TxnOutcome transaction,
                                       std::uint64_t& left)
 {
-    if (!range_.holds(found.record.offset.value)) {
+    if (!range_.holds(found.batch, found.record.offset)) {
         return false;
     }
     append(out.text(), found.batch, /*crcValid=*/false, transaction, found.record);

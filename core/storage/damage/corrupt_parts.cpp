@@ -1,15 +1,14 @@
 // Three steps:
 //
-//   1. The readable records become parts, with their batch headers. So do the proven runs of zeros.
+//   1. The readable records become parts, with their batch headers. So do the overwritten bytes.
 //   2. The bytes between those parts are named by what stands before and after them.
-//   3. The zeros get the offsets that are missing around them.
+//   3. The overwritten bytes get the offsets that are missing around them.
 
 #include "core/storage/damage/corrupt_parts.h"
 
 #include <algorithm>
 
 #include "core/format/batch_layout.h"
-#include "core/storage/damage/proven_zeros.h"
 #include "core/storage/damage/valid_sample.h"
 
 namespace core {
@@ -50,18 +49,20 @@ public:
         , range_(range)
         , context_(context)
         , sample_(sampleAround(log, range.bytes))
+        , mayBeCompacted_(range.isCompacted != Tri::No && mayBeCompacted(log, range))
         , damage_(log, range.bytes, range.located, context)
     {
     }
 
-    CorruptParts divide(std::optional<Offset> nextOffset)
+    CorruptParts divide(std::optional<Offset> nextOffset, std::span<const WrongBytes> copies)
     {
         readCorruptRange(log_, range_, context_, [this](const ReadableRecord& readable) {
             addRecord(readable);
             return true;
         });
-        result_.offsetsCountRecords = !range_.isCompacted && sample_.offsetsCountRecords();
-        addZeros();
+        result_.offsetsCountRecords = !mayBeCompacted_ && sample_.offsetsCountRecords();
+        result_.wrong = withCopies(findWrongBytes(log_, range_.bytes, context_), copies, range_.bytes);
+        addOverwritten();
         std::ranges::stable_sort(found_, {}, [](const CorruptPart& part) { return part.bytes.from; });
 
         for (CorruptPart& part : found_) {
@@ -107,7 +108,9 @@ private:
         CorruptPart& part = found_.back();
         ++part.run.count;
         part.run.to = record.pos + record.length;
-        part.run.lastDelta = static_cast<std::int32_t>(record.offset - part.baseOffset.value_or(Offset{0}));
+        if (part.baseOffset) {
+            part.run.lastDelta = static_cast<std::int32_t>(record.offset - *part.baseOffset);
+        }
         if (part.kind == PartKind::Records) {
             part.bytes.to = part.run.to;
         }
@@ -137,11 +140,36 @@ private:
         return part;
     }
 
-    void addZeros()
+    void addOverwritten()
     {
-        for (const ByteSpan& zeros : provenZerosIn(log_, range_.bytes, kMostZeroRuns, context_)) {
-            found_.push_back({.kind = PartKind::Zeros, .bytes = zeros});
+        const std::vector<CorruptPart> readable = found_;
+        for (const WrongBytes& wrong : result_.wrong) {
+            if (wrong.kind == WrongBytes::Kind::Copy) {
+                addCopyBetween(readable, wrong);
+            } else if (wrong.kind != WrongBytes::Kind::FlippedBit) {
+                found_.push_back({.kind = PartKind::Overwritten, .bytes = wrong.bytes, .content = wrong});
+            }
         }
+    }
+
+    /// The records were read without knowing of the copy, so some of them can lie in it, or it in one of them.
+    void addCopyBetween(std::span<const CorruptPart> readable, const WrongBytes& copy)
+    {
+        const ByteSpan bytes{std::max(copy.bytes.from, range_.bytes.from), std::min(copy.bytes.to, range_.bytes.to)};
+        std::uint64_t pos = bytes.from;
+        const auto addUpTo = [&](std::uint64_t to) {
+            if (pos < to) {
+                found_.push_back({.kind = PartKind::Overwritten, .bytes = {pos, to}, .content = copy});
+            }
+        };
+        for (const CorruptPart& part : readable) {
+            const bool endsAtCopy = part.kind == PartKind::Compressed && part.bytes.from < bytes.from;
+            if (part.bytes.overlaps(bytes) && !endsAtCopy) {
+                addUpTo(part.bytes.from);
+                pos = std::max(pos, part.bytes.to);
+            }
+        }
+        addUpTo(bytes.to);
     }
 
     std::uint64_t end() const { return result_.parts.empty() ? range_.bytes.from : result_.parts.back().bytes.to; }
@@ -181,9 +209,9 @@ private:
         }
 
         const bool precedesLaterRecord = next != nullptr && next->kind == PartKind::Records && next->run.firstDelta > 0;
-        if (previous.kind == PartKind::Zeros && precedesLaterRecord) {
+        if (previous.kind == PartKind::Overwritten && precedesLaterRecord) {
             CorruptPart part{.kind = PartKind::RecordEnd, .bytes = gap};
-            if (next->baseOffset && !range_.isCompacted) {
+            if (next->baseOffset && !mayBeCompacted_) {
                 part.offset = *next->baseOffset + (next->run.firstDelta - 1);
             }
             return part;
@@ -235,28 +263,38 @@ private:
         return part;
     }
 
-    /// Step 3. Of several runs of zeros between two readable records, the first gets the offsets.
+    /// Step 3. Of several overwritten parts between two readable records, the first gets the offsets.
     void findLostOffsets(std::optional<Offset> nextOffset)
     {
+        // A copy that reaches beyond the range has brought the batch there.
+        const ForeignEnd foreign = foreignEndOf(log_, range_);
+        const bool hasWrong = !result_.wrong.empty();
+        const bool beginsForeign =
+            foreign == ForeignEnd::Beginning || (hasWrong && result_.wrong.front().bytes.from < range_.bytes.from);
+        const bool endsForeign =
+            foreign == ForeignEnd::End || (hasWrong && result_.wrong.back().bytes.to > range_.bytes.to);
+        result_.hasForeignNeighbour = beginsForeign || endsForeign;
+
         Offset expected = range_.firstOffset;
-        bool knowsExpected = true;
-        CorruptPart* zeros = nullptr;
+        bool knowsExpected = !beginsForeign;
+        CorruptPart* hole = nullptr;
         bool mayHideRecords = false; // one of the parts since the last readable record does
         const auto reach = [&](std::optional<Offset> offset) {
-            if (zeros != nullptr && knowsExpected && offset) {
-                zeros->lostFrom = expected;
-                zeros->lostEnd = *offset;
+            if (hole != nullptr && knowsExpected && offset) {
+                hole->lostFrom = expected;
+                hole->lostEnd = *offset;
                 // Zeros that have only replaced the padding of a value have left its record as it was.
-                zeros->losesAtMost =
-                    mayHideRecords || sample_.longestZeros > kZerosInHeader || !result_.offsetsCountRecords;
+                const bool mayBePadding =
+                    hole->content.kind == WrongBytes::Kind::Zeros && sample_.longestZeros > kZerosInHeader;
+                hole->losesAtMost = mayHideRecords || mayBePadding || !result_.offsetsCountRecords;
             }
             mayHideRecords = false;
-            zeros = nullptr;
+            hole = nullptr;
         };
 
         for (CorruptPart& part : result_.parts) {
-            if (part.kind == PartKind::Zeros && zeros == nullptr) {
-                zeros = &part;
+            if (part.kind == PartKind::Overwritten && hole == nullptr) {
+                hole = &part;
             } else if (hasReadableRecords(part) && part.baseOffset) {
                 reach(*part.baseOffset + part.run.firstDelta);
                 expected = *part.baseOffset + (std::int64_t{part.run.lastDelta} + 1);
@@ -264,18 +302,19 @@ private:
             } else if (hasReadableRecords(part)) {
                 reach(std::nullopt);
                 knowsExpected = false;
-            } else if (part.kind != PartKind::Zeros && part.kind != PartKind::Header && !mayHideRecords) {
+            } else if (part.kind != PartKind::Overwritten && part.kind != PartKind::Header && !mayHideRecords) {
                 mayHideRecords = mayHoldWholeRecord(log_, part.bytes);
                 result_.mayHideRecords = result_.mayHideRecords || mayHideRecords;
             }
         }
-        reach(isFull_ ? std::nullopt : nextOffset);
+        reach(isFull_ || endsForeign ? std::nullopt : nextOffset);
     }
 
     const FileContent& log_;
     const CorruptRange& range_;
     const RunContext& context_;
     const ValidSample sample_;
+    const bool mayBeCompacted_;
     KnownDamage damage_;
     std::vector<CorruptPart> found_;
     bool isFull_ = false; // `found_` lacks the later records
@@ -287,29 +326,30 @@ private:
 } // namespace
 
 CorruptParts divideCorruptRange(const FileContent& log, const CorruptRange& range, std::optional<Offset> nextOffset,
-                                const RunContext& context)
+                                std::span<const WrongBytes> copies, const RunContext& context)
 {
-    return RangeDivider(log, range, context).divide(nextOffset);
+    return RangeDivider(log, range, context).divide(nextOffset, copies);
 }
 
 std::shared_ptr<const CorruptParts> CorruptPartsCache::partsOf(Offset segment, const FileContent& log,
                                                                const CorruptRange& range,
                                                                std::optional<Offset> nextOffset,
+                                                               std::span<const WrongBytes> copies,
                                                                const RunContext& context)
 {
     std::unique_lock lock(mutex_);
     for (const Entry& entry : entries_) {
         if (entry.segment == segment && entry.range.bytes == range.bytes &&
-            entry.range.isCompacted == range.isCompacted) {
+            entry.range.isCompacted == range.isCompacted && entry.copies == copies.size()) {
             return entry.parts;
         }
     }
     lock.unlock();
 
-    auto parts = std::make_shared<const CorruptParts>(divideCorruptRange(log, range, nextOffset, context));
+    auto parts = std::make_shared<const CorruptParts>(divideCorruptRange(log, range, nextOffset, copies, context));
     if (range.bytes.to - range.bytes.from >= kSmallestCachedRange && !context.stopRequested()) {
         lock.lock();
-        entries_.push_front({segment, range, parts});
+        entries_.push_front({segment, range, copies.size(), parts});
         entries_.resize(std::min(entries_.size(), kCachedRanges));
     }
     return parts;

@@ -1,6 +1,6 @@
 #pragma once
-// A corrupt range divided into parts that cover each of its bytes: the records that readCorruptRange() finds, and what
-// lies between them.
+// A corrupt range divided into parts that cover each of its bytes: the records that readCorruptRange() finds, the wrong
+// bytes that findWrongBytes() finds, and what lies between them.
 
 #include <deque>
 #include <memory>
@@ -9,6 +9,7 @@
 
 #include "core/storage/damage/readable_records.h"
 #include "core/storage/damage/record_run.h"
+#include "core/storage/damage/wrong_bytes.h"
 
 namespace core {
 
@@ -20,7 +21,7 @@ struct CorruptPart {
         Records,
         BrokenRecord, // the record in which the damage begins
         RecordEnd,    // what the damage has left of a record
-        Zeros,        // those that are proven to be damage
+        Overwritten,  // by what `content` says
         Invalid       // nothing can be read from these bytes, although they may be intact
     };
     Kind kind = Kind::Invalid;
@@ -33,7 +34,9 @@ struct CorruptPart {
     std::uint64_t intactEnd = 0;           // Compressed: they were decompressed from the bytes before it
 
     std::optional<Offset> offset = {}; // of a BrokenRecord or a RecordEnd
-    /// Zeros: the offsets between the readable records on both sides, if they are known. The end is exclusive.
+
+    WrongBytes content = {}; // Overwritten: its bytes can be more than those of the part
+    /// Overwritten: the offsets between the readable records on both sides, if they are known. The end is exclusive.
     Offset lostFrom = {};
     Offset lostEnd = {};
     bool losesAtMost = false; // not every one of those offsets had a record, or some records may be untouched
@@ -41,26 +44,31 @@ struct CorruptPart {
 
 struct CorruptParts {
     std::vector<CorruptPart> parts = {};
+    std::vector<WrongBytes> wrong = {}; // also those that are no part: a flipped bit, and a copy in a readable record
     std::int64_t readable = 0;
     std::int64_t withOffset = 0;
+    bool hasForeignNeighbour = false; // a batch beside the range is misplaced, so its offsets say nothing
     bool offsetsCountRecords = false; // there is no sign of compaction or transaction markers
     bool mayHideRecords = false;      // some that were not read may be untouched
 };
 
-/// `nextOffset`: the first offset after the range, if it is known. `range.located` must not be set.
+/// `nextOffset`: the first offset after the range, if it is known. `range.located` must not be set. `copies` are
+/// those that were found in the file so far. They never change which records are readable.
 CorruptParts divideCorruptRange(const FileContent& log, const CorruptRange& range, std::optional<Offset> nextOffset,
-                                const RunContext& context);
+                                std::span<const WrongBytes> copies, const RunContext& context);
 
 /// Keeps the parts of the last few large ranges, which take long to read. Thread-safe.
 class CorruptPartsCache {
 public:
     std::shared_ptr<const CorruptParts> partsOf(Offset segment, const FileContent& log, const CorruptRange& range,
-                                                std::optional<Offset> nextOffset, const RunContext& context);
+                                                std::optional<Offset> nextOffset, std::span<const WrongBytes> copies,
+                                                const RunContext& context);
 
 private:
     struct Entry {
         Offset segment = {};
         CorruptRange range = {};
+        std::size_t copies = 0; // more are found as a search goes on
         std::shared_ptr<const CorruptParts> parts = {};
     };
 

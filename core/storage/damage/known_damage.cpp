@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "core/storage/damage/foreign_sectors.h"
 #include "core/storage/damage/proven_zeros.h"
 #include "core/storage/damage/valid_sample.h"
 #include "core/storage/segment/batch_finder.h"
@@ -15,7 +16,7 @@ namespace {
 
 constexpr std::uint64_t kShortestZeroDamage = kZerosInHeader + 1;
 /// A large batch can match a flipped bit by chance, so a whole sector of zeros is damage in any case.
-constexpr std::uint64_t kSectorOfZeros = 512;
+constexpr std::uint64_t kSectorOfZeros = kDiskSectorBytes;
 /// A lost page can begin just before the end of a file. One zero there is the header count of the last record.
 constexpr std::uint64_t kShortestZeroEnd = 2;
 
@@ -42,13 +43,27 @@ std::uint64_t shortestSuspectZeros(const FileContent& log, ByteSpan range, const
     return shortest;
 }
 
+std::vector<ByteSpan> damageOtherThanZeros(const FileContent& log, ByteSpan range, std::optional<ByteSpan> located,
+                                           const RunContext& context)
+{
+    if (located && located->size() > 0) {
+        return {*located};
+    }
+    std::vector<ByteSpan> spans;
+    for (const WrongBytes& foreign : foreignSectorsIn(log, range, context)) {
+        spans.push_back(foreign.bytes);
+    }
+    return spans;
+}
+
 } // namespace
 
 KnownDamage::KnownDamage(const FileContent& log, ByteSpan range, std::optional<ByteSpan> located,
                          const RunContext& context)
     : log_(log)
     , range_(range)
-    , located_(located)
+    , isLocated_(located.has_value())
+    , placed_(damageOtherThanZeros(log, range, located, context))
     , context_(context)
     , shortestZeros_(located ? kSectorOfZeros : shortestSuspectZeros(log, range, context))
     , zeros_(findZeros(range.from, range))
@@ -60,7 +75,8 @@ ByteSpan KnownDamage::next(std::uint64_t pos)
     if (pos >= zeros_.to && zeros_.to < range_.to) {
         zeros_ = findZeros(pos, range_);
     }
-    return located_ && hasLocatedIn({pos, zeros_.from}) ? *located_ : zeros_;
+    const ByteSpan placed = nextPlaced(pos);
+    return placed.from < zeros_.from ? placed : zeros_;
 }
 
 bool KnownDamage::touches(ByteSpan bytes) const
@@ -68,12 +84,13 @@ bool KnownDamage::touches(ByteSpan bytes) const
     // The margin is wide enough to tell the length of any run that reaches into `bytes`.
     const ByteSpan window{bytes.from - std::min(bytes.from - range_.from, kSectorOfZeros),
                           std::min(bytes.to + kSectorOfZeros, range_.to)};
-    return hasLocatedIn(bytes) || findZeros(bytes.from, window).from < bytes.to;
+    return nextPlaced(bytes.from).overlaps(bytes) || findZeros(bytes.from, window).from < bytes.to;
 }
 
-bool KnownDamage::hasLocatedIn(ByteSpan bytes) const
+ByteSpan KnownDamage::nextPlaced(std::uint64_t pos) const
 {
-    return located_ && std::max(located_->from, bytes.from) < std::min(located_->to, bytes.to);
+    const auto next = std::ranges::upper_bound(placed_, pos, {}, &ByteSpan::to);
+    return next != placed_.end() ? *next : ByteSpan{range_.to, range_.to};
 }
 
 ByteSpan KnownDamage::findZeros(std::uint64_t from, ByteSpan window) const
@@ -84,7 +101,7 @@ ByteSpan KnownDamage::findZeros(std::uint64_t from, ByteSpan window) const
 
     // Before a valid batch, the last zeros are padding if the others of that length are.
     const bool mayEndInPadding = shortestZeros_ > kShortestZeroDamage && range_.to < log_.size();
-    if (!located_ && !mayEndInPadding && window.to == range_.to && from < window.to) {
+    if (!isLocated_ && !mayEndInPadding && window.to == range_.to && from < window.to) {
         const ByteSpan last = zeroRunAround(log_, window.to - 1, window.from, window.to, context_);
         if (last.size() >= kShortestZeroEnd) {
             return last;

@@ -1,9 +1,10 @@
 #pragma once
-// The bytes of a corrupt range that no record may be read from: runs of zeros, and a flipped bit. A suspicion is enough
-// for that. Only the zeros of proven_zeros.h may be shown as the damage.
+// The bytes of a corrupt range that no record may be read from: runs of zeros, foreign sectors and a flipped bit. For
+// zeros, a suspicion is enough. Only what wrong_bytes.h finds may be shown as the damage.
 
 #include <cstdint>
 #include <optional>
+#include <vector>
 
 #include "core/base/file_content.h"
 #include "core/base/run_context.h"
@@ -24,11 +25,13 @@ public:
 private:
     /// The first run of zeros that counts as damage and ends after `from`. Only `window` is read.
     ByteSpan findZeros(std::uint64_t from, ByteSpan window) const;
-    bool hasLocatedIn(ByteSpan bytes) const;
+    /// The first of `placed_` that ends after `pos`, or an empty span at the end of the range.
+    ByteSpan nextPlaced(std::uint64_t pos) const;
 
     const FileContent& log_;
     ByteSpan range_;
-    std::optional<ByteSpan> located_;
+    bool isLocated_;
+    std::vector<ByteSpan> placed_; // the damage other than zeros, in file order
     const RunContext& context_;
     std::uint64_t shortestZeros_; // shorter runs count as data
     ByteSpan zeros_;              // the run that next() has found last

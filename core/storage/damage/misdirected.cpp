@@ -22,8 +22,6 @@ namespace core {
 
 namespace {
 
-constexpr std::uint64_t kPageBytes = 4096;
-constexpr std::uint64_t kSectorBytes = 512;
 // The next four bound the search on a badly damaged disk (limits.md).
 constexpr std::uint64_t kMostIslandBytes = std::uint64_t{64} << 10;
 constexpr std::size_t kMostCorruptSpans = 64; // of a segment
@@ -174,10 +172,10 @@ bool hasOtherCauseThanWrite(const FileContent& log, ByteSpan corrupt, Bytes orig
         return false;
     }
 
-    const std::uint64_t sector = (corrupt.from + same) / kSectorBytes * kSectorBytes;
+    const std::uint64_t sector = (corrupt.from + same) / kDiskSectorBytes * kDiskSectorBytes;
     const auto isZero = [](std::byte each) { return each == std::byte{0}; };
     return sector < corrupt.from ||
-           std::ranges::all_of(log.bytes(sector, std::min(kSectorBytes, corrupt.to - sector)), isZero) ||
+           std::ranges::all_of(log.bytes(sector, std::min(kDiskSectorBytes, corrupt.to - sector)), isZero) ||
            std::ranges::equal(ours.subspan(same + 1), Bytes(theirs).subspan(same + 1));
 }
 
@@ -397,7 +395,7 @@ std::optional<MisdirectedBatches> MisdirectedFinder::proveByOriginal(const Segme
         const bool fitsItsPlace = beginsSegment || endsSegment || standsLikeTwin;
         const bool mayBeOwn = !sameLog && fitsItsPlace && !(own && differsAt(*own, other, context_));
         if (mayBeOwn) {
-            const bool exceedsPage = island.size() > kPageBytes;
+            const bool exceedsPage = island.size() > kDiskPageBytes;
             if (exceedsPage || timeIndexDescribes(partition_, segment, other, context_)) {
                 continue;
             }
@@ -415,7 +413,7 @@ std::optional<MisdirectedBatches> MisdirectedFinder::proveByOriginal(const Segme
         if (sameLog || !fitsItsPlace || !hasOtherCauseThanWrite(log, {island.to, corruptEnd}, afterTwin)) {
             return MisdirectedBatches{.pos = island.from,
                                       .end = island.to,
-                                      .original = joinPath(other.dir, source->log.name),
+                                      .original = {other.dir, source->log.name, twinPos},
                                       .mayBeOwn = mayBeOwn};
         }
     }

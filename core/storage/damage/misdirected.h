@@ -6,6 +6,7 @@
 #include <map>
 #include <span>
 
+#include "core/storage/damage/wrong_bytes.h"
 #include "core/storage/segment/walk.h"
 
 namespace core {
@@ -19,7 +20,7 @@ struct MisdirectedBatches {
 
     std::uint64_t pos = 0;
     std::uint64_t end = 0;
-    std::string original = {}; // the path of its segment in the log dir
+    CopySource original = {};
     Proof proof = Proof::Original;
     bool mayBeOwn = false; // they fit their place, so a producer may as well have written them to both logs
 };

@@ -48,7 +48,9 @@ void appendPiecesOfLeaf(std::vector<Field>& pieces, const Field& leaf, std::span
         pieces.push_back({.spec = &partSpec(DamagePart::Kind::Zeros),
                           .pos = inside.from,
                           .length = inside.size(),
-                          .note = zerosPhrase(run.from, run.size()),
+                          .note = sentence(TR("%1 bytes of zeros at position %2"),
+                                           {arg::count(static_cast<std::int64_t>(run.size())),
+                                            arg::byte(static_cast<std::int64_t>(run.from))}),
                           .damaged = true});
         pos = inside.to;
     }

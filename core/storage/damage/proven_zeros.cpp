@@ -11,17 +11,15 @@
 #include <algorithm>
 
 #include "core/format/batch_layout.h"
-#include "core/storage/damage/bit_flip.h"
 #include "core/storage/damage/record_run.h"
 #include "core/storage/damage/valid_sample.h"
+#include "core/storage/damage/wrong_bytes.h"
 #include "core/storage/segment/batch_finder.h"
 
 namespace core {
 
 namespace {
 
-constexpr std::uint64_t kDiskPageBytes = 4096;
-constexpr std::uint64_t kDiskSectorBytes = 512;
 /// The data beside a lost page can have zeros of its own. With this share of a page on each side, one in a thousand
 /// long runs inside values is aligned by chance.
 constexpr std::uint64_t kSharesOfDiskUnit = 32;
@@ -163,20 +161,6 @@ std::vector<ByteSpan> provenZerosIn(const FileContent& log, ByteSpan corrupt, st
         pos = run.to;
     }
     return proven;
-}
-
-std::vector<ByteSpan> provenZerosOf(const FileContent& log, const BatchHeader& batch, std::size_t most,
-                                    const RunContext& context)
-{
-    if (batch.end() > log.size()) { // the file has shrunk since it was walked
-        return {};
-    }
-    const auto pos = static_cast<std::uint64_t>(batch.pos.value);
-    std::vector<ByteSpan> zeros = provenZerosIn(log, {pos, batch.end()}, most, context);
-    if (!zeros.empty() && findBitFlip(WalkedBatch{batch, computeBatchCrc(log.bytes(pos, batch.size), batch.magic)})) {
-        zeros.clear();
-    }
-    return zeros;
 }
 
 } // namespace core

@@ -7,7 +7,7 @@
 //   3. Records whose header is gone, unless a batch beside them is compressed. They only have offset deltas, but the
 //      next batch can prove their offsets.
 //
-// Zeros and cuts are easy to see (known_damage.h). A page of another file is not, and it can hold well-formed records
+// Zeros, text and cuts can be seen (known_damage.h). A page of another file cannot, and it can hold well-formed records
 // of another log. So a header or a run of records must be tied to something that belongs here, and a record that is
 // followed by nonsense is left out, because the damage may begin inside it.
 
@@ -20,6 +20,8 @@
 #include "core/format/codec/cut_stream.h"
 #include "core/io/pages_behind.h"
 #include "core/storage/damage/record_run.h"
+#include "core/storage/damage/valid_sample.h"
+#include "core/storage/damage/wrong_bytes.h"
 #include "core/storage/segment/batch_finder.h"
 
 namespace core {
@@ -32,6 +34,10 @@ constexpr std::uint64_t kStopCheckBytes = std::uint64_t{1} << 20;
 constexpr std::uint64_t kShortestLoneRecord = 24;
 /// So many batches are examined on each side of the range for traces of compaction.
 constexpr int kCompactionWitnesses = 256;
+/// Without the cleaner's checkpoint, so many batches must show that they have lost nothing.
+constexpr int kFewestCompactionWitnesses = 32;
+/// A misplaced page brings no more valid batches than this, even if it is two pages.
+constexpr std::uint64_t kLongestMisplacedRun = 2 * kDiskPageBytes;
 /// Real records are parsed once or twice. Only crafted bytes need more, and their rest is left unread.
 constexpr std::uint64_t kMostEffortPerByte = 4;
 
@@ -40,22 +46,24 @@ bool hasAllItsOffsets(const BatchHeader& header)
     return header.count - 1 == header.lastOffsetDelta;
 }
 
-/// Whether the batches from `pos` on show gaps or a delete horizon, as the log cleaner leaves them.
-bool showsCompaction(Bytes log, std::uint64_t pos, std::uint64_t end)
+/// How many batches from `pos` on are as the producer wrote them. Nothing if one has gaps or a delete horizon, as the
+/// log cleaner leaves them.
+std::optional<int> countUncompacted(Bytes log, std::uint64_t pos, std::uint64_t end)
 {
     std::optional<Offset> expected;
-    for (int seen = 0; seen < kCompactionWitnesses && pos < end; ++seen) {
+    int seen = 0;
+    for (; seen < kCompactionWitnesses && pos < end; ++seen) {
         const std::optional<BatchHeader> header = wholeEntryAt(log, pos);
         if (!header || header->isLegacy() || !plausibleHeader(*header)) {
             break;
         }
         if (!hasAllItsOffsets(*header) || header->hasDeleteHorizon() || (expected && header->baseOffset != *expected)) {
-            return true;
+            return std::nullopt;
         }
         expected = header->nextOffset();
         pos = header->end();
     }
-    return false;
+    return seen;
 }
 
 class CorruptRangeReader {
@@ -68,8 +76,10 @@ public:
         , context_(context)
         , sink_(sink)
         , damage_(log, range.bytes, range.located, context)
-        , nextOffset_(std::max(range.firstOffset, Offset{0}))
+        , foreignEnd_(foreignEndOf(log, range))
+        , nextOffset_(foreignEnd_ == ForeignEnd::Beginning ? Offset{0} : std::max(range.firstOffset, Offset{0}))
         , endOffset_(range.endOffset.value_or(Offset{INT64_MAX}))
+        , nextFreeOffset_(nextOffset_)
     {
         // A following batch whose offsets go backwards is itself out of place, and says nothing about this range.
         const std::optional<BatchHeader> following = wholeEntryAt(log.bytes(), end_);
@@ -157,7 +167,10 @@ private:
     bool belongsHere(const BatchHeader& header) const
     {
         const auto pos = static_cast<std::uint64_t>(header.pos.value);
-        if (pos == range_.bytes.from || (batch_ && pos == batch_->end())) {
+        if (pos == range_.bytes.from) {
+            return foreignEnd_ != ForeignEnd::Beginning;
+        }
+        if (batch_ && pos == batch_->end()) {
             return true;
         }
         if (liesInsideBatch(pos)) { // a page of another log can have two batches that vouch for each other
@@ -276,6 +289,7 @@ private:
                    !context_.stopRequested();
         });
         lastDelta_ = run.lastDelta;
+        nextFreeOffset_ = header.baseOffset + (lastDelta_ + 1);
     }
 
     /// Step 3.
@@ -290,6 +304,10 @@ private:
             return;
         }
 
+        if (run.to == end_ && foreignEnd_ == ForeignEnd::End) {
+            return;
+        }
+
         const bool isTiedToNext = next && (run.to == end_ || belongsHere(*next));
         const bool liesBetweenDamage = isBehindDamage_ && run.count > 1 && reachesDamage(file, run, {});
         const bool endsTheRange = run.to == end_ && run.count > 1;
@@ -298,10 +316,16 @@ private:
         }
 
         const std::optional<Offset> base = isTiedToNext ? provenBaseOffset(run, *next) : baseOffsetAtSegmentEnd(run);
+        if (!base && isTiedToNext) {
+            nextFreeOffset_ = std::max(nextFreeOffset_, next->baseOffset + -run.count);
+        }
+
         bool followsPrevious = false;
         goesOn_ = runs_.forEach(file, run, {.baseOffset = base.value_or(Offset{0})}, [&](const Record& read) {
             Record record = read;
             record.timestamp = {-1};
+            record.offset = base ? record.offset : nextFreeOffset_;
+            nextFreeOffset_ = record.offset + 1;
             const bool endsBatch = isTiedToNext && record.pos + record.length == run.to;
             return sink_({record, nullptr, base.has_value(), std::exchange(followsPrevious, true), endsBatch,
                           file.bytes}) &&
@@ -324,7 +348,7 @@ private:
         }
 
         // Otherwise the last record must have the offset just below the next batch, and compaction can break that.
-        if (run.hasGaps() || mayBeCompacted()) {
+        if (run.hasGaps() || mayHaveLostRecords()) {
             return std::nullopt;
         }
         return base;
@@ -337,11 +361,10 @@ private:
         return run.to == log_.size() && fillsSegment ? std::optional(nextOffset_) : std::nullopt;
     }
 
-    bool mayBeCompacted()
+    bool mayHaveLostRecords()
     {
         if (!mayBeCompacted_) {
-            mayBeCompacted_ = range_.isCompacted || showsCompaction(log_.bytes(), 0, range_.bytes.from) ||
-                              showsCompaction(log_.bytes(), end_, log_.size());
+            mayBeCompacted_ = mayBeCompacted(log_, range_);
         }
         return *mayBeCompacted_ || (batch_ && !hasAllItsOffsets(*batch_));
     }
@@ -356,8 +379,10 @@ private:
     RecordRunReader runs_;
     std::vector<std::byte> decompressed_;
 
-    Offset nextOffset_; // no later batch can begin below it
-    Offset endOffset_;  // every offset of the range is below it
+    const ForeignEnd foreignEnd_;
+    Offset nextOffset_;     // no later batch can begin below it
+    Offset endOffset_;      // every offset of the range is below it
+    Offset nextFreeOffset_; // after the last record that was given
     std::optional<BatchHeader> following_;
     std::optional<BatchHeader> batch_; // the last one whose header was read
     std::int64_t lastDelta_ = -1;      // of the last record that was read of it
@@ -367,6 +392,42 @@ private:
 };
 
 } // namespace
+
+bool mayBeCompacted(const FileContent& log, const CorruptRange& range)
+{
+    if (range.isCompacted == Tri::Yes) {
+        return true;
+    }
+    const std::optional<int> before = countUncompacted(log.bytes(), 0, range.bytes.from);
+    const std::optional<int> after = countUncompacted(log.bytes(), range.bytes.to, log.size());
+    return !before || !after || (range.isCompacted == Tri::Unknown && *before + *after < kFewestCompactionWitnesses);
+}
+
+ForeignEnd foreignEndOf(const FileContent& log, const CorruptRange& range)
+{
+    const std::optional<BatchHeader> following = wholeEntryAt(log.bytes(), range.bytes.to);
+    if (!following) {
+        return ForeignEnd::None;
+    }
+
+    // Records can be smaller than those of the next batch, but hardly by this factor.
+    constexpr std::uint64_t kMostTimesSmaller = 16;
+    const std::uint64_t batches = 1 + kMostTimesSmaller * range.bytes.size() / following->size;
+    const std::uint64_t mostOffsets = batches * static_cast<std::uint64_t>(std::max(following->count, 1));
+    const bool goesBack = following->baseOffset < range.firstOffset;
+    const bool leaps = !goesBack && std::cmp_greater(following->baseOffset - range.firstOffset, mostOffsets);
+    if (!goesBack && (!leaps || mayBeCompacted(log, range))) {
+        return ForeignEnd::None;
+    }
+
+    const auto [from, to] = range.bytes;
+    if (!liesInValidBatches(log, {to, std::min(to + kLongestMisplacedRun, log.size())})) {
+        return ForeignEnd::End;
+    }
+    const bool followsShortRun =
+        from > 0 && !liesInValidBatches(log, {from - std::min(from, kLongestMisplacedRun), from});
+    return followsShortRun ? ForeignEnd::Beginning : ForeignEnd::None;
+}
 
 void readCorruptRange(const FileContent& log, const CorruptRange& range, const RunContext& context,
                       const std::function<bool(const ReadableRecord&)>& sink)

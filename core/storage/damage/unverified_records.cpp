@@ -1,10 +1,14 @@
 #include "core/storage/damage/unverified_records.h"
 
 #include "core/storage/damage/bit_flip.h"
+#include "core/storage/damage/proven_zeros.h"
+#include "core/storage/segment/batch_finder.h"
 
 namespace core {
 
 namespace {
+
+constexpr std::int32_t kUnknownOffsetDelta = -1;
 
 ByteSpan bytesOfBatch(const BatchHeader& batch)
 {
@@ -20,11 +24,22 @@ Record positionedInBatch(Record record, const BatchHeader& batch)
     return record;
 }
 
+bool hasFlippedBit(const FileContent& log, const BatchHeader& batch)
+{
+    const Bytes stored = log.bytes(static_cast<std::uint64_t>(batch.pos.value), batch.size);
+    return findBitFlip(WalkedBatch{batch, computeBatchCrc(stored, batch.magic)}).has_value();
+}
+
 } // namespace
 
 BatchHeader standInFor(const Record& record, FilePos pos)
 {
     return {.pos = pos, .baseOffset = record.offset, .lastOffset = record.offset, .count = 1, .magic = 0};
+}
+
+bool lacksOffset(const BatchHeader& header)
+{
+    return isStandIn(header) && header.lastOffsetDelta == kUnknownOffsetDelta;
 }
 
 bool isStandIn(const BatchHeader& header)
@@ -50,11 +65,16 @@ bool UnverifiedRecords::read(const DamagedRange& range, const Sink& sink) const
 
     bool goesOn = true;
     std::int64_t index = 0;
-    readCorruptRange(log_, corruptRangeOf(range), context_, [&](const ReadableRecord& found) {
-        if (found.hasOffset) {
-            const BatchHeader batch = found.batch != nullptr ? *found.batch : standInFor(found.record, range.from);
-            goesOn = sink({positionedInBatch(found.record, batch), batch, index++, found.stream});
+    const CorruptRange corrupt = corruptRangeOf(range);
+    readCorruptRange(log_, corrupt, context_, [&](const ReadableRecord& found) {
+        BatchHeader batch = found.batch != nullptr ? *found.batch : standInFor(found.record, range.from);
+        if (!found.hasOffset) {
+            const Offset end = (range.atEnd ? segment_.nextBase : range.nextGood).value_or(Offset{INT64_MAX});
+            batch.baseOffset = std::min(corrupt.firstOffset, found.record.offset);
+            batch.lastOffset = std::max(end + -1, found.record.offset);
+            batch.lastOffsetDelta = kUnknownOffsetDelta;
         }
+        goesOn = sink({positionedInBatch(found.record, batch), batch, index++, found.stream});
         return goesOn;
     });
     return goesOn;
@@ -85,6 +105,29 @@ DecodeOutcome UnverifiedRecords::read(const BatchHeader& batch, BatchDecoder& de
     return outcome;
 }
 
+std::optional<DamagedRange> UnverifiedRecords::rangeInPlaceOf(const BatchHeader& batch, BatchDecoder& decoder) const
+{
+    if (batch.end() > log_.size() || (!batch.isLegacy() && !hasLostBytes(batch, decoder))) {
+        return std::nullopt;
+    }
+    bool areAllOfBatch = true;
+    readCorruptRange(log_, corruptRangeOf(batch), context_, [&](const ReadableRecord& found) {
+        areAllOfBatch = found.batch != nullptr && found.batch->pos == batch.pos;
+        return areAllOfBatch;
+    });
+
+    // A flipped bit in the header leaves the batch as it is, and a repair can restore it.
+    if (areAllOfBatch || hasFlippedBit(log_, batch)) {
+        return std::nullopt;
+    }
+    const std::optional<BatchHeader> next = wholeEntryAt(log_.bytes(), batch.end());
+    return DamagedRange{.from = batch.pos,
+                        .bytes = batch.size,
+                        .expected = batch.baseOffset,
+                        .nextGood = next ? std::optional(next->baseOffset) : std::nullopt,
+                        .atEnd = !next};
+}
+
 /// A flipped bit mostly leaves every record in its place. Such a batch is shown as it stands, because the record with
 /// the bit is the one that the user wants to see.
 bool UnverifiedRecords::hasLostBytes(const BatchHeader& batch, BatchDecoder& decoder) const
@@ -96,20 +139,18 @@ bool UnverifiedRecords::hasLostBytes(const BatchHeader& batch, BatchDecoder& dec
     if (decoder.decode(log_.bytes(), batch, goOn).state == DecodeOutcome::State::Undecodable) {
         return true;
     }
-    if (!hasZeroedPage(batch)) {
-        return false;
-    }
 
     // If one bit explains the checksum, the zeros belong to a value.
-    const Bytes stored = log_.bytes(static_cast<std::uint64_t>(batch.pos.value), batch.size);
-    return !findBitFlip(WalkedBatch{batch, computeBatchCrc(stored, batch.magic)});
+    return hasOverwrittenBytes(batch) && !hasFlippedBit(log_, batch);
 }
 
-/// Values can have short runs of zeros, so only a whole sector counts, or the start of one at the end of the file.
-bool UnverifiedRecords::hasZeroedPage(const BatchHeader& batch) const
+/// Values can have short runs of zeros. So beside what is proven, only a whole sector of them counts, or the start of
+/// one at the end of the file.
+bool UnverifiedRecords::hasOverwrittenBytes(const BatchHeader& batch) const
 {
     const ByteSpan bytes = bytesOfBatch(batch);
-    if (KnownDamage(log_, bytes, /*located=*/ByteSpan{}, context_).next(bytes.from).from < bytes.to) {
+    if (KnownDamage(log_, bytes, /*located=*/ByteSpan{}, context_).next(bytes.from).from < bytes.to ||
+        !provenZerosIn(log_, bytes, /*most=*/1, context_).empty()) {
         return true;
     }
     const ByteSpan lastByte{bytes.to - 1, bytes.to};
@@ -131,18 +172,22 @@ CorruptRange UnverifiedRecords::corruptRangeOf(const DamagedRange& range) const
     return {.bytes = {static_cast<std::uint64_t>(range.from.value), range.end()},
             .firstOffset = std::max(range.expected.value_or(segment_.base), segment_.base),
             .endOffset = segment_.nextBase,
-            .isCompacted = mayBeCompacted()};
+            .isCompacted = isCompacted()};
 }
 
 CorruptRange UnverifiedRecords::corruptRangeOf(const BatchHeader& batch) const
 {
-    return {.bytes = bytesOfBatch(batch), .firstOffset = batch.baseOffset, .isCompacted = mayBeCompacted()};
+    return {.bytes = bytesOfBatch(batch), .firstOffset = batch.baseOffset, .isCompacted = isCompacted()};
 }
 
-/// The log cleaner notes each partition that it has cleaned in a file of the log directory.
-bool UnverifiedRecords::mayBeCompacted() const
+/// The log cleaner notes in a file of the log directory how far it has cleaned each partition. A follower can also
+/// have fetched later records that its leader had compacted.
+Tri UnverifiedRecords::isCompacted() const
 {
-    return !partition_.root->known || partition_.cleanerPoint.has_value();
+    if (partition_.cleanerPoint) {
+        return segment_.base < *partition_.cleanerPoint ? Tri::Yes : Tri::Unknown;
+    }
+    return partition_.root->known ? Tri::No : Tri::Unknown;
 }
 
 } // namespace core

@@ -24,6 +24,9 @@ struct UnverifiedRecord {
 /// or sequence.
 BatchHeader standInFor(const Record& record, FilePos pos);
 bool isStandIn(const BatchHeader& header);
+/// Whether nothing proves the offset of the record with this stand-in, which then has all offsets of the corrupt range.
+/// The record has one of them, which keeps the order but must not be shown.
+bool lacksOffset(const BatchHeader& header);
 
 /// The arguments must outlive it.
 class UnverifiedRecords {
@@ -33,11 +36,15 @@ public:
     UnverifiedRecords(const PartitionDir& partition, const Segment& segment, const FileContent& log,
                       const RunContext& context);
 
-    /// The readable records whose offsets are proven. Returns false if the sink had enough.
+    /// Returns false if the sink had enough.
     bool read(const DamagedRange& range, const Sink& sink) const;
 
     /// The records of a batch that fails its CRC. The outcome is Whole unless some of them are left out.
     DecodeOutcome read(const BatchHeader& batch, BatchDecoder& decoder, const Sink& sink) const;
+
+    /// The length of a batch can outlive the rest of its header. If records without a header are readable in it, it
+    /// must be read as this range, and not as a batch.
+    std::optional<DamagedRange> rangeInPlaceOf(const BatchHeader& batch, BatchDecoder& decoder) const;
 
     /// Whether read() goes around lost bytes of a batch that fails its CRC, instead of decoding it as it stands.
     bool hasLostBytes(const BatchHeader& batch, BatchDecoder& decoder) const;
@@ -49,8 +56,8 @@ public:
     CorruptRange corruptRangeOf(const BatchHeader& batch) const;
 
 private:
-    bool hasZeroedPage(const BatchHeader& batch) const;
-    bool mayBeCompacted() const;
+    bool hasOverwrittenBytes(const BatchHeader& batch) const;
+    Tri isCompacted() const;
 
     const PartitionDir& partition_;
     const Segment& segment_;

@@ -1,7 +1,10 @@
 #pragma once
 // What is normal in a segment, going by some valid batches: those at its start, and those after a corrupt range.
 
-#include "core/storage/damage/known_damage.h"
+#include <array>
+
+#include "core/base/file_content.h"
+#include "core/base/run_context.h"
 
 namespace core {
 
@@ -20,6 +23,12 @@ struct ValidSample {
 
 /// The sample grows with the range, so that a file with very many small ranges is not read over and over.
 ValidSample sampleAround(const FileContent& log, ByteSpan corrupt);
+
+/// About `bytes` of valid batches before the range, and as many after it. Each side ends at the first other fault.
+std::array<ByteSpan, 2> validBatchesAround(const FileContent& log, ByteSpan corrupt, std::uint64_t bytes);
+
+/// Whether a CRC vouches for all of these bytes. It is also false if their batch begins more than 8 MiB before them.
+bool liesInValidBatches(const FileContent& log, ByteSpan span);
 
 /// The first run of at least `shortest` zeros that ends after `from`, or an empty span at the end of `window`. Only
 /// `window` is read.

@@ -10,7 +10,7 @@
 #include "core/format/producer_snapshot.h"
 #include "core/format/text_files.h"
 #include "core/storage/damage/proven_marks.h"
-#include "core/storage/damage/proven_zeros.h"
+#include "core/storage/damage/wrong_bytes.h"
 #include "core/storage/segment/damage_parts.h"
 
 namespace core {
@@ -205,6 +205,17 @@ Field damageTree(Bytes log, const DamagedRange& range, std::uint64_t records)
     return root;
 }
 
+std::vector<ByteSpan> wrongZerosIn(const FileContent& log, ByteSpan corrupt, const RunContext& context)
+{
+    std::vector<ByteSpan> zeros;
+    for (const WrongBytes& wrong : findWrongBytes(log, corrupt, context)) {
+        if (wrong.kind == WrongBytes::Kind::Zeros) {
+            zeros.push_back(wrong.bytes);
+        }
+    }
+    return zeros;
+}
+
 Field corruptRangeTree(const FileContent& log, DamagedRange range, std::uint64_t records, const RunContext& context)
 {
     // A view asks for the tree again as it scrolls, so a huge range has only the zeros that the walk has found.
@@ -215,7 +226,7 @@ Field corruptRangeTree(const FileContent& log, DamagedRange range, std::uint64_t
 
     // The walk names the zeros at which it stopped, but a wrong length can have led it into a padded value.
     const std::vector<ByteSpan> zeros =
-        provenZerosIn(log, {static_cast<std::uint64_t>(range.from.value), range.end()}, kMostZeroRuns, context);
+        wrongZerosIn(log, {static_cast<std::uint64_t>(range.from.value), range.end()}, context);
     range.zeroFrom = zeros.empty() ? 0 : zeros.front().from;
     range.zeroBytes = zeros.empty() ? 0 : zeros.front().size();
 
@@ -342,7 +353,8 @@ Result<Field> logTree(const FieldsOf& of, std::uint64_t pos, const FieldLimits& 
     Result<Field> tree = batchTree(of, header, pos, limits.records, context);
     if (tree && failsCrc(tree.value())) {
         dropUnprovenMarks(tree.value(), of.file.bytes());
-        markZeros(tree.value(), provenZerosOf(of.file, header, kMostZeroRuns, context));
+        markZeros(tree.value(),
+                  wrongZerosIn(of.file, {static_cast<std::uint64_t>(header.pos.value), header.end()}, context));
     }
     return tree;
 }

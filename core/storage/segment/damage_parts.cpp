@@ -149,12 +149,6 @@ std::vector<DamagePart> damageParts(const DamagedRange& range)
     return parts;
 }
 
-Text zerosPhrase(std::uint64_t from, std::uint64_t bytes)
-{
-    return sentence(TR("%1 bytes of zeros at position %2"),
-                    {arg::count(static_cast<std::int64_t>(bytes)), arg::byte(static_cast<std::int64_t>(from))});
-}
-
 Text damageTitle(const DamagedRange& range)
 {
     if (range.isText) {

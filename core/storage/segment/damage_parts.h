@@ -24,9 +24,6 @@ struct DamagePart {
 /// In order, covering the range. One of DamageKind::Unreadable is a single part, with the readable ends of its batches.
 std::vector<DamagePart> damageParts(const DamagedRange& range);
 
-/// "4,096 bytes of zeros at position 8192"
-Text zerosPhrase(std::uint64_t from, std::uint64_t bytes);
-
 /// What the range is, in a few words: "zeros inside the log".
 Text damageTitle(const DamagedRange& range);
 

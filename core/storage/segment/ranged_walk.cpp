@@ -8,8 +8,6 @@ namespace core {
 namespace {
 
 constexpr std::uint64_t kRangeBytes = std::uint64_t{1} << 20;
-constexpr std::uint64_t kGiveBackWalkedBytes = std::uint64_t{4}
-                                               << 20; // takes less time than the other threads can run ahead
 
 } // namespace
 

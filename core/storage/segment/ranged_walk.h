@@ -16,6 +16,9 @@
 
 namespace core {
 
+/// A walk keeps so much of a file in memory. Giving that back takes less time than the other threads can run ahead.
+inline constexpr std::uint64_t kGiveBackWalkedBytes = std::uint64_t{4} << 20;
+
 /// What a tentative walk found in a range, and how far it came. Without a start: nothing was walked.
 struct WalkedRange {
     std::optional<std::uint64_t> start = {};

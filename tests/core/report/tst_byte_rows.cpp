@@ -190,18 +190,18 @@ private Q_SLOTS:
             }
         }
         QCOMPARE(shown.join(u'|').toStdString(),
-                 "404695 Batch 14220|404756 14 records|406991 Record 14234|407135 |407135 Batch 14235|"
+                 "404695 Batch 14220|404756 14 records|406991 Record 14234|407135 Batch 14235|"
                  "407196 Record 14235|407368 Record 14236|407529 11 more records|409308 Record 14248|"
                  "409502 Record 14249|409600 Zeros|413696 Record 14271|413722 Record 14272|413920 6 more records|"
                  "415013 Record 14279|415177 Batch 14280");
 
         const std::vector<core::ByteBlock>& blocks = rows.blocks;
-        QCOMPARE(blocks[3].exportable, 22);
-        QVERIFY(blocks[4].isOpen && blocks[4].rows.size() == 3 && blocks[4].state == BlockState::Corrupt);
-        QVERIFY(blocks[5].state == BlockState::Unverified && blocks[5].time && !blocks[12].time);
-        QVERIFY(blocks[9].state == BlockState::Incomplete && blocks[9].isOpen);
-        QCOMPARE(core::english(blocks[9].loss), "ends after 82 of 97 bytes");
-        QVERIFY(blocks[10].length == 4096 && blocks[10].loss.count.value() == 23);
+        QCOMPARE(core::english(blocks[3].fault->headline), "One page at position 409600 holds zeros.");
+        QVERIFY(blocks[3].fault->readable == 22 && blocks[3].state == BlockState::Corrupt);
+        QVERIFY(blocks[4].state == BlockState::Unverified && blocks[4].time && !blocks[11].time);
+        QVERIFY(blocks[8].state == BlockState::Incomplete);
+        QCOMPARE(core::english(blocks[8].loss), "ends after 82 of 97 bytes");
+        QVERIFY(blocks[9].length == 4096 && blocks[9].loss.count.value() == 23);
     }
 
     void aRecordWithoutAProvenOffsetHasNoNumber()
@@ -217,9 +217,10 @@ private Q_SLOTS:
         const auto isUnverified = [](const core::ByteBlock& block) {
             return block.id.kind == BlockKind::Record && block.state == BlockState::Unverified;
         };
-        QVERIFY(std::ranges::count_if(blocks, isUnverified) >= 5);
+        const auto shown = std::ranges::count_if(blocks, isUnverified);
+        QVERIFY(shown >= 5);
         for (const core::ByteBlock& block : blocks) {
-            QVERIFY(block.exportable == 0 && (!isUnverified(block) || !block.offset));
+            QVERIFY(!isUnverified(block) || (!block.offset && block.fault->readable == shown));
         }
     }
 
@@ -231,8 +232,9 @@ private Q_SLOTS:
         built.segment().records(1).raw(text);
 
         const std::vector<core::ByteBlock> blocks = Log(built.files()).read({.rowsAfter = kAllRows}).blocks;
-        QVERIFY(blocks.size() == 4 && blocks[3].id.kind == BlockKind::Invalid);
-        QVERIFY(core::english(blocks[2].headline) == "These 38 bytes are not a batch.");
+        QVERIFY(blocks.size() == 3 && blocks[2].isForeignText());
+        QCOMPARE(core::english(blocks[2].fault->headline),
+                 "38 bytes at position " + std::to_string(blocks[2].pos) + " hold foreign text.");
     }
 
     void aFlippedBitOpensItsRecordAndIsInView()
@@ -247,7 +249,7 @@ private Q_SLOTS:
         const auto record = std::ranges::find_if(blocks, [&](const auto& each) { return each.holds({{0}, flipped}); });
         QVERIFY(record->offset == core::Offset{10} && record->isOpen && record->state == BlockState::Corrupt);
         QVERIFY(std::ranges::count_if(record->rows, [&](const auto& row) { return row.shows(flipped); }) == 1);
-        QCOMPARE(blocks.front().exportable, 20);
+        QCOMPARE(blocks.front().fault->readable, 20);
     }
 
     void rowsAreTheSameFromEveryAnchor()

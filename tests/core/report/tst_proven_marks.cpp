@@ -123,7 +123,7 @@ std::vector<ByteBlock> faultBlocksIn(const test::FileMap& files, ByteSpan span)
     const ByteRowReader reader(std::make_shared<RecordList>(
         std::vector<std::string>{kDir}, [&](std::size_t, const RunContext&) { return Result(listed); }));
     std::vector<ByteBlock> blocks = reader.read({.anchor = {{0}, span.from}, .rowsAfter = 60}, {}).value().blocks;
-    std::erase_if(blocks, [&](const ByteBlock& each) { return !each.isInFault || each.unit >= span.to; });
+    std::erase_if(blocks, [&](const ByteBlock& each) { return !each.isInFault() || each.unit >= span.to; });
     return blocks;
 }
 
@@ -224,9 +224,9 @@ private:
     {
         bool namesZeros = false;
         for (const ByteBlock& block : faultBlocksIn(files_, hit_)) {
-            const bool isZeros = block.id.kind == BlockKind::Zeros;
+            const bool isZeros = block.overwritten && block.overwritten->kind == WrongBytes::Kind::Zeros;
             const bool isCorruptRecord = block.id.kind == BlockKind::Record && block.state == BlockState::Corrupt;
-            if (isZeros || isCorruptRecord) {
+            if (block.overwritten || isCorruptRecord) {
                 requireAtInjection(block.pos, block.length, "the row " + english(block.title));
             }
             for (const ByteField& each : block.fields) {
@@ -344,7 +344,7 @@ private Q_SLOTS:
         const auto untouched = std::ranges::count_if(original.records, [&](ByteSpan each) {
             return each.overlaps({large.pos, large.end()}) && !each.overlaps({page, page + kPage});
         });
-        QCOMPARE(faultBlocksIn(files, {large.pos, large.end()}).front().exportable, untouched);
+        QCOMPARE(faultBlocksIn(files, {large.pos, large.end()}).front().fault->readable, untouched);
     }
 
     void aCompactedLogCountsRecords()

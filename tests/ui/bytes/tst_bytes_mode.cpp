@@ -5,8 +5,12 @@
 #include "tests/ui/explorer.h"
 #include "tests/ui/more_menu.h"
 #include "ui/bytes/byte_rows_view.h"
+#include "ui/bytes/fault_banner.h"
 #include "ui/bytes/fields_panel.h"
 #include "ui/bytes/hex_view.h"
+#include "ui/bytes/match_stepper.h"
+#include "ui/bytes/sector_lane.h"
+#include "ui/timeline/match_lane.h"
 #include "ui/widgets/panel_header.h"
 #include "ui/widgets/words.h"
 
@@ -28,12 +32,25 @@ public:
         idle();
     }
 
+    void openTicket(const std::string& name, const std::string& partition)
+    {
+        open(QString::fromStdString(test::fixture("ticket/" + name) + '/' + name + '/' + partition));
+        window().resize(1366, 768);
+        idle();
+    }
+    bool isInView(const QString& title)
+    {
+        const QRect row = rows().rectOfLine(lineOf(title));
+        return !row.isNull() && rows().viewport()->rect().contains(row);
+    }
+
     ui::ByteRowsView& rows() { return *workspace().view(workspace().page())->findChild<ui::ByteRowsView*>(); }
-    /// Clicks the button in the heading of the fault, and returns the file.
+    ui::FaultBanner& banner() { return *workspace().view(workspace().page())->findChild<ui::FaultBanner*>(); }
+    QString matchText() { return child<ui::MatchStepper>()->text(); }
+    /// Clicks the button in the banner of the fault, and returns the file.
     QByteArray exportReadable()
     {
-        const int heading = lineWhere([](const core::ByteBlock& block) { return block.exportable > 0; });
-        click(rows().viewport(), partOf(heading, ui::LineHit::Part::ExportButton));
+        click(banner().findChild<QAbstractButton*>());
         if (auto* const scopes = window().findChild<QMenu*>(u"export.readable"_s)) {
             QTest::keyClick(scopes, Qt::Key_Return);
         }
@@ -298,6 +315,86 @@ private Q_SLOTS:
         QCOMPARE(b.title(), u"Batch 14,235"_s);
     }
 
+    // The sector at 352,768 has lines of a kernel's log, six of which have "EXT4-fs".
+    void aSearchLeadsToASectorOfForeignText()
+    {
+        BytesMode b;
+        b.openTicket("syslog-sector", "orders-0");
+        b.window().showPage(u"bytes"_s);
+        b.enter(Qt::Key_G, u"21540"_s);
+        b.press(Qt::Key_F, Qt::ControlModifier);
+        QTest::keyClicks(QApplication::focusWidget(), u"ext4-fs"_s);
+        b.idle();
+        QCOMPARE(b.matchText(), u"1 of 6 in the bytes of 1 segment"_s);
+        QVERIFY(b.selection().pos == 352'799 && b.selection().length == 7);
+        QCOMPARE(b.child<ui::MatchLane>()->offsets(), std::vector<std::int64_t>{22'751});
+
+        QCOMPARE(
+            b.banner().text(),
+            u"One sector of batch 22,740 holds foreign text. 10 of 12 records are readable, but no checksum covers them."_s);
+        QVERIFY(b.isInView(u"Batch 22,740"_s) && b.isInView(u"Foreign text"_s));
+        const core::SectorStrip& sectors = b.child<ui::SectorLane>()->strip();
+        const auto text = std::ranges::find(sectors.cells, core::SectorState::Text) - sectors.cells.begin();
+        QCOMPARE(sectors.bytesOf(static_cast<std::size_t>(text)), (core::ByteSpan{352'768, 353'280}));
+        QCOMPARE(std::ranges::count(sectors.cells, core::SectorState::Unverified), 7);
+
+        // The last match lies in the folded rest of the text.
+        b.press(Qt::Key_F3, Qt::ShiftModifier);
+        QVERIFY(b.matchText().startsWith(u"6 of 6"));
+        const auto showsMatch = [&b](const ui::ByteLine& line) { return line.bytes().shows(b.selection().pos); };
+        const auto row = std::ranges::find_if(b.rows().lines(), showsMatch) - b.rows().lines().begin();
+        QVERIFY(!b.rows().rectOfLine(static_cast<int>(row)).isNull());
+
+        const QByteArray exported = b.exportReadable();
+        QVERIFY(exported.count("\"key\":\"ORD-") == 10 && !exported.contains("EXT4"));
+    }
+
+    void aSearchFindsHeadersAndIndexes()
+    {
+        BytesMode b;
+        b.openTicket("syslog-sector", "orders-0");
+        b.window().showPage(u"bytes"_s);
+
+        // 350,129 is the position of batch 22,740, and so stands in the offset index. Its CRC follows 17 bytes later.
+        b.enter(Qt::Key_F, u"x:0BBE9906"_s);
+        QVERIFY(b.selection().pos == 350'129 + 17 && b.title() == u"Batch 22,740");
+        b.enter(Qt::Key_F, u"x:000557B1"_s);
+        QVERIFY(b.selection().file.endsWith(u".index") && !b.rows().isVisible());
+        b.enter(Qt::Key_G, u"22000"_s);
+        QVERIFY(b.rows().isVisible() && b.title() == u"Record 22,000");
+    }
+
+    // The page at 589,824 is a copy of the one at 827,392.
+    void aCopyLinksToItsOriginal()
+    {
+        BytesMode b;
+        b.openTicket("misplaced-page-in-last-segment", "app-logs-0");
+        b.window().showPage(u"health"_s);
+        b.idle();
+        QVERIFY2(b.banner().text().startsWith(
+                     u"One page at position 589,824 holds a copy of position 827,392 of the same file."),
+                 qPrintable(b.banner().text()));
+
+        const int copy = b.lineWhere([](const core::ByteBlock& block) { return block.pos == 589'824; });
+        b.rows().scrollByRows(copy - b.rows().topLine());
+        b.idle();
+        b.click(b.rows().viewport(), b.partOf(b.lineOf(u"Misplaced data"_s), ui::LineHit::Part::Link));
+        QVERIFY(b.workspace().page() == u"log" && b.selection().pos == 827'392);
+        QVERIFY(b.rows().currentBlock()->holds({{0}, 827'392}));
+    }
+
+    // Six of them lie behind the zeros, which have replaced their batch header.
+    void allRecordsThatAreShownAreExported()
+    {
+        BytesMode b;
+        b.openTicket("readable-7-export-1", "orders-2");
+        b.window().showPage(u"health"_s);
+        b.idle();
+        QVERIFY2(b.banner().text().contains(u"7 of 36 records are readable"), qPrintable(b.banner().text()));
+        const QByteArray exported = b.exportReadable();
+        QVERIFY(exported.count('\n') == 7 && exported.contains("\"offset\":20843,"));
+    }
+
     void healthExportsAllCorruptRanges()
     {
         // A changed CRC makes the 15 records of the first batch unverified, in another segment than the zeros.
@@ -321,6 +418,8 @@ private Q_SLOTS:
         BytesMode b;
         b.openZeroPage(u"payments-0"_s);
         b.window().showPage(u"bytes"_s);
+        b.idle();
+        b.rows().scrollByRows(-1);
         b.idle();
         for (const QString& title :
              {u"Record 14,249"_s, u"Batch 14,235"_s, u"Zeros"_s, u"11 more records"_s, u"Record 14,234"_s}) {

@@ -507,7 +507,7 @@ void TestReportDialog::aStepExportsWhatItsCommandWould()
     const QJsonArray exported = recordsIn(contentOf(place(u"end.jsonl"_s)));
     QCOMPARE(exported.size(), 3369 - 3300);
     const test::CliRun command =
-        test::runCli({"records", bench_->orders().toStdString(), "--from", "3300", "--jsonl", "--payload", "base64"});
+        test::runCli({"records", bench_->orders().toStdString(), "--from", "3300", "--jsonl", "--payload", "text"});
     QCOMPARE(exported, recordsIn(command.out.c_str()));
 }
 

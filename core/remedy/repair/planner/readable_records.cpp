@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/records/query/search.h"
+#include "core/storage/damage/unverified_records.h"
 
 namespace core {
 
@@ -23,8 +24,10 @@ ReadableRecords readableRecordsAmong(const OffsetSet& discarded, const std::shar
     const auto count = [&](const SearchHit& hit) {
         const Offset offset = hit.place.offset;
         if (hit.record != nullptr && !hit.place.control && isDiscarded(offset)) {
+            // A command that asks for a single offset gets no record that lacks one.
+            const Offset end = offset + (lacksOffset(hit.place.batch) ? 2 : 1);
             readable.offsets = {readable.records == 0 ? offset : std::min(readable.offsets.from, offset),
-                                std::max(readable.offsets.to, offset + 1)};
+                                std::max(readable.offsets.to, end)};
             ++readable.records;
         }
         return true;
