@@ -25005,10 +25005,6 @@
         <source>Zeros</source>
         <translation>全零</translation>
     </message>
-    <message>
-        <source>No record is readable at %1.</source>
-        <translation>没有可读的消息：%1。</translation>
-    </message>
     <message numerus="yes">
         <source>%n records are gone: %1.</source>
         <translation>
@@ -26690,10 +26686,6 @@
     <message>
         <source>but the high watermark suggests %1</source>
         <translation>但根据高水位应为 %1</translation>
-    </message>
-    <message>
-        <source>Bytes that cannot be decoded. They may be intact, because the corruption can lie before them.</source>
-        <translation>无法解码的字节。它们本身可能完好，因为损坏可能位于它们之前。</translation>
     </message>
     <message>
         <source>removing repeated batches</source>
@@ -33189,6 +33181,22 @@
         <source>misplaced data</source>
         <translation>错位数据</translation>
     </message>
+    <message>
+        <source>The corruption may reach into it, so it is not exported.</source>
+        <translation>损坏可能已波及这条消息，因此不会导出。</translation>
+    </message>
+    <message>
+        <source>Bytes that cannot be decoded. The corruption lies in them or before them. Choose Bytes to see what is known.</source>
+        <translation>无法解码的字节。损坏位于其中或其之前。选择“字节”可查看已知的情况。</translation>
+    </message>
+    <message>
+        <source>Not readable: %1.</source>
+        <translation>不可读：%1。</translation>
+    </message>
+    <message>
+        <source>The report has searched more files than the check. %1 %2</source>
+        <translation>报告搜索的文件比检查更多。%1%2</translation>
+    </message>
 </context>
 <context>
     <name>ui::AbsenceCover</name>
@@ -39031,10 +39039,6 @@ Uses Qt %1.</source>
         <translation>只有第 1 处有更多信息。</translation>
     </message>
     <message>
-        <source>A wider search shows that %1 bytes at position %2 are a copy of %3.</source>
-        <translation>扩大搜索后发现，物理位置 %2 起的 %1 字节拷贝自：%3。</translation>
-    </message>
-    <message>
         <source>%1 of foreign text in segment %2</source>
         <translation>日志段 %2 中有 %1 外来文本</translation>
     </message>
@@ -39045,6 +39049,10 @@ Uses Qt %1.</source>
     <message>
         <source>%1 of one repeated byte in segment %2</source>
         <translation>日志段 %2 中有 %1 是同一字节的重复</translation>
+    </message>
+    <message>
+        <source>%1 bytes at position %2 are a copy of %3.</source>
+        <translation>物理位置 %2 起的 %1 字节拷贝自：%3。</translation>
     </message>
 </context>
 <context>
@@ -39242,15 +39250,15 @@ Uses Qt %1.</source>
         <source>Only from This Range…</source>
         <translation>仅从此范围导出…</translation>
     </message>
-    <message>
-        <source>Unverified: %1. These come from corrupt data, and have crcValid false.</source>
-        <translation>未经校验：%1 条。它们来自损坏的数据，crcValid 为 false。</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln record(s) were written to %1.</source>
         <translation>
             <numerusform>已将 %Ln 条消息写入 %1。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Unverified, because they come from corrupt data: %1.</source>
+        <translation>来自损坏的数据，因此未经校验：%1 条。</translation>
     </message>
 </context>
 <context>

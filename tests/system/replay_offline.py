@@ -150,7 +150,7 @@ class Choice(WithFiles):
 
     def test_one_topic_is_sent_at_a_time(self) -> None:
         text = export(DEMO, "--last", "3")
-        self.assertIn("Choose one with --only TOPIC", self.refusal(text))
+        self.assertRegex(self.refusal(text), r"topics: .*orders, .*prices.*Choose one with --only TOPIC")
         self.assertIn("Partition 0 gets 3 from prices-0, offsets 327 to 329", self.replay(text, "--only", "prices"))
 
     def test_partitions_keep_their_numbers(self) -> None:

@@ -82,6 +82,11 @@ QStaticText preparedText(const QString& text, const QFont& font)
 {
     QStaticText prepared(text);
     prepared.setTextFormat(Qt::PlainText);
+
+    // Binary data can begin with a letter of a right-to-left script by chance.
+    QTextOption option = prepared.textOption();
+    option.setTextDirection(Qt::LeftToRight);
+    prepared.setTextOption(option);
     prepared.prepare(QTransform(), font);
     return prepared;
 }

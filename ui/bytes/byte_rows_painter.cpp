@@ -243,11 +243,20 @@ const std::vector<RowChip>& ByteRowsPainter::chipsOf(const ByteLine& line) const
     } else if (!line.chips) {
         // What is wrong with a block matters more than the end of its content.
         const core::ByteBlock& block = *line.block;
-        const QString warning = line.isLast() ? localized(block.loss) + localized(block.headline) : QString();
+        const QString warning =
+            line.isLast() ? localized(block.headline.empty() ? block.loss : block.headline) : QString();
+        const QFont font = block.headline.empty() ? textFont_ : bold(textFont_);
+        const int reserved = warning.isEmpty() ? 0 : QFontMetrics(font).horizontalAdvance(warning) + scaled(kRowMargin);
         const int room = decodedRight_ - contentLeft(line);
-        const int reserved =
-            warning.isEmpty() ? 0 : QFontMetrics(bold(textFont_)).horizontalAdvance(warning) + scaled(kRowMargin);
-        line.chips = chipLayout_.chipsOf(block, line.bytes(), room - std::min(reserved, room / 2));
+        const int roomOfChips = std::max(room - reserved, block.headline.empty() ? room / 4 : room / 2);
+
+        line.chips = chipLayout_.chipsOf(block, line.bytes(), roomOfChips);
+        const auto overflows = [roomOfChips](const RowChip& chip) {
+            return chip.left + chip.width > roomOfChips + scaled(kRowMargin) / 2;
+        };
+        while (reserved > 0 && line.chips->size() > 1 && overflows(line.chips->back())) {
+            line.chips->pop_back();
+        }
     }
     return *line.chips;
 }
@@ -423,7 +432,7 @@ void ByteRowsPainter::paintFieldBytes(QPainter& painter, const ByteLine& line, c
             const bool isWrong = overlapsAny(block.wrong, {pos, pos + 1});
             const bool isMatch = overlapsAny(marks.matches, {pos, pos + 1});
             if (isMatch) {
-                painter.fillRect(cell.adjusted(0, 0, 1, 0), tints_.color(Tint::Match));
+                paintMatch(painter, cell.adjusted(0, 0, 1, 0), isDragged);
                 painter.setPen(tints_.color(Tint::Text));
             } else if (isWrong) {
                 fillBlunted(painter, cell, marks.wrongInk.value_or(tints_.foreground(lookOfCorruption())));
@@ -438,6 +447,14 @@ void ByteRowsPainter::paintFieldBytes(QPainter& painter, const ByteLine& line, c
                 painter.setPen(ink);
             }
         }
+    }
+}
+
+void ByteRowsPainter::paintMatch(QPainter& painter, const QRect& cell, bool isSelected) const
+{
+    painter.fillRect(cell, tints_.color(isSelected ? Tint::Accent : Tint::Match));
+    if (isSelected) {
+        painter.fillRect(cell.adjusted(0, scaled(2), 0, -scaled(2)), tints_.color(Tint::Match));
     }
 }
 
@@ -530,7 +547,10 @@ void ByteRowsPainter::paintDecoded(QPainter& painter, const ByteLine& line, cons
     if (line.isLast()) {
         const QString headline = block.isForeignText() && !line.isFirst() ? QString() : localized(block.headline);
         rest = drawWords(painter, rest, headline, bold(textFont_), tints_.foreground(lookOfBlock(block)));
-        rest = drawWords(painter, rest, localized(block.loss), textFont_, tints_.foreground(Look::Loss));
+        const QString loss = localized(block.loss);
+        if (headline.isEmpty() || QFontMetrics(textFont_).horizontalAdvance(loss) <= rest.width()) {
+            rest = drawWords(painter, rest, loss, textFont_, tints_.foreground(Look::Loss));
+        }
         drawWords(painter, rest, localized(block.note), textFont_, tints_.color(Tint::Text2));
     }
 }

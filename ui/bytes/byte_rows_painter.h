@@ -122,6 +122,7 @@ private:
     QRect paintChips(QPainter& painter, const ByteLine& line, const QRect& row, const LineMarks& marks) const;
     void markChip(QPainter& painter, const ByteLine& line, const RowChip& chip, const QRect& box,
                   const QColor& ink) const;
+    void paintMatch(QPainter& painter, const QRect& cell, bool isSelected) const;
     void paintFieldBox(QPainter& painter, const QRect& box, const ByteLine& line, std::size_t field,
                        const LineMarks& marks, bool isTinted) const;
 

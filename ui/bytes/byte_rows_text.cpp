@@ -102,7 +102,7 @@ QRect ByteRowsPainter::paintText(QPainter& painter, const ByteLine& line, const 
 
         Tint ink = marks.selected == field ? Tint::OnAccent : Tint::Text;
         if (overlapsAny(marks.matches, span)) {
-            painter.fillRect(cell, tints_.color(Tint::Match));
+            paintMatch(painter, cell, marks.dragged.overlaps(span));
             ink = Tint::Text;
         } else if (overlapsAny(block.wrong, span)) {
             painter.fillRect(cell, tints_.foreground(lookOf(core::Harm::Corrupt)));

@@ -127,9 +127,9 @@ std::size_t SectorLane::endOfRun(std::size_t cell) const
 
 QString SectorLane::describe(std::size_t first, std::size_t end) const
 {
+    const core::ByteSpan bytes = strip_.shownBy(first, end);
     return tr("%1: positions %2 to %3")
-        .arg(nameOf(strip_.cells[first]), formatCount(strip_.bytesOf(first).from),
-             formatCount(strip_.bytesOf(end).from - 1));
+        .arg(nameOf(strip_.cells[first]), formatCount(bytes.from), formatCount(bytes.to - 1));
 }
 
 QString SectorLane::spokenText() const
@@ -144,7 +144,7 @@ QString SectorLane::spokenText() const
 void SectorLane::mousePressEvent(QMouseEvent* event)
 {
     if (const std::optional<std::size_t> cell = cellAt(event->position().toPoint())) {
-        emit positionChosen(strip_.bytesOf(*cell).from);
+        emit positionChosen(strip_.shownBy(*cell, *cell + 1).from);
     }
 }
 
@@ -188,7 +188,7 @@ void SectorLane::paintPositions(QPainter& painter) const
 
     std::vector<QRect> taken;
     for (const std::size_t cell : starts) {
-        const QString position = formatCount(strip_.bytesOf(cell).from);
+        const QString position = formatCount(strip_.shownBy(cell, cell + 1).from);
         const QRect area(rectOfCell(cell).left(), 0, QFontMetrics(smallFont()).horizontalAdvance(position) + scaled(6),
                          scaled(kSectorCellsTop));
         if (std::ranges::none_of(taken, [&area](const QRect& other) { return other.intersects(area); })) {

@@ -7,7 +7,6 @@
 #include "ui/document/problem_words.h"
 
 #include <QCoreApplication>
-#include <QMap>
 
 #include <algorithm>
 #include <string_view>
@@ -81,6 +80,18 @@ QString lengthStory(const core::MarkedPlace& place)
                                    .arg(formatCount(*mark.right))});
 }
 
+/// The window searches more files for the original of a copy than the check does.
+bool hasCopyBeyondCheck(const ProblemFacts& facts)
+{
+    return facts.copy != nullptr && !facts.finding.evidence.find("original");
+}
+
+QString misplacedDataTitle(std::uint64_t bytes, const core::Finding& finding)
+{
+    return ProblemText::tr("%1 of misplaced data in segment %2")
+        .arg(formatBytes(bytes), formatSegment(finding.segment.value_or(core::Offset{}).value));
+}
+
 /// The figures of a proven value are in the picture, so the sentence leaves them out.
 QString whatIsWrong(const ProblemFacts& facts)
 {
@@ -91,11 +102,10 @@ QString whatIsWrong(const ProblemFacts& facts)
         return ProblemText::tr("The entry for offset %1 points to the wrong position in the log.")
             .arg(formatOffset(finding.places[facts.place].offset->value));
     }
-    if (facts.copy != nullptr && !finding.evidence.find("original")) {
-        const QString found = ProblemText::tr("A wider search shows that %1 bytes at position %2 are a copy of %3.")
-                                  .arg(formatCount(facts.copy->bytes.size()), formatCount(facts.copy->bytes.from),
-                                       localized(facts.copy->source.phrase()));
-        return paragraphOf({localized(finding.sentence), found});
+    if (hasCopyBeyondCheck(facts)) {
+        return ProblemText::tr("%1 bytes at position %2 are a copy of %3.")
+            .arg(formatCount(facts.copy->bytes.size()), formatCount(facts.copy->bytes.from),
+                 localized(facts.copy->source.phrase()));
     }
     const QString story = lengthStory(facts.marked);
     return story.isEmpty() ? localized(finding.sentence) : story;
@@ -288,11 +298,14 @@ QString causeTitle(const core::Finding& finding, const core::Mark& mark, const c
             .arg(formatBytes(static_cast<std::uint64_t>(zeros->number)), segment);
     }
     if (const auto foreign = finding.evidence.find("foreignBytes"); foreign && finding.count == 1) {
-        const QMap<std::string, QString> titles = {{"text", ProblemText::tr("%1 of foreign text in segment %2")},
-                                                   {"copy", ProblemText::tr("%1 of misplaced data in segment %2")}};
+        const auto bytes = static_cast<std::uint64_t>(foreign->number);
         const std::string content = finding.evidence.find("foreignContent").value_or(core::TextArg()).text;
-        return titles.value(content, ProblemText::tr("%1 of one repeated byte in segment %2"))
-            .arg(formatBytes(static_cast<std::uint64_t>(foreign->number)), segment);
+        if (content == "copy") {
+            return misplacedDataTitle(bytes, finding);
+        }
+        const QString title = content == "text" ? ProblemText::tr("%1 of foreign text in segment %2")
+                                                : ProblemText::tr("%1 of one repeated byte in segment %2");
+        return title.arg(formatBytes(bytes), segment);
     }
     // The traces are index or snapshot files that are left of a segment without its .log file.
     if (range != nullptr && finding.evidence.find("traces") && finding.segment) {
@@ -307,9 +320,10 @@ ProblemWords problemWords(const ProblemFacts& facts)
     const bool hasPlace = facts.place < finding.places.size();
     const core::Mark unread = hasPlace ? core::markOf(finding, facts.place) : core::Mark();
     const core::Mark& mark = facts.marked.cells.empty() ? unread : facts.marked.mark;
-    ProblemWords words{.title = ProblemText::tr("%1.").arg(causeTitle(finding, mark, facts.range())),
-                       .explanation = whatIsWrong(facts),
-                       .toDo = manualSteps(facts)};
+    const QString title = hasCopyBeyondCheck(facts) ? misplacedDataTitle(facts.copy->bytes.size(), finding)
+                                                    : causeTitle(finding, mark, facts.range());
+    ProblemWords words{
+        .title = ProblemText::tr("%1.").arg(title), .explanation = whatIsWrong(facts), .toDo = manualSteps(facts)};
 
     if (const core::FetchEffect* const skip = onlySkipOf(finding)) {
         wordSkip(words, facts, *skip);

@@ -64,7 +64,8 @@ QStringList fieldPath(const Unit& unit)
         if (i == 1 && unit.batch && !place.decompressed && field.children.empty()) {
             names.push_back(UnitPathWords::header());
         }
-        if (isRecordField(field) && place.offset) {
+        // Without a decoded record, the offset is that of the batch.
+        if (isRecordField(field) && place.offset && unit.content != nullptr) {
             names.push_back(UnitPathWords::record(formatOffset(place.offset->value)));
         } else {
             names.push_back(fieldNameText(field));

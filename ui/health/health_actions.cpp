@@ -41,8 +41,13 @@ void HealthView::connectActions()
         QStringLiteral("go.previousProblem"), owner, [this] { stepProblem(-1); }, hasProblem);
     actions.handle(QStringLiteral("file.export"), this, [this] { chooseExport(); });
     actions.handle(QStringLiteral("edit.filter"), this, [this] {
-        filter_->start();
-        showParts();
+        const bool showsOnlyBytes = rows_.problems.size() == 1 && detail_->showsRows() && filter_->isHidden();
+        if (showsOnlyBytes) {
+            context_.pages.show(QStringLiteral("bytes"));
+            context_.pages.find({});
+        } else {
+            startFilter();
+        }
     });
     actions.handle(
         QStringLiteral("edit.copy"), this, [this] { copyFindings(rows_.rowMatesOf(chosen_->finding)); },
@@ -112,12 +117,17 @@ void HealthView::contextMenuEvent(QContextMenuEvent* event)
     menu->popup(event->globalPos());
 }
 
+void HealthView::startFilter()
+{
+    filter_->start();
+    showParts();
+}
+
 void HealthView::addRareActions(QMenu& more)
 {
     addFindingActions(more);
     more.addSeparator();
-    more.addAction(tr("Filter and Group Findings"), context_.actions.action(QStringLiteral("edit.filter")),
-                   &QAction::trigger);
+    more.addAction(tr("Filter and Group Findings"), this, &HealthView::startFilter);
     more.addAction(tr("Copy All Findings"), this, [this] { copyFindings(rows_.listed()); });
     more.addAction(tr("Export Findings…"), this, &HealthView::chooseExport);
 }

@@ -78,6 +78,7 @@ private:
     bool canPlanChosen() const;
     void planChosen();
     void copyFindings(const std::vector<std::size_t>& numbers) const;
+    void startFilter();
     void chooseExport();
 
     std::shared_ptr<const std::vector<core::Finding>> findings_ = std::make_shared<std::vector<core::Finding>>();

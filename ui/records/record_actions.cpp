@@ -526,8 +526,7 @@ void RecordActions::exportTo(const QString& file, const ExportScope& scope)
             const Exported& done = result.value();
             QStringList caveats;
             if (done.unverified > 0) {
-                caveats << tr("Unverified: %1. These come from corrupt data, and have crcValid false.")
-                               .arg(formatCount(done.unverified));
+                caveats << tr("Unverified, because they come from corrupt data: %1.").arg(formatCount(done.unverified));
             }
             caveats << describeGaps(done.gaps);
             for (const core::Text& note : done.leftOut) {

@@ -42,6 +42,15 @@ struct RangeFault {
         bytes += range.bytes;
         places.add({static_cast<std::uint64_t>(range.from.value), range.bytes, range.expected});
     }
+
+    /// A place has its offset from the batch before it. After a misplaced batch, that would mark intact records.
+    void forgetOffsetAt(std::uint64_t pos)
+    {
+        if (const auto place = std::ranges::find(places.first, pos, &FindingPlace::filePos);
+            place != places.first.end()) {
+            place->offset.reset();
+        }
+    }
 };
 
 struct BatchFault {
@@ -572,6 +581,9 @@ void LogDamageCheck::reportMisdirected(std::span<const WrongBytes> copies)
     PlaceList places;
     for (const MisdirectedBatches& each : all) {
         places.add({each.pos, each.end - each.pos, std::nullopt});
+        for (RangeFault& fault : at_.ranges) {
+            fault.forgetOffsetAt(each.end);
+        }
     }
     FindingDraft finding = draft("batch-misdirected", Severity::Loss);
     finding.fact("position", FilePos{static_cast<std::int64_t>(all.front().pos)});

@@ -88,14 +88,14 @@ Text overwrittenTitle(const WrongBytes& content)
     return sentence(TR("One repeated byte"));
 }
 
-Text lossOfOverwritten(const CorruptPart& part)
+Text lostOffsetsSentence(const CorruptPart& part)
 {
     if (part.lostEnd <= part.lostFrom) {
         return {};
     }
     const TextArg offsets = arg::text(offsetRangeText(part.lostFrom, part.lostEnd + -1));
     if (part.losesAtMost) {
-        return sentence(TR("No record is readable at %1."), {offsets});
+        return sentence(TR("Not readable: %1."), {offsets});
     }
     return {{TR_N("%n records are gone: %1."), "%n record is gone: %1."}, {offsets}, part.lostEnd - part.lostFrom};
 }
@@ -349,6 +349,10 @@ ByteBlock BlockMaker::make(const part::BrokenRecord& broken) const
         block.state = block.wrong.empty() ? BlockState::Doubtful : BlockState::Corrupt;
     }
 
+    if (block.state == BlockState::Doubtful) {
+        block.note = sentence(TR("The corruption may reach into it, so it is not exported."));
+    }
+
     std::uint64_t missing = 0;
     block.fields = brokenRecordFields(unit_.log.bytes(), part.bytes, missing);
     if (part.batch && part.offset) { // the offset delta is as expected, so the bytes before it are believed too
@@ -389,7 +393,7 @@ ByteBlock BlockMaker::make(const part::Overwritten& overwritten) const
     block.overwritten = part.content;
     block.title = overwrittenTitle(part.content);
     block.headline = lengthInSectorsText(part.bytes);
-    block.loss = lossOfOverwritten(part);
+    block.loss = lostOffsetsSentence(part);
 
     if (part.content.kind == WrongBytes::Kind::Zeros) {
         block.fields.push_back(
@@ -411,9 +415,10 @@ ByteBlock BlockMaker::make(const part::Overwritten& overwritten) const
 
 ByteBlock BlockMaker::make(const part::Invalid& invalid) const
 {
-    const ByteSpan span = invalid.bytes;
+    const ByteSpan span = invalid.corrupt.bytes;
     ByteBlock block = begin(BlockKind::Invalid, unit_.placeInFile(span.from), span, false);
     block.title = sentence(TR("Unreadable bytes"));
+    block.loss = lostOffsetsSentence(invalid.corrupt);
     block.fields.push_back(opaqueBytesField(kUnparsedSpec, unit_.log.bytes(), span));
     block.fields.back().isInSummary = true;
     return finish(std::move(block), unit_.log.bytes());
@@ -431,7 +436,7 @@ ByteBlock BlockMaker::make(const part::ReadError& unreadable) const
 
 ByteBlock BlockMaker::make(const part::BesideReadError& beside) const
 {
-    ByteBlock block = make(part::Invalid{beside.bytes});
+    ByteBlock block = make(part::Invalid{{.bytes = beside.bytes}});
     block.title = sentence(TR("Part of a batch"));
     block.state = BlockState::Unverified;
     return block;

@@ -163,10 +163,23 @@ SectorStrip sectorStripOf(const FileContent& log, ByteSpan corrupt, const Corrup
     for (std::size_t cell = 0; cell < strip.cells.size(); ++cell) {
         strip.cells[cell] = stateOfCell(log, strip.bytesOf(cell), corrupt, parts);
     }
+    std::ranges::transform(parts.wrong, std::back_inserter(strip.wrong), &WrongBytes::bytes);
     return strip;
 }
 
 } // namespace
+
+ByteSpan SectorStrip::shownBy(std::size_t first, std::size_t end) const
+{
+    const ByteSpan all{bytesOf(first).from, bytesOf(end).from};
+    std::optional<ByteSpan> shown;
+    for (const ByteSpan& run : wrong) {
+        if (run.overlaps(all)) {
+            shown = ByteSpan{shown ? shown->from : std::max(run.from, all.from), std::min(run.to, all.to)};
+        }
+    }
+    return shown.value_or(all);
+}
 
 Text FaultSummary::exportText() const
 {

@@ -13,8 +13,11 @@ struct SectorStrip {
     std::uint64_t from = 0;
     std::uint64_t cellBytes = kDiskSectorBytes;
     std::vector<SectorState> cells = {};
+    std::vector<ByteSpan> wrong = {}; // exactly, in file order
 
     ByteSpan bytesOf(std::size_t cell) const { return {from + cell * cellBytes, from + (cell + 1) * cellBytes}; }
+    /// The wrong bytes in the cells from `first` up to `end`, or all their bytes if none is known to be wrong.
+    ByteSpan shownBy(std::size_t first, std::size_t end) const;
 };
 
 struct FaultSummary {

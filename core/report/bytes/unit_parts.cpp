@@ -255,7 +255,7 @@ void addCorruptPart(PartList& list, std::span<const CorruptPart> parts, std::siz
         break;
     case Kind::Invalid:
         list.batch = {};
-        list.addInFile(pos, part::Invalid{corrupt.bytes});
+        list.addInFile(pos, part::Invalid{corrupt});
         break;
     }
 }

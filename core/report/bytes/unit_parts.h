@@ -80,7 +80,7 @@ struct Overwritten {
     CorruptPart corrupt = {};
 };
 struct Invalid {
-    ByteSpan bytes = {};
+    CorruptPart corrupt = {};
 };
 struct ReadError {
     ByteSpan bytes = {};

@@ -134,7 +134,7 @@ CopiesBySegment Illustrator::copiesIn(const Finding& finding, const PartitionDir
     };
     searchIfSmall(partition);
 
-    const std::string logDir = parentPath(partition.dir);
+    const std::string logDir = folderAbove(partition.dir);
     for (const DirEntry& entry :
          search.isDone() ? std::vector<DirEntry>() : namesOrNone(*partition.directory, logDir)) {
         const std::string dir = joinPath(logDir, entry.name);

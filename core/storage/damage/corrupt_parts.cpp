@@ -2,7 +2,7 @@
 //
 //   1. The readable records become parts, with their batch headers. So do the overwritten bytes.
 //   2. The bytes between those parts are named by what stands before and after them.
-//   3. The overwritten bytes get the offsets that are missing around them.
+//   3. The overwritten or invalid bytes get the offsets that are missing around them.
 
 #include "core/storage/damage/corrupt_parts.h"
 
@@ -263,7 +263,8 @@ private:
         return part;
     }
 
-    /// Step 3. Of several overwritten parts between two readable records, the first gets the offsets.
+    /// Step 3. Between two readable records, the first overwritten part gets the offsets, or else the first invalid
+    /// one.
     void findLostOffsets(std::optional<Offset> nextOffset)
     {
         // A copy that reaches beyond the range has brought the batch there.
@@ -286,16 +287,21 @@ private:
                 // Zeros that have only replaced the padding of a value have left its record as it was.
                 const bool mayBePadding =
                     hole->content.kind == WrongBytes::Kind::Zeros && sample_.longestZeros > kZerosInHeader;
-                hole->losesAtMost = mayHideRecords || mayBePadding || !result_.offsetsCountRecords;
+                const bool mayBeIntact = hole->kind == PartKind::Invalid || mayHideRecords || mayBePadding;
+                hole->losesAtMost = mayBeIntact || !result_.offsetsCountRecords;
             }
             mayHideRecords = false;
             hole = nullptr;
         };
 
         for (CorruptPart& part : result_.parts) {
-            if (part.kind == PartKind::Overwritten && hole == nullptr) {
+            const bool isFirstOverwritten =
+                part.kind == PartKind::Overwritten && (hole == nullptr || hole->kind == PartKind::Invalid);
+            if (isFirstOverwritten || (part.kind == PartKind::Invalid && hole == nullptr)) {
                 hole = &part;
-            } else if (hasReadableRecords(part) && part.baseOffset) {
+            }
+
+            if (hasReadableRecords(part) && part.baseOffset) {
                 reach(*part.baseOffset + part.run.firstDelta);
                 expected = *part.baseOffset + (std::int64_t{part.run.lastDelta} + 1);
                 knowsExpected = true;

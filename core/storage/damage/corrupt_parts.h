@@ -36,7 +36,7 @@ struct CorruptPart {
     std::optional<Offset> offset = {}; // of a BrokenRecord or a RecordEnd
 
     WrongBytes content = {}; // Overwritten: its bytes can be more than those of the part
-    /// Overwritten: the offsets between the readable records on both sides, if they are known. The end is exclusive.
+    /// Overwritten and Invalid: the offsets between the readable records around, if known. The end is exclusive.
     Offset lostFrom = {};
     Offset lostEnd = {};
     bool losesAtMost = false; // not every one of those offsets had a record, or some records may be untouched

@@ -18,7 +18,7 @@ constexpr FieldSpec kUnreadableSpec{
     kAfterPrevious,
     FieldKind::Unparsed,
     "",
-    TR("Bytes that cannot be decoded. They may be intact, because the corruption can lie before them."),
+    TR("Bytes that cannot be decoded. The corruption lies in them or before them. Choose Bytes to see what is known."),
     ""};
 
 void unmarkUnreadableBytes(Field& field)

@@ -1,7 +1,11 @@
 #include "core/storage/damage/unverified_records.h"
 
+#include <algorithm>
+
+#include "core/format/batch_layout.h"
 #include "core/storage/damage/bit_flip.h"
 #include "core/storage/damage/proven_zeros.h"
+#include "core/storage/damage/wrong_bytes.h"
 #include "core/storage/segment/batch_finder.h"
 
 namespace core {
@@ -28,6 +32,15 @@ bool hasFlippedBit(const FileContent& log, const BatchHeader& batch)
 {
     const Bytes stored = log.bytes(static_cast<std::uint64_t>(batch.pos.value), batch.size);
     return findBitFlip(WalkedBatch{batch, computeBatchCrc(stored, batch.magic)}).has_value();
+}
+
+/// Zeros that begin inside the header of any batch read as an empty message of the oldest format.
+bool hasOverwrittenMagic(const FileContent& log, const BatchHeader& batch, const RunContext& context)
+{
+    const ByteSpan bytes = bytesOfBatch(batch);
+    const ByteSpan magic{bytes.from + kMagicAt, bytes.from + kMagicAt + 1};
+    const auto coversMagic = [magic](const WrongBytes& wrong) { return wrong.bytes.overlaps(magic); };
+    return std::ranges::any_of(findOverwrittenBytes(log, bytes, context), coversMagic) && !hasFlippedBit(log, batch);
 }
 
 } // namespace
@@ -133,7 +146,7 @@ std::optional<DamagedRange> UnverifiedRecords::rangeInPlaceOf(const BatchHeader&
 bool UnverifiedRecords::hasLostBytes(const BatchHeader& batch, BatchDecoder& decoder) const
 {
     if (batch.isLegacy()) {
-        return false;
+        return hasOverwrittenMagic(log_, batch, context_);
     }
     const auto goOn = [this](const Record&) { return !context_.stopRequested(); };
     if (decoder.decode(log_.bytes(), batch, goOn).state == DecodeOutcome::State::Undecodable) {

@@ -104,6 +104,28 @@ private Q_SLOTS:
                            {">A2 26 37 7D<", ">键<", ">消息 14236–14248<", ">23865–23879<", ">8215<", ">270359<"});
     }
 
+    void foreignTextIsQuotedOnlyAsPayload()
+    {
+        const std::string logDir = test::fixture("ticket/syslog-sector") + "/syslog-sector";
+        const QRegularExpression quotation(QStringLiteral("kafka1|4A 61 6E")); // "Jan  4 03:12:44 kafka1 kernel"
+
+        const QString hidden = evidencePage(logDir, "r.md");
+        verifyPartsInOrder(hidden, {"| 352768 | (not shown) | 512 bytes of foreign text | 2 gone |"});
+        QVERIFY(!hidden.contains(quotation));
+        QVERIFY(evidencePage(logDir, "r.md", {"--payload", "text"}).contains(quotation));
+    }
+
+    void aCopyFromAnotherPartitionIsNamed()
+    {
+        const std::string shapes = test::fixture("known/record-shapes") + "/data/";
+        const std::string own = "short-lines-0/00000000000000000000.log";
+        const std::string other = "short-json-0/00000000000000000000.log";
+        test::FileMap files = {{own, test::readFile(shapes + own)}, {other, test::readFile(shapes + other)}};
+        std::copy_n(files.at(other).begin() + 8192, 512, files.at(own).begin() + 40'960);
+
+        verifyPartsInOrder(evidencePage(files), {"512 bytes of misplaced data", "a copy of position 8192 of " + other});
+    }
+
     void noDamageRevealsAPayload_data()
     {
         QTest::addColumn<int>("magic");

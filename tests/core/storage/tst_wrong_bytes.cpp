@@ -350,6 +350,17 @@ private Q_SLOTS:
         QCOMPARE(countOf(fmt::format("offset < {}", last.baseOffset.value)), 0);
     }
 
+    // The batch at 98,800 keeps its offset and its length, and its magic byte is the first of the zeros.
+    void zerosAreNoEmptyMessage()
+    {
+        ByteVector log = logOfTopic("same-value");
+        test::zeroRange(log, 98'816, kSector);
+
+        int exported = 0;
+        Case(log, {}).forEachRecord("corrupt", [&exported](const SearchHit&) { ++exported; });
+        QCOMPARE(exported, 0);
+    }
+
 private:
     static std::string falseClaimIn(const std::vector<WrongBytes>& wrong, const Damaged& damaged, Harm harm)
     {

@@ -349,6 +349,17 @@ private Q_SLOTS:
         QVERIFY(exported.count("\"key\":\"ORD-") == 10 && !exported.contains("EXT4"));
     }
 
+    void findOnHealthSearchesTheBytesInView()
+    {
+        BytesMode b;
+        b.openTicket("syslog-sector", "orders-0");
+        b.window().showPage(u"health"_s);
+        b.idle();
+
+        b.enter(Qt::Key_F, u"EXT4-fs"_s);
+        QVERIFY2(b.matchText().endsWith(u"of 6 in the bytes of 1 segment"), qPrintable(b.matchText()));
+    }
+
     void aSearchFindsHeadersAndIndexes()
     {
         BytesMode b;
@@ -374,6 +385,15 @@ private Q_SLOTS:
         QVERIFY2(b.banner().text().startsWith(
                      u"One page at position 589,824 holds a copy of position 827,392 of the same file."),
                  qPrintable(b.banner().text()));
+
+        // The misplaced batch has the offsets 46,157 to 46,256. The records around those are intact.
+        for (const core::Finding& finding : b.workspace().document().findings()) {
+            const auto isAmongIntact = [](const core::FindingPlace& place) {
+                return place.offset > core::Offset{33'136};
+            };
+            QVERIFY2(!core::isProblem(finding) || std::ranges::none_of(finding.places, isAmongIntact),
+                     finding.id.c_str());
+        }
 
         const int copy = b.lineWhere([](const core::ByteBlock& block) { return block.pos == 589'824; });
         b.rows().scrollByRows(copy - b.rows().topLine());

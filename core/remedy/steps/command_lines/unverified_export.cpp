@@ -32,7 +32,8 @@ Command unverifiedExportCommand(const std::string& logDir, const std::set<std::s
     const std::string& first = *partitions.begin();
     Command command("seglens records %1 --filter corrupt --payload base64 --jsonl --include-deleted",
                     {word::path(partitions.size() == 1 ? joinPath(logDir, first) : logDir)});
-    command.outputFile = fmt::format("unverified-{}-{}.jsonl", number, lastName(first));
+    const std::string others = partitions.size() > 1 ? fmt::format("-and-{}-more", partitions.size() - 1) : "";
+    command.outputFile = fmt::format("unverified-{}-{}{}.jsonl", number, lastName(first), others);
     return command;
 }
 
