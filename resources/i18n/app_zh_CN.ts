@@ -33028,20 +33028,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>CRC mismatch in %n batches of segment {segment}, the first at position {position}: stored {storedCrc}, computed {computedCrc}. The check cannot tell which of its bytes are wrong.</source>
-        <translation>
-            <numerusform>日志段 {segment} 中有 %n 个批次的 CRC 不匹配，从物理位置 {position} 开始：存储值为 {storedCrc}，计算值为 {computedCrc}。检查无法确定其中哪些字节有误。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>CRC mismatch in %n batches of segment {segment}, the first at position {position}. They contain {wrongBytes}.</source>
         <translation>
             <numerusform>日志段 {segment} 中有 %n 个批次的 CRC 不匹配，从物理位置 {position} 开始。其中有 {wrongBytes}。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Unreadable data at position {from} of segment {segment}. The next valid batch is at position {end}. The check cannot tell which bytes are wrong.</source>
-        <translation>日志段 {segment} 的物理位置 {from} 处有无法读取的数据。下一个有效批次位于物理位置 {end}。检查无法确定哪些字节有误。</translation>
     </message>
     <message>
         <source>Misplaced batches</source>
@@ -33193,9 +33183,15 @@
         <source>Not readable: %1.</source>
         <translation>不可读：%1。</translation>
     </message>
+    <message numerus="yes">
+        <source>CRC mismatch in %n batches of segment {segment}, the first at position {position}: stored {storedCrc}, computed {computedCrc}. No single flipped bit explains it.</source>
+        <translation>
+            <numerusform>日志段 {segment} 中有 %n 个批次的 CRC 不匹配，从物理位置 {position} 开始：存储值为 {storedCrc}，计算值为 {computedCrc}。这无法用单个位的翻转来解释。</numerusform>
+        </translation>
+    </message>
     <message>
-        <source>The report has searched more files than the check. %1 %2</source>
-        <translation>报告搜索的文件比检查更多。%1%2</translation>
+        <source>Unreadable data at position {from} of segment {segment}. The next valid batch is at position {end}.</source>
+        <translation>日志段 {segment} 的物理位置 {from} 处有无法读取的数据。下一个有效批次位于物理位置 {end}。</translation>
     </message>
 </context>
 <context>
@@ -37324,6 +37320,10 @@
         <source>This log is compressed, and Bytes searches it as it is stored. To search inside the records, choose Records.</source>
         <translation>此日志已压缩，“字节”按存储的原样搜索。要在消息内容中搜索，请选择“消息”。</translation>
     </message>
+    <message>
+        <source>No match in the readable records. Choose Bytes to search corrupt data too.</source>
+        <translation>可读的消息中没有匹配项。选择“字节”可同时搜索损坏的数据。</translation>
+    </message>
 </context>
 <context>
     <name>ui::MainWindow</name>
@@ -39257,8 +39257,8 @@ Uses Qt %1.</source>
         </translation>
     </message>
     <message>
-        <source>Unverified, because they come from corrupt data: %1.</source>
-        <translation>来自损坏的数据，因此未经校验：%1 条。</translation>
+        <source>Corrupt data held %1 of them, which are marked as unverified.</source>
+        <translation>其中 %1 条来自损坏的数据，已标记为未经校验。</translation>
     </message>
 </context>
 <context>

@@ -251,9 +251,8 @@ const std::vector<RowChip>& ByteRowsPainter::chipsOf(const ByteLine& line) const
         const int roomOfChips = std::max(room - reserved, block.headline.empty() ? room / 4 : room / 2);
 
         line.chips = chipLayout_.chipsOf(block, line.bytes(), roomOfChips);
-        const auto overflows = [roomOfChips](const RowChip& chip) {
-            return chip.left + chip.width > roomOfChips + scaled(kRowMargin) / 2;
-        };
+        const int limit = roomOfChips + scaled(kRowMargin) / 2;
+        const auto overflows = [limit](const RowChip& chip) { return chip.left + chip.width > limit; };
         while (reserved > 0 && line.chips->size() > 1 && overflows(line.chips->back())) {
             line.chips->pop_back();
         }
@@ -537,12 +536,16 @@ void ByteRowsPainter::paintDecoded(QPainter& painter, const ByteLine& line, cons
     const core::ByteBlock& block = *line.block;
     const auto padding = static_cast<int>(chipLayout_.padding());
     QRect rest(decodedLeft_ + padding, row.top(), decodedRight_ - decodedLeft_ - padding, row.height());
+    const bool isText = line.bytes().kind == core::RowKind::Text;
     if (isOpaqueOverwritten(block)) {
-        paintOverwrittenWords(painter, line, rest);
+        if (line.isFirst()) {
+            paintOverwrittenWords(painter, line, rest);
+        } else if (isText && isCopy(block)) {
+            paintText(painter, line, row, marks);
+        }
         return;
     }
 
-    const bool isText = line.bytes().kind == core::RowKind::Text;
     rest = isText ? paintText(painter, line, row, marks) : paintChips(painter, line, row, marks);
     if (line.isLast()) {
         const QString headline = block.isForeignText() && !line.isFirst() ? QString() : localized(block.headline);
@@ -558,10 +561,6 @@ void ByteRowsPainter::paintDecoded(QPainter& painter, const ByteLine& line, cons
 void ByteRowsPainter::paintOverwrittenWords(QPainter& painter, const ByteLine& line, const QRect& room) const
 {
     const core::ByteBlock& block = *line.block;
-    if (!line.isFirst()) {
-        return;
-    }
-
     QFont font = bold(textFont_);
     font.setUnderline(isCopy(block));
     const QColor ink = isCopy(block) ? tints_.color(Tint::Accent)

@@ -358,7 +358,10 @@ bool ByteRowsView::showTarget()
     const bool isInFold = block.id.kind == core::BlockKind::Run && target_.length != block.length;
     const bool isTaughtBlock = target_.isTaught && hasManyFields && target_.length == block.length;
     const bool hidesMatch = target_.isMatch && !holder->bytes().shows(pos + target_.length - 1);
-    if (!block.isOpen && (isField || isInFold || isTaughtBlock || hidesMatch) && !folding_.isOpen[block.id]) {
+    const bool hidesPosition =
+        block.id.kind == core::BlockKind::Compressed && target_.length == 0 && !holder->bytes().shows(pos);
+    if (!block.isOpen && (isField || isInFold || isTaughtBlock || hidesMatch || hidesPosition) &&
+        !folding_.isOpen[block.id]) {
         folding_.isOpen[block.id] = true;
         ask(target_.anchor, Arrival::Target, target_.place);
         return true;
@@ -727,6 +730,16 @@ std::shared_ptr<const core::FaultSummary> ByteRowsView::faultInView(const core::
     return fault;
 }
 
+std::optional<core::ByteSpan> ByteRowsView::currentMatch() const
+{
+    const bool isAtStoredByte = current_ && !dragged_ && !current_->block.place.inner;
+    const auto ofSegment = isAtStoredByte ? matches_.find(current_->block.place.segment.value) : matches_.end();
+    if (ofSegment == matches_.end() || !std::ranges::binary_search(ofSegment->second, current_->pos)) {
+        return std::nullopt;
+    }
+    return core::ByteSpan{current_->pos, current_->pos + matchLength_};
+}
+
 std::vector<core::ByteSpan> ByteRowsView::matchesIn(const ByteLine& line) const
 {
     const auto ofSegment = matches_.find(line.block->id.place.segment.value);
@@ -846,7 +859,7 @@ void ByteRowsView::paintEvent(QPaintEvent* /*event*/)
     }
 
     const int current = lineOf(current_);
-    const core::ByteSpan selected = selectedBytes().value_or(core::ByteSpan());
+    const core::ByteSpan selected = currentMatch().value_or(selectedBytes().value_or(core::ByteSpan()));
     for (int number = top_; number < static_cast<int>(lines_.size()) && y < viewport()->height(); ++number) {
         const ByteLine& line = lines_[static_cast<std::size_t>(number)];
         const auto fieldOf = [&line](const std::optional<Spot>& spot) {

@@ -76,6 +76,7 @@ public:
     /// In a lesson, what the last step has changed in the block's file.
     std::vector<core::ByteSpan> changedBytesOf(const core::ByteBlock& block) const;
     std::vector<core::ByteSpan> matchesIn(const ByteLine& line) const;
+    std::optional<core::ByteSpan> currentMatch() const;
     const std::vector<ByteLine>& lines() const { return lines_; }
     int topLine() const { return top_; }
     const ByteRowsPainter& painter() const { return *painter_; }

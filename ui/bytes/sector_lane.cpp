@@ -184,14 +184,16 @@ void SectorLane::paintPositions(QPainter& painter) const
     for (std::size_t cell = 0; cell < strip_.cells.size(); cell = endOfRun(cell)) {
         starts.push_back(cell);
     }
-    std::ranges::stable_partition(starts, [this](std::size_t cell) { return isProvenWrong(strip_.cells[cell]); });
+    std::stable_partition(starts.begin(), starts.end(),
+                          [this](std::size_t cell) { return isProvenWrong(strip_.cells[cell]); });
 
     std::vector<QRect> taken;
     for (const std::size_t cell : starts) {
         const QString position = formatCount(strip_.shownBy(cell, cell + 1).from);
         const QRect area(rectOfCell(cell).left(), 0, QFontMetrics(smallFont()).horizontalAdvance(position) + scaled(6),
                          scaled(kSectorCellsTop));
-        if (std::ranges::none_of(taken, [&area](const QRect& other) { return other.intersects(area); })) {
+        const auto isInTheWay = [&area](const QRect& other) { return other.intersects(area); };
+        if (area.right() <= width() && std::ranges::none_of(taken, isInTheWay)) {
             drawElided(&painter, area, position, smallFont(), Tints::current().color(Tint::Text2));
             taken.push_back(area);
         }

@@ -1033,6 +1033,9 @@ QString LogView::countSentence() const
     if (!matches_.isFiltered() || countedTime() != nullptr) {
         return tr("%Ln record(s)", nullptr, number);
     }
+    if (count.hasGaps && number == 0) {
+        return tr("No match in the readable records. Choose Bytes to search corrupt data too.");
+    }
     return count.hasGaps ? tr("%Ln match(es); some data could not be read", nullptr, number)
                          : tr("%Ln match(es)", nullptr, number);
 }

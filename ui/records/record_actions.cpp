@@ -526,13 +526,14 @@ void RecordActions::exportTo(const QString& file, const ExportScope& scope)
             const Exported& done = result.value();
             QStringList caveats;
             if (done.unverified > 0) {
-                caveats << tr("Unverified, because they come from corrupt data: %1.").arg(formatCount(done.unverified));
+                caveats << tr("Corrupt data held %1 of them, which are marked as unverified.")
+                               .arg(formatCount(done.unverified));
             }
             caveats << describeGaps(done.gaps);
             for (const core::Text& note : done.leftOut) {
                 caveats << localized(note);
             }
-            if (const QString said = paragraphOf(caveats); !said.isEmpty()) {
+            if (const QString said = paragraphOf(caveats); !said.isEmpty() || done.records == 0) {
                 const int written = pluralCount(static_cast<std::uint64_t>(done.records));
                 emit pages->notified(paragraphOf(
                     {tr("%Ln record(s) were written to %1.", nullptr, written).arg(shownName(file)), said}));

@@ -240,12 +240,12 @@ CORE_TABLE CheckRow kLogRows[] = {
           kDamageTailRecovered,
           kDamageMaybeRecovered,
           kDamageTailMaybeRecovered,
-          {.variant = "place-unknown",
+          {.variant = "no-flipped-bit",
            .message =
                {TR_N("CRC mismatch in %n batches of segment {segment}, the first at position {position}: stored "
-                     "{storedCrc}, computed {computedCrc}. The check cannot tell which of its bytes are wrong."),
+                     "{storedCrc}, computed {computedCrc}. No single flipped bit explains it."),
                 "CRC mismatch in the batch at position {position} of segment {segment}: stored {storedCrc}, "
-                "computed {computedCrc}. The check cannot tell which of its bytes are wrong."}},
+                "computed {computedCrc}. No single flipped bit explains it."}},
           kDamageMisplacedWrite,
           {.variant = "has-wrong-bytes",
            .message =
@@ -296,7 +296,7 @@ CORE_TABLE CheckRow kLogRows[] = {
                   {.variant = "unreadable",
                    .title = TR("Unreadable data inside a segment"),
                    .message = {TR("Unreadable data at position {from} of segment {segment}. The next "
-                                  "valid batch is at position {end}. The check cannot tell which bytes are wrong.")},
+                                  "valid batch is at position {end}.")},
                    .cause = ""},
                   kDamageInSeveralPlaces,
                   kDamageHasWrongBytes,

@@ -613,7 +613,7 @@ void LogDamageCheck::reportBadCrc()
     if (const std::optional<BitFlip> flip = findBitFlip(first)) {
         finding.variant("single-bit").fact("flippedByte", flip->byte).fact("flippedBit", flip->bit);
     } else if (header.size <= kLargestBitFlipSearch) {
-        finding.variant("place-unknown");
+        finding.variant("no-flipped-bit");
     }
     fault.wrong.blameIn(finding);
     finding.variant(recoveryAt(header.pos)).fact("position", header.pos);

@@ -347,7 +347,7 @@ Text remarkOnFault(const FaultSummary& fault, const Finding& finding)
 {
     const bool showsCopy = std::ranges::count(fault.sectors.cells, SectorState::Copy) > 0;
     if (showsCopy && !finding.evidence.find("original")) {
-        return sentence(TR("The report has searched more files than the check. %1 %2"), {fault.headline, fault.note});
+        return sentence(TR("%1 %2"), {fault.headline, fault.note});
     }
     return fault.readableSentence;
 }

@@ -400,7 +400,8 @@ private Q_SLOTS:
         b.idle();
         b.click(b.rows().viewport(), b.partOf(b.lineOf(u"Misplaced data"_s), ui::LineHit::Part::Link));
         QVERIFY(b.workspace().page() == u"log" && b.selection().pos == 827'392);
-        QVERIFY(b.rows().currentBlock()->holds({{0}, 827'392}));
+        const auto showsOriginal = [](const ui::ByteLine& line) { return line.bytes().shows(827'392); };
+        QVERIFY(std::ranges::any_of(b.rows().lines(), showsOriginal));
     }
 
     // Six of them lie behind the zeros, which have replaced their batch header.
