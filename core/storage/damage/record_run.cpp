@@ -2,6 +2,22 @@
 
 namespace core {
 
+namespace {
+
+/// A quick test, because every position of a corrupt range is tried. The attributes of a record are zero, and follow
+/// its length.
+bool mayOpenRecord(const RecordBytes& stream, std::uint64_t pos)
+{
+    constexpr std::uint64_t kLongestLength = 5;
+    if (pos + kLongestLength >= stream.intactEnd) {
+        return true;
+    }
+    const auto isZero = [&](std::uint64_t distance) { return stream.bytes[pos + distance] == std::byte{0}; };
+    return isZero(1) || isZero(2) || isZero(3) || isZero(4) || isZero(kLongestLength);
+}
+
+} // namespace
+
 RecordOpening recordOpeningAt(const RecordBytes& stream, std::uint64_t pos)
 {
     using OpeningState = RecordOpening::State;
@@ -79,6 +95,10 @@ std::optional<std::uint64_t> RecordRunReader::wholeLength(const RecordBytes& str
 RecordRun RecordRunReader::measure(const RecordBytes& stream, std::uint64_t from, const DeltaRule& rule)
 {
     RecordRun run{.from = from, .to = from};
+    if (!mayOpenRecord(stream, from)) {
+        return run;
+    }
+
     for (;;) {
         const RecordOpening opening = recordOpeningAt(stream, run.to);
         if (opening.state != RecordOpening::State::Valid || !rule.admits(run, opening.offsetDelta)) {
