@@ -1033,7 +1033,8 @@ QString LogView::countSentence() const
     if (!matches_.isFiltered() || countedTime() != nullptr) {
         return tr("%Ln record(s)", nullptr, number);
     }
-    if (count.hasGaps && number == 0) {
+    const bool canSearchBytes = !context_.document.isLogDir(); // Bytes shows one partition
+    if (count.hasGaps && number == 0 && canSearchBytes) {
         return tr("No match in the readable records. Choose Bytes to search corrupt data too.");
     }
     return count.hasGaps ? tr("%Ln match(es); some data could not be read", nullptr, number)

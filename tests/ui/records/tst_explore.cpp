@@ -85,6 +85,8 @@ private Q_SLOTS:
         QFile::remove(e.logPath(10));
         e.enter(Qt::Key_G, u"key:k1"_s);
         QCOMPARE(e.countText(), u"3 matches; some data could not be read"_s);
+        e.enter(Qt::Key_F, u"key = nobody"_s);
+        QVERIFY2(e.countText().contains(u"Choose Bytes"), qPrintable(e.countText()));
     }
 
     void aStoppedFilterDoesNotDenyAMatch()
